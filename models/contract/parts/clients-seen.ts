@@ -1,5 +1,6 @@
 import type { Counter, EndListener, Quantiles, Simulation, Tally } from '../../../engine/index.ts'
 import { Job } from './job.ts'
+import { Occupied } from './occupied.ts'
 import type { Outcome } from './service.ts'
 
 /** The metrics of clients of any kind. */
@@ -18,8 +19,7 @@ export const clientSigns = {
 } as const
 
 /** What clients have seen of their requests, each counted when it ends. */
-export class ClientsSeen {
-  unfinished = 0
+export class ClientsSeen extends Occupied {
   readonly p99Latency: Quantiles
   readonly succeeded: Counter
   private readonly sim: Simulation
@@ -27,6 +27,7 @@ export class ClientsSeen {
   private readonly ended: Counter
 
   constructor(sim: Simulation, name: string) {
+    super()
     this.sim = sim
     this.latency = sim.tally(`${name}.latency`)
     this.p99Latency = sim.quantiles(`${name}.latency`)
@@ -35,13 +36,17 @@ export class ClientsSeen {
   }
 
   end(enteredAt: number, outcome: Outcome): void {
-    this.unfinished--
+    this.inside--
     this.ended.increment()
     if (outcome !== undefined) return
     const latency = this.sim.now - enteredAt
     this.succeeded.increment()
     this.latency.record(latency)
     this.p99Latency.record(latency)
+  }
+
+  get unfinished(): number {
+    return this.inside
   }
 
   get meanLatency(): number {
@@ -64,7 +69,7 @@ export class Request extends Job implements EndListener<Outcome> {
   constructor(number: number, enteredAt: number, clients: ClientsSeen) {
     super(number, enteredAt)
     this.clients = clients
-    clients.unfinished++
+    clients.inside++
   }
 
   ended(outcome: Outcome): void {

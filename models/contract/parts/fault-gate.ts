@@ -1,5 +1,6 @@
 import type { Gate, Process, ProcessBody, Simulation, Waitable } from '../../../engine/index.ts'
 import type { Job } from './job.ts'
+import { Occupied } from './occupied.ts'
 import { calling, type Failure, failure, type Outcome, type Service } from './service.ts'
 
 /** A part that is called, and what it may have for faults to tell it. */
@@ -135,7 +136,8 @@ export class FaultGate {
   /** Balancers count a job that waits here. */
   private *hold(wait: Waitable<void>): ProcessBody<void> {
     // A part that only passes jobs on has no number of its own.
-    const part = Object.hasOwn(this.part, 'inside') ? (this.part as { inside: number }) : undefined
+    const counts = this.part instanceof Occupied || Object.hasOwn(this.part, 'inside')
+    const part = counts ? (this.part as { inside: number }) : undefined
     if (part !== undefined) part.inside++
     try {
       yield* wait

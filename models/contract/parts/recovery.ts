@@ -1,19 +1,31 @@
 import type { Simulation } from '../../../engine/index.ts'
 import { Copies } from './copies.ts'
+import { Occupied } from './occupied.ts'
 import type { Service } from './service.ts'
 
 /** A part that is called, or clients. */
 export type Measured = Service | { readonly name: string; readonly seen: object }
 
-/** Where a part keeps the number of its jobs: those inside, or those of clients that have not ended. */
+/** The number of jobs of a part: those inside, or those of clients that have not ended. */
 interface Count {
-  readonly owner: Record<string, number>
-  readonly key: string
+  read(): number
+  /** Calls back whenever it has fallen; absent where the part reads it from others. @returns how to end that */
+  observe?(changed: () => void): () => void
 }
 
 function countOf(part: Measured): Count | undefined {
-  if ('inside' in part) return { owner: part as unknown as Record<string, number>, key: 'inside' }
-  return 'unfinished' in part.seen ? { owner: part.seen as Record<string, number>, key: 'unfinished' } : undefined
+  const [owner, key] = 'inside' in part ? [part, 'inside'] : [part.seen, 'unfinished']
+  if (owner instanceof Occupied) {
+    const observe = (changed: () => void): (() => void) => {
+      owner.onFall = changed
+      return () => (owner.onFall = undefined)
+    }
+    return { read: () => owner.inside, observe }
+  }
+  if (!(key in owner)) return undefined
+  const plain = owner as Record<string, number>
+  const read = (): number => plain[key]!
+  return Object.hasOwn(plain, key) ? { read, observe: (changed) => onFall(plain, key, changed) } : { read }
 }
 
 /** Jobs inside a part, or inside all copies of one. */
@@ -43,7 +55,7 @@ class Level {
 
   get inside(): number {
     let sum = 0
-    for (const { owner, key } of this.counts) sum += owner[key]!
+    for (const count of this.counts) sum += count.read()
     return sum
   }
 }
@@ -87,13 +99,14 @@ export class Recovery {
       this.look(level)
     }
     // What a part does not count itself, but reads from others, is looked at whenever one of them has changed.
-    const derived = [...this.above].filter(({ counts }) => !counts.every(isKept))
-    this.observed = [...this.above].flatMap((level) =>
-      level.counts.filter(isKept).map((count) => {
-        const concerned = [level, ...derived]
-        return onFall(count, () => concerned.forEach((one) => this.look(one)))
-      }),
-    )
+    const derived = [...this.above].filter(({ counts }) => counts.some(({ observe }) => observe === undefined))
+    this.observed = [...this.above].flatMap((level) => {
+      const concerned = [level, ...derived]
+      const changed = (): void => {
+        for (const one of concerned) this.look(one)
+      }
+      return level.counts.flatMap(({ observe }) => observe?.(changed) ?? [])
+    })
   }
 
   /** Seconds from the end of the last fault until then, or so far; undefined while one lasts and where none has been. */
@@ -104,7 +117,7 @@ export class Recovery {
   }
 
   private look(level: Level): void {
-    if (!this.above.has(level) || level.inside > level.before) return
+    if (level.reachedAt !== undefined || level.inside > level.before) return
     level.reachedAt = this.sim.now
     this.above.delete(level)
     if (this.above.size === 0) this.stopObserving()
@@ -116,13 +129,11 @@ export class Recovery {
   }
 }
 
-const isKept = ({ owner, key }: Count): boolean => Object.hasOwn(owner, key)
-
 /**
- * Calls back whenever a number has become smaller. Parts keep plain numbers, which cost nothing while nobody looks.
+ * Calls back whenever a number has become smaller. For parts of the user, which keep plain numbers.
  * @returns how to end it
  */
-function onFall({ owner, key }: Count, changed: () => void): () => void {
+function onFall(owner: Record<string, number>, key: string, changed: () => void): () => void {
   let present = owner[key]!
   Object.defineProperty(owner, key, {
     configurable: true,

@@ -1,13 +1,13 @@
 import type { ProcessBody, Signal, Simulation } from '../../../engine/index.ts'
 import type { Copies } from '../../contract/parts/copies.ts'
 import type { Job } from '../../contract/parts/job.ts'
+import { Occupied } from '../../contract/parts/occupied.ts'
 import type { Outcome, Service } from '../../contract/parts/service.ts'
 
 /** Takes the jobs that find no copy: they wait until one has started. */
-export class Starter implements Service {
+export class Starter extends Occupied implements Service {
   readonly name: string
   /** Jobs that wait. */
-  inside = 0
   private readonly sim: Simulation
   private readonly copies: Copies
   private readonly start: () => void
@@ -15,6 +15,7 @@ export class Starter implements Service {
 
   /** @param start is called for each job that comes: one may be starting already */
   constructor(sim: Simulation, copies: Copies, start: () => void) {
+    super()
     this.sim = sim
     this.name = copies.name
     this.copies = copies

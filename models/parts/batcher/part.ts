@@ -1,6 +1,7 @@
 import { Batch, type Batched, type Process, type ProcessBody, type Simulation } from '../../../engine/index.ts'
 import { calledBy } from '../../contract/parts/calls.ts'
 import { Job } from '../../contract/parts/job.ts'
+import { Occupied } from '../../contract/parts/occupied.ts'
 import { type PartOptions, readOptions } from '../../contract/parts/options.ts'
 import { definePart, type Wired } from '../../contract/parts/part.ts'
 import { observations } from '../../contract/parts/seen.ts'
@@ -28,10 +29,9 @@ const observe = observations(
 )
 
 /** Collects jobs and sends them on as one. */
-export class Batcher implements Service {
+export class Batcher extends Occupied implements Service {
   readonly name: string
   readonly seen: ReturnType<typeof observe>
-  inside = 0
   private readonly sim: Simulation
   private readonly next: Service
   private readonly batch: Batch<Job>
@@ -39,6 +39,7 @@ export class Batcher implements Service {
   private readonly sent = new WeakMap<Batched<Job>, Process<Outcome>>()
 
   constructor(sim: Simulation, options: PartOptions<typeof parameters> & Wired) {
+    super()
     const { name } = options
     const { size, wait } = readOptions(name, parameters, options)
     if (size === Infinity && wait === Infinity)

@@ -8,6 +8,7 @@ import {
 } from '../../../engine/index.ts'
 import { calledBy } from '../../contract/parts/calls.ts'
 import type { Job } from '../../contract/parts/job.ts'
+import { Occupied } from '../../contract/parts/occupied.ts'
 import { type PartOptions, readOptions } from '../../contract/parts/options.ts'
 import { definePart, type Wired } from '../../contract/parts/part.ts'
 import { poolOf, observations } from '../../contract/parts/seen.ts'
@@ -51,11 +52,10 @@ const observe = observations(
 )
 
 /** Lets only so many calls out at a time: what a slow service holds of its caller has an end. */
-export class Bulkhead implements Service {
+export class Bulkhead extends Occupied implements Service {
   readonly name: string
   readonly seen: ReturnType<typeof observe>
   readonly pool: Resource
-  inside = 0
   private readonly sim: Simulation
   private readonly next: Service
   private readonly size: number
@@ -69,6 +69,7 @@ export class Bulkhead implements Service {
   private readonly full: Failure
 
   constructor(sim: Simulation, options: PartOptions<typeof parameters> & Wired) {
+    super()
     const { name } = options
     const { size, wait, setUp, keeps } = readOptions(name, parameters, options)
     this.name = name

@@ -2,6 +2,7 @@ import type { Counter, ProcessBody, Simulation } from '../../../engine/index.ts'
 import type { Resolved } from '../../contract/model.ts'
 import { calledBy } from '../../contract/parts/calls.ts'
 import { Job } from '../../contract/parts/job.ts'
+import { Occupied } from '../../contract/parts/occupied.ts'
 import { type PartOptions, readOptions } from '../../contract/parts/options.ts'
 import { definePart, type Wired } from '../../contract/parts/part.ts'
 import { poolOf, observations } from '../../contract/parts/seen.ts'
@@ -64,12 +65,11 @@ const observe = observations(
 )
 
 /** Answers what was asked before, and asks the next service for the rest. */
-export class Cache implements Service {
+export class Cache extends Occupied implements Service {
   readonly name: string
   readonly seen: ReturnType<typeof observe>
   readonly contents: Contents
   /** Jobs that wait for the next service. */
-  inside = 0
   private readonly sim: Simulation
   private readonly next: Service
   private readonly timeToLive: number
@@ -80,6 +80,7 @@ export class Cache implements Service {
   private readonly fetches: SharedFetches<Outcome> | undefined
 
   constructor(sim: Simulation, options: PartOptions<typeof parameters> & Wired) {
+    super()
     const { name } = options
     const { size, policy, timeToLive, renews, starts, sharesFetch, hitRatio, writes } = readOptions(
       name,

@@ -2,6 +2,7 @@ import type { ProcessBody, Simulation } from '../../../engine/index.ts'
 import type { Resolved } from '../../contract/model.ts'
 import { calledBy } from '../../contract/parts/calls.ts'
 import type { Job } from '../../contract/parts/job.ts'
+import { Occupied } from '../../contract/parts/occupied.ts'
 import { type PartOptions, readOptions } from '../../contract/parts/options.ts'
 import { definePart, type Wired } from '../../contract/parts/part.ts'
 import { observations } from '../../contract/parts/seen.ts'
@@ -52,15 +53,15 @@ const observe = observations(
 )
 
 /** Lets no call pass for a while when too many have failed. */
-export class CircuitBreaker implements Service {
+export class CircuitBreaker extends Occupied implements Service {
   readonly name: string
   readonly seen: ReturnType<typeof observe>
-  inside = 0
   private readonly next: Service
   private readonly breaker: Breaker
   private readonly open: Failure
 
   constructor(sim: Simulation, options: PartOptions<typeof parameters> & Wired) {
+    super()
     const { name } = options
     const { trips, window, failures, opensFor, probes } = readOptions(name, parameters, options, check)
     this.name = name

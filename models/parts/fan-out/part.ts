@@ -2,6 +2,7 @@ import type { ProcessBody, RandomStream, Simulation } from '../../../engine/inde
 import { type Cancels, cancellations } from '../../contract/parts/attempt.ts'
 import { type Among, among } from '../../contract/parts/among.ts'
 import type { Job } from '../../contract/parts/job.ts'
+import { Occupied } from '../../contract/parts/occupied.ts'
 import { type PartOptions, readOptions } from '../../contract/parts/options.ts'
 import { definePart, type Wired } from '../../contract/parts/part.ts'
 import { observations } from '../../contract/parts/seen.ts'
@@ -45,10 +46,9 @@ const observe = observations(
 )
 
 /** Sends each job to several services at once, and goes on when enough of them have answered. */
-export class FanOut implements Service {
+export class FanOut extends Occupied implements Service {
   readonly name: string
   readonly seen: ReturnType<typeof observe>
-  inside = 0
   private readonly sim: Simulation
   private readonly among: Among
   private readonly width: number
@@ -60,6 +60,7 @@ export class FanOut implements Service {
   private known: readonly Service[] | undefined = undefined
 
   constructor(sim: Simulation, options: PartOptions<typeof parameters> & Wired) {
+    super()
     const { name } = options
     const { width, needs, picks, points, cancels } = readOptions(name, parameters, options)
     if (needs < Infinity && needs > width)

@@ -2,6 +2,7 @@ import type { ProcessBody, RandomStream, Simulation } from '../../../engine/inde
 import { cancellations, type Cancels } from '../../contract/parts/attempt.ts'
 import { type Among, among } from '../../contract/parts/among.ts'
 import type { Job } from '../../contract/parts/job.ts'
+import { Occupied } from '../../contract/parts/occupied.ts'
 import { type PartOptions, readOptions } from '../../contract/parts/options.ts'
 import { definePart, type Wired } from '../../contract/parts/part.ts'
 import { observations } from '../../contract/parts/seen.ts'
@@ -49,10 +50,9 @@ const observe = observations(
 )
 
 /** Asks further servers when the first one takes long, and takes the answer that comes first. */
-export class Hedge implements Service {
+export class Hedge extends Occupied implements Service {
   readonly name: string
   readonly seen: ReturnType<typeof observe>
-  inside = 0
   private readonly sim: Simulation
   private readonly among: Among
   private readonly after: number
@@ -64,6 +64,7 @@ export class Hedge implements Service {
   private lastGood: Service | undefined = undefined
 
   constructor(sim: Simulation, options: PartOptions<typeof parameters> & Wired) {
+    super()
     const { name, calls } = options
     const { after, more, picks, cancels } = readOptions(name, parameters, options)
     this.name = name

@@ -2,6 +2,7 @@ import type { ProcessBody, Simulation } from '../../../engine/index.ts'
 import type { Resolved } from '../../contract/model.ts'
 import { calledBy } from '../../contract/parts/calls.ts'
 import { Job } from '../../contract/parts/job.ts'
+import { Occupied } from '../../contract/parts/occupied.ts'
 import { type PartOptions, readOptions } from '../../contract/parts/options.ts'
 import { definePart, type Wired } from '../../contract/parts/part.ts'
 import { answer, answered, type Failure, failure, type Outcome, type Service } from '../../contract/parts/service.ts'
@@ -45,11 +46,10 @@ interface Told {
 }
 
 /** Accepts jobs at once, and gives them to consumers when these have time. */
-export class Queue implements Service {
+export class Queue extends Occupied implements Service {
   readonly name: string
   readonly seen: QueueSeen
   /** Jobs that are not done yet, those with consumers too. */
-  inside = 0
   readonly hearsFailures: boolean
   readonly hearsLate: boolean
   private readonly sim: Simulation
@@ -64,6 +64,7 @@ export class Queue implements Service {
   private busy = 0
 
   constructor(sim: Simulation, options: PartOptions<typeof parameters> & Wired & Told) {
+    super()
     const { name } = options
     this.p = readOptions(name, parameters, options, check)
     this.hearsFailures = this.p.pause < Infinity

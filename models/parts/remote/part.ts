@@ -1,6 +1,7 @@
 import type { Law, ProcessBody, RandomStream, Simulation } from '../../../engine/index.ts'
 import { calledBy } from '../../contract/parts/calls.ts'
 import type { Job } from '../../contract/parts/job.ts'
+import { Occupied } from '../../contract/parts/occupied.ts'
 import { type PartOptions, readOptions } from '../../contract/parts/options.ts'
 import { definePart, type Wired } from '../../contract/parts/part.ts'
 import { poolOf, observations } from '../../contract/parts/seen.ts'
@@ -43,12 +44,11 @@ const observe = observations(
 )
 
 /** A network between a caller and whom it calls. */
-export class Remote implements Service {
+export class Remote extends Occupied implements Service {
   readonly name: string
   readonly seen: ReturnType<typeof observe>
   readonly there: Way
   readonly back: Way
-  inside = 0
   /** Share of the messages that faults let through. */
   passes = 1
   private readonly sim: Simulation
@@ -60,6 +60,7 @@ export class Remote implements Service {
   private readonly broken: Failure
 
   constructor(sim: Simulation, options: PartOptions<typeof parameters> & Wired) {
+    super()
     const { name } = options
     const { replySize, brokenAfter, ...way } = readOptions(name, parameters, options)
     this.name = name

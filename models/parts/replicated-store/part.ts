@@ -2,6 +2,7 @@ import type { ProcessBody, RandomStream, Simulation } from '../../../engine/inde
 import type { Resolved } from '../../contract/model.ts'
 import { type Among, among } from '../../contract/parts/among.ts'
 import type { Job } from '../../contract/parts/job.ts'
+import { Occupied } from '../../contract/parts/occupied.ts'
 import { type PartOptions, readOptions } from '../../contract/parts/options.ts'
 import { definePart, type Wired } from '../../contract/parts/part.ts'
 import { type Failure, failure, type Outcome, type Service } from '../../contract/parts/service.ts'
@@ -32,10 +33,9 @@ const parameters = {
 }
 
 /** Keeps each key on several nodes, and asks as many of them as make a quorum. */
-export class ReplicatedStore implements Service {
+export class ReplicatedStore extends Occupied implements Service {
   readonly name: string
   readonly seen: StoreSeen
-  inside = 0
   private readonly sim: Simulation
   private readonly among: Among
   private readonly p: Resolved<typeof parameters>
@@ -47,6 +47,7 @@ export class ReplicatedStore implements Service {
   private known: readonly Service[] | undefined = undefined
 
   constructor(sim: Simulation, options: PartOptions<typeof parameters> & Wired) {
+    super()
     const { name } = options
     const p = readOptions(name, parameters, options)
     for (const key of ['reads', 'writes'] as const)

@@ -3,6 +3,7 @@ import type { Resolved } from '../../contract/model.ts'
 import { cancellations } from '../../contract/parts/attempt.ts'
 import { calledBy } from '../../contract/parts/calls.ts'
 import type { Job } from '../../contract/parts/job.ts'
+import { Occupied } from '../../contract/parts/occupied.ts'
 import { type PartOptions, readOptions } from '../../contract/parts/options.ts'
 import { definePart, type Wired } from '../../contract/parts/part.ts'
 import { observations } from '../../contract/parts/seen.ts'
@@ -56,10 +57,9 @@ const observe = observations(
 )
 
 /** Calls again what did not answer well, or in time. */
-export class Retry implements Service {
+export class Retry extends Occupied implements Service {
   readonly name: string
   readonly seen: ReturnType<typeof observe>
-  inside = 0
   readonly sim: Simulation
   readonly next: Service
   readonly p: Resolved<typeof parameters>
@@ -69,6 +69,7 @@ export class Retry implements Service {
   readonly budget: RetryBudget
 
   constructor(sim: Simulation, options: PartOptions<typeof parameters> & Wired) {
+    super()
     const { name } = options
     this.name = name
     this.sim = sim

@@ -9,6 +9,7 @@ import {
 import type { Resolved } from '../../contract/model.ts'
 import { calledBy } from '../../contract/parts/calls.ts'
 import type { Job } from '../../contract/parts/job.ts'
+import { Occupied } from '../../contract/parts/occupied.ts'
 import { type PartOptions, readOptions } from '../../contract/parts/options.ts'
 import { definePart, type Wired } from '../../contract/parts/part.ts'
 import { poolOf, sharedBy } from '../../contract/parts/seen.ts'
@@ -38,7 +39,7 @@ function check({ blocks }: Resolved<typeof parameters>, called?: readonly string
 }
 
 /** Servers and the queue before them; what they call is a part of the service. */
-export class Station implements Service {
+export class Station extends Occupied implements Service {
   readonly name: string
   readonly sim: Simulation
   readonly seen: StationSeen
@@ -47,7 +48,6 @@ export class Station implements Service {
   readonly workers: TimeWeighted | undefined
   /** Makes work longer that begins from now on. */
   slowness = 1
-  inside = 0
   /** Jobs inside at most. */
   readonly room: number
   readonly byPriority: boolean
@@ -67,6 +67,7 @@ export class Station implements Service {
   private isRetired = false
 
   constructor(sim: Simulation, options: PartOptions<typeof parameters> & Wired) {
+    super()
     const { name } = options
     const { servers, work, room, discipline, holds, blocks, crowding } = readOptions(name, parameters, options)
     this.name = name

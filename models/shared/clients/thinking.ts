@@ -86,7 +86,7 @@ class Client implements EndListener<Outcome> {
     const { sim } = all
     const job = new Job(all.number(), sim.now)
     all.asking.describe(job)
-    all.seen.unfinished++
+    all.seen.inside++
     this.askedAt = sim.now
     sim.begin(all.next.call(job), this)
   }
