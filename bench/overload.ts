@@ -8,6 +8,7 @@ import { Balancer, copies, OpenClients, Retry, Station } from '../models/parts/i
 export interface Overload {
   /** Processor time of a request beyond capacity over that of one below it. */
   readonly slowdown: number
+  /** Behind a retry, with or without a time-out, whichever takes more. */
   readonly bytesOfWaiting: number
   /** Of those that still wait though their callers have left. */
   readonly bytesOfOrphaned: number
@@ -20,15 +21,15 @@ interface World {
   waiting(): number
 }
 
-/** Web servers that call a database, which can do 800 requests a second; whoever has no answer after a second leaves. */
-function system(rate: number): World {
+/** Web servers that call a database, which can do 800 requests a second; whoever has no answer in time leaves. */
+function system(rate: number, timeout = '1s'): World {
   const sim = new Simulation({ seed: '1' })
   const database = new Station(sim, { name: 'database', servers: 8, work: 'exponential(10ms)' })
   const make = (name: string): Station =>
     new Station(sim, { name, servers: 4, work: 'exponential(10ms)', calls: database })
   const web = copies('web', 4, make)
   const balancer = new Balancer(sim, { name: 'balancer', policy: 'round-robin', calls: web })
-  const retry = new Retry(sim, { name: 'retry', attempts: 1, timeout: '1s', calls: balancer })
+  const retry = new Retry(sim, { name: 'retry', attempts: 1, timeout, calls: balancer })
   const clients = new OpenClients(sim, { name: 'clients', rate, calls: retry })
   return { sim, clients, waiting: () => web.members.reduce((sum, { servers }) => sum + servers.queueLength, 0) }
 }
@@ -44,28 +45,21 @@ function timeOf(rate: number): number {
 }
 
 /** Bytes for each that waits in a queue which grows. */
-function bytesOf(grow: () => World): number {
+function bytesOf(timeout: string): number {
   setFlagsFromString('--expose-gc')
   const collect = runInNewContext('gc') as () => void
   const used = (): number => {
+    // Typed arrays are freed after a collection, at the latest by the next one.
+    collect()
     collect()
     const { heapUsed, external } = process.memoryUsage()
     return heapUsed + external
   }
-  const { sim, waiting } = grow()
+  const { sim, waiting } = system(10_000, timeout)
   sim.run(1)
   const [bytes, requests] = [used(), waiting()]
   sim.run(21)
   return (used() - bytes) / (waiting() - requests)
-}
-
-/** A station without time-outs: everybody waits for the answer. */
-function patient(): World {
-  const sim = new Simulation({ seed: '1' })
-  const database = new Station(sim, { name: 'database', work: '10ms' })
-  const web = new Station(sim, { name: 'web', work: '10ms', calls: database })
-  const clients = new OpenClients(sim, { name: 'clients', rate: 10_000, calls: web })
-  return { sim, clients, waiting: () => web.servers.queueLength }
 }
 
 /** @param rounds in each of which a system runs below capacity, then beyond it */
@@ -79,8 +73,8 @@ export function measureOverload(rounds: number): Overload {
   }
   return {
     slowdown: median(ratios),
-    bytesOfWaiting: bytesOf(patient),
+    bytesOfWaiting: Math.max(bytesOf('unlimited'), bytesOf('1min')),
     // Of the last second the callers are still there, which the growth before and after has in common.
-    bytesOfOrphaned: bytesOf(() => system(10_000)),
+    bytesOfOrphaned: bytesOf('1s'),
   }
 }

@@ -13,9 +13,6 @@ export interface Begun<T> {
   readonly value: unknown
   /** Gives it up; its listener is told of undefined. */
   cancel(): void
-  /**
-   * Is told that its listener has no use for it any more but to count its end: one who waits may be kept in fewer bytes from then on.
-   * @returns whether it has let go of its listener, which then hears nothing more
-   */
-  orphan?(): boolean
+  /** Is told that its listener has no use for it any more but to count its end: one who waits may be kept in fewer bytes from then on. */
+  orphan?(): void
 }

@@ -1,6 +1,7 @@
 import { beta } from './beta-law.ts'
 import { empirical } from './empirical.ts'
 import { type Law, makeLaw } from './law.ts'
+import { lognormalAt, sigmaOf } from './lognormal.ts'
 import { math } from './math.ts'
 import { trace } from './trace.ts'
 import { zipf } from './zipf-law.ts'
@@ -65,11 +66,24 @@ function normal(mean: number, sd: number): Law {
  */
 function lognormal(mean: number, cv: number): Law {
   const valid = positive(mean) && cv >= 0 && finite(cv)
-  return makeLaw('lognormal', { mean, cv }, valid, 'a finite mean > 0 and a finite cv >= 0', {
+  const law = makeLaw('lognormal', { mean, cv }, valid, 'a finite mean > 0 and a finite cv >= 0', {
     mean,
     variance: mean * cv * (mean * cv),
     sample: (stream) => stream.lognormal(mean, cv),
   })
+  const sigma = sigmaOf(cv)
+  inversions.set(law, (uniform) => lognormalAt(mean, sigma, uniform))
+  return law
+}
+
+const inversions = new WeakMap<Law, (uniform: number) => number>()
+
+/**
+ * Kernel side: what turns the `uniform01` of a stream into the variate that `sample` would have drawn, for who may never need it. Undefined
+ * unless that is the larger part of the cost.
+ */
+export function inversionOf(law: Law): ((uniform: number) => number) | undefined {
+  return inversions.get(law)
 }
 
 /** Gamma; mean shape scale, variance shape scale^2. @throws RangeError unless both are finite and > 0. */

@@ -5,8 +5,8 @@ import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
 import alea from 'seedrandom/lib/alea.js'
 import { exp, ln } from './elementary.ts'
 import { gammaVariate } from './gamma.ts'
+import { lognormalAt, normalAt, sigmaOf } from './lognormal.ts'
 import { math } from './math.ts'
-import { normalQuantile } from './normal-quantile.ts'
 import { poissonVariate } from './poisson.ts'
 import { ZipfSampler } from './zipf.ts'
 
@@ -123,7 +123,7 @@ export class RandomStream {
     if (!(mean - mean === 0 && sd >= 0 && sd < Infinity && typeof mean === 'number')) {
       this.reject(`normal(mean = ${shown(mean)}, sd = ${shown(sd)})`, 'a finite mean and a finite sd >= 0')
     }
-    return mean + sd * this.standardNormal()
+    return mean + sd * normalAt(this.uniform01())
   }
 
   /**
@@ -138,10 +138,9 @@ export class RandomStream {
     // A model draws with one cv again and again: its logarithm is worth remembering.
     if (cv !== this.lognormalCv) {
       this.lognormalCv = cv
-      this.lognormalSigma = Math.sqrt(math.log1p(cv * cv))
+      this.lognormalSigma = sigmaOf(cv)
     }
-    const sigma = this.lognormalSigma
-    return mean * exp(sigma * (this.standardNormal() - sigma / 2))
+    return lognormalAt(mean, this.lognormalSigma, this.uniform01())
   }
 
   /**
@@ -302,12 +301,6 @@ export class RandomStream {
       const index = Math.floor((this.uniform01() * 9007199254740992) / cell)
       if (index < count) return index
     }
-  }
-
-  private standardNormal(): number {
-    const u = this.uniform01()
-    // u = 0 would give -Infinity: it stands for the cell [0, 2^-53), represented by its middle.
-    return normalQuantile(u === 0 ? 5.551115123125783e-17 : u)
   }
 
   private reject(call: string, expected: string): never {

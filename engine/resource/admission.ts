@@ -6,7 +6,7 @@ import type { TimeWeighted } from '../monitor/time-weighted.ts'
 import type { Simulation } from '../simulation.ts'
 import { Order } from '../time/order.ts'
 import type { ClosingReport } from './closing-report.ts'
-import type { Shelf } from './disciplines/fifo.ts'
+import type { Fifo, Shelf } from './disciplines/fifo.ts'
 import { Fleet } from './fleet.ts'
 import { QueueLimits } from './queue-limits.ts'
 import { requestQueue, type RequestQueue } from './request-queue.ts'
@@ -162,6 +162,13 @@ export abstract class Admission implements Servers {
 
   shelve(shelf: Shelf<Request>): void {
     this.waiting.shelve?.(shelf)
+  }
+
+  /** Kernel side: counts one more in a plain line, who is about to be put on its shelf. @returns false where nobody can come that way */
+  joinShelf(): boolean {
+    if (!this.plain || !(this.waiting as Fifo<Request>).joinShelf()) return false
+    this.statistics?.queue.set(this.waiting.length)
+    return true
   }
 
   abandon(request: Request): void {

@@ -70,14 +70,25 @@ export function reportUsers(report: ClosingReport, resource: string, users: Iter
   }
 }
 
-/** Adds the statistic of waits if somebody still waits. @param now the end of the run, seconds */
-export function reportWaits(report: ClosingReport, wait: Tally, waits: Iterable<Waits>, now: number): void {
-  let waiting = 0
+/**
+ * Adds the statistic of waits if somebody still waits.
+ * @param now the end of the run, seconds
+ * @param count how many wait, where `waits` are only the earliest of them
+ */
+export function reportWaits(
+  report: ClosingReport,
+  wait: Tally,
+  waits: Iterable<Waits>,
+  now: number,
+  count?: number,
+): void {
+  let listed = 0
   let first = now
   for (const { since } of waits) {
-    waiting++
+    listed++
     if (since < first) first = since
   }
+  const waiting = count ?? listed
   if (waiting > 0) report.censored.push({ statistic: wait.name, waiting, observed: wait.count, longest: now - first })
 }
 

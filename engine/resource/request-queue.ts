@@ -24,6 +24,8 @@ export interface RequestQueue extends Iterable<Request> {
   leave(request: Request, served: boolean): void
   /** Has those kept on a shelf of whom it needs no more; for who keeps a line. */
   shelve?(shelf: Shelf<Request>): void
+  /** Some of them, among whom is who has waited longest; for who keeps a line. */
+  earliest?(): Iterable<Request>
   /** Gives one another priority, whether it waits here or not; for who keeps an order by it. */
   rank?(request: Request, priority: number): void
 }

@@ -134,7 +134,8 @@ export class Resource extends Admission {
   /** Kernel side of `sim.inspect`. */
   inspect(report: ClosingReport, ended: boolean): void {
     reportUsers(report, this.name, this.users, ended)
-    if (this.observes) reportWaits(report, this.wait, this.waiting, this.sim.now)
+    const { waiting } = this
+    if (this.observes) reportWaits(report, this.wait, waiting.earliest?.() ?? waiting, this.sim.now, waiting.length)
   }
 
   private checkRequest<O extends AcquireOptions>(method: string, options: O, known: OptionNames<O>): void {

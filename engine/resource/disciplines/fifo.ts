@@ -33,6 +33,13 @@ export class Fifo<Item extends Linked> implements Iterable<Item> {
     else this.link(item)
   }
 
+  /** Counts one who goes straight to the shelf. @returns false where others stand behind that */
+  joinShelf(): boolean {
+    if (this.head !== undefined) return false
+    this.length++
+    return true
+  }
+
   protected link(item: Item): void {
     item.previous = this.tail
     item.following = undefined
@@ -83,9 +90,19 @@ export class Fifo<Item extends Linked> implements Iterable<Item> {
   }
 
   /** In order of arrival, but for who was put ahead. */
-  *[Symbol.iterator](): Generator<Item, void, undefined> {
+  [Symbol.iterator](): Generator<Item, void, undefined> {
+    return this.around(this.shelf ?? [])
+  }
+
+  /** Those among whom is who has waited longest: of the millions on a shelf that is the first. */
+  earliest(): Iterable<Item> {
+    const [first] = this.shelf ?? []
+    return this.around(first === undefined ? [] : [first])
+  }
+
+  private *around(shelved: Iterable<Item>): Generator<Item, void, undefined> {
     if (this.foremost !== undefined) yield this.foremost
-    if (this.shelf !== undefined) yield* this.shelf
+    yield* shelved
     let item = this.head
     while (item !== undefined) {
       // Read first: the consumer may take the item out.

@@ -1,8 +1,6 @@
-import { type Action, type Begun, type EndListener, Order, type Simulation } from '../../../engine/index.ts'
+import type { Begun, EndListener, Simulation } from '../../../engine/index.ts'
 import { Job } from './job.ts'
 import type { Outcome, Service } from './service.ts'
-
-type Arrival = Exclude<Action, () => void>
 
 /** What becomes of the work for a caller who has given up: all goes on, what waits for a server is dropped, or all is. */
 export const cancellations = ['nothing', 'queued', 'all'] as const
@@ -15,8 +13,8 @@ export type Cancels = (typeof cancellations)[number]
 export abstract class LeavableCall extends Job implements EndListener<Outcome> {
   protected readonly sim: Simulation
   readonly onLate: () => void
-  /** Undefined, too, once that has let go of this call. */
-  private work: Begun<Outcome> | undefined = undefined
+  /** What has been begun for it. */
+  work: Begun<Outcome> | undefined = undefined
 
   /** @param onLate called when it ends well after its caller has left: that work was for nobody */
   constructor(sim: Simulation, job: Job, attempt: number, onLate: () => void) {
@@ -53,20 +51,8 @@ export abstract class LeavableCall extends Job implements EndListener<Outcome> {
       this.work!.cancel()
     } else {
       this.dropped = cancels === 'queued'
-      if (this.waits && this.work!.orphan?.() === true) this.work = undefined
+      if (this.waits) this.work!.orphan?.()
     }
-  }
-
-  /** Whether nobody else knows it any more: it can stand for another call. */
-  get isForgotten(): boolean {
-    return this.isOver && this.work === undefined
-  }
-
-  /** Stands for another call of the same caller, for the same job. */
-  protected renew(job: Job, attempt: number): void {
-    this.describeAs(job)
-    this.attempt = attempt
-    this.waits = this.dropped = this.isOver = false
   }
 
   /** Whether nothing is of interest of it any more but that it ends well. */
@@ -87,79 +73,5 @@ export class OrphanedCall extends Job implements EndListener<Outcome> {
 
   ended(outcome: Outcome): void {
     if (outcome === undefined) this.onLate()
-  }
-}
-
-/** Who makes calls with a limit of time. */
-export interface Caller {
-  /** What it is told when the time is over. */
-  readonly late: Outcome
-  /** What becomes of the work then. */
-  readonly cancels: Cancels
-  /** How a call has ended, in a later event of the instant. */
-  answered(outcome: Outcome): void
-}
-
-/** A call with a limit of time. When that is over its caller goes on. */
-export class Attempt extends LeavableCall implements Arrival {
-  /** Undefined when it has gone. */
-  private caller: Caller | undefined
-  /** Slot of the end of its time, -1 without one: a handle would take as much as an object. */
-  private limit = -1
-  private outcome: Outcome = undefined
-
-  /** @param attempt which one it is of its caller, from 1 */
-  constructor(sim: Simulation, job: Job, attempt: number, onLate: () => void, caller: Caller) {
-    super(sim, job, attempt, onLate)
-    this.caller = caller
-  }
-
-  /** Stands for the next call of its caller, once it is forgotten. */
-  again(job: Job, attempt: number, caller: Caller): this {
-    this.renew(job, attempt)
-    this.caller = caller
-    return this
-  }
-
-  /** @param deadline until when its caller waits, from `sim.deadline` */
-  begin(service: Service, deadline: number): void {
-    this.send(service)
-    if (deadline < Infinity) this.limit = this.sim.scheduler.insertAt(deadline, this, Order.late)
-  }
-
-  /** Its time is over, or its caller is told of the end. */
-  arrive(): void {
-    const { caller } = this
-    if (caller === undefined) return
-    if (this.isOver) {
-      this.caller = undefined
-      caller.answered(this.outcome)
-      return
-    }
-    this.limit = -1
-    super.leave(caller.cancels)
-    this.tell(caller.late)
-  }
-
-  /** Its caller goes away, whatever has been heard. */
-  quit(): void {
-    this.caller = undefined
-    this.endLimit()
-    this.leave('all')
-  }
-
-  protected answer(outcome: Outcome): void {
-    this.endLimit()
-    this.tell(outcome)
-  }
-
-  private tell(outcome: Outcome): void {
-    this.outcome = outcome
-    this.sim.scheduler.insertNow(this)
-  }
-
-  private endLimit(): void {
-    if (this.limit >= 0) this.sim.scheduler.events.cancelSlot(this.limit)
-    this.limit = -1
   }
 }

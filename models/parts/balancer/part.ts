@@ -7,6 +7,7 @@ import { type PartOptions, readOptions } from '../../contract/parts/options.ts'
 import { definePart, type Wired } from '../../contract/parts/part.ts'
 import { sharedBy } from '../../contract/parts/seen.ts'
 import { answer, failure, type Outcome, type Service } from '../../contract/parts/service.ts'
+import type { Parks } from '../../contract/parts/timed-caller.ts'
 import { weights } from '../../contract/weights.ts'
 import { choice, count } from '../../definition.ts'
 import { type Choose, policies, type Policy, policyNames } from './policies.ts'
@@ -96,6 +97,13 @@ export class Balancer implements Service {
     return this.pick(job).call(job)
   }
 
+  /** See `Parks`. Faults and observers stand before `call`, and a subclass may choose by the attempt: these see each call. */
+  routeCall(job: Job): Parks {
+    if (this.call !== ownCall || this.pick !== ownPick) return this
+    const chosen: Parks = this.pick(job)
+    return chosen.routeCall?.(job) ?? chosen
+  }
+
   private meet(members: readonly Service[]): void {
     this.known = members
     const all = members.map((service, i) => ({ service, weight: this.weights[i % this.weights.length]! }))
@@ -104,6 +112,8 @@ export class Balancer implements Service {
     this.choose = all.length === 0 ? () => standIn : this.policy(good.length === 0 ? all : good)
   }
 }
+
+const { call: ownCall, pick: ownPick } = Balancer.prototype
 
 /** Who is called how often does not depend on what they do under some of the policies. */
 function sharesOf(policy: (typeof policyNames)[number], weights: readonly number[]): Flow {

@@ -1,6 +1,6 @@
 import type { ProcessBody, Simulation } from '../../../engine/index.ts'
 import type { Resolved } from '../../contract/model.ts'
-import { cancellations } from '../../contract/parts/attempt.ts'
+import { cancellations, type Cancels } from '../../contract/parts/attempt.ts'
 import { calledBy } from '../../contract/parts/calls.ts'
 import type { Job } from '../../contract/parts/job.ts'
 import { Occupied } from '../../contract/parts/occupied.ts'
@@ -66,6 +66,8 @@ export class Retry extends Occupied implements Service {
   readonly pause: (who: BackingOff) => number
   /** What a caller has instead of an answer that comes too late. */
   readonly late: Failure
+  readonly cancels: Cancels
+  readonly onLate: () => void
   readonly budget: RetryBudget
 
   constructor(sim: Simulation, options: PartOptions<typeof parameters> & Wired) {
@@ -78,7 +80,9 @@ export class Retry extends Occupied implements Service {
     this.pause = backoffLaw(sim.stream(`${name}.backoff`), this.p)
     this.budget = new RetryBudget(this.p.budget, savings)
     this.late = failure(name, 'timed-out')
+    this.cancels = this.p.cancels
     this.seen = observe(sim, name)
+    this.onLate = this.seen.onLate
   }
 
   call(job: Job): ProcessBody<Outcome> {

@@ -1,4 +1,5 @@
 import {
+  inversionOf,
   type Law,
   type ProcessBody,
   type RandomStream,
@@ -14,6 +15,7 @@ import { type PartOptions, readOptions } from '../../contract/parts/options.ts'
 import { definePart, type Wired } from '../../contract/parts/part.ts'
 import { poolOf, sharedBy } from '../../contract/parts/seen.ts'
 import { type Failure, failure, type Outcome, type Service } from '../../contract/parts/service.ts'
+import type { Parking, TimedCaller } from '../../contract/parts/timed-caller.ts'
 import { amount, boolean, choice, count, durations } from '../../definition.ts'
 import { Blocked } from './blocked.ts'
 import { VisitShelf } from './shelf.ts'
@@ -31,6 +33,9 @@ const parameters = {
   ),
   crowding: amount(0, '1', 'Share by which work is longer for every other job inside when it begins.'),
 }
+
+/** Behind so many a call is parked: in a shorter queue most are served in time, and need their objects after all. */
+const longQueue = 32
 
 /** @param called kinds of the parts that it calls, where these are known beforehand */
 function check({ blocks }: Resolved<typeof parameters>, called?: readonly string[]): string | undefined {
@@ -54,6 +59,7 @@ export class Station extends Occupied implements Service {
   /** What one more is told. */
   readonly full: Failure
   private readonly work: Law
+  private readonly inversion: ((uniform: number) => number) | undefined
   private readonly stream: RandomStream
   private readonly crowding: number
   readonly holds: boolean
@@ -73,6 +79,7 @@ export class Station extends Occupied implements Service {
     this.name = name
     this.sim = sim
     this.work = work
+    this.inversion = this.draw === ownDraw ? inversionOf(work) : undefined
     this.stream = sim.stream(`${poolOf(name)}.work`)
     this.room = room
     this.crowding = crowding
@@ -106,9 +113,28 @@ export class Station extends Occupied implements Service {
     return Visit.of(this, job).wait
   }
 
+  /** See `Parks`. Faults and observers stand before `call`, and have to see each one. */
+  parkCall(caller: TimedCaller): Parking | undefined {
+    const isPlain = this.call === ownCall && this.blocker === undefined && this.blocked === undefined
+    if (!isPlain || this.shelf.length < longQueue || this.inside >= this.room) return undefined
+    if (!this.servers.joinShelf()) return undefined
+    this.inside++
+    return this.shelf.park(caller)
+  }
+
   /** Seconds of work for one who comes now. */
   draw(): number {
     return this.work.sample(this.stream)
+  }
+
+  /** The same, or no more than the uniform that it is made of: under overload most are never served. */
+  drawLazily(): number {
+    return this.inversion === undefined ? this.draw() : this.stream.uniform01()
+  }
+
+  /** Seconds of work that begins now. @param drawn by `drawLazily` */
+  workOf(drawn: number): number {
+    return (this.inversion === undefined ? drawn : this.inversion(drawn)) * this.hindrance
   }
 
   /** How many times as long work takes that begins now. */
@@ -144,6 +170,9 @@ export class Station extends Occupied implements Service {
     }
   }
 }
+
+/** A subclass may have others. */
+const { call: ownCall, draw: ownDraw } = Station.prototype
 
 export default definePart({
   name: 'station',

@@ -1,9 +1,12 @@
-import { LeavableCall, OrphanedCall } from '../../contract/parts/attempt.ts'
+import { OrphanedCall } from '../../contract/parts/attempt.ts'
 import type { Job } from '../../contract/parts/job.ts'
+import { type Parking, TimedCaller } from '../../contract/parts/timed-caller.ts'
 
 /** Visits that are kept together at most, so that a queue of millions is never copied, and at first, so that a short one takes little. */
 const most = 1024
 const few = 64
+/** Callers that are fetched from memory together. */
+const ahead = 16
 
 /** What is kept of each visit as a number. They lie side by side, since they are written and read together. */
 const ENTERED = 0
@@ -40,24 +43,25 @@ class Column<T> {
   }
 }
 
-/** A visit, as it is kept. */
-interface Visited {
-  readonly entered: number
-  readonly work: number
-  readonly job: Job
+/** Who makes visits again from their records. */
+interface Keeper<Place> {
+  takeOut(records: Records<Place>, index: number): void
 }
 
 /** Up to so many visits: when each came, what it brings, and who waits for it or, once nobody does, what its job asked for. */
-export class Records<Place> {
+export class Records<Place> implements Parking {
   /** Those in [first, last) are still here, but for some that were given up. */
   first = 0
   last = 0
+  private readonly keeper: Keeper<Place>
   private readonly size: number
   /** Outside the heap: the garbage collector neither copies nor reads them. */
   private readonly numbers: Float64Array
   private places: (Place | undefined)[] = []
   /** How many of the places are taken. */
   private waitedFor = 0
+  /** What was read ahead: kept, or the compiler would drop the reads. */
+  protected readAhead = 0
   private readonly key: Column<number>
   private readonly kind: Column<string>
   private readonly bytes: Column<number>
@@ -67,8 +71,9 @@ export class Records<Place> {
   private readonly onLate: Column<() => void>
 
   /** @param before what has been filled before it: the longer the queue, the more are kept together */
-  constructor(before?: Records<Place>) {
+  constructor(keeper: Keeper<Place>, before?: Records<Place>) {
     const size = before === undefined ? few : Math.min(most, 2 * before.size)
+    this.keeper = keeper
     this.size = size
     this.numbers = new Float64Array(NUMBERS * size)
     this.key = new Column(size)
@@ -84,7 +89,11 @@ export class Records<Place> {
     return this.last === this.size
   }
 
-  push({ entered, work, job }: Visited, place: Place | undefined): void {
+  get newest(): number {
+    return this.last - 1
+  }
+
+  push(entered: number, work: number, place: Place | undefined): void {
     const index = this.last++
     this.numbers[index * NUMBERS + ENTERED] = entered
     this.numbers[index * NUMBERS + WORK] = work
@@ -94,21 +103,32 @@ export class Records<Place> {
       this.places[index] = place
       this.waitedFor++
     }
-    if (job instanceof LeavableCall) this.describe(index, job)
   }
 
-  /** Notes at once what will be needed if its caller leaves: then it would have to be fetched from memory. */
-  private describe(index: number, job: LeavableCall): void {
+  /** Notes what is needed to make the job of a visit again, when its caller has left. */
+  describe(index: number, job: Job, attempt: number, onLate: () => void): void {
     this.numbers[index * NUMBERS + NUMBER] = job.number
     this.numbers[index * NUMBERS + ENTERED_AT] = job.enteredAt
-    this.numbers[index * NUMBERS + ATTEMPT] = job.attempt
+    this.numbers[index * NUMBERS + ATTEMPT] = attempt
     this.key.set(index, job.key)
     this.kind.set(index, job.kind)
     this.bytes.set(index, job.size)
     this.priority.set(index, job.priority)
     this.write.set(index, job.write)
     this.deadline.set(index, job.deadline)
-    this.onLate.set(index, job.onLate)
+    this.onLate.set(index, onLate)
+  }
+
+  orphan(index: number, caller: TimedCaller): void {
+    // Time-outs come in the order of the queue, so that those of the next callers are near.
+    if (index % ahead === 0) {
+      const end = Math.min(index + 1 + ahead, this.last)
+      let sum = TimedCaller.readAhead(this.places, index + 1, end)
+      for (let i = index + 1; i < end; i++) sum += this.enteredOf(i)
+      this.readAhead = sum
+    }
+    this.describe(index, caller.job, caller.attempts, caller.host.onLate)
+    this.leave(index)
   }
 
   /** Nobody waits for it any more. @returns who did */
@@ -121,7 +141,8 @@ export class Records<Place> {
   }
 
   /** It is given up. */
-  remove(index: number): void {
+  takeOut(index: number): void {
+    this.keeper.takeOut(this, index)
     this.numbers[index * NUMBERS + ENTERED] = NaN
   }
 
@@ -134,12 +155,12 @@ export class Records<Place> {
     return this.numbers[index * NUMBERS + ENTERED]!
   }
 
-  /** Seconds, as drawn. */
+  /** As the station has drawn it. */
   workOf(index: number): number {
     return this.numbers[index * NUMBERS + WORK]!
   }
 
-  jobOf(index: number): OrphanedCall {
+  orphanAt(index: number): OrphanedCall {
     const { numbers } = this
     const from = index * NUMBERS
     const job = new OrphanedCall(numbers[from + NUMBER]!, numbers[from + ENTERED_AT]!, this.onLate.at(index))
@@ -150,7 +171,6 @@ export class Records<Place> {
     job.priority = this.priority.at(index)
     job.write = this.write.at(index)
     job.deadline = this.deadline.at(index)
-    job.waits = true
     return job
   }
 

@@ -1,7 +1,10 @@
+import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { Simulation } from '../../../engine/index.ts'
 import { Job } from '../../contract/parts/job.ts'
-import type { Service } from '../../contract/parts/service.ts'
+import { answered, type Service } from '../../contract/parts/service.ts'
+import { Balancer } from '../balancer/part.ts'
+import { OpenClients } from '../open-clients/part.ts'
 import { Retry } from '../retry/part.ts'
 import { Station } from './part.ts'
 
@@ -42,4 +45,66 @@ it('tells of those who still wait at the end', () => {
   for (const time of [0, 1, 2, 3]) sim.schedule(time, () => sim.begin(retry.call(new Job(time, time)), undefined))
   sim.run(50)
   expect(sim.inspect().censored).toEqual([{ statistic: 'station.wait', waiting: 3, observed: 1, longest: 49 }])
+})
+
+const settings = fc.record({
+  attempts: fc.constantFrom(1, 3),
+  timeout: fc.constantFrom(0.3, 1),
+  deadline: fc.constantFrom(Infinity, 1.5),
+  cancels: fc.constantFrom('nothing', 'queued', 'all'),
+  room: fc.constantFrom(Infinity, 80),
+  /** Of an outer caller, who cancels all. */
+  patience: fc.constantFrom(Infinity, 0.7),
+})
+
+type Setting = typeof settings extends fc.Arbitrary<infer T> ? T : never
+
+/** A run of two overloaded stations, and all that the jobs have asked for. @param plainly has each call made as an object */
+function overloaded({ room, patience, ...retrying }: Setting, plainly: boolean): { parked: number; run: unknown } {
+  const sim = new Simulation({ seed: 'parked', fingerprint: true })
+  const jobs: unknown[] = []
+  const log: Service = {
+    name: 'log',
+    inside: 0,
+    call({ number, enteredAt, key, attempt, isOver }) {
+      jobs.push([sim.now, number, enteredAt, key, attempt, isOver])
+      return answered
+    },
+  }
+  let parked = 0
+  const stations = ['one', 'two'].map((name) => {
+    const station = new Station(sim, { name, room, work: 'lognormal(15ms, 1)', calls: log })
+    const { call, shelf } = station
+    const { park } = shelf
+    shelf.park = (caller) => (parked++, park.call(shelf, caller))
+    if (plainly) station.call = (job) => call.call(station, job)
+    return station
+  })
+  const balancer = new Balancer(sim, { name: 'balancer', policy: 'round-robin', calls: stations })
+  const retry = new Retry(sim, { name: 'retry', ...retrying, calls: balancer })
+  const outer = new Retry(sim, { name: 'outer', attempts: 1, timeout: patience, cancels: 'all', calls: retry })
+  const clients = new OpenClients(sim, { name: 'clients', rate: 400, keys: 'uniform(0, 9)', calls: outer })
+  sim.run(4)
+  const seen = [clients.seen.success, retry.seen.wasted, retry.inside, stations[0]!.seen.queueLength]
+  return { parked, run: { fingerprint: sim.fingerprint, jobs, seen, censored: sim.inspect().censored } }
+}
+
+it('makes the same run whether calls are parked in a long queue or made as objects', () => {
+  const same = (setting: Setting): void => {
+    const [parking, plain] = [overloaded(setting, false), overloaded(setting, true)]
+    expect([parking.parked > 100, plain.parked]).toEqual([true, 0])
+    expect(parking.run).toEqual(plain.run)
+  }
+  fc.assert(fc.property(settings, same), { seed: 1, numRuns: 25 })
+})
+
+it('works as long as its law says, though it looks at what it has drawn only when the work begins', () => {
+  const sim = new Simulation({ seed: 'lazy' })
+  const station = new Station(sim, { name: 'station', work: 'lognormal(1s, 2)' })
+  const ends: number[] = []
+  for (let i = 0; i < 3; i++) sim.begin(station.call(new Job(i, 0)), { ended: () => ends.push(sim.now) })
+  sim.run()
+  const stream = new Simulation({ seed: 'lazy' }).stream('station.work')
+  let sum = 0
+  expect(ends).toEqual([0, 1, 2].map(() => (sum += stream.lognormal(1, 2))))
 })

@@ -2,37 +2,27 @@ import type { Begun, EndListener, Shelf } from '../../../engine/index.ts'
 import { LeavableCall } from '../../contract/parts/attempt.ts'
 import { Job } from '../../contract/parts/job.ts'
 import type { Outcome } from '../../contract/parts/service.ts'
+import type { Parking, TimedCaller } from '../../contract/parts/timed-caller.ts'
 import { Records } from './records.ts'
 import { type Host, Visit } from './visit.ts'
 
-/** So many places are kept for others at most. */
-const mostSpares = 256
+/** Who waits for a visit on the shelf. */
+type Waiting = Place | TimedCaller
 
 /** A visit that waits: what its caller holds of it. When its turn comes it is made again. */
-export class Place implements Begun<Outcome> {
-  job: Job
-  private readonly shelf: VisitShelf
-  private records: Records<Place>
-  private index: number
+class Place implements Begun<Outcome> {
+  private readonly job: Job
+  private readonly records: Records<Waiting>
+  private readonly index: number
   private hears: EndListener<Outcome> | undefined
   /** Once it has been taken off the shelf. */
   private visit: Visit | undefined = undefined
 
-  constructor(shelf: VisitShelf, { job, listener }: Visit, records: Records<Place>, index: number) {
-    this.shelf = shelf
+  constructor({ job, listener }: Visit, records: Records<Waiting>, index: number) {
     this.job = job
     this.hears = listener
     this.records = records
     this.index = index
-  }
-
-  /** Stands for another visit, once nobody knows it any more. */
-  standFor({ job, listener }: Visit, records: Records<Place>, index: number): this {
-    this.job = job
-    this.hears = listener
-    this.records = records
-    this.index = index
-    return this
   }
 
   get listener(): EndListener<Outcome> | undefined {
@@ -53,24 +43,20 @@ export class Place implements Begun<Outcome> {
   }
 
   cancel(): void {
-    const visit = this.visit ?? this.shelf.takeOut(this.records, this.index)
-    visit.cancel()
+    if (this.visit === undefined) this.records.takeOut(this.index)
+    this.visit!.cancel()
   }
 
-  orphan(): boolean {
+  orphan(): void {
     const { job } = this
-    if (this.visit !== undefined || !(job instanceof LeavableCall && job.isOrphaned && this.hears === job)) return false
-    this.records.leave(this.index)
-    this.shelf.spare(this)
-    return true
+    if (this.visit === undefined && job instanceof LeavableCall && job.isOrphaned && this.hears === job)
+      this.records.leave(this.index)
   }
 
   /** Its turn has come, or it is given up. */
-  restore(station: Host, entered: number, work: number): Visit {
-    const visit = Visit.of(station, this.job)
-    visit.restore(entered, work, this.hears)
-    this.visit = visit
-    return visit
+  restore(station: Host): Visit {
+    this.visit = Visit.of(station, this.job).restore(this.hears)
+    return this.visit
   }
 }
 
@@ -81,9 +67,7 @@ export class Place implements Begun<Outcome> {
 export class VisitShelf implements Shelf<Visit> {
   length = 0
   private readonly station: Host
-  private readonly all: Records<Place>[] = []
-  /** Places that may stand for others: in an overload one comes free for each that is taken. */
-  private readonly spares: Place[] = []
+  private readonly all: Records<Waiting>[] = []
 
   constructor(station: Host) {
     this.station = station
@@ -93,25 +77,24 @@ export class VisitShelf implements Shelf<Visit> {
     // A process that waits for it knows the visit itself.
     if (visit.waiter !== visit) return false
     const records = this.room()
-    const place =
-      this.spares.pop()?.standFor(visit, records, records.last) ?? new Place(this, visit, records, records.last)
-    records.push(visit, place)
-    visit.keptAs = place
-    this.length++
+    visit.keptAs = new Place(visit, records, records.last)
+    this.add(records, visit, visit.keptAs as Place)
     return true
   }
 
-  /** Nobody knows a place any more. */
-  spare(place: Place): void {
-    if (this.spares.length < mostSpares) this.spares.push(place)
+  /** Takes in a call for which no visit is made before its turn comes. */
+  park(caller: TimedCaller): Parking {
+    const { station } = this
+    const records = this.room()
+    records.push(station.sim.now, station.drawLazily(), caller)
+    this.length++
+    return records
   }
 
   put(visit: Visit): boolean {
     const { job } = visit
     if (!(job instanceof LeavableCall && job.isOrphaned && visit.listener === job)) return false
-    const records = this.room()
-    records.push(visit, undefined)
-    this.length++
+    this.add(this.room(), visit, undefined)
     return true
   }
 
@@ -139,11 +122,9 @@ export class VisitShelf implements Shelf<Visit> {
   }
 
   /** Takes one out that is given up. */
-  takeOut(records: Records<Place>, index: number): Visit {
+  takeOut(records: Records<Waiting>, index: number): void {
     const visit = this.take(records, index)
-    records.remove(index)
     visit.previous = visit
-    return visit
   }
 
   /** One visit that stands for each in turn: they differ in when they came, and reports of who waits look at nothing else. */
@@ -158,18 +139,35 @@ export class VisitShelf implements Shelf<Visit> {
     }
   }
 
-  private room(): Records<Place> {
-    let last = this.all.at(-1)
-    if (last === undefined || last.isFull) this.all.push((last = new Records(last)))
+  private add(records: Records<Waiting>, { entered, work, job }: Visit, place: Place | undefined): void {
+    records.push(entered, work, place)
+    // Noted at once for when its caller leaves: then it would have to be fetched from memory.
+    if (job instanceof LeavableCall) records.describe(records.newest, job, job.attempt, job.onLate)
+    this.length++
+  }
+
+  private room(): Records<Waiting> {
+    let last = this.all[this.all.length - 1]
+    if (last === undefined || last.isFull) this.all.push((last = new Records(this, last)))
     return last
   }
 
-  private take(records: Records<Place>, index: number): Visit {
+  private take(records: Records<Waiting>, index: number): Visit {
     this.length--
-    const [entered, work] = [records.enteredOf(index), records.workOf(index)]
-    const place = records.leave(index)
-    if (place !== undefined) return place.restore(this.station, entered, work)
-    const job = records.jobOf(index)
-    return Visit.of(this.station, job).restoreOrphan(entered, work, job)
+    const waiting = records.leave(index)
+    const visit = waiting instanceof Place ? waiting.restore(this.station) : this.remake(records, index, waiting)
+    visit.since = visit.entered = records.enteredOf(index)
+    visit.work = records.workOf(index)
+    return visit
+  }
+
+  /** Makes the job anew, and a visit for it. @param caller undefined where it has left */
+  private remake(records: Records<Waiting>, index: number, caller: TimedCaller | undefined): Visit {
+    const job = caller?.unpark() ?? records.orphanAt(index)
+    job.waits = true
+    const visit = Visit.of(this.station, job).restore(job)
+    if (job instanceof LeavableCall) job.work = visit
+    else visit.isOrphan = true
+    return visit
   }
 }

@@ -8,7 +8,6 @@ import {
   type TimeWeighted,
   type Waiter,
 } from '../../../engine/index.ts'
-import type { OrphanedCall } from '../../contract/parts/attempt.ts'
 import type { Job } from '../../contract/parts/job.ts'
 import type { Failure, Outcome, Service } from '../../contract/parts/service.ts'
 import type { Blocked } from './blocked.ts'
@@ -28,14 +27,14 @@ export interface Host {
   readonly byPriority: boolean
   readonly room: number
   readonly full: Failure
-  readonly hindrance: number
   inside: number
   /** Those that nobody knows any more: they stand for other jobs. */
   readonly spares: Visit[]
   readonly blocked: Blocked | undefined
   /** Where those in the queue are kept. */
   readonly shelf: Shelf<Visit>
-  draw(): number
+  drawLazily(): number
+  workOf(drawn: number): number
   left(): void
 }
 
@@ -44,12 +43,12 @@ export class Visit extends Stint<Outcome> implements EndListener<Outcome> {
   private readonly station: Host
   job: Job
   entered = 0
-  /** Seconds, as drawn. */
+  /** As the station has drawn it. */
   work = 0
   /** What it has called, while that lasts. */
   private call: Begun<Outcome> | undefined = undefined
   /** Made for a job whose caller has left: nobody but the station knows it. */
-  private isOrphan = false
+  isOrphan = false
   /** What stands for it while it is kept as less. */
   keptAs: Begun<Outcome> | undefined = undefined
 
@@ -70,7 +69,7 @@ export class Visit extends Stint<Outcome> implements EndListener<Outcome> {
     }
     this.entered = station.sim.now
     // Drawn when the call comes: what others do meanwhile changes nothing of it.
-    this.work = station.draw()
+    this.work = station.drawLazily()
     if (!hasPlace) station.inside++
     job.waits = true
     super.attach(waiter)
@@ -100,24 +99,15 @@ export class Visit extends Stint<Outcome> implements EndListener<Outcome> {
     return this
   }
 
-  orphan(): boolean {
+  orphan(): void {
     if (this.isQueued) this.station.servers.shelve(this.station.shelf)
-    return false
-  }
-
-  /** Stands in the queue again for a job whose caller has left. */
-  restoreOrphan(entered: number, work: number, job: OrphanedCall): this {
-    this.restore(entered, work, job)
-    this.isOrphan = true
-    return this
   }
 
   /** Stands in the queue again as it did before. */
-  restore(entered: number, work: number, listener: EndListener<Outcome> | undefined): void {
+  restore(listener: EndListener<Outcome> | undefined): this {
     this.waiter = this
     this.listener = listener
-    this.since = this.entered = entered
-    this.work = work
+    return this
   }
 
   protected begin(): number {
@@ -125,7 +115,7 @@ export class Visit extends Stint<Outcome> implements EndListener<Outcome> {
     job.waits = false
     if (job.frame !== undefined) job.frame.waited += station.sim.now - this.entered
     station.workers?.add(1)
-    return this.work * station.hindrance
+    return station.workOf(this.work)
   }
 
   protected override workDone(): void {
