@@ -25,6 +25,8 @@ export interface RunSpec {
   readonly horizon: number
   /** Every parameter of the model. */
   readonly parameters: Readonly<Record<string, PlainValue>>
+  /** See `Model.program`; absent for a model of the package. */
+  readonly program?: string | undefined
   /** Texts of the files that parameters stand for, and of a model from outside, by value; absent when there are none. */
   readonly files?: Readonly<Record<string, string>>
   /** Present in a pilot run, whose record has a time series: its number of equal intervals. */
@@ -45,6 +47,8 @@ export interface DesignPoint {
 export interface PlanSettings {
   readonly study: string
   readonly model: string
+  /** See `Model.program`. */
+  readonly program?: string | undefined
   /** Hash of each data file in the model's folder, by its name; absent when there are none. */
   readonly data?: Readonly<Record<string, string>>
   /** See `StudyDescription.added`. */
@@ -59,26 +63,22 @@ export interface PlanSettings {
   readonly pairs?: StudyDescription['pairs']
 }
 
+/** A study, as far as its runs are concerned. */
+interface Described {
+  readonly description: StudyDescription
+  readonly model: { readonly program?: string }
+}
+
 /** The settings of the plan that a study describes. */
-export function planSettings({
-  name: study,
-  model,
-  data,
-  added,
-  seed,
-  replications,
-  warmUp,
-  horizon,
-  windows,
-  pairs,
-}: StudyDescription): PlanSettings {
+export function planSettings({ description, model: { program } }: Described): PlanSettings {
+  const { name: study, model, data, added, seed, replications, warmUp, horizon, windows, pairs } = description
   const optional = {
     ...(data && { data }),
     ...(added && { added }),
     ...(windows && { windows }),
     ...(pairs && { pairs }),
   }
-  return { study, model, seed, replications, warmUp, horizon, ...optional }
+  return { study, model, program, seed, replications, warmUp, horizon, ...optional }
 }
 
 /** The runs of a study. */
@@ -124,21 +124,23 @@ export function makePlan(settings: PlanSettings, points: readonly Readonly<Recor
 }
 
 /** The runs of a study, where it has as many replications of each design point. */
-export function planOf(study: {
-  readonly description: StudyDescription
-  readonly points: readonly DesignPoint['parameters'][]
-}): Plan {
-  const { description, points } = study
-  return makePlan(planSettings(description), points)
+export function planOf(study: Described & { readonly points: readonly DesignPoint['parameters'][] }): Plan {
+  return makePlan(planSettings(study), study.points)
 }
 
 /** One replication of one design point. */
 export function specOf(settings: PlanSettings, { id: point, parameters }: DesignPoint, replication: number): RunSpec {
-  const { study, model, seed } = settings
+  const { study, model, program, seed } = settings
   const { warmUp, horizon } = windowOf(settings, point, replication)
   const mirrored = settings.pairs === undefined ? undefined : twinOf(replication)
   const twin = mirrored === undefined ? {} : { twinOf: mirrored }
   const id = runId({ ...settings, warmUp, horizon, parameters, replication, ...twin })
-  const files = filesOfRun(model, parameters)
-  return { id, study, model, point, replication, ...twin, seed, warmUp, horizon, parameters, ...(files && { files }) }
+  const files = filesOfRun(parameters, program)
+  const along = { ...(program !== undefined && { program }), ...(files && { files }) }
+  return { id, study, model, point, replication, ...twin, seed, warmUp, horizon, parameters, ...along }
+}
+
+/** What the record of a run says of it: all but what it takes along. */
+export function withoutFiles({ files: _files, program: _program, ...named }: RunSpec): RunSpec {
+  return named
 }

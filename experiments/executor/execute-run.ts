@@ -6,7 +6,6 @@ import type { EventListKind, Simulation } from '../../engine/index.ts'
 import type { Model } from '../../models/definition.ts'
 import { takeFiles } from '../../models/contract/input-texts.ts'
 import { placeInProgram } from '../../models/contract/import-program.ts'
-import { programOf, takePrograms } from '../../models/contract/programs.ts'
 import { loadModel } from '../../models/contract/registry.ts'
 import { packageRoot } from '../package-root.ts'
 import type { RunSpec } from '../design/plan.ts'
@@ -15,7 +14,7 @@ import { lookAtTime, type TimeOfPart, type TimeSpent } from '../../models/contra
 import { failedRun, runInStretches, runSpec } from './run-spec.ts'
 import { type Listener, watched } from './run-watch.ts'
 
-/** By name; those from outside by their text, for a worker may get another version. */
+/** By name; those from outside by their program, for a worker may get another version. */
 const models = new Map<string, Promise<Model>>()
 
 /**
@@ -29,10 +28,9 @@ export async function executeRun(spec: RunSpec, eventList?: EventListKind, liste
 /** The model of a run, which may have come along with it. */
 export async function modelOf(spec: RunSpec): Promise<Model> {
   takeFiles(spec.files)
-  takePrograms(spec.files, true)
-  const key = programOf(spec.model) ?? spec.model
+  const key = spec.program ?? spec.model
   let loading = models.get(key)
-  if (loading === undefined) models.set(key, (loading = loadModel(spec.model)))
+  if (loading === undefined) models.set(key, (loading = loadModel(spec.model, spec.program)))
   return await loading
 }
 

@@ -3,7 +3,7 @@ import type { EventListKind } from '../../engine/index.ts'
 import type { Model } from '../../models/definition.ts'
 import { takeFiles } from '../../models/contract/input-texts.ts'
 import { EndedEarly, type Onlooker, type Run, simulateInStretches } from '../../models/simulate.ts'
-import type { RunSpec } from '../design/plan.ts'
+import { type RunSpec, withoutFiles } from '../design/plan.ts'
 import { notingUnseeded } from './unseeded.ts'
 
 /**
@@ -21,12 +21,12 @@ export function runSpec(model: Model, spec: RunSpec, eventList?: EventListKind, 
 /** The same run, which stands still wherever its onlooker has paused it, until the next stretch is asked for. */
 export function* runInStretches(
   model: Model,
-  { files, ...named }: RunSpec,
+  spec: RunSpec,
   eventList?: EventListKind,
   onlooker: Onlooker = {},
 ): Generator<void, RunRecord, void> {
-  takeFiles(files)
-  const stretches = simulateInStretches(model, runOf(named, eventList), onlooker)
+  takeFiles(spec.files)
+  const stretches = simulateInStretches(model, runOf(spec, eventList), onlooker)
   const unseeded = new Map<string, RunRemark>()
   for (;;) {
     const { result: stretch, remarks } = notingUnseeded(() => stretches.next())
@@ -34,7 +34,7 @@ export function* runInStretches(
     if (stretch.done) {
       const { value } = stretch
       const all = [...(value.remarks ?? []), ...unseeded.values()]
-      return { ...named, ...value, ...(all.length > 0 && { remarks: all }) }
+      return { ...withoutFiles(spec), ...value, ...(all.length > 0 && { remarks: all }) }
     }
     yield
   }
@@ -56,8 +56,8 @@ export function runOf(spec: RunSpec, eventList?: EventListKind): Run {
 }
 
 /** The record of a run that gave no responses. @param error its message, or what says in addition what it had found out */
-export function failedRun({ files: _, ...spec }: RunSpec, error: string | EndedEarly): RunRecord {
-  const failed = { ...spec, responses: {}, events: 0, stop: 'error', fingerprint: '' } as const
+export function failedRun(spec: RunSpec, error: string | EndedEarly): RunRecord {
+  const failed = { ...withoutFiles(spec), responses: {}, events: 0, stop: 'error', fingerprint: '' } as const
   if (typeof error === 'string') return { ...failed, error }
   return { ...failed, error: error.message, ...(error.soFar && { soFar: error.soFar }) }
 }

@@ -1,6 +1,6 @@
 import { fromJson, toJson } from '../../analysis/json.ts'
 import { allFiles, takeFiles } from '../../models/contract/input-texts.ts'
-import { filesOfRun, takePrograms } from '../../models/contract/programs.ts'
+import { filesOfRun } from '../../models/contract/programs.ts'
 import type { RunSpec } from '../design/plan.ts'
 
 /** Runs as text for another process, with the files that they need, each once, unless these go another way. */
@@ -14,11 +14,9 @@ export function encodeSpecs(specs: readonly RunSpec[], files = allFiles(specs.ma
  */
 export function decodeSpecs(text: string, others: Readonly<Record<string, string>> = {}): RunSpec[] {
   const { specs, files: within } = fromJson(text) as { specs: RunSpec[]; files: Record<string, string> }
-  const files = allFiles([within, others])
-  takeFiles(files)
-  takePrograms(files, true)
+  takeFiles(allFiles([within, others]))
   return specs.map((spec) => {
-    const own = filesOfRun(spec.model, spec.parameters)
+    const own = filesOfRun(spec.parameters, spec.program)
     return own === undefined ? spec : { ...spec, files: own }
   })
 }

@@ -2,7 +2,6 @@ import { parentPort } from 'node:worker_threads'
 import type { RunRecord } from '../../analysis/record.ts'
 import type { EventListKind } from '../../engine/index.ts'
 import { takeFiles } from '../../models/contract/input-texts.ts'
-import { takePrograms } from '../../models/contract/programs.ts'
 import type { RunSpec } from '../design/plan.ts'
 import { executeRun } from './execute-run.ts'
 import { memoryLimit } from './memory-meter.ts'
@@ -40,7 +39,6 @@ async function runBatch({ specs, files, eventList, budget, clock, memory }: Batc
   const records: RunRecord[] = []
   let unfinished: RunRecord | undefined
   takeFiles(files)
-  takePrograms(files, true)
   const listener: Listener = Object.assign(under, { exceeds: memoryLimit(memory) })
   for (const [index, spec] of specs.entries()) {
     if (under.isStopped) break

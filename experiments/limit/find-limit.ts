@@ -48,7 +48,7 @@ export async function findLimit(study: SingleRunStudy, question: LimitQuestion, 
   const parameter = study.model.parameters[question.vary]!
   const given = study.values[question.vary]!
   const valueAt = (factor: number): PlainValue => (typeof given === 'string' ? timesPattern(factor, given) : factor)
-  const settings = planSettings(study.description)
+  const settings = planSettings(study)
   const searches = Array.from(
     { length: settings.replications },
     () => new Search(parameter, typeof given === 'string' ? 1 : Number(given), question, valueAt),

@@ -2,6 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { loadModel } from '../../models/contract/registry.ts'
 import { knowModel, projectModels } from './know-model.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'meanwhile-models-'))
@@ -21,7 +22,17 @@ describe('a model of the user', () => {
   it('is known by name, by its file and by its folder, from anywhere in the project', async () => {
     expect([...projectModels(join(folder, 'models/shop')).keys()]).toEqual(['shop/web'])
     for (const given of ['shop/web', './models/shop/web', './models/shop/web/model.js'])
-      expect(await knowModel(given, folder)).toBe('shop/web')
+      expect((await knowModel(given, folder)).model.name).toBe('shop/web')
+  })
+
+  it('is loaded as its file is now, and one that was loaded before stays what it was', async () => {
+    const version = async (title: string) => {
+      write('edited.js', `export default { name: 'shop/edited', title: '${title}', build() {} }`)
+      return (await knowModel('./edited.js', folder)).model
+    }
+    const versions = [await version('first'), await version('second')]
+    const inWorker = await Promise.all(versions.map(({ name, program }) => loadModel(name, program)))
+    expect(inWorker.map(({ title }) => title)).toEqual(['first', 'second'])
   })
 
   it('that does not compile is told of with its line', async () => {

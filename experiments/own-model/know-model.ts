@@ -3,34 +3,44 @@ import { dirname, join, relative, resolve } from 'node:path'
 import type { Claims } from '../../models/claim.ts'
 import type { Model } from '../../models/definition.ts'
 import { importProgram } from '../../models/contract/import-program.ts'
-import { programOf, setProgram } from '../../models/contract/programs.ts'
-import { isBundled, setClaims, unknownModel } from '../../models/contract/registry.ts'
+import { programValue } from '../../models/contract/programs.ts'
+import { isBundled, loadClaims, loadModel, unknownModel } from '../../models/contract/registry.ts'
 import { packageRoot } from '../package-root.ts'
 import { compileModule } from './compile.ts'
 
 const extensions = ['.ts', '.mts', '.js', '.mjs']
 const looksLikePath = /^\.{0,2}[\\/]|^\.{1,2}$|^[a-z]:[\\/]|\.m?[jt]s$/i
 
-/** Files that are known already, with the names of their models. */
-const known = new Map<string, string>()
-
-/**
- * Finds a model by what the user calls it, and makes it known under the name that it declares: the path of its file or folder,
- * or `area/name` of one in `models/` of the project, or of one that comes with Meanwhile.
- * @param folder from which paths count, and in or above which the project is
- * @returns its name
- * @throws {UnknownModelError} when there is none, with a suggestion and the list
- */
-export async function knowModel(given: string, folder = '.'): Promise<string> {
-  const file = fileOf(given, folder)
-  if (file !== undefined) return await knowFile(file)
-  if (isBundled(given) || programOf(given) !== undefined) return given
-  throw unknownModel(given, [...projectModels(folder).keys()])
+/** A model of the package or of the user. */
+export interface KnownModel {
+  readonly model: Model
+  /** Absent for one of the package. */
+  readonly file?: string
+  claims(): Promise<Claims>
 }
 
-/** The file of a model that was made known; undefined for those of the package. */
-export function fileOfModel(name: string): string | undefined {
-  return [...known].find(([, one]) => one === name)?.[0]
+/** The last model of each name that was loaded by its path: a program may call it by that name afterwards, where no other has it. */
+const loadedByPath = new Map<string, KnownModel>()
+
+/** Lets a program call a model by its name that it has loaded from a file. */
+export function remembered(known: KnownModel): KnownModel {
+  loadedByPath.set(known.model.name, known)
+  return known
+}
+
+/**
+ * Loads a model by what the user calls it: the path of its file or folder, or `area/name` of one in `models/` of the project, or of one that
+ * comes with Meanwhile. One of the user is compiled as it is now.
+ * @param folder from which paths count, and in or above which the project is
+ * @throws {UnknownModelError} when there is none, with a suggestion and the list
+ */
+export async function knowModel(given: string, folder = '.'): Promise<KnownModel> {
+  const file = fileOf(given, folder)
+  if (file !== undefined) return remembered(await knowFile(file))
+  if (isBundled(given)) return { model: await loadModel(given), claims: () => loadClaims(given) }
+  const known = loadedByPath.get(given)
+  if (known === undefined) throw unknownModel(given, [...projectModels(folder).keys()])
+  return known
 }
 
 /** The models of the project in which a folder lies: `area/name` and their files, by name. */
@@ -60,9 +70,7 @@ function fileOf(given: string, folder: string): string | undefined {
   return projectModels(folder).get(given) ?? (isFolder(path) ? moduleIn(path) : undefined)
 }
 
-async function knowFile(file: string): Promise<string> {
-  const before = known.get(file)
-  if (before !== undefined) return before
+async function knowFile(file: string): Promise<KnownModel> {
   const shown = relative(process.cwd(), file)
   const text = await compileModule(file)
   const { default: model, claims } = await importModule(shown, text)
@@ -71,16 +79,18 @@ async function knowFile(file: string): Promise<string> {
     throw new Error(`${shown}: expected a default export, "export default defineModel({ ... })".`)
   if (isBundled(name))
     throw new Error(`${shown} calls its model "${name}", which is one of Meanwhile's: give yours a name of its own.`)
-  setProgram(name, text)
-  setClaims(name, async () => {
-    if (claims !== undefined) return claims as Claims
-    const validation = extensions.map((extension) => join(dirname(file), `validation${extension}`)).find(existsSync)
-    if (validation === undefined) return []
-    const module = await importModule(relative(process.cwd(), validation), await compileModule(validation))
-    return (module['default'] ?? []) as Claims
-  })
-  known.set(file, name)
-  return name
+  return {
+    model: { ...(model as Model), program: programValue(name, text) },
+    file,
+    claims: async () => (claims as Claims | undefined) ?? (await claimsBeside(file)),
+  }
+}
+
+async function claimsBeside(file: string): Promise<Claims> {
+  const validation = extensions.map((extension) => join(dirname(file), `validation${extension}`)).find(existsSync)
+  if (validation === undefined) return []
+  const module = await importModule(relative(process.cwd(), validation), await compileModule(validation))
+  return (module['default'] ?? []) as Claims
 }
 
 /** @param shown what the file is called in messages */

@@ -40,7 +40,7 @@ export class Trials {
 
   /** @returns the runs in the order of their replications */
   run(values: Values, window: Window): Promise<readonly RunRecord[]> {
-    const settings = { ...planSettings(this.study.description), ...window }
+    const settings = { ...planSettings(this.study), ...window }
     const point = { id: pointId(values, settings.added), parameters: values }
     const key = `${point.id} ${window.warmUp} ${window.horizon}`
     let records = this.known.get(key)
@@ -57,7 +57,7 @@ export class Trials {
     until: number,
     intervals: number,
   ): Promise<NonNullable<RunRecord['series']>[]> {
-    const settings = { ...planSettings(this.study.description), warmUp: 0, horizon: until }
+    const settings = { ...planSettings(this.study), warmUp: 0, horizon: until }
     const points = all.map((values) => ({ id: pointId(values, settings.added), parameters: values }))
     const records = await this.execute(pilotSpecs(settings, points, { replications: 1, intervals }))
     const failed = records.find(({ stop }) => stop === 'error')

@@ -30,7 +30,7 @@ export async function observeStart(
   { atMost, ...options }: { replications: number; intervals: number; atMost: number },
 ): Promise<ObservedStart[]> {
   const { description } = study
-  const records = await execute(executor, pilotSpecs(planSettings(description), pointsOf(study), options))
+  const records = await execute(executor, pilotSpecs(planSettings(study), pointsOf(study), options))
   return description.metrics.map(({ name: metric, unit }) => {
     const series = records.flatMap((record) => (record.series?.[metric] ? [record.series[metric]] : []))
     return { metric, unit, mean: ensembleMean(series), ...warmUpOfMetric(series, description.horizon, atMost) }
@@ -96,7 +96,7 @@ export async function observeLongRun(
 
 async function longRun(study: SingleRunStudy, executor: Executor, horizon: number): Promise<LongRunEstimate[]> {
   const { warmUp, confidence, metrics } = study.description
-  const [spec] = pilotSpecs({ ...planSettings(study.description), horizon }, pointsOf(study), {
+  const [spec] = pilotSpecs({ ...planSettings(study), horizon }, pointsOf(study), {
     replications: 1,
     intervals,
   })

@@ -25,7 +25,7 @@ export function samplerOf(
   const planned = pointsOf(study)
   const closedForms = pairs || control || hasTargets ? closedFormsOf(study, planned) : undefined
   const sampling: Sampling = {
-    settings: planSettings(description),
+    settings: planSettings(study),
     points: planned,
     metrics,
     confidence: confidenceOfEach(description, points.length),

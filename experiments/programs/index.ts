@@ -6,13 +6,11 @@ import { checkOptions } from '../../engine/index.ts'
 import type { Metrics } from '../../models/contract/metric.ts'
 import type { Parameters } from '../../models/contract/parameter.ts'
 import type { Model } from '../../models/definition.ts'
-import { loadModel as loadKnown } from '../../models/contract/registry.ts'
 import { recordOf } from '../executor/execute-run.ts'
 import type { Executor } from '../executor/executor.ts'
-import { knowModel } from '../own-model/know-model.ts'
 import { loadStudy } from '../study/files/load-study.ts'
 import { onDisk } from '../study/files/library.ts'
-import { nameOfModel } from '../study/files/named-model.ts'
+import { namedModel } from '../study/files/named-model.ts'
 import type { Study } from '../study/study.ts'
 import { holding, studyOfObject } from '../study/study-object.ts'
 import { validate as validateNames, type ClaimResult } from '../sweep/validate.ts'
@@ -43,7 +41,7 @@ export { Chart, Results } from './results.ts'
  * @throws when there is none
  */
 export async function loadModel(nameOrPath: string): Promise<Model> {
-  return await loadKnown(await nameOfModel(nameOrPath))
+  return await namedModel(nameOrPath)
 }
 
 /**
@@ -89,10 +87,9 @@ export async function validate(
 ): Promise<ClaimResult[]> {
   checkOptions('validate', options, { jobs: true, signal: true, seed: true })
   const { jobs = 1, signal, seed } = options
-  const names = await Promise.all([models].flat().map((model) => knowModel(model)))
   const executor = await threads(jobs)
   try {
-    const results = await validateNames(names, {
+    const results = await validateNames([models].flat(), {
       executor,
       ...(signal && { signal }),
       ...(seed !== undefined && { seed }),

@@ -121,3 +121,19 @@ describe('a program', () => {
     expect(runs.map(({ error }) => error?.includes('unlucky'))).toEqual([true, true, true, true, true])
   })
 })
+
+describe('two studies of one name', () => {
+  it('that run at the same time each have their own system in their threads', async () => {
+    const clients = { part: 'open-clients', rate: 1, calls: 'first' }
+    const station = { part: 'station', servers: 100, work: '1s' }
+    const run = { warmUp: 0, horizon: 20, replications: 2 }
+    const latency = async (calls: object) => {
+      const system = { clients, first: { ...station, ...calls }, second: station }
+      const results = await sweep({ system, run } as never, { jobs: 2 })
+      return results.estimate('clients.meanLatency').estimate
+    }
+    const [once, twice] = await Promise.all([{ calls: 'second' }, { calls: ['second', 'second'] }].map(latency))
+    expect(once).toBeCloseTo(2, 9)
+    expect(twice).toBeCloseTo(3, 9)
+  })
+})

@@ -5,12 +5,13 @@ import { runColumns } from '../../analysis/csv/run-columns.ts'
 import { runCells } from '../../analysis/csv/runs-text.ts'
 import { type Manifest, readManifest } from '../../analysis/manifest.ts'
 import type { RunRecord } from '../../analysis/record.ts'
-import { loadModel } from '../../models/contract/registry.ts'
+import type { Model } from '../../models/definition.ts'
 import { type Executor, recordsOf } from '../executor/executor.ts'
-import { loadInputs } from '../store/input-files.ts'
+import { modelOfResults } from '../store/input-files.ts'
 import { recordedPoints, recordedRuns } from '../store/recorded-runs.ts'
 import { redraw, type Redrawn } from './redraw.ts'
-import { isOfThisCode, runsOfRows } from '../store/runs-of-rows.ts'
+import { runCodeHash } from '../store/code-hash.ts'
+import { runsOfRows } from '../store/runs-of-rows.ts'
 import { resummarise, type Resummarised } from './resummarise.ts'
 import { sampleOf, type SampleSize } from '../design/sample.ts'
 
@@ -51,23 +52,29 @@ export interface ReproduceOptions {
  */
 export async function reproduce(results: string, options: ReproduceOptions): Promise<Reproduction | undefined> {
   const manifest = readManifest(results)
-  loadInputs(results)
+  const model = await modelOfResults(results, manifest.study.model)
   const rows = existsSync(join(results, 'runs.csv'))
-  const again = await (rows ? redoRows : redoPoints)(results, manifest, options)
+  const again = await (rows ? redoRows : redoPoints)(model, results, manifest, options)
   if (again === undefined) return undefined
   const charts = await redraw(results, manifest)
   const { different, summary } = again
   const reproduced =
     different.length === 0 && summary.different.length === 0 && charts.every((chart) => chart.different.length === 0)
-  return { results, manifest, rows, ...again, sameCode: isOfThisCode(manifest), charts, reproduced }
+  const sameCode = manifest.code.hash === runCodeHash(model.name, model.program)
+  return { results, manifest, rows, ...again, sameCode, charts, reproduced }
 }
 
 type Redone = Pick<Reproduction, 'runs' | 'rerun' | 'equal' | 'different' | 'summary'>
 
-async function redoRows(results: string, manifest: Manifest, options: ReproduceOptions): Promise<Redone | undefined> {
+async function redoRows(
+  model: Model,
+  results: string,
+  manifest: Manifest,
+  options: ReproduceOptions,
+): Promise<Redone | undefined> {
   const file = join(results, 'runs.csv')
   const rows = readRecords(file, manifest.study)
-  const specs = await runsOfRows(manifest, rows, file)
+  const specs = runsOfRows(model, manifest, rows, file)
   // With the parameters that the model has gained since.
   const records = rows.map((row, i) => ({ ...row, parameters: specs[i]!.parameters }))
   const names = records.map(({ point, replication, seed }) => `${point}/${replication}/${seed}`)
@@ -77,11 +84,16 @@ async function redoRows(results: string, manifest: Manifest, options: ReproduceO
   const again = await recordsOf(options.executor, asked, options.signal)
   if (again.length < asked.length) return undefined
   const different = again.flatMap((record) => rowDifference(manifest, originals.get(record.id)!, record))
-  const summary = await resummarise(results, manifest, records)
+  const summary = resummarise(model, results, manifest, records)
   return { runs: records.length, rerun: again.length, equal: again.length - different.length, different, summary }
 }
 
-async function redoPoints(results: string, manifest: Manifest, options: ReproduceOptions): Promise<Redone | undefined> {
+async function redoPoints(
+  model: Model,
+  results: string,
+  manifest: Manifest,
+  options: ReproduceOptions,
+): Promise<Redone | undefined> {
   const points = recordedPoints(results, manifest)
   const size = 'share' in options.sample ? Math.max(1, Math.ceil(options.sample.share * points.length)) : undefined
   const chosen = sampleOf(
@@ -89,10 +101,10 @@ async function redoPoints(results: string, manifest: Manifest, options: Reproduc
     size === undefined ? options.sample : { runs: size },
     options.salt,
   ).map((position) => points[position]!)
-  const specs = recordedRuns(await loadModel(manifest.study.model), manifest, chosen)
+  const specs = recordedRuns(model, manifest, chosen)
   const again = await recordsOf(options.executor, specs, options.signal)
   if (again.length < specs.length) return undefined
-  const summary = await resummarise(results, manifest, again, new Set(chosen.map(({ id }) => id)))
+  const summary = resummarise(model, results, manifest, again, new Set(chosen.map(({ id }) => id)))
   const wrong = new Set(summary.points)
   const equal = again.filter(({ point }) => !wrong.has(point)).length
   return { runs: manifest.design.runs, rerun: again.length, equal, different: [], summary }

@@ -3,7 +3,7 @@ import { readSummary } from '../../analysis/csv/files/read-tables.ts'
 import type { Manifest } from '../../analysis/manifest.ts'
 import type { RunRecord } from '../../analysis/record.ts'
 import { summarise, type SummaryRow } from '../../analysis/summary.ts'
-import { loadModel } from '../../models/contract/registry.ts'
+import type { Model } from '../../models/definition.ts'
 import type { DesignPoint } from '../design/plan.ts'
 import { theoryValues } from '../design/theory.ts'
 
@@ -24,13 +24,13 @@ export interface Resummarised {
  * @param records the rows of `runs.csv`, or what all runs of some design points have given anew
  * @param anew these design points; then pooled quantiles are compared too
  */
-export async function resummarise(
+export function resummarise(
+  model: Model,
   results: string,
   { study }: Manifest,
   records: readonly RunRecord[],
   anew?: ReadonlySet<string>,
-): Promise<Resummarised> {
-  const model = await loadModel(study.model)
+): Resummarised {
   const points = new Map(records.map(({ point, parameters }) => [point, { id: point, parameters } as DesignPoint]))
   const again = new Map(
     summarise(study, records, theoryValues(model, [...points.values()])).map((row) => [keyOf(row), row]),

@@ -6,6 +6,7 @@ import { fromJson, toJson } from '../../analysis/json.ts'
 import { readManifest } from '../../analysis/manifest.ts'
 import { recordsOf } from '../executor/executor.ts'
 import { serialExecutor } from '../executor/serial.ts'
+import { modelOfResults } from '../store/input-files.ts'
 import { runsOfRows } from '../store/runs-of-rows.ts'
 import { sampleOf } from '../design/sample.ts'
 
@@ -29,7 +30,12 @@ export async function runMinutes(results: string): Promise<number> {
   }
   const manifest = readManifest(results)
   const records = readRecords(join(results, 'runs.csv'), manifest.study)
-  const specs = await runsOfRows(manifest, records, join(results, 'runs.csv'))
+  const specs = runsOfRows(
+    await modelOfResults(results, manifest.study.model),
+    manifest,
+    records,
+    join(results, 'runs.csv'),
+  )
   const chosen = sampleOf(
     specs.map(({ id }) => id),
     { runs: measured },

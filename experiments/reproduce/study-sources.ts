@@ -2,7 +2,6 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { dirname, extname, isAbsolute, join, relative, resolve, sep } from 'node:path'
 import type { Settings } from '../../analysis/command-line.ts'
 import { textOfFile } from '../../analysis/text-of-file.ts'
-import { programOf } from '../../models/contract/programs.ts'
 import { compileModule } from '../own-model/compile.ts'
 import { withFilesRead } from '../own-model/files-read.ts'
 import { projectOf } from '../own-model/know-model.ts'
@@ -66,7 +65,7 @@ export interface Surroundings extends Pick<StudySources, 'files' | 'contents'> {
 /** The source of a model and the versions of packages, as far as they are here. */
 export function surroundingsOf({ model, file }: Study): Surroundings {
   // An installed package has no lock file of its own, and a model of the user is in their project.
-  const isOwn = programOf(model.name) !== undefined || !existsSync(join(packageRoot, 'package-lock.json'))
+  const isOwn = model.program !== undefined || !existsSync(join(packageRoot, 'package-lock.json'))
   const root = isOwn ? projectOf(dirname(file)) : packageRoot
   const files = new Map<string, Uint8Array>()
   const contents: (readonly [string, string])[] = []

@@ -45,7 +45,7 @@ describe('the hash of the code of a run', () => {
   ])('does not change with %s', (_what, name, text) => expect(hash({ [name]: text })).toBe(hash()))
 
   it('names its parts, so that a change can be traced to a file', () => {
-    const { parts } = runCode('queueing/mmc')
+    const { parts } = runCode({ model: 'queueing/mmc' })
     expect(Object.keys(parts)).toEqual(
       expect.arrayContaining(['engine/simulation.js', 'models/queueing/mmc/model.js', 'models/simulate.js', 'heap-js']),
     )

@@ -3,9 +3,10 @@ import { dirname, join, relative, sep } from 'node:path'
 import { importClosure } from '../../models/contract/import-closure.ts'
 import { moduleText } from '../../models/contract/joined-modules.ts'
 import { ownCopy } from '../../models/contract/import-program.ts'
-import { programOf } from '../../models/contract/programs.ts'
+import { textOfValue } from '../../models/contract/input-texts.ts'
 import { codeTokens } from './code-tokens.ts'
 import { shortHash } from '../../models/contract/hash.ts'
+import type { RunSpec } from '../design/plan.ts'
 import { compiledRoot, packageRoot } from '../package-root.ts'
 
 /** The code that the outcome of a run depends on, in parts. */
@@ -16,6 +17,9 @@ export interface RunCode {
   readonly parts: Readonly<Record<string, string>>
 }
 
+/** A run, or the settings of a plan. */
+type OfModel = Pick<RunSpec, 'model' | 'program'>
+
 const known = new Map<string, RunCode>()
 /** Hashes by file: models share the engine, and a command may ask for many models. */
 const fileHashes = new Map<string, string>()
@@ -24,42 +28,38 @@ const fileHashes = new Map<string, string>()
  * The code that a run of this model depends on: the model, the run loop and whatever they import, the engine included.
  * Always of the compiled files, which are what the workers load: the tests get the same identities. Comments and
  * formatting do not count.
- * @param model `area/name`
  * @throws when the model has not been compiled
  */
-export function runCode(model: string): RunCode {
-  const cached = known.get(model)
+export function runCode({ model, program }: OfModel): RunCode {
+  const cached = known.get(program ?? model)
   if (cached !== undefined) return cached
-  const program = programOf(model)
-  if (program !== undefined) return codeOfProgram(program)
+  const code = program === undefined ? codeOfBundled(model) : codeOfProgram(textOfValue(program)!)
+  known.set(program ?? model, code)
+  return code
+}
+
+function codeOfBundled(model: string): RunCode {
   const entries = [join(compiledRoot, 'models', model, 'model.js'), join(compiledRoot, 'models', 'simulate.js')]
   const missing = entries.find((file) => !existsSync(file))
   if (missing !== undefined)
     throw new Error(`Model "${model}" is not compiled (no ${relative(packageRoot, missing)}); run: npm run build`)
-  const code = codeOf(entries, compiledRoot)
-  known.set(model, code)
-  return code
+  return codeOf(entries, compiledRoot)
 }
 
 /** A model from outside, and what it may use of the package: everything that it can import. */
 function codeOfProgram(program: string): RunCode {
-  const key = shortHash(program, 16)
-  let code = known.get(key)
-  if (code === undefined) {
-    const usesParts = program.includes(`"${ownCopy}/parts"`)
-    const entries = ['engine/index.js', 'models/run-model.js', ...(usesParts ? ['models/parts/index.js'] : [])]
-    const { parts } = codeOf(
-      entries.map((entry) => join(compiledRoot, entry)),
-      compiledRoot,
-    )
-    const all = { 'the model': shortHash(codeTokens(program), 16), ...parts }
-    known.set(key, (code = { hash: shortHash(JSON.stringify(all), 16), parts: all }))
-  }
-  return code
+  const usesParts = program.includes(`"${ownCopy}/parts"`)
+  const entries = ['engine/index.js', 'models/run-model.js', ...(usesParts ? ['models/parts/index.js'] : [])]
+  const { parts } = codeOf(
+    entries.map((entry) => join(compiledRoot, entry)),
+    compiledRoot,
+  )
+  const all = { 'the model': shortHash(codeTokens(program), 16), ...parts }
+  return { hash: shortHash(JSON.stringify(all), 16), parts: all }
 }
 
-export function runCodeHash(model: string): string {
-  return runCode(model).hash
+export function runCodeHash(model: string, program?: string): string {
+  return runCode({ model, program }).hash
 }
 
 /**

@@ -5,14 +5,12 @@ import { hasManifest, type Manifest, readManifest } from '../../analysis/manifes
 import { twinOf } from '../../analysis/reduction.ts'
 import { type RunRecord, type StudyDescription, windowOf } from '../../analysis/record.ts'
 import { missingParameters } from '../../models/contract/added.ts'
-import { filesOfRun, programOf } from '../../models/contract/programs.ts'
-import { loadModel } from '../../models/contract/registry.ts'
+import { filesOfRun } from '../../models/contract/programs.ts'
 import type { Model } from '../../models/definition.ts'
 import type { RunSpec } from '../design/plan.ts'
 import { runId } from '../design/run-id.ts'
-import { knowModel } from '../own-model/know-model.ts'
 import type { RunCode } from './code-hash.ts'
-import { loadInputs } from './input-files.ts'
+import { modelOfResults } from './input-files.ts'
 import { recordedPoints, recordedRuns } from './recorded-runs.ts'
 import { idOfRelease } from './first-release-ids.ts'
 import { resultsFolders, savedRuns } from './saved-runs.ts'
@@ -22,6 +20,8 @@ import { knowTables } from './tables-of-study.ts'
 /** A run found by its id. */
 export interface FoundRun {
   readonly spec: RunSpec
+  /** As its results have kept it. */
+  readonly model: Model
   readonly folder: string
   /** What the study said, for the columns; undefined when the sweep has not been finished. */
   readonly study: StudyDescription | undefined
@@ -58,15 +58,16 @@ export async function findRun(id: string, roots: readonly string[]): Promise<Fou
     throw new Error(
       `${id} is the beginning of ${found.size} run ids: ${[...found.keys()].slice(0, 5).join(', ')}. Give more digits.`,
     )
-  // The folders may hold several versions of a model.
-  loadInputs(run.folder)
   // Whoever makes it again need not be in this thread.
-  const files = filesOfRun(run.spec.model, run.spec.parameters)
-  return { ...run, spec: { ...run.spec, ...(files && { files }) } }
+  const { program } = run.model
+  const files = filesOfRun(run.spec.parameters, program)
+  return { ...run, spec: { ...run.spec, ...(program !== undefined && { program }), ...(files && { files }) } }
 }
 
 async function runsIn(folder: string, id: string): Promise<FoundRun[]> {
-  loadInputs(folder)
+  // Only a folder that has the run needs its model.
+  let loading: Promise<Model> | undefined
+  const modelOf = (name: string): Promise<Model> => (loading ??= modelOfResults(folder, name))
   const manifest = hasManifest(folder) ? readManifest(folder) : undefined
   const study = manifest?.study
   const codeHash = manifest?.code.hash
@@ -75,15 +76,9 @@ async function runsIn(folder: string, id: string): Promise<FoundRun[]> {
   const names = new Set<string>()
   // Of records by several versions of the code the last one counts.
   for (const { record, writtenId, code } of savedRuns(folder, isAsked)) {
-    runs.set(record.id, {
-      spec: await specOf(record),
-      folder,
-      study,
-      row: undefined,
-      record,
-      code,
-      codeHash: code?.hash,
-    })
+    const model = await modelOf(record.model)
+    const spec = specOf(model, record)
+    runs.set(record.id, { spec, model, folder, study, row: undefined, record, code, codeHash: code?.hash })
     names.add(record.id).add(writtenId)
   }
   const file = join(folder, 'runs.csv')
@@ -93,30 +88,36 @@ async function runsIn(folder: string, id: string): Promise<FoundRun[]> {
   for (const row of rows) {
     const written = row.slice(0, row.indexOf(','))
     if (!isAsked(written) && !names.has(written)) continue
-    const spec = await specOfRow(header, row, manifest.study)
-    const known = runs.get(spec.id) ?? { spec, folder, study, record: undefined, code: undefined, codeHash }
+    const model = await modelOf(manifest.study.model)
+    const spec = specOfRow(model, header, row, manifest.study)
+    const known = runs.get(spec.id) ?? { spec, model, folder, study, record: undefined, code: undefined, codeHash }
     runs.set(spec.id, { ...known, row })
   }
   return [...runs.values()]
 }
 
-/** The model of some results; that of the project where they have kept none, as those of a sweep that was stopped early. */
-async function modelOf(name: string): Promise<Model> {
-  return await loadModel(programOf(name) === undefined ? await knowModel(name) : name)
-}
-
 /** Where there are neither rows nor a journal, runs are known by the design points that they were made for. */
 async function recordedIn(folder: string, manifest: Manifest, isAsked: (id: string) => boolean): Promise<FoundRun[]> {
   const { study, code } = manifest
-  const specs = recordedRuns(await modelOf(study.model), manifest, recordedPoints(folder, manifest))
+  const model = await modelOfResults(folder, study.model)
+  const specs = recordedRuns(model, manifest, recordedPoints(folder, manifest))
   return specs
     .filter((spec) => isAsked(spec.id) || isAsked(idOfRelease(spec) ?? ''))
-    .map((spec) => ({ spec, folder, study, row: undefined, record: undefined, code: undefined, codeHash: code.hash }))
+    .map((spec) => ({
+      spec,
+      model,
+      folder,
+      study,
+      row: undefined,
+      record: undefined,
+      code: undefined,
+      codeHash: code.hash,
+    }))
 }
 
-async function specOf(record: RunRecord): Promise<RunSpec> {
+function specOf(ofResults: Model, record: RunRecord): RunSpec {
   const { id, study, model, point, replication, seed, warmUp, horizon, responses } = record
-  const missing = missingParameters(await modelOf(model), Object.keys({ ...record.parameters, ...responses }))
+  const missing = missingParameters(ofResults, Object.keys({ ...record.parameters, ...responses }))
   const parameters = { ...record.parameters, ...missing }
   const { intervals, twinOf: twin } = record as Partial<RunSpec>
   const mirrored = twin === undefined ? {} : { twinOf: twin }
@@ -124,9 +125,8 @@ async function specOf(record: RunRecord): Promise<RunSpec> {
   return intervals === undefined ? spec : { ...spec, intervals }
 }
 
-async function specOfRow(header: string, row: string, study: StudyDescription): Promise<RunSpec> {
+function specOfRow(model: Model, header: string, row: string, study: StudyDescription): RunSpec {
   const [cells] = parse(`${header}\n${row}\n`, { columns: true }) as Record<string, string>[]
-  const model = await modelOf(study.model)
   const added = addedSince(model, study)
   const parameters = Object.fromEntries(
     Object.entries(model.parameters).map(([name, parameter]) => [

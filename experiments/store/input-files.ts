@@ -2,28 +2,32 @@ import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { writeWholeFile } from '../../analysis/atomic-file.ts'
 import { allFiles, takeFiles } from '../../models/contract/input-texts.ts'
-import { filesOfRun, modelOfProgram, takePrograms } from '../../models/contract/programs.ts'
+import { filesOfRun, modelOfProgram } from '../../models/contract/programs.ts'
+import { loadModel } from '../../models/contract/registry.ts'
+import type { Model } from '../../models/definition.ts'
 import type { DesignPoint } from '../design/plan.ts'
+import { knowModel } from '../own-model/know-model.ts'
 
 /** Folder in results that keeps the files that parameters named, and a model from outside, so that every row can be made again. */
 export const inputsFolder = 'inputs'
 
 /** Keeps the files that some design points name beside their results, and of the programs of their model the present one. */
-export function saveInputs(results: string, model: string, points: readonly Pick<DesignPoint, 'parameters'>[]): void {
-  const files = allFiles(points.map(({ parameters }) => filesOfRun(model, parameters)))
+export function saveInputs(results: string, model: Model, points: readonly Pick<DesignPoint, 'parameters'>[]): void {
+  const files = allFiles(points.map(({ parameters }) => filesOfRun(parameters, model.program)))
   const folder = join(results, inputsFolder)
   for (const [value, text] of Object.entries(files)) writeWholeFile(join(folder, value), text)
   for (const value of existsSync(folder) ? readdirSync(folder) : [])
-    if (modelOfProgram(value) === model && !Object.hasOwn(files, value)) rmSync(join(folder, value))
+    if (modelOfProgram(value) === model.name && !Object.hasOwn(files, value)) rmSync(join(folder, value))
 }
 
-/** Makes the files known that were kept beside some results, whose model they are made with. */
-export function loadInputs(results: string): void {
+/**
+ * The model that some results were made with, and the files that are kept beside them made known. Where they have kept no program it is one of
+ * the package or of the project.
+ */
+export async function modelOfResults(results: string, name: string): Promise<Model> {
   const folder = join(results, inputsFolder)
-  if (!existsSync(folder)) return
-  const files = Object.fromEntries(
-    readdirSync(folder).map((value) => [value, readFileSync(join(folder, value), 'utf8')]),
-  )
-  takeFiles(files)
-  takePrograms(files, true)
+  const values = existsSync(folder) ? readdirSync(folder) : []
+  takeFiles(Object.fromEntries(values.map((value) => [value, readFileSync(join(folder, value), 'utf8')])))
+  const program = values.findLast((value) => modelOfProgram(value) === name)
+  return program === undefined ? (await knowModel(name)).model : await loadModel(name, program)
 }

@@ -44,7 +44,7 @@ export function recordedPoints(folder: string, { study, design }: Manifest): Rec
  */
 export function recordedRuns(model: Model, { study }: Manifest, points: readonly RecordedPoint[]): RunSpec[] {
   const added = addedSince(model, study)
-  const settings = { ...planSettings(study), ...(added && { added }) }
+  const settings = { ...planSettings({ description: study, model }), ...(added && { added }) }
   return points.flatMap(({ id, parameters, replications }) => {
     const { values } = resolveParameters(model, { ...added, ...parameters })
     const { specs } = makePlan({ ...settings, replications }, [values])

@@ -1,8 +1,7 @@
 import type { Manifest } from '../../analysis/manifest.ts'
 import type { RunRecord } from '../../analysis/record.ts'
-import { loadModel } from '../../models/contract/registry.ts'
 import { resolveParameters } from '../../models/contract/resolve.ts'
-import { runCodeHash } from './code-hash.ts'
+import type { Model } from '../../models/definition.ts'
 import { modelData } from '../study/files/model-data.ts'
 import { type RunSpec, specOf } from '../design/plan.ts'
 import { pointId } from '../design/run-id.ts'
@@ -10,15 +9,15 @@ import { addedSince } from './stored-ids.ts'
 
 /**
  * Makes the specs of the runs in a results folder, by position of the run in `runs.csv`.
- * @throws when the model is not there, or a row has been changed
+ * @throws when a row has been changed
  */
-export async function runsOfRows(
+export function runsOfRows(
+  model: Model,
   { study }: Manifest,
   records: readonly RunRecord[],
   file: string,
-): Promise<readonly RunSpec[]> {
-  const model = await loadModel(study.model)
-  const data = modelData(study.model)
+): readonly RunSpec[] {
+  const data = modelData(model)
   const added = addedSince(model, study)
   return records.map((record, index): RunSpec => {
     const { replication, seed, warmUp, horizon } = record
@@ -29,14 +28,9 @@ export async function runsOfRows(
         `${file}, row ${index + 1}: the parameters are those of point ${point}, but the row says point ${record.point}. The row was changed.`,
       )
     }
-    const named = { study: study.name, model: study.model, ...data, ...(added && { added }) }
+    const named = { study: study.name, model: study.model, program: model.program, ...data, ...(added && { added }) }
     const paired = study.pairs && { pairs: study.pairs }
     const settings = { ...named, ...paired, seed, replications: 1, warmUp, horizon }
     return specOf(settings, { id: point, parameters }, replication)
   })
-}
-
-/** Whether the code of today is the code that made some results. */
-export function isOfThisCode({ study, code }: Manifest): boolean {
-  return code.hash === runCodeHash(study.model)
 }

@@ -30,7 +30,7 @@ const listed = 4
  * @param ids how the plan calls them
  */
 export function explainPlan(specs: readonly RunSpec[], folder: string, ids?: IdRule): Explanation {
-  const current = specs.length === 0 ? new Set<string>() : Journal.savedIds(folder, runCode(specs[0]!.model), ids)
+  const current = specs.length === 0 ? new Set<string>() : Journal.savedIds(folder, runCode(specs[0]!), ids)
   const saved = new SavedSet(savedRuns(folder, undefined, ids))
   const reasons = new Map<string, { runs: number; values: Set<number> }>()
   let hits = 0
@@ -104,7 +104,7 @@ class SavedSet {
 
   /** Among runs of the same design point, that with the fewest other differences. */
   #nearest(spec: RunSpec, candidates: readonly SavedRun[]): Described {
-    const current = runCode(spec.model)
+    const current = runCode(spec)
     let best: { differences: string[]; value?: number } | undefined
     for (const { record, code } of candidates) {
       const differences: string[] = []

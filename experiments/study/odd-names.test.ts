@@ -32,7 +32,7 @@ it('names of factors and metrics may be those that every object knows', async ()
     readText: () => undefined,
   }
   const { description, points } = await readStudy('odd', new StudyText('odd.yaml', text), library)
-  const { specs } = makePlan(planSettings(description), points)
+  const { specs } = makePlan(planSettings({ description, model: {} }), points)
   const records = specs.map((spec) => runSpec(model, spec))
   expect(summarise(description, records, []).map(({ estimate }) => estimate)).toEqual([32])
   const folder = mkdtempSync(join(tmpdir(), 'meanwhile-odd-'))

@@ -41,8 +41,8 @@ describe('a study with antithetic pairs', () => {
     expect(summary[0]).toMatchObject({ method: 'antithetic-t', replications: 6 })
     const manifest = readManifest(out)
     const records = readRecords(join(out, 'runs.csv'), manifest.study)
-    expect(await resummarise(out, manifest, records)).toMatchObject({ equal: 2, different: [] })
-    const specs = await runsOfRows(manifest, records, 'runs.csv')
+    expect(resummarise(of.model, out, manifest, records)).toMatchObject({ equal: 2, different: [] })
+    const specs = runsOfRows(of.model, manifest, records, 'runs.csv')
     expect(specs.map(({ id }) => id)).toEqual(records.map(({ id }) => id))
     // Without the journal the row alone tells which run it mirrors.
     rmSync(join(out, 'journal.ndjson'))
@@ -68,7 +68,7 @@ describe('a study with control variates', () => {
     expect(readFileSync(join(out, 'summary.csv'), 'utf8')).toMatch(/,meanWait,s,.*,controlled-t,8,.*GAIN=/)
     const manifest = readManifest(out)
     const records = readRecords(join(out, 'runs.csv'), manifest.study)
-    expect(await resummarise(out, manifest, records)).toMatchObject({ different: [] })
+    expect(resummarise(of.model, out, manifest, records)).toMatchObject({ different: [] })
   })
 })
 

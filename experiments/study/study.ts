@@ -61,11 +61,10 @@ export interface Systems {
 
 /** Where a study finds what its text only names: on disk, or on a page. */
 export interface StudyLibrary {
-  /** The name of a model by what the study calls it, which may be the path of its file; without it they are the same. */
-  nameOf?: ((given: string) => Promise<string>) | undefined
   /** Names of the models that there are. */
   modelNames(): Promise<readonly string[]>
-  findModel(name: string): Promise<FoundModel>
+  /** A model by what the study calls it, which may be the path of its file; undefined when there is none. */
+  findModel(given: string): Promise<FoundModel | undefined>
   /**
    * What it takes to make a model of the parts that a study lists; without it there are only models.
    * @param ownParts paths of files with kinds of parts, from the folder of the study; each is a kind by its path and by its name
@@ -166,17 +165,12 @@ function systemName(study: string): string {
 }
 
 async function findModel(source: StudySource, given: string, library: StudyLibrary): Promise<FoundModel> {
-  const names = await library.modelNames()
-  let name = given
-  try {
-    name = (await library.nameOf?.(given)) ?? given
-  } catch (error) {
+  const found = await library.findModel(given).catch((error: unknown) => {
     throw source.error(['model'], (error as Error).message)
-  }
-  if (name === given && !names.includes(name)) {
-    throw source.error(['model'], `there is no model "${name}".${didYouMean(name, names)} Models: ${names.join(', ')}`)
-  }
-  return library.findModel(name)
+  })
+  if (found !== undefined) return found
+  const names = await library.modelNames()
+  throw source.error(['model'], `there is no model "${given}".${didYouMean(given, names)} Models: ${names.join(', ')}`)
 }
 
 function readMeasure(source: StudySource, { measure, run }: StudyContent, model: Model): string[] {

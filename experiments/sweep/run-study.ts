@@ -1,5 +1,5 @@
 import type { RunRecord, TheoryValue } from '../../analysis/record.ts'
-import { planSettings, pointsOf, type RunSpec } from '../design/plan.ts'
+import { planSettings, pointsOf, type RunSpec, withoutFiles } from '../design/plan.ts'
 import { theoryValues } from '../design/theory.ts'
 import type { Executor } from '../executor/executor.ts'
 import { pilotSpecs } from '../precision/pilot-runs.ts'
@@ -69,7 +69,7 @@ export async function runStudy(study: Parameters<typeof samplerOf>[0], options: 
   const { sampler = samplerOf(study) } = options
   const estimated = sampler instanceof StudySampler ? sampler : undefined
   const theory = options.theory ?? (estimated && theoryValues(study.model, points))
-  const series = overTime === undefined ? [] : pilotSpecs(planSettings(study.description), points, overTime)
+  const series = overTime === undefined ? [] : pilotSpecs(planSettings(study), points, overTime)
   const rounds = new Rounds(options)
   const isComplete = (await rounds.all(sampler)) && (await rounds.also(series)) && options.shard === undefined
   const { total, reused, missing, left, failures } = rounds
@@ -169,12 +169,12 @@ class Rounds {
     })
   }
 
-  #read({ files: _, ...spec }: RunSpec): RunRecord | undefined {
+  #read(spec: RunSpec): RunRecord | undefined {
     const saved = this.#store.read(spec.id)
     if (saved === undefined) return undefined
     // What the spec says holds: a reused run belongs to this study, and one parameters object per design point
     // instead of one per run keeps large studies small.
-    const record = { ...saved, ...spec }
+    const record = { ...saved, ...withoutFiles(spec) }
     this.#records.set(spec.id, record)
     return record
   }

@@ -99,7 +99,7 @@ export class RunsOfOtherCode {
   }
 
   #change(code: string | undefined, [run]: readonly RunSpec[]): string {
-    return codeChange(runCode(run!.model), this.#journal.codeOf(code))
+    return codeChange(runCode(run!), this.#journal.codeOf(code))
   }
 }
 

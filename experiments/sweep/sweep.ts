@@ -8,7 +8,7 @@ import { theoryText } from '../../analysis/csv/theory.ts'
 import { buildManifest, codeState, writeManifest } from '../../analysis/manifest.ts'
 import type { RunRecord, StudyDescription } from '../../analysis/record.ts'
 import type { SummaryRow } from '../../analysis/summary.ts'
-import { pointsOf, type RunSpec } from '../design/plan.ts'
+import { planSettings, pointsOf, type RunSpec } from '../design/plan.ts'
 import { theoryValues } from '../design/theory.ts'
 import type { Executor } from '../executor/executor.ts'
 import { unseededIn } from '../executor/unseeded.ts'
@@ -75,11 +75,11 @@ export async function sweep(asked: AllocatedStudy, options: SweepOptions): Promi
   const theory = theoryValues(study.model, points)
   const identity = { study: study.name, model: description.model, set: description.set }
   // Whoever merges takes the runs as they are.
-  const code = merging ? {} : { code: runCode(description.model) }
+  const code = merging ? {} : { code: runCode(planSettings(study)) }
   const journal = Journal.open(out, identity, { fresh, shard, reuse, ids: idRuleOf(study), ...code })
   try {
     // Runs of a sweep that is stopped can be made again too; finished results keep theirs until there are others.
-    if (!existsSync(join(out, 'manifest.json'))) saveInputs(out, description.model, points)
+    if (!existsSync(join(out, 'manifest.json'))) saveInputs(out, study.model, points)
     // Nobody does runs again while parts are merged.
     const metrics = merging ? [] : description.metrics.map(({ name }) => name)
     const ofOtherCode = new RunsOfOtherCode(journal, { ...options, metrics })
@@ -93,7 +93,9 @@ export async function sweep(asked: AllocatedStudy, options: SweepOptions): Promi
     }
     if (study.rules.budget !== undefined || study.allocate !== undefined) writeAllocation(out, allocation)
     else if (study.allocation === undefined) removeAllocation(out)
-    const warnings = await writeResults(findings, oneCode(journal, findings.runs, out), options)
+    const codeHash = oneCode(journal, findings.runs, out)
+    saveInputs(out, study.model, findings.runs)
+    const warnings = await writeResults(findings, codeHash, options)
     const overloaded = study.model.system === undefined ? [] : overloadedParts(findings.runs)
     const { description: settled, summary } = findings
     return { out, description: settled, ...counts, complete: true, summary, overloaded, warnings }
@@ -118,7 +120,6 @@ async function writeResults(
   codeHash: string | undefined,
   { out, command }: SweepOptions,
 ): Promise<string[]> {
-  saveInputs(out, study.model, runs)
   writeWholeFile(join(out, 'runs.csv'), runsText(study, runs))
   writeWholeFile(join(out, 'summary.csv'), summaryText(study, summary))
   if (theory.length > 0) writeWholeFile(join(out, 'theory.csv'), theoryText(study, theory))

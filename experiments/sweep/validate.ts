@@ -2,13 +2,13 @@ import type { RunRecord } from '../../analysis/record.ts'
 import type { Claim, OrderClaim, Setting } from '../../models/claim.ts'
 import { defaultWindows } from '../../models/contract/default-window.ts'
 import { checkClaim, settingsOf } from '../../models/contract/order.ts'
-import { loadClaims, loadModel } from '../../models/contract/registry.ts'
 import { resolveParameters } from '../../models/contract/resolve.ts'
 import type { Model } from '../../models/definition.ts'
 import { makePlan, type RunSpec } from '../design/plan.ts'
 import { pointId } from '../design/run-id.ts'
 import { sampleOf, type SampleSize } from '../design/sample.ts'
 import { type Executor, recordsOf } from '../executor/executor.ts'
+import { knowModel } from '../own-model/know-model.ts'
 import { modelData } from '../study/files/model-data.ts'
 import { defaultSeed } from '../study/run-settings.ts'
 import { judgeClaim, type ClaimResult, type JudgedResult } from './judge-claim.ts'
@@ -34,7 +34,7 @@ const mostTimes = 6
 
 /**
  * Simulates the claims of some models and judges each expected value.
- * @param names models, `area/name`
+ * @param names of models, or the paths of their files
  * @param options.only the words of a claim: the others are left out
  * @param options.sample how many of the claims, drawn by a salt; those that share their runs are mostly drawn together
  * @param options.seed root of all random numbers in place of what the claims say: a claim that is true does not depend on it
@@ -59,7 +59,8 @@ export async function validate(
 ): Promise<ClaimResult[] | undefined> {
   let planned: PlannedClaim[] = []
   for (const name of names) {
-    const [model, claims] = await Promise.all([loadModel(name), loadClaims(name)])
+    const { model, ...known } = await knowModel(name)
+    const claims = await known.claims()
     const wanted = only === undefined ? claims : claims.filter(({ claim }) => claim === only)
     for (const claim of wanted) planned.push(planClaim(model, claim, seed))
   }
@@ -103,7 +104,8 @@ export function planClaim(model: Model, claim: Claim | OrderClaim, givenSeed?: s
   const planned = {
     study: 'validation',
     model: model.name,
-    ...modelData(model.name),
+    program: model.program,
+    ...modelData(model),
     seed: givenSeed ?? seed,
     warmUp,
     horizon,

@@ -19,6 +19,7 @@ const ofModel: OptionNames<Model> = {
   laws: true,
   signs: true,
   system: true,
+  program: true,
   always: true,
   overloads: true,
   idle: true,

@@ -65,6 +65,8 @@ export interface Model<P extends Parameters = Parameters, M extends Metrics = Me
   readonly signs?: Signs<keyof M & string>
   /** The parts that it was put together from, where it was. */
   readonly system?: System
+  /** Set by who loads a model of the user: stands for the text of its module, by which other threads load it. */
+  readonly program?: string
   /**
    * Parts of a system to which more comes than they can do, always or for a time, as far as the parameters tell.
    * @param horizon end of the run, s; without it whatever may come some time is told

@@ -4,7 +4,7 @@ import { fileURLToPath, pathToFileURL } from 'node:url'
 import type { Claims } from '../claim.ts'
 import type { Model } from '../definition.ts'
 import { importProgram } from './import-program.ts'
-import { programOf } from './programs.ts'
+import { textOfValue } from './input-texts.ts'
 import { didYouMean, namesLike } from './suggest.ts'
 
 /** A model found on disk, not yet loaded. */
@@ -39,21 +39,13 @@ export function isBundled(name: string): boolean {
   return findModels().some((entry) => entry.name === name)
 }
 
-/** Claims of models from outside the package, loaded when somebody asks. */
-const otherClaims = new Map<string, () => Promise<Claims>>()
-
-/** Says where the claims of a model from outside are to be had. */
-export function setClaims(name: string, load: () => Promise<Claims>): void {
-  otherClaims.set(name, load)
-}
-
 /**
- * Imports one model: of the package, or one from outside whose program is known.
+ * Imports one model: of the package, or one from outside by its program.
  * @throws {UnknownModelError} when there is none of this name, with a suggestion and the list.
  */
-export async function loadModel(name: string): Promise<Model> {
-  const program = programOf(name)
-  if (program !== undefined) return (await importProgram(program, packageRoot()))['default'] as Model
+export async function loadModel(name: string, program?: string): Promise<Model> {
+  if (program !== undefined)
+    return { ...((await importProgram(textOfValue(program)!, packageRoot()))['default'] as Model), program }
   const { file } = entryOf(name)
   const model = await importDefault<Model>(file, name)
   if (model === undefined) throw new Error(`${file}: expected a default export, "export default defineModel({ ... })".`)
@@ -63,12 +55,11 @@ export async function loadModel(name: string): Promise<Model> {
 }
 
 /**
- * Imports the claims of a model, apart from the model because only validation needs them, and their expected values may
+ * Imports the claims of a bundled model, apart from the model because only validation needs them, and their expected values may
  * take a while to compute.
  * @throws {UnknownModelError} when no folder has this name, with a suggestion and the list.
  */
 export async function loadClaims(name: string): Promise<Claims> {
-  if (programOf(name) !== undefined) return (await otherClaims.get(name)?.()) ?? []
   const file = join(dirname(entryOf(name).file), `validation${extension}`)
   return existsSync(file) ? ((await importDefault<Claims>(file, name)) ?? []) : []
 }

@@ -19,7 +19,10 @@ async function broughtModel(): Promise<Model | undefined> {
 /** Where a study finds models and parts on a page. @param own a model that is not bundled */
 const libraryWith = (own: Model | undefined): StudyLibrary => ({
   modelNames: async () => [...(own === undefined ? [] : [own.name]), ...Object.keys(modules).map(nameOf)],
-  findModel: async (name) => ({ model: own?.name === name ? own : (await modules[pathOf(name)]!()).default }),
+  async findModel(name) {
+    const model = own?.name === name ? own : (await modules[pathOf(name)]?.())?.default
+    return model && { model }
+  },
   async systems() {
     const [{ partKinds: kinds }, { modelOfSystem }] = await Promise.all([
       import('../../models/parts/index.ts'),

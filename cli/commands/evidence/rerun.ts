@@ -52,7 +52,7 @@ function verdict({ row, folder, study }: FoundRun, again: string): void {
 async function tellChange({ spec, code, codeHash }: FoundRun): Promise<void> {
   const { codeChange } = await import('../../../experiments/store/why.ts')
   const { runCode } = await import('../../../experiments/store/code-hash.ts')
-  const now = runCode(spec.model)
+  const now = runCode(spec)
   if (codeHash !== undefined && codeHash !== now.hash) note(`Since run ${spec.id} was made, ${codeChange(now, code)}.`)
 }
 
@@ -67,7 +67,7 @@ async function doAgain({ spec }: FoundRun, trace: string | undefined): Promise<R
 }
 
 /** The columns of a study that has not been finished: all parameters and metrics of the model. */
-async function describe({ spec }: FoundRun): Promise<StudyDescription> {
-  const { singleRun } = await import('../../../experiments/study/files/named-model.ts')
-  return { ...(await singleRun(spec.model, { parameters: {} })).description, name: spec.study }
+async function describe({ spec, model }: FoundRun): Promise<StudyDescription> {
+  const { studyOfRun } = await import('../../../experiments/study/single-run.ts')
+  return { ...studyOfRun({ model }, { parameters: {} }).description, name: spec.study }
 }

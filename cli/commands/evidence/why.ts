@@ -60,7 +60,7 @@ async function whyRun(id: string, folders: string[]): Promise<void> {
     ),
   )
   if (record?.stop === 'error') print(`It failed, and is tried again: ${record.error ?? ''}`)
-  else if (Journal.savedIds(folder, runCode(model)).has(spec.id)) print('It is current: a sweep would use it.')
-  else if (codeHash === runCode(model).hash) print('It is current, but not saved here: a sweep would do it again.')
-  else print(`It would be done again: ${codeChange(runCode(model), code)}.`)
+  else if (Journal.savedIds(folder, runCode(spec)).has(spec.id)) print('It is current: a sweep would use it.')
+  else if (codeHash === runCode(spec).hash) print('It is current, but not saved here: a sweep would do it again.')
+  else print(`It would be done again: ${codeChange(runCode(spec), code)}.`)
 }

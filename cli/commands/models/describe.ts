@@ -1,3 +1,4 @@
+import type { KnownModel } from '../../../experiments/own-model/know-model.ts'
 import type { StudyClaim } from '../../../analysis/claims/claim.ts'
 import type { ClaimFacts, ModelFacts } from '../../../models/contract/facts.ts'
 import type { Command } from '../../options/command.ts'
@@ -23,19 +24,19 @@ async function describe(given: string): Promise<void> {
   if (facts !== undefined) return tell(given, given, facts)
   const { studyWithSystem } = await import('../../../experiments/study/files/named-model.ts')
   const { knowModel } = await import('../../../experiments/own-model/know-model.ts')
-  const { loadClaims, loadModel, UnknownModelError } = await import('../../../models/contract/registry.ts')
+  const { UnknownModelError } = await import('../../../models/contract/registry.ts')
   const { factsOf } = await import('../../../models/contract/facts.ts')
   const study = await studyWithSystem(given)
   if (study !== undefined)
     return tell(given, study.model.name, factsOf(study.model, [], study.description), study.content.claims ?? [])
-  let name: string
+  let known: KnownModel
   try {
-    name = await knowModel(given)
+    known = await knowModel(given)
   } catch (error) {
     if (!(error instanceof UnknownModelError)) throw error
     return describePart(given, error)
   }
-  await tell(given, name, factsOf(await loadModel(name), await loadClaims(name)))
+  await tell(given, known.model.name, factsOf(known.model, await known.claims()))
 }
 
 /**

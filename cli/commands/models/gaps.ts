@@ -2,10 +2,10 @@ import { existsSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { groupBy } from '../../../analysis/group-by.ts'
 import { many } from '../../../analysis/methods/words.ts'
-import { fileOfModel } from '../../../experiments/own-model/know-model.ts'
+import { knowModel } from '../../../experiments/own-model/know-model.ts'
 import { explainedGaps, type ExplainedGap } from '../../../models/contract/gap-reasons.ts'
 import { gapWords } from '../../../models/contract/gaps.ts'
-import { loadClaims, loadedFrom, loadModel, modelFolder } from '../../../models/contract/registry.ts'
+import { loadedFrom, modelFolder } from '../../../models/contract/registry.ts'
 import { sharedCode } from '../../../models/contract/shared-code.ts'
 import { table } from '../../terminal/table.ts'
 import { exitCodes, print } from '../../terminal/terminal.ts'
@@ -22,12 +22,12 @@ export async function tellGaps(names: readonly string[], json = false): Promise<
   return gaps.some(({ reason }) => reason === '') ? exitCodes.incomplete : exitCodes.ok
 }
 
-async function gapsOfModel(name: string): Promise<GapOfModel[]> {
-  const [model, claims] = await Promise.all([loadModel(name), loadClaims(name)])
-  const own = fileOfModel(name)
+async function gapsOfModel(given: string): Promise<GapOfModel[]> {
+  const { model, file: own, claims } = await knowModel(given)
+  const { name } = model
   const shared = sharedCode(own ?? loadedFrom(name))
   const readme = join(own === undefined ? modelFolder(name) : dirname(own), 'README.md')
-  const { gaps } = explainedGaps(model, claims, shared, existsSync(readme) ? readFileSync(readme, 'utf8') : '')
+  const { gaps } = explainedGaps(model, await claims(), shared, existsSync(readme) ? readFileSync(readme, 'utf8') : '')
   return gaps.map((gap) => ({ model: name, ...gap }))
 }
 

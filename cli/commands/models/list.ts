@@ -28,7 +28,7 @@ async function list(word = ''): Promise<void> {
   const rows = models.map(async ({ name }, i) => [name, studies.includes(name) ? 'yes' : '-', await titles[i]!])
   const own = [...projectModels().keys()].map(async (name) => [
     name,
-    await titleOf(async () => loadModel(await knowModel(name))),
+    await titleOf(async () => (await knowModel(name)).model),
   ])
   const has = (row: readonly string[]): boolean => row.join(' ').toLowerCase().includes(word.toLowerCase())
   const shownOwn = (await Promise.all(own)).filter(has)

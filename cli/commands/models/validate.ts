@@ -47,7 +47,6 @@ interface ValidateOptions {
 
 async function validateModels(models: string[], options: ValidateOptions): Promise<void> {
   const { seed, sample, salt, gaps, json, jobs, memory } = options
-  const { knowModel } = await import('../../../experiments/own-model/know-model.ts')
   const { validate } = await import('../../../experiments/sweep/validate.ts')
   const { listModels } = await import('../../../models/contract/registry.ts')
   const { threadExecutor } = await import('../../../experiments/executor/threads.ts')
@@ -59,8 +58,7 @@ async function validateModels(models: string[], options: ValidateOptions): Promi
     const ofArea = bundled.filter(({ area }) => area === given).map(({ name }) => name)
     return ofArea.length > 0 ? ofArea : [given]
   })
-  const names =
-    models.length > 0 ? await Promise.all(asked.map((given) => knowModel(given))) : bundled.map(({ name }) => name)
+  const names = models.length > 0 ? asked : bundled.map(({ name }) => name)
   if (gaps === true) {
     const { tellGaps } = await import('./gaps.ts')
     process.exitCode = await tellGaps(names, json)

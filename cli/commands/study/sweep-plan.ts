@@ -36,7 +36,7 @@ export async function describePlan(asked: Study, out: string, options: PlanOptio
   const study = withStoredIds(asked, out)
   const { description, model, question } = study
   const { points } = study
-  const runs = countRuns(planSettings(description), points)
+  const runs = countRuns(planSettings(study), points)
   const { left, pilot } = runsToDo(study, out, runs)
   const { seed, warmUp, horizon, confidence } = description
   const until = horizon === Infinity ? 'until the model ends' : formatQuantity(horizon, 's')
@@ -73,7 +73,7 @@ export async function describePlan(asked: Study, out: string, options: PlanOptio
 /** How many runs of the study are not saved yet, and a few of them to be timed. */
 function runsToDo(study: Study, out: string, runs: number): { left: number; pilot: readonly RunSpec[] } {
   const { description, model, points } = study
-  const saved = Journal.savedIds(out, runCode(model.name), idRuleOf(study))
+  const saved = Journal.savedIds(out, runCode(planSettings(study)), idRuleOf(study))
   if (saved.size > 0) {
     const missing = planOf(study).specs.filter(({ id }) => !saved.has(id))
     return { left: missing.length, pilot: pilotSpecs(missing, pilotRuns) }
@@ -81,7 +81,7 @@ function runsToDo(study: Study, out: string, runs: number): { left: number; pilo
   // To name every run takes a minute where there are a million.
   const step = Math.max(1, (points.length - 1) / (pilotRuns - 1))
   const some = Array.from({ length: Math.min(points.length, pilotRuns) }, (_, i) => points[Math.round(i * step)]!)
-  return { left: runs, pilot: planOf({ description: { ...description, replications: 1 }, points: some }).specs }
+  return { left: runs, pilot: planOf({ model, description: { ...description, replications: 1 }, points: some }).specs }
 }
 
 function factorTable({ description, model }: Study): string {

@@ -135,7 +135,7 @@ function disagreement({ code, version }: JobData, specs: readonly RunSpec[]): st
   const model = specs[0]?.model ?? ''
   let own: string
   try {
-    own = runCodeHash(model)
+    own = runCodeHash(model, specs[0]?.program)
   } catch (error) {
     own = `none: ${(error as Error).message}`
   }

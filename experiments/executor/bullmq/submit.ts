@@ -1,6 +1,6 @@
 import { Queue, QueueEvents } from 'bullmq'
 import type { RunRecord } from '../../../analysis/record.ts'
-import { runCodeHash } from '../../store/code-hash.ts'
+import { runCode } from '../../store/code-hash.ts'
 import { packageVersion } from '../../package-root.ts'
 import { allFiles } from '../../../models/contract/input-texts.ts'
 import type { RunSpec } from '../../design/plan.ts'
@@ -40,7 +40,7 @@ const window = 64
 const patience = 3000
 
 /** Where Redis holds the result of a run. */
-const keyOf = ({ id, model }: Pick<RunSpec, 'id' | 'model'>): string => resultKey(runCodeHash(model), id)
+const keyOf = (spec: RunSpec): string => resultKey(runCode(spec).hash, spec.id)
 
 interface Batch {
   readonly specs: readonly RunSpec[]
@@ -143,7 +143,7 @@ async function* submit(
   async function add({ specs, second }: Batch): Promise<boolean> {
     const { time, memory } = options
     const limits: Limits = { ...(time !== undefined && { time }), ...(memory !== undefined && { memory }) }
-    const code = runCodeHash(specs[0]!.model)
+    const code = runCode(specs[0]!).hash
     const id = batchId(code, specs)
     underWay.set(id, { specs, second })
     const needed = allFiles(specs.map((spec) => spec.files))

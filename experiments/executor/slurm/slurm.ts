@@ -3,7 +3,7 @@ import { join, resolve } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
 import { writeWholeFile } from '../../../analysis/atomic-file.ts'
 import type { RunRecord } from '../../../analysis/record.ts'
-import { runCodeHash } from '../../store/code-hash.ts'
+import { runCode } from '../../store/code-hash.ts'
 import { compiledRoot, packageVersion } from '../../package-root.ts'
 import type { RunSpec } from '../../design/plan.ts'
 import type { Executor, Limits } from '../executor.ts'
@@ -49,7 +49,7 @@ async function* jobArray(
   const isStopped = (): boolean => signal?.aborted === true
   const folder = resolve(options.folder)
   const wanted = new Map(specs.map((spec) => [spec.id, spec]))
-  const results = new TaskResults(folder, specs.length === 0 ? '' : runCodeHash(specs[0]!.model))
+  const results = new TaskResults(folder, specs.length === 0 ? '' : runCode(specs[0]!).hash)
 
   mkdirSync(join(folder, 'log'), { recursive: true })
   let job = submittedBefore()
@@ -96,8 +96,7 @@ async function* jobArray(
     const { tasks, jobs, time, memory, sbatch: more = [] } = options
     const count = Math.max(1, Math.min(tasks, await largestArray(), Math.ceil(specs.length / fewestRuns)))
     const limits: Limits = { ...(time !== undefined && { time }), ...(memory !== undefined && { memory }) }
-    const models = [...new Set(specs.map(({ model }) => model))]
-    const code = Object.fromEntries(models.map((model) => [model, runCodeHash(model)]))
+    const code = Object.fromEntries(specs.map((spec) => [spec.model, runCode(spec).hash]))
     const order = join(folder, `order.${Date.now().toString(36)}.json`)
     for (const old of orders()) rmSync(join(folder, old), { force: true })
     writeOrder(order, { specs, code, version: packageVersion(), limits })

@@ -1,5 +1,5 @@
 import { dirname } from 'node:path'
-import { runCode, runCodeHash } from '../../store/code-hash.ts'
+import { runCode } from '../../store/code-hash.ts'
 import { packageVersion } from '../../package-root.ts'
 import type { Shard } from '../../store/shard.ts'
 import { threadExecutor } from '../threads.ts'
@@ -14,15 +14,16 @@ export async function doTask(file: string, shard: Shard, jobs: number, signal: A
   const { specs, code, version, limits } = readOrder(file)
   if (specs.length === 0) return 0
   for (const [model, hash] of Object.entries(code)) {
-    if (runCodeHash(model) !== hash || packageVersion() !== version) {
+    const here = runCode(specs.find((spec) => spec.model === model)!).hash
+    if (here !== hash || packageVersion() !== version) {
       throw new Error(
         `The code for model "${model}" has changed since the sweep was started: version ${packageVersion()}, code ` +
-          `${runCodeHash(model)}; the sweep has version ${version}, code ${hash}. Start the sweep again.`,
+          `${here}; the sweep has version ${version}, code ${hash}. Start the sweep again.`,
       )
     }
   }
   const folder = dirname(file)
-  const own = runCode(specs[0]!.model)
+  const own = runCode(specs[0]!)
   const done = new Set<string>()
   for (const { id, stop } of new TaskResults(folder, own.hash).news()) if (stop !== 'error') done.add(id)
   const part = specs.filter((_, place) => place % shard.count === shard.index - 1)

@@ -1,6 +1,7 @@
 import { join } from 'node:path'
 import { readRecords } from '../../../analysis/csv/files/read-tables.ts'
 import { readManifest } from '../../../analysis/manifest.ts'
+import { planSettings } from '../../design/plan.ts'
 import { runCode } from '../../store/code-hash.ts'
 import { idRuleOf } from '../../store/id-rule.ts'
 import { Journal } from '../../store/journal.ts'
@@ -17,16 +18,11 @@ import { type AllocatedStudy, samplerOf } from '../study-sampler.ts'
  * @throws when the folder holds no finished results, or those of other code, parameters or run length: then nothing could
  *   be added to, and everything would be run again
  */
-export async function extendedStudy(
-  asked: Study,
-  out: string,
-  more: number,
-  sameCode = false,
-): Promise<AllocatedStudy> {
+export function extendedStudy(asked: Study, out: string, more: number, sameCode = false): AllocatedStudy {
   const study = withStoredIds(asked, out)
   const manifest = readManifest(out)
   const file = join(out, 'runs.csv')
-  const rows = await runsOfRows(manifest, readRecords(file, manifest.study), file)
+  const rows = runsOfRows(study.model, manifest, readRecords(file, manifest.study), file)
   const allocation = new Map<string, number>()
   for (const { point } of rows) allocation.set(point, (allocation.get(point) ?? 0) + 1)
   const reason = otherRuns(study, out, rows, allocation) ?? (sameCode ? undefined : otherCode(study, out, rows))
@@ -58,7 +54,7 @@ function otherRuns(study: Study, out: string, rows: Runs, counts: ReadonlyMap<st
 }
 
 function otherCode(study: Study, out: string, rows: Runs): string | undefined {
-  const current = Journal.savedIds(out, runCode(study.model.name), idRuleOf(study))
+  const current = Journal.savedIds(out, runCode(planSettings(study)), idRuleOf(study))
   const other = rows.filter(({ id }) => !current.has(id)).length
   return other === 0
     ? undefined

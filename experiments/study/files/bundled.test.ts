@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { makePlan, planSettings } from '../../design/plan.ts'
 import { bundledStudies } from './bundled.ts'
 import { loadStudy } from './load-study.ts'
-import { nameOfModel } from './named-model.ts'
+import { namedModel } from './named-model.ts'
 
 describe('the bundled studies of systems', () => {
   const names = bundledStudies()
@@ -11,7 +11,9 @@ describe('the bundled studies of systems', () => {
 
   it.each(names)('%s can be planned, and has a chart and claims', async (name) => {
     const { description, points } = await loadStudy(name)
-    expect(makePlan(planSettings(description), points).specs.length).toBeGreaterThanOrEqual(3 * points.length)
+    expect(makePlan(planSettings({ description, model: {} }), points).specs.length).toBeGreaterThanOrEqual(
+      3 * points.length,
+    )
     expect(description.charts.length).toBeGreaterThan(0)
     expect(description.claims?.length).toBeGreaterThan(0)
   })
@@ -19,8 +21,8 @@ describe('the bundled studies of systems', () => {
 
 describe('a bundled study', () => {
   it('of a system stands for the system, where a model is asked for', async () => {
-    expect(await nameOfModel('systems/late-answers')).toBe((await loadStudy('systems/late-answers')).model.name)
-    await expect(nameOfModel('queueing/barrier')).rejects.toThrow(
+    expect((await namedModel('systems/late-answers')).name).toBe((await loadStudy('systems/late-answers')).model.name)
+    await expect(namedModel('queueing/barrier')).rejects.toThrow(
       'queueing/barrier is a study of queueing/fork-join and has no system of its own: name the model.',
     )
   })

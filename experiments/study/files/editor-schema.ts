@@ -1,6 +1,5 @@
 import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { loadModel } from '../../../models/contract/registry.ts'
 import type { Model } from '../../../models/definition.ts'
 import { schemaOfModels } from '../schema-of-models.ts'
 import { knowModel, projectModels } from '../../own-model/know-model.ts'
@@ -39,7 +38,7 @@ export async function writeSchema(project: string): Promise<void> {
 /** A model that is being worked on may not load; whoever runs it hears why. */
 async function load(name: string, project: string): Promise<Model | undefined> {
   try {
-    return await loadModel(await knowModel(name, project))
+    return (await knowModel(name, project)).model
   } catch {
     return undefined
   }

@@ -1,35 +1,35 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { textOfFile } from '../../../analysis/text-of-file.ts'
-import { listModels, loadModel, UnknownModelError } from '../../../models/contract/registry.ts'
+import { listModels, UnknownModelError } from '../../../models/contract/registry.ts'
 import { noteFile } from '../../own-model/files-read.ts'
-import { knowModel, projectModels } from '../../own-model/know-model.ts'
+import { knowModel, projectModels, remembered } from '../../own-model/know-model.ts'
 import { modelData } from './model-data.ts'
 import type { FoundModel, StudyLibrary } from '../study.ts'
 import { StudyError } from '../study-error.ts'
 import { roomProblem } from './room.ts'
 
 /**
- * A model that is on disk.
- * @throws {UnknownModelError} when no folder has this name
+ * A model that is on disk: see `knowModel`.
+ * @throws {UnknownModelError} when there is none
  */
-export async function findModel(name: string): Promise<FoundModel> {
-  return { model: await loadModel(name), ...modelData(name) }
+export async function findModel(given: string, folder = '.'): Promise<FoundModel> {
+  const { model } = await knowModel(given, folder)
+  return { model, ...modelData(model) }
 }
 
 /** The models of this machine, and the files beside a study. */
 export function onDisk(folder: string): StudyLibrary {
   return {
     modelNames: async () => [...(await listModels()).map(({ name }) => name), ...projectModels(folder).keys()],
-    nameOf: (given) =>
-      knowModel(given, folder).catch((error: unknown) => {
+    findModel: (given) =>
+      findModel(given, folder).catch((error: unknown) => {
         // Which models there are is said with the place in the study.
-        if (error instanceof UnknownModelError) return given
+        if (error instanceof UnknownModelError) return undefined
         throw error
       }),
-    findModel,
     async systems(ownParts) {
-      const [{ partKinds, system: modelOf }, { knowSystem, loadPart }] = await Promise.all([
+      const [{ partKinds, system: modelOf }, { programOfSystem, loadPart }] = await Promise.all([
         import('../../../models/parts/index.ts'),
         import('../../own-model/know-system.ts'),
       ])
@@ -39,8 +39,9 @@ export function onDisk(folder: string): StudyLibrary {
       return {
         kinds: new Map([...partKinds, ...kinds]),
         async find(system) {
-          await knowSystem(system, files)
-          return { model: modelOf(system, own) }
+          const model = { ...modelOf(system, own), program: await programOfSystem(system, files) }
+          remembered({ model, claims: async () => [] })
+          return { model }
         },
       }
     },

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { programOf } from '../../../models/contract/programs.ts'
+import type { Model } from '../../../models/definition.ts'
 import { loadedFrom, modelFolder } from '../../../models/contract/registry.ts'
 import { shortHash } from '../../../models/contract/hash.ts'
 
@@ -12,9 +12,11 @@ const noData = /\.(?:[cm]?[jt]s|map|md)$|^\.|~$/
  * content of each, by its path from there. A file that is neither code, test nor document counts as data.
  * @returns nothing to spread where there are none
  */
-export function modelData(model: string): { data?: Readonly<Record<string, string>> } {
+export function modelData({ name: model, program }: Pick<Model, 'name' | 'program'>): {
+  data?: Readonly<Record<string, string>>
+} {
   // What a model from outside imports is in its program.
-  if (programOf(model) !== undefined) return {}
+  if (program !== undefined) return {}
   const data = new Map<string, string>()
   // Compiled models lie apart from their sources, and may read what is beside either.
   for (const folder of new Set([modelFolder(model), dirname(loadedFrom(model))])) {

@@ -1,5 +1,6 @@
 import { withFiles } from '../../../models/contract/input-texts.ts'
 import { isBundled } from '../../../models/contract/registry.ts'
+import type { Model } from '../../../models/definition.ts'
 import { knowModel, projectModels } from '../../own-model/know-model.ts'
 import { inputReader } from '../input-reader.ts'
 import { type SingleRunOptions, type SingleRunStudy, studyOfRun } from '../single-run.ts'
@@ -8,11 +9,11 @@ import { bundledStudies } from './bundled.ts'
 import { findModel, onDisk } from './library.ts'
 
 /**
- * The name of a model by what the user calls it: see `knowModel`, or a study with a system, by its path or bundled name.
+ * A model by what the user calls it: see `knowModel`, or a study with a system, by its path or bundled name.
  * @throws when there is none
  */
-export async function nameOfModel(given: string): Promise<string> {
-  return (await studyWithSystem(given))?.model.name ?? (await knowModel(given))
+export async function namedModel(given: string): Promise<Model> {
+  return ((await studyWithSystem(given)) ?? (await knowModel(given))).model
 }
 
 /**
@@ -44,7 +45,7 @@ async function loadSystem(file: string): Promise<Study> {
  */
 export async function singleRun(given: string, options: SingleRunOptions): Promise<SingleRunStudy> {
   const system = await studyWithSystem(given)
-  const model = system ?? (await findModel(await knowModel(given)))
+  const model = system ?? (await findModel(given))
   const asked = { ...(system && lengthOf(system)), ...definedOf(options) }
   const study = withFiles(inputReader(onDisk('.').readText), () => studyOfRun(model, asked))
   const { name } = study.model
