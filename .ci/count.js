@@ -1,12 +1,14 @@
 // Adds up what the test suites of .ci/run reported. Says which tests failed and why once more at the end, where whoever
 // sees only the last lines of the output finds them, and ends with "N passed, N failed".
 // Arguments: a name, a JSON report of Vitest (-: a single command) and an exit code for each suite.
+// MAY_SKIP: a regular expression for the files in which tests may be skipped on this machine; a skip in any other is a failure.
 import { readFileSync } from 'node:fs'
 
 const suites = process.argv.slice(2)
 let [passed, failed] = [0, 0]
 let skipped = 0
 const skippedIn = new Set()
+const maySkip = new RegExp(process.env.MAY_SKIP ?? '')
 for (let i = 0; i < suites.length; i += 3) {
   const [name, file, code] = suites.slice(i, i + 3)
   let report = { numPassedTests: file === '-' && code === '0' ? 1 : 0, numFailedTests: 0, testResults: [] }
@@ -23,6 +25,10 @@ for (let i = 0; i < suites.length; i += 3) {
       if (status === 'skipped' || status === 'pending') {
         skipped++
         skippedIn.add(path)
+        if (!maySkip.test(path)) {
+          failed++
+          console.log(`\n${name}: ${path}: ${fullName}\nwas skipped, though this machine has what it needs`)
+        }
       }
       if (status === 'failed')
         console.log(`\n${name}: ${path}: ${fullName}\n${failureMessages.join('\n').slice(0, 2000)}`)
@@ -35,3 +41,4 @@ for (let i = 0; i < suites.length; i += 3) {
 // One that is skipped for want of a service proves nothing.
 if (skipped > 0) console.log(`\nTests skipped: ${skipped}, in\n${[...skippedIn].join('\n')}`)
 console.log(`${passed} passed, ${failed} failed`)
+if (failed > 0) process.exitCode = 1
