@@ -1,7 +1,7 @@
 import type { System } from './description.ts'
 import { flowsOf, sharesJobs } from './flow.ts'
 import type { Overload, Shown } from './load.ts'
-import { enoughFor, mostOffered, withRoom } from './overload.ts'
+import { enoughFor, mostOffered, mostTaken, withRoom } from './overload.ts'
 import type { PartKind } from './part.ts'
 import { type Scaling, scalings } from './scaling.ts'
 import { waves } from './waves.ts'
@@ -24,13 +24,16 @@ export function enoughSeen(
   const { p, responses } = shown
   const places = `${part}.${kinds.get(parts[part]!.part)!.places}`
   const present = Number(p[places])
-  const offered = (present * (responses[`${part}.utilisation`] ?? NaN)) / served
-  if (!Number.isFinite(offered)) return []
+  const measured = (present * (responses[`${part}.utilisation`] ?? NaN)) / served
+  if (!Number.isFinite(measured)) return []
   const scaling = scalings(parts, kinds).get(part)
   if (scaling !== undefined) {
-    const seen = offered * (responses[scaling.mean] ?? 1)
+    const seen = measured * (responses[scaling.mean] ?? 1)
     return enoughCopies(scaling, enoughFor(Math.max(seen, mostOffered(system, kinds, p, part))) / present, shown)
   }
+  // Where the load alone nearly fills a part, what was measured beyond that are retries, which end once there are enough places.
+  const ofLoad = mostOffered(system, kinds, p, part) / Number(p[`${part}.copies`] ?? 1)
+  const offered = ofLoad > mostTaken * present ? Math.min(ofLoad, measured) : measured
   const enough = Math.max(present + 1, enoughFor(offered), waves(part, system, kinds, shown)?.enough ?? 0)
   return [
     {

@@ -23,7 +23,7 @@ interface Span extends Pick<Overload, 'from' | 'until'> {
 type Enough = Pick<Overload, 'enough' | 'room'>
 
 /** Share of its places that are taken in the mean where there are enough of them, at most. */
-const mostTaken = 0.9
+export const mostTaken = 0.9
 /** Share of the jobs that are refused where there is enough room, or given up where there are enough places, at most. */
 const mostLost = 0.01
 /** Mean wait where there are enough places, at most, in times that it takes without. */
