@@ -1,8 +1,8 @@
 import { compareRuns } from '../analysis/compare/compare.ts'
-import type { RunRecord } from '../analysis/record.ts'
+import type { Side } from '../analysis/compare/match-points.ts'
 import { serialExecutor } from '../experiments/executor/serial.ts'
-import { planOf } from '../experiments/design/plan.ts'
 import { parseStudy } from '../experiments/study/files/load-study.ts'
+import { runStudy } from '../experiments/sweep/run-study.ts'
 
 /**
  * `node dist/bench/false-alarms.js [COMPARISONS]`: how often `meanwhile compare` says CHANGED where nothing has. Each
@@ -20,17 +20,15 @@ vary: { servers: [4], arrivalRate: [2, 3.2] }
 run: { warmUp: 50s, horizon: 250s, replications: 10, seed: ${seed} }
 `
 
-async function runStudy(seed: string): Promise<{ name: string; study: Study; runs: RunRecord[] }> {
+async function side(seed: string): Promise<Side> {
   const study = await parseStudy({ name: 'null', file: 'null.yaml' }, text(seed))
-  const runs: RunRecord[] = []
-  for await (const record of serialExecutor().execute(planOf(study).specs)) runs.push(record)
-  return { name: seed, study: study.description, runs }
+  const { findings } = await runStudy(study, { executor: serialExecutor() })
+  return { name: seed, study: study.description, runs: findings!.runs }
 }
-type Study = Awaited<ReturnType<typeof parseStudy>>['description']
 
 const counts = new Map<string, number>()
 for (let i = 0; i < comparisons; i++) {
-  const { verdict } = compareRuns(await runStudy(`a${i}`), await runStudy(`b${i}`))
+  const { verdict } = compareRuns(await side(`a${i}`), await side(`b${i}`))
   counts.set(verdict, (counts.get(verdict) ?? 0) + 1)
 }
 const rate = (counts.get('CHANGED') ?? 0) / comparisons

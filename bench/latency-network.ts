@@ -1,4 +1,5 @@
-import { parseArgs } from 'node:util'
+import { countOf, runProgram } from './program.ts'
+import { cpuClock, peakBytes } from './usage.ts'
 import { overlay } from './workloads/latency-network.ts'
 
 const USAGE = `Usage: npm run bench:latency-network -- [--hosts N] [--messages M] [--access]
@@ -10,34 +11,17 @@ access link of 10 Mbit/s up and 100 Mbit/s down, which makes two events a messag
 /** The bar, bytes. */
 const LIMIT = 2_147_483_648
 
-const { values } = parseArgs({
-  options: {
-    hosts: { type: 'string', default: '1e6' },
-    messages: { type: 'string', default: '1e7' },
-    access: { type: 'boolean', default: false },
-    help: { type: 'boolean', default: false },
-  },
-})
-const [hosts, messages] = [Number(values.hosts), Number(values.messages)]
-const valid = [hosts, messages].every((count) => Number.isInteger(count) && count >= 1)
-if (values.help || !valid) {
-  console.log(USAGE)
-  if (!values.help) console.error(`--hosts ${values.hosts} --messages ${values.messages}: expected integers >= 1.`)
-  process.exit(values.help ? 0 : 1)
-}
-
-const made = process.cpuUsage()
-const run = overlay(hosts, values.access ? { upload: 10e6, download: 100e6 } : {})
-const seconds = process.cpuUsage(made).user / 1e6
-const before = process.cpuUsage()
-run(messages)
-const { user } = process.cpuUsage(before)
-// Kilobytes everywhere: libuv converts.
-const memory = process.resourceUsage().maxRSS * 1024
-console.log(`${hosts} hosts made in ${seconds.toFixed(2)} s (user CPU)`)
-console.log(`${messages} messages: ${(messages / user).toFixed(3)} M messages/s (user CPU)`)
-console.log(`largest memory ${(memory / 1_048_576).toFixed(0)} MiB, ${Math.round(memory / hosts)} bytes a host`)
-if (memory >= LIMIT) {
+await runProgram(USAGE, { hosts: '1e6', messages: '1e7', access: false }, (values) => {
+  const [hosts, messages] = [countOf('hosts', values.hosts), countOf('messages', values.messages)]
+  const making = cpuClock()
+  const run = overlay(hosts, values.access ? { upload: 10e6, download: 100e6 } : {})
+  console.log(`${hosts} hosts made in ${making().toFixed(2)} s (user CPU)`)
+  const running = cpuClock()
+  run(messages)
+  console.log(`${messages} messages: ${(messages / running() / 1e6).toFixed(3)} M messages/s (user CPU)`)
+  const memory = peakBytes()
+  console.log(`largest memory ${(memory / 1_048_576).toFixed(0)} MiB, ${Math.round(memory / hosts)} bytes a host`)
+  if (memory < LIMIT) return
   console.log('That is more than the 2 GiB allowed.')
   process.exitCode = 1
-}
+})

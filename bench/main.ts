@@ -1,12 +1,10 @@
-import { writeFileSync } from 'node:fs'
-import { join } from 'node:path'
-import { parseArgs } from 'node:util'
-import { compiledRoot, packageRoot } from '../experiments/package-root.ts'
+import { packageRoot } from '../experiments/package-root.ts'
 import { readBaseline, saveBaseline } from './baseline.ts'
 import { compareWith } from './compare/compare.ts'
 import { runFresh } from './fresh-process.ts'
-import { machine } from './machine.ts'
+import { writeFigures } from './machine.ts'
 import type { Result } from './measure.ts'
+import { countOf, matching, runProgram } from './program.ts'
 import { adversarial, header, row } from './table.ts'
 import { allWorkloads } from './workloads/groups.ts'
 import type { Workload } from './workloads/workload.ts'
@@ -22,70 +20,39 @@ Measures the core: operations per second of user CPU time, median over rounds; e
   --compare REV   compare the working tree with a git revision: faster, slower or no difference; ends with 1 if slower
   --list          names of the benchmarks`
 
-function options() {
-  const { values } = parseArgs({
-    options: {
-      filter: { type: 'string', default: '' },
-      rounds: { type: 'string' },
-      json: { type: 'string' },
-      save: { type: 'boolean', default: false },
-      compare: { type: 'string' },
-      list: { type: 'boolean', default: false },
-      help: { type: 'boolean', default: false },
-    },
-  })
-  const rounds = values.rounds === undefined ? undefined : Number(values.rounds)
-  if (rounds !== undefined && !(Number.isInteger(rounds) && rounds >= 1)) {
-    throw new Error(`--rounds ${values.rounds}: expected an integer >= 1.`)
-  }
-  if (values.save && values.compare !== undefined) throw new Error('--save and --compare exclude each other.')
-  return { ...values, rounds }
-}
-
-async function choose(filter: string): Promise<Workload[]> {
-  const all = await allWorkloads()
-  const chosen = all.filter(({ name }) => name.includes(filter))
-  if (chosen.length > 0) return chosen
-  throw new Error(`no benchmark's name contains "${filter}". There are: ${all.map(({ name }) => name).join(', ')}.`)
-}
-
 function measureAll(workloads: readonly Workload[], rounds: number): Result[] {
-  const baseline = readBaseline(packageRoot, machine())
+  const baseline = readBaseline()
   console.log(header(baseline !== undefined))
   return workloads.map(({ name }) => {
-    const result = runFresh<Result>(join(compiledRoot, 'bench/measure.js'), [name, String(rounds)])
-    console.log(
-      row(
-        result,
-        baseline?.find((earlier) => earlier.name === name),
-      ),
-    )
+    const result = runFresh<Result>('measure.js', [name, String(rounds)])
+    const before = baseline?.find((earlier) => earlier.name === name)
+    console.log(row(result, before))
     return result
   })
 }
 
-async function main(): Promise<void> {
-  const { filter, rounds, json, save, compare, list, help } = options()
-  if (help) return console.log(USAGE)
-  const workloads = await choose(filter)
-  if (list) return console.log(workloads.map(({ name }) => name).join('\n'))
-  let figures: object
-  if (compare === undefined) {
-    const results = measureAll(workloads, rounds ?? 9)
-    console.log(adversarial(results).join('\n'))
-    if (save) console.log(`\nBaseline written to ${saveBaseline(packageRoot, machine(), results)}`)
-    figures = { results }
-  } else {
-    const comparisons = compareWith(packageRoot, compare, workloads, rounds ?? 10)
-    if (comparisons.some(({ verdict }) => verdict === 'slower')) process.exitCode = 1
-    figures = { base: compare, comparisons }
-  }
-  if (json !== undefined) writeFileSync(json, `${JSON.stringify({ machine: machine(), ...figures }, undefined, 2)}\n`)
-}
+const defaults = {
+  filter: '',
+  rounds: undefined,
+  json: undefined,
+  save: false,
+  compare: undefined,
+  list: false,
+} as const
 
-try {
-  await main()
-} catch (error) {
-  console.error(`bench: ${(error as Error).message}\n\n${USAGE}`)
-  process.exitCode = 1
-}
+await runProgram(USAGE, defaults, async ({ filter, json, save, compare, list, ...given }) => {
+  const rounds = countOf('rounds', given.rounds ?? (compare === undefined ? '9' : '10'))
+  if (save && compare !== undefined) throw new Error('--save and --compare exclude each other.')
+  const workloads = matching(await allWorkloads(), filter)
+  if (list) return console.log(workloads.map(({ name }) => name).join('\n'))
+  if (compare === undefined) {
+    const results = measureAll(workloads, rounds)
+    console.log(adversarial(results).join('\n'))
+    if (save) console.log(`\nBaseline written to ${saveBaseline(results)}`)
+    writeFigures(json, { results })
+  } else {
+    const comparisons = compareWith(packageRoot, compare, workloads, rounds)
+    if (comparisons.some(({ verdict }) => verdict === 'slower')) process.exitCode = 1
+    writeFigures(json, { base: compare, comparisons })
+  }
+})

@@ -1,6 +1,8 @@
 import { Bench } from 'tinybench'
+import { median } from '../analysis/statistics/sample-quantile.ts'
+import { aliveBytes, peakBytes } from './usage.ts'
 import { findWorkload } from './workloads/groups.ts'
-import type { Workload } from './workloads/workload.ts'
+import { provenRound, type Workload } from './workloads/workload.ts'
 
 /** `node --expose-gc measure.js NAME ROUNDS`: measures one benchmark with tinybench and prints its result as JSON. */
 
@@ -30,11 +32,11 @@ const WARM_UP_ROUNDS = 2
 const userTime = (): number => process.cpuUsage().user / 1000
 
 /** Holds on to the world that is measured, so that it is alive when its memory is taken. */
-const held: (() => number)[] = []
+const held: (() => void)[] = []
 
 async function measure(workload: Workload, rounds: number): Promise<Result> {
   const before = aliveBytes()
-  const round = workload.prepare()
+  const round = provenRound(workload)
   held.push(round)
   const wall: number[] = []
   const bench = new Bench({
@@ -48,9 +50,8 @@ async function measure(workload: Workload, rounds: number): Promise<Result> {
   })
   bench.add(workload.name, () => {
     const start = performance.now()
-    const proof = round()
+    round()
     wall.push(performance.now() - start)
-    if (!Number.isFinite(proof)) throw new Error(`${workload.name} returned ${proof}: expected a finite number.`)
   })
   const [task] = await bench.run()
   const result = task?.result
@@ -60,24 +61,17 @@ async function measure(workload: Workload, rounds: number): Promise<Result> {
   const { p50, samples } = result.latency
   const heldBytes = aliveBytes() - before
   held.pop()
-  const wallSorted = wall.slice(WARM_UP_ROUNDS).sort((a, b) => a - b)
   return {
     name: workload.name,
     unit: workload.unit,
     rate: (1000 * workload.operations) / p50,
-    wallRate: (1000 * workload.operations) / wallSorted[wallSorted.length >> 1]!,
+    wallRate: (1000 * workload.operations) / median(wall.slice(WARM_UP_ROUNDS)),
     spread: (samples[Math.floor(samples.length * 0.75)]! - samples[Math.floor(samples.length * 0.25)]!) / p50,
     rounds: samples.length,
-    peakMB: process.resourceUsage().maxRSS / 1024,
+    peakMB: peakBytes() / 1_048_576,
     heldBytes,
     ...(workload.alive !== undefined && { bytesEach: heldBytes / workload.alive }),
   }
-}
-
-function aliveBytes(): number {
-  globalThis.gc!()
-  const { heapUsed, external } = process.memoryUsage()
-  return heapUsed + external
 }
 
 const [name = '', rounds = '9'] = process.argv.slice(2)

@@ -1,6 +1,7 @@
-import { parseArgs } from 'node:util'
 import { Resource, Simulation, Store, type ProcessBody } from '../engine/index.ts'
 import { growth, type MemorySample } from './growth.ts'
+import { countOf, runProgram } from './program.ts'
+import { aliveBytes, cpuClock } from './usage.ts'
 
 const USAGE = `Usage: npm run bench:soak -- [--events N]
 
@@ -68,49 +69,34 @@ function buildWorld(sim: Simulation): void {
   for (let i = 0; i < CALLBACKS; i++) sim.schedule(think.exponential(0.01), step)
 }
 
-function look(events: number): MemorySample {
-  globalThis.gc?.()
-  const { heapUsed, external, rss } = process.memoryUsage()
-  return { events, alive: heapUsed + external, rss }
-}
-
 function soak(events: number): MemorySample[] {
   const sim = new Simulation({ seed: 'soak', fingerprint: true })
   buildWorld(sim)
   const samples: MemorySample[] = []
-  const start = process.cpuUsage()
+  const clock = cpuClock()
   console.log('M events     alive MB     rss MB     pending     M events/s (user CPU)')
   for (let i = 1; i <= LOOKS; i++) {
     const goal = (events * i) / LOOKS
     if (sim.now === 0) sim.run(FIRST_STEP)
     // Simulated time to the goal, by the rate so far.
     while (sim.executed < goal) sim.run(sim.now + Math.max(1, (goal - sim.executed) * (sim.now / sim.executed)))
-    const sample = look(sim.executed)
+    const sample = { events: sim.executed, alive: aliveBytes(), rss: process.memoryUsage().rss }
     samples.push(sample)
     const cells = [
       (sample.events / 1e6).toFixed(1),
       (sample.alive / 1e6).toFixed(2),
       (sample.rss / 1e6).toFixed(1),
       String(sim.pending),
-      (sample.events / process.cpuUsage(start).user).toFixed(2),
+      (sample.events / 1e6 / clock()).toFixed(2),
     ]
     console.log(cells.map((cell, column) => cell.padStart([8, 13, 11, 12, 15][column]!)).join(''))
   }
   return samples
 }
 
-const { values } = parseArgs({
-  options: { events: { type: 'string', default: '1e8' }, help: { type: 'boolean', default: false } },
-})
-const events = Number(values.events)
-if (values.help || !(events >= 1e5 && events < Infinity)) {
-  console.log(USAGE)
-  if (!values.help) console.error(`--events ${values.events}: expected a number >= 1e5.`)
-  process.exit(values.help ? 0 : 1)
-}
-const grown = growth(soak(events))
-if (grown === undefined) console.log('Memory is flat.')
-else {
+await runProgram(USAGE, { events: '1e8' }, ({ events }) => {
+  const grown = growth(soak(countOf('events', events, 1e5)))
+  if (grown === undefined) return console.log('Memory is flat.')
   console.log(`Memory grows: ${(grown.bytes / 1e6).toFixed(1)} MB of ${grown.kind} from the first to the last third.`)
   process.exitCode = 1
-}
+})

@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process'
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { scratchFolder } from '../analysis/scratch-folder.ts'
 import { compiledRoot } from '../experiments/package-root.ts'
 import { median } from '../analysis/statistics/sample-quantile.ts'
 
@@ -45,25 +45,21 @@ function measure(words: readonly string[], cwd: string): { wall: number; user: n
   return { wall: (performance.now() - began) / 1000, user: Number(output[3]) / 1e6 }
 }
 
-const folder = mkdtempSync(join(tmpdir(), 'meanwhile-start-'))
-try {
-  writeFileSync(join(folder, 'system.yaml'), system)
-  const main = join(compiledRoot, 'cli', 'main.js')
-  const all = [
-    { name: 'node alone', words: ['-e', '0'] },
-    ...commands.map((words) => ({ name: `meanwhile ${words.join(' ')}`, words: [main, ...words] })),
-  ]
-  // In turn, so that other work on the machine meets all of them.
-  const figures = Array.from({ length: rounds }, () => all.map(({ words }) => measure(words, folder)))
-  console.log(`Medians of ${rounds} rounds, in seconds; at most ${bar} on the clock of a quiet machine.\n`)
-  console.log('clock   user CPU')
-  for (const [i, { name }] of all.entries()) {
-    const wall = median(figures.map((round) => round[i]!.wall))
-    const user = median(figures.map((round) => round[i]!.user))
-    const isLate = i > 0 && wall > bar
-    if (isLate) process.exitCode = 1
-    console.log(`${wall.toFixed(2)}    ${user.toFixed(2)}       ${name}${isLate ? '   above the bar' : ''}`)
-  }
-} finally {
-  rmSync(folder, { recursive: true, force: true })
+using folder = scratchFolder('start')
+writeFileSync(join(folder.path, 'system.yaml'), system)
+const main = join(compiledRoot, 'cli', 'main.js')
+const all = [
+  { name: 'node alone', words: ['-e', '0'] },
+  ...commands.map((words) => ({ name: `meanwhile ${words.join(' ')}`, words: [main, ...words] })),
+]
+// In turn, so that other work on the machine meets all of them.
+const figures = Array.from({ length: rounds }, () => all.map(({ words }) => measure(words, folder.path)))
+console.log(`Medians of ${rounds} rounds, in seconds; at most ${bar} on the clock of a quiet machine.\n`)
+console.log('clock   user CPU')
+for (const [i, { name }] of all.entries()) {
+  const wall = median(figures.map((round) => round[i]!.wall))
+  const user = median(figures.map((round) => round[i]!.user))
+  const isLate = i > 0 && wall > bar
+  if (isLate) process.exitCode = 1
+  console.log(`${wall.toFixed(2)}    ${user.toFixed(2)}       ${name}${isLate ? '   above the bar' : ''}`)
 }

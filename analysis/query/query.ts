@@ -1,9 +1,7 @@
-import { mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
 import type { DuckDBConnection } from '@duckdb/node-api'
 import { AnalysisError } from '../errors.ts'
 import type { PlainValue } from '../record.ts'
+import { scratchFolder } from '../scratch-folder.ts'
 import { type LoadDuckDb, readWith, sqlText, withDuckDb, withoutComments } from './duckdb.ts'
 import { columnOf, type Copies, dottedNameIn, tableDocs, tableStatements } from './tables.ts'
 
@@ -54,22 +52,19 @@ async function withTables<T>(
   loadDuckDb: LoadDuckDb | undefined,
   task: (connection: DuckDBConnection, copies: Copies) => Promise<T>,
 ): Promise<T> {
-  const copies: Copies = { folder: mkdtempSync(join(tmpdir(), 'meanwhile-sql-')), originals: new Map() }
-  try {
-    const statements = tableStatements(folders, sql, copies)
-    return await withDuckDb(async (connection) => {
-      for (const statement of statements) {
-        try {
-          await connection.run(statement)
-        } catch (cause) {
-          throw csvProblem(cause, copies)
-        }
+  using scratch = scratchFolder('sql')
+  const copies: Copies = { folder: scratch.path, originals: new Map() }
+  const statements = tableStatements(folders, sql, copies)
+  return await withDuckDb(async (connection) => {
+    for (const statement of statements) {
+      try {
+        await connection.run(statement)
+      } catch (cause) {
+        throw csvProblem(cause, copies)
       }
-      return await task(connection, copies)
-    }, loadDuckDb)
-  } finally {
-    rmSync(copies.folder, { recursive: true })
-  }
+    }
+    return await task(connection, copies)
+  }, loadDuckDb)
 }
 
 async function explained<T>(
@@ -111,9 +106,7 @@ function csvProblem(cause: unknown, { originals }: Copies): AnalysisError {
   const said = [first, second, third].filter((text) => text !== '' && !text.startsWith('Possible')).join(' ')
   return new AnalysisError(
     `${where}the file can not be read. DuckDB says: ${said} Run the study again to rewrite it.`,
-    {
-      cause,
-    },
+    { cause },
   )
 }
 

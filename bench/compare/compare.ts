@@ -1,26 +1,26 @@
-import { mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { cpSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
+import { scratchFolder } from '../../analysis/scratch-folder.ts'
+import { checkOut } from '../../experiments/revision/checkout.ts'
+import { copyWorkingTree } from '../../experiments/revision/working-copy.ts'
 import { runFresh } from '../fresh-process.ts'
 import type { Workload } from '../workloads/workload.ts'
-import { firstSides } from './pairs.ts'
-import { buildTrees, type Trees } from './revision.ts'
-import type { Sample } from './sample.ts'
+import { firstSides, type Side } from './pairs.ts'
+import type { SignedRank } from './signed-rank.ts'
 import { compareTimes, type Pair, type Verdict } from './verdict.ts'
 
 /** User CPU seconds a process measures for, after its warm-up. */
 const SECONDS = '0.5'
 
 /** The comparison of one benchmark: log(time of the head / time of the base) and the verdict. */
-export interface Comparison {
+export interface Comparison extends SignedRank {
   name: string
   verdict: Verdict
-  estimate: number
-  low: number
-  high: number
-  p: number
   pairs: number
 }
+
+/** Folders of the compiled revision and of the compiled working tree. */
+type Trees = Readonly<Record<Side, string>>
 
 /**
  * Compares the working tree with a revision, benchmark by benchmark, and prints a line for each. A difference counts
@@ -34,28 +34,28 @@ export function compareWith(
   workloads: readonly Workload[],
   pairs: number,
 ): Comparison[] {
-  const out = mkdtempSync(join(tmpdir(), 'meanwhile-compare-'))
-  let trees: Trees | undefined
-  try {
-    trees = buildTrees(root, revision, out)
-    console.log(`Base ${revision} (${trees.revision.slice(0, 12)}), head: the working tree. ${pairs} pairs each.\n`)
-    const comparisons: Comparison[] = []
-    for (const { name } of workloads) {
-      const comparison = compareOne(trees, name, pairs)
-      if (comparison === undefined) continue
-      comparisons.push(comparison)
-      console.log(line(comparison))
-    }
-    return comparisons
-  } finally {
-    trees?.remove()
-    rmSync(out, { recursive: true, force: true })
-  }
+  using scratch = scratchFolder('compare')
+  using base = checkOut(root, revision, join(scratch.path, 'base'))
+  tellTypeError(base.folder, base.typeError)
+  tellTypeError(root, copyWorkingTree(root, join(scratch.path, 'head')))
+  const trees = { base: join(base.folder, 'dist'), head: join(scratch.path, 'head', 'dist') }
+  // Both get the benchmarks of the working tree, compiled once: what differs is the engine alone.
+  rmSync(join(trees.base, 'bench'), { recursive: true, force: true })
+  cpSync(join(trees.head, 'bench'), join(trees.base, 'bench'), { recursive: true })
+  console.log(`Base ${revision} (${base.revision.slice(0, 12)}), head: the working tree. ${pairs} pairs each.\n`)
+  return workloads.flatMap(({ name }) => {
+    const comparison = compareOne(trees, name, pairs)
+    if (comparison !== undefined) console.log(line(comparison))
+    return comparison ?? []
+  })
+}
+
+function tellTypeError(folder: string, typeError: string | undefined): void {
+  if (typeError !== undefined) console.log(`Note: ${folder} has type errors, the first of them: ${typeError}`)
 }
 
 function compareOne(trees: Trees, name: string, pairs: number): Comparison | undefined {
-  const sample = (dist: string): number =>
-    runFresh<Sample>(join(dist, 'bench/compare/sample.js'), [name, SECONDS]).perOperation
+  const sample = (dist: string): number => runFresh('compare/sample.js', [name, SECONDS], dist)
   try {
     sample(trees.base)
   } catch (error) {

@@ -1,34 +1,20 @@
+import { cpuClock } from '../usage.ts'
 import { findWorkload } from '../workloads/groups.ts'
+import { provenRound } from '../workloads/workload.ts'
 
-/**
- * `node --expose-gc sample.js NAME SECONDS`: runs one benchmark for about that much user CPU time and prints what an
- * operation took. It needs nothing but the engine beside it, so the same compiled file runs on any revision of it.
- */
-
-export interface Sample {
-  /** User CPU time an operation, seconds. */
-  perOperation: number
-}
+// `node --expose-gc sample.js NAME SECONDS`: runs one benchmark for about that much user CPU time and prints the seconds that
+// an operation took. It needs nothing but the engine beside it, so the same compiled file runs on any revision of it.
 
 const WARM_UP_ROUNDS = 2
 const FEWEST_ROUNDS = 2
 
 const [name = '', seconds = '0.5'] = process.argv.slice(2)
 const workload = await findWorkload(name)
-const round = workload.prepare()
-const proveRound = (): void => {
-  const proof = round()
-  if (!Number.isFinite(proof)) throw new Error(`${name} returned ${proof}: expected a finite number.`)
-}
-for (let i = 0; i < WARM_UP_ROUNDS; i++) proveRound()
+const round = provenRound(workload)
+
+for (let i = 0; i < WARM_UP_ROUNDS; i++) round()
 globalThis.gc?.()
-const start = process.cpuUsage()
+const clock = cpuClock()
 let rounds = 0
-let user: number
-do {
-  proveRound()
-  rounds++
-  user = process.cpuUsage(start).user / 1e6
-} while (user < Number(seconds) || rounds < FEWEST_ROUNDS)
-const sample: Sample = { perOperation: user / (rounds * workload.operations) }
-console.log(JSON.stringify(sample))
+for (; clock() < Number(seconds) || rounds < FEWEST_ROUNDS; rounds++) round()
+console.log(clock() / (rounds * workload.operations))

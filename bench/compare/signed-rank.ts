@@ -1,3 +1,4 @@
+import { incompleteGamma } from '../../analysis/statistics/incomplete-gamma.ts'
 import { normalQuantile } from '../../analysis/statistics/normal-quantile.ts'
 import { median } from '../../analysis/statistics/sample-quantile.ts'
 
@@ -59,7 +60,9 @@ function pValue(differences: readonly number[]): number {
   if (n > EXACT) {
     const variance = ranks.reduce((sum, rank) => sum + rank * rank, 0) / 4
     // One, in doubled ranks: half a rank of continuity correction.
-    return Math.min(1, 2 * normalProbability(Math.min(0, smaller - total / 2 + 1) / Math.sqrt(variance)))
+    const distance = Math.min(0, smaller - total / 2 + 1)
+    // Both tails of the normal law: its square is a chi-square with one degree of freedom.
+    return 1 - incompleteGamma(1 / 2, (distance * distance) / variance / 2)
   }
   const distribution = rankSumDistribution(ranks)
   let below = 0
@@ -92,15 +95,3 @@ function rankSumDistribution(ranks: readonly number[]): Float64Array {
 
 const normalCentre = (n: number): number => (n * (n + 1)) / 4
 const normalVariance = (n: number): number => (n * (n + 1) * (2 * n + 1)) / 24
-
-/**
- * P(Z <= z) of the standard normal law, absolute error below 1.5e-7: enough for a p-value.
- * @source Abramowitz and Stegun, Handbook of Mathematical Functions (1964), 7.1.26.
- */
-function normalProbability(z: number): number {
-  const x = Math.abs(z) / Math.SQRT2
-  const t = 1 / (1 + 0.3275911 * x)
-  const poly = t * (0.254829592 + t * (-0.284496736 + t * (1.421413741 + t * (-1.453152027 + t * 1.061405429))))
-  const upper = (poly * Math.exp(-x * x)) / 2
-  return z < 0 ? upper : 1 - upper
-}

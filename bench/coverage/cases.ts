@@ -5,9 +5,10 @@ import { studentQuantile } from '../../analysis/statistics/student-quantile.ts'
 import { parseSketch, pooledQuantile } from '../../analysis/statistics/sketch.ts'
 import { Simulation } from '../../engine/index.ts'
 import mmc from '../../models/queueing/mmc/model.ts'
+import { pairs } from '../../models/claim.ts'
 import { meanWait, waitQuantile } from '../../models/queueing/mmc/theory.ts'
 import { simulate } from '../../models/simulate.ts'
-import { around, type Interval } from './coverage.ts'
+import { around, type Interval, times } from './coverage.ts'
 import { autoregression, firstWaits } from './processes.ts'
 
 /** A method on data whose true value is known. */
@@ -26,7 +27,6 @@ export interface CoverageCase {
 const seed = 'coverage'
 /** Seed of everything random in one repetition. */
 const stream = (repetition: number, name: string) => new Simulation({ seed: `${seed}/${repetition}` }).stream(name)
-const times = <T>(count: number, make: (i: number) => T): T[] => Array.from({ length: count }, (_, i) => make(i))
 
 /**
  * M/M/1 at 80 % load, warmed, by the simulator and the model that users run.
@@ -120,21 +120,14 @@ export function skewedCases(repetitions: number, most = 1000): CoverageCase[] {
       return waits.reduce((sum, wait) => sum + wait, 0) / 25
     })
   })
-  const fixed = [
-    [5, 0.836],
-    [10, 0.86],
-    [20, 0.878],
-    [40, 0.885],
-  ].map(([runs, reference]): CoverageCase => {
+  const ofRuns = { 5: 0.836, 10: 0.86, 20: 0.878, 40: 0.885 }
+  const fixed = pairs(ofRuns).map(([runs, reference]): CoverageCase => {
     const intervals = responses.map((values) => around(meanInterval(values.slice(0, runs), 0.9)))
-    return { ...common, method: `replication-t, ${runs} runs`, reference: reference!, intervals }
+    return { ...common, method: `replication-t, ${runs} runs`, reference, intervals }
   })
-  const sequential = [
-    [0.1, 0.894],
-    [0.2, 0.874],
-  ].map(([relative, reference]): CoverageCase => {
-    const intervals = responses.map((values) => around(stopped(values, relative!)))
-    return { ...common, method: `until ${relative! * 100} % half-width`, reference: reference!, intervals }
+  const sequential = pairs({ 0.1: 0.894, 0.2: 0.874 }).map(([relative, reference]): CoverageCase => {
+    const intervals = responses.map((values) => around(stopped(values, relative)))
+    return { ...common, method: `until ${relative * 100} % half-width`, reference, intervals }
   })
   return [...fixed, ...sequential]
 }

@@ -25,3 +25,6 @@ export function coverageOf(intervals: readonly Interval[], truth: number): Cover
 export function around({ mean, halfWidth }: { mean: number; halfWidth: number }): Interval {
   return { low: mean - halfWidth, high: mean + halfWidth }
 }
+
+/** What each of some repetitions makes. */
+export const times = <T>(count: number, make: (i: number) => T): T[] => Array.from({ length: count }, (_, i) => make(i))

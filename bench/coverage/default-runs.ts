@@ -1,4 +1,4 @@
-import { summarise } from '../../analysis/summary.ts'
+import { summarise, type SummaryRow } from '../../analysis/summary.ts'
 import { runSpec } from '../../experiments/executor/run-spec.ts'
 import { studyOfRun } from '../../experiments/study/single-run.ts'
 import { planOf, pointsOf } from '../../experiments/design/plan.ts'
@@ -84,20 +84,14 @@ async function intervalsOf(name: string, settings: string, repetitions: number, 
         .filter((row) => row.method !== 'theory' && truths.has(row.metric) && row.metric === (metric ?? row.metric))
         // A constant that is right, such as the loss of a network without any, shows nothing.
         .filter((row) => row.low !== row.high || row.low !== truths.get(row.metric))
-        .map(({ metric: of, low, high, flags }) =>
-          relative(
-            { low, high },
-            truths.get(of)!,
-            flags.some((flag) => flag !== 'WIDE'),
-          ),
-        )
+        .map((row) => relative(row, truths.get(row.metric)!))
     )
   }).flat()
 }
 
 /** An interval over the true value, which is then 1; what is exactly 0 is left as it is, and 1 is added. */
-function relative({ low, high }: Interval, truth: number, isFlagged: boolean): Interval {
-  if (isFlagged) return { low: NaN, high: NaN }
+function relative({ low, high, flags }: SummaryRow, truth: number): Interval {
+  if (flags.some((flag) => flag !== 'WIDE')) return { low: NaN, high: NaN }
   // Rounding alone sets a constant apart from its formula.
   const [from, to] = truth === 0 ? [low + 1, high + 1] : [low / truth, high / truth]
   return { low: from - 1e-9, high: to + 1e-9 }

@@ -8,11 +8,10 @@ import mmc from '../../models/queueing/mmc/model.ts'
 import { meanTimeInSystem, meanWait } from '../../models/queueing/mmc/theory.ts'
 import { simulate } from '../../models/simulate.ts'
 import type { CoverageCase } from './cases.ts'
-import type { Interval } from './coverage.ts'
+import { type Interval, times } from './coverage.ts'
 import { smallest } from '../../analysis/extremes.ts'
 
 const seed = 'fewer-runs'
-const times = <T>(count: number, make: (i: number) => T): T[] => Array.from({ length: count }, (_, i) => make(i))
 const metric = { name: 'response', unit: 's', doc: 'What is compared.' }
 /** Whether something held, as an interval that holds 0 or does not. */
 const held = (is: boolean): Interval => (is ? { low: 0, high: 0 } : { low: 1, high: 1 })
@@ -48,22 +47,13 @@ export function narrowerCases(repetitions: number): CoverageCase[] {
   const squares = (intervals: readonly Interval[]): number =>
     intervals.reduce((sum, { low, high }) => sum + (high - low) * (high - low), 0)
   const plain = repeated.map((one) => one.plain)
-  const row = (method: string, intervals: readonly Interval[]): CoverageCase => {
+  const row = (method: string, way: 'pairs' | 'controlled'): CoverageCase => {
+    const intervals = repeated.map((one) => one[way])
     const worth = (squares(plain) / squares(intervals)).toFixed(2)
     const data = `M/M/1 wait, load 0.5, warmed, 20 runs of 1000 customers, worth ${worth} times as many`
     return { ...common, method, data, intervals }
   }
-  return [
-    row(
-      'antithetic-t',
-      repeated.map((one) => one.pairs),
-    ),
-    row(
-      'controlled-t, by the utilisation',
-      repeated.map((one) => one.controlled),
-    ),
-    together(repetitions),
-  ]
+  return [row('antithetic-t', 'pairs'), row('controlled-t, by the utilisation', 'controlled'), together(repetitions)]
 }
 
 function together(repetitions: number): CoverageCase {
@@ -136,14 +126,8 @@ export function bestCases(repetitions: number): CoverageCase[] {
     const found = times(repetitions, (repetition) => search(one, repetition))
     const runs = found.reduce((sum, each) => sum + each.runs, 0) / repetitions
     const data = `${one.data}; ${runs.toFixed(0)} runs on average`
-    return {
-      method: 'best',
-      data,
-      nominal: 0.95,
-      truth: 0,
-      bar: [0.94, 1],
-      intervals: found.map((each) => held(each.isTrue)),
-    }
+    const intervals = found.map((each) => held(each.isTrue))
+    return { method: 'best', data, nominal: 0.95, truth: 0, bar: [0.94, 1], intervals }
   })
 }
 

@@ -1,4 +1,4 @@
-import { parseArgs } from 'node:util'
+import { countOf, runProgram } from '../program.ts'
 import { batchCases, type CoverageCase, replicationCases, skewedCases } from './cases.ts'
 import { coverageOf } from './coverage.ts'
 import { defaultRunCases } from './default-runs.ts'
@@ -11,25 +11,8 @@ fixed seeds, some minutes; default runs of 19 models a hundredth as often, and w
 --fewer-runs what best, antithetic pairs, control variates and simultaneous intervals promise. Prints a table in Markdown, and ends with
 1 when a method misses its bar.`
 
-const { values } = parseArgs({
-  options: {
-    repetitions: { type: 'string', default: '1000' },
-    defaults: { type: 'boolean', default: false },
-    'fewer-runs': { type: 'boolean', default: false },
-    help: { type: 'boolean', default: false },
-  },
-})
-const repetitions = Number(values.repetitions)
-if (values.help) {
-  console.log(USAGE)
-} else if (!Number.isSafeInteger(repetitions) || repetitions < 1) {
-  console.error(`--repetitions ${values.repetitions}: expected an integer >= 1.`)
-  process.exitCode = 1
-} else {
-  await run(repetitions)
-}
-
-async function run(count: number): Promise<void> {
+await runProgram(USAGE, { repetitions: '1000', defaults: false, 'fewer-runs': false }, async (values) => {
+  const count = countOf('repetitions', values.repetitions)
   console.log(`${count} repetitions with fixed seeds.\n`)
   console.log('| Method | Data | Nominal | Coverage | Refused | Expected |')
   console.log('| --- | --- | --- | --- | --- | --- |')
@@ -40,7 +23,7 @@ async function run(count: number): Promise<void> {
   if (!values.defaults) for (const cases of [skewedCases, batchCases, replicationCases]) cases(count).forEach(report)
   // These are long runs.
   for await (const one of defaultRunCases(Math.ceil(count / (values.defaults ? 10 : 100)))) report(one)
-}
+})
 
 function report({ method, data, nominal, truth, bar, reference, intervals }: CoverageCase): void {
   const { fraction, error, refused } = coverageOf(intervals, truth)

@@ -1,15 +1,15 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { parseArgs } from 'node:util'
 import { packageRoot } from '../../experiments/package-root.ts'
 import { shortHash } from '../../models/contract/hash.ts'
 import { listModels, loadedFrom } from '../../models/contract/registry.ts'
+import { countOf, runProgram } from '../program.ts'
 import { moduleOf, sourcesOf } from './changed-model.ts'
 import { Kept } from './kept.ts'
 import { outdatedOf } from './outdated.ts'
 import { readEquivalent, type Row, rowOf, tableOf, type Tried } from './report.ts'
 import { sampleOf } from './sample.ts'
-import { Trial } from './trial.ts'
+import { type Trial, trialOf } from './trial.ts'
 
 const USAGE = `Usage: npm run mutants -- (MODEL... | --all) [--count N] [--seed TEXT] [--json FILE]
 
@@ -19,29 +19,10 @@ seed; has its tests and then its claims look at each, and lists those that nobod
   --all         every bundled model and part
   --json FILE   keep there what came of each change, so that the same command goes on after a break and tries only what is missing`
 
-const { values, positionals } = parseArgs({
-  allowPositionals: true,
-  options: {
-    all: { type: 'boolean', default: false },
-    count: { type: 'string', default: '30' },
-    seed: { type: 'string', default: 'mutants' },
-    json: { type: 'string' },
-    help: { type: 'boolean', default: false },
-  },
-})
-
-const count = Number(values.count)
-if (values.help) {
-  console.log(USAGE)
-} else if ((positionals.length === 0) !== values.all || !Number.isSafeInteger(count) || count < 1) {
-  const wrongCount = !Number.isSafeInteger(count) || count < 1
-  console.error(wrongCount ? `--count ${values.count}: expected an integer >= 1.` : USAGE)
-  process.exitCode = 1
-} else {
-  await tryAll(values.all ? (await listModels()).map(({ name }) => name) : positionals).catch(complain)
-}
-
-async function tryAll(models: readonly string[]): Promise<void> {
+await runProgram(USAGE, { all: false, count: '30', seed: 'mutants', json: undefined }, async (values, named) => {
+  const drawn = { count: countOf('count', values.count), seed: values.seed }
+  if ((named.length === 0) !== values.all) throw new Error('Name some models, or give --all.')
+  const models = values.all ? (await listModels()).map(({ name }) => name) : named
   const equivalent = readEquivalent(join(packageRoot, 'bench', 'mutants', 'equivalent.yaml'))
   const kept = new Kept(values.json)
   // A wrong name should not wait for the others.
@@ -49,39 +30,35 @@ async function tryAll(models: readonly string[]): Promise<void> {
   const rows: Row[] = []
   for (const model of models) {
     try {
-      const row = rowOf(model, await tryModel(model, kept), equivalent)
+      const row = rowOf(model, await tryModel(model, kept, drawn), equivalent)
       rows.push(row)
       for (const { file, line, change } of row.missed) console.log(`${file}:${line}  ${change}`)
     } catch (error) {
-      complain(error)
+      console.error((error as Error).message)
+      process.exitCode = 1
     }
   }
   for (const one of outdatedOf(equivalent))
     console.log(`equivalent.yaml: mend or remove what is no change any more: ${one}`)
   if (rows.length > 0) console.log(`\n${tableOf(rows)}`)
-}
-
-function complain(error: unknown): void {
-  console.error(error instanceof Error ? error.message : error)
-  process.exitCode = 1
-}
+})
 
 /** Tries the changes of a model of which nothing is known. */
-async function tryModel(model: string, kept: Kept): Promise<Tried[]> {
+async function tryModel(model: string, kept: Kept, drawn: { count: number; seed: string }): Promise<Tried[]> {
   const hash = (...texts: string[]): string => shortHash(JSON.stringify(texts), 16)
-  const sources = hash(values.seed, ...sourcesOf(model).map((file) => readFileSync(join(packageRoot, file), 'utf8')))
+  const sources = hash(drawn.seed, ...sourcesOf(model).map((file) => readFileSync(join(packageRoot, file), 'utf8')))
   const whole = hash(await moduleOf(model))
   const known = kept.known(model, { sources, whole })
   const tried: Tried[] = []
   let trial: Trial | undefined
   try {
-    for (const [at, changed] of sampleOf(model, { count, seed: values.seed }).entries()) {
+    for (const [at, changed] of sampleOf(model, drawn).entries()) {
       const { file, line, change } = changed
-      const noticed = known[at]?.noticed ?? (await (trial ??= await Trial.of(model)).try(changed))
+      const noticed = known[at]?.noticed ?? (await (trial ??= await trialOf(model)).try(changed))
       tried.push({ file, line, change, noticed })
     }
   } finally {
-    await trial?.end()
+    trial?.end()
   }
   kept.keep(model, { sources, whole, tried })
   return tried

@@ -2,14 +2,14 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { packageRoot } from '../../experiments/package-root.ts'
-import { type Noticed, Trial } from './trial.ts'
+import { type Noticed, type Trial, trialOf } from './trial.ts'
 
 const file = join('models', 'queueing', 'machine-repair', 'model.ts')
 const text = readFileSync(join(packageRoot, file), 'utf8')
 let trial: Trial
 
 beforeAll(async () => {
-  trial = await Trial.of('queueing/machine-repair', { leeway: 200 })
+  trial = await trialOf('queueing/machine-repair', { leeway: 200 })
 })
 afterAll(() => trial.end())
 

@@ -25,49 +25,39 @@ export interface Question {
   readonly leeway?: number
 }
 
-export type Answer = { readonly unchanged: Unchanged } | { readonly problem: string } | { readonly noticed: Noticed }
+/** One of the three. */
+export type Answer = { readonly unchanged?: Unchanged; readonly problem?: string; readonly noticed?: Noticed }
 
 /** One process in which the engine stays loaded while models come and go. It ends with what is endless or takes all memory. */
-export class Trial {
-  private readonly model: string
-  private readonly unchanged: Unchanged
-  private readonly leeway: number
-  private child: ChildProcess | undefined
-
-  private constructor(model: string, unchanged: Unchanged, leeway: number, child: ChildProcess) {
-    this.model = model
-    this.unchanged = unchanged
-    this.leeway = leeway
-    this.child = child
-  }
-
-  /**
-   * @param options.leeway ms of CPU time beyond ten times what something takes unchanged, after which it counts as endless
-   * @throws when a test of the model fails as it is
-   */
-  static async of(model: string, { leeway = 2000 }: { leeway?: number } = {}): Promise<Trial> {
-    const child = hire()
-    const answer = await ask(child, { text: await moduleOf(model) })
-    if (answer !== undefined && 'unchanged' in answer) return new Trial(model, answer.unchanged, leeway, child)
-    child.kill()
-    const problem = answer !== undefined && 'problem' in answer ? answer.problem : 'it does not end'
-    throw new Error(`${model} fails as it is: ${problem}`)
-  }
-
+export interface Trial {
   /** Has the tests of the model, and then its claims, look at a changed file. */
-  async try(changed: ChangedFile): Promise<Noticed> {
-    const text = await moduleOf(this.model, changed)
-    this.child ??= hire()
-    const answer = await ask(this.child, { text, unchanged: this.unchanged, leeway: this.leeway })
-    if (answer !== undefined && 'noticed' in answer) return answer.noticed
-    this.end()
-    return 'time'
-  }
+  try(changed: ChangedFile): Promise<Noticed>
+  end(): void
+}
 
-  end(): void {
-    this.child?.kill()
-    this.child = undefined
+/**
+ * @param options.leeway ms of CPU time beyond ten times what something takes unchanged, after which it counts as endless
+ * @throws when a test of the model fails as it is
+ */
+export async function trialOf(model: string, { leeway = 2000 } = {}): Promise<Trial> {
+  let child: ChildProcess | undefined
+  const end = (): void => {
+    child?.kill()
+    child = undefined
   }
+  const first = await ask((child = hire()), { text: await moduleOf(model) })
+  if (first?.unchanged === undefined) {
+    end()
+    throw new Error(`${model} fails as it is: ${first?.problem ?? 'it does not end'}`)
+  }
+  const { unchanged } = first
+  async function tryChange(changed: ChangedFile): Promise<Noticed> {
+    const text = await moduleOf(model, changed)
+    const answer = await ask((child ??= hire()), { text, unchanged, leeway })
+    if (answer?.noticed === undefined) end()
+    return answer?.noticed ?? 'time'
+  }
+  return { try: tryChange, end }
 }
 
 function hire(): ChildProcess {

@@ -1,9 +1,7 @@
 import { writeFileSync } from 'node:fs'
-import { join } from 'node:path'
-import { parseArgs } from 'node:util'
-import { compiledRoot } from '../../experiments/package-root.ts'
 import { runFresh } from '../fresh-process.ts'
-import { machine } from '../machine.ts'
+import { load, machine, writeFigures } from '../machine.ts'
+import { runProgram } from '../program.ts'
 import { type Bar, bars, largest } from './bars.ts'
 import { type GrowthCase, growthCases } from './growth-cases.ts'
 import { growthChart } from './growth-chart.ts'
@@ -23,25 +21,11 @@ largest   runs as large as anybody has published, and larger: three hours
   --json FILE     write the figures there too
   --chart FILE    write the growth as an SVG there`
 
-const { values, positionals } = parseArgs({
-  allowPositionals: true,
-  options: {
-    filter: { type: 'string', default: '' },
-    seed: { type: 'string', default: '1' },
-    sizes: { type: 'string', default: '1e3,1e4,1e5,1e6' },
-    json: { type: 'string' },
-    chart: { type: 'string' },
-    list: { type: 'boolean', default: false },
-    help: { type: 'boolean', default: false },
-  },
-})
-
-const measured = (run: MeasuredRun): RunCost =>
-  runFresh<RunCost>(join(compiledRoot, 'bench/overlay-scale/measure-run.js'), [JSON.stringify(run)])
+const measured = (run: MeasuredRun): RunCost => runFresh('overlay-scale/measure-run.js', [JSON.stringify(run)])
 
 /** Runs one bar and prints its line. @returns the figures, with what was not met */
-function measureBar({ name, work, model, parameters, horizon, seconds, bytes, sound }: Bar): object {
-  const cost = measured({ model, parameters, horizon, seed: values.seed, atLeast: 0 })
+function measureBar({ name, work, model, parameters, horizon, seconds, bytes, sound }: Bar, seed: string): object {
+  const cost = measured({ model, parameters, horizon, seed, atLeast: 0 })
   const missed = [
     ...(cost.seconds > seconds ? ['too slow'] : []),
     ...(cost.peakBytes > bytes ? ['too large'] : []),
@@ -56,14 +40,14 @@ function measureBar({ name, work, model, parameters, horizon, seconds, bytes, so
     mebibytes(bytes).padStart(10),
   ]
   console.log(`${name.padEnd(24)}${figures.join('')}  ${missed.join(', ') || 'met'}`)
-  return { name, work, model, parameters, horizon, limit: { seconds, bytes }, ...cost, missed, load: machine().load }
+  return { name, work, model, parameters, horizon, limit: { seconds, bytes }, ...cost, missed, load: load() }
 }
 
-function measureGrowth(growing: GrowthCase, sizes: readonly number[]): CostLine {
+function measureGrowth(growing: GrowthCase, sizes: readonly number[], seed: string): CostLine {
   const { name, model, event, horizon } = growing
   const costs = sizes.map((nodes) => {
     const run = (parameters: MeasuredRun['parameters']): RunCost =>
-      measured({ model, parameters, horizon, seed: values.seed, atLeast: 0.6 })
+      measured({ model, parameters, horizon, seed, atLeast: 0.6 })
     const node = run(growing.perNode(nodes))
     const both = growing.perEvent && run(growing.perEvent(nodes))
     const count = growing.events(nodes, (both ?? node).responses)
@@ -78,54 +62,47 @@ function measureGrowth(growing: GrowthCase, sizes: readonly number[]): CostLine 
   return { name, event, costs }
 }
 
-function chosenSizes(): number[] {
-  const sizes = values.sizes.split(',').map(Number)
+function sizesOf(text: string): number[] {
+  const sizes = text.split(',').map(Number)
   if (sizes.every((size) => Number.isInteger(size) && size >= 100)) return sizes.toSorted((a, b) => a - b)
-  throw new Error(`--sizes ${values.sizes}: expected integers >= 100 with commas between, such as 1e3,1e6.`)
+  throw new Error(`--sizes ${text}: expected integers >= 100 with commas between, such as 1e3,1e6.`)
 }
 
-async function main(): Promise<void> {
-  if (values.help) return console.log(USAGE)
+const defaults = {
+  filter: '',
+  seed: '1',
+  sizes: '1e3,1e4,1e5,1e6',
+  json: undefined,
+  chart: undefined,
+  list: false,
+} as const
+
+await runProgram(USAGE, defaults, async ({ filter, seed, list, chart, json, ...given }, positionals) => {
   const unknown = positionals.find((name) => !['bars', 'growth', 'largest'].includes(name))
   if (unknown !== undefined) throw new Error(`"${unknown}": expected bars, growth, largest or none.`)
   const parts = positionals.length === 0 ? ['bars', 'growth'] : positionals
   const chosen = <T extends { readonly name: string }>(part: string, all: readonly T[]): T[] =>
-    parts.includes(part) ? all.filter(({ name }) => name.includes(values.filter)) : []
+    parts.includes(part) ? all.filter(({ name }) => name.includes(filter)) : []
   const chosenBars = [...chosen('bars', bars), ...chosen('largest', largest)]
   const cases = chosen('growth', growthCases)
-  const sizes = chosenSizes()
-  if (chosenBars.length + cases.length === 0)
-    throw new Error(`--filter ${values.filter}: no name contains it; see --list.`)
-  if (values.list) return console.log([...chosenBars, ...cases].map(({ name }) => name).join('\n'))
+  const sizes = sizesOf(given.sizes)
+  if (chosenBars.length + cases.length === 0) throw new Error(`--filter ${filter}: no name contains it; see --list.`)
+  if (list) return console.log([...chosenBars, ...cases].map(({ name }) => name).join('\n'))
 
-  console.log(
-    `Node ${machine().node}, ${machine().cpu}, ${machine().cores} cores, load ${machine().load}; user CPU time`,
-  )
+  console.log(`Node ${machine.node}, ${machine.cpu}, ${machine.cores} cores, load ${load()}; user CPU time`)
   if (chosenBars.length > 0) console.log(`${'run'.padEnd(24)}     took  at most      memory   at most`)
-  const barFigures = chosenBars.map(measureBar)
-  const lines = cases.map((each) => measureGrowth(each, sizes))
+  const barFigures = chosenBars.map((bar) => measureBar(bar, seed))
+  const lines = cases.map((each) => measureGrowth(each, sizes, seed))
   if (lines.length > 0) console.log(`\n${growthTable(lines).join('\n')}`)
   const grown = lines.filter((line) => Math.max(growthOf(line).node, growthOf(line).event) > mostGrowth)
   if (grown.length > 0) process.exitCode = 1
-  if (values.chart !== undefined) writeFileSync(values.chart, await chartOf(cases, lines))
-  const figures = { machine: machine(), seed: values.seed, bars: barFigures, growth: lines }
-  if (values.json !== undefined) writeFileSync(values.json, `${JSON.stringify(figures, undefined, 2)}\n`)
-}
+  if (chart !== undefined) writeFileSync(chart, await chartOf(cases, lines))
+  writeFigures(json, { seed, bars: barFigures, growth: lines })
+})
 
 function chartOf(cases: readonly GrowthCase[], lines: readonly CostLine[]): Promise<string> {
   const titles = { tables: 'Tables and zones', gossip: 'Gossip', floods: 'Floods' }
   const families = [...new Set(cases.map(({ family }) => family))]
-  return growthChart(
-    families.map((family) => ({
-      title: titles[family],
-      lines: lines.filter((_, i) => cases[i]!.family === family),
-    })),
-  )
-}
-
-try {
-  await main()
-} catch (error) {
-  console.error(`bench:overlays: ${(error as Error).message}\n\n${USAGE}`)
-  process.exitCode = 1
+  const linesOf = (family: string): CostLine[] => lines.filter((_, i) => cases[i]!.family === family)
+  return growthChart(families.map((family) => ({ title: titles[family], lines: linesOf(family) })))
 }

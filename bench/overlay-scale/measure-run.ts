@@ -2,6 +2,7 @@ import { loadModel } from '../../models/contract/registry.ts'
 import { simulate } from '../../models/simulate.ts'
 import type { PlainValue } from '../../models/contract/parameter.ts'
 import { median } from '../../analysis/statistics/sample-quantile.ts'
+import { cpuClock, peakBytes } from '../usage.ts'
 
 /** One run of a model, as plain data for a process of its own. */
 export interface MeasuredRun {
@@ -32,9 +33,9 @@ async function measureRun({ model: name, parameters, horizon, seed, atLeast }: M
   let result: ReturnType<typeof run>
   const times: number[] = []
   const timed = (): void => {
-    const before = process.cpuUsage()
+    const clock = cpuClock()
     result = run()
-    times.push(process.cpuUsage(before).user / 1e6)
+    times.push(clock())
   }
   timed()
   if (times[0]! < atLeast) {
@@ -44,8 +45,7 @@ async function measureRun({ model: name, parameters, horizon, seed, atLeast }: M
     for (let sum = 0; sum < atLeast || times.length < 3; sum += times.at(-1)!) timed()
   }
   const { responses, events } = result!
-  // Kilobytes everywhere: libuv converts.
-  return { seconds: median(times), peakBytes: process.resourceUsage().maxRSS * 1024, responses, events }
+  return { seconds: median(times), peakBytes: peakBytes(), responses, events }
 }
 
 // `node measure-run.js JSON` prints what the run cost as JSON.

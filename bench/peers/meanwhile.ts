@@ -1,5 +1,6 @@
 import { execFileSync } from 'node:child_process'
 import { Link, Resource, Simulation, type ProcessBody } from '../../engine/index.ts'
+import { aliveBytes, cpuClock, peakBytes } from '../usage.ts'
 import { CallbackServer } from '../workloads/callback-server.ts'
 import { warmFlows } from './flows.ts'
 import { runChain } from './chain.ts'
@@ -15,8 +16,8 @@ const newSimulation = (): Simulation => new Simulation({ seed: 'peers' })
 
 function stopwatch(): () => { user_s: number; wall_s: number } {
   const wall = performance.now()
-  const { user } = process.cpuUsage()
-  return () => ({ user_s: (process.cpuUsage().user - user) / 1e6, wall_s: (performance.now() - wall) / 1000 })
+  const clock = cpuClock()
+  return () => ({ user_s: clock(), wall_s: (performance.now() - wall) / 1000 })
 }
 
 /** Runs before the one that is called compiled is over. */
@@ -175,29 +176,17 @@ function sleepers(processes: number): Measured {
   const elapsed = stopwatch()
   const { sim, done } = startSleepers(processes, wakeUps, random)
   sim.run()
-  const time = elapsed()
-  const peak = process.resourceUsage().maxRSS * 1024
-  return {
-    ops: done(),
-    ...time,
-    check: sim.now,
-    bytes_per_proc: Math.round((peak - before) / processes),
-  }
+  return { ops: done(), ...elapsed(), check: sim.now, bytes_per_proc: Math.round((peakBytes() - before) / processes) }
 }
 
 /** What a process that sleeps keeps alive: heap and typed arrays, mid-run, after a garbage collection. */
 function liveBytes(processes: number): number {
-  const alive = (): number => {
-    globalThis.gc!()
-    const { heapUsed, external } = process.memoryUsage()
-    return heapUsed + external
-  }
   // Twice as many as will be needed: each draws once a second.
   const random = new Draws(1, 6 * processes)
-  const before = alive()
+  const before = aliveBytes()
   const { sim, done } = startSleepers(processes, Infinity, random)
   sim.run(2)
-  const after = alive()
+  const after = aliveBytes()
   if (done() === 0) throw new Error('No process has run.')
   return Math.round((after - before) / processes)
 }
@@ -236,7 +225,7 @@ if (run === undefined || !(Number(first) > 0)) {
   process.exit(1)
 }
 const measured = run(Number(first), Number(second))
-const peak = process.resourceUsage().maxRSS / 1024
+const peak = peakBytes() / 1_048_576
 // The same again: what every run of a sweep costs but the first of a worker, in which code is compiled. The last of
 // them counts, because after the first the compiler has still things to learn; no collection in between, which would
 // have it forget them.

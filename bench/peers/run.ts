@@ -1,10 +1,10 @@
 import { execFileSync } from 'node:child_process'
-import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { dirname, join, resolve } from 'node:path'
-import { fileURLToPath } from 'node:url'
-import { parseArgs } from 'node:util'
-import { machine } from '../machine.ts'
+import { symlinkSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { scratchFolder } from '../../analysis/scratch-folder.ts'
+import { compiledRoot, packageRoot } from '../../experiments/package-root.ts'
+import { writeFigures } from '../machine.ts'
+import { countOf, matching, runProgram } from '../program.ts'
 import { parseLine, type Line } from './line.ts'
 import { peers, type Peer } from './peers.ts'
 import { judge, report, type Measured } from './verdict.ts'
@@ -25,16 +25,15 @@ ratio within a round. A peer that is not there is named and skipped. Ends with 1
 /** Longest time one run may take, ms; a slow peer on a busy machine takes a minute. */
 const TIME_LIMIT = 600_000
 
-const dist = resolve(dirname(fileURLToPath(import.meta.url)), '../..')
-const programs = resolve(dist, '../bench/peers/programs')
+const programs = join(packageRoot, 'bench/peers/programs')
 
 /** Commands of Meanwhile and of the peers that are there, by name. */
 function buildAll(out: string, wanted: readonly Peer[]): Map<string, string[]> {
   const node = [process.execPath, '--expose-gc']
-  const commands = new Map([['Meanwhile', [...node, join(dist, 'bench/peers/meanwhile.js')]]])
-  symlinkSync(resolve(dist, '../node_modules'), join(out, 'node_modules'))
+  const commands = new Map([['Meanwhile', [...node, join(compiledRoot, 'bench/peers/meanwhile.js')]]])
+  symlinkSync(join(packageRoot, 'node_modules'), join(out, 'node_modules'))
   writeFileSync(join(out, 'package.json'), '{ "type": "module" }\n')
-  commands.set(UNOBSERVED, [...node, withoutObservers(dist, out)])
+  commands.set(UNOBSERVED, [...node, withoutObservers(compiledRoot, out)])
   for (const peer of wanted) {
     try {
       commands.set(peer.name, peer.build(programs, out))
@@ -45,15 +44,11 @@ function buildAll(out: string, wanted: readonly Peer[]): Map<string, string[]> {
   return commands
 }
 
-/** @throws Error when a name is not that of a peer */
-function choosePeers(names: string | undefined): readonly Peer[] {
-  return (
-    names?.split(',').map((wanted) => {
-      const found = peers.find(({ name }) => name === wanted)
-      if (found !== undefined) return found
-      throw new Error(`--peers ${wanted}: expected some of ${peers.map(({ name }) => name).join(', ')}.`)
-    }) ?? peers
-  )
+/** @throws Error when it is not the name of a peer */
+function peerNamed(wanted: string): Peer {
+  const found = peers.find(({ name }) => name === wanted)
+  if (found !== undefined) return found
+  throw new Error(`--peers ${wanted}: expected some of ${peers.map(({ name }) => name).join(', ')}.`)
 }
 
 function shuffled<T>(items: readonly T[]): T[] {
@@ -91,51 +86,19 @@ function measure(work: Work, commands: ReadonlyMap<string, string[]>, rounds: nu
   return { work, runs }
 }
 
-function main(): void {
-  const { values } = parseArgs({
-    options: {
-      rounds: { type: 'string', default: '5' },
-      filter: { type: 'string', default: '' },
-      peers: { type: 'string' },
-      json: { type: 'string' },
-      help: { type: 'boolean', default: false },
-    },
+await runProgram(USAGE, { rounds: '5', filter: '', peers: undefined, json: undefined }, (values) => {
+  const rounds = countOf('rounds', values.rounds)
+  const chosen = matching(works, values.filter)
+  using out = scratchFolder('peers')
+  const commands = buildAll(out.path, values.peers?.split(',').map(peerNamed) ?? peers)
+  const measured = chosen.map((work) => {
+    const result = measure(work, commands, rounds)
+    console.log(report(result))
+    return result
   })
-  if (values.help) return console.log(USAGE)
-  const rounds = Number(values.rounds)
-  if (!(Number.isInteger(rounds) && rounds >= 1)) {
-    throw new Error(`--rounds ${values.rounds}: expected an integer >= 1.`)
-  }
-  const chosen = works.filter(({ name }) => name.includes(values.filter))
-  if (chosen.length === 0) {
-    throw new Error(
-      `no workload's name contains "${values.filter}". There are: ${works.map(({ name }) => name).join('; ')}.`,
-    )
-  }
-  const out = mkdtempSync(join(tmpdir(), 'meanwhile-peers-'))
-  try {
-    const commands = buildAll(out, choosePeers(values.peers))
-    const measured: Measured[] = []
-    for (const work of chosen) {
-      const result = measure(work, commands, rounds)
-      measured.push(result)
-      console.log(report(result))
-    }
-    const { lines, agree } = judge(measured)
-    console.log(lines.join('\n'))
-    if (values.json !== undefined) {
-      const runs = measured.map(({ work, runs: byEngine }) => ({ work: work.name, runs: Object.fromEntries(byEngine) }))
-      writeFileSync(values.json, `${JSON.stringify({ machine: machine(), runs }, undefined, 2)}\n`)
-    }
-    if (!agree) process.exitCode = 1
-  } finally {
-    rmSync(out, { recursive: true, force: true })
-  }
-}
-
-try {
-  main()
-} catch (error) {
-  console.error(`bench:peers: ${(error as Error).message}\n\n${USAGE}`)
-  process.exitCode = 1
-}
+  const { lines, agree } = judge(measured)
+  console.log(lines.join('\n'))
+  const runs = measured.map(({ work, runs: byEngine }) => ({ work: work.name, runs: Object.fromEntries(byEngine) }))
+  writeFigures(values.json, { runs })
+  if (!agree) process.exitCode = 1
+})

@@ -1,6 +1,7 @@
-import { mkdtempSync, rmSync, statSync } from 'node:fs'
-import { availableParallelism, loadavg, tmpdir } from 'node:os'
+import { statSync } from 'node:fs'
+import { availableParallelism, loadavg } from 'node:os'
 import { join } from 'node:path'
+import { scratchFolder } from '../../analysis/scratch-folder.ts'
 import { threadExecutor } from '../../experiments/executor/threads.ts'
 import { sweep, type SweepResult } from '../../experiments/sweep/sweep.ts'
 import { parseStudy } from '../../experiments/study/files/load-study.ts'
@@ -26,7 +27,6 @@ measure: [meanWait]
 
 const seconds = (ms: number): string => `${(ms / 1000).toFixed(2)} s`
 const megabytes = (bytes: number): string => `${(bytes / 1e6).toFixed(1)} MB`
-const collect = (globalThis as { gc?: () => void }).gc ?? ((): void => {})
 
 async function measured(study: Study, out: string): Promise<void> {
   const executor = threadExecutor({ jobs, keep: true })
@@ -42,7 +42,7 @@ async function measured(study: Study, out: string): Promise<void> {
       if (done === 1) first = performance.now()
       last = performance.now()
       if (done % (total / 4) !== 0 || done === 0) return
-      collect()
+      globalThis.gc?.()
       heap.push(process.memoryUsage().heapUsed)
     },
   })
@@ -73,12 +73,8 @@ function refuseIncomplete({ complete, failures }: SweepResult): void {
   if (!complete || failures.length > 0) throw new Error('Not all runs were done: the figures would mean nothing.')
 }
 
-const out = mkdtempSync(join(tmpdir(), 'meanwhile-sweep-'))
-try {
-  const study = await parseStudy({ name: 'overhead', file: 'overhead.yaml' }, text)
-  console.log(`${availableParallelism()} processors, Node ${process.versions.node}`)
-  await measured(study, out)
-  await resumed(study, out)
-} finally {
-  rmSync(out, { recursive: true, force: true })
-}
+using out = scratchFolder('sweep')
+const study = await parseStudy({ name: 'overhead', file: 'overhead.yaml' }, text)
+console.log(`${availableParallelism()} processors, Node ${process.versions.node}`)
+await measured(study, out.path)
+await resumed(study, out.path)

@@ -1,8 +1,8 @@
 import { execFileSync } from 'node:child_process'
-import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parse } from 'csv-parse/sync'
+import { scratchFolder } from '../../analysis/scratch-folder.ts'
 import { packageRoot } from '../../experiments/package-root.ts'
 import { median } from '../../analysis/statistics/sample-quantile.ts'
 
@@ -30,39 +30,25 @@ interface Took {
 
 /** @param chart @param table files that the command leaves in its folder */
 function time(command: (folder: string) => string[], chart: string, table: string, mean: string): Took {
-  const folder = mkdtempSync(join(tmpdir(), 'whole-study-'))
-  try {
-    // The shell knows what its children took, also those that they had.
-    const script = 'TIMEFORMAT="%R %U %S"; time "$@" > "$0/output" 2>&1'
-    const times = execFileSync('bash', ['-c', `{ ${script}; } 2>&1`, folder, ...command(folder)], { encoding: 'utf8' })
-    if (!existsSync(join(folder, chart))) throw new Error(readFileSync(join(folder, 'output'), 'utf8'))
-    const [wall, user, system] = times.trim().split(' ').map(Number) as [number, number, number]
-    const rows: Record<string, string>[] = parse(readFileSync(join(folder, table)), { columns: true })
-    const waits = rows.filter(({ metric = 'meanWait' }) => metric === 'meanWait')
-    return {
-      wall,
-      cpu: user + system,
-      waits: new Map(waits.map((row) => [Number(row['arrivalRate']), Number(row[mean])])),
-    }
-  } finally {
-    rmSync(folder, { recursive: true })
+  using scratch = scratchFolder('whole-study')
+  const folder = scratch.path
+  // The shell knows what its children took, also those that they had.
+  const script = 'TIMEFORMAT="%R %U %S"; time "$@" > "$0/output" 2>&1'
+  const times = execFileSync('bash', ['-c', `{ ${script}; } 2>&1`, folder, ...command(folder)], { encoding: 'utf8' })
+  if (!existsSync(join(folder, chart))) throw new Error(readFileSync(join(folder, 'output'), 'utf8'))
+  const [wall, user, system] = times.trim().split(' ').map(Number) as [number, number, number]
+  const rows: Record<string, string>[] = parse(readFileSync(join(folder, table)), { columns: true })
+  const waits = rows.filter(({ metric = 'meanWait' }) => metric === 'meanWait')
+  return {
+    wall,
+    cpu: user + system,
+    waits: new Map(waits.map((row) => [Number(row['arrivalRate']), Number(row[mean])])),
   }
 }
 
+const sweep = [process.execPath, join(packageRoot, 'dist/cli/main.js'), 'sweep', join(here, 'mmc.yaml'), '--out']
 const own = (): Took =>
-  time(
-    (folder) => [
-      process.execPath,
-      join(packageRoot, 'dist/cli/main.js'),
-      'sweep',
-      join(here, 'mmc.yaml'),
-      '--out',
-      join(folder, 'out'),
-    ],
-    'out/charts/wait.svg',
-    'out/summary.csv',
-    'estimate',
-  )
+  time((folder) => [...sweep, join(folder, 'out')], 'out/charts/wait.svg', 'out/summary.csv', 'estimate')
 const simPy = (): Took =>
   time((folder) => [python, join(here, 'mmc_study.py'), folder], 'wait.svg', 'summary.csv', 'meanWait')
 

@@ -13,3 +13,12 @@ export interface Workload {
    */
   prepare(): () => number
 }
+
+/** Prepares a workload. @returns one round, which throws when it has no proof that it ran */
+export function provenRound(workload: Workload): () => void {
+  const round = workload.prepare()
+  return () => {
+    const proof = round()
+    if (!Number.isFinite(proof)) throw new Error(`${workload.name} returned ${proof}: expected a finite number.`)
+  }
+}

@@ -1,8 +1,8 @@
-import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { cpSync, existsSync, readdirSync, readFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { chartSource } from '../../analysis/chart/check-chart.ts'
 import { chartFiles, type Manifest } from '../../analysis/manifest.ts'
+import { scratchFolder } from '../../analysis/scratch-folder.ts'
 
 export interface Redrawn {
   readonly id: string
@@ -19,20 +19,16 @@ export async function redraw(results: string, { study }: Manifest): Promise<Redr
   // Tables that were saved from the explorer have no charts beside them.
   if (charts.length === 0 || !existsSync(join(results, 'charts'))) return []
   const { chartFormats, drawCharts } = await import('../../analysis/chart/files/draw-charts.ts')
-  const scratch = mkdtempSync(join(tmpdir(), 'meanwhile-redraw-'))
-  try {
-    // All that a chart may be drawn from; what it is compared with stays out.
-    for (const name of readdirSync(results)) {
-      if (/\.(?:json|csv)$/.test(name)) cpSync(join(results, name), join(scratch, name))
-    }
-    const ids = charts.map(({ id }) => id)
-    const there = readdirSync(join(results, 'charts'))
-    const formats = chartFormats.filter((format) => there.includes(basename(chartFiles(ids[0]!)[format])))
-    await drawCharts(scratch, { ids, formats })
-    return ids.map((id) => compareFiles(id, ids, join(results, 'charts'), join(scratch, 'charts')))
-  } finally {
-    rmSync(scratch, { recursive: true, force: true })
+  using scratch = scratchFolder('redraw')
+  // All that a chart may be drawn from; what it is compared with stays out.
+  for (const name of readdirSync(results)) {
+    if (/\.(?:json|csv)$/.test(name)) cpSync(join(results, name), join(scratch.path, name))
   }
+  const ids = charts.map(({ id }) => id)
+  const there = readdirSync(join(results, 'charts'))
+  const formats = chartFormats.filter((format) => there.includes(basename(chartFiles(ids[0]!)[format])))
+  await drawCharts(scratch.path, { ids, formats })
+  return ids.map((id) => compareFiles(id, ids, join(results, 'charts'), join(scratch.path, 'charts')))
 }
 
 function compareFiles(id: string, ids: readonly string[], before: string, after: string): Redrawn {

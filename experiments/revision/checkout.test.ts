@@ -52,7 +52,7 @@ afterAll(() => rmSync(root, { recursive: true, force: true }))
 
 describe('a revision', () => {
   it('is checked out and compiled in a folder of its own, and taken away again', () => {
-    const { folder, revision, typeError, remove } = checkOut(repository, 'one', join(root, 'one'))
+    const { folder, revision, typeError, [Symbol.dispose]: remove } = checkOut(repository, 'one', join(root, 'one'))
     expect(revision).toBe(git('rev-parse', 'one').trim())
     expect(readFileSync(join(folder, 'dist/engine/index.js'), 'utf8')).toContain('version = 1')
     expect(typeError).toBeUndefined()
@@ -62,7 +62,7 @@ describe('a revision', () => {
   })
 
   it('with a type error is compiled all the same, and the error is told', () => {
-    const { typeError, remove } = checkOut(repository, 'two', join(root, 'two'))
+    const { typeError, [Symbol.dispose]: remove } = checkOut(repository, 'two', join(root, 'two'))
     expect(typeError).toContain("Type 'string' is not assignable to type 'number'")
     remove()
   })

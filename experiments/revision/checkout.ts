@@ -2,14 +2,13 @@ import { execFileSync } from 'node:child_process'
 import { existsSync, readFileSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 
-/** A compiled tree: `dist` inside it is what its revision compiles to. */
-export interface Checkout {
+/** A compiled tree: `dist` inside it is what its revision compiles to. `using` removes it. */
+export interface Checkout extends Disposable {
   readonly folder: string
   /** Full hash of the revision. */
   readonly revision: string
   /** First type error, where there are any: compiled code may be there nevertheless. */
   readonly typeError: string | undefined
-  remove(): void
 }
 
 /**
@@ -33,12 +32,10 @@ export function resolveRevision(root: string, name: string): string {
 export function checkOut(root: string, name: string, folder: string): Checkout {
   const revision = resolveRevision(root, name)
   run(root, 'git', ['worktree', 'add', '--detach', folder, revision])
-  const remove = (): void => {
-    run(root, 'git', ['worktree', 'remove', '--force', folder])
-  }
+  const remove = (): void => void run(root, 'git', ['worktree', 'remove', '--force', folder])
   try {
     installPackages(root, folder)
-    return { folder, revision, typeError: compileTree(folder, join(folder, 'dist')), remove }
+    return { folder, revision, typeError: compileTree(folder, join(folder, 'dist')), [Symbol.dispose]: remove }
   } catch (error) {
     remove()
     throw error

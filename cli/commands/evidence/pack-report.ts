@@ -1,6 +1,5 @@
 import { strToU8 } from 'fflate'
-import { existsSync, mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { writeWholeFile } from '../../../analysis/atomic-file.ts'
 import { compareEstimates } from '../../../analysis/compare/compare-estimates.ts'
@@ -10,6 +9,7 @@ import { type Manifest, readManifest } from '../../../analysis/manifest.ts'
 import type { Files } from '../../../analysis/pack/zip.ts'
 import { makePack, packName } from '../../../analysis/pack/make-pack.ts'
 import { minutesText } from '../../../analysis/pack/pack-readme.ts'
+import { scratchFolder } from '../../../analysis/scratch-folder.ts'
 import { threadsOfMachine } from '../../../experiments/executor/machine.ts'
 import { pointsOf } from '../../../experiments/design/plan.ts'
 import { withStoredIds } from '../../../experiments/store/stored-ids.ts'
@@ -30,12 +30,8 @@ export interface PackOptions {
 export async function packAndReport(folder: string, options: PackOptions): Promise<void> {
   const study = await studyOf(folder, options.study)
   if (existsSync(join(folder, 'runs.csv'))) return await packFolder(folder, study, options)
-  const scratch = mkdtempSync(join(tmpdir(), 'meanwhile-pack-'))
-  try {
-    if (await makeRows(folder, study, scratch)) await packFolder(scratch, study, options, true)
-  } finally {
-    rmSync(scratch, { recursive: true, force: true })
-  }
+  using scratch = scratchFolder('pack')
+  if (await makeRows(folder, study, scratch.path)) await packFolder(scratch.path, study, options, true)
 }
 
 /**

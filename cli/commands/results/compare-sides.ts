@@ -1,8 +1,8 @@
-import { existsSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { basename, join, resolve } from 'node:path'
 import { parseDocument } from 'yaml'
 import { hasManifest } from '../../../analysis/manifest.ts'
+import { scratchFolder } from '../../../analysis/scratch-folder.ts'
 import { knowTables } from '../../../experiments/store/tables-of-study.ts'
 import { findStudy } from '../../../experiments/study/files/bundled.ts'
 import { packageRoot } from '../../../experiments/package-root.ts'
@@ -50,23 +50,15 @@ export async function findSides(a: string, b: string, options: SidesOptions): Pr
   if (!isCheckout())
     throw new Error('Comparing revisions needs a git checkout of Meanwhile; this is an installed package.')
   for (const side of given) if (!isResults(side) && side !== '.') resolveRevision(packageRoot, side)
-  const scratch = mkdtempSync(join(tmpdir(), 'meanwhile-compare-'))
-  try {
-    const { name, file } = findStudy(study)
-    const studyFile = adjusted(file, options.replications, scratch)
-    const out = options.out ?? join('results', 'compare', ...name.split('/'))
-    const sides: FoundSide[] = []
-    for (const [index, side] of given.entries()) {
-      sides.push(
-        isResults(side)
-          ? { name: side, folder: side }
-          : await runSide(side, join(scratch, String(index)), studyFile, out, options.jobs),
-      )
-    }
-    return [sides[0]!, sides[1]!]
-  } finally {
-    rmSync(scratch, { recursive: true, force: true })
-  }
+  using scratch = scratchFolder('compare')
+  const { name, file } = findStudy(study)
+  const studyFile = adjusted(file, options.replications, scratch.path)
+  const out = options.out ?? join('results', 'compare', ...name.split('/'))
+  const found = async (side: string, place: string): Promise<FoundSide> =>
+    isResults(side)
+      ? { name: side, folder: side }
+      : await runSide(side, join(scratch.path, place), studyFile, out, options.jobs)
+  return [await found(a, 'a'), await found(b, 'b')]
 }
 
 function isResults(path: string): boolean {
@@ -85,14 +77,11 @@ async function runSide(side: string, scratch: string, study: string, out: string
     return await run(scratch, 'the working tree', 'working-tree')
   }
   note(`Checking out and compiling ${side} ...`)
-  const { folder, revision, typeError, remove } = checkOut(packageRoot, side, scratch)
-  try {
-    tellTypeError(side, typeError)
-    const short = revision.slice(0, 12)
-    return await run(folder, side === short || side === revision ? short : `${side} (${short})`, short)
-  } finally {
-    remove()
-  }
+  using checkout = checkOut(packageRoot, side, scratch)
+  const { folder, revision, typeError } = checkout
+  tellTypeError(side, typeError)
+  const short = revision.slice(0, 12)
+  return await run(folder, side === short || side === revision ? short : `${side} (${short})`, short)
 }
 
 function tellTypeError(what: string, typeError: string | undefined): void {
