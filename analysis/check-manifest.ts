@@ -68,6 +68,6 @@ function problem(path: string, place: string, value: unknown, expected: string):
   return new AnalysisError(`${path} ${found}; expected ${expected}. Run the study again to rewrite it.`)
 }
 
-function isMap(value: unknown): value is Entries {
+export function isMap(value: unknown): value is Entries {
   return typeof value === 'object' && value !== null && !Array.isArray(value)
 }

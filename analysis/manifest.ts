@@ -1,9 +1,9 @@
 import { execFileSync } from 'node:child_process'
 import { existsSync, readFileSync } from 'node:fs'
 import { arch, cpus, platform } from 'node:os'
-import { join, resolve } from 'node:path'
+import { join } from 'node:path'
 import { writeWholeFile } from './atomic-file.ts'
-import { checkManifest } from './check-manifest.ts'
+import { checkManifest, isMap } from './check-manifest.ts'
 import { designOrder } from './design-order.ts'
 import { AnalysisError, fileError } from './errors.ts'
 import { fromJson, toJson } from './json.ts'
@@ -138,10 +138,8 @@ function otherParameters(
   const varying = names.filter((name) => [...points.values()].some((values) => values[name] !== first[name]))
   const pick = (values: Readonly<Record<string, PlainValue>>, picked: readonly string[]): Record<string, PlainValue> =>
     Object.fromEntries(picked.map((name) => [name, values[name]!]))
-  const fixed = pick(
-    first,
-    names.filter((name) => !varying.includes(name)),
-  )
+  const constant = names.filter((name) => !varying.includes(name))
+  const fixed = pick(first, constant)
   if (varying.length === 0) return { fixed }
   return { fixed, derived: Object.fromEntries([...points].map(([id, values]) => [id, pick(values, varying)])) }
 }
@@ -189,12 +187,7 @@ function git(folder: string, ...words: string[]): string | null {
 
 function hostDescription(): HostDescription {
   const processors = cpus()
-  return {
-    os: platform(),
-    arch: arch(),
-    cpu: processors[0]?.model.trim() ?? 'unknown',
-    cores: processors.length,
-  }
+  return { os: platform(), arch: arch(), cpu: processors[0]?.model.trim() ?? 'unknown', cores: processors.length }
 }
 
 /**
@@ -205,16 +198,19 @@ export function writeManifest(resultsDir: string, manifest: Manifest): void {
   writeWholeFile(join(resultsDir, 'manifest.json'), `${toJson(manifest)}\n`)
 }
 
-/** Manifests of folders that have none, by path. */
-const given = new Map<string, Manifest>()
+/** A folder of results, and how they came about. */
+export interface Results {
+  readonly folder: string
+  readonly manifest: Manifest
+}
 
-/** Has a folder of tables count as one with this manifest, for as long as the process lasts. */
-export function giveManifest(resultsDir: string, manifest: Manifest): void {
-  given.set(resolve(resultsDir), manifest)
+/** Reads the manifest of a folder, unless it comes with one. @throws AnalysisError as `readManifest` does */
+export function resultsOf(given: string | Results): Results {
+  return typeof given === 'string' ? { folder: given, manifest: readManifest(given) } : given
 }
 
 export function hasManifest(resultsDir: string): boolean {
-  return existsSync(join(resultsDir, 'manifest.json')) || given.has(resolve(resultsDir))
+  return existsSync(join(resultsDir, 'manifest.json'))
 }
 
 /**
@@ -223,8 +219,6 @@ export function hasManifest(resultsDir: string): boolean {
  */
 export function readManifest(resultsDir: string): Manifest {
   const path = join(resultsDir, 'manifest.json')
-  const known = given.get(resolve(resultsDir))
-  if (known !== undefined && !existsSync(path)) return known
   let text: string
   try {
     text = readFileSync(path, 'utf8')
@@ -242,15 +236,11 @@ export function readManifest(resultsDir: string): Manifest {
 }
 
 function checked(path: string, data: unknown): Manifest {
-  const found = isObject(data) ? data['schema'] : undefined
-  if (!isObject(data) || found !== manifestSchema) {
+  const found = isMap(data) ? data['schema'] : undefined
+  if (!isMap(data) || found !== manifestSchema) {
     const given = found === undefined ? 'no "schema"' : `schema ${JSON.stringify(found)}`
     throw new AnalysisError(`${path} has ${given}; expected "${manifestSchema}", as written by \`meanwhile run\`.`)
   }
   checkManifest(path, data)
   return data as unknown as Manifest
-}
-
-function isObject(data: unknown): data is Record<string, unknown> {
-  return typeof data === 'object' && data !== null && !Array.isArray(data)
 }

@@ -2,14 +2,15 @@ import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { QuantityReader } from './csv/factor-lines.ts'
 import { readSummary } from './csv/files/read-tables.ts'
-import { readManifest } from './manifest.ts'
+import { type Results, resultsOf } from './manifest.ts'
 
 /**
  * What the tables of a results folder lack against its manifest, such as `12 of 20 runs in runs.csv`; empty when nothing.
  * A table that is not there is no matter: published results have no runs.
  */
-export function missingRows(folder: string, readQuantity?: QuantityReader): string[] {
-  const { study, design } = readManifest(folder)
+export function missingRows(results: string | Results, readQuantity?: QuantityReader): string[] {
+  const { folder, manifest } = resultsOf(results)
+  const { study, design } = manifest
   const found: string[] = []
   const runs = join(folder, 'runs.csv')
   const rows = existsSync(runs) ? Math.max(0, filledLines(readFileSync(runs)) - 1) : Infinity

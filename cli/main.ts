@@ -2,8 +2,8 @@
 import { CommanderError } from 'commander'
 import { makeProgram } from './program.ts'
 import { rebuildWhenStale } from './rebuild.ts'
-import { endWhenInterrupted, Interrupted } from './terminal/interrupt.ts'
-import { exitCodes, note, reportError } from './terminal/terminal.ts'
+import { endSoon, Interrupted } from './terminal/interrupt.ts'
+import { exitCodes, reportError, stop } from './terminal/terminal.ts'
 
 // Whoever reads our output may stop reading (`| head`); that is no error.
 for (const stream of [process.stdout, process.stderr]) {
@@ -42,13 +42,13 @@ try {
   rebuildWhenStale()
   await makeProgram().parseAsync()
 } catch (error) {
-  if (error instanceof Interrupted) {
-    note(error.message)
-    process.exitCode = exitCodes.interrupted
-  } else {
-    // Commander has already told the user; asking for help is no error.
-    if (!(error instanceof CommanderError)) reportError(error)
-    process.exitCode = error instanceof CommanderError ? error.exitCode : exitCodes.usage
+  if (error instanceof Interrupted) stop(error.message)
+  // Commander has already told the user; asking for help is no error.
+  else if (error instanceof CommanderError) process.exitCode = error.exitCode
+  else {
+    reportError(error)
+    process.exitCode = exitCodes.usage
+    endSoon()
   }
 }
-endWhenInterrupted()
+if (process.exitCode === exitCodes.interrupted) endSoon()

@@ -57,24 +57,13 @@ export function makeProgram(): Command {
         '130 interrupted (finished runs are saved).\n' +
         'MEANWHILE_DEBUG=1 shows where an error happened. NO_COLOR=1 switches colours off.',
     )
-  const first = [
-    addList,
-    addDescribe,
-    addRun,
-    addSweep,
-    addLint,
-    addValidate,
-    addChart,
-    addReport,
-    addMethods,
-    addFit,
-    addNew,
-    addInit,
-  ]
+  const first = [addList, addDescribe, addRun, addSweep, addLint, addValidate]
+  const papers = [addChart, addReport, addMethods]
+  const own = [addFit, addNew, addInit]
   const scale = [addExplore, addQuickstart, addMerge, addWhy, addRerun, addWorker, addCompletion]
   const evidence = [addCompare, addCheck, addSql, addExport, addPack, addReproduce]
   const precision = [addBest, addExtend, addContrast, addWarmUp, addLongRun, addLimit, addPlan, addExplain]
-  for (const add of [...first, ...scale, ...evidence, ...precision]) add(program)
+  for (const add of [first, papers, own, scale, evidence, precision].flat()) add(program)
   return program.hook('postAction', tellOfFiles).hook('postAction', keepSchemaFresh)
 }
 

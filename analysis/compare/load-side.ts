@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import { readSomeRecords } from '../csv/files/read-tables.ts'
-import { readManifest } from '../manifest.ts'
+import { type Results, resultsOf } from '../manifest.ts'
 import type { RunRecord } from '../record.ts'
 import type { Side } from './match-points.ts'
 
@@ -9,22 +9,20 @@ export type SketchSource = (folder: string) => ReadonlyMap<string, NonNullable<R
 
 /**
  * The runs of a results folder, ready to be compared.
- * @param name How messages and tables call it; default: the folder.
+ * @param called How messages and tables call it; default: the folder.
  * @param sketchesOf Gives the observations of its runs by id, which are no columns of `runs.csv`; asked for only when
  *   a metric is a quantile of them.
  * @throws AnalysisError when manifest or runs are missing or broken.
  */
-export function loadSide(folder: string, name = folder, sketchesOf: SketchSource = () => new Map()): Side {
-  const { study } = readManifest(folder)
+export function loadSide(results: string | Results, called?: string, sketchesOf: SketchSource = () => new Map()): Side {
+  const { folder, manifest } = resultsOf(results)
+  const [name, { study }] = [called ?? folder, manifest]
   const runs = readSomeRecords(join(folder, 'runs.csv'), study)
   if (study.metrics.every(({ quantile }) => quantile === undefined)) return { name, study, runs }
   const sketches = sketchesOf(folder)
-  return {
-    name,
-    study,
-    runs: runs.map((run) => {
-      const found = sketches.get(run.id)
-      return found === undefined ? run : { ...run, sketches: found }
-    }),
+  const withSketches = (run: RunRecord): RunRecord => {
+    const found = sketches.get(run.id)
+    return found === undefined ? run : { ...run, sketches: found }
   }
+  return { name, study, runs: runs.map(withSketches) }
 }

@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import { readSummary } from '../csv/files/read-tables.ts'
-import { type Manifest, readManifest } from '../manifest.ts'
+import { type Manifest, type Results, resultsOf } from '../manifest.ts'
 import type { StudyDescription } from '../record.ts'
 import type { SummaryMethod, SummaryRow } from '../summary.ts'
 import { latexText } from './latex-text.ts'
@@ -14,12 +14,12 @@ export type MethodsFormat = (typeof methodsFormats)[number]
 /**
  * A paragraph for the methods section of a paper: model and versions, design, replications and seeds, warm-up rule,
  * interval methods, and what had to be left out. Each sentence follows from `manifest.json` and `summary.csv`.
- * @param resultsDir Folder of the results of one study.
+ * @param results Folder of the results of one study.
  * @throws AnalysisError when the folder has no results, or they are broken.
  */
-export function describeMethods(resultsDir: string, format: MethodsFormat = 'text'): string {
-  const manifest = readManifest(resultsDir)
-  const text = methodsText(manifest, readSummary(join(resultsDir, 'summary.csv'), manifest))
+export function describeMethods(results: string | Results, format: MethodsFormat = 'text'): string {
+  const { folder, manifest } = resultsOf(results)
+  const text = methodsText(manifest, readSummary(join(folder, 'summary.csv'), manifest))
   return format === 'latex' ? latexText(text) : text
 }
 

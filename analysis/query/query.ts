@@ -1,5 +1,6 @@
 import type { DuckDBConnection } from '@duckdb/node-api'
 import { AnalysisError } from '../errors.ts'
+import type { Results } from '../manifest.ts'
 import type { PlainValue } from '../record.ts'
 import { scratchFolder } from '../scratch-folder.ts'
 import { type LoadDuckDb, readWith, sqlText, withDuckDb, withoutComments } from './duckdb.ts'
@@ -19,7 +20,7 @@ export interface QueryResult {
  */
 export async function queryResults(
   sql: string,
-  folders: readonly string[],
+  folders: readonly (string | Results)[],
   loadDuckDb?: LoadDuckDb,
 ): Promise<QueryResult> {
   return await withTables(folders, sql, loadDuckDb, async (connection, copies) => {
@@ -35,7 +36,7 @@ export async function queryResults(
 export async function writeParquet(
   path: string,
   sql: string,
-  folders: readonly string[],
+  folders: readonly (string | Results)[],
   loadDuckDb?: LoadDuckDb,
 ): Promise<void> {
   await withTables(folders, sql, loadDuckDb, async (connection, copies) => {
@@ -47,7 +48,7 @@ export async function writeParquet(
 }
 
 async function withTables<T>(
-  folders: readonly string[],
+  folders: readonly (string | Results)[],
   sql: string,
   loadDuckDb: LoadDuckDb | undefined,
   task: (connection: DuckDBConnection, copies: Copies) => Promise<T>,
@@ -70,7 +71,7 @@ async function withTables<T>(
 async function explained<T>(
   copies: Copies,
   sql: string,
-  folders: readonly string[],
+  folders: readonly (string | Results)[],
   task: () => Promise<T>,
 ): Promise<T> {
   try {

@@ -5,7 +5,7 @@ import { readLines } from '../csv/files/read-tables.ts'
 import { columnsAfterFactors, columnsBeforeFactors } from '../csv/summary-text.ts'
 import { columnsAfterMetrics, columnsBeforeParameters, runColumns } from '../csv/run-columns.ts'
 import { fileError } from '../errors.ts'
-import { readManifest } from '../manifest.ts'
+import { type Results, resultsOf } from '../manifest.ts'
 import type { PlainValue, StudyDescription } from '../record.ts'
 import { sqlName, sqlText } from './duckdb.ts'
 
@@ -28,14 +28,14 @@ export interface Copies {
  * @param copies Takes copies of files that only a more patient reader understands.
  * @throws AnalysisError when a folder has no manifest, or a file that is needed is not there or cut off.
  */
-export function tableStatements(folders: readonly string[], query: string, copies: Copies): string[] {
-  const results = folders.map((folder) => ({ folder, study: readManifest(folder).study }))
-  const union = (select: (one: { folder: string; study: StudyDescription }) => string): string =>
-    results.map(select).join(' UNION ALL BY NAME ')
+export function tableStatements(folders: readonly (string | Results)[], query: string, copies: Copies): string[] {
+  const results = folders.map(resultsOf)
+  const union = (select: typeof summaryOf): string =>
+    results.map(({ folder, manifest }) => select(folder, manifest.study, copies)).join(' UNION ALL BY NAME ')
   const makers = { runs: runsOf, summary: summaryOf, long: longOf }
   return Object.entries(makers)
     .filter(([name]) => new RegExp(`\\b${name}\\b`, 'i').test(query))
-    .map(([name, select]) => `CREATE VIEW ${name} AS ${union(({ folder, study }) => select(folder, study, copies))}`)
+    .map(([name, select]) => `CREATE VIEW ${name} AS ${union(select)}`)
 }
 
 /** The column of a parameter or metric: to SQL, and to many readers of Parquet, a dot is no part of a name. */
@@ -44,8 +44,8 @@ export function columnOf(name: string): string {
 }
 
 /** A parameter or metric that a query calls by its name with a dot, which is no column. */
-export function dottedNameIn(query: string, folders: readonly string[]): string | undefined {
-  const studies = folders.map((folder) => readManifest(folder).study)
+export function dottedNameIn(query: string, folders: readonly (string | Results)[]): string | undefined {
+  const studies = folders.map((folder) => resultsOf(folder).manifest.study)
   const names = studies.flatMap(({ parameters, metrics }) => [...parameters, ...metrics].map(({ name }) => name))
   return names.find((name) => columnOf(name) !== name && query.replaceAll('"', '').includes(name))
 }

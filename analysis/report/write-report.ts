@@ -11,7 +11,7 @@ import type { ChartSources } from '../chart/read-chart.ts'
 import type { QuantityReader } from '../csv/factor-lines.ts'
 import { readSummary } from '../csv/files/read-tables.ts'
 import { AnalysisError } from '../errors.ts'
-import { chartFiles, readManifest } from '../manifest.ts'
+import { chartFiles, type Results, resultsOf } from '../manifest.ts'
 import type { ChartSpec, StudyDescription } from '../record.ts'
 import { methodsText } from '../methods/describe-methods.ts'
 import type { SummaryRow } from '../summary.ts'
@@ -44,17 +44,18 @@ const largestSpecs = 1_200_000
  * Writes `report.html` into a folder of results: its charts, which can be hovered, the paragraph for the methods section,
  * all estimates, and how they came about, in one file that needs no network. The same results give the same bytes. A
  * chart that can not be drawn is left out, with a warning in its place.
- * @param resultsDir Folder of the results of one study.
- * @param file Default `<resultsDir>/report.html`.
+ * @param results Folder of the results of one study.
+ * @param out Default `<results>/report.html`.
  * @param readQuantity For tables that others have made, in units of their own.
  * @throws AnalysisError when the folder has no results, or they are broken.
  */
 export async function writeReport(
-  resultsDir: string,
-  file = join(resultsDir, 'report.html'),
+  results: string | Results,
+  out?: string,
   readQuantity?: QuantityReader,
 ): Promise<WrittenReport> {
-  const manifest = readManifest(resultsDir)
+  const { folder: resultsDir, manifest } = resultsOf(results)
+  const file = out ?? join(resultsDir, 'report.html')
   const { study } = manifest
   const summary = readSummary(join(resultsDir, 'summary.csv'), { study, readQuantity })
   const warnings: string[] = []

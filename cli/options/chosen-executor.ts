@@ -1,14 +1,10 @@
 import type { RunRecord } from '../../analysis/record.ts'
-import type { EventListKind } from '../../engine/index.ts'
 import type { RunSpec } from '../../experiments/design/plan.ts'
 import { type Executor, recordsOf } from '../../experiments/executor/executor.ts'
+import type { ThreadOptions } from './options.ts'
 
 /** What a command says of those who make its runs. */
-export interface ExecutorOptions {
-  readonly jobs: number
-  readonly eventList?: EventListKind
-  /** What a run may keep in memory, MiB. */
-  readonly memory?: number
+export interface ExecutorOptions extends ThreadOptions {
   /** Runs that drown are what is looked for: nothing is said of them. */
   readonly expectsOverload?: boolean
 }

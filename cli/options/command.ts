@@ -1,10 +1,17 @@
 import { Command as PlainCommand } from 'commander'
 import { largest } from '../../analysis/extremes.ts'
+import { sharedOptions } from './options.ts'
 
 /** A command of the program, whose help shows how it is used. */
 export class Command extends PlainCommand {
   override createCommand(name?: string): Command {
     return new Command(name)
+  }
+
+  /** Adds options that other commands have too. */
+  takes(...names: readonly (keyof typeof sharedOptions)[]): this {
+    for (const name of names) this.addOption(sharedOptions[name]())
+    return this
   }
 
   /** Puts commands that can be tried as they stand behind the options in the help. */

@@ -1,18 +1,19 @@
 import { join } from 'node:path'
 import { InvalidArgumentError, Option } from 'commander'
-import type { EventListKind } from '../../engine/index.ts'
 import type { RunLimits } from '../../analysis/record.ts'
 import type { Executor, Limits } from '../../experiments/executor/executor.ts'
-import { parseShard, type Shard } from '../../experiments/store/shard.ts'
+import type { Shard } from '../../experiments/store/shard.ts'
 import { parseQuantity } from '../../models/contract/quantity.ts'
 import type { Command } from './command.ts'
-import { positiveInteger } from './options.ts'
+import { positiveInteger, type ThreadOptions } from './options.ts'
 import { note } from '../terminal/terminal.ts'
 
 const executors = ['threads', 'serial', 'bullmq', 'slurm'] as const
 
 /** Who does the runs of a sweep, as given on the command line. */
-export interface ExecutorChoice {
+export interface ExecutorChoice extends ThreadOptions {
+  out?: string
+  fresh?: boolean
   executor?: (typeof executors)[number]
   redis?: string
   tasks?: number
@@ -22,31 +23,6 @@ export interface ExecutorChoice {
   sameCode?: boolean
   /** Wall-clock seconds. */
   timeLimit?: number
-  /** MiB. */
-  memory?: number
-}
-
-export function redisOption(): Option {
-  return new Option('--redis <url>', 'address of Redis, such as redis://:password@host:6379').env('MEANWHILE_REDIS')
-}
-
-export function sameCodeOption(): Option {
-  return new Option(
-    '--same-code',
-    'keep saved runs of other code too, once a sample of them has given the same results again',
-  )
-}
-
-export function shardOption(): Option {
-  return new Option('--shard <k/n>', 'do only the k-th of n parts; meanwhile merge puts them together').argParser(
-    (text) => {
-      try {
-        return parseShard(text)
-      } catch (error) {
-        throw new InvalidArgumentError((error as Error).message)
-      }
-    },
-  )
 }
 
 /** Adds the options that say who does the runs and what one run may use. */
@@ -57,7 +33,7 @@ export function addExecutorOptions(command: Command): Command {
         .choices(executors)
         .default('threads', 'threads of this machine'),
     )
-    .addOption(redisOption())
+    .takes('redis')
     .option(
       '--tasks <n>',
       'with slurm: most tasks of the job array, as far as the cluster allows',
@@ -65,9 +41,9 @@ export function addExecutorOptions(command: Command): Command {
       100,
     )
     .option('--sbatch <option...>', 'with slurm: more options for sbatch, such as --sbatch=--partition=long')
-    .addOption(shardOption())
+    .takes('shard')
     .option('--reuse <folder...>', 'use the runs of other results folders where they are the same')
-    .addOption(sameCodeOption())
+    .takes('sameCode')
     .option(
       '--time-limit <duration>',
       'longest time of one run, such as 10min; longer ones are recorded as failed',
@@ -97,11 +73,7 @@ export function wallTime(expected: string, most = Infinity): (text: string) => n
  * @param limits those of the study; the command line comes first
  * @throws when the options do not go together
  */
-export async function makeExecutor(
-  choice: ExecutorChoice & { jobs: number; eventList?: EventListKind; fresh?: boolean },
-  out: string,
-  limits: RunLimits = {},
-): Promise<Executor> {
+export async function makeExecutor(choice: ExecutorChoice, out: string, limits: RunLimits = {}): Promise<Executor> {
   const { executor = 'threads', redis, jobs, eventList } = choice
   const problem = contradiction(choice)
   if (problem !== undefined) throw new Error(problem)
@@ -129,14 +101,8 @@ export async function makeExecutor(
   }
 }
 
-function contradiction({
-  executor = 'threads',
-  redis,
-  shard,
-  timeLimit,
-  sbatch,
-  fresh,
-}: ExecutorChoice & { fresh?: boolean }): string | undefined {
+function contradiction(choice: ExecutorChoice): string | undefined {
+  const { executor = 'threads', redis, shard, timeLimit, sbatch, fresh } = choice
   if (executor === 'bullmq' && redis === undefined)
     return '--executor bullmq: say where Redis is, with --redis redis://host:6379 or MEANWHILE_REDIS.'
   if (executor !== 'slurm' && sbatch !== undefined)

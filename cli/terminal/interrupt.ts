@@ -1,8 +1,6 @@
 import type { RunRecord } from '../../analysis/record.ts'
 import { exitCodes, note } from './terminal.ts'
 
-let interrupted = false
-
 /** What ends a command whose runs the user has stopped, unless it has something to say of those that are there. */
 export class Interrupted extends Error {
   override readonly name = 'Interrupted'
@@ -35,7 +33,6 @@ export function interruption(what = 'Stopping'): { readonly signal: AbortSignal;
   const listener = (): void => {
     if (controller.signal.aborted) process.exit(exitCodes.interrupted)
     note(`\n${what}; ^C again to stop at once.`)
-    interrupted = true
     controller.abort()
   }
   process.on('SIGINT', listener)
@@ -47,7 +44,7 @@ export function interruption(what = 'Stopping'): { readonly signal: AbortSignal;
   return { signal: controller.signal, forget }
 }
 
-/** For the end of a command: one that was interrupted is over, though the client of a service that is away may still wait. */
-export function endWhenInterrupted(): void {
-  if (interrupted) setTimeout(() => process.exit(), 100).unref()
+/** For a command that was stopped or has failed: it is over, though the client of a service that is away may still wait. */
+export function endSoon(): void {
+  setTimeout(() => process.exit(), 100).unref()
 }

@@ -33,6 +33,12 @@ export function warn(text: string): void {
   note(`${colours.yellow('warning:')} ${text}`)
 }
 
+/** Says what became of a command that the user has stopped, and sets the exit code. */
+export function stop(text: string): void {
+  note(text)
+  process.exitCode = exitCodes.interrupted
+}
+
 /** Tells of an error in words; with MEANWHILE_DEBUG=1 also where it happened. */
 export function reportError(error: unknown): void {
   const message = error instanceof Error ? error.message : String(error)

@@ -4,7 +4,6 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest'
 import { serialExecutor } from '../executor/serial.ts'
 import { findRun } from '../store/find-run.ts'
-import { knowTables } from '../store/tables-of-study.ts'
 import { sweep } from '../sweep/sweep.ts'
 import { parseStudy } from '../study/files/load-study.ts'
 import { reproduce, type Reproduction } from './reproduce.ts'
@@ -107,7 +106,6 @@ describe('reproducing', () => {
       if (!/^(runs|summary)\.csv$/.test(name)) rmSync(join(results, name), { recursive: true })
     const [, row = ''] = readFileSync(join(results, 'runs.csv'), 'utf8').split('\n')
     writeFileSync(join(results, 'study.yaml'), text)
-    await knowTables(results)
     expect(await again()).toMatchObject({ reproduced: true, equal: 8, summary: { equal: 4 }, charts: [] })
     expect(await findRun(row.slice(0, 9), [results])).toMatchObject({ row, spec: { replication: 0 } })
     expect(readdirSync(results).sort()).toEqual(['runs.csv', 'study.yaml', 'summary.csv'])

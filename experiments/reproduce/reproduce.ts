@@ -3,12 +3,13 @@ import { join } from 'node:path'
 import { readRecords } from '../../analysis/csv/files/read-tables.ts'
 import { runColumns } from '../../analysis/csv/run-columns.ts'
 import { runCells } from '../../analysis/csv/runs-text.ts'
-import { type Manifest, readManifest } from '../../analysis/manifest.ts'
+import { type Manifest, resultsOf } from '../../analysis/manifest.ts'
 import type { RunRecord } from '../../analysis/record.ts'
 import type { Model } from '../../models/definition.ts'
 import { type Executor, recordsOf } from '../executor/executor.ts'
 import { modelOfResults } from '../store/input-files.ts'
 import { recordedPoints, recordedRuns } from '../store/recorded-runs.ts'
+import { savedTables } from '../store/tables-of-study.ts'
 import { redraw, type Redrawn } from './redraw.ts'
 import { runCodeHash } from '../store/code-hash.ts'
 import { runsOfRows } from '../store/runs-of-rows.ts'
@@ -51,7 +52,7 @@ export interface ReproduceOptions {
  * @throws when the folder has no sound results, or its model is not there
  */
 export async function reproduce(results: string, options: ReproduceOptions): Promise<Reproduction | undefined> {
-  const manifest = readManifest(results)
+  const { manifest } = (await savedTables(results)) ?? resultsOf(results)
   const model = await modelOfResults(results, manifest.study.model)
   const rows = existsSync(join(results, 'runs.csv'))
   const again = await (rows ? redoRows : redoPoints)(model, results, manifest, options)

@@ -15,7 +15,7 @@ import { recordedPoints, recordedRuns } from './recorded-runs.ts'
 import { idOfRelease } from './first-release-ids.ts'
 import { resultsFolders, savedRuns } from './saved-runs.ts'
 import { addedSince } from './stored-ids.ts'
-import { knowTables } from './tables-of-study.ts'
+import { savedTables } from './tables-of-study.ts'
 
 /** A run found by its id. */
 export interface FoundRun {
@@ -43,11 +43,13 @@ export interface FoundRun {
 export async function findRun(id: string, roots: readonly string[]): Promise<FoundRun> {
   if (!/^[0-9a-f]{4,16}$/.test(id))
     throw new Error(`"${id}" is no run id: expected the first column of a runs.csv, or at least its first 4 digits.`)
-  for (const root of roots) if (existsSync(root)) await knowTables(root)
+  const tables = new Map<string, Manifest | undefined>()
+  for (const root of roots) tables.set(root, (await savedTables(root))?.manifest)
   const found = new Map<string, FoundRun>()
-  const folders = roots.flatMap((root) => resultsFolders(root))
+  const folders = roots.flatMap((root) => [...new Set([...(tables.get(root) ? [root] : []), ...resultsFolders(root)])])
   for (const folder of folders)
-    for (const run of await runsIn(folder, id)) if (!found.has(run.spec.id)) found.set(run.spec.id, run)
+    for (const run of await runsIn(folder, id, tables.get(folder)))
+      if (!found.has(run.spec.id)) found.set(run.spec.id, run)
   const [run, ...others] = found.values()
   if (run === undefined) {
     const where =
@@ -64,11 +66,12 @@ export async function findRun(id: string, roots: readonly string[]): Promise<Fou
   return { ...run, spec: { ...run.spec, ...(program !== undefined && { program }), ...(files && { files }) } }
 }
 
-async function runsIn(folder: string, id: string): Promise<FoundRun[]> {
+/** @param ofTables the manifest of a folder that has none on disk */
+async function runsIn(folder: string, id: string, ofTables: Manifest | undefined): Promise<FoundRun[]> {
   // Only a folder that has the run needs its model.
   let loading: Promise<Model> | undefined
   const modelOf = (name: string): Promise<Model> => (loading ??= modelOfResults(folder, name))
-  const manifest = hasManifest(folder) ? readManifest(folder) : undefined
+  const manifest = hasManifest(folder) ? readManifest(folder) : ofTables
   const study = manifest?.study
   const codeHash = manifest?.code.hash
   const isAsked = (each: string): boolean => each.startsWith(id)

@@ -4,7 +4,7 @@ import { writeWholeFile } from '../../atomic-file.ts'
 import type { QuantityReader } from '../../csv/factor-lines.ts'
 import { readRuns, readSeries, readSummary, readTheory } from '../../csv/files/read-tables.ts'
 import { AnalysisError } from '../../errors.ts'
-import { type ChartFiles, chartFiles, readManifest } from '../../manifest.ts'
+import { chartFiles, type ChartFiles, type Results, resultsOf } from '../../manifest.ts'
 import type { StudyDescription } from '../../record.ts'
 import type { SummaryRow } from '../../summary.ts'
 import { drawChart } from '../draw-chart.ts'
@@ -43,17 +43,18 @@ export interface DrawOptions {
 }
 
 /**
- * Draws the charts that a study declares into `<resultsDir>/charts`: `<id>.svg`, `.pdf`, `.png`, `.vl.json`, `.csv` and
+ * Draws the charts that a study declares into `<results>/charts`: `<id>.svg`, `.pdf`, `.png`, `.vl.json`, `.csv` and
  * the caption `.txt`. With another theme or size than the study declares they go into a folder of that name:
  * `charts/print/wait.svg`. Only
  * `manifest.json` (what to draw) and the CSV files (the numbers) are read, so the charts can be drawn again at any time,
  * with the same bytes.
- * @param resultsDir Folder of the results of one study.
+ * @param results Folder of the results of one study.
  * @throws AnalysisError when the folder has no results, an id is not declared, or a chart can not be drawn.
  */
-export async function drawCharts(resultsDir: string, options: DrawOptions = {}): Promise<DrawnChart[]> {
+export async function drawCharts(results: string | Results, options: DrawOptions = {}): Promise<DrawnChart[]> {
   const { readQuantity } = options
-  const { study } = readManifest(resultsDir)
+  const { folder: resultsDir, manifest } = resultsOf(results)
+  const { study } = manifest
   const charts = chosenCharts(study, options)
   const summary = charts.length === 0 ? [] : readSummary(join(resultsDir, 'summary.csv'), { study, readQuantity })
   const sources = chartSources(resultsDir, study, readQuantity)

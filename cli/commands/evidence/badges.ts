@@ -1,12 +1,6 @@
 import type { OpenPack } from '../../../analysis/pack/open-pack.ts'
 import type { Reproduction } from '../../../experiments/reproduce/reproduce.ts'
-
-/** One line of the table of verdicts. */
-export interface Badge {
-  readonly badge: string
-  readonly verdict: 'yes' | 'no' | 'partly' | 'by hand'
-  readonly evidence: string
-}
+import { table } from '../../terminal/table.ts'
 
 /** What a complete pack holds, and what it is for. */
 const parts: readonly (readonly [path: string, what: string])[] = [
@@ -23,12 +17,12 @@ function missingParts({ paths }: OpenPack): string[] {
 }
 
 /**
- * What can be said of the badges of artifact evaluation.
+ * What can be said of the badges of artifact evaluation, as a table.
  * @param broken Results folders that could not be judged.
  * @source ACM, Artifact Review and Badging version 1.1 (2020): Available; Evaluated - Functional (documented, consistent,
  *   complete, exercisable); Results Reproduced.
  */
-export function badges(done: readonly Reproduction[], broken: number, pack: OpenPack | undefined): Badge[] {
+export function badgeTable(done: readonly Reproduction[], broken: number, pack: OpenPack | undefined): string {
   const sum = (count: (one: Reproduction) => number): number => done.reduce((total, one) => total + count(one), 0)
   const rerun = sum((one) => one.rerun)
   const ran = rerun - sum((one) => one.different.filter((text) => /stop was \w+, is error/.test(text)).length)
@@ -49,21 +43,12 @@ export function badges(done: readonly Reproduction[], broken: number, pack: Open
         : `missing: ${missing.join(', ')}; ${pack.checked} checksums agree`
   const unread = broken === 0 ? '' : `; ${broken} folders could not be done again`
   const functional = ran < rerun || broken > 0 ? 'no' : pack === undefined || missing.length > 0 ? 'partly' : 'yes'
-  return [
-    {
-      badge: 'Available',
-      verdict: 'by hand',
-      evidence: 'needs a permanent place with a DOI, which no program can see from here',
-    },
-    {
-      badge: 'Functional',
-      verdict: functional,
-      evidence: `${complete}; ${ran} of ${rerun} runs could be done${unread}`,
-    },
-    {
-      badge: 'Results Reproduced',
-      verdict: all ? 'yes' : equal + redrawn === 0 ? 'no' : 'partly',
-      evidence: `${rows === 0 ? '' : `${equalRows} of ${rows} rows, `}${estimates} of ${estimates + wrong} estimates, ${redrawn} of ${charts} figures equal`,
-    },
+  const ofRows = rows === 0 ? '' : `${equalRows} of ${rows} rows, `
+  const agreement = `${ofRows}${estimates} of ${estimates + wrong} estimates, ${redrawn} of ${charts} figures equal`
+  const badges = [
+    ['Available', 'by hand', 'needs a permanent place with a DOI, which no program can see from here'],
+    ['Functional', functional, `${complete}; ${ran} of ${rerun} runs could be done${unread}`],
+    ['Results Reproduced', all ? 'yes' : equal + redrawn === 0 ? 'no' : 'partly', agreement],
   ]
+  return table(['Badge', 'Verdict', 'Evidence'], badges)
 }

@@ -2,23 +2,22 @@ import { existsSync, statSync } from 'node:fs'
 import { toJson } from '../../../analysis/json.ts'
 import { openPack, packFolderIn, type OpenPack } from '../../../analysis/pack/open-pack.ts'
 import { resultsFolders } from '../../../analysis/query/results-folders.ts'
-import { knowTables } from '../../../experiments/store/tables-of-study.ts'
+import { savedTables } from '../../../experiments/store/tables-of-study.ts'
 import { threadExecutor } from '../../../experiments/executor/threads.ts'
 import { reproduce, type Reproduction } from '../../../experiments/reproduce/reproduce.ts'
 import { parseSample, sampleOf, type SampleSize } from '../../../experiments/design/sample.ts'
+import type { ThreadOptions } from '../../options/options.ts'
 import { attended } from '../../terminal/attended.ts'
 import { interruptible } from '../../terminal/interrupt.ts'
-import { badges } from './badges.ts'
+import { badgeTable } from './badges.ts'
 import { table } from '../../terminal/table.ts'
-import { exitCodes, note, print, warn } from '../../terminal/terminal.ts'
+import { exitCodes, print, stop, warn } from '../../terminal/terminal.ts'
 
-export interface ReproduceCommandOptions {
+export interface ReproduceCommandOptions extends ThreadOptions {
   sample: string
   studies: string
   salt: string
   json?: boolean
-  jobs: number
-  memory?: number
 }
 
 /** Differences listed for each study; --json has them all. */
@@ -31,17 +30,12 @@ export async function reproduceAndReport(target: string, options: ReproduceComma
   const studies = parseSample(options.studies, '--studies')
   const packed = statSync(target).isFile() ? target : packFolderIn(target)
   const pack = packed === undefined ? undefined : openPack(packed)
-  if (pack === undefined) await knowTables(target)
   try {
-    const all = pack === undefined ? resultsFolders(target) : [pack.results]
+    const all = pack === undefined ? ((await savedTables(target)) ? [target] : resultsFolders(target)) : [pack.results]
     const folders = sampleOf(all, studies, options.salt).map((position) => all[position]!)
     const outcomes = await interruptible((signal) => reproduceAll(folders, { ...options, sample }, signal))
-    if (outcomes === undefined) {
-      note('Stopped. Nothing was changed.')
-      process.exitCode = exitCodes.interrupted
-      return
-    }
-    report(outcomes, pack, options)
+    if (outcomes === undefined) stop('Stopped. Nothing was changed.')
+    else report(outcomes, pack, options)
   } finally {
     pack?.close()
   }
@@ -56,7 +50,7 @@ interface Outcomes {
 /** @returns undefined when the signal stopped it */
 async function reproduceAll(
   folders: readonly string[],
-  { sample, salt, jobs, memory }: { sample: SampleSize; salt: string; jobs: number; memory?: number },
+  { sample, salt, jobs, memory }: ThreadOptions & { sample: SampleSize; salt: string },
   signal: AbortSignal,
 ): Promise<Outcomes | undefined> {
   const done: Reproduction[] = []
@@ -115,11 +109,4 @@ function differences(done: readonly Reproduction[]): string {
     return [`${manifest.study.name}:`, ...all.slice(0, listed).map((text) => `  ${text}`), ...more]
   })
   return lines.length === 0 ? '' : `${lines.join('\n')}\n`
-}
-
-function badgeTable(done: readonly Reproduction[], broken: number, pack: OpenPack | undefined): string {
-  return table(
-    ['Badge', 'Verdict', 'Evidence'],
-    badges(done, broken, pack).map(({ badge, verdict, evidence }) => [badge, verdict, evidence]),
-  )
 }

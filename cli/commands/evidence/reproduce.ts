@@ -1,5 +1,4 @@
 import type { Command } from '../../options/command.ts'
-import { jobsOption, memoryOption } from '../../options/options.ts'
 import type { ReproduceCommandOptions } from './reproduce-report.ts'
 
 export function addReproduce(program: Command): void {
@@ -15,8 +14,7 @@ export function addReproduce(program: Command): void {
     .option('--studies <size>', 'only some of the studies of a folder: a share or a number', '100%')
     .option('--salt <text>', 'another text picks other runs and studies', 'reproduce')
     .option('--json', 'print one JSON array')
-    .addOption(jobsOption())
-    .addOption(memoryOption())
+    .takes('jobs', 'memory')
     .addHelpText(
       'after',
       '\nEqual means: each row of runs.csv to the byte, each estimate of summary.csv to the last bit, each file of each chart\n' +

@@ -1,4 +1,5 @@
 import type { Command } from '../../options/command.ts'
+import { table } from '../../terminal/table.ts'
 import { print } from '../../terminal/terminal.ts'
 import { largest } from '../../../analysis/extremes.ts'
 
@@ -43,22 +44,17 @@ async function whyRun(id: string, folders: string[]): Promise<void> {
   const { Journal } = await import('../../../experiments/store/journal.ts')
   const { spec, folder, code, codeHash, record } = await findRun(id, folders)
   const { model, replication, seed, warmUp, horizon, parameters } = spec
-  const { table } = await import('../../terminal/table.ts')
   print(`Run ${spec.id} of study "${spec.study}" in ${folder}`)
-  print(
-    table(
-      ['Ingredient', 'Value'],
-      [
-        ['model', model],
-        ...Object.entries(parameters).map(([name, value]) => [`  ${name}`, String(value)]),
-        ['seed', seed],
-        ['replication', String(replication)],
-        ['warm-up', `${warmUp} s`],
-        ['horizon', `${horizon} s`],
-        ['code', codeHash ?? 'not recorded'],
-      ],
-    ),
-  )
+  const ingredients = [
+    ['model', model],
+    ...Object.entries(parameters).map(([name, value]) => [`  ${name}`, String(value)]),
+    ['seed', seed],
+    ['replication', String(replication)],
+    ['warm-up', `${warmUp} s`],
+    ['horizon', `${horizon} s`],
+    ['code', codeHash ?? 'not recorded'],
+  ]
+  print(table(['Ingredient', 'Value'], ingredients))
   if (record?.stop === 'error') print(`It failed, and is tried again: ${record.error ?? ''}`)
   else if (Journal.savedIds(folder, runCode(spec)).has(spec.id)) print('It is current: a sweep would use it.')
   else if (codeHash === runCode(spec).hash) print('It is current, but not saved here: a sweep would do it again.')

@@ -21,11 +21,8 @@ export function addCompletion(program: Command): void {
       const models = (await listModels()).map(({ name }) => name)
       const studies = bundledStudies().map(({ name }) => name)
       const commands = program.commands.map((command) => wordsOf(command, models, studies))
-      print(
-        (shell ?? readShell(basename(process.env['SHELL'] ?? 'bash'))) === 'fish'
-          ? forFish(commands)
-          : forBash(commands),
-      )
+      const chosen = shell ?? readShell(basename(process.env['SHELL'] ?? 'bash'))
+      print(chosen === 'fish' ? forFish(commands) : forBash(commands))
     })
 }
 

@@ -90,21 +90,14 @@ function endsOf(given: Ends | undefined, { unit, factor }: ColumnValues, [least,
 }
 
 function warningsOf({ unit, missing }: ColumnValues, late: number, areArrivals: boolean): string[] {
-  return [
-    ...(missing > 0
-      ? [missing === 1 ? '1 cell without a value is left out.' : `${missing} cells without a value are left out.`]
-      : []),
-    ...(late > 0
-      ? [
-          late === 1
-            ? '1 time is earlier than the one before it: all were sorted.'
-            : `${late} times are earlier than the one before them: all were sorted.`,
-        ]
-      : []),
-    ...(unit === undefined && !areArrivals
-      ? [
-          'The values have no unit. A study takes bare times for seconds: for others say --unit ms or the like, for counts --unit 1.',
-        ]
-      : []),
-  ]
+  const warnings: string[] = []
+  if (missing === 1) warnings.push('1 cell without a value is left out.')
+  if (missing > 1) warnings.push(`${missing} cells without a value are left out.`)
+  if (late === 1) warnings.push('1 time is earlier than the one before it: all were sorted.')
+  if (late > 1) warnings.push(`${late} times are earlier than the one before them: all were sorted.`)
+  if (unit === undefined && !areArrivals)
+    warnings.push(
+      'The values have no unit. A study takes bare times for seconds: for others say --unit ms or the like, for counts --unit 1.',
+    )
+  return warnings
 }

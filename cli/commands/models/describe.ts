@@ -2,6 +2,7 @@ import type { KnownModel } from '../../../experiments/own-model/know-model.ts'
 import type { StudyClaim } from '../../../analysis/claims/claim.ts'
 import type { ClaimFacts, ModelFacts } from '../../../models/contract/facts.ts'
 import type { Command } from '../../options/command.ts'
+import { table } from '../../terminal/table.ts'
 import { print } from '../../terminal/terminal.ts'
 
 export function addDescribe(program: Command): void {
@@ -47,7 +48,6 @@ async function describePart(given: string, noModel: Error): Promise<void> {
   const { partKinds } = await import('../../../models/parts/index.ts')
   const { suggest } = await import('../../../models/contract/suggest.ts')
   const { parameterRows } = await import('../../../models/contract/facts.ts')
-  const { table } = await import('../../terminal/table.ts')
   const kind = partKinds.get(given)
   if (kind === undefined) {
     const near = /^[a-z-]+$/.test(given) ? suggest(given, [...partKinds.keys()]) : undefined
@@ -82,7 +82,6 @@ async function tell(
   ofStudy?: readonly StudyClaim[],
 ): Promise<void> {
   const { bundledStudies } = await import('../../../experiments/study/files/bundled.ts')
-  const { table } = await import('../../terminal/table.ts')
   print(`${name}: ${title}\nSource: ${source}\n`)
   if (system !== undefined) print(`${system}\n`)
   print(`${table(['Parameter', 'Default', 'Accepts', 'Meaning'], parameters)}\n`)

@@ -1,5 +1,11 @@
+import { existsSync, readFileSync, writeFileSync } from 'node:fs'
+import { createRequire } from 'node:module'
+import { join, relative, resolve } from 'node:path'
+import { packageRoot } from '../../../experiments/package-root.ts'
 import type { Command } from '../../options/command.ts'
 import { print } from '../../terminal/terminal.ts'
+import { checkName } from './new.ts'
+import { writeNew } from './write-new.ts'
 
 export function addInit(program: Command): void {
   program
@@ -12,30 +18,14 @@ export function addInit(program: Command): void {
 }
 
 async function init(given: string, { model }: { model: string }): Promise<void> {
-  const [
-    { existsSync, mkdirSync, readFileSync, writeFileSync },
-    { createRequire },
-    { join, relative, resolve },
-    parts,
-  ] = await Promise.all([
-    import('node:fs'),
-    import('node:module'),
-    import('node:path'),
-    Promise.all([
-      import('./skeleton.ts'),
-      import('./write-new.ts'),
-      import('./new.ts'),
-      import('../../../experiments/package-root.ts'),
-      import('../../../experiments/study/files/editor-schema.ts'),
-    ]),
-  ])
-  const [{ projectSkeleton }, { writeNew }, { checkName }, { packageRoot }, { schemaFile, writeSchema }] = parts
+  const { projectSkeleton } = await import('./skeleton.ts')
+  const { schemaFile, writeSchema } = await import('../../../experiments/study/files/editor-schema.ts')
   checkName(model)
   const folder = resolve(given)
   if (folder === packageRoot)
     throw new Error('This is the folder of Meanwhile itself: name another, such as ../my-project.')
   const file = join(folder, 'package.json')
-  const before: Package = existsSync(file) ? readPackage(file, readFileSync(file, 'utf8')) : { private: true }
+  const before: Package = existsSync(file) ? readPackage(file) : { private: true }
   const settings = Object.entries(projectSettings).flatMap(([path, text]) =>
     existsSync(join(folder, path)) ? [] : [{ path, text }],
   )
@@ -47,31 +37,19 @@ async function init(given: string, { model }: { model: string }): Promise<void> 
   const isThere = canResolve(createRequire(file))
   const from = relative(folder, packageRoot)
   const dependencies = isThere ? before.dependencies : { ...before.dependencies, meanwhile: `file:${from}` }
-  mkdirSync(folder, { recursive: true })
-  writeFileSync(
-    file,
-    `${JSON.stringify({ ...before, type: 'module', scripts: { ...scripts, ...Object.fromEntries(own) }, ...(dependencies && { dependencies }) }, undefined, 2)}\n`,
-  )
+  const after = { ...before, type: 'module', scripts: { ...scripts, ...Object.fromEntries(own) }, dependencies }
+  writeFileSync(file, `${JSON.stringify(after, undefined, 2)}\n`)
   await writeSchema(folder)
-  print(
-    [file, join(folder, schemaFile)]
-      .map((path) => relative(process.cwd(), path))
-      .concat(written)
-      .join('\n'),
-  )
-  const steps = [
-    ...(given === '.' ? [] : [`cd ${given}`]),
-    ...(isThere ? [] : ['npm install']),
-    'npm start',
-    'npm test',
-  ]
-  print(`\nNext: ${steps.join(' && ')}`)
+  const changed = [file, join(folder, schemaFile)].map((path) => relative(process.cwd(), path))
+  print([...changed, ...written].join('\n'))
+  const first = [...(given === '.' ? [] : [`cd ${given}`]), ...(isThere ? [] : ['npm install'])]
+  print(`\nNext: ${[...first, 'npm start', 'npm test'].join(' && ')}`)
 }
 
 /** @throws when it is not the text of a package */
-function readPackage(file: string, text: string): Package {
+function readPackage(file: string): Package {
   try {
-    return JSON.parse(text) as Package
+    return JSON.parse(readFileSync(file, 'utf8')) as Package
   } catch (cause) {
     throw new Error(`${file} can not be read: ${(cause as Error).message}. Mend it first.`, { cause })
   }

@@ -1,4 +1,5 @@
 import type { Command } from '../../options/command.ts'
+import { table } from '../../terminal/table.ts'
 import { exitCodes, print } from '../../terminal/terminal.ts'
 
 export function addList(program: Command): void {
@@ -19,7 +20,6 @@ async function list(word = ''): Promise<void> {
   const { notedFacts } = await import('../../../models/contract/facts-index.ts')
   const { knowModel, projectModels } = await import('../../../experiments/own-model/know-model.ts')
   const { bundledStudies } = await import('../../../experiments/study/files/bundled.ts')
-  const { table } = await import('../../terminal/table.ts')
   const studies = bundledStudies().map(({ name }) => name)
   const models = await listModels()
   const noted = notedFacts()

@@ -1,5 +1,10 @@
+import { existsSync, rmSync } from 'node:fs'
+import { join } from 'node:path'
+import { packageRoot } from '../../../experiments/package-root.ts'
 import type { Command } from '../../options/command.ts'
+import { isCheckout, rebuildWhenStale } from '../../rebuild.ts'
 import { print } from '../../terminal/terminal.ts'
+import { writeNew } from './write-new.ts'
 
 export function addNew(program: Command): void {
   program
@@ -18,18 +23,17 @@ export function addNew(program: Command): void {
 }
 
 async function newModel(name: string): Promise<void> {
-  const { existsSync, rmSync } = await import('node:fs')
-  const { join } = await import('node:path')
-  const { packageRoot } = await import('../../../experiments/package-root.ts')
-  const { isCheckout, rebuildWhenStale } = await import('../../rebuild.ts')
-  const { skeleton } = await import('./skeleton.ts')
-  const { writeNew } = await import('./write-new.ts')
+  const { projectSkeleton, skeleton } = await import('./skeleton.ts')
   checkName(name)
   const { projectOf } = await import('../../../experiments/own-model/know-model.ts')
   const project = projectOf('.')
   // The command of a checkout that is called from no project at all means the checkout.
   const isOwn = project !== packageRoot && existsSync(join(project, 'package.json'))
-  if (isOwn || !isCheckout()) return newModelOfProject(name, project)
+  if (isOwn || !isCheckout()) {
+    const written = writeNew(project, projectSkeleton(name))
+    print(written.join('\n'))
+    return print(`\nTry: meanwhile run ${name}, meanwhile validate ${name}, meanwhile sweep ${written.at(-1)}`)
+  }
   const files = skeleton(name)
   const written = writeNew(packageRoot, files)
   try {
@@ -52,14 +56,6 @@ export function checkName(name: string): void {
   throw new Error(
     `The name "${name}" can not be used: expected area/name in lower case with hyphens, such as queueing/md1.`,
   )
-}
-
-async function newModelOfProject(name: string, project: string): Promise<void> {
-  const { projectSkeleton } = await import('./skeleton.ts')
-  const { writeNew } = await import('./write-new.ts')
-  const written = writeNew(project, projectSkeleton(name))
-  print(written.join('\n'))
-  print(`\nTry: meanwhile run ${name}, meanwhile validate ${name}, meanwhile sweep ${written.at(-1)}`)
 }
 
 async function fillTables(name: string): Promise<void> {

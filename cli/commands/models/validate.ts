@@ -1,7 +1,9 @@
 import type { ClaimResult } from '../../../experiments/sweep/validate.ts'
 import type { Command } from '../../options/command.ts'
-import { jobsOption, memoryOption } from '../../options/options.ts'
-import { exitCodes, note, print } from '../../terminal/terminal.ts'
+import type { ThreadOptions } from '../../options/options.ts'
+import { interruptible } from '../../terminal/interrupt.ts'
+import { formatHalfWidth, formatNumber, formatPoint, right, table } from '../../terminal/table.ts'
+import { exitCodes, print, stop } from '../../terminal/terminal.ts'
 
 export function addValidate(program: Command): void {
   program
@@ -13,8 +15,7 @@ export function addValidate(program: Command): void {
     .option('--salt <text>', 'another text draws other claims', 'validate')
     .option('--gaps', 'simulate nothing: tell what no claim exercises, and the reason that the README gives')
     .option('--json', 'print the results as JSON')
-    .addOption(jobsOption())
-    .addOption(memoryOption())
+    .takes('jobs', 'memory')
     .examples([
       ['meanwhile validate', 'every claim of every model'],
       ['meanwhile validate parts', 'every part that systems are put together from'],
@@ -35,14 +36,12 @@ export function addValidate(program: Command): void {
     .action(validateModels)
 }
 
-interface ValidateOptions {
+interface ValidateOptions extends ThreadOptions {
   seed?: string
   sample?: string
   salt: string
   gaps?: boolean
   json?: boolean
-  jobs: number
-  memory?: number
 }
 
 async function validateModels(models: string[], options: ValidateOptions): Promise<void> {
@@ -51,7 +50,6 @@ async function validateModels(models: string[], options: ValidateOptions): Promi
   const { listModels } = await import('../../../models/contract/registry.ts')
   const { threadExecutor } = await import('../../../experiments/executor/threads.ts')
   const { attended } = await import('../../terminal/attended.ts')
-  const { interruptible } = await import('../../terminal/interrupt.ts')
   const { parseSample } = await import('../../../experiments/design/sample.ts')
   const bundled = await listModels()
   const asked = models.flatMap((given) => {
@@ -66,24 +64,12 @@ async function validateModels(models: string[], options: ValidateOptions): Promi
   }
   const began = Date.now()
   const executor = attended(threadExecutor({ jobs, memory }), 'validate')
-  const task = (signal: AbortSignal) =>
-    validate(names, {
-      executor,
-      signal,
-      ...(seed !== undefined && { seed }),
-      ...(sample !== undefined && { sample: { size: parseSample(sample), salt } }),
-    })
-  const results = await interruptible(task)
-  if (results === undefined) {
-    note('Stopped; a validation is judged as a whole, so nothing is saved.')
-    process.exitCode = exitCodes.interrupted
-    return
-  }
-  print(
-    json === true
-      ? JSON.stringify(results, undefined, 2)
-      : `${await asTable(results)} (${Math.round((Date.now() - began) / 1000)} s)`,
-  )
+  const drawn = sample === undefined ? {} : { sample: { size: parseSample(sample), salt } }
+  const chosen = { ...drawn, ...(seed !== undefined && { seed }) }
+  const results = await interruptible((signal) => validate(names, { ...chosen, executor, signal }))
+  if (results === undefined) return stop('Stopped; a validation is judged as a whole, so nothing is saved.')
+  const seconds = Math.round((Date.now() - began) / 1000)
+  print(json === true ? JSON.stringify(results, undefined, 2) : `${asTable(results)} (${seconds} s)`)
   process.exitCode = exitCodeOf(results)
 }
 
@@ -92,8 +78,7 @@ function exitCodeOf(results: readonly ClaimResult[]): number {
   return results.some(({ verdict }) => verdict === 'undecided') ? exitCodes.incomplete : exitCodes.ok
 }
 
-async function asTable(results: readonly ClaimResult[]): Promise<string> {
-  const { table, right, formatNumber, formatPoint, formatHalfWidth } = await import('../../terminal/table.ts')
+function asTable(results: readonly ClaimResult[]): string {
   const rows = results.map(({ verdict, model, metric, expected, mean, halfWidth, claim, comparison }, i) => [
     verdict,
     comparison === undefined

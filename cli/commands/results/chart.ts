@@ -2,9 +2,10 @@ import { join } from 'node:path'
 import { InvalidArgumentError, Option } from 'commander'
 import type { ChartFormat } from '../../../analysis/chart/files/draw-charts.ts'
 import { chartSizes, chartThemes, type ChartSize, type ChartTheme } from '../../../analysis/chart/paper-look.ts'
+import { parseQuantity } from '../../../models/contract/quantity.ts'
 import type { Command } from '../../options/command.ts'
 import { print, warn } from '../../terminal/terminal.ts'
-import { tellMissingRows } from './tell-missing-rows.ts'
+import { openResults } from './open-results.ts'
 
 /** What a user calls the formats. */
 const formats: Readonly<Record<string, ChartFormat>> = {
@@ -50,16 +51,8 @@ function readFormats(text: string): ChartFormat[] {
 
 async function chart(folder: string, ids: string[], { theme, size, format, out }: ChartCommandOptions): Promise<void> {
   const { drawCharts } = await import('../../../analysis/chart/files/draw-charts.ts')
-  const { parseQuantity } = await import('../../../models/contract/quantity.ts')
-  await tellMissingRows(folder)
-  const drawn = await drawCharts(folder, {
-    ids: ids.length > 0 ? ids : undefined,
-    theme,
-    size,
-    formats: format,
-    out,
-    readQuantity: parseQuantity,
-  })
+  const chosen = { ids: ids.length > 0 ? ids : undefined, theme, size, formats: format, out }
+  const drawn = await drawCharts(await openResults(folder), { ...chosen, readQuantity: parseQuantity })
   if (drawn.length === 0) warn('the study declares no charts.')
   for (const { files, warnings } of drawn) {
     print(files.map((file) => join(out ?? folder, file)).join('\n'))

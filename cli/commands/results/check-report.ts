@@ -4,14 +4,14 @@ import { checkClaims, type CheckedClaim } from '../../../analysis/claims/check-c
 import { readClaims, type StudyClaim } from '../../../analysis/claims/claim.ts'
 import { readSomeRecords } from '../../../analysis/csv/files/read-tables.ts'
 import { toJson } from '../../../analysis/json.ts'
-import { hasManifest, readManifest } from '../../../analysis/manifest.ts'
-import { knowTables } from '../../../experiments/store/tables-of-study.ts'
+import { hasManifest, type Results } from '../../../analysis/manifest.ts'
+import { savedTables } from '../../../experiments/store/tables-of-study.ts'
 import { findStudy } from '../../../experiments/study/files/bundled.ts'
 import { readClaimsFile } from '../../../experiments/study/files/claims-file.ts'
 import { readClaim } from '../../../experiments/study/read-claim.ts'
 import { formatNumber, formatPoint, right, table } from '../../terminal/table.ts'
 import { exitCodes, print } from '../../terminal/terminal.ts'
-import { tellMissingRows } from './tell-missing-rows.ts'
+import { openResults } from './open-results.ts'
 
 /** Options as commander gives them. */
 export interface CheckOptions {
@@ -22,10 +22,9 @@ export interface CheckOptions {
 
 /** Holds claims against results, prints the verdicts and sets the exit code. */
 export async function checkAndReport(target: string, options: CheckOptions): Promise<void> {
-  const { folder, claims, where } = await whatToCheck(target, options)
-  await tellMissingRows(folder)
-  const { study } = readManifest(folder)
-  const runs = readSomeRecords(join(folder, 'runs.csv'), study)
+  const { results, claims, where } = await whatToCheck(target, options)
+  const { study } = results.manifest
+  const runs = readSomeRecords(join(results.folder, 'runs.csv'), study)
   const checked = checkClaims(study, runs, claims, where, readClaim)
   print(options.json === true ? toJson(checked) : `${claimTable(checked)}\n\n${countLine(checked)}`)
   const verdicts = checked.map(({ verdict }) => verdict)
@@ -36,30 +35,30 @@ export async function checkAndReport(target: string, options: CheckOptions): Pro
 async function whatToCheck(
   target: string,
   options: CheckOptions,
-): Promise<{ folder: string; claims: readonly StudyClaim[]; where: string }> {
+): Promise<{ results: Results; claims: readonly StudyClaim[]; where: string }> {
   const isFolder = existsSync(target) && statSync(target).isDirectory()
   const study = isFolder ? undefined : findStudy(target)
   const folder = options.results ?? (study === undefined ? target : join('results', ...study.name.split('/')))
-  await knowTables(folder)
-  if (study !== undefined && !hasManifest(folder)) {
+  if (study !== undefined && !hasManifest(folder) && (await savedTables(folder)) === undefined) {
     throw new Error(
       `There are no results of ${study.name} in ${folder}. Make them with: meanwhile sweep ${target} --out ${folder}`,
     )
   }
+  const results = await openResults(folder)
   const file = options.claims ?? study?.file
   const where = file ?? join(folder, 'manifest.json')
-  const claims = file === undefined ? claimsOfResults(folder, where) : await readClaimsFile(file)
+  const claims = file === undefined ? claimsOfResults(results, where) : await readClaimsFile(file)
   if (claims === undefined) {
     throw new Error(
       `${where} has no claims to check. Write them under "claims:" (see meanwhile check --help), or give --claims <file>.`,
     )
   }
   if (claims.length === 0) throw new Error(`${where}: the list of claims is empty.`)
-  return { folder, claims, where }
+  return { results, claims, where }
 }
 
-function claimsOfResults(folder: string, where: string): StudyClaim[] | undefined {
-  const { claims } = readManifest(folder).study as { claims?: unknown }
+function claimsOfResults({ manifest }: Results, where: string): StudyClaim[] | undefined {
+  const { claims } = manifest.study as { claims?: unknown }
   return claims === undefined ? undefined : readClaims(claims, where)
 }
 

@@ -24,7 +24,7 @@ const listed = 200
 /** Compares two sides, prints what came of it and sets the exit code. */
 export async function compareAndReport(a: string, b: string, options: CompareCommandOptions): Promise<void> {
   const [sideA, sideB] = await findSides(a, b, options)
-  const load = ({ folder, name }: FoundSide): Side => loadSide(folder, name, savedSketches)
+  const load = ({ results, name }: FoundSide): Side => loadSide(results, name, savedSketches)
   const report = compareRuns(load(sideA), load(sideB), { margins: options.margin, ignore: options.ignore })
   if (options.csv !== undefined) {
     writeWholeFile(options.csv, comparisonCsv(report))

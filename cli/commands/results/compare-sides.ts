@@ -1,9 +1,9 @@
-import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { basename, join, resolve } from 'node:path'
 import { parseDocument } from 'yaml'
-import { hasManifest } from '../../../analysis/manifest.ts'
+import { hasManifest, type Results } from '../../../analysis/manifest.ts'
 import { scratchFolder } from '../../../analysis/scratch-folder.ts'
-import { knowTables } from '../../../experiments/store/tables-of-study.ts'
+import { savedTables } from '../../../experiments/store/tables-of-study.ts'
 import { findStudy } from '../../../experiments/study/files/bundled.ts'
 import { packageRoot } from '../../../experiments/package-root.ts'
 import { checkOut, resolveRevision } from '../../../experiments/revision/checkout.ts'
@@ -15,7 +15,7 @@ import { note } from '../../terminal/terminal.ts'
 /** Where the results of a side are, and what it is called. */
 export interface FoundSide {
   readonly name: string
-  readonly folder: string
+  readonly results: string | Results
 }
 
 export interface SidesOptions {
@@ -32,13 +32,11 @@ export interface SidesOptions {
  */
 export async function findSides(a: string, b: string, options: SidesOptions): Promise<[FoundSide, FoundSide]> {
   const given = [a, b]
-  for (const side of given) await knowTables(side)
+  const saved = [await savedSide(a), await savedSide(b)]
+  const isResults = (side: string): boolean => saved[given.indexOf(side)] !== undefined
   if (given.every(isResults)) {
     if (options.study !== undefined) throw new Error('--study is for revisions; both sides are results folders.')
-    return [
-      { name: a, folder: a },
-      { name: b, folder: b },
-    ]
+    return [saved[0]!, saved[1]!]
   }
   const { study } = options
   const other = given.find((side) => !isResults(side))!
@@ -54,22 +52,22 @@ export async function findSides(a: string, b: string, options: SidesOptions): Pr
   const { name, file } = findStudy(study)
   const studyFile = adjusted(file, options.replications, scratch.path)
   const out = options.out ?? join('results', 'compare', ...name.split('/'))
-  const found = async (side: string, place: string): Promise<FoundSide> =>
-    isResults(side)
-      ? { name: side, folder: side }
-      : await runSide(side, join(scratch.path, place), studyFile, out, options.jobs)
-  return [await found(a, 'a'), await found(b, 'b')]
+  const run = (side: string, place: string): Promise<FoundSide> =>
+    runSide(side, join(scratch.path, place), studyFile, out, options.jobs)
+  return [saved[0] ?? (await run(a, 'a')), saved[1] ?? (await run(b, 'b'))]
 }
 
-function isResults(path: string): boolean {
-  return existsSync(path) && statSync(path).isDirectory() && hasManifest(path)
+/** @returns undefined unless the path is a folder of results */
+async function savedSide(path: string): Promise<FoundSide | undefined> {
+  const results = hasManifest(path) ? path : await savedTables(path)
+  return results === undefined ? undefined : { name: path, results }
 }
 
 async function runSide(side: string, scratch: string, study: string, out: string, jobs: number): Promise<FoundSide> {
   const run = async (folder: string, name: string, place: string): Promise<FoundSide> => {
     const results = resolve(out, place)
     await runStudyIn(folder, study, results, jobs)
-    return { name, folder: results }
+    return { name, results }
   }
   if (side === '.') {
     note('Compiling the working tree ...')

@@ -1,5 +1,5 @@
 import type { Command } from '../../options/command.ts'
-import { jobsOption, positiveInteger } from '../../options/options.ts'
+import { positiveInteger } from '../../options/options.ts'
 import type { CompareCommandOptions } from './compare-report.ts'
 
 export function addCompare(program: Command): void {
@@ -13,10 +13,10 @@ export function addCompare(program: Command): void {
     .option('--margin <margin...>', 'largest difference that counts as none: 2%, meanWait=5%, lost=0.001', [])
     .option('--ignore <parameter...>', 'parameters that may differ between the two: what is compared', [])
     .option('--all', 'list identical metrics as well')
-    .option('--json', 'print one JSON object')
+    .takes('json')
     .option('--csv <file>', 'also write a row per metric and design point')
     .option('--out <folder>', 'where revisions write their results (default: results/compare/<study>)')
-    .addOption(jobsOption())
+    .takes('jobs')
     .addHelpText(
       'after',
       '\nVerdicts, for each metric at each design point:\n' +

@@ -4,7 +4,7 @@ import type { PlainValue, StudyDescription } from '../../../analysis/record.ts'
 import type { Command } from '../../options/command.ts'
 import { formatHalfWidth, formatNumber, right, table } from '../../terminal/table.ts'
 import { note, print } from '../../terminal/terminal.ts'
-import { tellMissingRows } from './tell-missing-rows.ts'
+import { openResults } from './open-results.ts'
 
 interface ContrastOptions {
   factor?: string
@@ -30,9 +30,7 @@ export function addContrast(program: Command): void {
 async function contrast(folder: string, options: ContrastOptions): Promise<void> {
   const { contrasts } = await import('../../../analysis/contrast.ts')
   const { readRuns } = await import('../../../analysis/csv/files/read-tables.ts')
-  const { readManifest } = await import('../../../analysis/manifest.ts')
-  await tellMissingRows(folder)
-  const { study } = readManifest(folder)
+  const { study } = (await openResults(folder)).manifest
   const factor = options.factor ?? study.factors[0]?.name
   if (factor === undefined) throw new Error(`${folder}: the study varies nothing, so that there is nothing to compare.`)
   const metrics = metricNames(study, options.metric)

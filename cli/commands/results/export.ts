@@ -3,7 +3,7 @@ import { Option } from 'commander'
 import { writeWholeFile } from '../../../analysis/atomic-file.ts'
 import type { Command } from '../../options/command.ts'
 import { note } from '../../terminal/terminal.ts'
-import { tellMissingRows } from './tell-missing-rows.ts'
+import { openResults } from './open-results.ts'
 
 interface ExportOptions {
   long?: boolean
@@ -13,16 +13,12 @@ interface ExportOptions {
 }
 
 export function addExport(program: Command): void {
+  const long = 'CSV with one row per run and metric: factors, metric, unit, value'
   program
     .command('export')
     .argument('<results>', 'a results folder, as sweep writes it')
     .description('write the runs of a results folder in another form')
-    .addOption(
-      new Option('--long', 'CSV with one row per run and metric: factors, metric, unit, value').conflicts([
-        'dat',
-        'parquet',
-      ]),
-    )
+    .addOption(new Option('--long', long).conflicts(['dat', 'parquet']))
     .addOption(
       new Option('--dat', 'columns between spaces, which gnuplot reads without any option').conflicts('parquet'),
     )
@@ -44,13 +40,12 @@ export function addExport(program: Command): void {
 }
 
 async function exportRuns(folder: string, options: ExportOptions): Promise<void> {
-  const { readManifest } = await import('../../../analysis/manifest.ts')
-  await tellMissingRows(folder)
-  const { study } = readManifest(folder)
+  const results = await openResults(folder)
+  const { study } = results.manifest
   if (options.parquet === true) {
     const { writeParquet } = await import('../../../analysis/query/query.ts')
     const file = options.out ?? join(folder, 'runs.parquet')
-    await writeParquet(file, 'SELECT * EXCLUDE (folder) FROM runs', [folder])
+    await writeParquet(file, 'SELECT * EXCLUDE (folder) FROM runs', [results])
     note(`Written: ${file}`)
   } else if (options.dat === true) {
     await writeDat(folder, options.out)

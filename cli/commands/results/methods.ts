@@ -2,7 +2,7 @@ import { Option } from 'commander'
 import type { MethodsFormat } from '../../../analysis/methods/describe-methods.ts'
 import type { Command } from '../../options/command.ts'
 import { print } from '../../terminal/terminal.ts'
-import { tellMissingRows } from './tell-missing-rows.ts'
+import { openResults } from './open-results.ts'
 
 const formats: readonly MethodsFormat[] = ['text', 'latex']
 
@@ -21,6 +21,5 @@ export function addMethods(program: Command): void {
 
 async function methods(folder: string, { format }: { format: MethodsFormat }): Promise<void> {
   const { describeMethods } = await import('../../../analysis/methods/describe-methods.ts')
-  await tellMissingRows(folder)
-  print(describeMethods(folder, format))
+  print(describeMethods(await openResults(folder), format))
 }

@@ -1,6 +1,7 @@
+import { parseQuantity } from '../../../models/contract/quantity.ts'
 import type { Command } from '../../options/command.ts'
 import { exitCodes, print, warn } from '../../terminal/terminal.ts'
-import { tellMissingRows } from './tell-missing-rows.ts'
+import { openResults } from './open-results.ts'
 
 export function addReport(program: Command): void {
   program
@@ -14,9 +15,7 @@ export function addReport(program: Command): void {
 
 async function report(folder: string, { out }: { out?: string }): Promise<void> {
   const { writeReport } = await import('../../../analysis/report/write-report.ts')
-  const { parseQuantity } = await import('../../../models/contract/quantity.ts')
-  await tellMissingRows(folder)
-  const { path, warnings, missing } = await writeReport(folder, out, parseQuantity)
+  const { path, warnings, missing } = await writeReport(await openResults(folder), out, parseQuantity)
   print(path)
   warnings.forEach(warn)
   if (missing > 0) process.exitCode = exitCodes.incomplete

@@ -1,7 +1,8 @@
 import { Option } from 'commander'
 import type { Command } from '../../options/command.ts'
+import { right, table } from '../../terminal/table.ts'
 import { note, print } from '../../terminal/terminal.ts'
-import { tellMissingRows } from './tell-missing-rows.ts'
+import { openResults } from './open-results.ts'
 
 interface SqlOptions {
   csv?: boolean
@@ -36,7 +37,7 @@ async function sql(query: string, results: readonly string[], options: SqlOption
   const { queryResults, writeParquet } = await import('../../../analysis/query/query.ts')
   const { resultsFolders } = await import('../../../analysis/query/results-folders.ts')
   const folders = [...new Set(results.flatMap(resultsFolders))]
-  for (const folder of folders) await tellMissingRows(folder)
+  for (const folder of folders) await openResults(folder)
   if (options.parquet !== undefined) {
     await writeParquet(options.parquet, query, folders)
     note(`Written: ${options.parquet}`)
@@ -50,14 +51,9 @@ async function sql(query: string, results: readonly string[], options: SqlOption
     const { csvText } = await import('../../../analysis/csv/csv-text.ts')
     process.stdout.write(csvText(columns, rows))
   } else {
-    const { table, right } = await import('../../terminal/table.ts')
     const numeric = columns.map((_, i) => rows.some((row) => typeof row[i] === 'number'))
     const headings = columns.map((heading, i) => (numeric[i] === true ? right(heading) : heading))
-    print(
-      table(
-        headings,
-        rows.map((row) => row.map((value) => (value === null ? '-' : String(value)))),
-      ),
-    )
+    const cells = rows.map((row) => row.map((value) => (value === null ? '-' : String(value))))
+    print(table(headings, cells))
   }
 }

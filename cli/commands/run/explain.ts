@@ -2,19 +2,15 @@ import { percent } from '../../../analysis/methods/words.ts'
 import { planOf } from '../../../experiments/design/plan.ts'
 import type { SingleRunStudy } from '../../../experiments/study/single-run.ts'
 import type { PartFault } from '../../../models/contract/faults/part-faults.ts'
+import { roundedQuantity } from '../../../models/contract/quantity.ts'
 import type { Command } from '../../options/command.ts'
-import { assignments } from '../../options/assignments.ts'
 import { makeRun } from '../../options/chosen-executor.ts'
-import { memoryOption, positiveInteger } from '../../options/options.ts'
+import { positiveInteger, settingOf, type SettingOptions, type ThreadOptions } from '../../options/options.ts'
 import { print } from '../../terminal/terminal.ts'
 import { largest, smallest } from '../../../analysis/extremes.ts'
 
-interface ExplainOptions {
-  set: string[]
-  seed?: string
-  horizon?: string
+interface ExplainOptions extends SettingOptions, Pick<ThreadOptions, 'memory'> {
   intervals: number
-  memory?: number
 }
 
 export function addExplain(program: Command): void {
@@ -22,29 +18,24 @@ export function addExplain(program: Command): void {
     .command('explain')
     .argument('<model>', 'study with a system, or name of a model that declares signs')
     .description('tell the story of one run: what was full first, who failed, and whether it recovered')
-    .option('--set <name=value...>', 'parameters that differ from their defaults', [])
-    .option('--seed <text>', 'root of all random numbers')
-    .option('--horizon <duration>', 'end of the simulated time, such as 5500 or 2h')
+    .takes('set', 'seed', 'horizon')
     .option('--intervals <n>', 'equal stretches of time that are looked at', positiveInteger, 100)
-    .addOption(memoryOption())
+    .takes('memory')
     .examples([['meanwhile explain my-system.yaml --set clients.rate=300/s', 'what happens to it at this load']])
     .addHelpText('after', 'Why a sweep would do a saved run again is told by: meanwhile why\n')
     .action(explain)
 }
 
 async function explain(name: string, options: ExplainOptions): Promise<void> {
-  const { singleRun } = await import('../../../experiments/study/files/named-model.ts')
   const { storyOf } = await import('../../../experiments/explain/story.ts')
   const { overloadsInRun } = await import('../../../experiments/lint/system-rules.ts')
-  const { roundedQuantity } = await import('../../../models/contract/quantity.ts')
-  const { set, seed, horizon, intervals } = options
-  const study = await singleRun(name, { parameters: assignments(set), seed, horizon, warmUp: '0s', replications: 1 })
+  const study = await settingOf(name, { ...options, warmUp: '0s', replications: 1 })
   const { model, description } = study
   if (model.signs === undefined || Object.keys(model.signs).length === 0)
     throw new Error(
       `${model.name} declares no signs of what happens in it: systems of parts do. Look at a run with --trace.`,
     )
-  const { series, error } = await makeRun({ ...planOf(study).specs[0]!, intervals }, options)
+  const { series, error } = await makeRun({ ...planOf(study).specs[0]!, intervals: options.intervals }, options)
   if (series === undefined) throw new Error(error)
   const faults = faultsOf(study)
   const disturbed = smallest(faults.map(({ time }) => time))

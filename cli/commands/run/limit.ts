@@ -3,24 +3,16 @@ import type { Limit, LimitQuestion } from '../../../experiments/limit/find-limit
 import type { SingleRunStudy } from '../../../experiments/study/single-run.ts'
 import type { ArrivalPattern } from '../../../models/definition.ts'
 import type { Command } from '../../options/command.ts'
-import { assignments } from '../../options/assignments.ts'
 import { chosenExecutor } from '../../options/chosen-executor.ts'
-import { fraction, jobsOption, memoryOption, positiveInteger } from '../../options/options.ts'
+import { fraction, positiveInteger, settingOf, type SettingOptions, type ThreadOptions } from '../../options/options.ts'
 import { exitCodes, note, print, warn } from '../../terminal/terminal.ts'
 
-interface LimitOptions {
+interface LimitOptions extends SettingOptions, ThreadOptions {
   vary: string
   until: string
   smallest?: boolean
   precision: number
-  set: string[]
-  seed?: string
-  replications?: number
-  warmUp?: string
-  horizon?: string
   json?: boolean
-  jobs: number
-  memory?: number
 }
 
 export function addLimit(program: Command): void {
@@ -35,14 +27,9 @@ export function addLimit(program: Command): void {
     .requiredOption('--until <condition>', 'the objective, a condition on metrics')
     .option('--smallest', 'the smallest value that meets the objective, such as a number of servers')
     .option('--precision <fraction>', 'how closely each replication is searched', fraction, 0.005)
-    .option('--set <name=value...>', 'parameters that differ from their defaults', [])
-    .option('--seed <text>', 'root of all random numbers')
+    .takes('set', 'seed')
     .option('--replications <n>', 'independent repetitions, each with a limit of its own', positiveInteger)
-    .option('--warm-up <duration>', 'start that is not measured, such as 500 or 10min')
-    .option('--horizon <duration>', 'end of the simulated time, such as 5500 or 2h')
-    .option('--json', 'print one JSON object')
-    .addOption(jobsOption())
-    .addOption(memoryOption())
+    .takes('warmUp', 'horizon', 'json', 'jobs', 'memory')
     .examples([
       ["meanwhile limit queueing/mmc --vary arrivalRate --until 'meanWait <= 100ms'", 'how much ten servers take'],
       ["meanwhile limit queueing/mmc --vary servers --smallest --until 'p99Wait < 1s'", 'how many servers it takes'],
@@ -56,13 +43,10 @@ export function addLimit(program: Command): void {
 }
 
 async function limit(name: string, options: LimitOptions): Promise<void> {
-  const [{ singleRun }, { readObjective }, { findLimit }] = await Promise.all([
-    import('../../../experiments/study/files/named-model.ts'),
-    import('../../../experiments/plan/objective.ts'),
-    import('../../../experiments/limit/find-limit.ts'),
-  ])
-  const { set, seed, replications, warmUp, horizon, vary, precision, smallest = false } = options
-  const study = await singleRun(name, { parameters: assignments(set), seed, replications, warmUp, horizon })
+  const { readObjective } = await import('../../../experiments/plan/objective.ts')
+  const { findLimit } = await import('../../../experiments/limit/find-limit.ts')
+  const { vary, precision, smallest = false } = options
+  const study = await settingOf(name, options)
   checkVaried(study, vary)
   const until = readObjective(options.until, study.model)
   const executor = await chosenExecutor(study.description.replications, { ...options, expectsOverload: true })

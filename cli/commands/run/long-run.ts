@@ -1,20 +1,13 @@
 import { percent } from '../../../analysis/methods/words.ts'
-import type { EventListKind } from '../../../engine/index.ts'
 import type { Command } from '../../options/command.ts'
-import { assignments } from '../../options/assignments.ts'
 import { chosenExecutor } from '../../options/chosen-executor.ts'
-import { eventListOption, fraction, memoryOption, positiveInteger } from '../../options/options.ts'
+import { fraction, positiveInteger, settingOf, type SettingOptions, type ThreadOptions } from '../../options/options.ts'
+import { formatHalfWidth, formatNumber, right, table } from '../../terminal/table.ts'
 import { exitCodes, note, print } from '../../terminal/terminal.ts'
 
-interface LongRunOptions {
-  set: string[]
-  seed?: string
-  warmUp?: string
-  horizon?: string
+interface LongRunOptions extends SettingOptions, Omit<ThreadOptions, 'jobs'> {
   precision: number
   doublings: number
-  eventList?: EventListKind
-  memory?: number
 }
 
 export function addLongRun(program: Command): void {
@@ -22,14 +15,11 @@ export function addLongRun(program: Command): void {
     .command('long-run')
     .argument('<model>', 'name of a model, area/name')
     .description('estimate from one run by batch means, made twice as long until the batches are independent')
-    .option('--set <name=value...>', 'parameters that differ from their defaults', [])
-    .option('--seed <text>', 'root of all random numbers')
-    .option('--warm-up <duration>', 'start that is not measured, such as 500 or 10min')
+    .takes('set', 'seed', 'warmUp')
     .option('--horizon <duration>', 'end of the first attempt, such as 5500 or 2h')
     .option('--precision <fraction>', 'largest half-width, relative to the mean', fraction, 0.05)
     .option('--doublings <n>', 'how often the run may be made twice as long', positiveInteger, 6)
-    .addOption(eventListOption())
-    .addOption(memoryOption())
+    .takes('eventList', 'memory')
     .examples([
       ['meanwhile long-run queueing/mmc', 'every metric within 5 %'],
       ['meanwhile long-run queueing/mmc --precision 2% --doublings 10', 'closer, if it takes a thousand times longer'],
@@ -38,28 +28,19 @@ export function addLongRun(program: Command): void {
 }
 
 async function longRun(name: string, options: LongRunOptions): Promise<void> {
-  const { singleRun } = await import('../../../experiments/study/files/named-model.ts')
   const { observeLongRun } = await import('../../../experiments/precision/observe-warm-up.ts')
-  const output = await import('../../terminal/table.ts')
-  const { set, seed, warmUp, horizon, precision, doublings } = options
-  const study = await singleRun(name, { parameters: assignments(set), replications: 1, seed, warmUp, horizon })
+  const { precision, doublings } = options
+  const study = await settingOf(name, { ...options, replications: 1 })
   const executor = await chosenExecutor(1, { ...options, jobs: 1 })
   const result = await observeLongRun(study, executor, { relative: precision, doublings })
   const rows = result.estimates.map(({ metric, unit, run, horizon: end }) => {
     if (run === undefined)
       return [metric, '-', '', unit, '', 'a quantile, or some batches have no observation: run replications']
     const why = run.autocorrelated ? 'AUTOCORR: batches depend on one another; no interval' : ''
-    return [
-      metric,
-      output.formatNumber(run.mean),
-      output.formatHalfWidth(run.halfWidth),
-      unit,
-      `${output.formatNumber(end)} s`,
-      why,
-    ]
+    return [metric, formatNumber(run.mean), formatHalfWidth(run.halfWidth), unit, `${formatNumber(end)} s`, why]
   })
-  const columns = ['Metric', output.right('Mean'), '', 'Unit', output.right('Run to'), '']
-  print(`${study.model.title}\n\n${output.table(columns, rows)}\n`)
+  const columns = ['Metric', right('Mean'), '', 'Unit', right('Run to'), '']
+  print(`${study.model.title}\n\n${table(columns, rows)}\n`)
   const { warmUp: start, confidence, seed: root } = study.description
   print(`One run from ${start} s, seed ${root}; ± is the ${percent(confidence)} interval over 32 batches.`)
   if (result.done) return

@@ -2,23 +2,19 @@ import { mkdirSync, writeFileSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import type { Plan } from '../../../experiments/plan/plan.ts'
 import type { Sizes } from '../../../experiments/plan/plan-answer.ts'
+import { chosenExecutor } from '../../options/chosen-executor.ts'
 import type { Command } from '../../options/command.ts'
 import { assignments } from '../../options/assignments.ts'
-import { jobsOption, memoryOption, positiveInteger } from '../../options/options.ts'
+import { positiveInteger, type SettingOptions, type ThreadOptions } from '../../options/options.ts'
 import { exitCodes, note, print, warn } from '../../terminal/terminal.ts'
 
-interface PlanOptions {
+interface PlanOptions extends SettingOptions, ThreadOptions {
   until: string
   load?: string
   for?: string
   price: string[]
-  set: string[]
-  seed?: string
-  replications?: number
   out?: string
   json?: boolean
-  jobs: number
-  memory?: number
 }
 
 export function addPlan(program: Command): void {
@@ -35,15 +31,13 @@ export function addPlan(program: Command): void {
       [],
     )
     .option('--set <name=value...>', 'parameters that differ from those in the study', [])
-    .option('--seed <text>', 'root of all random numbers')
+    .takes('seed')
     .option('--replications <n>', 'independent repetitions of each setting (default: 5)', positiveInteger)
     .option(
       '--out <file>',
       'write a study that shows it, such as campaign.yaml, with its data and a chart of success beside it',
     )
-    .option('--json', 'print one JSON object')
-    .addOption(jobsOption())
-    .addOption(memoryOption())
+    .takes('json', 'jobs', 'memory')
     .examples([
       [
         "meanwhile plan shop.yaml --load 3x --for 10min --until 'clients.success >= 99.9%'",
@@ -56,27 +50,15 @@ export function addPlan(program: Command): void {
 async function plan(name: string, options: PlanOptions): Promise<void> {
   const { plan: makePlan } = await import('../../../experiments/plan/plan.ts')
   const { readLoad, readLasting } = await import('../../../experiments/plan/load-option.ts')
-  const { threadExecutor } = await import('../../../experiments/executor/threads.ts')
-  const { attended } = await import('../../terminal/attended.ts')
-  const { until, set, seed, replications, json = false, jobs, memory } = options
+  const { until, set, seed, replications, json = false } = options
   const out = options.out === undefined ? undefined : outFile(options.out, name)
   const load = options.load === undefined ? undefined : read('--load', () => readLoad(options.load!))
   const lasts = options.for === undefined ? undefined : read('--for', () => readLasting(options.for!))
   const prices = pricesOf(options.price)
-  const executor = attended(threadExecutor({ jobs, memory, keep: true }), 'plan', { expectsOverload: true })
+  const executor = await chosenExecutor(Infinity, { ...options, expectsOverload: true })
   try {
-    const found = await makePlan(name, {
-      until,
-      load,
-      lasts,
-      prices,
-      set: assignments(set),
-      seed,
-      replications,
-      executor,
-      draws: out !== undefined,
-      onStep: (step) => note(`${step} ...`),
-    })
+    const question = { until, load, lasts, prices, set: assignments(set), seed, replications, draws: out !== undefined }
+    const found = await makePlan(name, { ...question, executor, onStep: (step) => note(`${step} ...`) })
     const { planText } = await import('./plan-report.ts')
     const { answerOf } = await import('../../../experiments/plan/answer.ts')
     print(json ? JSON.stringify(answerOf(found), undefined, 2) : planText(found, options.price.length > 0))

@@ -1,6 +1,5 @@
 import { Option } from 'commander'
 import type { RunRecord } from '../../../analysis/record.ts'
-import type { EventListKind } from '../../../engine/index.ts'
 import type { FollowedRun } from '../../../experiments/executor/execute-run.ts'
 import type { SingleRunStudy } from '../../../experiments/study/single-run.ts'
 import { planOf, type RunSpec } from '../../../experiments/design/plan.ts'
@@ -8,24 +7,15 @@ import type { Executor } from '../../../experiments/executor/executor.ts'
 import type { Findings } from '../../../experiments/sweep/findings.ts'
 import { resolveParameters } from '../../../models/contract/resolve.ts'
 import type { Command } from '../../options/command.ts'
-import { assignments } from '../../options/assignments.ts'
 import { chosenExecutor } from '../../options/chosen-executor.ts'
-import { eventListOption, jobsOption, memoryOption, positiveInteger } from '../../options/options.ts'
+import { positiveInteger, settingOf, type SettingOptions, type ThreadOptions } from '../../options/options.ts'
 import { tellIdle, tellOverloads, tellRemarks } from './remarks.ts'
-import type { Interrupted } from '../../terminal/interrupt.ts'
-import { exitCodes, note, print } from '../../terminal/terminal.ts'
+import { Interrupted } from '../../terminal/interrupt.ts'
+import { exitCodes, note, print, stop } from '../../terminal/terminal.ts'
 
-interface RunOptions {
-  set: string[]
-  seed?: string
-  replications?: number
-  warmUp?: string
-  horizon?: string
+interface RunOptions extends SettingOptions, ThreadOptions {
   json?: boolean
   csv?: boolean
-  eventList?: EventListKind
-  jobs: number
-  memory?: number
   trace?: string
   untilEvent?: number
 }
@@ -41,15 +31,12 @@ export function addRun(program: Command): void {
       'parameters that differ from their defaults; units are understood (10ms, 1Gbps, 64KiB)',
       [],
     )
-    .option('--seed <text>', 'root of all random numbers')
+    .takes('seed')
     .option('--replications <n>', 'independent repetitions', positiveInteger)
-    .option('--warm-up <duration>', 'start that is not measured, such as 500 or 10min')
-    .option('--horizon <duration>', 'end of the simulated time, such as 5500 or 2h')
+    .takes('warmUp', 'horizon')
     .addOption(new Option('--json', 'print one JSON object').conflicts('csv'))
     .option('--csv', 'print one row per replication, in the columns of runs.csv')
-    .addOption(eventListOption())
-    .addOption(jobsOption())
-    .addOption(memoryOption())
+    .takes('eventList', 'jobs', 'memory')
     .option('--trace <file>', 'write every event of one run: .json for https://ui.perfetto.dev, .log for text')
     .addOption(
       new Option('--until-event <n>', 'stop one run after its n-th event and tell where it stands')
@@ -66,16 +53,8 @@ export function addRun(program: Command): void {
 }
 
 async function run(name: string, settings: readonly string[], options: RunOptions): Promise<void> {
-  const { singleRun } = await import('../../../experiments/study/files/named-model.ts')
-  const { set, seed, warmUp, horizon } = options
   const replications = watches(options) ? onlyOne(options) : options.replications
-  const study = await singleRun(name, {
-    parameters: assignments([...settings, ...set]),
-    seed,
-    replications,
-    warmUp,
-    horizon,
-  })
+  const study = await settingOf(name, { ...options, set: [...settings, ...options.set], replications })
   if (watches(options)) return watch(study, options)
   // Long runs are worth a warning before they begin, and it is out of sight behind their results.
   tellOverloads(study)
@@ -91,8 +70,7 @@ async function run(name: string, settings: readonly string[], options: RunOption
   tellIdle(study)
   if (interrupted !== undefined) {
     const finished = records.length - failures.length
-    note(`Stopped: ${finished} of ${study.description.replications} replications were finished.`)
-    process.exitCode = exitCodes.interrupted
+    stop(`Stopped: ${finished} of ${study.description.replications} replications were finished.`)
   } else if (failures.length > 0) {
     note(`error: ${failures.length} of ${records.length} runs failed. The first: ${failures[0]!.error}`)
     process.exitCode = exitCodes.incomplete
@@ -111,11 +89,8 @@ function isOverloaded({ model, values, description }: SingleRunStudy): boolean {
 }
 
 async function makeRuns(study: SingleRunStudy, options: RunOptions): Promise<RunsMade> {
-  const [{ Interrupted }, { runStudy }, { findingsOf }] = await Promise.all([
-    import('../../terminal/interrupt.ts'),
-    import('../../../experiments/sweep/run-study.ts'),
-    import('../../../experiments/sweep/findings.ts'),
-  ])
+  const { runStudy } = await import('../../../experiments/sweep/run-study.ts')
+  const { findingsOf } = await import('../../../experiments/sweep/findings.ts')
   const isAsked = study.model.system !== undefined && options.json !== true && options.csv !== true
   // To follow the requests that wait there takes several times the memory of the run.
   const isFollowed = isAsked && !isOverloaded(study)

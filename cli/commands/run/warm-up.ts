@@ -1,22 +1,15 @@
 import { InvalidArgumentError } from 'commander'
 import { percent } from '../../../analysis/methods/words.ts'
 import type { Command } from '../../options/command.ts'
-import { assignments } from '../../options/assignments.ts'
 import { chosenExecutor } from '../../options/chosen-executor.ts'
-import { eventListOption, jobsOption, memoryOption, positiveInteger } from '../../options/options.ts'
-import type { EventListKind } from '../../../engine/index.ts'
+import { positiveInteger, settingOf, type SettingOptions, type ThreadOptions } from '../../options/options.ts'
+import { formatNumber, right, table } from '../../terminal/table.ts'
 import { exitCodes, print } from '../../terminal/terminal.ts'
 
-interface WarmUpOptions {
-  set: string[]
-  seed?: string
+interface WarmUpOptions extends SettingOptions, ThreadOptions {
   replications: number
   atMost: number
-  horizon?: string
   csv?: string
-  jobs: number
-  memory?: number
-  eventList?: EventListKind
 }
 
 export function addWarmUp(program: Command): void {
@@ -24,15 +17,12 @@ export function addWarmUp(program: Command): void {
     .command('warm-up')
     .argument('<model>', 'name of a model, area/name')
     .description('where the start of a run ends that should not be measured: MSER-5 and the data of a Welch plot')
-    .option('--set <name=value...>', 'parameters that differ from their defaults', [])
-    .option('--seed <text>', 'root of all random numbers')
+    .takes('set', 'seed')
     .option('--replications <n>', 'pilot runs to average over', positiveInteger, 10)
-    .option('--horizon <duration>', 'end of the simulated time, such as 5500 or 2h')
+    .takes('horizon')
     .option('--at-most <share>', 'longest warm-up to look for, of the horizon, at most half', share, 0.2)
     .option('--csv <file>', 'write the averages over time, and their moving averages')
-    .addOption(jobsOption())
-    .addOption(memoryOption())
-    .addOption(eventListOption())
+    .takes('jobs', 'memory', 'eventList')
     .examples([
       ['meanwhile warm-up queueing/mmc', 'one line per metric'],
       ['meanwhile warm-up queueing/mmc --set servers=9 --horizon 20000 --csv welch.csv', 'closer to saturation'],
@@ -41,11 +31,9 @@ export function addWarmUp(program: Command): void {
 }
 
 async function warmUp(name: string, options: WarmUpOptions): Promise<void> {
-  const { singleRun } = await import('../../../experiments/study/files/named-model.ts')
   const { observeStart, welchRows, welchWindows } = await import('../../../experiments/precision/observe-warm-up.ts')
-  const { table, right, formatNumber } = await import('../../terminal/table.ts')
-  const { set, seed, horizon, replications, atMost, csv } = options
-  const study = await singleRun(name, { parameters: assignments(set), warmUp: '0', seed, horizon })
+  const { replications, atMost, csv, ...setting } = options
+  const study = await settingOf(name, { ...setting, warmUp: '0' })
   const executor = await chosenExecutor(replications, options)
   const starts = await observeStart(study, executor, { replications, intervals: 500, atMost })
   const end = study.description.horizon

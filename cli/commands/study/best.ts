@@ -1,9 +1,8 @@
-import type { EventListKind } from '../../../engine/index.ts'
 import type { SummaryRow } from '../../../analysis/summary.ts'
 import type { Judgement } from '../../../experiments/precision/until-best.ts'
 import type { Command } from '../../options/command.ts'
 import { addExecutorOptions, type ExecutorChoice } from '../../options/executor-options.ts'
-import { eventListOption, fraction, jobsOption, memoryOption, positiveInteger } from '../../options/options.ts'
+import { fraction, positiveInteger } from '../../options/options.ts'
 import { exitCodes, note, print, warn } from '../../terminal/terminal.ts'
 
 interface BestOptions extends ExecutorChoice {
@@ -13,11 +12,6 @@ interface BestOptions extends ExecutorChoice {
   largest?: boolean
   confidence?: number
   atMost: number
-  out?: string
-  jobs: number
-  fresh?: boolean
-  eventList?: EventListKind
-  memory?: number
 }
 
 export function addBest(program: Command): void {
@@ -30,11 +24,7 @@ export function addBest(program: Command): void {
     .option('--largest', 'the largest mean is the best')
     .option('--confidence <fraction>', 'probability of a right answer (default: that of the study, 95%)', fraction)
     .option('--at-most <n>', 'replications of a design point after which to give up', positiveInteger, 1000)
-    .option('--out <folder>', 'results folder (default: results/<study>)')
-    .addOption(jobsOption())
-    .option('--fresh', 'delete what the results folder holds and begin anew')
-    .addOption(eventListOption())
-    .addOption(memoryOption())
+    .takes('out', 'jobs', 'fresh', 'eventList', 'memory')
     .examples([
       ['meanwhile best threads/thread-pool --metric meanResponse --within 5%', 'how many threads answer soonest'],
       ['meanwhile best shop.yaml --metric clients.p99Latency --within 10ms', 'of a system of your own'],
@@ -60,14 +50,8 @@ async function best(name: string, options: BestOptions): Promise<void> {
   const search = bestSearch(study, { metric, within, extreme, confidence, atMost })
   let found: Judgement | undefined
   // Differences on common random numbers are narrow as they are, and need replications that are independent.
-  const {
-    replicationRule: _rule,
-    budget: _budget,
-    pairs: _pairs,
-    control: _control,
-    simultaneous: _simultaneous,
-    ...description
-  } = study.description
+  const { replicationRule: _rule, budget: _budget, ...fixed } = study.description
+  const { pairs: _pairs, control: _control, simultaneous: _simultaneous, ...description } = fixed
   const searched = {
     ...study,
     description: { ...description, replications: firstOfBest },
@@ -91,7 +75,7 @@ async function best(name: string, options: BestOptions): Promise<void> {
     row.metric === metric && candidates.has(row.point) && row.flags.some((flag) => /^(MISSING|FAILED)=/.test(flag))
   if (result.summary.some(isLacking))
     warn(`Some runs of those that may be the best have no ${metric}: only the others are compared (see summary.csv).`)
-  if (found.best === undefined)
-    note(`Not found after ${atMost} replications: allow more with --at-most, or a larger --within.`)
-  if (result.failures.length > 0 || found.best === undefined) process.exitCode = exitCodes.incomplete
+  if (found.best !== undefined) return
+  note(`Not found after ${atMost} replications: allow more with --at-most, or a larger --within.`)
+  process.exitCode = exitCodes.incomplete
 }

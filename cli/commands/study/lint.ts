@@ -1,6 +1,7 @@
 import { join } from 'node:path'
 import type { Finding } from '../../../experiments/lint/lint.ts'
 import type { Command } from '../../options/command.ts'
+import { table } from '../../terminal/table.ts'
 import { exitCodes, print, reportError } from '../../terminal/terminal.ts'
 
 interface LintOptions {
@@ -37,7 +38,6 @@ async function lintStudies(names: string[], { results, json, rules }: LintOption
   const { bundledStudies } = await import('../../../experiments/study/files/bundled.ts')
   const { findingLines, countFindings } = await import('../../terminal/findings.ts')
   if (rules === true) {
-    const { table } = await import('../../terminal/table.ts')
     const rows = lintRules.map(({ code, severity, why }) => [code, severity, why])
     print(table(['Rule', '', 'Why'], rows))
     return

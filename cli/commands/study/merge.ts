@@ -8,7 +8,7 @@ export function addMerge(program: Command): void {
     .argument('<study>', 'path of a study file, or name of a bundled study')
     .argument('[folders...]', 'results folders of the parts, where they are not the one of --out')
     .description('put the parts of a study together that were done with sweep --shard')
-    .option('--out <folder>', 'results folder (default: results/<study>)')
+    .takes('out')
     .examples([
       ['meanwhile merge queueing/mmc', 'parts that were done on one file system, into one folder'],
       ['meanwhile merge my-study.yaml --out all node1/results node2/results', 'parts that were copied here'],

@@ -1,13 +1,13 @@
 import type { Command } from '../../options/command.ts'
-import { jobsOption } from '../../options/options.ts'
-import { exitCodes, note, print } from '../../terminal/terminal.ts'
+import { formatHalfWidth, formatNumber, formatPoint, right, table } from '../../terminal/table.ts'
+import { note, print, stop } from '../../terminal/terminal.ts'
 
 export function addQuickstart(program: Command): void {
   program
     .command('quickstart')
     .description('run a bundled study or two of every area and show what came out')
     .option('--all', 'every bundled study, which takes some ten minutes', false)
-    .addOption(jobsOption())
+    .takes('jobs')
     .option('--out <folder>', 'where the results go', 'results/quickstart')
     .examples([['meanwhile quickstart', 'CSV, summary and charts in results/quickstart']])
     .action(quickstart)
@@ -17,18 +17,13 @@ async function quickstart({ jobs, out, all }: { jobs: number; out: string; all: 
   const { quickstartStudies, headline, theoryAgreement } = await import('../../../experiments/sweep/quickstart.ts')
   const { loadStudy } = await import('../../../experiments/study/files/load-study.ts')
   const { runSweep, reportFailures } = await import('./sweep-report.ts')
-  const { table, right, formatNumber, formatHalfWidth, formatPoint } = await import('../../terminal/table.ts')
   const rows: string[][] = []
   for (const { name, out: folder } of quickstartStudies(out, all)) {
     note(`${name} ...`)
     const result = await runSweep(await loadStudy(name), folder, { jobs })
-    if (!result.complete) {
-      note(`${result.saved} of ${result.total} runs of ${name} saved; run the same command to go on.`)
-      process.exitCode = exitCodes.interrupted
-      return
-    }
+    if (!result.complete)
+      return stop(`${result.saved} of ${result.total} runs of ${name} saved; run the same command to go on.`)
     reportFailures(result)
-    if (result.failures.length > 0) process.exitCode = exitCodes.incomplete
     const row = headline(result)
     const { compared, inside } = theoryAgreement(result.summary)
     const value =
@@ -36,14 +31,8 @@ async function quickstart({ jobs, out, all }: { jobs: number; out: string; all: 
         ? '-'
         : `${row.metric} = ${formatNumber(row.estimate)} ${formatHalfWidth(row.high - row.estimate)} ${row.unit}`
     const theory = compared === 0 ? '-' : `${inside} of ${compared}`
-    rows.push([
-      name,
-      String(result.points),
-      String(result.total),
-      value,
-      row === undefined ? '' : formatPoint(row.factors),
-      theory,
-    ])
+    const point = row === undefined ? '' : formatPoint(row.factors)
+    rows.push([name, String(result.points), String(result.total), value, point, theory])
   }
   const counts = [right('Points'), right('Runs')]
   const columns = ['Study', ...counts, 'For example (95 % interval)', 'at', right('Theory in interval')]

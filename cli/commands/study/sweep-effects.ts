@@ -16,11 +16,7 @@ export function reportEffects(study: Study, out: string): void {
   const cell = (value: unknown): string =>
     typeof value === 'number' ? (Number.isNaN(value) ? '' : formatNumber(value)) : String(value)
   const columns = effects.header.map((heading, i) => (i > 2 ? right(heading) : heading))
-  print(
-    table(
-      columns,
-      effects.rows.map((row) => row.map(cell)),
-    ),
-  )
+  const cells = effects.rows.map((row) => row.map(cell))
+  print(table(columns, cells))
   effects.notes.forEach(warn)
 }

@@ -1,4 +1,3 @@
-import type { EventListKind } from '../../../engine/index.ts'
 import { gainsOf } from '../../../analysis/summary.ts'
 import { lintSummary } from '../../../experiments/lint/lint.ts'
 import { sweep, type SweepResult } from '../../../experiments/sweep/sweep.ts'
@@ -12,31 +11,18 @@ import { interruptible } from '../../terminal/interrupt.ts'
 import { givenCommand } from '../../terminal/shell.ts'
 import { estimatesTable } from './estimates-table.ts'
 import { reportEffects } from './sweep-effects.ts'
-import { exitCodes, note, print, warn } from '../../terminal/terminal.ts'
+import { exitCodes, note, print, stop, warn } from '../../terminal/terminal.ts'
 
 /** More failed runs than this are counted, not listed. */
 const listedFailures = 5
 
 /** Sweeps a study, with progress on standard error; ^C saves what is finished. */
-export async function runSweep(
-  study: AllocatedStudy,
-  out: string,
-  options: ExecutorChoice & { jobs: number; fresh?: boolean; eventList?: EventListKind },
-): Promise<SweepResult> {
+export async function runSweep(study: AllocatedStudy, out: string, options: ExecutorChoice): Promise<SweepResult> {
   const { fresh, shard, reuse, sameCode } = options
-  const chosen = { fresh, shard, reuse, sameCode }
+  const chosen = { out, fresh, shard, reuse, sameCode, command: givenCommand(), notice: note }
   const executor = attended(await makeExecutor(options, out, study.description.limits), study.name)
   try {
-    return await interruptible((signal) =>
-      sweep(study, {
-        out,
-        executor,
-        signal,
-        command: givenCommand(),
-        ...chosen,
-        notice: note,
-      }),
-    )
+    return await interruptible((signal) => sweep(study, { ...chosen, executor, signal }))
   } finally {
     await executor.close?.()
   }
@@ -56,12 +42,8 @@ export function reportSweep(result: SweepResult, asked: Study): void {
 
 function tellResult(result: SweepResult): void {
   if (result.shard !== undefined && result.left === 0) return reportShard(result, result.shard)
-  const { out, description, points, total, reused, saved, complete, failures } = result
-  if (!complete) {
-    note(`${saved} of ${total} runs saved in ${out}; run the same command to go on.`)
-    process.exitCode = exitCodes.interrupted
-    return
-  }
+  const { out, description, points, total, reused, saved, complete } = result
+  if (!complete) return stop(`${saved} of ${total} runs saved in ${out}; run the same command to go on.`)
   const earlier = reused === 0 ? '' : ` (${reused} were there already)`
   const { replications, warmUp, warmUpRule } = description
   const made = points * replications === total ? `design points x ${replications} replications =` : 'design points,'
@@ -74,21 +56,20 @@ function tellResult(result: SweepResult): void {
   for (const { id } of description.charts) print(`Chart:   ${out}/charts/${id}.{svg,pdf,png,vl.json,csv,txt}`)
   result.warnings.forEach(warn)
   reportFailures(result)
-  if (failures.length > 0) process.exitCode = exitCodes.incomplete
 }
 
 function reportShard(result: SweepResult, { index, count }: Shard): void {
-  const { out, description, missing, failures } = result
+  const { out, description, missing } = result
   print(`${description.name}: part ${index} of ${count} is done; results so far: ${out}`)
   if (missing > 0) print(`Runs of other parts not yet there: ${missing}`)
   print(`When all parts are done: meanwhile merge <study> --out ${out}`)
   reportFailures(result)
-  if (failures.length > 0) process.exitCode = exitCodes.incomplete
 }
 
-/** Lists failed runs on standard error. */
+/** Lists failed runs on standard error, and sets the exit code where there are any. */
 export function reportFailures({ failures, total, out }: SweepResult): void {
   if (failures.length === 0) return
+  process.exitCode = exitCodes.incomplete
   warn(`${failures.length} of ${total} runs failed; the others are saved. The same command tries them again.`)
   for (const { point, replication, error } of failures.slice(0, listedFailures)) {
     note(`  point ${point}, replication ${replication}: ${error}`)

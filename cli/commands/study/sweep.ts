@@ -1,23 +1,16 @@
 import { Option } from 'commander'
-import type { EventListKind } from '../../../engine/index.ts'
 import type { Command } from '../../options/command.ts'
 import { assignments } from '../../options/assignments.ts'
 import { addExecutorOptions, type ExecutorChoice, wallTime } from '../../options/executor-options.ts'
-import { eventListOption, jobsOption, memoryOption } from '../../options/options.ts'
 import { print } from '../../terminal/terminal.ts'
 
 interface SweepCommandOptions extends ExecutorChoice {
-  out?: string
-  jobs: number
   plan?: boolean
   pilot: boolean
   watch?: boolean
-  fresh?: boolean
   budget?: number
   allocation?: string
   set: string[]
-  eventList?: EventListKind
-  memory?: number
 }
 
 export function addSweep(program: Command): void {
@@ -29,20 +22,18 @@ export function addSweep(program: Command): void {
       'parameters that differ from the study file, as if they stood under its "fix"; kept with the results',
       [],
     )
-    .option('--out <folder>', 'results folder (default: results/<study>)')
-    .addOption(jobsOption())
+    .takes('out', 'jobs')
     .option('--plan', 'only show what would be run, what it would cost, and what lint finds')
     .option('--no-pilot', 'with --plan: do not time a few runs (which takes up to 5 s)')
     .option('--watch', 'do it again whenever the study or a model of your project changes')
-    .option('--fresh', 'delete what the results folder holds and begin anew')
+    .takes('fresh')
     .addOption(
       new Option('--budget <duration>', 'spend about this time, on the design points that are least certain')
         .argParser(wallTime('Expected a duration, such as 10min or 90s.'))
         .conflicts('allocation'),
     )
     .option('--allocation <file>', 'as many replications of each design point as an earlier sweep with a budget made')
-    .addOption(eventListOption())
-    .addOption(memoryOption())
+    .takes('eventList', 'memory')
     .examples([
       ['meanwhile sweep queueing/mmc --plan', 'what it would run, and what is there already'],
       ['meanwhile sweep queueing/mmc', 'results/queueing/mmc: CSV, summary, manifest, charts'],
@@ -56,10 +47,8 @@ export function addSweep(program: Command): void {
 async function sweepStudy(name: string, options: SweepCommandOptions): Promise<void> {
   if (options.watch === true) {
     const { repeatOnChange } = await import('./watch.ts')
-    return await repeatOnChange(
-      name,
-      process.argv.slice(2).filter((word) => word !== '--watch'),
-    )
+    const words = process.argv.slice(2).filter((word) => word !== '--watch')
+    return await repeatOnChange(name, words)
   }
   const { loadStudy } = await import('../../../experiments/study/files/load-study.ts')
   const { withSpending } = await import('../../../experiments/precision/files/allocation.ts')

@@ -1,29 +1,22 @@
 import { Option } from 'commander'
-import type { EventListKind } from '../../../engine/index.ts'
-import type { Shard } from '../../../experiments/store/shard.ts'
 import type { Command } from '../../options/command.ts'
-import { redisOption, shardOption } from '../../options/executor-options.ts'
-import { eventListOption, jobsOption } from '../../options/options.ts'
+import type { ExecutorChoice } from '../../options/executor-options.ts'
+import { sharedOptions } from '../../options/options.ts'
+import { endSoon, interruptible } from '../../terminal/interrupt.ts'
 import { note } from '../../terminal/terminal.ts'
 
-interface WorkerOptions {
-  redis?: string
-  jobs: number
-  eventList?: EventListKind
+interface WorkerOptions extends ExecutorChoice {
   order?: string
-  shard?: Shard
 }
 
 export function addWorker(program: Command): void {
   program
     .command('worker')
     .description('do runs for sweeps that are started elsewhere with --executor bullmq')
-    .addOption(redisOption())
-    .addOption(jobsOption())
-    .addOption(eventListOption())
+    .takes('redis', 'jobs', 'eventList')
     // What the tasks of a Slurm array call; not for users.
     .addOption(new Option('--order <file>').hideHelp())
-    .addOption(shardOption().hideHelp())
+    .addOption(sharedOptions.shard().hideHelp())
     .examples([
       ['meanwhile worker --redis redis://head-node:6379', 'all cores of this machine, until ^C'],
       ['meanwhile worker --redis redis://head-node:6379 --jobs 4', 'four of them'],
@@ -37,7 +30,6 @@ export function addWorker(program: Command): void {
 }
 
 async function work({ redis, jobs, eventList, order, shard }: WorkerOptions): Promise<void> {
-  const { interruptible } = await import('../../terminal/interrupt.ts')
   if (order !== undefined && shard !== undefined) {
     const { doTask } = await import('../../../experiments/executor/slurm/task.ts')
     const count = await interruptible((signal) => doTask(order, shard, jobs, signal))
@@ -49,4 +41,5 @@ async function work({ redis, jobs, eventList, order, shard }: WorkerOptions): Pr
   const serving = (signal: AbortSignal): Promise<void> =>
     serve({ redis, jobs, ...(eventList && { eventList }), signal, notice: note })
   await interruptible(serving, 'Leaving after the runs in progress, which a sweep waits for')
+  endSoon()
 }
