@@ -16,7 +16,7 @@ afterAll(() => trial.end())
 it.each<[Noticed, string, string]>([
   ['test', 'down.add(1)', 'down.add(2)'],
   ['test', 'build(sim, p) {', 'build(sim, p) { unknown.call()'],
-  ['claim', 'repairs.increment()', ''],
+  ['claim', 'seen.throughput.increment()', ''],
   ['time', 'build(sim, p) {', 'build(sim, p) { for (;;);'],
   // An array that grows without end takes the process with it.
   ['time', 'build(sim, p) {', 'build(sim, p) { for (const all: number[] = []; ; ) all.push(1);'],
