@@ -1,17 +1,8 @@
-import { laws, type ProcessBody } from '../../../engine/index.ts'
+import type { ProcessBody } from '../../../engine/index.ts'
 import { defineModel } from '../../definition.ts'
 import { failures } from '../../contract/slow-times.ts'
-import {
-  copies,
-  failure,
-  Faults,
-  type Job,
-  OpenClients,
-  type Outcome,
-  ReplicatedStore,
-  Retry,
-  Station,
-} from '../../parts/index.ts'
+import { failure, type Job, OpenClients, type Outcome, ReplicatedStore, Retry } from '../../parts/index.ts'
+import { crashingReplicas } from '../../shared/replicas/replicas.ts'
 import { parameterProblem, dependsOn, parameters, quorums } from './parameters.ts'
 import { formulas } from './theory.ts'
 
@@ -37,13 +28,7 @@ export default defineModel({
   run: { warmUp: 0, horizon: 5000, replications: 10 },
   check: parameterProblem,
   build(sim, p) {
-    // Requests do not wait for one another.
-    const replica = { servers: Number.MAX_SAFE_INTEGER, work: p.serviceTime }
-    const replicas = copies('replica', p.replicas, (name) => new Station(sim, { ...replica, name }))
-    if (p.meanUp < Infinity) {
-      const [up, down] = [laws.exponential(p.meanUp), laws.exponential(p.meanDown)]
-      new Faults(sim, [replicas]).install([{ kind: 'churn', parts: ['replica'], up, down }])
-    }
+    const replicas = crashingReplicas(sim, 'replica', p)
     const quorum = { replicas: p.replicas, ...quorums(p), asks: p.asks }
     const store = new ReplicatedStore(sim, { name: 'store', ...quorum, calls: replicas })
     const lookups = sim.stream('lookups')

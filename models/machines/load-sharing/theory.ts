@@ -1,6 +1,7 @@
 import type { OpenQueue } from '../../contract/open-queue.ts'
 import { math } from '../../../engine/index.ts'
 import { isExponential } from '../../contract/durations.ts'
+import { bisect } from '../../shared/formulas/bisection.ts'
 import type { Settings } from './parameters.ts'
 
 /** Machines from which on the limit of many is within a percent: with 50 a process takes 2 % longer. */
@@ -37,12 +38,7 @@ function residual({ work, age }: Settings): number | undefined {
  * threshold and fewer above it; the share of machines at the threshold follows from itself.
  */
 export function sharedResponse(load: number, threshold: number, probes: number): number {
-  let [low, high] = [0, 1]
-  for (let i = 0; i < 60; i++) {
-    const middle = (low + high) / 2
-    if (machine(load, threshold, probes, middle).full > middle) low = middle
-    else high = middle
-  }
+  const { low } = bisect(0, 1, (full) => machine(load, threshold, probes, full).full > full)
   return machine(load, threshold, probes, low).mean / load
 }
 
@@ -51,7 +47,7 @@ function machine(load: number, threshold: number, probes: number, full: number):
   const nobody = math.pow(full, probes)
   const below = load * (1 + (full * (1 - nobody)) / (1 - full))
   const above = load * nobody
-  let [total, isFull, sum] = [0, 0, 0]
+  let [total, sum] = [0, 0]
   let weight = 1
   for (let n = 0; n < threshold; n++) {
     total += weight
@@ -59,7 +55,7 @@ function machine(load: number, threshold: number, probes: number, full: number):
     weight *= below
   }
   // From the threshold on a geometric tail.
-  isFull = weight / (1 - above)
+  const isFull = weight / (1 - above)
   total += isFull
   sum += isFull * (threshold + above / (1 - above))
   return { full: isFull / total, mean: sum / total }

@@ -1,8 +1,8 @@
+import { arrivals } from '../../../engine/index.ts'
 import { defineModel } from '../../definition.ts'
 import { goneAfter } from '../../contract/slow-times.ts'
 import { parameterProblem, parameters } from './parameters.ts'
 import { formulas } from './theory.ts'
-import { Translator } from './translator.ts'
 
 export default defineModel({
   name: 'network/address-translation',
@@ -20,12 +20,38 @@ export default defineModel({
   run: { warmUp: 620, horizon: 720, replications: 10 },
   check: parameterProblem,
   build(sim, p) {
-    const { inUse, refused, cut, cutAfter } = new Translator(sim, p)
-    return () => ({
-      portsInUse: inUse.mean,
-      withoutPort: refused.mean,
-      cut: cut.mean,
-      cutAfter: cutAfter.mean,
+    const portsInUse = sim.timeWeighted('ports in use')
+    const withoutPort = sim.tally('refused flows')
+    const cut = sim.tally('cut flows')
+    const cutAfter = sim.tally('cut after')
+    const flowTimes = sim.stream('flow times')
+    const gaps = sim.stream('gaps')
+
+    /** When the last packet comes that finds its flow known, from the first one on, s. */
+    function lastPacket(flowTime: number): number {
+      // Where the whole flow is shorter than that it can not be forgotten.
+      if (flowTime <= p.idleTimeout) return flowTime
+      for (let at = 0; ;) {
+        const next = Math.min(flowTime, at + p.gap.sample(gaps))
+        if (next - at > p.idleTimeout) return at
+        if (next === flowTime) return flowTime
+        at = next
+      }
+    }
+
+    // Each flow has a port until it has been quiet for too long.
+    arrivals(sim, { rate: p.newFlows, stream: sim.stream('flows') }, () => {
+      const flowTime = p.flowTime.sample(flowTimes)
+      const isRefused = portsInUse.level >= p.ports
+      withoutPort.record(isRefused ? 1 : 0)
+      if (isRefused) return
+      const lastHeard = lastPacket(flowTime)
+      const isCut = lastHeard < flowTime
+      cut.record(isCut ? 1 : 0)
+      if (isCut) cutAfter.record(lastHeard + p.idleTimeout)
+      portsInUse.add(1)
+      sim.schedule(lastHeard + p.idleTimeout, () => portsInUse.add(-1))
     })
+    return () => ({ portsInUse, withoutPort, cut, cutAfter })
   },
 })

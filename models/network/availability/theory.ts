@@ -15,22 +15,20 @@ export interface Hosts {
  * @source Barlow and Proschan, Mathematical Theory of Reliability (1965), ch. 3: only the means of the laws matter
  */
 export function availability(p: Hosts): number | undefined {
-  const [up, down] = sessions(p) ?? []
-  if (up === undefined) return undefined
-  return up === Infinity ? 1 : up / (up + down!)
+  const times = sessions(p)
+  return times && (times.up === Infinity ? 1 : times.up / (times.up + times.down))
 }
 
 /** Hosts that go down and come back. */
 export function slow(p: Hosts): readonly SlowTime[] {
-  const [up, down] = sessions(p) ?? []
-  return up === undefined ? [] : [failures('the sessions of hosts', { up, down: down!, of: p.hosts })]
+  const times = sessions(p)
+  return times === undefined ? [] : [failures('the sessions of hosts', { ...times, of: p.hosts })]
 }
 
 /** Crashes of a host per second: one for each session. */
 export function crashRate(p: Hosts): number | undefined {
-  const [up, down] = sessions(p) ?? []
-  if (up === undefined) return undefined
-  return up === Infinity ? 0 : 1 / (up + down!)
+  const times = sessions(p)
+  return times && 1 / (times.up + times.down)
 }
 
 /**
@@ -60,14 +58,14 @@ export function quorumAvailability(p: Hosts): number | undefined {
 }
 
 /** Mean times up and down of a host, s; undefined where they do not follow from the faults. */
-function sessions({ faults, intensity }: Hosts): [up: number, down: number] | undefined {
+function sessions({ faults, intensity }: Hosts): { up: number; down: number } | undefined {
   const takesDown = faults.filter(({ kind }) => kind === 'churn' || kind === 'crash' || kind === 'trace')
-  if (intensity === 0 || takesDown.length === 0) return [Infinity, 0]
+  if (intensity === 0 || takesDown.length === 0) return { up: Infinity, down: 0 }
   const [churn] = takesDown
   if (takesDown.length > 1 || churn?.kind !== 'churn') return undefined
   if (churn.hosts !== 'all' || (churn.for ?? Infinity) < Infinity) return undefined
   const [up, down] = [mean(churn.up) / intensity, mean(churn.down)]
-  return up < Infinity && down < Infinity ? [up, down] : undefined
+  return up < Infinity && down < Infinity ? { up, down } : undefined
 }
 
 function areIndependent({ faults, intensity }: Hosts): boolean {

@@ -1,11 +1,9 @@
 import {
-  type Counter,
   PacketNetwork,
   type ProcessBody,
   type RandomStream,
   Resource,
   type Simulation,
-  type Tally,
   topologies,
   type Topology,
   TopologyBuilder,
@@ -14,39 +12,24 @@ import { pathOf } from './networks.ts'
 import type { Communication } from './parameters.ts'
 
 /** Clients that call a server over a network, and where the time of their calls goes. */
-export class Calls {
-  readonly response: Tally
-  readonly request: Tally
-  readonly communication: Tally
-  readonly queueing: Tally
-  readonly service: Tally
-  readonly ended: Counter
-  readonly network: PacketNetwork
-  private readonly sim: Simulation
-  private readonly p: Communication
-  private readonly servers: Resource
-
-  constructor(sim: Simulation, p: Communication) {
-    this.sim = sim
-    this.p = p
-    this.response = sim.tally('response')
-    this.request = sim.tally('request')
-    this.communication = sim.tally('communication')
-    this.queueing = sim.tally('queueing')
-    this.service = sim.tally('service')
-    this.servers = new Resource(sim, { name: 'servers', capacity: p.servers === 0 ? p.clients : p.servers })
-    this.ended = sim.counter('calls')
-    const { headerBytes } = p
-    this.network = new PacketNetwork(sim, topologyOf(p), {
-      headerBytes,
-      mtu: p.switching === 'packets' ? pathOf(p).mtu - headerBytes : Infinity,
-      cutThrough: p.switching === 'cut-through' ? p.head : Infinity,
-    })
-    for (let client = 1; client <= p.clients; client++) sim.spawn(this.client(client), `client ${client}`)
+export function startCalls(sim: Simulation, p: Communication) {
+  const seen = {
+    responseTime: sim.tally('response'),
+    requestTime: sim.tally('request'),
+    communicationTime: sim.tally('communication'),
+    queueingTime: sim.tally('queueing'),
+    serviceTime: sim.tally('service'),
+    throughput: sim.counter('calls'),
   }
+  const servers = new Resource(sim, { name: 'servers', capacity: p.servers === 0 ? p.clients : p.servers })
+  const { headerBytes } = p
+  const network = new PacketNetwork(sim, topologyOf(p), {
+    headerBytes,
+    mtu: p.switching === 'packets' ? pathOf(p).mtu - headerBytes : Infinity,
+    cutThrough: p.switching === 'cut-through' ? p.head : Infinity,
+  })
 
-  private *client(client: number): ProcessBody {
-    const { sim, p, servers } = this
+  function* calling(client: number): ProcessBody {
     // A stream for each client and cause, so that designs which differ in speed make the same calls.
     const [think, request, reply, service] = ['think', 'request', 'reply', 'service'].map((cause) =>
       sim.stream(`${cause}.${client}`),
@@ -55,33 +38,40 @@ export class Calls {
       yield* sim.delay(p.think.sample(think!))
       const sentAt = sim.now
       const serviceTime = p.service.sample(service!)
-      const replyBytes = this.size(p.reply, reply!)
-      yield* this.send(client, 0, this.size(p.request, request!))
+      const replyBytes = size(p.reply, reply!)
+      yield* send(client, 0, size(p.request, request!))
       const arrivedAt = sim.now
       const lease = yield* servers.acquire()
       const begunAt = sim.now
       yield* sim.delay(serviceTime)
       lease.release()
       const repliedAt = sim.now
-      yield* this.send(0, client, replyBytes)
-      this.request.record(arrivedAt - sentAt)
-      this.queueing.record(begunAt - arrivedAt)
-      this.service.record(serviceTime)
-      this.communication.record(arrivedAt - sentAt + (sim.now - repliedAt))
-      this.response.record(sim.now - sentAt)
-      this.ended.increment()
+      yield* send(0, client, replyBytes)
+      seen.requestTime.record(arrivedAt - sentAt)
+      seen.queueingTime.record(begunAt - arrivedAt)
+      seen.serviceTime.record(serviceTime)
+      seen.communicationTime.record(arrivedAt - sentAt + (sim.now - repliedAt))
+      seen.responseTime.record(sim.now - sentAt)
+      seen.throughput.increment()
     }
   }
 
-  private size(mean: number, stream: RandomStream): number {
-    return this.p.sizes === 'constant' || mean === 0 ? mean : stream.exponential(mean)
+  function size(mean: number, stream: RandomStream): number {
+    return p.sizes === 'constant' || mean === 0 ? mean : stream.exponential(mean)
   }
 
-  private *send(from: number, to: number, bytes: number): ProcessBody {
-    const arrival = this.sim.once<void>('message')
-    this.network.send(from, to, bytes, () => arrival.succeed())
+  function* send(from: number, to: number, bytes: number): ProcessBody {
+    const arrival = sim.once<void>('message')
+    network.send(from, to, bytes, () => arrival.succeed())
     yield* arrival
   }
+
+  for (let client = 1; client <= p.clients; client++) sim.spawn(calling(client), `client ${client}`)
+  return () => ({
+    ...seen,
+    communicationShare: seen.communicationTime.mean / seen.responseTime.mean,
+    linkUtilisation: network.links[0]!.utilisation,
+  })
 }
 
 /** Host 0 is the server, hosts 1 to n are clients; relays follow. */

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { resolveParameters } from '../../contract/resolve.ts'
 import { simulate } from '../../simulate.ts'
 import model from './model.ts'
-import * as theory from './theory.ts'
+import { formulas as theory } from './theory.ts'
 
 type Given = Record<string, number | string | boolean>
 const resolved = (parameters: Given) => resolveParameters(model, parameters).resolved as never

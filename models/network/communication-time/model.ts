@@ -1,9 +1,9 @@
 import { defineModel } from '../../definition.ts'
-import { Broadcast } from './broadcast.ts'
-import { Calls } from './calls.ts'
+import { startBroadcast } from './broadcast.ts'
+import { startCalls } from './calls.ts'
 import { pathOf } from './networks.ts'
 import { dependsOn, parameters } from './parameters.ts'
-import * as theory from './theory.ts'
+import { formulas } from './theory.ts'
 
 export default defineModel({
   name: 'network/communication-time',
@@ -22,16 +22,7 @@ export default defineModel({
     linkUtilisation: { unit: '1', doc: 'call: fraction of time that the bus, or the first link of a client, is busy.' },
     broadcastTime: { unit: 's', doc: 'broadcast: when the last processor knows.' },
   },
-  theory: {
-    responseTime: theory.responseTime,
-    communicationTime: theory.communicationTime,
-    requestTime: theory.requestTime,
-    queueingTime: theory.queueingTime,
-    serviceTime: theory.serviceTime,
-    communicationShare: theory.communicationShare,
-    throughput: theory.throughput,
-    broadcastTime: theory.broadcastTime,
-  },
+  theory: formulas,
   run: { horizon: 300, replications: 10 },
   check(p) {
     const { mtu, hops } = pathOf(p)
@@ -41,22 +32,11 @@ export default defineModel({
   },
   build(sim, p) {
     if (p.operation === 'broadcast') {
-      const broadcast = new Broadcast(sim, p)
-      return () => ({ ...nothing, broadcastTime: broadcast.finishedAt })
+      const finishedAt = startBroadcast(sim, p)
+      return () => ({ ...nothing, broadcastTime: finishedAt() })
     }
-    const calls = new Calls(sim, p)
-    const { response, communication, queueing, service, network } = calls
-    return () => ({
-      responseTime: response.mean,
-      communicationTime: communication.mean,
-      requestTime: calls.request.mean,
-      queueingTime: queueing.mean,
-      serviceTime: service.mean,
-      communicationShare: communication.mean / response.mean,
-      throughput: calls.ended.rate,
-      linkUtilisation: network.links[0]!.utilisation,
-      broadcastTime: undefined,
-    })
+    const ofCalls = startCalls(sim, p)
+    return () => ({ ...ofCalls(), broadcastTime: undefined })
   },
 })
 

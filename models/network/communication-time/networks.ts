@@ -32,7 +32,5 @@ export const networkNames = ['custom', 'ethernet', 'token-ring', 'ppp', 'wan', '
 
 /** The path that the parameters mean. */
 export function pathOf(p: Path & { readonly network: (typeof networkNames)[number] }): Path {
-  if (p.network !== 'custom') return networks[p.network]
-  const { bandwidth, latency, hops, mtu } = p
-  return { bandwidth, latency, hops, mtu }
+  return p.network === 'custom' ? p : networks[p.network]
 }

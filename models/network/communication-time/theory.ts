@@ -1,6 +1,22 @@
 import { math } from '../../../engine/index.ts'
+import { whereKnown } from '../../shared/formulas/where-known.ts'
 import { pathOf } from './networks.ts'
 import type { Communication } from './parameters.ts'
+
+/** The closed forms of the metrics. */
+export const formulas = whereKnown({
+  responseTime,
+  communicationTime,
+  requestTime,
+  queueingTime: (p: Communication) => closedNetwork(p).server - p.service.mean,
+  serviceTime: (p: Communication) => (p.operation === 'call' ? p.service.mean : NaN),
+  communicationShare: (p: Communication) => communicationTime(p) / responseTime(p),
+  /** Little's law over the cycle of a client. */
+  throughput: (p: Communication) => p.clients / (responseTime(p) + p.think.mean),
+  broadcastTime,
+})
+
+const unknown = { bus: NaN, server: NaN }
 
 /**
  * Time from sending a message to its last bit at the far end of a path that is idle, s.
@@ -9,15 +25,13 @@ import type { Communication } from './parameters.ts'
  * @param bytes size of the message, >= 0
  * @source Kermani and Kleinrock, Virtual Cut-Through, Computer Networks 3 (1979), section 3
  */
-export function oneWay(p: Communication, bytes: number): number {
+function oneWay(p: Communication, bytes: number): number {
   const { bandwidth, latency, hops, mtu } = pathOf(p)
   const { headerBytes, head } = p
   const time = (onWire: number): number => (onWire * 8) / bandwidth
   const whole = time(bytes + headerBytes)
   if (p.switching === 'message') return hops * (whole + latency)
-  if (p.switching === 'cut-through') {
-    return whole + (hops - 1) * Math.min(whole, time(head)) + hops * latency
-  }
+  if (p.switching === 'cut-through') return whole + (hops - 1) * Math.min(whole, time(head)) + hops * latency
   const payload = mtu - headerBytes
   const packets = Math.max(1, Math.ceil(bytes / payload))
   const longest = packets === 1 ? whole : time(mtu)
@@ -28,55 +42,27 @@ export function oneWay(p: Communication, bytes: number): number {
  * Mean time that a call spends on the network, s. With links of its own a client only waits for the bits; on a bus it
  * waits for others, and the time follows from the response.
  */
-export function communicationTime(p: Communication): number | undefined {
-  if (p.operation !== 'call') return undefined
-  if (isShared(p)) return closedNetwork(p)?.bus
-  const [request, reply] = [meanOneWay(p, p.request), meanOneWay(p, p.reply)]
-  return request === undefined || reply === undefined ? undefined : request + reply
+function communicationTime(p: Communication): number {
+  if (p.operation !== 'call') return NaN
+  return isShared(p) ? closedNetwork(p).bus : meanOneWay(p, p.request) + meanOneWay(p, p.reply)
 }
 
 /** Mean time from sending a request to its last bit at the server, s; on a bus half of both ways, which are alike. */
-export function requestTime(p: Communication): number | undefined {
-  if (p.operation !== 'call') return undefined
-  if (!isShared(p)) return meanOneWay(p, p.request)
-  const both = communicationTime(p)
-  return both === undefined ? undefined : both / 2
+function requestTime(p: Communication): number {
+  if (p.operation !== 'call') return NaN
+  return isShared(p) ? communicationTime(p) / 2 : meanOneWay(p, p.request)
 }
 
 /** Mean over the sizes, where the time of the mean is the mean of the times. */
-function meanOneWay(p: Communication, mean: number): number | undefined {
+function meanOneWay(p: Communication, mean: number): number {
   const linear =
     p.switching === 'message' || (pathOf(p).hops === 1 && (p.headerBytes === 0 || p.switching !== 'packets'))
-  return p.sizes === 'constant' || mean === 0 || linear ? oneWay(p, mean) : undefined
-}
-
-/** Mean service time of a call, s. */
-export function serviceTime(p: Communication): number | undefined {
-  return p.operation === 'call' ? p.service.mean : undefined
-}
-
-/** Mean time that a request waits for a server, s. */
-export function queueingTime(p: Communication): number | undefined {
-  const server = closedNetwork(p)?.server
-  return server === undefined ? undefined : server - p.service.mean
+  return p.sizes === 'constant' || mean === 0 || linear ? oneWay(p, mean) : NaN
 }
 
 /** Mean time from sending a request to the last bit of the reply, s. */
-export function responseTime(p: Communication): number | undefined {
-  const [communication, server] = [communicationTime(p), closedNetwork(p)?.server]
-  return communication === undefined || server === undefined ? undefined : communication + server
-}
-
-/** Calls per second: Little's law over the cycle of a client. */
-export function throughput(p: Communication): number | undefined {
-  const response = responseTime(p)
-  return response === undefined ? undefined : p.clients / (response + p.think.mean)
-}
-
-/** Communication over response; undefined where either is. */
-export function communicationShare(p: Communication): number | undefined {
-  const [communication, response] = [communicationTime(p), responseTime(p)]
-  return communication === undefined || response === undefined ? undefined : communication / response
+function responseTime(p: Communication): number {
+  return communicationTime(p) + closedNetwork(p).server
 }
 
 /**
@@ -85,16 +71,15 @@ export function communicationShare(p: Communication): number | undefined {
  * bus alone this is the machine-repair model.
  * @source Reiser and Lavenberg, Journal of the ACM 27 (1980); Kleinrock, Queueing Systems vol. 1 (1975), section 3.8
  */
-function closedNetwork(p: Communication): { bus: number; server: number } | undefined {
-  if (p.operation !== 'call') return undefined
+function closedNetwork(p: Communication): { bus: number; server: number } {
+  if (p.operation !== 'call') return unknown
   const { bandwidth, latency } = pathOf(p)
   const queuesAtServer = p.servers > 0 && p.servers < p.clients
-  if (queuesAtServer && (p.servers > 1 || p.service.name !== 'exponential')) return undefined
+  if (queuesAtServer && (p.servers > 1 || p.service.name !== 'exponential')) return unknown
   const shared = isShared(p)
   const alike = p.sizes === 'exponential' && p.request === p.reply
-  if (shared && !(alike && p.switching === 'message' && p.headerBytes === 0)) return undefined
+  if (shared && !(alike && p.switching === 'message' && p.headerBytes === 0)) return unknown
   const ways = shared ? 2 * latency : communicationTime(p)
-  if (ways === undefined) return undefined
   const demand = shared ? (2 * p.request * 8) / bandwidth : 0
   let [bus, server] = [0, 0]
   let [atBus, atServer] = [0, 0]
@@ -117,8 +102,8 @@ function isShared({ medium, clients }: Communication): boolean {
  * each max(g, o), which takes L + 2 o; how many can know by a time is counted, not simulated.
  * @source Culler et al., LogP: Towards a Realistic Model of Parallel Computation, PPoPP 1993, section 4.1.1
  */
-export function broadcastTime(p: Communication): number | undefined {
-  if (p.operation !== 'broadcast') return undefined
+function broadcastTime(p: Communication): number {
+  if (p.operation !== 'broadcast') return NaN
   const { processors, logpLatency, overhead, gap } = p
   const way = logpLatency + 2 * overhead
   const pace = Math.max(gap, overhead)

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { resolveParameters } from '../../contract/resolve.ts'
 import { simulate } from '../../simulate.ts'
 import model from './model.ts'
-import * as theory from './theory.ts'
+import { formulas as theory } from './theory.ts'
 
 const run = (parameters: Record<string, number | string | boolean>, horizon = Infinity) =>
   simulate(model, { parameters, seed: 'behaviour', replication: 0, warmUp: 0, horizon }).responses

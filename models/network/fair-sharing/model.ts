@@ -1,9 +1,7 @@
-import { arrivals, FluidNetwork, routingOf } from '../../../engine/index.ts'
 import { defineModel } from '../../definition.ts'
-import { Flows } from './flows.ts'
+import { startFlows } from './flows.ts'
 import { dependsOn, parameters, parametersProblem } from './parameters.ts'
-import { patternOf } from './pattern.ts'
-import { longRate, meanFlows, meanTransferTime, openQueues, shortRate, slowdown, utilisation } from './theory.ts'
+import { formulas, openQueues } from './theory.ts'
 
 export default defineModel({
   name: 'network/fair-sharing',
@@ -21,32 +19,9 @@ export default defineModel({
     fairness: { unit: '1', doc: "batch: Jain's index of the rates while all are there, (sum x)^2 / (n sum x^2)." },
     makespan: { unit: 's', doc: 'batch: when the last flow ends.' },
   },
-  theory: { meanTransferTime, slowdown, meanFlows, utilisation, shortRate, longRate },
+  theory: formulas,
   laws: { queues: openQueues },
   run: { horizon: 100, replications: 10 },
   check: parametersProblem,
-  build(sim, p) {
-    const { topology, routes, bottleneck } = patternOf(p)
-    const routing = routingOf(topology)
-    const network = FluidNetwork.of(sim, topology, { routing, duplex: p.duplex, preset: p.preset })
-    const flows = new Flows(sim, network, routing, p)
-    if (p.load === 'batch') flows.startAll(routes)
-    else {
-      const route = sim.stream('route')
-      arrivals(sim, { rate: p.flowRate, stream: sim.stream('interarrival') }, () => {
-        flows.start(routes[routes.length === 1 ? 0 : route.integer(0, routes.length - 1)]!)
-      })
-    }
-    const watched = p.duplex === 'half' ? bottleneck & ~1 : bottleneck
-    return () => ({
-      meanTransferTime: flows.time.mean,
-      slowdown: flows.slowdown.mean,
-      meanFlows: flows.inProgress.mean,
-      utilisation: network.utilisation(watched),
-      shortRate: flows.rates.short,
-      longRate: flows.rates.long,
-      fairness: flows.rates.fairness,
-      makespan: flows.makespan,
-    })
-  },
+  build: startFlows,
 })

@@ -1,44 +1,36 @@
 import { type OpenQueue, timeOf } from '../../contract/open-queue.ts'
+import { whereKnown } from '../../shared/formulas/where-known.ts'
 import { limitOf, type Sharing } from './parameters.ts'
 
-/** Links on a route: of the long one of a parking lot, and of all others. */
-export function hopsOf({ pattern, width }: Sharing, long = false): number {
-  switch (pattern) {
-    case 'single':
-      return 1
-    case 'parking-lot':
-      return long ? width : 1
-    case 'incast':
-    case 'all-to-all':
-      return 2
-    case 'dumbbell':
-      return 3
-  }
-}
+/** The closed forms of the metrics. */
+export const formulas = whereKnown({ meanTransferTime, slowdown, meanFlows, utilisation, shortRate, longRate })
+
+/** Links on a route, but for the long one of a parking lot. */
+const hops = { single: 1, 'parking-lot': 1, incast: 2, 'all-to-all': 2, dumbbell: 3 }
 
 /** Load of the shared link, lambda E[S] / C. */
-export function load(p: Sharing): number {
+function load(p: Sharing): number {
   return (p.flowRate * p.size.mean * 8) / p.bandwidth
 }
 
 /** The shared link as a queue: flows that reach their limit together are served as by so many servers. */
 export function openQueues(p: Sharing): OpenQueue[] {
-  if (p.load !== 'arrivals' || p.preset !== 'max-min' || !isOneLink(p)) return []
+  if (!isOneQueue(p)) return []
   const limit = Math.min(limitOf(p), p.bandwidth)
   return [{ rate: p.flowRate, service: timeOf(p.size, 8 / limit), servers: p.bandwidth / limit }]
 }
 
 /**
  * Flows that share one link at a time in the long run, as a birth-death chain: n flows are served at min(n r, C)
- * together. It depends on the law of sizes through its mean alone. Undefined where there is no steady state, where
+ * together. It depends on the law of sizes through its mean alone. NaN where there is no steady state, where
  * other links hold flows back, or under other rules than max-min.
  * @source Kleinrock, Queueing Systems vol. 2 (1976), section 4.4 (processor sharing); Cohen, Acta Informatica 12
  *   (1979), for rates that depend on n; Ben Fredj et al., SIGCOMM 2001, for flows of rate r at most on a link of C
  */
-function flowsSharing(p: Sharing): number | undefined {
-  if (p.load !== 'arrivals' || p.preset !== 'max-min' || !isOneLink(p)) return undefined
+function flowsSharing(p: Sharing): number {
+  if (!isOneQueue(p)) return NaN
   const rho = load(p)
-  if (rho >= 1) return undefined
+  if (rho >= 1) return NaN
   const limit = Math.min(limitOf(p), p.bandwidth)
   const offered = (p.flowRate * p.size.mean * 8) / limit
   let weight = 1
@@ -58,42 +50,34 @@ function flowsSharing(p: Sharing): number | undefined {
 }
 
 /** Mean number of flows in progress, those in their latency included. */
-export function meanFlows(p: Sharing): number | undefined {
-  const sharing = flowsSharing(p)
-  return sharing === undefined ? undefined : sharing + p.flowRate * hopsOf(p) * p.latency
+function meanFlows(p: Sharing): number {
+  return flowsSharing(p) + p.flowRate * hops[p.pattern] * p.latency
 }
 
-/**
- * Mean time from start to end of a flow, s. Of flows that arrive: by Little's law. Of a batch: where all flows have the
- * same rate all the time, that is, sizes and routes are alike.
- */
-export function meanTransferTime(p: Sharing): number | undefined {
-  if (p.load === 'arrivals') {
-    const flows = meanFlows(p)
-    return flows === undefined ? undefined : flows / p.flowRate
-  }
-  const rate = shortRate(p)
-  if (rate === undefined || p.pattern === 'parking-lot' || p.size.variance > 0) return undefined
-  return hopsOf(p) * p.latency + (p.size.mean * 8) / rate
+/** Mean time from start to end of a flow, s. Of flows that arrive: by Little's law. Of a batch: by their common rate. */
+function meanTransferTime(p: Sharing): number {
+  if (p.load === 'arrivals') return meanFlows(p) / p.flowRate
+  return hops[p.pattern] * p.latency + (p.size.mean * 8) / commonRate(p)
+}
+
+/** The rate of all flows of a batch from start to end, bit/s; NaN unless their sizes and routes are alike. */
+function commonRate(p: Sharing): number {
+  return p.pattern === 'parking-lot' || p.size.variance > 0 ? NaN : shortRate(p)
 }
 
 /**
  * Mean of how many times as long as alone a flow shares: the same for flows of any size.
  * @source Kleinrock, Queueing Systems vol. 2 (1976), section 4.4: T(x) is proportional to x
  */
-export function slowdown(p: Sharing): number | undefined {
-  if (p.load === 'arrivals') {
-    const flows = flowsSharing(p)
-    const alone = (p.size.mean * 8) / Math.min(limitOf(p), p.bandwidth)
-    return flows === undefined ? undefined : flows / p.flowRate / alone
-  }
-  const rate = shortRate(p)
-  return rate === undefined || p.pattern === 'parking-lot' || p.size.variance > 0 ? undefined : aloneRate(p) / rate
+function slowdown(p: Sharing): number {
+  if (p.load === 'batch') return aloneRate(p) / commonRate(p)
+  const alone = (p.size.mean * 8) / Math.min(limitOf(p), p.bandwidth)
+  return flowsSharing(p) / p.flowRate / alone
 }
 
 /** Fraction of the watched link's bandwidth in use in the long run; overloaded, all of it. */
-export function utilisation(p: Sharing): number | undefined {
-  return p.load === 'arrivals' && p.preset === 'max-min' && isOneLink(p) ? Math.min(1, load(p)) : undefined
+function utilisation(p: Sharing): number {
+  return isOneQueue(p) ? Math.min(1, load(p)) : NaN
 }
 
 /**
@@ -101,8 +85,8 @@ export function utilisation(p: Sharing): number | undefined {
  * @source Bertsekas and Gallager, Data Networks (2nd ed. 1992), section 6.5.2: max-min fair rates by bottlenecks; the
  *   value is that of the second link of a parking lot when it has several
  */
-export function shortRate(p: Sharing): number | undefined {
-  if (p.load !== 'batch' || p.preset !== 'max-min' || endsBeforeLong(p)) return undefined
+function shortRate(p: Sharing): number {
+  if (p.load !== 'batch' || p.preset !== 'max-min' || endsBeforeLong(p)) return NaN
   const { width, flows, bandwidth, otherBandwidth } = p
   const limit = limitOf(p)
   switch (p.pattern) {
@@ -116,7 +100,7 @@ export function shortRate(p: Sharing): number | undefined {
     case 'dumbbell':
       return Math.min(limit, otherBandwidth / flows, bandwidth / (width * flows))
     case 'parking-lot': {
-      const rest = (link: number): number => (link - p.longFlows * longRate(p)!) / flows
+      const rest = (link: number): number => (link - p.longFlows * longRate(p)) / flows
       const first = Math.min(limit, rest(bandwidth))
       return (first + (width - 1) * Math.min(limit, rest(otherBandwidth))) / width
     }
@@ -124,8 +108,8 @@ export function shortRate(p: Sharing): number | undefined {
 }
 
 /** Rate of a flow on the long route of a parking lot while all are there, bit/s: its share of the scarcest link. */
-export function longRate(p: Sharing): number | undefined {
-  if (p.load !== 'batch' || p.preset !== 'max-min' || p.pattern !== 'parking-lot' || endsBeforeLong(p)) return undefined
+function longRate(p: Sharing): number {
+  if (p.load !== 'batch' || p.preset !== 'max-min' || p.pattern !== 'parking-lot' || endsBeforeLong(p)) return NaN
   const scarcest = p.width === 1 ? p.bandwidth : Math.min(p.bandwidth, p.otherBandwidth)
   return Math.min(limitOf(p), scarcest / (p.longFlows + p.flows))
 }
@@ -144,9 +128,8 @@ export function aloneRate(p: Sharing, long = false): number {
   return Math.min(limitOf(p), p.bandwidth, crossesOthers ? p.otherBandwidth : Infinity)
 }
 
-/** Whether no link but the watched one ever holds a flow back. */
-function isOneLink(p: Sharing): boolean {
-  return (
-    p.pattern === 'single' || p.pattern === 'incast' || (p.pattern === 'dumbbell' && p.otherBandwidth >= p.bandwidth)
-  )
+/** Whether flows arrive and share by max-min, and no link but the watched one ever holds one back. */
+function isOneQueue(p: Sharing): boolean {
+  if (p.load !== 'arrivals' || p.preset !== 'max-min') return false
+  return p.pattern === 'dumbbell' ? p.otherBandwidth >= p.bandwidth : p.pattern === 'single' || p.pattern === 'incast'
 }

@@ -23,8 +23,8 @@ export default defineModel({
     return () => ({
       addedDelay: work.mean * p.packets < 1 - 1e-9 ? delay.mean : undefined,
       largestRate: 1 / work.mean,
-      refusedKnows: until.mean,
-      requests: requests.mean,
+      refusedKnows: until,
+      requests,
     })
   },
 })

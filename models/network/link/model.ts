@@ -2,7 +2,7 @@ import { arrivals } from '../../../engine/index.ts'
 import { defineModel } from '../../definition.ts'
 import { Chain } from './chain.ts'
 import { dependsOn, parameters, parametersProblem } from './parameters.ts'
-import * as theory from './theory.ts'
+import { formulas, openQueues } from './theory.ts'
 
 export default defineModel({
   name: 'network/link',
@@ -21,18 +21,8 @@ export default defineModel({
     lossRatio: { unit: '1', doc: 'Fraction of the packets sent that do not arrive, for whatever reason.' },
     throughput: { unit: 'bit/s', doc: 'Payload that arrives at the far end.' },
   },
-  theory: {
-    meanWait: theory.meanWait,
-    meanQueueLength: theory.meanQueueLength,
-    utilisation: theory.utilisation,
-    meanDelay: theory.meanDelay,
-    p99Delay: theory.p99Delay,
-    queueDrops: theory.queueDrops,
-    wireLoss: theory.wireLoss,
-    lossRatio: theory.lossRatio,
-    throughput: theory.throughput,
-  },
-  laws: { queues: theory.openQueues },
+  theory: formulas,
+  laws: { queues: openQueues },
   run: { warmUp: 10, horizon: 210, replications: 10 },
   check: parametersProblem,
   build(sim, p) {

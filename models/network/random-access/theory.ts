@@ -1,4 +1,5 @@
 import { stationary } from '../../shared/formulas/markov-chain.ts'
+import { closedForms } from '../../shared/formulas/closed-forms.ts'
 
 interface Stations {
   readonly access: string
@@ -9,13 +10,9 @@ interface Stations {
 }
 
 /** The closed forms of the metrics, each undefined where none is known, or the chain is too long to be solved quickly. */
-export const formulas = {
-  throughput: (p: Stations) => (isChain(p) ? chainOf(p).throughput : undefined),
-  backlog: (p: Stations) => (isChain(p) ? chainOf(p).backlog : undefined),
-}
-
-const isChain = ({ access, crowd, stations }: Stations): boolean =>
-  access === 'slotted-aloha' && crowd > stations && stations <= 200
+export const formulas = closedForms(['throughput', 'backlog'], (p: Stations) =>
+  p.access === 'slotted-aloha' && p.crowd > p.stations && p.stations <= 200 ? chainOf(p) : undefined,
+)
 
 /**
  * The chain of the number of backlogged stations, slot by slot.

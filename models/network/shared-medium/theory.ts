@@ -1,26 +1,24 @@
 import { math } from '../../../engine/index.ts'
+import { whereKnown } from '../../shared/formulas/where-known.ts'
 import { frameTime, type Settings } from './parameters.ts'
 
 const { exp, pow } = math
 
 /** The closed forms of the metrics, each undefined where none is known. */
-export const formulas = {
+export const formulas = whereKnown({
   throughput,
-  carried: (p: Settings) => times(throughput(p), p.bitRate),
+  carried: (p: Settings) => throughput(p) * p.bitRate,
   meanWait,
-  meanDelay: (p: Settings) => plus(meanWait(p), frameTime(p)),
-}
-
-const times = (value: number | undefined, factor: number) => (value === undefined ? undefined : value * factor)
-const plus = (value: number | undefined, more: number) => (value === undefined ? undefined : value + more)
+  meanDelay: (p: Settings) => meanWait(p) + frameTime(p),
+})
 
 /** Share of the time in which frames get through. */
-function throughput(p: Settings): number | undefined {
+function throughput(p: Settings): number {
   const { access, attempts: g } = p
-  if (access === 'csma-cd') return g === Infinity && p.backoff === 'known' ? ethernet(p) : undefined
+  if (access === 'csma-cd') return g === Infinity && p.backoff === 'known' ? ethernet(p) : NaN
   if (access === 'token-ring') {
     if (g === Infinity) return frameTime(p) / (frameTime(p) + p.walk)
-    return ringLoad(p) < 1 ? g : undefined
+    return ringLoad(p) < 1 ? g : NaN
   }
   // Abramson 1970 and Roberts 1972: a frame gets through if no other one begins within two frame times, or in its slot.
   if (access === 'aloha') return g * exp(-2 * g)
@@ -28,7 +26,7 @@ function throughput(p: Settings): number | undefined {
 }
 
 /** @source Kleinrock and Tobagi, IEEE Transactions on Communications 23(12), 1975, for a stream of attempts. */
-function carrierSensing({ attempts: g, propagation: a, persistence, sensing }: Settings): number | undefined {
+function carrierSensing({ attempts: g, propagation: a, persistence, sensing }: Settings): number {
   const isPersistent = persistence === '1-persistent'
   if (sensing === 'unslotted') {
     if (!isPersistent) return (g * exp(-a * g)) / (g * (1 + 2 * a) + exp(-a * g))
@@ -36,7 +34,7 @@ function carrierSensing({ attempts: g, propagation: a, persistence, sensing }: S
     return sent / (g * (1 + 2 * a) - (1 - exp(-a * g)) + (1 + a * g) * exp(-g * (1 + a)))
   }
   // Transmissions have to be whole numbers of slots.
-  if (Math.abs(1 / a - Math.round(1 / a)) > 1e-9 * (1 / a)) return undefined
+  if (Math.abs(1 / a - Math.round(1 / a)) > 1e-9 * (1 / a)) return NaN
   const none = exp(-a * g)
   if (isPersistent) {
     const quiet = exp(-g * (1 + a))
@@ -64,10 +62,10 @@ function ringLoad(p: Settings): number {
  * Frames come at random to all stations alike, which send all that they have, or one.
  * @source Cyclic polling: Takagi, Analysis of Polling Systems, MIT Press 1986
  */
-function meanWait(p: Settings): number | undefined {
+function meanWait(p: Settings): number {
   const { access, attempts: load, stations: n, walk: r, framesPerToken } = p
-  if (access !== 'token-ring' || ringLoad(p) >= 1) return undefined
+  if (access !== 'token-ring' || ringLoad(p) >= 1) return NaN
   const b = frameTime(p)
   if (framesPerToken === Infinity) return (load * b + r * (n - load)) / (2 * (1 - load))
-  return framesPerToken === 1 ? (load * b + r * (n + load)) / (2 * (1 - load - (load * r) / b)) : undefined
+  return framesPerToken === 1 ? (load * b + r * (n + load)) / (2 * (1 - load - (load * r) / b)) : NaN
 }

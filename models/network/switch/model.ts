@@ -1,6 +1,6 @@
 import { defineModel } from '../../definition.ts'
 import { dependsOn, parameters } from './parameters.ts'
-import { Ports } from './ports.ts'
+import { portsOf } from './ports.ts'
 import { formulas, queues } from './theory.ts'
 
 export default defineModel({
@@ -22,7 +22,7 @@ export default defineModel({
   run: { warmUp: 0.5, horizon: 5.5, replications: 10 },
   build(sim, p) {
     const slot = (8 * p.frame) / p.bitRate
-    const ports = new Ports(sim, p)
+    const ports = portsOf(sim, p)
     let count = 0
     const next = (): void => {
       ports.pass(count)

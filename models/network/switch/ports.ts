@@ -1,4 +1,4 @@
-import type { Counter, RandomStream, Simulation, Tally } from '../../../engine/index.ts'
+import type { Simulation } from '../../../engine/index.ts'
 import { Line } from '../../shared/queue/line.ts'
 import type { Settings } from './parameters.ts'
 
@@ -9,59 +9,45 @@ interface Frame {
 }
 
 /** Frames on their way from port to port, slot by slot. */
-export class Ports {
-  readonly passed: Counter
+export function portsOf(sim: Simulation, p: Settings) {
+  const passed = sim.counter('passed')
   /** How long frames have waited, slots. */
-  readonly wait: Tally
+  const wait = sim.tally('wait')
   /** Frames that wait, slot by slot. */
-  readonly waiting: Tally
-  private readonly p: Settings
-  private readonly arrivals: RandomStream
-  private readonly destinations: RandomStream
-  private readonly choices: RandomStream
+  const waiting = sim.tally('waiting')
+  const arrivals = sim.stream('arrivals')
+  const destinations = sim.stream('destinations')
+  const choices = sim.stream('choices')
+  const isByBoth = p.medium === 'switched' && p.queues === 'destination'
   /** By input, by output, or by both. */
-  private readonly lines: readonly Line<Frame>[]
-  private inside = 0
-
-  constructor(sim: Simulation, p: Settings) {
-    this.p = p
-    this.passed = sim.counter('passed')
-    this.wait = sim.tally('wait')
-    this.waiting = sim.tally('waiting')
-    this.arrivals = sim.stream('arrivals')
-    this.destinations = sim.stream('destinations')
-    this.choices = sim.stream('choices')
-    const isByBoth = p.medium === 'switched' && p.queues === 'destination'
-    this.lines = Array.from({ length: isByBoth ? p.ports * p.ports : p.ports }, () => new Line<Frame>())
-  }
+  const lines = Array.from({ length: isByBoth ? p.ports * p.ports : p.ports }, () => new Line<Frame>())
+  let inside = 0
 
   /** Frames come, and those go whose turn it is. */
-  pass(slot: number): void {
-    const { p } = this
-    for (let input = 0; input < p.ports; input++) if (this.arrivals.bernoulli(p.load)) this.receive(input, slot)
-    for (const line of this.chosen()) {
-      this.inside--
-      this.passed.increment()
-      this.wait.record(slot - line.shift()!.cameIn)
+  function pass(slot: number): void {
+    for (let input = 0; input < p.ports; input++) if (arrivals.bernoulli(p.load)) receive(input, slot)
+    for (const line of chosen()) {
+      inside--
+      passed.increment()
+      wait.record(slot - line.shift()!.cameIn)
     }
-    this.waiting.record(this.inside)
+    waiting.record(inside)
   }
 
-  private receive(input: number, slot: number): void {
-    const { ports, medium, queues } = this.p
-    const destination = this.destinations.integer(0, ports - 1)
+  function receive(input: number, slot: number): void {
+    const { ports, medium, queues } = p
+    const destination = destinations.integer(0, ports - 1)
     const place =
       medium === 'bus' || queues === 'input' ? input : queues === 'output' ? destination : input * ports + destination
-    this.lines[place]!.push({ destination, cameIn: slot })
-    this.inside++
+    lines[place]!.push({ destination, cameIn: slot })
+    inside++
   }
 
   /** Queues whose first frame goes in this slot. */
-  private chosen(): readonly Line<Frame>[] {
-    const { lines, p } = this
-    if (p.medium === 'switched' && p.queues === 'destination') return this.matched()
+  function chosen(): readonly Line<Frame>[] {
+    if (isByBoth) return matched()
     const full = lines.filter(({ length }) => length > 0)
-    if (p.medium === 'bus') return full.length === 0 ? full : [this.choices.pick(full)]
+    if (p.medium === 'bus') return full.length === 0 ? full : [choices.pick(full)]
     if (p.queues === 'output') return full
     // Each output takes one of the first frames that are for it.
     const heads = new Map<number, Line<Frame>[]>()
@@ -71,12 +57,11 @@ export class Ports {
       if (rivals === undefined) heads.set(destination, [line])
       else rivals.push(line)
     }
-    return [...heads.values()].map((rivals) => this.choices.pick(rivals))
+    return [...heads.values()].map((rivals) => choices.pick(rivals))
   }
 
   /** One output after the other takes a frame of one of the inputs that are still free. */
-  private matched(): readonly Line<Frame>[] {
-    const { lines, choices, p } = this
+  function matched(): readonly Line<Frame>[] {
     const free = new Set(lines.slice(0, p.ports).keys())
     return choices.shuffle(Array.from({ length: p.ports }, (_, output) => output)).flatMap((output) => {
       const rivals = [...free].filter((input) => lines[input * p.ports + output]!.length > 0)
@@ -86,4 +71,6 @@ export class Ports {
       return [lines[input * p.ports + output]!]
     })
   }
+
+  return { pass, passed, wait, waiting }
 }

@@ -1,35 +1,30 @@
 import type { OpenQueue } from '../../contract/open-queue.ts'
+import { whereKnown } from '../../shared/formulas/where-known.ts'
 import type { Settings } from './parameters.ts'
 
 /** The closed forms of the metrics, each undefined where none is known. */
-export const formulas = {
+export const formulas = whereKnown({
   throughput: (p: Settings) => settled(p, p.load),
   carried: (p: Settings) => settled(p, p.load * p.ports * p.bitRate),
   meanWait,
-  meanDelay: (p: Settings) => {
-    const wait = meanWait(p)
-    return wait === undefined ? undefined : ((wait + 1) * 8 * p.frame) / p.bitRate
-  },
-  waiting: (p: Settings) => {
-    const wait = meanWait(p)
-    return wait === undefined ? undefined : wait * p.load * p.ports
-  },
-}
+  meanDelay: (p: Settings) => ((meanWait(p) + 1) * 8 * p.frame) / p.bitRate,
+  waiting: (p: Settings) => meanWait(p) * p.load * p.ports,
+})
 
 /** A value that holds where no queue grows without end. */
-function settled({ medium, queues, ports, load }: Settings, value: number): number | undefined {
+function settled({ medium, queues, ports, load }: Settings, value: number): number {
   // With one queue at each input a switch of any size carries more than this.
   const most = medium === 'bus' ? 1 / ports : queues === 'input' && ports > 1 ? 2 - Math.SQRT2 : 1
-  return load < most ? value : undefined
+  return load < most ? value : NaN
 }
 
 /**
  * Mean wait for a line that takes one frame per slot, of which each of N inputs has one with the same probability q: (N - 1) q / 2 (1 - N q).
  * @source Karol, Hluchyj and Morgan, IEEE Transactions on Communications 35(12), 1987, for an output, q = load / N
  */
-function meanWait(p: Settings): number | undefined {
+function meanWait(p: Settings): number {
   const { medium, queues, ports, load } = p
-  if (medium === 'switched' && queues !== 'output') return undefined
+  if (medium === 'switched' && queues !== 'output') return NaN
   const share = medium === 'bus' ? load : load / ports
   return settled(p, ((ports - 1) * share) / (2 * (1 - ports * share)))
 }

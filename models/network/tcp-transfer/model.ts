@@ -17,14 +17,7 @@ export default defineModel({
     retransmissions: { unit: 'segments', doc: 'Segments sent again, mean of a transfer.' },
     timeouts: { unit: 'time-outs', doc: 'Retransmission time-outs, mean of a transfer.' },
   },
-  theory: {
-    latency: theory.latency,
-    throughput: theory.throughput,
-    overhead: (p) => {
-      const latency = theory.latency(p)
-      return latency === undefined ? undefined : (latency * p.bandwidth) / (8 * p.objectBytes)
-    },
-  },
+  theory: { latency: theory.latency, throughput: theory.throughput, overhead: theory.overhead },
   run: { horizon: Infinity, replications: 3 },
   check: (p) =>
     p.receiveWindow > 0 && p.receiveWindow < p.initialWindow
@@ -77,12 +70,7 @@ export default defineModel({
     }
 
     sim.spawn(client())
-    return () => ({
-      latency: latency.mean,
-      throughput: throughput.mean,
-      overhead: (latency.mean * p.bandwidth) / (8 * p.objectBytes),
-      retransmissions: retransmissions.mean,
-      timeouts: timeouts.mean,
-    })
+    const overhead = (): number => (latency.mean * p.bandwidth) / (8 * p.objectBytes)
+    return () => ({ latency, throughput, overhead: overhead(), retransmissions, timeouts })
   },
 })

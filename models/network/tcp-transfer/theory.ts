@@ -24,6 +24,11 @@ export function latency(p: Transfer): number | undefined {
   return isExact(p) ? fetchTime(pathOf(p), p.objectBytes, 1 + p.tlsRoundTrips) : undefined
 }
 
+/** That over the time of the bits alone; undefined where `latency` is. */
+export function overhead(p: Transfer): number | undefined {
+  return isExact(p) ? (latency(p)! * p.bandwidth) / (8 * p.objectBytes) : undefined
+}
+
 /** Payload over the time from asking to the last byte, bit/s; undefined where `latency` is. */
 export function throughput(p: Transfer): number | undefined {
   return isExact(p) ? (p.objectBytes * 8) / (p.rtt / 2 + transferTime(pathOf(p), p.objectBytes)) : undefined

@@ -1,5 +1,6 @@
 import { math } from '../../../engine/index.ts'
 import { erlangC } from '../../contract/formulas/erlang.ts'
+import { bisect } from '../../shared/formulas/bisection.ts'
 
 /** An M/M/c queue; rates in 1/s, both > 0; servers an integer >= 1. */
 export interface MmcParameters {
@@ -65,16 +66,10 @@ export function waitQuantile(fraction: number, p: MmcParameters): number | undef
 export function timeInSystemQuantile(fraction: number, p: MmcParameters): number | undefined {
   const waiting = waitProbability(p)
   if (waiting === undefined) return undefined
-  let low = 0
+  const isTooShort = (t: number): boolean => beyond(t, waiting, p) > 1 - fraction
   let high = meanTimeInSystem(p)!
-  while (beyond(high, waiting, p) > 1 - fraction) high *= 2
-  // Halving 60 times leaves nothing but rounding.
-  for (let i = 0; i < 60; i++) {
-    const middle = (low + high) / 2
-    if (beyond(middle, waiting, p) > 1 - fraction) low = middle
-    else high = middle
-  }
-  return high
+  while (isTooShort(high)) high *= 2
+  return bisect(0, high, isTooShort).high
 }
 
 /** P(T > t) when a customer waits with probability `waiting`. */

@@ -1,35 +1,34 @@
-import { type ProcessBody, Resource, type Simulation } from '../../../engine/index.ts'
+import { arrivals, Link, Medium, type ProcessBody, Resource, type Simulation } from '../../../engine/index.ts'
 import { costsOf } from './costs.ts'
-import { Binding, Wires } from './network.ts'
 import type { Settings } from './parameters.ts'
-
-/** The random parts of one call, s, drawn when it is made. */
-export interface Call {
-  readonly madeAt: number
-  readonly clientStub: number
-  readonly serial: number
-  readonly serverStub: number
-  readonly procedure: number
-  readonly clientReturn: number
-}
 
 /** Both machines and what lies between them: the way of a call from the stub of the client and back. */
 export function makeExchange(sim: Simulation, p: Settings) {
-  const parts = {
-    /** Duration of the first call of the run, s; NaN before it is over. */
-    first: NaN,
-    clientCpus: new Resource(sim, { name: 'client CPUs', capacity: p.clientCpus }),
-    serverCpus: new Resource(sim, { name: 'server CPUs', capacity: p.serverCpus }),
-    binding: new Binding(sim, p),
-    /** Time from making a call to having its results, s. */
-    duration: sim.tally('call'),
-    /** Time to transmit the request that is served and its reply, waits for the wire included, s. */
-    onWires: sim.tally('wires'),
+  const costs = costsOf(p)
+  const clientCpus = new Resource(sim, { name: 'client CPUs', capacity: p.clientCpus })
+  const serverCpus = new Resource(sim, { name: 'server CPUs', capacity: p.serverCpus })
+  const alone = new Resource(sim, { name: 'serial part', capacity: 1 })
+  const lookups = sim.counter('look-ups')
+  const seen = {
+    meanCall: sim.tally('call'),
+    firstCall: NaN,
+    wireTime: sim.tally('wires'),
+    clientBusy: clientCpus.busy,
+    serverBusy: serverCpus.busy,
   }
   let made = 0
-  const costs = costsOf(p)
-  const alone = new Resource(sim, { name: 'serial part', capacity: 1 })
-  const wires = new Wires(sim, p)
+
+  /** Where the server listens, and where the client believes that it does; undefined: the client has to ask. */
+  let serverPort = 1
+  let knownPort = p.binding === 'static' ? serverPort : undefined
+  arrivals(sim, { rate: p.serverMoves, stream: sim.stream('server moves') }, () => serverPort++)
+
+  // Propagation is a delay of its own, so that a sender can also wait for the end of the transmission alone.
+  const wire = { latency: 0, bandwidth: p.bandwidth, headerBytes: p.headerSize, mtu: p.packetSize }
+  const shared = p.medium === 'shared' ? { medium: new Medium() } : {}
+  const toServer = new Link(sim, { name: 'to server', ...wire, ...shared })
+  const toClient = new Link(sim, { name: 'to client', ...wire, ...shared })
+
   const streams = {
     clientStub: sim.stream('client stub'),
     serial: sim.stream('serial work'),
@@ -37,7 +36,10 @@ export function makeExchange(sim: Simulation, p: Settings) {
     procedure: sim.stream('procedure'),
     clientReturn: sim.stream('client return'),
   }
+
+  /** A call with its random parts, s, drawn when it is made. */
   const draw = () => ({
+    number: made++,
     madeAt: sim.now,
     clientStub: p.clientStub.sample(streams.clientStub),
     serial: p.serialWork.sample(streams.serial),
@@ -45,30 +47,31 @@ export function makeExchange(sim: Simulation, p: Settings) {
     procedure: p.procedure.sample(streams.procedure),
     clientReturn: p.clientReturn.sample(streams.clientReturn),
   })
+  type Call = ReturnType<typeof draw>
 
   /** The client stub: the caller itself marshals the arguments. */
-  function* make(): ProcessBody<Call & { readonly number: number }> {
-    const call = { ...draw(), number: made++ }
-    yield* work(parts.clientCpus, call.clientStub + costs.marshalArguments + costs.copy)
+  function* make(): ProcessBody<Call> {
+    const call = draw()
+    yield* work(clientCpus, call.clientStub + costs.marshalArguments + costs.copy)
     return call
   }
 
   /** All that comes after the stub, until the results are there. `left` is told when the request is on its way. */
-  function* finish(call: Call & { readonly number: number }, left?: () => void): ProcessBody {
+  function* finish(call: Call, left?: () => void): ProcessBody {
     if (call.serial > 0) {
       using _alone = yield* alone.acquire()
-      yield* work(parts.clientCpus, call.serial)
+      yield* work(clientCpus, call.serial)
     }
     const requested = yield* send(left)
-    yield* work(parts.serverCpus, call.serverStub + costs.serverData + call.procedure)
+    yield* work(serverCpus, call.serverStub + costs.serverData + call.procedure)
     const replying = sim.now
-    yield* wires.reply(p.resultWords * p.wordSize)
-    parts.onWires.record(requested + sim.now - replying)
-    yield* wires.arrives()
-    yield* work(parts.clientCpus, call.clientReturn + costs.unmarshalResults)
+    yield* transmit(toClient, p.resultWords)
+    seen.wireTime.record(requested + sim.now - replying)
+    yield* sim.delay(p.latency)
+    yield* work(clientCpus, call.clientReturn + costs.unmarshalResults)
     const took = sim.now - call.madeAt
-    parts.duration.record(took)
-    if (call.number === 0) parts.first = took
+    seen.meanCall.record(took)
+    if (call.number === 0) seen.firstCall = took
   }
 
   /**
@@ -76,38 +79,45 @@ export function makeExchange(sim: Simulation, p: Settings) {
    * @returns time that the last try took to be transmitted, s
    */
   function* send(left: (() => void) | undefined): ProcessBody<number> {
-    const { binding } = parts
     for (;;) {
-      const port = binding.knownPort ?? (yield* lookUp())
-      if (!p.cached && p.binding === 'portmapper') binding.remember(undefined)
+      const port = knownPort ?? (yield* lookUp())
+      if (!p.cached && p.binding === 'portmapper') knownPort = undefined
       const requesting = sim.now
-      yield* wires.request(p.argumentWords * p.wordSize)
+      yield* transmit(toServer, p.argumentWords)
       const transmission = sim.now - requesting
       left?.()
       left = undefined
-      yield* wires.arrives()
-      if (binding.isCurrent(port)) return transmission
-      yield* wires.reply(0)
-      yield* wires.arrives()
-      if (binding.knownPort === port) binding.remember(undefined)
+      yield* sim.delay(p.latency)
+      if (port === serverPort) return transmission
+      yield* transmit(toClient, 0)
+      yield* sim.delay(p.latency)
+      if (knownPort === port) knownPort = undefined
     }
   }
 
+  /** Asks the portmapper. */
   function* lookUp(): ProcessBody<number> {
-    const { binding } = parts
-    yield* wires.request(0)
-    yield* wires.arrives()
+    yield* transmit(toServer, 0)
+    yield* sim.delay(p.latency)
     yield* sim.delay(p.lookupTime)
-    const port = binding.current()
-    yield* wires.reply(0)
-    yield* wires.arrives()
-    binding.remember(port)
+    lookups.increment()
+    const port = serverPort
+    yield* transmit(toClient, 0)
+    yield* sim.delay(p.latency)
+    knownPort = port
     return port
+  }
+
+  /** Waits until a message of so many words has left its sender. */
+  function transmit(link: Link, words: number) {
+    const done = sim.once('transmission')
+    link.send(words * p.wordSize, () => done.succeed())
+    return done
   }
 
   function* work(cpus: Resource, seconds: number): ProcessBody {
     if (seconds > 0) yield* cpus.serve(seconds)
   }
 
-  return Object.assign(parts, { make, finish })
+  return { seen, lookups, make, finish }
 }

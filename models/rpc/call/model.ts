@@ -81,15 +81,11 @@ export default defineModel({
     for (let i = 0; i < p.callers; i++) sim.spawn(body())
     const bits = (p.argumentWords + p.resultWords) * p.wordSize * 8
     return () => ({
-      throughput: calls.rate,
-      meanCall: exchange.duration.mean,
-      firstCall: exchange.first,
-      callerBlocked: blocked.mean,
+      ...exchange.seen,
+      throughput: calls,
+      callerBlocked: blocked,
       payloadRate: calls.rate * bits,
-      wireTime: exchange.onWires.mean,
-      lookups: calls.count > 0 ? exchange.binding.lookups.count / calls.count : undefined,
-      clientBusy: exchange.clientCpus.busy.mean,
-      serverBusy: exchange.serverCpus.busy.mean,
+      lookups: calls.count > 0 ? exchange.lookups.count / calls.count : undefined,
     })
   },
 })

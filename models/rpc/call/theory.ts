@@ -1,42 +1,40 @@
 import { type Law, math } from '../../../engine/index.ts'
 import { isExponential } from '../../contract/durations.ts'
 import { terminalThroughput } from '../../shared/formulas/terminals.ts'
-import { type Costs, costsOf } from './costs.ts'
+import { whereKnown } from '../../shared/formulas/where-known.ts'
+import { costsOf } from './costs.ts'
 import type { Settings } from './parameters.ts'
 
 /** The closed forms of the metrics, each undefined where no exact one is known. */
-export const formulas = {
+export const formulas = whereKnown({
   throughput,
   meanCall,
   firstCall,
   callerBlocked: (p: Settings) => {
-    const rate = throughput(p)
-    if (rate === undefined) return undefined
     // A caller makes a round of calls after each think time.
     const round = p.mode === 'future' ? p.slots : 1
-    const cycle = p.callers / rate
-    return p.mode === 'future' ? blockedInRound(p, cycle * round) : cycle - p.thinkTime.mean
+    return ((p.callers / throughput(p)) * round - p.thinkTime.mean) / round
   },
-  payloadRate: (p: Settings) => scaled(throughput(p), (p.argumentWords + p.resultWords) * p.wordSize * 8),
+  payloadRate: (p: Settings) => throughput(p) * ((p.argumentWords + p.resultWords) * p.wordSize * 8),
   wireTime: (p: Settings) => {
     const alone = p.callers === 1 && (p.mode === 'synchronous' || p.slots === 1)
     const { requestWire, replyWire } = costsOf(p)
-    return alone || requestWire + replyWire === 0 ? requestWire + replyWire : undefined
+    return alone || requestWire + replyWire === 0 ? requestWire + replyWire : NaN
   },
   lookups: lookupsPerCall,
   clientBusy: (p: Settings) => {
     const { marshalArguments, copy, unmarshalResults } = costsOf(p)
     const work = p.clientStub.mean + p.serialWork.mean + p.clientReturn.mean
-    return scaled(throughput(p), work + marshalArguments + copy + unmarshalResults)
+    return throughput(p) * (work + marshalArguments + copy + unmarshalResults)
   },
-  serverBusy: (p: Settings) => scaled(throughput(p), serverWork(p)),
-}
+  serverBusy: (p: Settings) => throughput(p) * serverWork(p),
+})
 
 /**
  * Time of a call that never waits for a processor, a wire or another thread, s: the sum of its parts.
  * @source Birrell and Nelson, ACM TOCS 2(1), 1984, table I; Schroeder and Burrows, ACM TOCS 8(1), 1990, section 3.
  */
-export function unloadedCall(p: Settings): number {
+function unloadedCall(p: Settings): number {
   const { marshalArguments, copy, requestWire, replyWire, unmarshalResults } = costsOf(p)
   const client = p.clientStub.mean + marshalArguments + copy + p.serialWork.mean
   return client + requestWire + replyWire + 2 * p.latency + serverWork(p) + p.clientReturn.mean + unmarshalResults
@@ -47,14 +45,13 @@ function serverWork(p: Settings): number {
 }
 
 /** Time of one question to the portmapper, s. */
-export function lookupTrip(p: Settings): number {
+function lookupTrip(p: Settings): number {
   return 2 * (costsOf(p).emptyWire + p.latency) + p.lookupTime
 }
 
 /** The first call of a single caller looks the port up: one trip more. Only the laws' means are known otherwise. */
-function firstCall(p: Settings): number | undefined {
-  if (p.callers > 1 || !isConstantCall(p) || p.serverMoves > 0 || (p.mode !== 'synchronous' && p.slots > 1))
-    return undefined
+function firstCall(p: Settings): number {
+  if (p.callers > 1 || !isConstantCall(p) || p.serverMoves > 0 || (p.mode !== 'synchronous' && p.slots > 1)) return NaN
   return unloadedCall(p) + (p.binding === 'portmapper' ? lookupTrip(p) : 0)
 }
 
@@ -62,56 +59,44 @@ function firstCall(p: Settings): number | undefined {
  * Look-ups per call of a single synchronous caller. The port is stale if the server has moved between the arrivals of two
  * requests, and again if it moves between a look-up and the arrival of the request after it: 1 - E[exp(-m gap)] each.
  */
-export function lookupsPerCall(p: Settings): number | undefined {
+function lookupsPerCall(p: Settings): number {
   if (p.binding === 'static') return 0
-  if (p.serverMoves === 0) return p.cached ? 0 : p.mode === 'synchronous' && p.callers === 1 ? 1 : undefined
-  if (p.mode !== 'synchronous' || p.callers > 1) return undefined
+  if (p.serverMoves === 0) return p.cached ? 0 : p.mode === 'synchronous' && p.callers === 1 ? 1 : NaN
+  if (p.mode !== 'synchronous' || p.callers > 1) return NaN
   const { requestWire, emptyWire } = costsOf(p)
   const current = math.exp(-p.serverMoves * (emptyWire + requestWire + 2 * p.latency))
   // A server that moves faster than anybody can follow is found once in a million times.
-  if (current < 1e-6) return undefined
+  if (current < 1e-6) return NaN
   if (!p.cached) return 1 / current
   const laws = [p.thinkTime, p.clientStub, p.serialWork, p.serverStub, p.procedure, p.clientReturn]
-  const random = laws.map((law) => laplace(law, p.serverMoves))
-  if (random.includes(undefined)) return undefined
   const rest = unloadedCall(p) + p.thinkTime.mean - laws.reduce((sum, { mean }) => sum + mean, 0)
-  const still = random.reduce<number>((product, each) => product * each!, math.exp(-p.serverMoves * rest))
+  const still = laws.reduce((product, law) => product * laplace(law, p.serverMoves), math.exp(-p.serverMoves * rest))
   return (1 - still) / current
 }
 
 /** E[exp(-s X)] where it is elementary. */
-function laplace(law: Law, s: number): number | undefined {
+function laplace(law: Law, s: number): number {
   if (law.variance === 0) return math.exp(-s * law.mean)
-  return isExponential(law) ? 1 / (1 + s * law.mean) : undefined
+  return isExponential(law) ? 1 / (1 + s * law.mean) : NaN
 }
 
-function meanCall(p: Settings): number | undefined {
-  if (p.mode === 'synchronous') {
-    if (p.callers > 1) {
-      const rate = throughput(p)
-      return rate === undefined ? undefined : p.callers / rate - p.thinkTime.mean
-    }
-    const lookups = lookupsPerCall(p)
-    if (lookups === undefined) return undefined
-    const { requestWire, emptyWire } = costsOf(p)
-    const rejections = p.cached ? lookups : Math.max(0, lookups - 1)
-    const rejected = requestWire + emptyWire + 2 * p.latency
-    return unloadedCall(p) + (p.binding === 'static' ? 0 : lookups * lookupTrip(p) + rejections * rejected)
-  }
+function meanCall(p: Settings): number {
   // One call at a time meets nobody.
-  return p.slots === 1 && p.callers === 1 && isStatic(p) ? unloadedCall(p) : undefined
+  if (p.mode !== 'synchronous') return p.slots === 1 && p.callers === 1 && isStatic(p) ? unloadedCall(p) : NaN
+  if (p.callers > 1) return p.callers / throughput(p) - p.thinkTime.mean
+  const lookups = lookupsPerCall(p)
+  const { requestWire, emptyWire } = costsOf(p)
+  const rejections = p.cached ? lookups : Math.max(0, lookups - 1)
+  const rejected = requestWire + emptyWire + 2 * p.latency
+  return unloadedCall(p) + (p.binding === 'static' ? 0 : lookups * lookupTrip(p) + rejections * rejected)
 }
 
-function throughput(p: Settings): number | undefined {
-  if (p.mode === 'synchronous') {
-    if (p.callers > 1) return severalCallers(p)
-    const call = meanCall(p)
-    return call === undefined ? undefined : 1 / (p.thinkTime.mean + call)
-  }
-  if (p.callers > 1 || !isStatic(p) || !isConstantCall(p) || p.thinkTime.variance > 0) return undefined
+function throughput(p: Settings): number {
+  if (p.mode === 'synchronous') return p.callers > 1 ? severalCallers(p) : 1 / (p.thinkTime.mean + meanCall(p))
+  if (p.callers > 1 || !isStatic(p) || !isConstantCall(p) || p.thinkTime.variance > 0) return NaN
   // The stub and the calls under way must not compete for processors, nor requests with replies.
-  if (p.clientCpus <= p.slots || (p.medium === 'shared' && p.slots > 1 && costsOf(p).emptyWire > 0)) return undefined
-  return p.mode === 'future' ? scaled(roundOfFutures(p), p.slots, true) : windowThroughput(p)
+  if (p.clientCpus <= p.slots || (p.medium === 'shared' && p.slots > 1 && costsOf(p).emptyWire > 0)) return NaN
+  return p.mode === 'future' ? p.slots / roundOfFutures(p) : windowThroughput(p)
 }
 
 /**
@@ -120,23 +105,18 @@ function throughput(p: Settings): number | undefined {
  * @source Maximum cycle mean of an event graph: Baccelli, Cohen, Olsder, Quadrat, Synchronization and Linearity (1992),
  * section 2.5.
  */
-export function windowThroughput(p: Settings): number {
+function windowThroughput(p: Settings): number {
   const { requestWire } = costsOf(p)
   const own = p.thinkTime.mean + stub(p) + (p.buffering === 'user' ? p.serialWork.mean + requestWire : 0)
   return Math.min(1 / own, 1 / slowestStation(p), p.slots / unloadedCall(p))
 }
 
 /** Time of a round of futures, s: the last of the calls made one after the other, or the computation meanwhile. */
-function roundOfFutures(p: Settings): number | undefined {
+function roundOfFutures(p: Settings): number {
   // Calls that overtake one another at several processors would need a schedule of their own.
-  if (p.serverCpus > 1 && p.serverCpus < p.slots) return undefined
+  if (p.serverCpus > 1 && p.serverCpus < p.slots) return NaN
   const calls = unloadedCall(p) + (p.slots - 1) * Math.max(stub(p), slowestStation(p))
   return Math.max(p.slots * stub(p) + p.thinkTime.mean, calls)
-}
-
-function blockedInRound(p: Settings, round: number): number {
-  const computing = p.thinkTime.mean
-  return (round - computing) / p.slots
 }
 
 /** What the caller does itself before a call is under way, s. */
@@ -153,28 +133,28 @@ function slowestStation(p: Settings): number {
 
 /**
  * Calls per second of several synchronous callers that meet at one station with exponential work: a closed system of
- * terminals; the sum if they meet nowhere. Undefined when they meet at more than one place.
+ * terminals; the sum if they meet nowhere. NaN when they meet at more than one place.
  * @source Machine repair: Kleinrock, Queueing Systems vol. 1 (1975), section 3.8.
  */
-function severalCallers(p: Settings): number | undefined {
-  if (!isStatic(p)) return undefined
+function severalCallers(p: Settings): number {
+  if (!isStatic(p)) return NaN
   const { callers } = p
-  const costs = costsOf(p)
   const cycle = p.thinkTime.mean + unloadedCall(p)
   const serial = p.serialWork.mean > 0
   const atServer = callers > p.serverCpus && serverWork(p) > 0
-  if (meetElsewhere(p, costs) || (serial && atServer)) return undefined
-  const terminals = (law: Law, servers: number): number | undefined =>
+  if (meetElsewhere(p) || (serial && atServer)) return NaN
+  const terminals = (law: Law, servers: number): number =>
     isExponential(law)
       ? terminalThroughput({ population: callers, delay: cycle - law.mean, service: law.mean, servers })
-      : undefined
+      : NaN
   if (serial) return terminals(p.serialWork, 1)
   if (!atServer) return callers / cycle
-  return costs.serverData === 0 && p.serverStub.mean === 0 ? terminals(p.procedure, p.serverCpus) : undefined
+  return costsOf(p).serverData === 0 && p.serverStub.mean === 0 ? terminals(p.procedure, p.serverCpus) : NaN
 }
 
 /** Whether several callers queue for the wires or for the processors of the client. */
-function meetElsewhere(p: Settings, { requestWire, replyWire, marshalArguments, unmarshalResults }: Costs): boolean {
+function meetElsewhere(p: Settings): boolean {
+  const { requestWire, replyWire, marshalArguments, unmarshalResults } = costsOf(p)
   const work = p.clientStub.mean + p.clientReturn.mean + p.serialWork.mean + marshalArguments + unmarshalResults
   return requestWire + replyWire > 0 || (p.callers > p.clientCpus && work > 0)
 }
@@ -185,10 +165,4 @@ function isStatic(p: Settings): boolean {
 
 function isConstantCall(p: Settings): boolean {
   return [p.clientStub, p.serialWork, p.serverStub, p.procedure, p.clientReturn].every(({ variance }) => variance === 0)
-}
-
-/** value times factor, or factor over value. */
-function scaled(value: number | undefined, factor: number, inverse = false): number | undefined {
-  if (value === undefined) return undefined
-  return inverse ? factor / value : factor * value
 }

@@ -1,7 +1,7 @@
 import { defineModel } from '../../definition.ts'
 import { backoffLaw } from '../../shared/retry/backoff.ts'
 import { parameters } from './parameters.ts'
-import { callsInStep, completionInStep } from './theory.ts'
+import { formulas } from './theory.ts'
 
 export default defineModel({
   name: 'rpc/optimistic-update',
@@ -14,14 +14,7 @@ export default defineModel({
     completion: { unit: 's', doc: 'Time until the last client was done.' },
     meanCompletion: { unit: 's', doc: 'Mean time until a client was done.' },
   },
-  theory: {
-    calls: callsInStep,
-    refused: (p) => {
-      const calls = callsInStep(p)
-      return calls === undefined ? undefined : 1 - p.clients / calls
-    },
-    completion: completionInStep,
-  },
+  theory: formulas,
   run: { horizon: Infinity, replications: 20 },
   check(p) {
     if (p.delay.mean === Infinity) return 'delay has no finite mean.'

@@ -1,18 +1,8 @@
-import { laws, type ProcessBody, type Simulation } from '../../../engine/index.ts'
+import type { ProcessBody, Simulation } from '../../../engine/index.ts'
 import { defineModel } from '../../definition.ts'
 import { failures } from '../../contract/slow-times.ts'
-import {
-  copies,
-  FanOut,
-  Faults,
-  Hedge,
-  type Job,
-  OpenClients,
-  type Outcome,
-  Retry,
-  type Service,
-  Station,
-} from '../../parts/index.ts'
+import { FanOut, Hedge, type Job, OpenClients, type Outcome, Retry, type Service } from '../../parts/index.ts'
+import { crashingReplicas } from '../../shared/replicas/replicas.ts'
 import { bind } from './binding.ts'
 import { answersNeeded, parameterProblem, dependsOn, parameters, type Settings } from './parameters.ts'
 import { formulas } from './theory.ts'
@@ -38,13 +28,7 @@ export default defineModel({
   run: { warmUp: 20, horizon: 220, replications: 10 },
   check: parameterProblem,
   build(sim, p) {
-    // Where calls do not wait for one another, there is a server for each.
-    const servers = p.queueing === 'fifo' ? 1 : Number.MAX_SAFE_INTEGER
-    const replicas = copies('replicas', p.replicas, (name) => new Station(sim, { name, servers, work: p.serviceTime }))
-    if (p.meanUp < Infinity) {
-      const [up, down] = [laws.exponential(p.meanUp), laws.exponential(p.meanDown)]
-      new Faults(sim, [replicas]).install([{ kind: 'churn', parts: ['replicas'], up, down }])
-    }
+    const replicas = crashingReplicas(sim, 'replicas', p, p.queueing === 'fifo' ? 1 : undefined)
     const seen = {
       calls: sim.counter('calls'),
       messages: sim.counter('messages'),

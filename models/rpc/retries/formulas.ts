@@ -4,7 +4,8 @@ import { type Schedule, isDeterministic, lossesOf, scheduleOf, timesOf } from '.
 import { increment } from './server.ts'
 import * as theory from './theory.ts'
 
-type Formula = (p: Settings, schedule: Schedule) => number | undefined
+/** NaN where it does not apply. */
+type Formula = (p: Settings, schedule: Schedule) => number
 
 /** A probability of forgetting that is taken for none. */
 const rare = 1e-6
@@ -13,11 +14,11 @@ const rare = 1e-6
 export const formulas = {
   transmissions: applied((p) => theory.transmissions(lossesOf(p))),
   executions: applied(executions),
-  increase: applied((p, schedule) => times(increment, executions(p, schedule))),
+  increase: applied((p, schedule) => increment * executions(p, schedule)),
   executed: applied((p) => theory.executed(lossesOf(p))),
   repeated: applied((p, schedule) => {
     if (!recognisesDuplicates(p)) return theory.repeatedWithoutTable(lossesOf(p))
-    return remembersAll(p, schedule) ? 0 : undefined
+    return remembersAll(p, schedule) ? 0 : NaN
   }),
   success: applied((p) => theory.success(lossesOf(p))),
   errorExecuted: applied((p) => theory.errorExecuted(lossesOf(p))),
@@ -29,15 +30,12 @@ export const formulas = {
   refused: applied(() => 0),
   retryWait: applied((p, { pauses }) => theory.retryWait(lossesOf(p), pauses)),
   meanLatency: applied(meanLatency),
-  goodput: inSteadyState((p, schedule) => times(theory.success(lossesOf(p)), callRate(p, schedule))),
-  requestRate: inSteadyState((p, schedule) => times(theory.arrivals(lossesOf(p)), callRate(p, schedule))),
-  busyServers: inSteadyState((p, schedule) => {
-    const work = times(p.executionTime.mean, executions(p, schedule))
-    return work === undefined ? undefined : times(work, callRate(p, schedule))
-  }),
+  goodput: inSteadyState((p, schedule) => theory.success(lossesOf(p)) * callRate(p, schedule)),
+  requestRate: inSteadyState((p, schedule) => theory.arrivals(lossesOf(p)) * callRate(p, schedule)),
+  busyServers: inSteadyState((p, schedule) => p.executionTime.mean * executions(p, schedule) * callRate(p, schedule)),
   tableSize: inSteadyState(tableSize),
   unacknowledged: applied((p, schedule) => {
-    return p.semantics === 'exactly-once' && remembersAll(p, schedule) ? p.ackLoss : undefined
+    return p.semantics === 'exactly-once' && remembersAll(p, schedule) ? p.ackLoss : NaN
   }),
 }
 
@@ -46,7 +44,7 @@ function applied(formula: Formula): (p: Settings) => number | undefined {
     const schedule = scheduleOf(p)
     if (schedule === undefined || !isUndisturbed(p)) return undefined
     const value = formula(p, schedule)
-    return value !== undefined && Number.isFinite(value) ? value : undefined
+    return Number.isFinite(value) ? value : undefined
   }
 }
 
@@ -56,11 +54,11 @@ function inSteadyState(formula: Formula): (p: Settings) => number | undefined {
   return (p) => (p.calls > 0 ? undefined : inside(p))
 }
 
-function executions(p: Settings, schedule: Schedule): number | undefined {
+function executions(p: Settings, schedule: Schedule): number {
   const losses = lossesOf(p)
   if (!recognisesDuplicates(p)) return theory.executionsWithoutTable(losses)
   if (remembersAll(p, schedule)) return theory.executed(losses)
-  if (!isDeterministic(p) || p.executionTime.variance > 0) return undefined
+  if (!isDeterministic(p) || p.executionTime.variance > 0) return NaN
   const memory = p.executionTime.mean + p.retention
   return theory.executionsWithTable(losses, timesOf(schedule.timeouts, schedule.pauses), memory)
 }
@@ -75,25 +73,24 @@ function remembersAll(p: Settings, { timeouts, longestPauses }: Schedule): boole
   return Math.abs(executed - theory.executed(losses)) <= rare
 }
 
-function meanLatency(p: Settings, schedule: Schedule): number | undefined {
+function meanLatency(p: Settings, schedule: Schedule): number {
   const losses = lossesOf(p)
   const { timeouts, pauses } = schedule
-  if (theory.success(losses) === 0) return undefined
+  if (theory.success(losses) === 0) return NaN
   // Some duplicates would be answered from the table, others executed again.
-  if (recognisesDuplicates(p) && !remembersAll(p, schedule)) return undefined
+  if (recognisesDuplicates(p) && !remembersAll(p, schedule)) return NaN
   const work = recognisesDuplicates(p) ? theory.freshAnswers(losses) : 1
   const delay = theory.meanDelayOfSuccess(losses, timesOf(timeouts, pauses))
   const latency = roundTrip(p) + work * p.executionTime.mean + delay
-  return linksAreIdle(p, latency) ? latency : undefined
+  return linksAreIdle(p, latency) ? latency : NaN
 }
 
 /** Calls per second: given, or by the cycle of a serial client (pause, then call, successful or not). */
-function callRate(p: Settings, schedule: Schedule): number | undefined {
+function callRate(p: Settings, schedule: Schedule): number {
   if (p.load === 'open') return p.callRate
   const success = theory.success(lossesOf(p))
   // Without success there is no latency either.
   const latency = success > 0 ? meanLatency(p, schedule) : 0
-  if (latency === undefined) return undefined
   const { timeouts, pauses } = schedule
   const untilError = timesOf(timeouts, pauses).at(-1)! + timeouts.at(-1)!
   const call = success * latency + (1 - success) * untilError
@@ -101,15 +98,14 @@ function callRate(p: Settings, schedule: Schedule): number | undefined {
 }
 
 /** Little's law: rate of new records times their mean life. */
-function tableSize(p: Settings, schedule: Schedule): number | undefined {
+function tableSize(p: Settings, schedule: Schedule): number {
   if (!recognisesDuplicates(p)) return 0
   // The next call of a serial client ends a record too.
-  if (p.load === 'serial') return undefined
+  if (p.load === 'serial') return NaN
   const executed = executions(p, schedule)
   const kept = p.retention > 0 ? p.executionTime.mean + p.retention : Infinity
-  if (executed === undefined) return undefined
   if (p.semantics === 'at-most-once') return p.callRate * executed * kept
-  if (!remembersAll(p, schedule)) return undefined
+  if (!remembersAll(p, schedule)) return NaN
   const losses = lossesOf(p)
   const { timeouts, pauses } = schedule
   const gaps = pauses.map((pause, k) => timeouts[k]! + pause)
@@ -118,8 +114,4 @@ function tableSize(p: Settings, schedule: Schedule): number | undefined {
   // Retention must not cut the life of a record short whose acknowledgement is under way.
   const life = (1 - p.ackLoss) * (answered + acknowledged) + (p.ackLoss > 0 ? p.ackLoss * kept : 0)
   return p.callRate * executed * life
-}
-
-function times(factor: number, value: number | undefined): number | undefined {
-  return value === undefined ? undefined : factor * value
 }

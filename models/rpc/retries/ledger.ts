@@ -1,5 +1,7 @@
 import type { Simulation } from '../../../engine/index.ts'
 import type { Call } from './call.ts'
+import type { Settings } from './parameters.ts'
+import { makeSlice } from './slice.ts'
 
 /** What is booked of each call: the metrics that are means over calls. */
 const ofCall = {
@@ -22,29 +24,27 @@ const ofCall = {
 /**
  * The accounts of all calls. A call is booked when nothing can happen to it any more, so that a reply or an execution
  * after the client has given up still counts for its own call.
- * @param onBooked called after each call that is booked.
+ * The run ends when as many are booked as `calls` says.
  */
-export function openLedger(sim: Simulation, onBooked: () => void) {
+export function openLedger(sim: Simulation, p: Settings) {
   const accounts = Object.entries(ofCall).map(([metric, of]) => ({ metric, of, tally: sim.tally(metric) }))
-  const booked = {
-    /** Told of each call that succeeds. */
-    onSuccess: undefined as (() => void) | undefined,
-    /** s, of the calls that succeeded. */
-    latency: sim.tally('latency'),
-    /** s, of the calls that succeeded. */
-    latencies: sim.quantiles('latency'),
-    /** Calls that succeeded. */
-    successes: sim.counter('successes'),
+  /** The metrics of the calls that succeed. */
+  const seen = {
+    meanLatency: sim.tally('latency'),
+    p99Latency: sim.quantiles('latency'),
+    goodput: sim.counter('successes'),
   }
+  const successesInSlice = makeSlice(sim, p)
+  let booked = 0
 
   /** The client has the reply or has given up. */
   function over(call: Call): void {
     if (!call.succeeded) return
     const latency = sim.now - call.startedAt
-    booked.latency.record(latency)
-    booked.latencies.record(latency)
-    booked.successes.increment()
-    booked.onSuccess?.()
+    seen.meanLatency.record(latency)
+    seen.p99Latency.record(latency)
+    seen.goodput.increment()
+    successesInSlice.increment()
   }
 
   /** One thing less that can happen to the call: the client is done, a packet has gone, an execution has ended. */
@@ -52,7 +52,7 @@ export function openLedger(sim: Simulation, onBooked: () => void) {
     call.pending--
     if (call.pending > 0) return
     for (const { of, tally } of accounts) tally.record(of(call))
-    onBooked()
+    if (++booked === p.calls) sim.stop()
   }
 
   /** Means over the calls that were booked, by metric, and how many these are. */
@@ -61,7 +61,7 @@ export function openLedger(sim: Simulation, onBooked: () => void) {
     return { calls: accounts[0]!.tally.count, ...Object.fromEntries(entries) }
   }
 
-  return Object.assign(booked, { over, release, means })
+  return { seen, successesInSlice, over, release, means }
 }
 
 export type Ledger = ReturnType<typeof openLedger>

@@ -4,13 +4,12 @@ import { goneAfter } from '../../contract/slow-times.ts'
 import type { Call } from './call.ts'
 import { makeCalls } from './callers.ts'
 import { makeChannel } from './channel.ts'
-import { Client } from './client.ts'
-import { DuplicateTable } from './duplicate-table.ts'
+import { makeClient } from './client.ts'
+import { makeTable } from './duplicate-table.ts'
 import { openLedger } from './ledger.ts'
-import { parameterProblem, dependsOn, parameters, recognisesDuplicates } from './parameters.ts'
+import { parameterProblem, dependsOn, limit, parameters, recognisesDuplicates, type Settings } from './parameters.ts'
 import { makeServer } from './server.ts'
 import { formulas } from './formulas.ts'
-import { Slice } from './slice.ts'
 import { isConstant } from '../../contract/durations.ts'
 
 export default defineModel({
@@ -70,60 +69,47 @@ export default defineModel({
         name,
         latency: p.latency,
         ...(isConstant(p.delaySpread, 0) ? {} : { jitter: p.delaySpread, reorder: true }),
-        bandwidth: p.bandwidth > 0 ? p.bandwidth : Infinity,
-        queueLimit: p.queueLimit > 0 ? p.queueLimit : Infinity,
+        bandwidth: limit(p.bandwidth),
+        queueLimit: limit(p.queueLimit),
       })
     const toServer = link('to server')
     const toClients = link('to clients')
 
-    let booked = 0
-    const ledger = openLedger(sim, () => {
-      booked++
-      if (booked === p.calls) sim.stop()
+    const ledger = openLedger(sim, p)
+    const sendRequest = makeChannel(sim, toServer, ledger, {
+      kind: 'request',
+      size: p.requestSize,
+      loss: p.requestLoss,
     })
-    const requests = makeChannel(sim, toServer, ledger, { kind: 'request', size: p.requestSize, loss: p.requestLoss })
-    const replies = makeChannel(sim, toClients, ledger, { kind: 'reply', size: p.replySize, loss: p.replyLoss })
-    const acknowledgements = makeChannel(sim, toServer, ledger, { kind: 'ack', size: p.ackSize, loss: p.ackLoss })
+    const sendReply = makeChannel(sim, toClients, ledger, { kind: 'reply', size: p.replySize, loss: p.replyLoss })
+    const sendAck = makeChannel(sim, toServer, ledger, { kind: 'ack', size: p.ackSize, loss: p.ackLoss })
 
-    const table = new DuplicateTable(sim, p.retention)
-    const deliverReply = (call: Call): void => client.receiveReply(call)
-    const connections = { ledger, replies, deliverReply }
-    const server = makeServer(sim, p, {
-      ...connections,
-      table: recognisesDuplicates(p) ? table : undefined,
-      work: (call) => call.work,
-    })
+    const records = makeTable(sim, p.retention)
+    const table = recognisesDuplicates(p) ? records : undefined
+    const send = (call: Call): void => sendReply(call, client.receiveReply)
+    const server = makeServer(sim, p, { ledger, send, table, work: (call) => call.work })
     // It has no outage, and no table of its own: a hedge is an execution more.
-    const secondServer = makeServer(
-      sim,
-      { ...p, outageLength: 0, semantics: 'at-least-once' },
-      { ...connections, table: undefined, work: (call) => call.hedgeWork },
-    )
-    const client = new Client(sim, { requests, acknowledgements, server, secondServer, ledger }, p)
-    const sliceRequests = new Slice(sim, p.sliceStart, p.sliceLength)
-    const sliceSuccesses = new Slice(sim, p.sliceStart, p.sliceLength)
-    server.onArrival = () => sliceRequests.increment()
-    ledger.onSuccess = () => sliceSuccesses.increment()
-    makeCalls(sim, p, (call) => client.start(call))
+    const plain: Settings = { ...p, outageLength: 0, semantics: 'at-least-once' }
+    const secondServer = makeServer(sim, plain, { ledger, send, table: undefined, work: (call) => call.hedgeWork })
+    const client = makeClient(sim, p, { sendRequest, sendAck, server, secondServer, ledger })
+    makeCalls(sim, p, client.start)
 
     return () => {
       const { calls, ...means } = ledger.means()
       const perCall = (count: number): number | undefined => (calls > 0 ? count / calls : undefined)
       return {
         ...means,
+        ...ledger.seen,
         unacknowledged: p.semantics === 'exactly-once' ? means.unacknowledged : undefined,
         increase: perCall(server.increments.count),
         tooOld: perCall(server.tooOld.count),
-        meanLatency: ledger.latency.mean,
-        p99Latency: ledger.latencies,
-        p999Latency: ledger.latencies,
-        goodput: ledger.successes.rate,
+        p999Latency: ledger.seen.p99Latency,
         requestRate: server.arrivals.rate + secondServer.arrivals.rate,
-        sliceRequests: sliceRequests.rate,
-        sliceGoodput: sliceSuccesses.rate,
+        sliceRequests: server.arrivalsInSlice.rate(),
+        sliceGoodput: ledger.successesInSlice.rate(),
         busyServers: server.busy.mean + secondServer.busy.mean,
         queueLength: server.queue.mean + secondServer.queue.mean,
-        tableSize: table.size.mean,
+        tableSize: records.size,
       }
     }
   },

@@ -116,11 +116,7 @@ export function limit(value: number): number {
 }
 
 /** Requests that a call may send: `attempts` where it applies; Infinity: no limit. */
-export function attemptLimit({
-  semantics,
-  attempts,
-  layers,
-}: Pick<Settings, 'semantics' | 'attempts' | 'layers'>): number {
+export function attemptLimit({ semantics, attempts, layers }: Settings): number {
   if (semantics === 'maybe') return 1
   return semantics === 'exactly-once' || attempts === 0 ? Infinity : math.pow(attempts, layers)
 }
@@ -136,7 +132,7 @@ export function layerOf(requests: number, attempts: number): number {
 }
 
 /** Whether the server keeps a table of the calls that it has seen. */
-export function recognisesDuplicates({ semantics }: Pick<Settings, 'semantics'>): boolean {
+export function recognisesDuplicates({ semantics }: Settings): boolean {
   return semantics === 'at-most-once' || semantics === 'exactly-once'
 }
 

@@ -44,8 +44,7 @@ export function scheduleOf(p: Settings): Schedule | undefined {
     const layer = layerOf(k + 1, p.attempts)
     timeout = layer > 0 ? p.timeout : Math.min(limit(p.timeoutCap), timeout * p.timeoutFactor)
     if (k === count - 1) break
-    const previous = states[layer]
-    const state = previous === undefined ? firstPause(p) : nextPause(p, previous)
+    const state = nextPause(p, states[layer])
     states.fill(undefined, 0, layer)
     states[layer] = state
     pauses.push(state.mean)
@@ -87,25 +86,17 @@ interface Pause {
   readonly longest: number
 }
 
-function firstPause(p: Settings): Pause {
-  if (p.backoff === 'none') return { full: 0, mean: 0, longest: 0 }
-  return p.jitter === 'decorrelated' ? decorrelated(p, p.backoffBase, p.backoffBase) : jittered(p, p.backoffBase)
-}
-
-function nextPause(p: Settings, { full, mean, longest }: Pause): Pause {
-  if (p.backoff === 'none') return { full: 0, mean: 0, longest: 0 }
-  if (p.jitter === 'decorrelated') return decorrelated(p, mean, longest)
-  return jittered(p, p.backoff === 'exponential' ? Math.min(limit(p.backoffCap), full * p.backoffFactor) : full)
-}
-
-function jittered({ jitter }: Settings, full: number): Pause {
-  const share = jitter === 'full' ? 0.5 : jitter === 'equal' ? 0.75 : 1
-  return { full, mean: share * full, longest: full }
-}
-
-/** A pause that may be cut off by the cap has no simple mean. */
-function decorrelated(p: Settings, mean: number, longest: number): Pause {
-  const next = 3 * longest
+/** The pause after the one before it in its layer, or the first. */
+function nextPause(p: Settings, previous: Pause | undefined): Pause {
+  const { backoff, backoffBase: base, jitter } = p
   const cap = limit(p.backoffCap)
-  return { full: 0, mean: next <= cap ? (p.backoffBase + 3 * mean) / 2 : NaN, longest: Math.min(cap, next) }
+  if (backoff === 'none') return { full: 0, mean: 0, longest: 0 }
+  if (jitter === 'decorrelated') {
+    const next = 3 * (previous?.longest ?? base)
+    // A pause that may be cut off by the cap has no simple mean.
+    const mean = next <= cap ? (base + 3 * (previous?.mean ?? base)) / 2 : NaN
+    return { full: 0, mean, longest: Math.min(cap, next) }
+  }
+  const full = previous && backoff === 'exponential' ? Math.min(cap, previous.full * p.backoffFactor) : base
+  return { full, mean: { none: 1, equal: 0.75, full: 0.5 }[jitter] * full, longest: full }
 }

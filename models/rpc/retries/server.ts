@@ -1,42 +1,33 @@
 import { type EventHandle, type Lease, Resource, type Simulation } from '../../../engine/index.ts'
 import type { Call } from './call.ts'
-import type { Channel } from './channel.ts'
 import type { DuplicateTable } from './duplicate-table.ts'
 import type { Ledger } from './ledger.ts'
 import { type Settings, limit } from './parameters.ts'
+import { makeSlice } from './slice.ts'
 
 /** What one execution adds to the variable that the procedure increments: the usual example of an operation that must not be repeated. */
 export const increment = 1000
 
+/** Where a server is connected. */
+interface ServerConnections {
+  readonly ledger: Ledger
+  /** Undefined: duplicates are not recognised. */
+  readonly table: DuplicateTable | undefined
+  /** Sends a reply to the client. */
+  readonly send: (call: Call) => void
+  /** Time of an execution for a call, s. */
+  readonly work: (call: Call) => number
+}
+
 /** The server: executes requests, a limited number at a time, and answers duplicates from its table where it has one. */
-export function makeServer(
-  sim: Simulation,
-  p: Settings,
-  {
-    ledger,
-    table,
-    replies,
-    deliverReply,
-    work,
-  }: {
-    ledger: Ledger
-    /** Undefined: duplicates are not recognised. */
-    table: DuplicateTable | undefined
-    replies: Channel
-    /** What a reply does when it arrives. */
-    deliverReply: (call: Call) => void
-    /** Time of an execution for a call, s. */
-    work: (call: Call) => number
-  },
-) {
+export function makeServer(sim: Simulation, p: Settings, { ledger, table, send, work }: ServerConnections) {
   const servers = new Resource(sim, { name: 'servers', capacity: limit(p.servers) })
   const server = {
-    /** Told of each request that arrives. */
-    onArrival: undefined as (() => void) | undefined,
     /** Requests refused because a later call of the same caller has come. */
     tooOld: sim.counter('requests too old'),
     /** Requests that have arrived, duplicates included. */
     arrivals: sim.counter('requests arrived'),
+    arrivalsInSlice: makeSlice(sim, p),
     /** Sum of all increments. */
     increments: sim.counter('increments'),
     /** Executions in progress. */
@@ -52,7 +43,7 @@ export function makeServer(
   /** A request has arrived. */
   function receiveRequest(call: Call): void {
     server.arrivals.increment()
-    server.onArrival?.()
+    server.arrivalsInSlice.increment()
     if (table !== undefined && isKnown(call)) return
     table?.begin(call)
     execute(call)
@@ -115,7 +106,7 @@ export function makeServer(
 
   function reply(call: Call): void {
     call.replies++
-    replies.send(call, deliverReply)
+    send(call)
   }
 
   function repeatReply(call: Call): void {
@@ -125,7 +116,7 @@ export function makeServer(
     })
   }
 
-  return Object.assign(server, { receiveRequest, receiveAcknowledgement })
+  return { ...server, receiveRequest, receiveAcknowledgement }
 }
 
 export type Server = ReturnType<typeof makeServer>

@@ -1,28 +1,17 @@
 import type { Simulation } from '../../../engine/index.ts'
+import type { Settings } from './parameters.ts'
 
-/** Counts what happens within a slice of time; sweeping its start draws a time series. */
-export class Slice {
-  private readonly sim: Simulation
-  private readonly start: number
-  private readonly end: number
-  private count = 0
-
-  /** @param start s. @param length s, Infinity: to the end of the run. */
-  constructor(sim: Simulation, start: number, length: number) {
-    this.sim = sim
-    this.start = start
-    this.end = start + length
+/** Counts what happens within the slice of time; sweeping its start draws a time series. */
+export function makeSlice(sim: Simulation, { sliceStart: start, sliceLength }: Settings) {
+  const end = start + sliceLength
+  let count = 0
+  function increment(): void {
+    if (sim.now >= start && sim.now < end) count++
   }
-
-  /** Something happens. */
-  increment(): void {
-    const { now } = this.sim
-    if (now >= this.start && now < this.end) this.count++
-  }
-
   /** How often per second, within what has passed of the slice; undefined before it begins. */
-  get rate(): number | undefined {
-    const passed = Math.min(this.sim.now, this.end) - this.start
-    return passed > 0 ? this.count / passed : undefined
+  function rate(): number | undefined {
+    const passed = Math.min(sim.now, end) - start
+    return passed > 0 ? count / passed : undefined
   }
+  return { increment, rate }
 }

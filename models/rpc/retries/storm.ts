@@ -1,4 +1,5 @@
 import { math } from '../../../engine/index.ts'
+import { bisect } from '../../shared/formulas/bisection.ts'
 
 /** A server that answers in exponential time, and clients that repeat an unanswered request some times. */
 export interface RetryingLoad {
@@ -48,7 +49,7 @@ export function retryFixedPoints(load: RetryingLoad): FixedPoint[] {
     const high = i === steps ? most : load.callRate + i * step
     const [before, after] = [excess(low), excess(high)]
     if (before === 0) points.push({ rate: low, stable: after < 0 })
-    else if (before * after < 0) points.push({ rate: bisect(excess, low, high), stable: before > 0 })
+    else if (before * after < 0) points.push({ rate: root(excess, low, high), stable: before > 0 })
     low = high
   }
   // When every request times out there are exactly so many.
@@ -56,13 +57,8 @@ export function retryFixedPoints(load: RetryingLoad): FixedPoint[] {
   return points
 }
 
-function bisect(f: (x: number) => number, from: number, to: number): number {
-  let [low, high] = [from, to]
-  const rising = f(low) < 0
-  for (let i = 0; i < 60; i++) {
-    const middle = (low + high) / 2
-    if (f(middle) < 0 === rising) low = middle
-    else high = middle
-  }
+function root(f: (x: number) => number, from: number, to: number): number {
+  const rising = f(from) < 0
+  const { low, high } = bisect(from, to, (x) => f(x) < 0 === rising)
   return (low + high) / 2
 }

@@ -16,16 +16,8 @@ export interface PoolChain {
   readonly backlog: number
 }
 
-/** Long-run values of a pool. */
-export interface PoolEquilibrium {
-  readonly throughput: number
-  readonly meanResponse: number
-  readonly meanWait: number
-  readonly rejection: number
-}
-
 /** The equilibrium of the Markov chain of requests in the pool and threads that compute, solved numerically. */
-export function poolEquilibrium({ rate, cpu, blocking, cores, threads, backlog }: PoolChain): PoolEquilibrium {
+export function poolEquilibrium({ rate, cpu, blocking, cores, threads, backlog }: PoolChain) {
   // State n (threads + 1) + c: n requests, of which c compute.
   const width = threads + 1
   const room = threads + backlog

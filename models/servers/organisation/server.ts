@@ -1,9 +1,6 @@
 import { type Lease, math, type ProcessorSharing, Resource, type Simulation } from '../../../engine/index.ts'
 import type { Organisation } from './parameters.ts'
-import { Stage } from './stage.ts'
-
-/** How long a stage keeps an idle thread, s: Welsh et al., SOSP 2001, section 4.2. */
-const idleThread = 5
+import { makeStage, type Stage } from './stage.ts'
 
 /** What a request takes, s. */
 export interface Request {
@@ -58,13 +55,11 @@ export function makeServer(sim: Simulation, options: Organisation, cores: Proces
           onEnd()
         }
       }
-      accepted[daemons === 1 ? 0 : port]!.request(
-        (place) => {
-          seen.meanWait.record(sim.now - since)
-          accept(place, spawn, begin)
-        },
-        { onRefused },
-      )
+      const onAccepted = (place: Lease): void => {
+        seen.meanWait.record(sim.now - since)
+        accept(place, spawn, begin)
+      }
+      accepted[daemons === 1 ? 0 : port]!.request(onAccepted, { onRefused })
     }
     arrivals.increment()
     attempt(0)
@@ -78,8 +73,7 @@ export function makeServer(sim: Simulation, options: Organisation, cores: Proces
     if (organisation !== 'super-server') {
       if (forks) seen.processes.add(1)
       // A new thread pays for its own creation.
-      begin(close, forks ? spawn : 0)
-      return
+      return begin(close, forks ? spawn : 0)
     }
     // The listener is busy until it has forked; the child then works on its own.
     const forked = (): void => {
@@ -114,13 +108,13 @@ export function makeServer(sim: Simulation, options: Organisation, cores: Proces
     seen.concurrency.add(1)
     if (loop === undefined) cores.run(cpu, blocking > 0 ? block : finish)
     else
-      loop.run((free) =>
+      loop((free) =>
         cores.run(cpu, () => {
           // Without helpers the loop stands still while it blocks.
           if (blocking > 0 && helpers === undefined) block(free)
           else {
             free()
-            if (blocking > 0) helpers!.run(block)
+            if (blocking > 0) helpers!(block)
             else finish()
           }
         }),
@@ -132,26 +126,11 @@ export function makeServer(sim: Simulation, options: Organisation, cores: Proces
    * second stage, where the thread that computes does not.
    */
   function stages(): { loop?: Stage; helpers?: Stage } {
-    const { poolSize, stageThreads, stageThreshold, stageInterval } = options
-    const stage = (threads: number, most: number): Stage =>
-      new Stage(sim, {
-        threads,
-        most,
-        threshold: stageThreshold,
-        interval: stageInterval,
-        idleTime: idleThread,
-        changed: (by) => seen.processes.add(by),
-      })
-    switch (organisation) {
-      case 'event-driven':
-        return { loop: stage(1, 1) }
-      case 'event-driven-helpers':
-        return { loop: stage(1, 1), helpers: stage(poolSize, poolSize) }
-      case 'staged':
-        return { loop: stage(1, stageThreads), helpers: stage(1, stageThreads) }
-      default:
-        return {}
-    }
+    const { poolSize, stageThreads } = options
+    const stage = (fewest: number, most: number): Stage => makeStage(sim, options, fewest, most, seen.processes)
+    if (organisation === 'event-driven') return { loop: stage(1, 1) }
+    if (organisation === 'event-driven-helpers') return { loop: stage(1, 1), helpers: stage(poolSize, poolSize) }
+    return organisation === 'staged' ? { loop: stage(1, stageThreads), helpers: stage(1, stageThreads) } : {}
   }
 
   return { seen, arrivals, refused, dropped, connect, answer }

@@ -1,70 +1,46 @@
-import { Resource, type Simulation } from '../../../engine/index.ts'
+import { Resource, type Simulation, type TimeWeighted } from '../../../engine/index.ts'
+import type { Organisation } from './parameters.ts'
 
-/** How a stage adapts its number of threads; times in seconds. */
-export interface StageOptions {
-  /** Threads at the start, and the fewest. */
-  readonly threads: number
-  /** Most threads. */
-  readonly most: number
-  /** Length of the queue beyond which a thread is added. */
-  readonly threshold: number
-  /** Time between two looks at the queue. */
-  readonly interval: number
-  /** A thread that has been idle for so long is given up. */
-  readonly idleTime: number
-  /** Told of each thread that comes (1) or goes (-1). */
-  readonly changed?: (by: number) => void
-}
+/** How long a stage keeps an idle thread, s: Welsh et al., SOSP 2001, section 4.2. */
+const idleTime = 5
 
-/** A piece of work: calls `done` when its thread is free again. */
-export type Job = (done: () => void) => void
+/** Queues a job, or begins it at once when a thread is idle. The job calls `done` when its thread is free again. */
+export type Stage = (job: (done: () => void) => void) => void
 
 /**
  * A queue and the threads that serve it. An event loop is one with a single thread, which everything that it does keeps
  * busy.
+ * @param fewest threads, and those at the start @param most threads @param alive counts each thread that comes or goes
  * @source Welsh, Culler, Brewer, "SEDA: an architecture for well-conditioned, scalable internet services", SOSP 2001,
  * section 4.2: the thread pool controller.
  */
-export class Stage {
-  private readonly sim: Simulation
-  private readonly options: StageOptions
-  private readonly threads: Resource
+export function makeStage(sim: Simulation, p: Organisation, fewest: number, most: number, alive: TimeWeighted): Stage {
+  const threads = new Resource(sim, { name: 'stage', capacity: fewest, observe: false })
   /** When each idle thread became idle, s: the one that is used next is the last. */
-  private readonly idle: number[]
+  const idle = Array.from({ length: fewest }, () => sim.now)
 
-  constructor(sim: Simulation, options: StageOptions) {
-    this.sim = sim
-    this.options = options
-    this.threads = new Resource(sim, { name: 'stage', capacity: options.threads, observe: false })
-    this.idle = Array.from({ length: options.threads }, () => sim.now)
-    if (options.most > options.threads) this.watch()
+  function control(): void {
+    if (threads.queueLength > p.stageThreshold && threads.capacity < most) change(1)
+    while (threads.capacity > fewest && sim.now - (idle[0] ?? Infinity) >= idleTime) {
+      idle.shift()
+      change(-1)
+    }
+    sim.schedule(p.stageInterval, control)
   }
 
-  /** Queues a job, or begins it at once when a thread is idle. */
-  run(job: Job): void {
-    this.idle.pop()
-    this.threads.request((thread) =>
+  function change(by: number): void {
+    alive.add(by)
+    threads.setCapacity(threads.capacity + by)
+  }
+
+  if (most > fewest) sim.schedule(p.stageInterval, control)
+  return (job) => {
+    idle.pop()
+    threads.request((thread) =>
       job(() => {
-        if (this.threads.queueLength === 0) this.idle.push(this.sim.now)
+        if (threads.queueLength === 0) idle.push(sim.now)
         thread.release()
       }),
     )
-  }
-
-  private watch(): void {
-    const { threads: fewest, most, threshold, interval, idleTime } = this.options
-    this.sim.schedule(interval, () => {
-      if (this.threads.queueLength > threshold && this.threads.capacity < most) this.change(1)
-      while (this.threads.capacity > fewest && this.sim.now - (this.idle[0] ?? Infinity) >= idleTime) {
-        this.idle.shift()
-        this.change(-1)
-      }
-      this.watch()
-    })
-  }
-
-  private change(by: number): void {
-    this.options.changed?.(by)
-    this.threads.setCapacity(this.threads.capacity + by)
   }
 }

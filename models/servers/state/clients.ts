@@ -54,10 +54,7 @@ export function makeClients(sim: Simulation, p: Settings) {
 
   function thenRead(client: number): void {
     sim.schedule(reading.exponential(1 / p.readRate), () => {
-      if (validUntil[client]! <= sim.now) {
-        ask(client, sim.now)
-        return
-      }
+      if (validUntil[client]! <= sim.now) return ask(client, sim.now)
       seen.reads.increment()
       const file = Math.floor(client / p.sharing)
       if (copies[client]! < server.versions[file]!) seen.stale.increment()
@@ -66,12 +63,13 @@ export function makeClients(sim: Simulation, p: Settings) {
     })
   }
 
+  /** A message goes to the server, and again after a while for as long as that is down. */
+  function send(onArrival: () => void): void {
+    sim.schedule(delay, () => (server.up ? onArrival() : sim.schedule(p.retryInterval, () => send(onArrival))))
+  }
+
   function ask(client: number, since: number): void {
-    sim.schedule(delay, () => {
-      if (!server.up) {
-        sim.schedule(p.retryInterval, () => ask(client, since))
-        return
-      }
+    send(() =>
       server.read(client, (version, promised) => {
         // A reply that was on its way when a write of this very client was done does not undo it.
         copies[client] = Math.max(version, copies[client]!)
@@ -79,8 +77,8 @@ export function makeClients(sim: Simulation, p: Settings) {
         seen.reads.increment()
         seen.addedDelay.record(sim.now - since)
         thenRead(client)
-      })
-    })
+      }),
+    )
   }
 
   function thenWrite(client: number): void {
@@ -100,20 +98,12 @@ export function makeClients(sim: Simulation, p: Settings) {
 
   function flush(client: number): void {
     seen.flushes.increment()
-    sendWrite(client)
+    send(() => server.write(client, flushed))
   }
 
-  function sendWrite(client: number): void {
-    sim.schedule(delay, () => {
-      if (!server.up) {
-        sim.schedule(p.retryInterval, () => sendWrite(client))
-        return
-      }
-      server.write(client, (waited) => {
-        seen.writeWait.record(waited)
-        seen.addedDelay.record(waited)
-      })
-    })
+  function flushed(waited: number): void {
+    seen.writeWait.record(waited)
+    seen.addedDelay.record(waited)
   }
 
   return { ...seen, begin, drop, dropAll, wrote }

@@ -6,8 +6,8 @@ import { parameterProblem, dependsOn, parameters } from './parameters.ts'
 import { crash } from './recovery.ts'
 import { scan } from './scanner.ts'
 import { makeServer } from './server.ts'
-import { SoftState } from './soft-state.ts'
-import { formulas } from './theory.ts'
+import { keepSoftState } from './soft-state.ts'
+import { formulas, over } from './theory.ts'
 
 export default defineModel({
   name: 'servers/state',
@@ -49,7 +49,7 @@ export default defineModel({
   build(sim, p) {
     const clients = makeClients(sim, p)
     const server = makeServer(sim, p, clients)
-    const softState = new SoftState(sim, p)
+    const softState = keepSoftState(sim, p)
     const blocks = sim.counter('blocks')
     const recovery = crash(sim, p, server, clients)
     clients.begin(server)
@@ -58,12 +58,10 @@ export default defineModel({
     const other = sim.counter('other messages')
     arrivals(sim, { rate: p.clients * p.otherTraffic, stream: sim.stream('other traffic') }, () => other.increment())
 
-    const over = (part: number, whole: number): number | undefined => (whole > 0 ? part / whole : undefined)
     return () => {
       const messages = server.consistency.count
       const extensions = server.extensions.count
       const reads = clients.reads.count
-      const { last, mean } = recovery()
       return {
         consistencyLoad: server.consistency,
         relativeLoad: over(messages, 2 * reads),
@@ -76,8 +74,7 @@ export default defineModel({
         writeShare: over(clients.flushes.count, clients.writes.count),
         serverBusy: server.processor.busy,
         scanRate: p.scanners > 0 ? blocks.rate / p.scanners : undefined,
-        lastRecovered: last,
-        meanRecovered: mean,
+        ...recovery,
         falseExpiry: over(softState.falseExpiries.count, softState.received.count),
         orphanTime: softState.orphaned,
       }

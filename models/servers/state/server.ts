@@ -45,10 +45,7 @@ export function makeServer(sim: Simulation, p: Settings, clients: CopyHolders) {
 
   /** Runs `done` when the server has worked for `seconds`, after all that came before. */
   function work(seconds: number, done: () => void): void {
-    if (seconds === 0) {
-      done()
-      return
-    }
+    if (seconds === 0) return done()
     processor.request((turn) =>
       sim.schedule(seconds, () => {
         turn.release()
@@ -76,11 +73,7 @@ export function makeServer(sim: Simulation, p: Settings, clients: CopyHolders) {
     work(p.serverTime, () => {
       const file = fileOf(client)
       const arrivedAt = sim.now
-      const write: Write = {
-        client,
-        missing: 1,
-        flushed: () => flushed(sim.now - arrivedAt),
-      }
+      const write: Write = { client, missing: 1, flushed: () => flushed(sim.now - arrivedAt) }
       waiting[file]!++
       if (asks && p.sharing > 1) askOthers(file, write)
       // After a crash nobody knows who holds a lease: the longest one is waited out.

@@ -1,56 +1,42 @@
 import { math } from '../../../engine/index.ts'
+import { whereKnown } from '../../shared/formulas/where-known.ts'
 import { type Settings, clientTerm, oneWay, serverTerm } from './parameters.ts'
 
 /** The closed forms of the metrics, each undefined where no exact one is known. */
-export const formulas = {
-  consistencyLoad: inOrder((p) => {
-    const writes = approvalMessages(p)
-    return writes === undefined ? undefined : p.clients * (2 * missRate(p) + writes)
-  }),
-  relativeLoad: inOrder((p) => {
-    const writes = approvalMessages(p)
-    return writes === undefined || p.readRate === 0 ? undefined : missShare(p) + writes / (2 * readsPerSecond(p))
-  }),
-  relativeTotal: inOrder((p) => {
-    const writes = approvalMessages(p)
-    if (writes === undefined) return undefined
-    const before = p.otherTraffic + 2 * readsPerSecond(p)
-    return before === 0 ? undefined : (p.otherTraffic + 2 * missRate(p) + writes) / before
-  }),
-  aboveUnlimited: inOrder((p) => {
-    const writes = approvalMessages(p)
-    const rest = p.otherTraffic + (writes ?? 0)
-    return writes === undefined || rest === 0 ? undefined : (2 * missRate(p)) / rest
-  }),
+export const formulas = whereKnown({
+  consistencyLoad: inOrder((p) => p.clients * (2 * missRate(p) + approvalMessages(p))),
+  relativeLoad: inOrder((p) => missShare(p) + over(approvalMessages(p), 2 * readsPerSecond(p))),
+  relativeTotal: inOrder((p) =>
+    over(p.otherTraffic + 2 * missRate(p) + approvalMessages(p), p.otherTraffic + 2 * readsPerSecond(p)),
+  ),
+  aboveUnlimited: inOrder((p) => over(2 * missRate(p), p.otherTraffic + approvalMessages(p))),
   addedDelay: inOrder((p) => {
-    const waits = writeWait(p)
-    const operations = readsPerSecond(p) + p.writeRate
-    if (waits === undefined || p.writeBack > 0 || operations === 0) return undefined
-    return (missRate(p) * 2 * oneWay(p) + p.writeRate * waits) / operations
+    if (p.writeBack > 0) return NaN
+    return over(missRate(p) * 2 * oneWay(p) + p.writeRate * writeWait(p), readsPerSecond(p) + p.writeRate)
   }),
-  writeWait: inOrder((p) => (p.writeRate > 0 ? writeWait(p) : undefined)),
+  writeWait: inOrder((p) => (p.writeRate > 0 ? writeWait(p) : NaN)),
   staleReads: inOrder(staleReads),
   records: inOrder((p) => p.clients * heldShare(p)),
-  writeShare: (p: Settings) => (p.writeRate > 0 ? 1 / (1 + p.writeRate * p.writeBack) : undefined),
+  writeShare: (p: Settings) => (p.writeRate > 0 ? 1 / (1 + p.writeRate * p.writeBack) : NaN),
   scanRate,
-  lastRecovered: (p: Settings) => (recoversAtOnce(p) ? p.clients * p.handles * p.reopenTime : undefined),
-  meanRecovered: (p: Settings) => (recoversAtOnce(p) ? ((p.clients * p.handles + 1) / 2) * p.reopenTime : undefined),
+  lastRecovered: (p: Settings) => (recoversAtOnce(p) ? p.clients * p.handles * p.reopenTime : NaN),
+  meanRecovered: (p: Settings) => (recoversAtOnce(p) ? ((p.clients * p.handles + 1) / 2) * p.reopenTime : NaN),
   falseExpiry: (p: Settings) =>
-    p.refreshInterval > 0 && p.refreshLoss < 1 && p.deathRate === 0
-      ? math.pow(p.refreshLoss, p.missedRefreshes)
-      : undefined,
+    p.refreshInterval > 0 && p.refreshLoss < 1 && p.deathRate === 0 ? math.pow(p.refreshLoss, p.missedRefreshes) : NaN,
   orphanTime,
-}
+})
+
+type Rates = Pick<Settings, 'readRate' | 'writeRate' | 'sharing'>
+
+/** A part of a whole; NaN where there is no whole. */
+export const over = (part: number, whole: number): number => (whole > 0 ? part / whole : NaN)
 
 /**
  * Load of a lease relative to asking at each read, 1 / (1 + R t_c) + S W / (2 R) (the second term for S > 1 only).
  * @param clientTerm t_c, s
  * @source Gray and Cheriton, SOSP 1989, section 3.1: 2 N R / (1 + R t_c) + N S W messages a second.
  */
-export function relativeLeaseLoad(
-  { readRate, writeRate, sharing }: Pick<Settings, 'readRate' | 'writeRate' | 'sharing'>,
-  clientTerm: number,
-): number {
+export function relativeLeaseLoad({ readRate, writeRate, sharing }: Rates, clientTerm: number): number {
   const approvals = sharing > 1 ? (sharing * writeRate) / (2 * readRate) : 0
   return 1 / (1 + readRate * clientTerm) + approvals
 }
@@ -60,23 +46,19 @@ export function relativeLeaseLoad(
  * none does.
  * @source Gray and Cheriton, SOSP 1989, section 3.1.
  */
-export function breakEvenTerm({
-  readRate,
-  writeRate,
-  sharing,
-}: Pick<Settings, 'readRate' | 'writeRate' | 'sharing'>): number {
+export function breakEvenTerm({ readRate, writeRate, sharing }: Rates): number {
   const benefit = (2 * readRate) / (sharing * writeRate)
   return benefit > 1 ? 1 / (readRate * (benefit - 1)) : Infinity
 }
 
 /** Formulas hold while the server is up, does not queue, and hears from all holders. */
-function inOrder(formula: (p: Settings) => number | undefined): (p: Settings) => number | undefined {
+function inOrder(formula: (p: Settings) => number): (p: Settings) => number {
   return (p) => {
     const promising = serverTerm(p) > 0 && p.sharing > 1
-    if (p.outage > 0 || p.serverTime > 0 || (p.silentHolders > 0 && promising)) return undefined
+    if (p.outage > 0 || p.serverTime > 0 || (p.silentHolders > 0 && promising)) return NaN
     // Writes that wait a while prevent promises to others, which the formulas leave out.
     const waiting = p.sharing * p.writeRate * 2 * oneWay(p)
-    if (promising && p.onWrite === 'invalidate' && (waiting > 0.002 || p.writeBack > 0)) return undefined
+    if (promising && p.onWrite === 'invalidate' && (waiting > 0.002 || p.writeBack > 0)) return NaN
     return formula(p)
   }
 }
@@ -113,21 +95,21 @@ function readsPerSecond(p: Settings): number {
   return valid === Infinity ? p.readRate : (1 + p.readRate * valid) * missRate(p)
 }
 
-/** Messages per second and client for the approval of writes; undefined where the number of holders has no simple law. */
-function approvalMessages(p: Settings): number | undefined {
+/** Messages per second and client for the approval of writes; NaN where the number of holders has no simple law. */
+function approvalMessages(p: Settings): number {
   if (serverTerm(p) === 0 || p.sharing === 1 || p.writeRate === 0) return 0
   const flushes = p.writeRate / (1 + p.writeRate * p.writeBack)
   if (p.onWrite === 'approve-only') return flushes * (p.approvals === 'multicast' ? p.sharing : 2 * (p.sharing - 1))
   // With one other there are two messages if he holds a copy, in either way.
-  if (p.approvals === 'multicast' && p.sharing > 2) return undefined
+  if (p.approvals === 'multicast' && p.sharing > 2) return NaN
   return flushes * 2 * (p.sharing - 1) * heldShare(p)
 }
 
 /** Time that a write waits for approvals, s. */
-function writeWait(p: Settings): number | undefined {
+function writeWait(p: Settings): number {
   if (serverTerm(p) === 0 || p.sharing === 1) return 0
   if (p.onWrite === 'approve-only') return 2 * oneWay(p)
-  return p.sharing === 2 ? 2 * oneWay(p) * heldShare(p) : undefined
+  return p.sharing === 2 ? 2 * oneWay(p) * heldShare(p) : NaN
 }
 
 /**
@@ -152,12 +134,12 @@ function heldShare(p: Settings): number {
  * Fraction of reads that see an old version when a copy counts as current for a time: the last write since the server
  * sent the copy is that of another client.
  */
-function staleReads(p: Settings): number | undefined {
-  if (p.readRate === 0) return undefined
-  if (p.protocol !== 'ttl') return p.onWrite === 'invalidate' || p.sharing === 1 ? 0 : undefined
-  if (p.writeBack > 0) return undefined
+function staleReads(p: Settings): number {
+  if (p.readRate === 0) return NaN
+  if (p.protocol !== 'ttl') return p.onWrite === 'invalidate' || p.sharing === 1 ? 0 : NaN
+  if (p.writeBack > 0) return NaN
   const rate = p.sharing * p.writeRate
-  if (rate === 0 || p.term === Infinity) return rate === 0 ? 0 : undefined
+  if (rate === 0 || p.term === Infinity) return rate === 0 ? 0 : NaN
   const current = math.exp(-rate * oneWay(p)) * meanUntil(rate, p.term)
   return (((p.sharing - 1) / p.sharing) * p.readRate * (p.term - current)) / (1 + p.readRate * p.term)
 }
@@ -167,8 +149,8 @@ function staleReads(p: Settings): number | undefined {
  * @source Maximum cycle mean of an event graph: Baccelli, Cohen, Olsder, Quadrat, Synchronization and Linearity (1992),
  * section 2.5.
  */
-function scanRate(p: Settings): number | undefined {
-  if (p.scanners !== 1 || (p.serverTime > 0 && p.readRate + p.writeRate > 0)) return undefined
+function scanRate(p: Settings): number {
+  if (p.scanners !== 1 || (p.serverTime > 0 && p.readRate + p.writeRate > 0)) return NaN
   const fetch = 2 * oneWay(p) + p.serverTime
   if (p.prefetch === 0) return 1 / (fetch + p.scanTime)
   return Math.min(1 / p.scanTime, p.prefetch / fetch, 1 / p.serverTime)
@@ -181,8 +163,8 @@ function recoversAtOnce(p: Settings): boolean {
 }
 
 /** Mean time from a death, somewhere in an interval, to k intervals after the last refresh, (k - 1/2) tau, s. */
-function orphanTime(p: Settings): number | undefined {
-  if (p.refreshInterval === 0 || p.deathRate === 0 || p.refreshLoss > 0) return undefined
+function orphanTime(p: Settings): number {
+  if (p.refreshInterval === 0 || p.deathRate === 0 || p.refreshLoss > 0) return NaN
   // Who dies early in an interval leaves sooner after the refresh than who dies late: all but uniform for long lives.
   const mortal = p.deathRate * p.refreshInterval
   const sinceRefresh = 1 / p.deathRate - p.refreshInterval / math.expm1(mortal)

@@ -1,7 +1,6 @@
 import type { ProcessBody, Simulation } from '../../../engine/index.ts'
 import { defineModel } from '../../definition.ts'
 import {
-  type Branch,
   Bulkhead,
   ClosedClients,
   type Job,
@@ -11,7 +10,7 @@ import {
   Station,
 } from '../../parts/index.ts'
 import { drawingTime, dependsOn, parameters, type Settings } from './parameters.ts'
-import { Players } from './players.ts'
+import { startPlayers } from './players.ts'
 import { formulas, queues, slow } from './theory.ts'
 
 export default defineModel({
@@ -42,20 +41,8 @@ export default defineModel({
   },
   build(sim, p) {
     const block = new Station(sim, { name: 'block', work: p.blockTime })
-    const file = new Station(sim, {
-      name: 'file',
-      work: p.fileTime,
-      holds: false,
-      calls: onAverage(p.blockCalls, block),
-    })
-    const editor = new Station(sim, {
-      name: 'editor',
-      work: p.editorTime,
-      room: p.room,
-      holds: false,
-      calls: onAverage(p.fileCalls, file),
-    })
-
+    const file = new Station(sim, { name: 'file', work: p.fileTime, ...calling(p.blockCalls, block) })
+    const editor = new Station(sim, { name: 'editor', work: p.editorTime, room: p.room, ...calling(p.fileCalls, file) })
     const served = sim.tally('served')
     const drawn = sim.tally('drawn')
     function* update(job: Job): ProcessBody<Outcome> {
@@ -82,21 +69,19 @@ export default defineModel({
       throughput: clients.seen.throughput,
       success: clients.seen.success,
       faultyThroughput: faulty?.seen.throughput ?? 0,
-      quality: clients instanceof Players ? clients.quality : undefined,
+      quality: 'made' in clients ? 1 / clients.made.mean : undefined,
     })
   },
 })
 
-function clientsOf(sim: Simulation, p: Settings, calls: Service): ClosedClients | OpenClients | Players {
-  if (p.load === 'video') return new Players(sim, { number: p.clients, frameRate: p.frameRate, calls })
+function clientsOf(sim: Simulation, p: Settings, calls: Service) {
+  if (p.load === 'video') return startPlayers(sim, p, calls)
   if (p.load === 'open') return new OpenClients(sim, { name: 'clients', rate: p.arrivalRate, calls })
   return new ClosedClients(sim, { name: 'clients', number: p.clients, think: p.think, calls })
 }
 
-/** Calls of a service, so many on average. */
-function onAverage(number: number, to: Service): readonly Branch[] {
-  return [
-    { to, times: Math.floor(number) },
-    { to, share: number % 1 },
-  ]
+/** A station calls a service so many times on average, and serves others meanwhile. */
+function calling(number: number, to: Service) {
+  const always = { to, times: Math.floor(number) }
+  return { holds: false, calls: [always, { to, share: number % 1 }] }
 }

@@ -6,21 +6,13 @@ import { meanValueAnalysis } from '../../shared/formulas/mean-value-analysis.ts'
 import { drawingTime, type Settings } from './parameters.ts'
 import { largest } from '../../contract/extremes.ts'
 
-/** What the users see of the services. */
-interface Services {
-  readonly serverTime: number
-  readonly throughput: number
-  readonly success: number
-  readonly faultyThroughput: number
-}
-
 /** Mean work of an update at editor, file and block service, s. */
 function demands(p: Settings): readonly number[] {
   return [p.editorTime.mean, p.fileCalls * p.fileTime.mean, p.fileCalls * p.blockCalls * p.blockTime.mean]
 }
 
-/** Whether the services never refuse and are a product-form network. */
-function services(p: Settings): Services | undefined {
+/** What the users see of the services, where these are a product-form network. */
+function services(p: Settings) {
   if (p.load === 'video') return undefined
   const work = demands(p)
   const laws = [p.editorTime, p.fileTime, p.blockTime]
@@ -44,7 +36,7 @@ function services(p: Settings): Services | undefined {
  * The editor alone, with updates of two kinds, each let in by how many of its own and of all are there.
  * @source Baskett, Chandy, Muntz and Palacios, JACM 22(2), 1975: (n + m)! / (n! m!) times the product of the rates over that of service
  */
-function oneService(p: Settings): Services | undefined {
+function oneService(p: Settings) {
   const mean = p.editorTime.mean
   const isClosed = p.load === 'closed'
   // Who is refused has nothing to look at: the cycle of a closed client has then another length.

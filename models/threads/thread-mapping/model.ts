@@ -1,8 +1,7 @@
 import { defineModel } from '../../definition.ts'
 import { dependsOn, parameters } from './parameters.ts'
-import { barrier, forkJoin, requests } from './programs.ts'
-import { makeRuntime } from './runtime.ts'
-import { carriersOf, costsOf, formulas, hasActivations } from './theory.ts'
+import { startProgram } from './programs.ts'
+import { costsOf, formulas } from './theory.ts'
 
 export default defineModel({
   name: 'threads/thread-mapping',
@@ -32,22 +31,7 @@ export default defineModel({
     return takesTime ? undefined : 'cpu and blocking are both 0: a step must take some time.'
   },
   build(sim, p) {
-    const imbalance = p.workload === 'requests' ? 0 : p.imbalance
-    const program = { requests, barrier, 'fork-join': forkJoin }[p.workload](sim, { ...p, ...costsOf(p), imbalance })
-    const runtime = makeRuntime(
-      sim,
-      {
-        ...p,
-        threads: p.threads + (p.workload === 'fork-join' ? 1 : 0),
-        carriers: carriersOf(p),
-        bound: p.mapping === 'one-to-one',
-        activations: hasActivations(p),
-      },
-      program,
-    )
-    program.start(runtime)
-    const { steps, useful, cycle } = program.progress
-    const { cores, wasted } = runtime
+    const { steps, useful, cycle, cores, wasted } = startProgram(sim, p)
     return () => ({
       throughput: steps,
       meanCycle: cycle,

@@ -1,6 +1,4 @@
-import { amount, choice, count, duration, real, type Resolved, times } from '../../definition.ts'
-
-const cost = (value: number | string, doc: string) => real({ default: value, unit: 's', min: 0, doc })
+import { amount, choice, count, duration, type Resolved, times } from '../../definition.ts'
 
 export const parameters = {
   mapping: choice(['many-to-one', 'one-to-one', 'many-to-many', 'scheduler-activations'], {
@@ -22,16 +20,16 @@ export const parameters = {
     'CPU time of the first thread beyond that of the others, as a fraction; under barrier and fork-join.',
   ),
   quantum: duration('unlimited', 'Time slice of the kernel for a kernel thread, when others wait.', { above: 0 }),
-  userSwitch: cost(0, 'Cost of a kernel thread going on with another user thread.'),
-  kernelSwitch: cost(0, 'Cost of a core going on with another kernel thread.'),
-  upcall: cost(
+  userSwitch: duration(0, 'Cost of a kernel thread going on with another user thread.'),
+  kernelSwitch: duration(0, 'Cost of a core going on with another kernel thread.'),
+  upcall: duration(
     0,
     'Under scheduler-activations: cost of telling the user level that a thread blocks, and is back; 2.4 ms in the untuned prototype.',
   ),
-  userSync: cost('37us', 'Signal and wait of user threads, by each at each barrier.'),
-  kernelSync: cost('441us', 'The same of kernel threads, under one-to-one.'),
-  userCreation: cost('34us', 'Creation of a user thread, under fork-join.'),
-  kernelCreation: cost('948us', 'Creation of a kernel thread, under fork-join and one-to-one.'),
+  userSync: duration('37us', 'Signal and wait of user threads, by each at each barrier.'),
+  kernelSync: duration('441us', 'The same of kernel threads, under one-to-one.'),
+  userCreation: duration('34us', 'Creation of a user thread, under fork-join.'),
+  kernelCreation: duration('948us', 'Creation of a kernel thread, under fork-join and one-to-one.'),
 }
 
 export type Mapping = Resolved<typeof parameters>

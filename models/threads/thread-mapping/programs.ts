@@ -1,36 +1,31 @@
-import type { Counter, Law, RandomStream, Simulation, Tally } from '../../../engine/index.ts'
+import type { Law, RandomStream, Simulation } from '../../../engine/index.ts'
 import type { Mapping } from './parameters.ts'
-import type { Program, Runtime } from './runtime.ts'
-import type { costsOf } from './theory.ts'
+import { makeRuntime } from './runtime.ts'
+import { costsOf } from './theory.ts'
 
-/** What a program is made of: the parameters, and what it costs to signal and wait, and to create a thread. */
-type ProgramOptions = Mapping & ReturnType<typeof costsOf>
-
-/** What is counted of a program. */
-export interface Progress {
-  /** Steps done by all threads. */
-  readonly steps: Counter
-  /** CPU time of the steps done, without any costs, s. */
-  readonly useful: Counter
+/** Starts the threads of the workload. Each draws its steps from a stream of its own, so that every mapping gets the same. */
+export function startProgram(sim: Simulation, p: Mapping) {
+  const { threads, cpu, blocking } = p
+  const { sync, creation } = costsOf(p)
+  const imbalance = p.workload === 'requests' ? 0 : p.imbalance
+  /** Steps done by all threads, and their CPU time without any costs, s. */
+  const steps = sim.counter('steps')
+  const useful = sim.counter('useful')
   /** Time of a cycle, s: of one thread from step to step, or of all from barrier to barrier, or from fork to join. */
-  readonly cycle: Tally
-}
-
-/** A program and the way to start it. */
-export interface Started extends Program {
-  readonly progress: Progress
-  start(runtime: Runtime): void
-}
-
-/** Steps of threads, each drawn from a stream of its own, so that every mapping gets the same. */
-function stepsOf(sim: Simulation, options: ProgramOptions) {
-  const { threads, cpu, blocking, imbalance } = options
-  const progress: Progress = { steps: sim.counter('steps'), useful: sim.counter('useful'), cycle: sim.tally('cycle') }
+  const cycle = sim.tally('cycle')
   const streams = (what: string, law: Law): RandomStream[] =>
     Array.from({ length: law.variance === 0 ? 0 : threads }, (_, thread) => sim.stream(`${what} ${thread}`))
   const cpuStreams = streams('cpu', cpu)
   const blockingStreams = streams('blocking', blocking)
+  /** By thread: CPU time of its step, and when its last request ended, s. */
   const drawn = new Float64Array(threads)
+  const servedAt = new Float64Array(threads)
+  /** Under fork-join one more thread creates the others. */
+  const master = threads
+  let created = 0
+  /** Threads that have not done their step of the round, and when that began, s. */
+  let missing = 0
+  let since = 0
 
   /** CPU time of the next step of a thread. */
   function next(thread: number): number {
@@ -39,96 +34,42 @@ function stepsOf(sim: Simulation, options: ProgramOptions) {
   }
 
   function blocks(thread: number): number {
+    if (thread === master) return 0
     return blockingStreams.length === 0 ? blocking.mean : blocking.sample(blockingStreams[thread]!)
   }
 
-  function done(thread: number): void {
-    progress.steps.increment()
-    progress.useful.increment(drawn[thread]!)
+  /** All threads get a step to do: at once, or as the master creates them. */
+  function beginRound(): void {
+    since = sim.now
+    missing = threads
+    created = 0
+    if (p.workload === 'fork-join') return runtime.wake(master, creation)
+    const cost = p.workload === 'barrier' ? sync : 0
+    for (let thread = 0; thread < threads; thread++) runtime.wake(thread, cost + next(thread))
   }
 
-  return { progress, next, blocks, done }
-}
+  /** The master gives way to what it creates, and to whoever else is ready. */
+  function fork(): void {
+    runtime.wake(created, next(created))
+    if (++created < threads) runtime.wake(master, creation)
+  }
 
-/** Threads that serve requests without end: each computes, blocks, and takes the next. */
-export function requests(sim: Simulation, options: ProgramOptions): Started {
-  const steps = stepsOf(sim, options)
-  const since = new Float64Array(options.threads)
-  let runtime: Runtime
-  return {
-    progress: steps.progress,
-    start(given) {
-      runtime = given
-      for (let thread = 0; thread < options.threads; thread++) runtime.wake(thread, steps.next(thread))
-    },
-    blocks: (thread) => steps.blocks(thread),
-    over(thread) {
-      steps.done(thread)
-      steps.progress.cycle.record(sim.now - since[thread]!)
-      since[thread] = sim.now
-      runtime.wake(thread, steps.next(thread))
-    },
+  /** A thread that serves requests takes the next one; any other waits for the end of the round. */
+  function over(thread: number): void {
+    if (thread === master) return fork()
+    steps.increment()
+    useful.increment(drawn[thread]!)
+    if (p.workload === 'requests') {
+      cycle.record(sim.now - servedAt[thread]!)
+      servedAt[thread] = sim.now
+      runtime.wake(thread, next(thread))
+    } else if (--missing === 0) {
+      cycle.record(sim.now - since)
+      beginRound()
+    }
   }
-}
 
-/** Threads that each do a step and then wait for all others. */
-export function barrier(sim: Simulation, options: ProgramOptions): Started {
-  const { threads, sync } = options
-  const steps = stepsOf(sim, options)
-  let runtime: Runtime
-  let missing = threads
-  let since = 0
-  const go = (): void => {
-    for (let thread = 0; thread < threads; thread++) runtime.wake(thread, sync + steps.next(thread))
-  }
-  return {
-    progress: steps.progress,
-    start(given) {
-      runtime = given
-      go()
-    },
-    blocks: (thread) => steps.blocks(thread),
-    over(thread) {
-      steps.done(thread)
-      if (--missing > 0) return
-      steps.progress.cycle.record(sim.now - since)
-      since = sim.now
-      missing = threads
-      go()
-    },
-  }
-}
-
-/** A master, the last thread, that creates the others one by one; they do a step each and end, and it starts over. */
-export function forkJoin(sim: Simulation, options: ProgramOptions): Started {
-  const { threads, creation } = options
-  const steps = stepsOf(sim, options)
-  const master = threads
-  let runtime: Runtime
-  let created = 0
-  let missing = threads
-  let since = 0
-  return {
-    progress: steps.progress,
-    start(given) {
-      runtime = given
-      runtime.wake(master, creation)
-    },
-    blocks: (thread) => (thread === master ? 0 : steps.blocks(thread)),
-    over(thread) {
-      if (thread === master) {
-        // It gives way to what it creates, and to whoever else is ready.
-        runtime.wake(created, steps.next(created))
-        if (++created < threads) runtime.wake(master, creation)
-        return
-      }
-      steps.done(thread)
-      if (--missing > 0) return
-      steps.progress.cycle.record(sim.now - since)
-      since = sim.now
-      missing = threads
-      created = 0
-      runtime.wake(master, creation)
-    },
-  }
+  const runtime = makeRuntime(sim, p, { blocks, over })
+  beginRound()
+  return { ...runtime, steps, useful, cycle }
 }

@@ -2,16 +2,7 @@ import type { Simulation } from '../../../engine/index.ts'
 import { spectatorOf } from '../../contract/spectator.ts'
 import { Cores } from '../../shared/cores/cores.ts'
 import type { Mapping } from './parameters.ts'
-
-/** What follows from the parameters for the kernel threads. */
-export interface RuntimeOptions extends Mapping {
-  /** Kernel threads that carry the user threads, >= 1. */
-  readonly carriers: number
-  /** Each user thread has a kernel thread of its own. */
-  readonly bound: boolean
-  /** Kernel and user-level scheduler tell each other of blocking calls, so that a call blocks its caller only. */
-  readonly activations: boolean
-}
+import { carriersOf, hasActivations, userThreads } from './theory.ts'
 
 /** What the threads do: asked whenever one of them has got all of its CPU time. */
 export interface Program {
@@ -29,18 +20,20 @@ const UPCALL = -2
  * the user thread that has been ready longest, keeps it until it has done its step, and sleeps when none is ready. A
  * blocking call blocks the kernel thread as well, unless there are scheduler activations.
  */
-export function makeRuntime(sim: Simulation, options: RuntimeOptions, program: Program) {
-  const { threads, carriers, cores, kernelSwitch, quantum } = options
+export function makeRuntime(sim: Simulation, options: Mapping, program: Program) {
+  const { cores, kernelSwitch, quantum } = options
+  const threads = userThreads(options)
+  const carriers = carriersOf(options)
   const costs = { contextSwitch: kernelSwitch, crowding: 0, tolerated: 0, interference: 0 }
   const seen = {
-    cores: new Cores(sim, { cores, threads: carriers, quantum, ...costs }, (carrier) => computed(carrier)),
+    cores: new Cores(sim, { cores, threads: carriers, quantum, ...costs }, computed),
     /** Idle cores that a ready user thread could use if only it had a kernel thread, over time. */
     wasted: sim.timeWeighted('wasted cores'),
   }
   /** User threads that wait for a kernel thread, longest first. */
   const ready: number[] = []
   /** Kernel threads that sleep. */
-  const asleep = new Set<number>()
+  const asleep = new Set(Array.from({ length: carriers }).keys())
   /** By kernel thread: the user thread on it. */
   const mounted = new Int32Array(carriers).fill(NOBODY)
   /** By kernel thread: the last user thread on it. */
@@ -49,7 +42,6 @@ export function makeRuntime(sim: Simulation, options: RuntimeOptions, program: P
   const homes = new Int32Array(threads).fill(NOBODY)
   /** By user thread: CPU time of its next step, s. */
   const needed = new Float64Array(threads)
-  for (let carrier = 0; carrier < carriers; carrier++) asleep.add(carrier)
   const doing = (carrier: number): string => (asleep.has(carrier) ? '' : (seen.cores.doing(carrier) ?? 'blocks'))
   spectatorOf(sim)?.workers?.({ name: 'kernel threads', count: carriers, doing })
 
@@ -64,7 +56,7 @@ export function makeRuntime(sim: Simulation, options: RuntimeOptions, program: P
 
   /** A sleeping kernel thread for a user thread: its own, the one it was on last, or any. */
   function sleeper(thread: number): number {
-    if (options.bound) return thread
+    if (options.mapping === 'one-to-one') return thread
     const home = homes[thread]!
     if (asleep.has(home)) return home
     for (const carrier of asleep) return carrier
@@ -96,7 +88,7 @@ export function makeRuntime(sim: Simulation, options: RuntimeOptions, program: P
     }
     const blocked = program.blocks(thread)
     if (blocked === 0) free(carrier, thread)
-    else if (options.activations) notify(carrier, thread, blocked)
+    else if (hasActivations(options)) notify(carrier, thread, blocked)
     else sim.schedule(blocked, () => free(carrier, thread))
     observe()
   }
@@ -125,5 +117,3 @@ export function makeRuntime(sim: Simulation, options: RuntimeOptions, program: P
 
   return { ...seen, wake }
 }
-
-export type Runtime = ReturnType<typeof makeRuntime>

@@ -5,12 +5,14 @@ import { exponentialSlices } from '../../shared/cores/slices.ts'
 import { switchingEquilibrium } from '../../shared/formulas/switching-chain.ts'
 import type { Mapping } from './parameters.ts'
 
+/** Number of user threads, the master of a fork-join included. */
+export const userThreads = (p: Mapping): number => p.threads + (p.workload === 'fork-join' ? 1 : 0)
+
 /** Number of kernel threads: under scheduler activations there is one for each core, whatever blocks. */
 export function carriersOf(p: Mapping): number {
-  const threads = p.threads + (p.workload === 'fork-join' ? 1 : 0)
   if (p.mapping === 'many-to-one') return 1
-  if (p.mapping === 'one-to-one') return threads
-  return hasActivations(p) ? p.cores : Math.min(p.kernelThreads, threads)
+  if (p.mapping === 'one-to-one') return userThreads(p)
+  return hasActivations(p) ? p.cores : Math.min(p.kernelThreads, userThreads(p))
 }
 
 /** Whether a blocking call leaves the kernel thread to another user thread. */
@@ -84,14 +86,8 @@ function withKernelSwitches(p: Mapping, population: number, switching: number): 
   }
   const solvable = cores === 1 && quantum === Infinity && switching === 0 && population <= 256
   if (!solvable || !isExponential(cpu) || !isExponential(blocking)) return NaN
-  return switchingEquilibrium({
-    threads: population,
-    cpu: cpu.mean,
-    blocking: blocking.mean,
-    contextSwitch: kernelSwitch,
-    crowding: 0,
-    tolerated: 0,
-  }).throughput
+  const costs = { contextSwitch: kernelSwitch, crowding: 0, tolerated: 0 }
+  return switchingEquilibrium({ threads: population, cpu: cpu.mean, blocking: blocking.mean, ...costs }).throughput
 }
 
 /** Threads that can compute at once. */

@@ -164,15 +164,9 @@ function neverQueues(p: ThreadPool): SteadyState | undefined {
   const inside = poolThroughput(p)
   if (inside === undefined) return undefined
   if (p.load === 'open') return chain(p, inside)
-  const thinking = { ...p, blockingTime: blockingDemand(p) + p.think.mean }
-  const throughput = networkThroughput(thinking, p.clients)
-  return {
-    throughput,
-    meanResponse: p.clients / throughput - p.think.mean,
-    meanThreadWait: 0,
-    waitProbability: 0,
-    rejection: 0,
-  }
+  const throughput = networkThroughput(p, p.clients, p.think.mean)
+  const meanResponse = p.clients / throughput - p.think.mean
+  return { throughput, meanResponse, meanThreadWait: 0, waitProbability: 0, rejection: 0 }
 }
 
 /**
@@ -215,11 +209,11 @@ function capacity(p: ThreadPool): number | undefined {
 function poolThroughput(p: ThreadPool): ((n: number) => number) | undefined {
   const productForm = isExponential(p.cpu) && (p.quantum === Infinity || p.stages === 1)
   if (!productForm && activeThreads(p) > p.cores) return undefined
-  return (n) => networkThroughput({ ...p, blockingTime: blockingDemand(p) }, n)
+  return (n) => networkThroughput(p, n, 0)
 }
 
-function networkThroughput(p: ThreadPool & { readonly blockingTime: number }, population: number): number {
-  return terminalThroughput({ population, delay: p.blockingTime, service: cpuDemand(p), servers: p.cores })
+function networkThroughput(p: ThreadPool, population: number, think: number): number {
+  return terminalThroughput({ population, delay: blockingDemand(p) + think, service: cpuDemand(p), servers: p.cores })
 }
 
 /** The queue for threads when n requests in the pool leave it at a rate that depends on n alone. */
