@@ -50,6 +50,6 @@ export default defineModel({
       }
     }
     sim.spawn(jobs())
-    return () => ({ completion: completion.mean, lostWork: lostWork.mean })
+    return () => ({ completion, lostWork })
   },
 })

@@ -25,16 +25,12 @@ export default defineModel({
   build(sim, p) {
     const { ask, requests, repeats } = rootOf(sim, p)
     const slow = sim.tally('slow')
-    function* query(job: Job): ProcessBody<Outcome> {
+    function* call(job: Job): ProcessBody<Outcome> {
       yield* sim.delay(ask())
       slow.record(sim.now - job.enteredAt > p.slowFrom ? 1 : 0)
       return undefined
     }
-    const { seen } = new OpenClients(sim, {
-      name: 'users',
-      rate: p.rate,
-      calls: { name: 'query', inside: 0, call: query },
-    })
+    const { seen } = new OpenClients(sim, { name: 'users', rate: p.rate, calls: { name: 'query', inside: 0, call } })
     // Every percentile is taken from the same observations.
     const times = seen.p99Latency
 
@@ -43,7 +39,7 @@ export default defineModel({
       p50Time: times,
       p99Time: times,
       p999Time: times,
-      slow: slow.mean,
+      slow,
       extraRequests: repeats.count / requests.count,
       harvest: answersNeeded(p) / p.leaves,
     })

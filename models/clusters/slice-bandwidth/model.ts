@@ -17,15 +17,5 @@ export default defineModel({
     excess: { unit: 'B', doc: 'The most that it sends beyond its rate in the long run, in any time.' },
   },
   run: { horizon: 86_400, replications: 3 },
-  build(sim, p) {
-    const slice = watchSlice(sim, p)
-    return () => ({
-      rate: slice.rate.mean,
-      sent: slice.rate.integral / 8,
-      firstRate: slice.firstRate,
-      cappedAfter: slice.cappedAfter,
-      cappedRate: slice.cappedRate,
-      excess: slice.excess / 8,
-    })
-  },
+  build: watchSlice,
 })

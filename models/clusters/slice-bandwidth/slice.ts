@@ -6,15 +6,15 @@ const day = 86_400
 /** More than anybody sends: slices do not come to an end. */
 const endless = 1e30
 
-/** What is seen of a slice that sends what it may, among others that share its link. */
+/** A slice that sends what it may, among others that share its link. @returns what reads its metrics */
 export function watchSlice(sim: Simulation, p: Settings) {
   const seen = {
     /** What it sends, bit/s. */
     rate: sim.timeWeighted('rate'),
-    /** When the first day's budget was nearly spent, s, and the rates before and after that, bit/s; undefined as long as it is not. */
-    cappedAfter: undefined as number | undefined,
-    firstRate: undefined as number | undefined,
-    cappedRate: undefined as number | undefined,
+    /** When the first day's budget was nearly spent, s, and the rates before and after that, bit/s; NaN as long as it is not. */
+    cappedAfter: NaN,
+    firstRate: NaN,
+    cappedRate: NaN,
     /** The most that it has sent beyond its rate in the long run, bits. */
     excess: 0,
   }
@@ -55,8 +55,8 @@ export function watchSlice(sim: Simulation, p: Settings) {
   }
 
   function note(isCapped: boolean, isBurst: boolean, time: number, rate: number): void {
-    if (!isCapped && !isBurst) seen.firstRate ??= rate
-    if (!isCapped || seen.cappedAfter !== undefined) return
+    if (!isCapped && !isBurst && Number.isNaN(seen.firstRate)) seen.firstRate = rate
+    if (!isCapped || !Number.isNaN(seen.cappedAfter)) return
     seen.cappedAfter = time
     seen.cappedRate = rate
   }
@@ -65,5 +65,5 @@ export function watchSlice(sim: Simulation, p: Settings) {
     for (;;) yield* sendForDay()
   }
   sim.spawn(send())
-  return seen
+  return () => ({ ...seen, sent: seen.rate.integral / 8, excess: seen.excess / 8 })
 }

@@ -51,13 +51,7 @@ export default defineModel({
     }
     sim.spawn(tasks())
 
-    return () => ({
-      slowdown: slowdown.mean,
-      share: share.mean,
-      slowest: slowest.mean,
-      wait: wait.mean,
-      crowded: crowded.mean,
-    })
+    return () => ({ slowdown, share, slowest, wait, crowded })
   },
 })
 

@@ -2,16 +2,11 @@ import type { RandomStream } from '../../../engine/index.ts'
 import { turnsOf } from '../../shared/cores/turns.ts'
 import type { Settings } from './parameters.ts'
 
-/** What became of the part of a task on one machine, s. */
-interface Part {
-  /** From its wake-up until it runs. */
-  readonly waited: number
-  /** From its wake-up to its end. */
-  readonly took: number
-}
-
-/** Runs so many seconds of work beside rivals who are busy all the time. */
-export function run(work: number, rivals: number, p: Settings, stream: RandomStream): Part {
+/**
+ * Runs so many seconds of work beside rivals who are busy all the time.
+ * @returns the times from its wake-up until it runs, and until it ends, s
+ */
+export function run(work: number, rivals: number, p: Settings, stream: RandomStream): { waited: number; took: number } {
   if (rivals === 0) return { waited: 0, took: work }
   // One of the rivals runs when the slice wakes up, and has a part of his time slice left.
   let time = p.quantum * stream.uniform01()

@@ -25,11 +25,8 @@ function shareOf({ reservation, weight }: Settings, rivals: number): number {
  * Mean of what grows or falls with the number of rivals on a machine; of several machines, of the one with most of them.
  * @source Binomial law of the busy slices: Feller, vol. 1 (1968), VI.2.
  */
-function mean(
-  { slices, active, scheduler, processes }: Settings,
-  of: (rivals: number) => number,
-  machines = 1,
-): number | undefined {
+function mean(p: Settings, of: (rivals: number) => number, machines = 1): number | undefined {
+  const { slices, active, scheduler, processes } = p
   if (slices > few) return undefined
   const each = scheduler === 'per-slice' ? 1 : processes
   let sum = of(0)

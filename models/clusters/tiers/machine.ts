@@ -1,26 +1,13 @@
-import {
-  type Law,
-  ProcessorSharing,
-  type ProcessBody,
-  type RandomStream,
-  Resource,
-  type Simulation,
-} from '../../../engine/index.ts'
-
-/** What a machine is like. */
-interface MachineOptions {
-  readonly cores: number
-  readonly threads: number
-  readonly discipline: 'processor-sharing' | 'fifo'
-}
+import { ProcessorSharing, type ProcessBody, Resource, type Simulation } from '../../../engine/index.ts'
+import type { Layer, Settings } from './parameters.ts'
 
 export type Machine = ReturnType<typeof machineOf>
 
-/** Cores that calls use one after the other, or all at once, and the threads that they need to be inside. */
-export function machineOf(sim: Simulation, name: string, { cores, threads: most, discipline }: MachineOptions) {
+/** Cores that calls use one after the other, or all at once, and the threads that they need to be inside: `most` of them. */
+export function machineOf(sim: Simulation, name: string, cores: number, most: number, p: Settings) {
   const capacity = Math.min(most, Number.MAX_SAFE_INTEGER)
   const threads = new Resource(sim, { name: `${name} threads`, capacity })
-  const processor = new ProcessorSharing(sim, { name, cores, limit: discipline === 'fifo' ? cores : Infinity })
+  const processor = new ProcessorSharing(sim, { name, cores, limit: p.discipline === 'fifo' ? cores : Infinity })
   /** Calls that have work to do here, over time. */
   const working = sim.timeWeighted(`${name}.working`)
   return {
@@ -29,11 +16,11 @@ export function machineOf(sim: Simulation, name: string, { cores, threads: most,
     utilisation: (): number => processor.busy.mean / cores,
     /** Time-average number of threads whose calls have no work to do here; equal means are a rounding error apart. */
     waiting: (): number => Math.max(0, threads.busy.mean - working.mean),
-    /** Does the work of one call. */
-    *work(law: Law, stream: RandomStream): ProcessBody {
-      if (law.mean === 0) return
+    /** Does the work of one call, by the law of a parameter. */
+    *work(parameter: `${Layer | 'front'}.work`): ProcessBody {
+      if (p[parameter].mean === 0) return
       working.add(1)
-      yield* processor.serve(law.sample(stream))
+      yield* processor.serve(p[parameter].sample(sim.stream(parameter)))
       working.add(-1)
     },
   }

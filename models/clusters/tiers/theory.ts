@@ -1,15 +1,13 @@
 import { isConstant, isContinuous, isExponential } from '../../contract/durations.ts'
 import { type ClosedEquilibrium, meanValueAnalysis } from '../../shared/formulas/mean-value-analysis.ts'
+import { closedForms } from '../../shared/formulas/closed-forms.ts'
 import { hostOf, type Layer, layers, type Settings } from './parameters.ts'
 
 /** The closed forms of the metrics, each undefined where no exact one is known. */
-export const formulas = {
-  throughput: (p: Settings) => equilibrium(p)?.throughput,
-  meanTime: (p: Settings) => {
-    const rate = equilibrium(p)?.throughput
-    return rate === undefined ? undefined : p.clients / rate - p.think.mean
-  },
-}
+export const formulas = closedForms(['throughput', 'meanTime'], (p: Settings) => {
+  const known = equilibrium(p)
+  return known && { throughput: known.throughput, meanTime: p.clients / known.throughput - p.think.mean }
+})
 
 /** Calls of each tier for one request. */
 function callsOf(p: Settings): Readonly<Record<Layer, number>> {

@@ -5,19 +5,15 @@ import { hostOf, type Layer, layers, type Settings } from './parameters.ts'
 
 /** Web server, application server and database, each of which calls the next, on one to three machines. */
 export function tiersOf(sim: Simulation, p: Settings) {
-  const { discipline } = p
   /** The dispatcher before them. */
-  const front = machineOf(sim, 'front', { cores: 1, threads: Infinity, discipline })
+  const front = machineOf(sim, 'front', 1, Infinity, p)
   /** By tier; none where it is on the machine of the tier before. */
   const machines = new Map<Layer, Machine>()
-  for (const layer of layers) {
-    if (hostOf(layer, p.tiers) !== layer) continue
-    const [cores, threads] = [p[`${layer}.cores`], p[`${layer}.threads`]]
-    machines.set(layer, machineOf(sim, layer, { cores, threads, discipline }))
-  }
+  for (const layer of layers.filter((each) => hostOf(each, p.tiers) === each))
+    machines.set(layer, machineOf(sim, layer, p[`${layer}.cores`], p[`${layer}.threads`], p))
 
   function* call(): ProcessBody<Outcome> {
-    yield* front.work(p['front.work'], sim.stream('front.work'))
+    yield* front.work('front.work')
     yield* visit('web')
     return undefined
   }
@@ -28,7 +24,7 @@ export function tiersOf(sim: Simulation, p: Settings) {
     const machine = machines.get(host)!
     const takesThread = p.holds ? host === layer : p[`${layer}.work`].mean > 0
     const thread = takesThread ? yield* machine.threads.acquire() : undefined
-    yield* machine.work(p[`${layer}.work`], sim.stream(`${layer}.work`))
+    yield* machine.work(`${layer}.work`)
     if (!p.holds) thread?.release()
     const next = layer === 'web' ? 'application' : layer === 'application' ? 'database' : undefined
     if (next !== undefined) for (let i = 0; i < p[`${next}.calls`]; i++) yield* visit(next)

@@ -1,7 +1,7 @@
 import { arrivals } from '../../../engine/index.ts'
-import { amount, count, defineModel, duration, times } from '../../definition.ts'
-import { pollaczekKhinchine } from '../../shared/formulas/pollaczek-khinchine.ts'
-import { fluidLimit, slow } from './theory.ts'
+import { defineModel } from '../../definition.ts'
+import { parameters } from './parameters.ts'
+import { formulas, slow } from './theory.ts'
 
 interface Task {
   readonly arrivedAt: number
@@ -12,35 +12,15 @@ export default defineModel({
   name: 'clusters/work-stealing',
   title: 'Idle machines that take work from others',
   source: 'Mitzenmacher, Analyses of load stealing models based on differential equations, SPAA 1998',
-  parameters: {
-    machines: count(500, 'machines', 'Machines, each with a queue of its own.', { max: 1_000_000 }),
-    load: amount(0.9, '1', 'Work that comes to each machine over what it can do.', { above: 0 }),
-    taskTime: times('exponential(1s)', 'Time of a task.', { above: 0 }),
-    attempts: count(1, 'machines', 'Random machines that an idle one asks for a task until it gets one.', { min: 0 }),
-    stealFrom: count(2, 'tasks', 'Least tasks of a machine that gives one away, the running one included.', { min: 2 }),
-    stealTime: duration(0, 'Time that a task takes from one machine to another.'),
-  },
-  dependsOn: {
-    stealFrom: { attempts: { not: 0 } },
-    stealTime: { attempts: { not: 0 } },
-  },
+  parameters,
+  dependsOn: { stealFrom: { attempts: { not: 0 } }, stealTime: { attempts: { not: 0 } } },
   metrics: {
     meanResponse: { unit: 's', doc: 'Mean time from the arrival of a task to its end.' },
     steals: { unit: 'steals', doc: 'How often a task is stolen, on average.' },
     failedAttempts: { unit: 'attempts', doc: 'Machines that are asked and have nothing to give, per task.' },
     utilisation: { unit: '1', doc: 'Time-average share of the machines that work.' },
   },
-  theory: {
-    meanResponse: (p) => {
-      const { taskTime, load, attempts } = p
-      if (load >= 1) return undefined
-      if (attempts > 0) return fluidLimit(p)?.meanResponse
-      return taskTime.mean + pollaczekKhinchine(load / taskTime.mean, taskTime.mean, taskTime.variance)!
-    },
-    steals: (p) => (p.attempts === 0 ? 0 : fluidLimit(p)?.steals),
-    failedAttempts: (p) => (p.attempts === 0 ? 0 : fluidLimit(p)?.failedAttempts),
-    utilisation: (p) => Math.min(1, p.load),
-  },
+  theory: formulas,
   laws: { load: (p) => p.load, slow },
   run: { warmUp: 40, horizon: 80, replications: 10 },
   build(sim, p) {

@@ -1,28 +1,29 @@
 import { queueing, type SlowTime } from '../../contract/slow-times.ts'
-import type { Law } from '../../../engine/index.ts'
 import { isExponential } from '../../contract/durations.ts'
+import { closedForms } from '../../shared/formulas/closed-forms.ts'
+import { pollaczekKhinchine } from '../../shared/formulas/pollaczek-khinchine.ts'
+import type { Settings } from './parameters.ts'
 
-interface Settings {
-  readonly machines: number
-  readonly load: number
-  readonly taskTime: Law
-  readonly attempts: number
-  readonly stealFrom: number
-  readonly stealTime: number
+/** The closed forms of the metrics, each undefined where none is known. */
+export const formulas = {
+  ...closedForms(['meanResponse', 'steals', 'failedAttempts'], (p: Settings) =>
+    p.attempts > 0 ? fluidLimit(p) : apart(p),
+  ),
+  utilisation: (p: Settings) => Math.min(1, p.load),
 }
 
-/** Long-run values of very many machines; undefined where no closed form is known. */
-interface Limit {
-  readonly meanResponse: number
-  readonly steals: number
-  readonly failedAttempts: number
+/** Without stealing each machine is an M/G/1 queue. */
+function apart({ load, taskTime: { mean, variance } }: Settings) {
+  const meanResponse = load < 1 ? mean + pollaczekKhinchine(load / mean, mean, variance)! : undefined
+  return { meanResponse, steals: 0, failedAttempts: 0 }
 }
 
 /**
- * Exponential tasks, one attempt, and no time lost: the share of the machines with at least i tasks falls by the same factor from the second on.
+ * Very many machines, exponential tasks, one attempt, and no time lost: the share of the machines with at least i tasks
+ * falls by the same factor from the second on.
  * @source Mitzenmacher, SPAA 1998: what comes and goes at each level is equal.
  */
-export function fluidLimit({ machines, load, taskTime, attempts, stealFrom, stealTime }: Settings): Limit | undefined {
+function fluidLimit({ machines, load, taskTime, attempts, stealFrom, stealTime }: Settings) {
   if (machines < 100 || !isExponential(taskTime) || attempts !== 1 || stealFrom !== 2 || stealTime > 0 || load >= 1)
     return undefined
   const { two, factor } = tail(load)

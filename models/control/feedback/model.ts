@@ -3,7 +3,7 @@ import { defineModel } from '../../definition.ts'
 import { erlangC } from '../../contract/formulas/erlang.ts'
 import { controllerOf } from './controllers.ts'
 import { parameterProblem, dependsOn, parameters, type Settings } from './parameters.ts'
-import { StepResponse } from './response.ts'
+import { growth, overshoot, settling } from './response.ts'
 import { formulas, serversNeeded } from './theory.ts'
 
 export default defineModel({
@@ -26,7 +26,7 @@ export default defineModel({
   check: parameterProblem,
   build(sim, p) {
     const decide = controllerOf(p)
-    const response = new StepResponse()
+    const response: number[] = []
     let ordered = p.start / p.plantGain
     let changes = 0
     // Servers that run, and those that are on their way to, since a time.
@@ -41,7 +41,7 @@ export default defineModel({
     function look(): void {
       sim.schedule(p.sample, look)
       const servers = running()
-      response.record(servers)
+      response.push(servers)
       const order = decide(servers, demand(p, servers))
       if (Math.abs(order - ordered) > 1e-9 * order) changes++
       ordered = order
@@ -52,11 +52,11 @@ export default defineModel({
 
     const needed = serversNeeded(p)
     return () => ({
-      servers: response.last,
-      error: 1 - response.last / needed,
-      settling: response.settling,
-      overshoot: response.overshoot(needed),
-      growth: response.growth,
+      servers: response.at(-1)!,
+      error: 1 - response.at(-1)! / needed,
+      settling: settling(response),
+      overshoot: overshoot(response, needed),
+      growth: growth(response),
       changes,
     })
   },

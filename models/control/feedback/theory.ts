@@ -1,30 +1,20 @@
 import { math } from '../../../engine/index.ts'
 import { erlangC } from '../../contract/formulas/erlang.ts'
+import { closedForms } from '../../shared/formulas/closed-forms.ts'
 import type { Settings } from './parameters.ts'
 
 /** Closed forms of linear loops that are far from the limits of what may be ordered. */
-export const formulas = {
-  error: (p: Settings) => {
-    if (p.goal !== 'utilisation' || !isLinear(p)) return undefined
-    const growth = dominant(p)
-    if (growth === undefined || growth >= 1) return undefined
-    return p.controller === 'proportional' ? 1 / (1 + p.plantGain * p.gain) : 0
-  },
+export const formulas = closedForms(['error', 'growth'], (p: Settings) => {
+  if (p.goal !== 'utilisation' || !isLinear(p) || p.startUp > 0 || p.lag > 0) return undefined
+  // Distance of the pole of a loop without delay from 0.
+  const growth = Math.abs(p.controller === 'integral' ? 1 - p.plantGain * p.integralGain : p.plantGain * p.gain)
   // A loop that swings ever more does so until it orders nothing at all.
-  growth: (p: Settings) => {
-    const growth = p.goal === 'utilisation' && isLinear(p) ? dominant(p) : undefined
-    return growth === undefined || growth >= 1 ? undefined : growth
-  },
-}
+  if (growth >= 1) return undefined
+  return { error: p.controller === 'proportional' ? 1 / (1 + p.plantGain * p.gain) : 0, growth }
+})
 
 function isLinear({ controller, min, max }: Settings): boolean {
   return (controller === 'integral' || controller === 'proportional') && min === 0 && max === Infinity
-}
-
-/** Distance of the pole of a loop without delay from 0. */
-function dominant({ controller, startUp, lag, plantGain, gain, integralGain }: Settings): number | undefined {
-  if (startUp > 0 || lag > 0) return undefined
-  return Math.abs(controller === 'integral' ? 1 - plantGain * integralGain : plantGain * gain)
 }
 
 /**

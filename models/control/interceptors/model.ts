@@ -33,13 +33,8 @@ export default defineModel({
     const door = doorOf(sim, p, threads)
     const { latency, bandwidth } = p
     const network = new Remote(sim, { name: 'network', latency, bandwidth, calls: door })
-    const isPlain = latency === 0 && bandwidth === Infinity
-    const callers = new OpenClients(sim, {
-      name: 'callers',
-      rate: p.rate,
-      size: sizeOf(p),
-      calls: isPlain ? door : network,
-    })
+    const calls = latency === 0 && bandwidth === Infinity ? door : network
+    const callers = new OpenClients(sim, { name: 'callers', rate: p.rate, size: sizeOf(p), calls })
 
     return () => ({
       meanCall: callers.seen.meanLatency,

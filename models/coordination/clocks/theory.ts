@@ -4,10 +4,7 @@ import type { Settings } from './parameters.ts'
 
 /** The closed forms of the metrics, each undefined where no exact one is known. */
 export const formulas = {
-  error: (p: Settings) => {
-    const scale = laplaceScale(p)
-    return scale ?? constantError(p)
-  },
+  error: (p: Settings) => laplaceScale(p) ?? constantError(p),
   p95Error: (p: Settings) => {
     const scale = laplaceScale(p)
     return scale === undefined ? constantError(p) : scale * math.ln(20)

@@ -32,9 +32,9 @@ export function followCauses(sim: Simulation, p: Settings) {
     /** 1 for each pair of events without influence on each other, else 0. */
     concurrent: sim.tally('concurrent'),
     /** Of the other pairs: 1 where the stamps do not say which came first. */
-    wrong: sim.tally('wrong'),
+    wrongOrder: sim.tally('wrong'),
     /** Of the pairs without influence: 1 where the stamps put one first. */
-    invented: sim.tally('invented'),
+    falseOrder: sim.tally('invented'),
     /** 1 for each message whose receipt has no later stamp than its sending. */
     early: sim.tally('early'),
   }
@@ -45,8 +45,8 @@ export function followCauses(sim: Simulation, p: Settings) {
   function judge(earlier: Stamp, later: Stamp, isCause: boolean): void {
     seen.concurrent.record(isCause ? 0 : 1)
     const isFirst = precedes(earlier, later)
-    if (isCause) seen.wrong.record(isFirst ? 0 : 1)
-    else seen.invented.record(isFirst || precedes(later, earlier) ? 1 : 0)
+    if (isCause) seen.wrongOrder.record(isFirst ? 0 : 1)
+    else seen.falseOrder.record(isFirst || precedes(later, earlier) ? 1 : 0)
   }
 
   /** @param message the event that sent what is received here */

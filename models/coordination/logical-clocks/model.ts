@@ -17,12 +17,7 @@ export default defineModel({
   theory: formulas,
   run: { warmUp: 0, horizon: 1200, replications: 10 },
   build(sim, p) {
-    const { early, concurrent, wrong, invented } = followCauses(sim, p)
-    return () => ({
-      early: early.mean,
-      concurrent: concurrent.mean,
-      wrongOrder: wrong.mean,
-      falseOrder: invented.mean,
-    })
+    const seen = followCauses(sim, p)
+    return () => seen
   },
 })

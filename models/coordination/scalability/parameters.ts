@@ -37,15 +37,8 @@ export function lawOf(p: Settings): UniversalLaw {
   return p.law === 'given' ? p : fitUniversalLaw(readMeasurements(p.measurements))
 }
 
-/** Times of a job; a processor alone takes a second in all. */
-interface JobTimes {
-  /** Of a processor's own. */
-  readonly own: number
-  /** On the bus or a path of the switch. */
-  readonly common: number
-}
-
-export function timesOf({ processors }: Settings, { contention, coherency }: UniversalLaw): JobTimes {
+/** Times of a job, of a processor's own and on the bus or a path of the switch; a processor alone takes a second in all. */
+export function timesOf({ processors }: Settings, { contention, coherency }: UniversalLaw) {
   return { own: 1 - contention, common: contention + coherency * (processors - 1) }
 }
 

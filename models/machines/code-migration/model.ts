@@ -25,12 +25,8 @@ export default defineModel({
     const { latency, bandwidth } = p
     const reference = new Remote(sim, { name: 'reference', latency, calls: resource })
     // Whoever receives has nothing to say: what is sent takes the latency once.
-    const network = new Remote(sim, {
-      name: 'network',
-      latency: 0,
-      bandwidth,
-      calls: new Station(sim, { name: 'receiver', work: latency }),
-    })
+    const receiver = new Station(sim, { name: 'receiver', work: latency })
+    const network = new Remote(sim, { name: 'network', latency: 0, bandwidth, calls: receiver })
     const perAccess = sim.tally('access')
     const seen = { total: NaN, away: 0, sent: 0 }
     const call = (service: Service, size = 0): ProcessBody<unknown> => {
@@ -72,6 +68,6 @@ export default defineModel({
       seen.total = sim.now
     }
     sim.spawn(program())
-    return () => ({ ...seen, perAccess: perAccess.mean })
+    return () => ({ ...seen, perAccess })
   },
 })

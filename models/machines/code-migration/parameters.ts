@@ -6,14 +6,14 @@ export const parameters = {
     default: 'strong',
     doc: 'What goes to the other machine: nothing, the code, which begins again there, or the code with the state of its execution, which goes on.',
   }),
-  binding: choice(bindings, {
-    default: 'identifier',
-    doc: 'What the program needs of its resource: this very one, one with the same content, or any of its kind.',
-  }),
-  attachment: choice(attachments, {
-    default: 'unattached',
-    doc: 'How the resource is tied to its machine: not at all, so that it goes at a price, or for good.',
-  }),
+  binding: choice(
+    bindings,
+    'What the program needs of its resource: this very one, one with the same content, or any of its kind.',
+  ),
+  attachment: choice(
+    attachments,
+    'How the resource is tied to its machine: not at all, so that it goes at a price, or for good.',
+  ),
   action: choice(
     ['first', ...actions, 'cheapest'],
     'What is done about the resource: the first choice of the matrix, one of the four by name, or the one of the matrix that takes least time.',

@@ -26,9 +26,8 @@ export default defineModel({
   check: parameterProblem,
   build(sim, p) {
     const during = writerOf(sim, p)
-    const seen = { rounds: 0, sent: 0, firstRound: 0, lastRate: NaN, downtime: NaN, total: NaN }
+    const seen = { rounds: 0, sent: 0, firstRound: 0, firstServed: NaN, lastRate: NaN, downtime: NaN, total: NaN }
     const later = { time: 0, served: 0 }
-    let firstServed: number | undefined
     const isConstant = p.minRate === p.maxRate
     const demand = sim.stream('service')
 
@@ -44,7 +43,7 @@ export default defineModel({
         const served = Math.max(0, p.service.sample(demand) - rate)
         if (seen.rounds++ === 0) {
           seen.firstRound = lasts
-          firstServed = served
+          seen.firstServed = served
         } else {
           later.time += lasts
           later.served += lasts * served
@@ -69,10 +68,6 @@ export default defineModel({
     }
     sim.spawn(migrate())
 
-    return () => ({
-      ...seen,
-      firstServed,
-      laterServed: later.time > 0 ? later.served / later.time : undefined,
-    })
+    return () => ({ ...seen, laterServed: later.served / later.time })
   },
 })

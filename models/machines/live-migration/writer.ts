@@ -1,19 +1,14 @@
 import { math, type Simulation } from '../../../engine/index.ts'
 import type { Settings } from './parameters.ts'
 
-/** One round of a migration. */
-export interface Round {
-  /** How long it takes, s. */
-  readonly lasts: number
-  /** Memory that changes meanwhile, bytes: what the next one has to send. */
-  readonly changed: number
-}
-
 /**
  * The machine that moves, as far as it writes. Memory is divided as finely as one likes.
- * @returns what happens while so many bytes are sent, at a rate in bytes per second
+ * @returns how long a round takes that sends so many bytes, at a rate in bytes per second, s; and the bytes that change meanwhile
  */
-export function writerOf(sim: Simulation, p: Settings): (bytes: number, rate: number) => Round {
+export function writerOf(
+  sim: Simulation,
+  p: Settings,
+): (bytes: number, rate: number) => { lasts: number; changed: number } {
   const stream = sim.stream('recorded')
   const speed = p.dirtyRate / 8
   const hot = Math.min(p.hot, p.memory)

@@ -15,11 +15,7 @@ export default defineModel({
     meanResponse: { unit: 's', doc: 'Mean time from the begin of a process to its end, R.' },
     placed: { unit: '1', doc: 'Share of the processes that begin at another machine.' },
     moved: { unit: 'moves', doc: 'Moves of a running process, on average.' },
-    residual: {
-      unit: 's',
-      doc: 'Median of what a process still needs that has run for `age`.',
-      quantile: 0.5,
-    },
+    residual: { unit: 's', doc: 'Median of what a process still needs that has run for `age`.', quantile: 0.5 },
   },
   theory: formulas,
   laws: { load: (p) => p.arrivalRate * p.work.mean, queues },
@@ -49,11 +45,6 @@ export default defineModel({
       sim.spawn(process(places.integer(0, p.nodes - 1), work))
     })
 
-    return () => ({
-      meanResponse: response.mean,
-      placed: placed.mean,
-      moved: moved.mean,
-      residual,
-    })
+    return () => ({ meanResponse: response, placed, moved, residual })
   },
 })

@@ -20,7 +20,7 @@ export default defineModel({
   theory: formulas,
   run: { horizon: Infinity, replications: 10 },
   build(sim, p) {
-    const monitor = monitorOf(p)
+    const { run, translated } = monitorOf(p)
     const jumps = sim.stream('jumps')
     const next = p.popularity === 0 ? undefined : laws.zipf(p.blocks, p.popularity)
     let time = NaN
@@ -33,17 +33,12 @@ export default defineModel({
         done += length
         const sensitive = Math.floor(done * p.sensitive * (1 + 1e-12)) - traps
         traps += sensitive
-        yield* sim.delay(monitor.run(block, length, sensitive))
+        yield* sim.delay(run(block, length, sensitive))
       }
       time = sim.now
     }
     sim.spawn(program())
 
-    return () => ({
-      time,
-      slowdown: time / (p.length * p.instruction),
-      traps,
-      translations: monitor.translations(),
-    })
+    return () => ({ time, slowdown: time / (p.length * p.instruction), traps, translations: translated.size })
   },
 })

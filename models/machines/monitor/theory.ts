@@ -2,19 +2,7 @@ import { math } from '../../../engine/index.ts'
 import type { Settings } from './parameters.ts'
 
 /** Closed forms of the means over many runs, each undefined where a program is too short for them. */
-export const formulas = {
-  slowdown,
-  translations: (p: Settings) => (p.monitor === 'traps' ? 0 : often(p)?.translated),
-}
-
-/** Executions of a program, as far as a process machine or a translator tells them apart. */
-interface Executions {
-  readonly all: number
-  /** Before a piece has run as often as it takes to be compiled. */
-  readonly early: number
-  /** Pieces that get beyond that. */
-  readonly translated: number
-}
+export const formulas = { slowdown, translations: (p: Settings) => (p.monitor === 'traps' ? 0 : often(p)?.translated) }
 
 /** @source Weighted mean of the times of instructions: 1 + f (c_trap / c - 1) for traps */
 function slowdown(p: Settings): number | undefined {
@@ -28,8 +16,11 @@ function slowdown(p: Settings): number | undefined {
   return once + compiled + (early / all) * (interpreted - compiled)
 }
 
-/** @source Of many executions those of each piece are a Poisson number: Feller, vol. 1 (1968), VI.5 */
-function often(p: Settings): Executions | undefined {
+/**
+ * Executions of a program: all, those before a piece has run as often as it takes to be compiled, and the pieces that get beyond that.
+ * @source Of many executions those of each piece are a Poisson number: Feller, vol. 1 (1968), VI.5
+ */
+function often(p: Settings): { all: number; early: number; translated: number } | undefined {
   const { length, blockLength, blocks, popularity } = p
   const threshold = p.monitor === 'process' ? p.threshold : 0
   const all = length / blockLength

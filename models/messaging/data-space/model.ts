@@ -1,9 +1,10 @@
 import { laws } from '../../../engine/index.ts'
-import { count, defineModel, rate } from '../../definition.ts'
+import { defineModel } from '../../definition.ts'
 import { OpenClients, type Service } from '../../parts/index.ts'
 import { dataSpace } from './space.ts'
 import { relaxationWithin } from '../../contract/open-queue.ts'
 import { fading } from '../../contract/slow-times.ts'
+import { parameters } from './parameters.ts'
 import { formulas } from './theory.ts'
 
 export default defineModel({
@@ -11,17 +12,7 @@ export default defineModel({
   title: 'A shared data space',
   source:
     'Gelernter, "Generative communication in Linda", ACM Transactions on Programming Languages and Systems 7(1), 1985',
-  parameters: {
-    outRate: rate('1/s', 'Tuples per second that producers leave, a Poisson process, lambda.'),
-    inRate: rate('1/s', 'Consumers per second who want to take one, a Poisson process, mu.'),
-    rdRate: rate('0.1/s', 'Readers per second, who leave what they read.'),
-    kinds: count(1, 'kinds', 'Kinds of tuples, each as frequent as any other; who asks for one takes no other.'),
-    room: count(10, 'tuples', 'Tuples that the space keeps at most, K; one more is refused.', { unlimited: true }),
-    places: count(10, 'consumers', 'Consumers who may wait for a tuple, K; one more is refused.', {
-      min: 0,
-      unlimited: true,
-    }),
-  },
+  parameters,
   metrics: {
     matchRate: { unit: '1/s', doc: 'Tuples that are taken per second.' },
     meanWait: { unit: 's', doc: 'Mean time that a consumer waits for a tuple, of those who get one.' },

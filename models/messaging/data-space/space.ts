@@ -1,6 +1,7 @@
 import type { Once, ProcessBody, Signal, Simulation } from '../../../engine/index.ts'
 import { answer, answered } from '../../contract/parts/service.ts'
 import { failure, type Job, type Outcome, type Service } from '../../parts/index.ts'
+import type { Settings } from './parameters.ts'
 
 /** What there is of one kind: tuples, or those who wait for one, and never both. */
 interface Shelf {
@@ -9,16 +10,10 @@ interface Shelf {
   readonly readers: Signal
 }
 
-/** How many tuples a space keeps at most, and how many takers may wait at a time. */
-interface Limits {
-  readonly room: number
-  readonly places: number
-}
-
 const full = failure('space', 'refused')
 
 /** A space of tuples, in the words of Linda: `out` leaves one, `in` takes one that matches, `rd` reads one. */
-export function dataSpace(sim: Simulation, { room, places }: Limits) {
+export function dataSpace(sim: Simulation, { room, places }: Pick<Settings, 'room' | 'places'>) {
   /** Tuples in it, and who waits to take one, over time. */
   const stored = sim.timeWeighted('stored')
   const waiting = sim.timeWeighted('waiting')

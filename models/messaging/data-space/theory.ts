@@ -1,43 +1,23 @@
 import { math } from '../../../engine/index.ts'
 import { lnBinomial } from '../../shared/formulas/binomial.ts'
 import { closedForms } from '../../shared/formulas/closed-forms.ts'
-
-interface Settings {
-  readonly outRate: number
-  readonly inRate: number
-  readonly rdRate: number
-  readonly kinds: number
-  readonly room: number
-  readonly places: number
-}
+import type { Settings } from './parameters.ts'
 
 /** More states than this take too long to sum. */
 const mostStates = 200_000
 
-/** Some states of the space that look alike. */
-interface Group {
-  readonly stored: number
-  readonly waiting: number
-  /** Kinds of which there are tuples. */
-  readonly kindsStored: number
-  /** Logarithm of their weight. */
-  readonly weight: number
-}
-
-function* groups({ outRate, inRate, kinds, room, places }: Settings): Generator<Group> {
+/** The states of the space in groups that look alike, with the kinds of which there are tuples and the logarithm of their weight. */
+function* groups({ outRate, inRate, kinds, room, places }: Settings) {
   const ratio = math.ln(outRate / inRate)
   for (let stored = 0; stored <= room; stored++) {
     for (let kindsStored = Math.min(1, stored); kindsStored <= Math.min(kinds, stored); kindsStored++) {
       const others = kinds - kindsStored
       const ways = lnBinomial(kinds, kindsStored) + (stored === 0 ? 0 : lnBinomial(stored - 1, kindsStored - 1))
       // Those who wait are spread over the other kinds.
-      for (let waiting = 0; waiting <= (others === 0 ? 0 : places); waiting++)
-        yield {
-          stored,
-          waiting,
-          kindsStored,
-          weight: (stored - waiting) * ratio + ways + lnBinomial(others + waiting - 1, waiting),
-        }
+      for (let waiting = 0; waiting <= (others === 0 ? 0 : places); waiting++) {
+        const weight = (stored - waiting) * ratio + ways + lnBinomial(others + waiting - 1, waiting)
+        yield { stored, waiting, kindsStored, weight }
+      }
     }
   }
 }

@@ -1,5 +1,22 @@
 import type { EventHandle, Simulation } from '../../../engine/index.ts'
-import type { Party } from './party.ts'
+import { inTurn } from '../../contract/faults/in-turn.ts'
+
+/** Somebody who comes and goes, and who is told of that. */
+interface Party {
+  isHere: boolean
+  readonly onChange: (() => void)[]
+}
+
+/** A party that is there at first, and stays and is away for exponential times of these means, s; `up` Infinity: it never goes. */
+export function partyOf(sim: Simulation, name: string, up: number, down: number): Party {
+  const party: Party = { isHere: true, onChange: [] }
+  const turn = (isHere: boolean) => (): void => {
+    party.isHere = isHere
+    for (const listener of party.onChange) listener()
+  }
+  inTurn(sim, name, { up, down }, { begin: turn(false), end: turn(true) })
+  return party
+}
 
 /**
  * Where messages wait until both who have to be there for it are there: `yield* handOver.gate`.
@@ -19,8 +36,8 @@ export function handOver(sim: Simulation, name: string, from: Party, to: Party, 
     if (isPossible) gate.open()
     else gate.close()
   }
-  from.onChange(look)
-  to.onChange(look)
+  from.onChange.push(look)
+  to.onChange.push(look)
 
   /** The receiver asks when he comes, and then again and again until he goes. */
   function havePolled(interval: number): void {
@@ -32,7 +49,7 @@ export function handOver(sim: Simulation, name: string, from: Party, to: Party, 
       gate.close()
       next = sim.schedule(interval, ask)
     }
-    to.onChange(() => (to.isHere ? ask() : sim.cancel(next)))
+    to.onChange.push(() => (to.isHere ? ask() : sim.cancel(next)))
     ask()
   }
   if (pollInterval !== undefined) havePolled(pollInterval)

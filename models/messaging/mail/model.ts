@@ -3,9 +3,8 @@ import { ClientsSeen, Request } from '../../contract/parts/clients-seen.ts'
 import { defineModel } from '../../definition.ts'
 import { failures } from '../../contract/slow-times.ts'
 import { type Job, type Outcome, Retry, Station } from '../../parts/index.ts'
-import { handOver } from './hand-over.ts'
+import { handOver, partyOf } from './hand-over.ts'
 import { dependsOn, parameters } from './parameters.ts'
-import { Party } from './party.ts'
 import { formulas, load } from './theory.ts'
 
 export default defineModel({
@@ -35,22 +34,17 @@ export default defineModel({
   },
   run: { warmUp: 360_000, horizon: 18_360_000, replications: 10 },
   build(sim, p) {
-    const sender = new Party(sim, 'sender', p.senderUp, p.senderDown)
-    const receiver = new Party(sim, 'receiver', p.receiverUp, p.receiverDown)
-    const server = new Party(sim, 'server', p.serverUp, p.serverDown)
+    const sender = partyOf(sim, 'sender', p.senderUp, p.senderDown)
+    const receiver = partyOf(sim, 'receiver', p.receiverUp, p.receiverDown)
+    const server = partyOf(sim, 'server', p.serverUp, p.serverDown)
     const isStored = p.transfer === 'store-and-forward'
     const pollInterval = p.delivery === 'pull' ? p.pollInterval : undefined
     const inbox = handOver(sim, 'inbox', isStored ? server : sender, receiver, pollInterval)
     const outbox = isStored ? handOver(sim, 'outbox', sender, server) : inbox
 
     const network = new Station(sim, { name: 'network', work: (8 * p.messageSize * p.crossings) / p.bandwidth })
-    const nodes = new Station(sim, {
-      name: 'nodes',
-      servers: p.nodes,
-      work: 1 / p.nodeRate,
-      holds: false,
-      calls: network,
-    })
+    const storing = { servers: p.nodes, work: 1 / p.nodeRate, holds: false }
+    const nodes = new Station(sim, { name: 'nodes', ...storing, calls: network })
 
     function* call(job: Job): ProcessBody<Outcome> {
       if (isStored) {
@@ -60,13 +54,8 @@ export default defineModel({
       yield* inbox.gate
       return undefined
     }
-    const post = new Retry(sim, {
-      name: 'post',
-      attempts: 1,
-      timeout: p.timeToLive,
-      cancels: 'all',
-      calls: { name: 'mail', inside: 0, call },
-    })
+    const mail = { name: 'mail', inside: 0, call }
+    const post = new Retry(sim, { name: 'post', attempts: 1, timeout: p.timeToLive, cancels: 'all', calls: mail })
 
     const seen = new ClientsSeen(sim, 'messages')
     arrivals(sim, { rate: p.messageRate, stream: sim.stream('writing') }, (number) => {

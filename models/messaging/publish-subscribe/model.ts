@@ -10,10 +10,7 @@ export default defineModel({
   title: 'Publishers and subscribers',
   source: 'Tanenbaum and van Steen, Distributed Systems (2007), section 2.1: event-based architectures',
   parameters,
-  dependsOn: {
-    nodes: { style: 'broadcast' },
-    pollInterval: { style: 'polling' },
-  },
+  dependsOn: { nodes: { style: 'broadcast' }, pollInterval: { style: 'polling' } },
   metrics: {
     staleness: { unit: 's', doc: 'Mean time from an event until a subscriber knows of it.' },
     untilAll: { unit: 's', doc: 'Mean time from an event until all whom it is meant for or sent to have it.' },
@@ -41,11 +38,8 @@ export default defineModel({
       events.increment()
       return all.call(job)
     }
-    const publisher = new OpenClients(sim, {
-      name: 'publisher',
-      rate: p.eventRate,
-      calls: { name: 'publish', inside: 0, call: publish },
-    })
+    const calls = { name: 'publish', inside: 0, call: publish }
+    const publisher = new OpenClients(sim, { name: 'publisher', rate: p.eventRate, calls })
 
     return () => ({
       staleness: seen.staleness.mean,

@@ -18,13 +18,7 @@ export const formulas = {
 }
 
 /** What happens to a message on average. */
-interface Fate {
-  readonly sent: number
-  readonly executed: number
-  readonly effects: number
-  readonly processed: number
-  readonly dead: number
-}
+type Fate = Readonly<Record<'sent' | 'executed' | 'effects' | 'processed' | 'dead', number>>
 
 /** Sum of the first n powers of x, from x^0. */
 function powers(x: number, n: number): number {

@@ -17,9 +17,7 @@ export default defineModel({
     retry: share(0.1, 'Probability per slot that a station tries again that has tried in vain, p.', { above: 0 }),
     crowd: count('unlimited', 'stations', 'Backlogged stations at which all lose their frames and start over.'),
   },
-  dependsOn: {
-    propagation: { access: 'csma' },
-  },
+  dependsOn: { propagation: { access: 'csma' } },
   metrics: {
     throughput: { unit: '1', doc: 'Share of the time in which frames get through, S.' },
     backlog: { unit: 'stations', doc: 'Time-average number of stations that have tried in vain to send their frame.' },

@@ -67,8 +67,8 @@ export default defineModel({
     return () => {
       // Operational analysis: a demand is busy time over answers. The branches are alike: their mean, unlike the largest of
       // them, has no bias.
-      const branchesBusy = spread.reduce((sum, each) => sum + each.busy(), 0)
-      const busy = [...row.map((each) => each.busy()), branchesBusy / p.branches]
+      const branchesBusy = spread.reduce((sum, each) => sum + each.busy.mean, 0)
+      const busy = [...row.map((each) => each.busy.mean), branchesBusy / p.branches]
       const total = busy.reduce((sum, fraction, i) => sum + fraction * (i < row.length ? 1 : p.branches), 0)
       return {
         throughput: answered,
@@ -82,28 +82,10 @@ export default defineModel({
   },
 })
 
-/** A place that serves: a way to go there and to see how busy it is. */
-interface Station {
-  readonly visit: () => ProcessBody
-  readonly busy: () => number
-}
-
-function openStation(sim: Simulation, discipline: 'processor-sharing' | 'fcfs', name: string, service: Law): Station {
+/** A place that serves: a way to go there, and how busy it is. */
+function openStation(sim: Simulation, discipline: 'processor-sharing' | 'fcfs', name: string, service: Law) {
   const times = sim.stream(`${name} service`)
-  if (discipline === 'fcfs') {
-    const server = new Resource(sim, { name, capacity: 1 })
-    return {
-      *visit() {
-        yield* server.serve(service.sample(times))
-      },
-      busy: () => server.busy.mean,
-    }
-  }
-  const shared = new ProcessorSharing(sim, { name, cores: 1 })
-  return {
-    *visit() {
-      yield* shared.serve(service.sample(times))
-    },
-    busy: () => shared.busy.mean,
-  }
+  const server =
+    discipline === 'fcfs' ? new Resource(sim, { name, capacity: 1 }) : new ProcessorSharing(sim, { name, cores: 1 })
+  return { visit: () => server.serve(service.sample(times)), busy: server.busy }
 }

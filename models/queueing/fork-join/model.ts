@@ -28,10 +28,8 @@ export default defineModel({
   build(sim, p) {
     const interarrival = sim.stream('interarrival')
     const times = sim.stream('task')
-    const servers = Array.from(
-      { length: p.branches },
-      (_, i) => new Resource(sim, { name: `branch ${i + 1}`, capacity: 1 }),
-    )
+    const branch = (i: number): Resource => new Resource(sim, { name: `branch ${i + 1}`, capacity: 1 })
+    const servers = Array.from({ length: p.branches }, (_, i) => branch(i))
     const seen = {
       meanResponse: sim.tally('response'),
       p99Response: sim.quantiles('response'),

@@ -12,12 +12,8 @@ import type { MachineRepair } from './parameters.ts'
 export function steadyState({ machines, working, repair, repairmen }: MachineRepair) {
   if (!isExponential(repair) && repairmen < machines) return undefined
   if (working.variance === Infinity || repair.variance === Infinity) return undefined
-  const throughput = terminalThroughput({
-    population: machines,
-    delay: working.mean,
-    service: repair.mean,
-    servers: repairmen,
-  })
+  const terminals = { population: machines, delay: working.mean, service: repair.mean, servers: repairmen }
+  const throughput = terminalThroughput(terminals)
   const meanDownTime = machines / throughput - working.mean
   return {
     throughput,

@@ -1,5 +1,5 @@
 import { arrivals, type ProcessBody, Resource, type Tally } from '../../../engine/index.ts'
-import { choice, count, defineModel, real, type Resolved, times } from '../../definition.ts'
+import { choice, count, defineModel, rate, type Resolved, times } from '../../definition.ts'
 import { sharedQueue } from '../../contract/open-queue.ts'
 import {
   load,
@@ -10,8 +10,8 @@ import {
   weightedWait,
 } from '../../shared/formulas/priority.ts'
 
-const rate = (name: string, value: number, more = '') =>
-  real({ default: value, unit: '1/s', min: 0, doc: `Poisson arrival rate of ${name} customers${more}.` })
+const arriving = (name: string, value: number, more = '') =>
+  rate(value, `Poisson arrival rate of ${name} customers${more}.`, { min: 0 })
 const service = (name: string) => times('exponential(1s)', `Law of the service time of ${name} customers.`)
 
 const parameters = {
@@ -20,9 +20,9 @@ const parameters = {
     doc: 'Who is served next: the first to come, the most urgent when a server is free, or the most urgent at once.',
   }),
   servers: count(1, 'servers', 'Number of identical servers, c.', { max: 100_000 }),
-  urgentRate: rate('urgent', 0.2),
-  normalRate: rate('normal', 0.3),
-  bulkRate: rate('bulk', 0.3, '; 0 for two classes only'),
+  urgentRate: arriving('urgent', 0.2),
+  normalRate: arriving('normal', 0.3),
+  bulkRate: arriving('bulk', 0.3, '; 0 for two classes only'),
   urgentService: service('urgent'),
   normalService: service('normal'),
   bulkService: service('bulk'),

@@ -4,7 +4,7 @@ import type { PlainValue } from '../../definition.ts'
 import { resolveParameters } from '../../contract/resolve.ts'
 import { simulate } from '../../simulate.ts'
 import model from './model.ts'
-import { type Choice, OneAtATime } from './one-at-a-time.ts'
+import { type Choice, oneAtATime } from './one-at-a-time.ts'
 import { meanTimeInSystem, shortestRemaining, throughput } from './theory.ts'
 
 type Given = Record<string, PlainValue>
@@ -14,7 +14,7 @@ const run = (parameters: Given, horizon = 2000) =>
 /** When three jobs of 4, 1 and 2 s end that come at 0, 1 and 2 s. */
 function ends(choice: Choice, quantum = 1): number[] {
   const sim = new Simulation({ seed: '1' })
-  const processor = new OneAtATime(sim, choice, quantum)
+  const processor = oneAtATime(sim, choice, quantum)
   const done = [0, 0, 0]
   for (const [i, left] of [4, 1, 2].entries()) {
     sim.schedule(i + 1e-9 * i, () => processor.submit({ left, onDone: () => (done[i] = Math.round(sim.now)) }))
@@ -31,7 +31,7 @@ describe('a processor that works for one job at a time', () => {
   it('interrupts only for less work when the shortest is first', () => {
     expect(ends('shortest-remaining')).toEqual([7, 2, 4])
     const sim = new Simulation({ seed: '1' })
-    const processor = new OneAtATime(sim, 'shortest-remaining', 1)
+    const processor = oneAtATime(sim, 'shortest-remaining', 1)
     const order: string[] = []
     for (const [name, left] of [
       ['b', 2],

@@ -1,7 +1,7 @@
 import { arrivals, ProcessorSharing, Resource, type Simulation, type TimeWeighted } from '../../../engine/index.ts'
 import { defineModel } from '../../definition.ts'
 import { meanIfRegular } from '../../contract/durations.ts'
-import { OneAtATime } from './one-at-a-time.ts'
+import { oneAtATime } from './one-at-a-time.ts'
 import { dependsOn, parameters, type Sharing } from './parameters.ts'
 import { formulas, load } from './theory.ts'
 
@@ -100,6 +100,6 @@ function server(sim: Simulation, { discipline, processors, quantum }: Sharing): 
     }
     return { busy: servers.busy, serve: (work, onDone) => void sim.spawn(visit(work, onDone)) }
   }
-  const one = new OneAtATime(sim, discipline, quantum)
+  const one = oneAtATime(sim, discipline, quantum)
   return { busy: one.busy, serve: (work, onDone) => one.submit({ left: work, onDone }) }
 }

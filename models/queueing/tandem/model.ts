@@ -1,4 +1,4 @@
-import { arrivals, type ProcessBody, Resource, type Simulation, type TimeWeighted } from '../../../engine/index.ts'
+import { arrivals, type ProcessBody, Resource, type Simulation } from '../../../engine/index.ts'
 import { count, defineModel, rate, type Resolved, share, times } from '../../definition.ts'
 import { correlation, emptyProbability, flow, load, meanAt, meanCustomers, type Tandem } from './theory.ts'
 import { largest } from '../../contract/extremes.ts'
@@ -78,7 +78,7 @@ export default defineModel({
     const stations = tandem.stations.map(
       (station, i) => new Resource(sim, { name: `${names[i]!} station`, capacity: station.servers }),
     )
-    const census = new Census(sim)
+    const census = censusOf(sim)
     const timeInSystem = sim.tally('time in system')
     const departures = sim.counter('departures')
 
@@ -104,7 +104,7 @@ export default defineModel({
       meanTimeInSystem: timeInSystem,
       throughput: departures,
       emptyProbability: census.empty,
-      correlation: census.correlation(),
+      correlation: census.measuredCorrelation(),
       // The largest of several means would be above all of their expectations.
       bottleneckUtilisation: stations[busiest]!.busy.mean / tandem.stations[busiest]!.servers,
     })
@@ -116,34 +116,28 @@ function loads(p: Given): number[] {
 }
 
 /** How many are where, and how the numbers at the first two stations go together. */
-class Census {
-  readonly at: readonly TimeWeighted[]
+function censusOf(sim: Simulation) {
+  const at = names.map((name) => sim.timeWeighted(`at ${name} station`))
+  const squares = names.map((name) => sim.timeWeighted(`square at ${name} station`))
+  const product = sim.timeWeighted('product of first and second')
   /** 1 while nobody is in the network. */
-  readonly empty: TimeWeighted
-  private readonly squares: readonly TimeWeighted[]
-  private readonly product: TimeWeighted
-
-  constructor(sim: Simulation) {
-    this.at = names.map((name) => sim.timeWeighted(`at ${name} station`))
-    this.squares = names.map((name) => sim.timeWeighted(`square at ${name} station`))
-    this.product = sim.timeWeighted('product of first and second')
-    this.empty = sim.timeWeighted('empty', 1)
-  }
+  const empty = sim.timeWeighted('empty', 1)
 
   /** Somebody comes to a station (1) or leaves it (-1). */
-  move(station: number, change: 1 | -1): void {
-    const { at, squares } = this
+  function move(station: number, change: 1 | -1): void {
     at[station]!.add(change)
     squares[station]!.set(at[station]!.level * at[station]!.level)
-    this.product.set(at[0]!.level * at[1]!.level)
-    this.empty.set(at.every(({ level }) => level === 0) ? 1 : 0)
+    product.set(at[0]!.level * at[1]!.level)
+    empty.set(at.every(({ level }) => level === 0) ? 1 : 0)
   }
 
   /** Correlation over time of the numbers at the first two stations; undefined where one of them does not vary. */
-  correlation(): number | undefined {
-    const [first, second] = this.at.map(({ mean }) => mean) as [number, number]
-    const [firstSquare, secondSquare] = this.squares.map(({ mean }) => mean) as [number, number]
+  function measuredCorrelation(): number | undefined {
+    const [first, second] = at.map(({ mean }) => mean) as [number, number]
+    const [firstSquare, secondSquare] = squares.map(({ mean }) => mean) as [number, number]
     const variances = (firstSquare - first * first) * (secondSquare - second * second)
-    return variances > 0 ? (this.product.mean - first * second) / Math.sqrt(variances) : undefined
+    return variances > 0 ? (product.mean - first * second) / Math.sqrt(variances) : undefined
   }
+
+  return { at, empty, move, measuredCorrelation }
 }

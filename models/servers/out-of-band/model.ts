@@ -102,9 +102,8 @@ export default defineModel({
     const wire = new Resource(sim, { name: 'wire', capacity: 1, discipline: queueing[onWire(p).discipline] })
     const server = new Resource(sim, { name: 'server', capacity: 1, discipline: queueing[atServer(p).discipline] })
 
-    const kinds = (['urgent', 'bulk'] as const).map((name, priority) => {
-      const [rate, service, size] =
-        name === 'urgent' ? [p.urgentRate, p.urgentService, p.urgentSize] : [p.bulkRate, p.bulkService, p.bulkSize]
+    function send(name: 'urgent' | 'bulk', priority: number) {
+      const [rate, service, size] = [p[`${name}Rate`], p[`${name}Service`], p[`${name}Size`]]
       const seen = {
         delay: sim.tally(`${name} delay`),
         delays: sim.quantiles(`${name} delay`),
@@ -132,10 +131,10 @@ export default defineModel({
         sim.spawn(message(service.sample(services))),
       )
       return seen
-    })
-
+    }
+    const urgent = send('urgent', 0)
+    const bulk = send('bulk', 1)
     return () => {
-      const [urgent, bulk] = kinds as [(typeof kinds)[0], (typeof kinds)[0]]
       const [urgentLoad, bulkLoad] = [p.urgentRate * p.urgentService.mean, p.bulkRate * p.bulkService.mean]
       return {
         urgentDelay: urgent.delay,

@@ -1,10 +1,8 @@
 import type { ProcessBody } from '../../../engine/index.ts'
 import { defineModel } from '../../definition.ts'
-import { LogDisk } from '../../shared/log/log-disk.ts'
-import { disk } from './costs.ts'
 import { dependsOn, parameters } from './parameters.ts'
 import { formulas } from './theory.ts'
-import { Transaction } from './transaction.ts'
+import { type Counts, transactionsOf } from './transaction.ts'
 
 export default defineModel({
   name: 'transactions/commit',
@@ -21,29 +19,23 @@ export default defineModel({
   theory: formulas,
   run: { warmUp: 1, horizon: 21, replications: 10 },
   build(sim, p) {
-    const speed =
-      p.log === 'none'
-        ? { revolution: 0, pageTime: 0, command: 0 }
-        : { revolution: p.revolution, pageTime: disk.blocks * p.logBlock, command: disk.command }
-    const newLog = () => new LogDisk(sim, { name: 'log', page: disk.blocks * 512, longest: disk.longest, ...speed })
-    const own = newLog()
-    const site = { sim, p, own, log: p.place === 'here' ? own : newLog(), network: sim.stream('network') }
+    const transact = transactionsOf(sim, p)
     const time = sim.tally('time')
-    const ended: Transaction[] = []
+    const ended: Counts[] = []
     function* client(): ProcessBody {
       for (;;) {
         const since = sim.now
-        const transaction = new Transaction(site)
-        yield* transaction.run()
+        const counts = { localCalls: 0, forces: 0, writes: 0 }
+        yield* transact(counts)
         time.record(sim.now - since)
-        ended.push(transaction)
+        ended.push(counts)
       }
     }
     sim.spawn(client())
     return () => {
       // The other computer may not have heard yet how the last one has ended.
       const whole = ended.at(-2)
-      return { time: time.mean, localCalls: whole?.localCalls, forces: whole?.forces, writes: whole?.writes }
+      return { time, localCalls: whole?.localCalls, forces: whole?.forces, writes: whole?.writes }
     }
   },
 })

@@ -1,95 +1,89 @@
-import type { ProcessBody, RandomStream, Simulation } from '../../../engine/index.ts'
-import type { LogDisk } from '../../shared/log/log-disk.ts'
-import { costs, perByte, record } from './costs.ts'
+import type { ProcessBody, Simulation } from '../../../engine/index.ts'
+import { LogDisk } from '../../shared/log/log-disk.ts'
+import { costs, disk, perByte, record } from './costs.ts'
 import type { Settings } from './parameters.ts'
 
-/** Where transactions run. */
-export interface Site {
-  readonly sim: Simulation
-  readonly p: Settings
-  /** The log of the computer of the client, and that of the servers, which may be the same. */
-  readonly own: LogDisk
-  readonly log: LogDisk
-  readonly network: RandomStream
+/** What a transaction has taken. */
+export interface Counts {
+  /** Calls within a computer that begin and end it. */
+  localCalls: number
+  /** Records for which the manager of the client waits until they are on the disk, and those that it writes some time. */
+  forces: number
+  writes: number
 }
 
-/** One transaction, with the managers that take part. */
-export class Transaction {
-  /** Calls within a computer that begin and end it. */
-  localCalls = 0
-  /** Records for which the manager of the client waits until they are on the disk, and those that it writes some time. */
-  forces = 0
-  writes = 0
-  private readonly site: Site
-  private readonly isLogged: boolean
-
-  constructor(site: Site) {
-    this.site = site
-    this.isLogged = site.p.protocol === 'recoverable' && site.p.servers > 0
-  }
+/** The managers that take part in transactions. @returns what runs one */
+export function transactionsOf(sim: Simulation, p: Settings): (counts: Counts) => ProcessBody {
+  const speed =
+    p.log === 'none'
+      ? { revolution: 0, pageTime: 0, command: 0 }
+      : { revolution: p.revolution, pageTime: disk.blocks * p.logBlock, command: disk.command }
+  const newLog = () => new LogDisk(sim, { name: 'log', page: disk.blocks * 512, longest: disk.longest, ...speed })
+  const isHere = p.place === 'here'
+  /** The log of the computer of the client, and that of the servers, which may be the same. */
+  const own = newLog()
+  const log = isHere ? own : newLog()
+  const network = sim.stream('network')
+  const isLogged = p.protocol === 'recoverable' && p.servers > 0
 
   /** From its begin until its client knows how it has ended. */
-  *run(): ProcessBody {
-    const { sim, p, own } = this.site
-    const isHere = p.place === 'here'
-    yield* this.call(costs.transaction / 2)
-    yield* this.operate()
-    yield* this.call(costs.transaction / 2)
-    if (isHere) yield* this.tellServers()
-    else yield* sim.allOf(sim.spawn(this.prepare()), sim.delay(this.isLogged ? costs.decision : 0))
-    if (this.isLogged) {
+  function* run(counts: Counts): ProcessBody {
+    yield* call(counts, costs.transaction / 2)
+    yield* operate()
+    yield* call(counts, costs.transaction / 2)
+    if (isHere) yield* tellServers(counts)
+    else yield* sim.allOf(sim.spawn(prepare(counts)), sim.delay(isLogged ? costs.decision : 0))
+    if (isLogged) {
       yield* sim.delay(isHere ? costs.decision : costs.votes)
-      this.forces++
+      counts.forces++
       yield* own.force(record.decision)
-      this.writes++
+      counts.writes++
       own.append(record.end)
     }
     // Others hear nothing in a second phase.
     if (p.protocol !== 'volatile' && p.protocol !== 'recoverable') return
-    if (isHere) yield* this.tellServers()
-    else sim.spawn(this.end())
+    if (isHere) yield* tellServers(counts)
+    else sim.spawn(end(counts))
   }
 
   /** Calls to the servers, which log what they write. */
-  private *operate(): ProcessBody {
-    const { sim, p, log, network } = this.site
-    const isRemote = p.place === 'elsewhere'
+  function* operate(): ProcessBody {
     const { write, remoteWrite } = costs
-    let work: number = this.isLogged ? write.each + write.byte * p.size : costs.read
-    if (isRemote) work += costs.remoteOperation
-    if (isRemote && this.isLogged) work += remoteWrite.each + remoteWrite.byte * p.size
-    const beyond = (p.size - 32) * (isRemote ? perByte.remote : perByte.local)
+    let work: number = isLogged ? write.each + write.byte * p.size : costs.read
+    if (!isHere) work += costs.remoteOperation
+    if (!isHere && isLogged) work += remoteWrite.each + remoteWrite.byte * p.size
+    const beyond = (p.size - 32) * (isHere ? perByte.local : perByte.remote)
     for (let i = 0; i < p.servers * p.operations; i++) {
-      const call = isRemote ? p.remoteIpc.sample(network) : p.localIpc
-      yield* sim.delay(Math.max(0, call + beyond) + work)
-      if (this.isLogged) log.append(p.size + record.operation)
+      const ipc = isHere ? p.localIpc : p.remoteIpc.sample(network)
+      yield* sim.delay(Math.max(0, ipc + beyond) + work)
+      if (isLogged) log.append(p.size + record.operation)
     }
   }
 
   /** The first phase at the other computer. */
-  private *prepare(): ProcessBody {
-    const { sim, p, log, network } = this.site
+  function* prepare(counts: Counts): ProcessBody {
     yield* sim.delay(p.remoteIpc.sample(network) + costs.node + p.servers * costs.nodeServer)
-    yield* this.tellServers()
-    if (!this.isLogged) return
+    yield* tellServers(counts)
+    if (!isLogged) return
     yield* sim.delay(costs.vote)
     yield* log.force(record.decision)
   }
 
   /** The second phase there, for which the client does not wait. The decision is on that disk with the next force. */
-  private *end(): ProcessBody {
-    const { sim, p, log, network } = this.site
+  function* end(counts: Counts): ProcessBody {
     yield* sim.delay(p.remoteIpc.sample(network))
-    yield* this.tellServers()
-    if (this.isLogged) log.append(record.decision + record.end)
+    yield* tellServers(counts)
+    if (isLogged) log.append(record.decision + record.end)
   }
 
-  private *tellServers(): ProcessBody {
-    for (let i = 0; i < this.site.p.servers; i++) yield* this.call(costs.server)
+  function* tellServers(counts: Counts): ProcessBody {
+    for (let i = 0; i < p.servers; i++) yield* call(counts, costs.server)
   }
 
-  private *call(work: number): ProcessBody {
-    this.localCalls++
-    yield* this.site.sim.delay(this.site.p.localIpc + work)
+  function* call(counts: Counts, work: number): ProcessBody {
+    counts.localCalls++
+    yield* sim.delay(p.localIpc + work)
   }
+
+  return run
 }

@@ -31,6 +31,6 @@ export default defineModel({
       const done = { working: p.servers, anywhere: steps.integer(0, all - 1), 'at-step': p.step }[p.dies]
       sim.spawn(new Client(sim, p, left, done).run(p.work.sample(works)))
     })
-    return () => ({ delay: left.delay.mean, orphans: left.orphans.mean, halfDone: left.halfDone.mean })
+    return () => left
   },
 })

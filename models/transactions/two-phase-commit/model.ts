@@ -79,8 +79,8 @@ export default defineModel({
 
     const each = ({ count: all }: Counter): number => all / ended.count
     return () => ({
-      time: time.mean,
-      throughput: ended.rate,
+      time,
+      throughput: ended,
       messages: each(messages),
       forces: each(forces),
       writes: each(writes),
