@@ -12,6 +12,7 @@ export {
   int,
   literal,
   number,
+  optional,
   record,
   strictObject,
   string,

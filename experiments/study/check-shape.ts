@@ -1,57 +1,42 @@
 import type * as z from '../../analysis/zod.ts'
 import { didYouMean } from '../../models/contract/suggest.ts'
-import { show, ValueProblem } from '../../models/contract/value-problem.ts'
-import { designKinds, keysAt, parseShape, type StudyContent } from './schema.ts'
+import { show } from '../../models/contract/value-problem.ts'
+import { choices, type Place } from './place.ts'
+import { designKinds, keysAt, type StudyContent, studySchema } from './schema.ts'
 import type { StudyError } from './study-error.ts'
-import type { StudyPath, StudySource } from './text.ts'
+import type { StudyPath } from './text.ts'
 
 /**
  * Checks the shape of a study: keys, types, simple ranges.
  * @throws {StudyError} at the first problem from the top of the file
  */
-export function checkShape(source: StudySource): StudyContent {
-  const shape = readShape(source)
-  const { model, system } = shape
+export function checkShape(study: Place): StudyContent {
+  const asWritten = studySchema.safeParse(study.value)
+  const result = asWritten.success ? asWritten : studySchema.safeParse(withNumbers(study.value, asWritten.error.issues))
+  if (!result.success) throw firstProblem(study, result.error.issues)
+  const { model, system, faults } = result.data
   if (model === undefined && system === undefined)
-    throw source.error(['model'], '"model" is missing; expected the name of a model, such as queueing/mmc')
+    throw study.at('model').error('"model" is missing; expected the name of a model, such as queueing/mmc')
   if (model !== undefined && system !== undefined)
-    throw source.error(['system'], 'the study has a model and a system; expected one of the two', 'key')
-  if (system === undefined && shape.faults !== undefined)
-    throw source.error(
-      ['faults'],
-      'faults happen to the parts of a system, and the study has none; those of a model are a parameter, under "fix"',
-      'key',
-    )
-  return shape
-}
-
-function readShape(source: StudySource): StudyContent {
-  const content = source.content
-  const asWritten = parseShape(content)
-  if (asWritten.success) return asWritten.data
-  const result = parseShape(withNumbers(content, asWritten.error.issues))
-  if (result.success) return result.data
-  throw firstProblem(source, [], result.error.issues, content)
+    throw study.at('system').keyError('the study has a model and a system; expected one of the two')
+  if (system !== undefined || faults === undefined) return result.data
+  const problem = 'faults happen to the parts of a system, and the study has none'
+  throw study.at('faults').keyError(`${problem}; those of a model are a parameter, under "fix"`)
 }
 
 /**
  * The first problem of shape from the top of the file. A key that is not known explains one that is missing beside it.
- * @param at path of what was checked within the study
+ * @param checked what the paths of the issues begin at
  */
-export function firstProblem(
-  source: StudySource,
-  at: StudyPath,
-  issues: readonly z.core.$ZodIssue[],
-  content: unknown,
-): StudyError {
+export function firstProblem(checked: Place, issues: readonly z.core.$ZodIssue[]): StudyError {
   const explained = issues.filter(({ code }) => code === 'unrecognized_keys').map(({ path }) => path.join('.'))
   const telling = issues.filter(
     ({ path }) =>
       path.length === 0 ||
-      valueAt(content, [...at, ...path]) !== undefined ||
+      checked.at(...(path as StudyPath)).value !== undefined ||
       !explained.includes(path.slice(0, -1).join('.')),
   )
-  const errors = telling.map((issue) => explainIssue(source, at, issue, content))
+  const errors = telling.map((issue) => explainIssue(checked, issue))
   return errors.sort((a, b) => a.line - b.line || a.column - b.column)[0]!
 }
 
@@ -64,90 +49,37 @@ function withNumbers(content: unknown, issues: readonly z.core.$ZodIssue[]): unk
     issue.code === 'invalid_union' && issue.path.length === 0 ? issue.errors.flat() : [issue],
   )
   const read = (value: unknown, key: string | number): unknown => {
-    const below = inside.filter(({ path }) => path[0] === key)
-    return withNumbers(
-      value,
-      below.map((issue) => ({ ...issue, path: issue.path.slice(1) })),
-    )
+    const below = inside.flatMap((issue) => (issue.path[0] === key ? { ...issue, path: issue.path.slice(1) } : []))
+    return withNumbers(value, below)
   }
   if (Array.isArray(content)) return content.map(read)
   return Object.fromEntries(Object.entries(content).map(([key, value]) => [key, read(value, key)]))
 }
 
-/**
- * One problem of shape as an error with its place.
- * @param at path of what was checked within the study
- */
-export function explainIssue(
-  source: StudySource,
-  at: StudyPath,
-  issue: z.core.$ZodIssue,
-  content: unknown,
-): ReturnType<StudySource['error']> {
-  const path = [...at, ...issue.path.map((key) => (typeof key === 'symbol' ? String(key) : key))]
-  const given = valueAt(content, path)
+function explainIssue(checked: Place, issue: z.core.$ZodIssue): StudyError {
+  const place = checked.at(...issue.path.map((key) => (typeof key === 'symbol' ? String(key) : key)))
+  const { path, name, value: given } = place
   if (issue.code === 'unrecognized_keys') {
     const [key = ''] = issue.keys
-    const allowed = keysAt(path)
-    const place = path.length === 0 ? 'in a study' : path[0] === 'charts' ? 'in a chart' : `in "${pathText(path)}"`
-    const keys = allowed.length === 0 ? '' : ` Keys: ${allowed.join(', ')}`
-    return source.error([...path, key], `unknown key "${key}" ${place}.${didYouMean(key, allowed)}${keys}`, 'key')
+    const within = path.length === 0 ? 'a study' : path[0] === 'charts' ? 'a chart' : `"${name}"`
+    return place.at(key).keyError(`unknown key "${key}" in ${within}.${choices(key, keysAt(path), 'Keys:')}`)
   }
   if (issue.code === 'invalid_union') {
     if (issue.discriminator !== undefined && issue.path.at(-1) === issue.discriminator) {
       const all = `expected one of ${designKinds.join(', ')}`
-      if (given === undefined) return source.error(path.slice(0, -1), `${pathText(path)} is missing; ${all}`)
-      const meant = didYouMean(String(given), designKinds)
-      return source.error(path, `${pathText(path)} is ${show(given)}; ${all}.${meant}`)
+      if (given === undefined) return place.source.error(path.slice(0, -1), `${name} is missing; ${all}`)
+      return place.error(`${name} is ${show(given)}; ${all}.${didYouMean(String(given), designKinds)}`)
     }
     // Of several allowed forms, the one whose outside fits is the one that was meant.
-    const meant = issue.errors.filter((branch) => branch.every((inner) => isInside(inner)))
-    if (meant.length === 1) {
-      // A key that is not known explains one that is missing.
-      const first = meant[0]!.find(({ code }) => code === 'unrecognized_keys') ?? meant[0]![0]!
-      return explainIssue(source, path, first, content)
-    }
+    const meant = issue.errors.filter((branch) => branch.every(isInside))
+    // A key that is not known explains one that is missing.
+    const first = meant[0]?.find(({ code }) => code === 'unrecognized_keys') ?? meant[0]?.[0]
+    if (meant.length === 1) return explainIssue(place, first!)
   }
-  const message = issue.message
-  if (given === undefined) return source.error(path, `"${pathText(path)}" is missing; expected ${message}`)
-  return source.error(path, `${pathText(path)} is ${showGiven(given)}; expected ${message}`)
+  const expected = `expected ${issue.message}`
+  return given === undefined ? place.error(`"${name}" is missing; ${expected}`) : place.wrong(expected)
 }
 
-function valueAt(content: unknown, path: readonly PropertyKey[]): unknown {
-  return path.reduce<unknown>((value, key) => (value as Record<PropertyKey, unknown> | undefined)?.[key], content)
-}
-
-function isInside(issue: z.core.$ZodIssue): boolean {
-  return (
-    issue.path.length > 0 ||
-    issue.code === 'unrecognized_keys' ||
-    issue.code === 'too_small' ||
-    issue.code === 'invalid_union'
-  )
-}
-
-/** A path as people write it: `charts[0].x`. */
-export function pathText(path: StudyPath): string {
-  return path.map((key, i) => (typeof key === 'number' ? `[${key}]` : i === 0 ? key : `.${key}`)).join('')
-}
-
-/** A value of a study file as it is quoted in messages; no value at all is called empty. */
-export function showGiven(value: unknown): string {
-  return value === null || value === '' ? 'empty' : show(value)
-}
-
-/** What is wrong with the value at a path: `fix.servers is 2.5; expected an integer >= 1 (unit servers)`. */
-export function problemText(path: StudyPath, { given, expected, found }: ValueProblem): string {
-  return `${pathText(path)} is ${showGiven(given)}${found === undefined ? '' : ` (${found})`}; expected ${expected}`
-}
-
-/** Does the reading and puts the place in front of a problem with the value. */
-export function checked<T>(source: StudySource, path: StudyPath, read: () => T): T {
-  try {
-    return read()
-  } catch (problem) {
-    if (!(problem instanceof ValueProblem)) throw problem
-    const place = [...path, ...problem.at]
-    throw source.error(place, problemText(place, problem))
-  }
+function isInside({ path, code }: z.core.$ZodIssue): boolean {
+  return path.length > 0 || ['unrecognized_keys', 'too_small', 'invalid_union'].includes(code)
 }

@@ -1,10 +1,11 @@
 import type { Model, PlainValue } from '../../models/definition.ts'
 import { didYouMean } from '../../models/contract/suggest.ts'
-import { show, ValueProblem } from '../../models/contract/value-problem.ts'
-import { ExpressionProblem, parseExpression, type Expression } from '../design/expression.ts'
+import { show } from '../../models/contract/value-problem.ts'
+import { ExpressionProblem, parseExpression } from '../design/expression.ts'
 import type { Assignment } from './design.ts'
+import type { Place } from './place.ts'
 import type { ModuleFunction, StudyContent } from './schema.ts'
-import type { StudyPath, StudySource } from './text.ts'
+import { explaining } from './study-error.ts'
 
 /** What `derive` and `where` make of a row of the design. */
 export interface PointFilter {
@@ -19,69 +20,40 @@ export interface PointFilter {
  * @param fixed the parameters with one value
  * @throws {StudyError} for an expression that can not be read; its functions throw it for one that fails at a row
  */
-export function pointFilter(
-  source: StudySource,
-  { derive = {}, where, vary = {} }: StudyContent,
-  model: Model,
-  fixed: Assignment,
-): PointFilter {
+export function pointFilter(study: Place, content: StudyContent, model: Model, fixed: Assignment): PointFilter {
+  const { derive = {}, where, vary = {} } = content
   const parameters = Object.keys(model.parameters)
-  const defaults = Object.fromEntries(
-    Object.entries(model.parameters).map(([name, parameter]) => [name, parameter.default]),
-  )
+  const defaults = Object.fromEntries(parameters.map((name) => [name, model.parameters[name]!.default]))
   const names = parameters.filter((name) => !Object.hasOwn(derive, name))
-  const steps = Object.entries(derive).map(([name, given]) => {
-    const path = ['derive', name]
-    const isParameter = Object.hasOwn(model.parameters, name)
-    if (name.includes('.') && !isParameter)
-      throw source.error(
-        path,
-        `derive: model "${model.name}" has no parameter "${name}".${didYouMean(name, parameters)} A name of your own has no dot`,
-        'key',
-      )
-    if (!isParameter && !/^[a-z]\w*$/i.test(name))
-      throw source.error(
-        path,
-        `derive: "${name}" can not be used in an expression; expected a name of letters and digits`,
-        'key',
-      )
-    for (const [key, map] of Object.entries({ fix: fixed, vary })) {
+  const steps = Object.keys(derive).map((name) => {
+    const place = study.at('derive', name)
+    checkName(place, model)
+    for (const [key, map] of Object.entries({ fix: fixed, vary }))
       if (Object.hasOwn(map, name))
-        throw source.error(
-          path,
-          `"${name}" is derived here and also given under "${key}"; remove one of the two`,
-          'key',
-        )
-    }
-    const expression = compile(source, path, given, names)
+        throw place.keyError(`"${name}" is derived here and also given under "${key}"; remove one of the two`)
+    const compute = compile(place, names)
     names.push(name)
-    return { name, path, expression }
+    return { name, place, compute }
   })
-  const condition = where === undefined ? undefined : compile(source, ['where'], where, names)
+  const condition = where === undefined ? undefined : compile(study.at('where'), names)
+  const set = Object.keys(derive).filter((name) => parameters.includes(name))
 
-  const scopeOf = (row: Assignment): Record<string, PlainValue> => {
+  const scopeOf = (row: Assignment): Assignment => {
     const scope: Record<string, PlainValue> = { ...defaults, ...fixed, ...row }
-    for (const { name, path, expression } of steps) {
-      const value = evaluated(source, path, expression, scope, row)
-      scope[name] = Object.hasOwn(model.parameters, name) ? accepted(path, name, value, row) : value
+    for (const { name, place, compute } of steps) {
+      const value = compute(scope, row)
+      scope[name] = explaining(
+        () => (set.includes(name) ? model.parameters[name]!.parse(value) : value),
+        ({ expected }) => place.error(`derive.${name} is ${show(value)}${at(row)}; expected ${expected}`),
+      )
     }
     return scope
   }
-  const accepted = (path: StudyPath, name: string, value: PlainValue, row: Assignment): PlainValue => {
-    try {
-      return model.parameters[name]!.parse(value)
-    } catch (problem) {
-      if (!(problem instanceof ValueProblem)) throw problem
-      throw source.error(path, `derive.${name} is ${show(value)}${at(row)}; expected ${problem.expected}`)
-    }
-  }
-  const set = steps.map(({ name }) => name).filter((name) => parameters.includes(name))
   return {
     keeps(row) {
-      if (condition === undefined) return true
-      const value = evaluated(source, ['where'], condition, scopeOf(row), row)
+      const value = condition === undefined || condition(scopeOf(row), row)
       if (typeof value === 'boolean') return value
-      throw source.error(['where'], `where is ${show(value)}${at(row)}; expected true or false, such as load < 1`)
+      throw study.at('where').error(`where is ${show(value)}${at(row)}; expected true or false, such as load < 1`)
     },
     derived(row) {
       if (set.length === 0) return {}
@@ -91,33 +63,31 @@ export function pointFilter(
   }
 }
 
-type Written = string | number | boolean | ModuleFunction
-
-function compile(source: StudySource, path: StudyPath, given: Written, names: readonly string[]): Expression {
-  if (typeof given === 'function') return { text: String(given), names: [], yields: undefined, evaluate: given }
-  try {
-    return parseExpression(String(given), names)
-  } catch (problem) {
-    if (problem instanceof ExpressionProblem)
-      throw source.error(path, `${path.join('.')}: ${problem.message}`, 'value', problem.offset)
-    throw problem
-  }
+/** What is derived is a parameter, or has a name that expressions can use. */
+function checkName(place: Place, model: Model): void {
+  const name = place.key
+  if (Object.hasOwn(model.parameters, name) || /^[a-z]\w*$/i.test(name)) return
+  if (!name.includes('.'))
+    throw place.keyError(`derive: "${name}" can not be used in an expression; expected a name of letters and digits`)
+  const meant = didYouMean(name, Object.keys(model.parameters))
+  throw place.keyError(
+    `derive: model "${model.name}" has no parameter "${name}".${meant} A name of your own has no dot`,
+  )
 }
 
-function evaluated(
-  source: StudySource,
-  path: StudyPath,
-  expression: Expression,
-  scope: Record<string, PlainValue>,
-  row: Assignment,
-): PlainValue {
-  try {
-    return expression.evaluate(scope)
-  } catch (problem) {
-    const { message } = problem as Error
-    const offset = problem instanceof ExpressionProblem ? problem.offset : 0
-    throw source.error(path, `${path.join('.')}: ${message}${at(row)}`, 'value', offset)
+/** The expression or function at a place, as a function that says at which row it fails. */
+function compile(place: Place, names: readonly string[]): (scope: Assignment, row: Assignment) => PlainValue {
+  const told = <T>(compute: () => T, row: Assignment = {}): T => {
+    try {
+      return compute()
+    } catch (problem) {
+      const offset = problem instanceof ExpressionProblem ? problem.offset : 0
+      throw place.error(`${place.name}: ${(problem as Error).message}${at(row)}`, offset)
+    }
   }
+  const given = place.value as PlainValue | ModuleFunction
+  const expression = typeof given === 'function' ? { evaluate: given } : told(() => parseExpression(`${given}`, names))
+  return (scope, row) => told(() => expression.evaluate(scope), row)
 }
 
 function at(row: Assignment): string {

@@ -1,15 +1,12 @@
 import type { PlainValue } from '../../models/definition.ts'
 import { didYouMean } from '../../models/contract/suggest.ts'
 import type { TwoLevelDesign } from '../design/two-level.ts'
-import { parseDesignShape, type DesignContent, type StudyContent } from './schema.ts'
-import { explainIssue } from './check-shape.ts'
-import type { StudySource } from './text.ts'
-
-export type DesignKind = DesignContent['kind']
+import type { Place } from './place.ts'
+import { type DesignContent, designSchema, type StudyContent } from './schema.ts'
 
 /** How the design points of a study came about; what an analysis of effects needs to know. */
 export interface StudyDesign {
-  readonly kind: DesignKind
+  readonly kind: DesignContent['kind']
   /** Names of the factors of each axis; factors in lockstep share one. */
   readonly axes: readonly (readonly string[])[]
   /** Points of the design before `where`, `skip` and `also`. */
@@ -41,12 +38,12 @@ const kinds = ['full', 'one-at-a-time', '2k', '2k-p', 'lhs', 'sobol', 'morris']
  * Reads the design of a study; full factorial when it names none.
  * @throws {StudyError} for a design that there is not, or one that lacks a number
  */
-export function readDesign(source: StudySource, { design = 'full' }: StudyContent): DesignContent {
-  if (typeof design !== 'string') return evenLevels(source, design)
+export function readDesign(place: Place, { design = 'full' }: StudyContent): DesignContent {
+  if (typeof design !== 'string') return checkMap(place, design)
   const text = design.trim()
   if (/\.csv$/i.test(text)) return { kind: 'file', file: text }
   const [, kind = '', , number] = /^([\w-]+)\s*(\(\s*([^)]*?)\s*\))?$/.exec(text) ?? []
-  const wrong = (message: string): Error => source.error(['design'], `design is "${text}"; ${message}`)
+  const wrong = (message: string): Error => place.error(`design is "${text}"; ${message}`)
   if (!kinds.includes(kind)) throw wrong(`expected one of ${forms}.${didYouMean(kind, kinds)}`)
   const countKey = { '2k-p': 'p', lhs: 'points', sobol: 'points', morris: 'trajectories' }[kind]
   if (countKey === undefined) {
@@ -57,24 +54,16 @@ export function readDesign(source: StudySource, { design = 'full' }: StudyConten
     const example = { p: 'the number of halvings, such as 2k-p(1)', points: `a number of points, such as ${kind}(64)` }
     throw wrong(`expected ${example[countKey as 'p'] ?? 'a number of trajectories, such as morris(10)'}`)
   }
-  const result = parseDesignShape({ kind, [countKey]: /^\d+$/.test(number) ? Number(number) : number })
+  const result = designSchema.safeParse({ kind, [countKey]: /^\d+$/.test(number) ? Number(number) : number })
   if (!result.success) throw wrong(`expected ${result.error.issues[0]!.message}`)
   return result.data
 }
 
-/** Also checks what the schema can not say. */
-function evenLevels(source: StudySource, design: DesignContent): DesignContent {
-  const result = parseDesignShape(design)
-  if (!result.success) throw explainIssue(source, ['design'], result.error.issues[0]!, source.content)
+/** Checks what the schema can not say. */
+function checkMap(place: Place, design: DesignContent): DesignContent {
   if (design.kind === 'morris' && (design.levels ?? 4) % 2 === 1)
-    throw source.error(
-      ['design', 'levels'],
-      `design.levels is ${design.levels}; expected an even number of grid levels, such as 4`,
-    )
+    throw place.at('levels').wrong('expected an even number of grid levels, such as 4', design.levels)
   if (design.kind === '2k-p' && design.p === undefined && design.generators === undefined)
-    throw source.error(
-      ['design'],
-      'design has neither "p" nor "generators"; expected one of them, such as { kind: 2k-p, p: 1 }',
-    )
+    throw place.error('design has neither "p" nor "generators"; expected one of them, such as { kind: 2k-p, p: 1 }')
   return design
 }

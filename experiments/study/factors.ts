@@ -1,53 +1,40 @@
 import type { Parameter, PlainValue } from '../../models/definition.ts'
 import { tellOfFile } from '../../models/contract/input-texts.ts'
 import { quantitiesOfOneKind } from '../../models/contract/quantity.ts'
-import { didYouMean } from '../../models/contract/suggest.ts'
 import { show, ValueProblem } from '../../models/contract/value-problem.ts'
 import { boundTexts, logLevels, rangeLevels } from '../design/levels.ts'
 import type { DesignFactor } from '../design/space.ts'
-import { pathText, problemText, showGiven } from './check-shape.ts'
-import type { StudyPath, StudySource } from './text.ts'
+import { choices, type Place } from './place.ts'
+import { explaining } from './study-error.ts'
 
 const forms = 'a list such as [1, 2, 4], a range { range: 0.5..0.95, step: 0.05 }, or { log: 1..1024, factor: 2 }'
 
 /**
  * A factor, read by its parameter.
- * @param path where it stands, `['vary', 'servers']`
  * @param spans whether the design can take values anywhere in a range; else a range needs its step
  * @throws {StudyError} for a level the parameter does not take, no level at all, or one that occurs twice
  */
-export function readFactor(
-  source: StudySource,
-  path: StudyPath,
-  parameter: Parameter,
-  written: unknown,
-  spans: boolean,
-): DesignFactor {
-  const name = String(path.at(-1))
+export function readFactor(place: Place, parameter: Parameter, spans: boolean): DesignFactor {
+  const written = place.value
   if (Array.isArray(written)) {
-    if (written.length === 0) throw source.error(path, `${pathText(path)} has no levels; expected ${forms}`)
+    if (written.length === 0) throw place.error(`${place.name} has no levels; expected ${forms}`)
     const levels = written.map((level: unknown, i) => {
-      if (typeof level === 'string' && fromText(level) !== undefined) {
-        const advice = written.length === 1 ? `write ${pathText(path)}: ${level}, without brackets` : 'list its levels'
-        throw source.error([...path, i], `${pathText([...path, i])} is a range; ${advice}`)
-      }
-      return readLevel(source, [...path, i], parameter, level)
+      if (typeof level !== 'string' || fromText(level) === undefined) return place.at(i).readAs(parameter)
+      const advice = written.length === 1 ? `write ${place.name}: ${level}, without brackets` : 'list its levels'
+      throw place.at(i).error(`${place.at(i).name} is a range; ${advice}`)
     })
-    tellOfMixedUnits(source, path, parameter, written)
-    return { name, parameter, levels: distinct(source, path, levels) }
+    tellOfMixedUnits(place, parameter, written)
+    return withLevels(place, parameter, levels)
   }
   const given = typeof written === 'string' ? fromText(written) : written
-  if (typeof given !== 'object' || given === null) {
-    const meant = typeof written === 'string' ? rangeMeant(written) : undefined
-    if (meant !== undefined) throw source.error(path, `${pathText(path)} is ${showGiven(written)}; write ${meant}`)
-    const advice = given === null ? '' : '. A parameter with one value belongs under "fix"'
-    throw source.error(path, `${pathText(path)} is ${showGiven(written)}; expected ${forms}${advice}`)
-  }
-  return expanded(source, path, parameter, given as Record<string, unknown>, spans)
+  if (typeof given === 'object' && given !== null) return expanded(place, parameter, { ...given }, spans)
+  const meant = typeof written === 'string' ? rangeMeant(written) : undefined
+  if (meant !== undefined) throw place.wrong(`write ${meant}`)
+  throw place.wrong(`expected ${forms}${given === null ? '' : '. A parameter with one value belongs under "fix"'}`)
 }
 
 /** Of the levels [10ms, 20] the second is 20 s, which may not be meant. */
-function tellOfMixedUnits(source: StudySource, path: StudyPath, { kind, unit }: Parameter, levels: unknown[]): void {
+function tellOfMixedUnits({ source, path, name }: Place, { kind, unit }: Parameter, levels: unknown[]): void {
   if (kind !== 'real' && kind !== 'integer') return
   try {
     levels.map(String).forEach(quantitiesOfOneKind(unit))
@@ -55,7 +42,7 @@ function tellOfMixedUnits(source: StudySource, path: StudyPath, { kind, unit }: 
     // What is no quantity, such as a pattern of arrivals, has been read already.
     if (!(problem instanceof ValueProblem) || !problem.found?.startsWith('has no unit beside')) return
     const { line } = source.place(path) ?? { line: 1 }
-    tellOfFile(`${source.file}:${line}: ${pathText(path)}: ${show(problem.given)} ${problem.found}.`)
+    tellOfFile(`${source.file}:${line}: ${name}: ${show(problem.given)} ${problem.found}.`)
   }
 }
 
@@ -79,102 +66,46 @@ function rangeMeant(text: string): string | undefined {
   return plain !== text && fromText(plain) !== undefined ? plain : undefined
 }
 
-function expanded(
-  source: StudySource,
-  path: StudyPath,
-  parameter: Parameter,
-  given: Record<string, unknown>,
-  spans: boolean,
-): DesignFactor {
+function expanded(place: Place, parameter: Parameter, given: Record<string, unknown>, spans: boolean): DesignFactor {
   const keys = Object.keys(given)
-  const allowed = keys.includes('range') ? ['range', 'step'] : ['log', 'factor', 'points']
+  const isLog = !keys.includes('range')
+  if (isLog && !keys.includes('log'))
+    throw place.error(`${place.name} has neither "range" nor "log"; expected ${forms}`)
+  const allowed = isLog ? ['log', 'factor', 'points'] : ['range', 'step']
   const unknown = keys.find((key) => !allowed.includes(key))
-  if (!keys.includes('range') && !keys.includes('log')) {
-    throw source.error(path, `${pathText(path)} has neither "range" nor "log"; expected ${forms}`)
-  }
-  if (unknown !== undefined) {
-    const message = `unknown key "${unknown}" in "${pathText(path)}".${didYouMean(unknown, allowed)} Keys: ${allowed.join(', ')}`
-    throw source.error([...path, unknown], message, 'key')
-  }
-  if (parameter.kind !== 'real' && parameter.kind !== 'integer') {
-    throw source.error(path, `${pathText(path)} can not be a range; it takes ${parameter.expects}: give a list`)
-  }
-  const name = String(path.at(-1))
-  if (spans && keys.length === 1) {
-    const scale = keys[0] === 'log' ? 'log' : 'linear'
-    const [from, to] = ends(source, path, given[keys[0]!], scale === 'log').map((text) =>
-      parsed(source, path, parameter, text),
-    ) as [number, number]
-    if (from === to) throw source.error(path, `${pathText(path)} has one value only; a factor needs two or more`)
-    return { name, parameter, levels: [], span: { from, to, scale } }
-  }
-  const countsUp = parameter.kind === 'integer' && /^[\s\d.]+$/.test(String(given['range']))
-  if (keys.length === 1 && countsUp) return expanded(source, path, parameter, { ...given, step: 1 }, spans)
-  const complete = keys.includes('range') ? keys.includes('step') : keys.includes('factor') !== keys.includes('points')
-  if (!complete) {
-    const need = keys.includes('range')
-      ? 'a "step", such as 0.05'
-      : 'either a "factor", such as 2, or a number of "points"'
-    throw source.error(path, `${pathText(path)} needs ${need}`)
-  }
-  const levels = levelTexts(source, path, parameter, given).map((level) => parsed(source, path, parameter, level))
-  return { name, parameter, levels: distinct(source, path, levels) }
-}
-
-function parsed(source: StudySource, path: StudyPath, parameter: Parameter, level: string): PlainValue {
-  try {
-    return parameter.parse(level)
-  } catch (problem) {
-    if (!(problem instanceof ValueProblem)) throw problem
-    throw source.error(path, `${pathText(path)} would have the level ${level}; expected ${problem.expected}`)
-  }
-}
-
-function ends(source: StudySource, path: StudyPath, range: unknown, aboveZero: boolean): [string, string] {
-  return withPlace(source, path, { [aboveZero ? 'log' : 'range']: range }, () => boundTexts(range, aboveZero))
-}
-
-function levelTexts(
-  source: StudySource,
-  path: StudyPath,
-  parameter: Parameter,
-  given: Record<string, unknown>,
-): string[] {
+  if (unknown !== undefined)
+    throw place
+      .at(unknown)
+      .keyError(`unknown key "${unknown}" in "${place.name}".${choices(unknown, allowed, 'Keys:')}`)
+  if (parameter.kind !== 'real' && parameter.kind !== 'integer')
+    throw place.error(`${place.name} can not be a range; it takes ${parameter.expects}: give a list`)
+  const levelsOf = (texts: () => string[]): PlainValue[] =>
+    explaining(texts, ({ given: value, expected, found }) => {
+      const key = keys.find((name) => given[name] === value)
+      return (key === undefined ? place : place.at(key)).wrong(`expected ${expected}`, value, found)
+    }).map((level) =>
+      explaining(
+        () => parameter.parse(level),
+        ({ expected }) => place.error(`${place.name} would have the level ${level}; expected ${expected}`),
+      ),
+    )
   const { range, step, log, factor, points } = given
-  return withPlace(source, path, given, () =>
-    range === undefined
-      ? logLevels({ log, factor, points }, parameter.kind === 'integer')
-      : rangeLevels({ range, step }),
-  )
-}
-
-function withPlace<T>(source: StudySource, path: StudyPath, given: Record<string, unknown>, read: () => T): T {
-  try {
-    return read()
-  } catch (problem) {
-    if (!(problem instanceof ValueProblem)) throw problem
-    const key = Object.keys(given).find((name) => given[name] === problem.given)
-    const at = key === undefined ? path : [...path, key]
-    throw source.error(at, problemText(at, problem))
+  if (spans && keys.length === 1) {
+    const [from, to] = levelsOf(() => boundTexts(isLog ? log : range, isLog)) as [number, number]
+    if (from === to) throw place.error(`${place.name} has one value only; a factor needs two or more`)
+    return { name: place.key, parameter, levels: [], span: { from, to, scale: isLog ? 'log' : 'linear' } }
   }
+  const isWhole = parameter.kind === 'integer'
+  const countsUp = isWhole && /^[\s\d.]+$/.test(String(range))
+  if (keys.length === 1 && countsUp) return expanded(place, parameter, { range, step: 1 }, spans)
+  const need = isLog ? 'either a "factor", such as 2, or a number of "points"' : 'a "step", such as 0.05'
+  if (keys.length !== 2) throw place.error(`${place.name} needs ${need}`)
+  const levels = levelsOf(() => (isLog ? logLevels({ log, factor, points }, isWhole) : rangeLevels({ range, step })))
+  return withLevels(place, parameter, levels)
 }
 
-/**
- * One level, read by its parameter.
- * @throws {StudyError} for a value that the parameter does not take
- */
-export function readLevel(source: StudySource, path: StudyPath, parameter: Parameter, given: unknown): PlainValue {
-  try {
-    return parameter.parse(given)
-  } catch (problem) {
-    if (!(problem instanceof ValueProblem)) throw problem
-    const place = [...path, ...problem.at]
-    throw source.error(place, problemText(place, problem))
-  }
-}
-
-function distinct(source: StudySource, path: StudyPath, levels: PlainValue[]): PlainValue[] {
+function withLevels(place: Place, parameter: Parameter, levels: PlainValue[]): DesignFactor {
   const twice = levels.findIndex((level, i) => levels.indexOf(level) < i)
-  if (twice < 0) return levels
-  throw source.error([...path, twice], `${pathText(path)} has the level ${show(levels[twice])} twice; keep one`)
+  if (twice < 0) return { name: place.key, parameter, levels }
+  throw place.at(twice).error(`${place.name} has the level ${show(levels[twice])} twice; keep one`)
 }

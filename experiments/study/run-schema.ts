@@ -1,112 +1,72 @@
 import * as z from '../../analysis/zod.ts'
 import { oneOf, text } from '../../analysis/schema-parts.ts'
+import { either, integer, keys, mapOf, optional, quantity } from './schema-forms.ts'
 
-/** A duration in simulated or wall-clock time; a bare number is in seconds. */
-export const duration = z.union([z.string(), z.number()], { error: 'a duration, such as 10ms or 2h' })
-
-const count = 'an integer >= 1'
-const wholeCount = z.int({ error: count }).min(1, { error: count })
-const confidence = 'a number between 0 and 1, such as 0.95'
+/** In simulated or wall-clock time; a bare number is in seconds. */
+const duration = quantity('a duration, such as 10ms or 2h')
+const share = quantity('a share, such as 2%')
+const count = integer('an integer >= 1')
+const fraction = { error: 'a number between 0 and 1, such as 0.95' }
+const confidence = z.number(fraction).gt(0, fraction).lt(1, fraction)
+const seed = 'some text or a number'
 const controls = 'a metric of known mean, or a list of them, such as utilisation'
-const share = z.union([z.string(), z.number()], { error: 'a share, such as 2%' })
 
-/** `run.replications` as a rule. */
-export const replicationRule = z.strictObject(
-  {
-    min: wholeCount.optional().describe('Fewest replications; 10 unless given.'),
-    max: wholeCount.optional().describe('Most replications; 200 unless given.'),
-    until: z
-      .record(
-        z.string(),
-        z.union(
-          [
-            z.string(),
-            z.strictObject({
-              relative: share.optional().describe('Half-width over the estimate, such as 2%.'),
-              absolute: z
-                .union([z.string(), z.number()], { error: 'a half-width in the unit of the metric' })
-                .optional()
-                .describe('Half-width in the unit of the metric.'),
-            }),
-          ],
-          { error: 'a target such as 2% or { absolute: 5ms }' },
-        ),
-        { error: 'a map from metrics to targets, such as { meanWait: 5% }' },
-      )
-      .describe('How narrow the intervals are to be, by metric.'),
-  },
-  { error: 'a number, or { min: 10, max: 200, until: { meanWait: 5% } }' },
-)
+const widths = z.strictObject({
+  relative: optional('Half-width over the estimate, such as 2%.', share),
+  absolute: optional('Half-width in the unit of the metric.', quantity('a half-width in the unit of the metric')),
+})
+const target = either('a target such as 2% or { absolute: 5ms }', z.string(), widths)
+const targets = mapOf('a map from metrics to targets, such as { meanWait: 5% }', target)
 
-/** `run.warmUp` as a map. */
-export const warmUpRule = z.strictObject(
-  {
-    rule: oneOf(['mser-5']),
-    atMost: share.optional().describe('Largest share of the horizon that may be cut; 20% unless given.'),
-  },
-  { error: 'a duration, mser-5, or { rule: mser-5, atMost: 20% }' },
-)
+const replications = keys('a number, or { min: 10, max: 200, until: { meanWait: 5% } }', {
+  min: optional('Fewest replications; 10 unless given.', count),
+  max: optional('Most replications; 200 unless given.', count),
+  until: targets.describe('How narrow the intervals are to be, by metric.'),
+})
 
-export const limits = z.strictObject(
-  {
-    time: duration.optional().describe('Wall-clock time of one run, such as 60s.'),
-    memory: z
-      .union([z.string(), z.number()], { error: 'a size, such as 1GiB' })
-      .optional()
-      .describe('Memory of one run, such as 1GiB.'),
-  },
-  { error: 'a map with time, memory, such as { time: 60s, memory: 1GiB }' },
-)
+const warmUp = keys('a duration, mser-5, or { rule: mser-5, atMost: 20% }', {
+  rule: oneOf(['mser-5']),
+  atMost: optional('Largest share of the horizon that may be cut; 20% unless given.', share),
+})
 
-export const run = z.strictObject(
-  {
-    warmUp: z
-      .union([z.string(), z.number(), warmUpRule], { error: 'a duration such as 10ms or 2h, or mser-5' })
-      .optional()
-      .describe('Deleted start of each run: a duration, or mser-5 to find it from the data.'),
-    horizon: duration
-      .optional()
-      .describe('End time of the clock, such as 2h; Infinity: until the model ends by itself.'),
-    replications: z
-      .union([wholeCount, replicationRule], { error: count })
-      .optional()
-      .describe(
-        'Independent repetitions of each design point, or a rule that stops when the intervals are narrow enough.',
-      ),
-    seed: z
-      .union([text('some text or a number'), z.number()], { error: 'some text or a number' })
-      .optional()
-      .describe('Root of all random numbers.'),
-    confidence: z
-      .number({ error: confidence })
-      .gt(0, { error: confidence })
-      .lt(1, { error: confidence })
-      .optional()
-      .describe('Confidence of the intervals; 0.95 unless given.'),
-    intervals: oneOf(['each', 'simultaneous'])
-      .optional()
-      .describe('Whether each interval holds by itself, or all of a metric together; each unless given.'),
-    pairs: oneOf(['antithetic'])
-      .optional()
-      .describe('Every second replication mirrors the random numbers of the one before, for narrower intervals.'),
-    control: z
-      .union([text(controls), z.array(text(controls)).min(1, { error: controls })], { error: controls })
-      .optional()
-      .describe('Metrics of known mean, which the model declares, by which the means of the others are corrected.'),
-    limits: limits.optional().describe('What one run may use before it is stopped.'),
-    series: z
-      .strictObject(
-        {
-          intervals: wholeCount.describe('Equal intervals of the run in which the metrics are observed.'),
-          replications: wholeCount
-            .optional()
-            .describe('Replications of each design point made this way; 5 unless given.'),
-        },
-        { error: 'a map with intervals, replications, such as { intervals: 60, replications: 5 }' },
-      )
-      .optional()
-      .describe('Makes the first replications once more as time series, for charts of kind timeseries.'),
-    budget: duration.optional().describe('Wall-clock time that the whole sweep may take, such as 10min.'),
-  },
-  { error: 'a map with horizon, replications, ...' },
-)
+const limits = keys('a map with time, memory, such as { time: 60s, memory: 1GiB }', {
+  time: optional('Wall-clock time of one run, such as 60s.', duration),
+  memory: optional('Memory of one run, such as 1GiB.', quantity('a size, such as 1GiB')),
+})
+
+const series = keys('a map with intervals, replications, such as { intervals: 60, replications: 5 }', {
+  intervals: count.describe('Equal intervals of the run in which the metrics are observed.'),
+  replications: optional('Replications of each design point made this way; 5 unless given.', count),
+})
+
+/** The maps under `run`, by key. */
+export const mapsOfRun = { replications, warmUp, limits, series }
+
+export const run = keys('a map with horizon, replications, ...', {
+  warmUp: optional(
+    'Deleted start of each run: a duration, or mser-5 to find it from the data.',
+    either('a duration such as 10ms or 2h, or mser-5', z.string(), z.number(), warmUp),
+  ),
+  horizon: optional('End time of the clock, such as 2h; Infinity: until the model ends by itself.', duration),
+  replications: optional(
+    'Independent repetitions of each design point, or a rule that stops when the intervals are narrow enough.',
+    either('an integer >= 1', count, replications),
+  ),
+  seed: optional('Root of all random numbers.', either(seed, text(seed), z.number())),
+  confidence: optional('Confidence of the intervals; 0.95 unless given.', confidence),
+  intervals: optional(
+    'Whether each interval holds by itself, or all of a metric together; each unless given.',
+    oneOf(['each', 'simultaneous']),
+  ),
+  pairs: optional(
+    'Every second replication mirrors the random numbers of the one before, for narrower intervals.',
+    oneOf(['antithetic']),
+  ),
+  control: optional(
+    'Metrics of known mean, which the model declares, by which the means of the others are corrected.',
+    either(controls, text(controls), z.array(text(controls)).min(1, { error: controls })),
+  ),
+  limits: optional('What one run may use before it is stopped.', limits),
+  series: optional('Makes the first replications once more as time series, for charts of kind timeseries.', series),
+  budget: optional('Wall-clock time that the whole sweep may take, such as 10min.', duration),
+})

@@ -1,49 +1,15 @@
-import type {
-  PrecisionTarget,
-  ReplicationRule,
-  RunLimits,
-  StudyDescription,
-  WarmUpRule,
-} from '../../analysis/record.ts'
+import type { PrecisionTarget, ReplicationRule, StudyDescription, WarmUpRule } from '../../analysis/record.ts'
 import type { Model } from '../../models/definition.ts'
 import { parseQuantity } from '../../models/contract/quantity.ts'
 import { windowProblem } from '../../models/contract/run-length.ts'
 import { didYouMean } from '../../models/contract/suggest.ts'
 import { ValueProblem } from '../../models/contract/value-problem.ts'
+import type { Place } from './place.ts'
 import { defaultConfidence, defaultSeed, parseHeap, parseTime } from './run-settings.ts'
 import { seedText } from './seed-text.ts'
-import type { SeriesRule } from './series-runs.ts'
 import type { StudyContent } from './schema.ts'
-import { checked, pathText, showGiven } from './check-shape.ts'
-import { readReduction } from './reduction.ts'
-import type { StudyPath, StudySource } from './text.ts'
 
-/** How the runs of a study are made, complete: what the file does not say is filled in. */
-export interface StudyRules {
-  readonly replications: ReplicationRule
-  readonly warmUp: WarmUpRule
-  readonly limits: RunLimits
-  /** Wall-clock seconds for the whole sweep; undefined: as long as it takes. */
-  readonly budget: number | undefined
-  /** Runs made once more as time series; undefined: none. */
-  readonly series: SeriesRule | undefined
-}
-
-type RunDescription = Pick<
-  StudyDescription,
-  | 'confidence'
-  | 'simultaneous'
-  | 'pairs'
-  | 'control'
-  | 'replications'
-  | 'replicationRule'
-  | 'seed'
-  | 'warmUp'
-  | 'warmUpRule'
-  | 'horizon'
-  | 'limits'
-  | 'budget'
->
+type Run = NonNullable<StudyContent['run']>
 
 /** Fewest replications under a precision target: below this the estimate of the spread is too rough to stop on. */
 const fewestSequential = 10
@@ -52,132 +18,124 @@ const mostSequential = 200
 const mostWarmUp = 0.2
 
 /**
- * Reads what stands under `run`; what is missing comes from the model.
+ * Reads what stands under `run` into the keys of a description, and the rule of time series; what is missing comes from the model.
  * @throws {StudyError} for a value that can not be used
  */
-export function readRun(
-  source: StudySource,
-  { run = {} }: StudyContent,
-  model: Model,
-  metrics: readonly string[],
-): { description: RunDescription; rules: StudyRules } {
-  const duration = (path: StudyPath, given: string | number): number => checked(source, path, () => parseTime(given))
-  const given = readWarmUp(source, run.warmUp)
+export function readRun(place: Place, run: Run, model: Model, metrics: readonly string[]) {
+  const given = readWarmUp(place.at('warmUp'), run.warmUp)
   const warmUp = given?.rule === 'fixed' ? given.time : (model.run.warmUp ?? 0)
-  const horizon = run.horizon === undefined ? model.run.horizon : duration(['run', 'horizon'], run.horizon)
+  const horizon = run.horizon === undefined ? model.run.horizon : read(place.at('horizon'), parseTime)
   // A warm-up that is still to be found can not be longer than the horizon.
   const problem = windowProblem(given?.rule === 'mser-5' ? 0 : warmUp, horizon)
   if (problem !== undefined) {
-    const key = run.horizon === undefined ? 'warmUp' : 'horizon'
-    const advice =
-      run.warmUp === undefined ? ' The warm-up is the default of the model; "warmUp" under "run" changes it.' : ''
-    throw source.error(['run', key], problem + advice)
+    const advice = given ? '' : ' The warm-up is the default of the model; "warmUp" under "run" changes it.'
+    throw place.at(run.horizon === undefined ? 'warmUp' : 'horizon').error(problem + advice)
   }
-  const asked = readReplications(source, run.replications, model, metrics)
-  // The number of the model may be odd, which leaves one run without its twin.
-  const isWhole = run.pairs === undefined || run.replications !== undefined || asked.min % 2 === 0
-  const replications = isWhole ? asked : { ...asked, min: asked.min + 1, max: asked.max + 1 }
-  const reduction = readReduction(source, run, model, replications)
-  const limits = readLimits(source, run.limits)
-  const series = run.series && { intervals: run.series.intervals, replications: run.series.replications ?? 5 }
-  if (series !== undefined && horizon === Infinity) {
-    throw source.error(
-      ['run', 'series'],
-      'run.series needs runs with a horizon; these end by themselves. Give a "horizon" under "run"',
-    )
+  // The number of the model may be odd, which would leave one run without its twin.
+  const usual = model.run.replications + (run.pairs === undefined ? 0 : model.run.replications % 2)
+  const replications = readReplications(place.at('replications'), run.replications ?? usual, model, metrics)
+  const reduction = readReduction(place, run, model, replications)
+  const { time, memory } = run.limits ?? {}
+  const limits = {
+    ...(time !== undefined && { time: positiveTime(place.at('limits', 'time')) }),
+    ...(memory !== undefined && { memory: read(place.at('limits', 'memory'), parseHeap) }),
   }
-  const budget = run.budget === undefined ? undefined : positiveTime(source, ['run', 'budget'], run.budget)
+  if (run.series !== undefined && horizon === Infinity) {
+    const message = 'run.series needs runs with a horizon; these end by themselves. Give a "horizon" under "run"'
+    throw place.at('series').error(message)
+  }
   return {
-    description: {
-      warmUp,
-      horizon,
-      replications: replications.min,
-      seed: seedText(run.seed ?? model.run.seed ?? defaultSeed),
-      confidence: run.confidence ?? model.run.confidence ?? defaultConfidence,
-      ...(run.intervals === 'simultaneous' && { simultaneous: true as const }),
-      ...reduction,
-      ...(Object.keys(replications.until).length > 0 && { replicationRule: replications }),
-      ...(given?.rule === 'mser-5' && { warmUpRule: given }),
-      ...(Object.keys(limits).length > 0 && { limits }),
-      ...(budget !== undefined && { budget }),
-    },
-    rules: { replications, warmUp: given ?? { rule: 'fixed', time: warmUp }, limits, budget, series },
+    warmUp,
+    horizon,
+    replications: replications.min,
+    seed: seedText(run.seed ?? model.run.seed ?? defaultSeed),
+    confidence: run.confidence ?? model.run.confidence ?? defaultConfidence,
+    ...(run.intervals === 'simultaneous' && { simultaneous: true as const }),
+    ...reduction,
+    ...(typeof run.replications === 'object' && { replicationRule: replications }),
+    ...(given?.rule === 'mser-5' && { warmUpRule: given }),
+    ...(Object.keys(limits).length > 0 && { limits }),
+    ...(run.budget !== undefined && { budget: positiveTime(place.at('budget')) }),
+    series: run.series && { intervals: run.series.intervals, replications: run.series.replications ?? 5 },
   }
 }
 
-function readWarmUp(source: StudySource, given: NonNullable<StudyContent['run']>['warmUp']): WarmUpRule | undefined {
+function readWarmUp(place: Place, given: Run['warmUp']): WarmUpRule | undefined {
   if (given === undefined) return undefined
   if (given === 'mser-5') return { rule: 'mser-5', atMost: mostWarmUp }
-  if (typeof given !== 'object')
-    return { rule: 'fixed', time: checked(source, ['run', 'warmUp'], () => parseTime(given)) }
-  const path = ['run', 'warmUp', 'atMost']
-  const atMost = given.atMost === undefined ? mostWarmUp : checked(source, path, () => shareOf(given.atMost!))
+  if (typeof given !== 'object') return { rule: 'fixed', time: read(place, parseTime) }
+  const atMost = given.atMost === undefined ? mostWarmUp : read(place.at('atMost'), shareOf)
   if (atMost > 0 && atMost <= 0.5) return { rule: 'mser-5', atMost }
-  throw source.error(path, `${pathText(path)} is ${showGiven(given.atMost)}; expected a share above 0 and up to 50%`)
+  throw place.at('atMost').wrong('expected a share above 0 and up to 50%')
 }
 
 function readReplications(
-  source: StudySource,
-  given: NonNullable<StudyContent['run']>['replications'],
+  place: Place,
+  given: NonNullable<Run['replications']>,
   model: Model,
   metrics: readonly string[],
 ): ReplicationRule {
-  if (typeof given !== 'object') {
-    const count = given ?? model.run.replications
-    return { min: count, max: count, until: {} }
-  }
-  const path = ['run', 'replications']
+  if (typeof given === 'number') return { min: given, max: given, until: {} }
   const { min = Math.min(fewestSequential, given.max ?? fewestSequential), max = Math.max(mostSequential, min) } = given
-  if (max < min) throw source.error([...path, 'max'], `run.replications.max is ${max}; expected at least min, ${min}`)
-  const until = Object.entries(given.until)
-  if (until.length === 0)
-    throw source.error(
-      [...path, 'until'],
-      'run.replications.until names no metric; expected one or more, such as { meanWait: 5% }',
-    )
-  return {
-    min,
-    max,
-    until: Object.fromEntries(
-      until.map(([metric, target]) => {
-        const at = [...path, 'until', metric]
-        if (!metrics.includes(metric)) {
-          const reason = Object.hasOwn(model.metrics, metric)
-            ? `"${metric}" is a metric that is not under "measure".`
-            : `there is no metric "${metric}".${didYouMean(metric, metrics)}`
-          throw source.error(at, `${pathText(at)}: ${reason} Expected one of ${metrics.join(', ')}`, 'key')
-        }
-        return [metric, readTarget(source, at, target, model.metrics[metric]!.unit)]
-      }),
-    ),
-  }
+  if (max < min) throw place.at('max').wrong(`expected at least min, ${min}`, max)
+  const until = place.at('until')
+  const targets = Object.keys(given.until).map((metric) => {
+    const target = until.at(metric)
+    if (metrics.includes(metric)) return [metric, readTarget(target, model.metrics[metric]!.unit)] as const
+    const reason = Object.hasOwn(model.metrics, metric)
+      ? `"${metric}" is a metric that is not under "measure".`
+      : `there is no metric "${metric}".${didYouMean(metric, metrics)}`
+    throw target.keyError(`${target.name}: ${reason} Expected one of ${metrics.join(', ')}`)
+  })
+  if (targets.length > 0) return { min, max, until: Object.fromEntries(targets) }
+  throw until.error(`${until.name} names no metric; expected one or more, such as { meanWait: 5% }`)
 }
 
-function readTarget(
-  source: StudySource,
-  path: StudyPath,
-  given: string | { relative?: string | number | undefined; absolute?: string | number | undefined },
-  unit: string,
-): PrecisionTarget {
-  if (typeof given === 'string') {
-    if (!/%\s*$/.test(given))
-      throw source.error(
-        path,
-        `${pathText(path)} is "${given}"; expected a share such as 2%, or { absolute: 5${unit === '1' ? '' : unit} }`,
-      )
-    return { relative: positive(source, path, given, () => shareOf(given)) }
+function readTarget(place: Place, unit: string): PrecisionTarget {
+  if (typeof place.value === 'string') {
+    if (/%\s*$/.test(place.value)) return { relative: positive(place, shareOf) }
+    throw place.wrong(`expected a share such as 2%, or { absolute: 5${unit === '1' ? '' : unit} }`)
   }
-  const { relative, absolute } = given
-  if (relative === undefined && absolute === undefined)
-    throw source.error(path, `${pathText(path)} is empty; expected { relative: 2% }, { absolute: 0.1 } or both`)
-  return {
-    ...(relative !== undefined && {
-      relative: positive(source, [...path, 'relative'], relative, () => shareOf(relative)),
-    }),
-    ...(absolute !== undefined && {
-      absolute: positive(source, [...path, 'absolute'], absolute, () => parseQuantity(String(absolute), unit)),
-    }),
+  const [relative, absolute] = [place.at('relative'), place.at('absolute')]
+  const target = {
+    ...(relative.value !== undefined && { relative: positive(relative, shareOf) }),
+    ...(absolute.value !== undefined && { absolute: positive(absolute, (given) => parseQuantity(`${given}`, unit)) }),
   }
+  if (Object.keys(target).length > 0) return target
+  throw place.wrong('expected { relative: 2% }, { absolute: 0.1 } or both', null)
+}
+
+/** Reads the variance reduction: antithetic pairs, or control variates that the model declares. */
+function readReduction(
+  place: Place,
+  { pairs, control }: Run,
+  model: Model,
+  { min, max }: ReplicationRule,
+): Pick<StudyDescription, 'pairs' | 'control'> {
+  if (pairs !== undefined && control !== undefined) {
+    const reason = 'both take the same part of the chance away'
+    throw place.at('control').keyError(`run.control and run.pairs: expected one of them, since ${reason}`)
+  }
+  if (pairs !== undefined) {
+    const odd = [min, max].find((count) => count % 2 === 1)
+    if (odd === undefined) return { pairs }
+    throw place.at('replications').wrong('expected an even number, since runs come in pairs', odd)
+  }
+  if (control === undefined) return {}
+  const declared = model.controls ?? []
+  const names = [control].flat()
+  const unknown = names.find((name) => !declared.includes(name))
+  if (unknown === undefined) return { control: names }
+  const problem = `model "${model.name}" does not declare "${unknown}" as a metric of known mean`
+  const known = declared.length === 0 ? 'It declares none; run.pairs needs none' : `It declares ${declared.join(', ')}`
+  throw place.at('control').error(`run.control: ${problem}.${didYouMean(unknown, declared)} ${known}`)
+}
+
+/** Reads a quantity, which the schema lets be a text or a number. */
+type Parse = (given: string | number) => number
+
+function read(place: Place, parse: Parse): number {
+  return place.checked(() => parse(place.value as string | number))
 }
 
 function shareOf(given: string | number): number {
@@ -186,24 +144,14 @@ function shareOf(given: string | number): number {
   throw new ValueProblem(given, 'a share below 100%, such as 2%')
 }
 
-function readLimits(source: StudySource, given: NonNullable<StudyContent['run']>['limits']): RunLimits {
-  const { time, memory } = given ?? {}
-  return {
-    ...(time !== undefined && { time: positiveTime(source, ['run', 'limits', 'time'], time) }),
-    ...(memory !== undefined && {
-      memory: checked(source, ['run', 'limits', 'memory'], () => parseHeap(memory)),
-    }),
-  }
-}
-
-function positiveTime(source: StudySource, path: StudyPath, given: string | number): number {
-  const value = positive(source, path, given, () => parseTime(given))
+function positiveTime(place: Place): number {
+  const value = positive(place, parseTime)
   if (Number.isFinite(value)) return value
-  throw source.error(path, `${pathText(path)} is ${showGiven(given)}; leave it out for no limit`)
+  throw place.wrong('leave it out for no limit')
 }
 
-function positive(source: StudySource, path: StudyPath, given: unknown, read: () => number): number {
-  const value = checked(source, path, read)
+function positive(place: Place, parse: Parse): number {
+  const value = read(place, parse)
   if (value > 0) return value
-  throw source.error(path, `${pathText(path)} is ${showGiven(given)}; expected a value above 0`)
+  throw place.wrong('expected a value above 0')
 }

@@ -1,15 +1,14 @@
-import type { RunWindow, StudyDescription } from '../../analysis/record.ts'
+import type { RunWindow } from '../../analysis/record.ts'
 import type { PlainValue } from '../../models/definition.ts'
 import { declaredAdded } from '../../models/contract/added.ts'
 import { defaultWindows } from '../../models/contract/default-window.ts'
 import { resolveParameters } from '../../models/contract/resolve.ts'
 import { windowProblem } from '../../models/contract/run-length.ts'
-import { ValueProblem } from '../../models/contract/value-problem.ts'
 import { pointId } from '../design/run-id.ts'
-import type { StudyRules } from './run.ts'
+import { type FoundModel, type PlannedStudy, plannedStudy } from './planned.ts'
 import { defaultConfidence, defaultSeed, parseTime } from './run-settings.ts'
 import { seedText } from './seed-text.ts'
-import type { FoundModel, PlannedStudy } from './study.ts'
+import { explaining } from './study-error.ts'
 
 /** What may differ from the defaults of the model. */
 export interface SingleRunOptions {
@@ -40,7 +39,8 @@ export interface SingleRunStudy extends PlannedStudy {
  * Prepares the replications of one setting of a model.
  * @throws when a parameter or the run length can not be used
  */
-export function studyOfRun({ model, data }: FoundModel, options: SingleRunOptions): SingleRunStudy {
+export function studyOfRun(found: FoundModel, options: SingleRunOptions): SingleRunStudy {
+  const { model } = found
   const { values } = resolveParameters(model, options.parameters)
   const isGiven = options.warmUp !== undefined || options.horizon !== undefined
   const [usual = model.run]: readonly Partial<RunWindow>[] = isGiven ? [] : defaultWindows(model, [values])
@@ -51,42 +51,27 @@ export function studyOfRun({ model, data }: FoundModel, options: SingleRunOption
     const advice = options.warmUp === undefined ? ' The warm-up is the default of the model; --warm-up changes it.' : ''
     throw new Error(problem + advice)
   }
-  const added = declaredAdded(model)
-  const replications = options.replications ?? model.run.replications
-  const description: StudyDescription = {
+  const seed = seedText(options.seed ?? model.run.seed ?? defaultSeed)
+  if (seed === '') throw new Error('The seed is empty: expected some text.')
+  const point = pointId(values, declaredAdded(model))
+  const study = plannedStudy(found, {
     name: 'run',
     title: model.title,
-    model: model.name,
-    ...(data !== undefined && { data }),
-    parameters: Object.entries(model.parameters).map(([parameter, { unit }]) => ({ name: parameter, unit })),
-    ...(added && { added }),
     factors: [],
-    metrics: Object.entries(model.metrics).map(([metric, declared]) => ({ name: metric, ...declared })),
+    metrics: Object.keys(model.metrics),
+    points: [values],
     confidence: model.run.confidence ?? defaultConfidence,
-    replications,
-    seed: seedText(options.seed ?? model.run.seed ?? defaultSeed),
+    replications: options.replications ?? model.run.replications,
+    seed,
     warmUp,
     horizon,
-    ...('turn' in usual && { windows: { [pointId(values, added)]: { warmUp, horizon, turn: usual.turn } } }),
+    ...('turn' in usual && { windows: { [point]: { warmUp, horizon, turn: usual.turn } } }),
     charts: [],
-    factorDocs: {},
-  }
-  if (description.seed === '') throw new Error('The seed is empty: expected some text.')
-  const rules: StudyRules = {
-    replications: { min: replications, max: replications, until: {} },
-    warmUp: { rule: 'fixed', time: warmUp },
-    limits: {},
-    budget: undefined,
-    series: undefined,
-  }
-  return { model, called: model.name, given: options.parameters, values, description, rules, points: [values] }
+  })
+  return { ...study, called: model.name, given: options.parameters, values }
 }
 
 function time(option: string, given: string | undefined): number | undefined {
-  try {
-    return given === undefined ? undefined : parseTime(given)
-  } catch (problem) {
-    if (!(problem instanceof ValueProblem)) throw problem
-    throw new Error(`--${option} ${problem.message}.`, { cause: problem })
-  }
+  const explain = (cause: Error): Error => new Error(`--${option} ${cause.message}.`, { cause })
+  return given === undefined ? undefined : explaining(() => parseTime(given), explain)
 }

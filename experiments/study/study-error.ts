@@ -1,3 +1,5 @@
+import { ValueProblem } from '../../models/contract/value-problem.ts'
+
 /**
  * Something in a study file that can not be used. The message begins with `file:line:column` and ends with the line
  * in question and a caret under the place.
@@ -15,5 +17,14 @@ export class StudyError extends Error {
     this.file = file
     this.line = line
     this.column = column
+  }
+}
+
+/** Reads a value. @throws what `explain` makes of a `ValueProblem`, which knows no place */
+export function explaining<T>(read: () => T, explain: (problem: ValueProblem) => Error): T {
+  try {
+    return read()
+  } catch (problem) {
+    throw problem instanceof ValueProblem ? explain(problem) : problem
   }
 }

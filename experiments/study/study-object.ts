@@ -1,25 +1,7 @@
 import type { Model } from '../../models/definition.ts'
 import { readStudy, type Study, type StudyLibrary } from './study.ts'
 import { StudyError } from './study-error.ts'
-import type { StudyPath, StudySource } from './text.ts'
-
-/** A study that a program has made: its keys have no place in a file. */
-class StudyObjectSource implements StudySource {
-  readonly file = 'study'
-  readonly content: unknown
-
-  constructor(content: unknown) {
-    this.content = content
-  }
-
-  error(path: StudyPath, message: string): StudyError {
-    return new StudyError(path.length === 0 ? message : `${path.join('.')}: ${message}`, this.file)
-  }
-
-  place(): undefined {
-    return undefined
-  }
-}
+import type { StudySource } from './text.ts'
 
 /**
  * Reads a study that a program has made.
@@ -31,7 +13,10 @@ export async function studyOfObject(
 ): Promise<Study> {
   const { model } = study
   const content = { title: 'Study', ...study, model: typeof model === 'object' ? model.name : model }
-  return readStudy('study', new StudyObjectSource(content), library)
+  // Its keys have no place in a file.
+  const error: StudySource['error'] = (path, message) =>
+    new StudyError(path.length === 0 ? message : `${path.join('.')}: ${message}`, 'study')
+  return readStudy('study', { file: 'study', content, error, place: () => undefined }, library)
 }
 
 /** What a study finds whose model is an object: that one, and the files there are. */

@@ -1,36 +1,26 @@
-import type { PartKind } from '../../models/contract/parts/part.ts'
+import type { ChartSpec } from '../../analysis/record.ts'
+import { withFiles } from '../../models/contract/input-texts.ts'
 import type { System } from '../../models/contract/parts/description.ts'
-import { withFaults } from './faults.ts'
-import { readSystem } from './system.ts'
-import { inputReader } from './input-reader.ts'
-import type { ChartSpec, StudyDescription } from '../../analysis/record.ts'
-import type { Model, PlainValue } from '../../models/definition.ts'
-import { declaredAdded } from '../../models/contract/added.ts'
-import { type FileReader, withFiles } from '../../models/contract/input-texts.ts'
-import { didYouMean } from '../../models/contract/suggest.ts'
+import { faultsOf } from '../../models/contract/parts/faults-of-system.ts'
+import type { PartKind } from '../../models/contract/parts/part.ts'
+import type { Model } from '../../models/definition.ts'
 import { checkCharts } from './charts.ts'
-import { drawnParts } from './drawn-parts.ts'
+import { checkShape } from './check-shape.ts'
 import { slowerPoints } from './default-windows.ts'
 import type { StudyDesign } from './design.ts'
+import { drawnParts } from './drawn-parts.ts'
+import { inputReader } from './input-reader.ts'
+import { choices, Place } from './place.ts'
+import { type FoundModel, type PlannedStudy, plannedStudy } from './planned.ts'
 import { makePoints } from './points.ts'
 import { ClaimProblem, readClaim } from './read-claim.ts'
-import { readRun, type StudyRules } from './run.ts'
+import { readRun } from './run.ts'
 import type { StudyContent } from './schema.ts'
-import { checkShape } from './check-shape.ts'
+import { readParts } from './system.ts'
 import type { StudySource } from './text.ts'
 import { readValues } from './values.ts'
 
-export type { StudyRules } from './run.ts'
-
-/** What the runs of a study are made and estimated by. */
-export interface PlannedStudy {
-  readonly model: Model
-  readonly description: StudyDescription
-  /** Replications, warm-up and limits, complete. */
-  readonly rules: StudyRules
-  /** Every parameter of the model at each design point, in factor order. */
-  readonly points: readonly Readonly<Record<string, PlainValue>>[]
-}
+export type { FoundModel, PlannedStudy } from './planned.ts'
 
 /** A study, ready to be planned: everything in its file has been checked against the model. */
 export interface Study extends PlannedStudy {
@@ -45,12 +35,6 @@ export interface Study extends PlannedStudy {
   /** The study as it was written, and where each key stands. */
   readonly content: StudyContent
   readonly source: StudySource
-}
-
-/** A model, and the hashes of its data files where it has any: see `StudyDescription.data`. */
-export interface FoundModel {
-  readonly model: Model
-  readonly data?: Readonly<Record<string, string>>
 }
 
 /** The kinds of parts that there are, and how a system of them becomes a model. */
@@ -71,86 +55,78 @@ export interface StudyLibrary {
    */
   systems?(ownParts: readonly string[]): Promise<Systems>
   /** The text of a file by its path from the folder of the study; undefined when there is none. */
-  readText(path: string): string | undefined
+  readonly readText: (path: string) => string | undefined
 }
 
 /**
  * Reads a study.
- * @param study.name `area/name` for a bundled study, any other word for another
+ * @param name `area/name` for a bundled study, any other word for another
  * @throws {StudyError} for the first problem, with its place
  */
 export async function readStudy(name: string, source: StudySource, library: StudyLibrary): Promise<Study> {
-  const content = checkShape(source)
-  const inputs = inputReader((path) => library.readText(path))
-  const { model, data } =
-    content.system === undefined
-      ? await findModel(source, content.model!, library)
-      : await findSystem(source, name, { ...content, system: content.system }, library, inputs)
-  const metrics = readMeasure(source, content, model)
-  const { description: run, rules } = readRun(source, content, model, metrics)
-  const { points, factors, design, windows } = withFiles(inputs, () => {
-    const made = makePoints(source, content, model, run.seed, library)
-    checkCharts(source, content.charts ?? [], made.factors, model, metrics, made.design.kind)
-    return { ...made, windows: slowerPoints(content, model, made.points) }
+  const root = new Place(source)
+  const content = checkShape(root)
+  const found = await (content.system === undefined
+    ? findModel(root.at('model'), content.model!, library)
+    : findSystem(root, systemName(name), content, library))
+  const { model } = found
+  const metrics = readMeasure(root.at('measure'), content, model)
+  const run = readRun(root.at('run'), content.run ?? {}, model, metrics)
+  const { design, ...planned } = withFiles(inputReader(library.readText), () => {
+    const { points, factors, design } = makePoints(root, content, model, run.seed, library.readText)
+    const windows = slowerPoints(content, model, points)
+    const study = plannedStudy(found, {
+      name,
+      title: content.title,
+      ...(model.system !== undefined && { parts: drawnParts(model.system) }),
+      factors,
+      metrics,
+      points,
+      ...run,
+      ...(windows && { windows }),
+      ...(design.kind !== 'full' && { design: design.kind }),
+      // The schema and checkCharts make sure of it; the schema's type has its optional keys as "| undefined".
+      charts: (content.charts ?? []) as ChartSpec[],
+      ...(content.claims !== undefined && { claims: content.claims }),
+    })
+    checkCharts(root.at('charts'), study.description, model)
+    return { ...study, design }
   })
-  const parameters = Object.entries(model.parameters)
-  const added = declaredAdded(model)
-  const description: StudyDescription = {
-    name,
-    title: content.title,
-    model: model.name,
-    ...(model.system !== undefined && { parts: drawnParts(model.system) }),
-    ...(data !== undefined && { data }),
-    parameters: parameters.map(([parameter, { unit }]) => ({ name: parameter, unit })),
-    ...(added && { added }),
-    factors,
-    metrics: metrics.map((metric) => ({ name: metric, ...model.metrics[metric]! })),
-    ...run,
-    ...(windows && { windows }),
-    ...(design.kind !== 'full' && { design: design.kind }),
-    // The schema and checkCharts have made sure of it; the schema's type has its optional keys as "| undefined".
-    charts: (content.charts ?? []) as ChartSpec[],
-    ...(content.claims !== undefined && { claims: content.claims }),
-    factorDocs: Object.fromEntries(factors.map((factor) => [factor.name, model.parameters[factor.name]!.doc])),
-  }
   for (const [index, claim] of (content.claims ?? []).entries()) {
     try {
-      readClaim(claim, description)
+      readClaim(claim, planned.description)
     } catch (error) {
       if (!(error instanceof ClaimProblem)) throw error
-      const { key, problem } = error
-      throw source.error(['claims', index, key], `claims[${index}].${key}: ${problem.message}`, 'value', problem.offset)
+      const place = root.at('claims', index, error.key)
+      throw place.error(`${place.name}: ${error.problem.message}`, error.problem.offset)
     }
   }
-  readValues(source, ['lesson', 'set'], content.lesson?.set ?? {}, model)
+  readValues(root.at('lesson', 'set'), content.lesson?.set, model)
   const question = content.question ?? content.description
-  return { name, file: source.file, model, question, description, rules, points, design, content, source }
+  return { ...planned, name, file: source.file, question, design, content, source }
 }
 
 async function findSystem(
-  source: StudySource,
-  study: string,
-  content: {
-    readonly title: string
-    readonly system: Readonly<Record<string, unknown>>
-    readonly faults?: unknown
-  },
+  root: Place,
+  name: string,
+  content: StudyContent,
   library: StudyLibrary,
-  inputs: FileReader,
 ): Promise<FoundModel> {
-  const own = ownParts(content.system)
+  const { title, system = {}, faults } = content
+  const place = root.at('system')
+  const own = ownParts(system)
   const systems = await library.systems?.(own).catch((problem: unknown) => {
-    const named = Object.entries(content.system).find(([, part]) => (part as { part?: unknown }).part === own[0])
-    throw source.error(['system', named![0], 'part'], (problem as Error).message)
+    const kinds = Object.keys(system).map((part) => place.at(part, 'part'))
+    throw kinds.find(({ value }) => value === own[0])!.error((problem as Error).message)
   })
-  if (systems === undefined) throw source.error(['system'], 'a system can not be read here; expected a model', 'key')
-  const { kinds } = systems
-  const system = withFiles(inputs, () => readSystem(source, systemName(study), content, kinds))
-  return systems.find(withFaults(source, system, content.faults, kinds))
+  if (systems === undefined) throw place.keyError('a system can not be read here; expected a model')
+  const parts = withFiles(inputReader(library.readText), () => readParts(place, system, systems.kinds))
+  if (faults === undefined) return systems.find({ name, title, parts })
+  return systems.find({ name, title, parts, faults: String(root.at('faults').readAs(faultsOf(parts, systems.kinds))) })
 }
 
 /** Parts that a system names by the paths of their files. */
-function ownParts(system: Readonly<Record<string, unknown>>): string[] {
+export function ownParts(system: Readonly<Record<string, unknown>>): string[] {
   const named = Object.values(system).map((part) => (part as { part?: unknown } | null)?.part)
   return [...new Set(named.filter((part) => typeof part === 'string' && /\.m?[jt]s$/.test(part)))] as string[]
 }
@@ -164,25 +140,20 @@ function systemName(study: string): string {
   return `system/${word || 'study'}`
 }
 
-async function findModel(source: StudySource, given: string, library: StudyLibrary): Promise<FoundModel> {
+async function findModel(place: Place, given: string, library: StudyLibrary): Promise<FoundModel> {
   const found = await library.findModel(given).catch((error: unknown) => {
-    throw source.error(['model'], (error as Error).message)
+    throw place.error((error as Error).message)
   })
   if (found !== undefined) return found
-  const names = await library.modelNames()
-  throw source.error(['model'], `there is no model "${given}".${didYouMean(given, names)} Models: ${names.join(', ')}`)
+  throw place.error(`there is no model "${given}".${choices(given, await library.modelNames(), 'Models:')}`)
 }
 
-function readMeasure(source: StudySource, { measure, run }: StudyContent, model: Model): string[] {
+function readMeasure(list: Place, { measure, run }: StudyContent, model: Model): string[] {
   const names = Object.keys(model.metrics)
-  const unknown = measure?.findIndex((name) => !names.includes(name)) ?? -1
-  if (unknown >= 0) {
-    const name = measure![unknown]!
-    throw source.error(
-      ['measure', unknown],
-      `model "${model.name}" has no metric "${name}".${didYouMean(name, names)} It has: ${names.join(', ')}`,
-    )
-  }
+  measure?.forEach((name, i) => {
+    if (!names.includes(name))
+      throw list.at(i).error(`model "${model.name}" has no metric "${name}".${choices(name, names)}`)
+  })
   if (measure === undefined) return names
   // Without its parts a ratio of totals could not be estimated again from runs.csv; nor a mean without its controls.
   const parts = [...measure.flatMap((name) => model.metrics[name]!.ratio ?? []), ...[run?.control ?? []].flat()]

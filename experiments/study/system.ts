@@ -2,242 +2,181 @@ import { parseQuantity } from '../../models/contract/quantity.ts'
 import type { PlainValue } from '../../models/contract/parameter.ts'
 import type { PartKind, Reference } from '../../models/contract/parts/part.ts'
 import { callsOf, type CallOf, type PartOf, type System } from '../../models/contract/parts/description.ts'
-import { didYouMean } from '../../models/contract/suggest.ts'
 import { findCircle } from './circle.ts'
-import { checked, showGiven } from './check-shape.ts'
-import type { StudyPath, StudySource } from './text.ts'
+import { choices, isMap, type Place, showGiven } from './place.ts'
 
 type Given = Readonly<Record<string, unknown>>
+type Kinds = ReadonlyMap<string, PartKind>
 
-/** Words of a part beside its parameters, and what each is. */
-const words: Readonly<Record<string, string>> = {
-  part: 'the kind of part',
-  calls: 'the name of a part, or a list of names',
-  together: 'true or false',
-  copies: 'an integer >= 1',
-  only: 'a map from numbers of copies to what differs in them, such as { 1: { work: 300ms } }',
-}
-const wordsOfCall = ['to', 'times', 'share', 'optional']
+/** Keys of a part beside its parameters. */
+const keysOfPart = ['part', 'calls', 'together', 'copies', 'only']
+const keysOfCall = ['to', 'times', 'share', 'optional']
 
 /**
- * Reads the system that a study describes.
+ * Reads the parts of the system that a study describes.
  * @param kinds of parts that there are, by name
  * @throws {StudyError} at the first problem
  */
-export function readSystem(
-  source: StudySource,
-  name: string,
-  { title, system }: { readonly title: string; readonly system: Given },
-  kinds: ReadonlyMap<string, PartKind>,
-): System {
-  if (Object.keys(system).length === 0)
-    throw source.error(
-      ['system'],
-      'the system has no parts; expected some, such as { clients: { part: open-clients } }',
-    )
-  const reader = new Reader(source, system, kinds)
-  const parts = Object.fromEntries(Object.keys(system).map((part) => [part, reader.part(part)]))
-  reader.checkCalls(parts)
-  return { name, title, parts }
+export function readParts(place: Place, system: Given, kinds: Kinds): System['parts'] {
+  const names = Object.keys(system)
+  if (names.length === 0)
+    throw place.error('the system has no parts; expected some, such as { clients: { part: open-clients } }')
+  const parts = Object.fromEntries(names.map((name) => [name, readPart(place.at(name), system, kinds)]))
+  checkCalls(place, parts, kinds)
+  checkCircles(place, parts, kinds)
+  return parts
 }
 
-class Reader {
-  private readonly source: StudySource
-  private readonly system: Given
-  private readonly kinds: ReadonlyMap<string, PartKind>
-
-  constructor(source: StudySource, system: Given, kinds: ReadonlyMap<string, PartKind>) {
-    this.source = source
-    this.system = system
-    this.kinds = kinds
+function readPart(place: Place, system: Given, kinds: Kinds): PartOf {
+  const { key: name, value: given } = place
+  if (!/^[a-z][a-zA-Z0-9]*$/.test(name))
+    throw place.keyError(`"${name}" can not be the name of a part; expected letters and digits, such as webServer`)
+  if (!isMap(given)) throw wrong(place, 'a map such as { part: station }')
+  const kind = kindOf(place, given['part'], kinds)
+  const { parameters, refersTo = {} } = kind
+  // A part of your own is named by its file.
+  const more = given['part'] === kind.name ? `. What they mean: meanwhile describe ${kind.name}` : ''
+  const parameter = (at: Place, others: readonly string[] = []): PlainValue => {
+    if (Object.hasOwn(parameters, at.key)) return at.readAs(parameters[at.key]!)
+    const known = [...Object.keys(parameters), ...others]
+    throw at.keyError(`${withArticle(kind.name)} has no "${at.key}".${choices(at.key, known)}${more}`)
   }
+  const read: Record<string, unknown> = { part: kind.name }
+  for (const key of Object.keys(given)) {
+    const at = place.at(key)
+    if (Object.hasOwn(parameters, key)) read[key] = parameter(at)
+    else if (Object.hasOwn(refersTo, key)) read[key] = readReference(at, refersTo[key]!, system)
+    else if (key === 'calls') read[key] = readCalls(at, kind, system)
+    else if (key === 'together') read[key] = readSwitch(at)
+    else if (key === 'copies') read[key] = readCount(at)
+    else if (key === 'only') read[key] = readOnly(at, parameter)
+    else if (key !== 'part') read[key] = parameter(at, [...Object.keys(refersTo), ...keysOfPart])
+  }
+  for (const [key, { doc }] of Object.entries(refersTo))
+    if (given[key] === undefined) throw place.keyError(`"${key}" is missing; expected the name of ${doc}`)
+  if (given['calls'] === undefined && (kind.calls === 'required' || kind.calls === 'choice'))
+    throw place.keyError(`"calls" is missing: ${withArticle(kind.name)} calls another part; expected the name of one`)
+  return read as unknown as PartOf
+}
 
-  part(name: string): PartOf {
-    const at = ['system', name]
-    if (!/^[a-z][a-zA-Z0-9]*$/.test(name))
-      this.fail(at, `"${name}" can not be the name of a part; expected letters and digits, such as webServer`, 'key')
-    const given = this.system[name]
-    if (!isMap(given)) this.fail(at, `${name} is ${showGiven(given)}; expected a map such as { part: station }`)
-    const kind = this.kindOf(given, at)
-    const read: Record<string, unknown> = { part: kind.name }
-    for (const [key, value] of Object.entries(given)) {
-      const path = [...at, key]
-      if (Object.hasOwn(kind.parameters, key)) read[key] = this.value(kind, key, value, path)
-      else if (Object.hasOwn(kind.refersTo ?? {}, key)) read[key] = this.reference(value, path, kind.refersTo![key]!)
-      else if (key === 'calls') read[key] = this.calls(value, path, kind)
-      else if (key === 'together') read[key] = this.switch(value, path)
-      else if (key === 'copies') read[key] = this.count(value, path)
-      else if (key === 'only') read[key] = this.only(kind, value, path)
-      else if (key !== 'part')
-        this.unknown(
-          path,
-          key,
-          [...Object.keys(kind.parameters), ...Object.keys(kind.refersTo ?? {}), ...Object.keys(words)],
-          kind,
-        )
+/** Looks at how the parts hang together. */
+function checkCalls(place: Place, parts: System['parts'], kinds: Kinds): void {
+  const called = new Set<string>()
+  for (const [name, part] of Object.entries(parts)) {
+    for (const [index, { to }] of callsOf(part).entries()) {
+      called.add(to)
+      const at = place.at(name, 'calls', ...(Array.isArray(part.calls) ? [index] : []))
+      const other = parts[to]!
+      if (kinds.get(other.part)!.isCalled === false)
+        throw at.error(`${to} is a part that nobody can call (${other.part}); expected another`)
+      const advice = `put a balancer between them: { part: balancer, calls: ${to} }`
+      if (other.copies !== undefined && kinds.get(part.part)!.calls !== 'choice')
+        throw at.error(`${to} has copies, and ${name} does not choose among them; ${advice}`)
     }
-    for (const [word, { doc }] of Object.entries(kind.refersTo ?? {}))
-      if (given[word] === undefined) this.fail(at, `"${word}" is missing; expected the name of ${doc}`, 'key')
-    if (given['calls'] === undefined && (kind.calls === 'required' || kind.calls === 'choice'))
-      this.fail(at, `"calls" is missing: ${withArticle(kind.name)} calls another part; expected the name of one`, 'key')
-    return read as unknown as PartOf
   }
+  for (const [name, { part }] of Object.entries(parts))
+    if (kinds.get(part)!.isCalled !== false && !called.has(name))
+      throw place.at(name).keyError(`nobody calls ${name}; name it in "calls" of another part, or remove it`)
+}
 
-  /** Looks at how the parts hang together. */
-  checkCalls(parts: System['parts']): void {
-    const called = new Set<string>()
-    for (const [name, part] of Object.entries(parts)) {
-      const isList = Array.isArray(part.calls)
-      for (const [index, call] of callsOf(part).entries()) {
-        called.add(call.to)
-        const path = ['system', name, 'calls', ...(isList ? [index] : [])]
-        const other = parts[call.to]!
-        if (this.kinds.get(other.part)!.isCalled === false)
-          this.fail(path, `${call.to} is a part that nobody can call (${other.part}); expected another`)
-        if (other.copies !== undefined && this.kinds.get(part.part)!.calls !== 'choice')
-          this.fail(
-            path,
-            `${call.to} has copies, and ${name} does not choose among them; put a balancer between them: { part: balancer, calls: ${call.to} }`,
-          )
-      }
-    }
-    for (const name of Object.keys(parts)) {
-      const kind = this.kinds.get(parts[name]!.part)!
-      if (kind.isCalled !== false && !called.has(name))
-        this.fail(['system', name], `nobody calls ${name}; name it in "calls" of another part, or remove it`, 'key')
-    }
-    this.checkCircles(parts)
-  }
-
-  /** A job that always calls on in a circle never ends. */
-  private checkCircles(parts: System['parts']): void {
-    const circle = findCircle(new Map(Object.entries(parts).map(([name, part]) => [name, this.alwaysCalled(part)])))
-    if (circle === undefined) return
-    this.fail(
-      ['system', circle[0]!, 'calls'],
-      `calls go in a circle that no job leaves: ${[...circle, circle[0]].join(' -> ')}; give one of them a share below 100%`,
-    )
-  }
-
-  private alwaysCalled(part: PartOf): string[] {
+/** A job that always calls on in a circle never ends. */
+function checkCircles(place: Place, parts: System['parts'], kinds: Kinds): void {
+  const alwaysCalled = (part: PartOf): string[] => {
     const calls = callsOf(part)
     // A balancer may choose another: its circle can be left.
-    if (this.kinds.get(part.part)!.calls === 'choice' && calls.length > 1) return []
+    if (kinds.get(part.part)!.calls === 'choice' && calls.length > 1) return []
     return calls.filter(({ share = 1 }) => share >= 1).map(({ to }) => to)
   }
+  const circle = findCircle(new Map(Object.entries(parts).map(([name, part]) => [name, alwaysCalled(part)])))
+  if (circle === undefined) return
+  const problem = `calls go in a circle that no job leaves: ${[...circle, circle[0]].join(' -> ')}`
+  throw place.at(circle[0]!, 'calls').error(`${problem}; give one of them a share below 100%`)
+}
 
-  private kindOf(given: Given, at: StudyPath): PartKind {
-    const names = [...this.kinds.keys()]
-    const { part } = given
-    if (part === undefined) return this.fail(at, `"part" is missing; expected one of ${names.join(', ')}`, 'key')
-    const kind = this.kinds.get(String(part))
-    return (
-      kind ??
-      this.fail(
-        [...at, 'part'],
-        `there is no part "${String(part)}".${didYouMean(String(part), names)} Parts: ${names.join(', ')}`,
-      )
-    )
-  }
+function kindOf(place: Place, part: unknown, kinds: Kinds): PartKind {
+  const names = [...kinds.keys()]
+  if (part === undefined) throw place.keyError(`"part" is missing; expected one of ${names.join(', ')}`)
+  const name = String(part)
+  if (kinds.has(name)) return kinds.get(name)!
+  throw place.at('part').error(`there is no part "${name}".${choices(name, names, 'Parts:')}`)
+}
 
-  private value(kind: PartKind, key: string, value: unknown, path: StudyPath): PlainValue {
-    return checked(this.source, path, () => kind.parameters[key]!.parse(value))
-  }
+function readCalls(place: Place, kind: PartKind, system: Given): PartOf['calls'] {
+  const { value } = place
+  if (kind.calls === 'nobody') throw place.keyError(`${withArticle(kind.name)} calls nobody; remove "calls"`)
+  if (!Array.isArray(value)) return isMap(value) ? [readCall(place, system)] : readName(place, system)
+  if (value.length === 0) throw place.error('the list is empty; expected names of parts')
+  return value.map((_, index) => readCall(place.at(index), system))
+}
 
-  private calls(value: unknown, path: StudyPath, kind: PartKind): PartOf['calls'] {
-    if (kind.calls === 'nobody') this.fail(path, `${withArticle(kind.name)} calls nobody; remove "calls"`, 'key')
-    if (!Array.isArray(value)) return isMap(value) ? [this.call(value, path)] : this.nameAt(value, path)
-    if (value.length === 0) this.fail(path, 'the list is empty; expected names of parts')
-    return value.map((one: unknown, index) => this.call(one, [...path, index]))
+function readCall(place: Place, system: Given): CallOf {
+  const { value } = place
+  if (!isMap(value)) return readName(place, system)
+  const unknown = Object.keys(value).find((key) => !keysOfCall.includes(key))
+  if (unknown !== undefined)
+    throw place.at(unknown).keyError(`a call has no "${unknown}".${choices(unknown, keysOfCall)}`)
+  const { times, share, optional } = value
+  return {
+    to: readName(place.at('to'), system),
+    ...(times !== undefined && { times: readCount(place.at('times')) }),
+    ...(share !== undefined && { share: readShare(place.at('share')) }),
+    ...(optional !== undefined && { optional: readSwitch(place.at('optional')) }),
   }
+}
 
-  private call(value: unknown, path: StudyPath): CallOf {
-    if (!isMap(value)) return this.nameAt(value, path)
-    const unknown = Object.keys(value).find((key) => !wordsOfCall.includes(key))
-    if (unknown !== undefined) this.unknown([...path, unknown], unknown, wordsOfCall)
-    const { times, share, optional } = value
-    return {
-      to: this.nameAt(value['to'], [...path, 'to']),
-      ...(times !== undefined && { times: this.count(times, [...path, 'times']) }),
-      ...(share !== undefined && { share: this.share(share, [...path, 'share']) }),
-      ...(optional !== undefined && { optional: this.switch(optional, [...path, 'optional']) }),
-    }
-  }
+function readName(place: Place, system: Given): string {
+  const { value } = place
+  const names = Object.keys(system)
+  if (typeof value !== 'string')
+    throw place.error(`${showGiven(value)} names no part; expected one of ${names.join(', ')}`)
+  if (names.includes(value)) return value
+  // `web.3` is a copy, and no part of its own.
+  throw place.error(`there is no part "${value}" in the system.${choices(value, names)}`)
+}
 
-  private nameAt(value: unknown, path: StudyPath): string {
-    const names = Object.keys(this.system)
-    if (typeof value === 'string' && names.includes(value)) return value
-    if (typeof value !== 'string')
-      return this.fail(path, `${showGiven(value)} names no part; expected one of ${names.join(', ')}`)
-    // `web.3` is a copy, and no part of its own.
-    return this.fail(
-      path,
-      `there is no part "${value}" in the system.${didYouMean(value, names)} It has: ${names.join(', ')}`,
-    )
-  }
+function readReference(place: Place, { doc, part, hasCopies = false }: Reference, system: Given): string {
+  const name = readName(place, system)
+  const other = system[name] as Given
+  if (part !== undefined && other['part'] !== part)
+    throw place.error(`${name} is a part of another kind (${String(other['part'])}); expected the name of ${doc}`)
+  if (hasCopies && other['copies'] === undefined)
+    throw place.error(`${name} has no copies; give it some, such as copies: 2`)
+  return name
+}
 
-  private reference(value: unknown, path: StudyPath, { doc, part, hasCopies = false }: Reference): string {
-    const name = this.nameAt(value, path)
-    const other = this.system[name] as Given
-    if (part !== undefined && other['part'] !== part)
-      this.fail(path, `${name} is a part of another kind (${String(other['part'])}); expected the name of ${doc}`)
-    if (hasCopies && other['copies'] === undefined)
-      this.fail(path, `${name} has no copies; give it some, such as copies: 2`)
-    return name
-  }
+function readOnly(place: Place, parameter: (at: Place) => PlainValue): PartOf['only'] {
+  const expected = 'a map from numbers of copies to what differs in them, such as { 1: { work: 300ms } }'
+  return readMap(place, expected, (copy) => {
+    if (/^[1-9]\d*$/.test(copy.key)) return readMap(copy, 'a map of parameters', parameter)
+    throw copy.keyError(`"${copy.key}" is no copy; expected its number, from 1`)
+  })
+}
 
-  private only(kind: PartKind, value: unknown, path: StudyPath): PartOf['only'] {
-    if (!isMap(value)) return this.fail(path, `only is ${showGiven(value)}; expected ${words['only']}`)
-    const read = Object.entries(value).map(([copy, given]) => {
-      const at = [...path, copy]
-      if (!/^[1-9]\d*$/.test(copy)) this.fail(at, `"${copy}" is no copy; expected its number, from 1`, 'key')
-      if (!isMap(given)) return this.fail(at, `${copy} is ${showGiven(given)}; expected a map of parameters`)
-      const differs = Object.entries(given).map(([key, one]) => {
-        if (!Object.hasOwn(kind.parameters, key)) this.unknown([...at, key], key, Object.keys(kind.parameters), kind)
-        return [key, this.value(kind, key, one, [...at, key])]
-      })
-      return [copy, Object.fromEntries(differs) as Record<string, PlainValue>]
-    })
-    return Object.fromEntries(read) as PartOf['only']
-  }
+function readMap<T>(place: Place, expected: string, read: (entry: Place) => T): Record<string, T> {
+  if (!isMap(place.value)) throw wrong(place, expected)
+  return Object.fromEntries(Object.keys(place.value).map((key) => [key, read(place.at(key))]))
+}
 
-  private count(value: unknown, path: StudyPath): number {
-    const count = typeof value === 'string' ? Number(value) : value
-    if (typeof count === 'number' && Number.isSafeInteger(count) && count >= 1) return count
-    return this.fail(path, `${String(path.at(-1))} is ${showGiven(value)}; expected an integer >= 1`)
-  }
+function readCount(place: Place): number {
+  const count = typeof place.value === 'string' ? Number(place.value) : place.value
+  if (typeof count === 'number' && Number.isSafeInteger(count) && count >= 1) return count
+  throw wrong(place, 'an integer >= 1')
+}
 
-  private share(value: unknown, path: StudyPath): number {
-    const share = checked(this.source, path, () => parseQuantity(String(value), '1'))
-    return share > 0 && share <= 1
-      ? share
-      : this.fail(path, `share is ${showGiven(value)}; expected more than 0 and at most 100%`)
-  }
+function readShare(place: Place): number {
+  const share = place.checked(() => parseQuantity(String(place.value), '1'))
+  if (share > 0 && share <= 1) return share
+  throw wrong(place, 'more than 0 and at most 100%')
+}
 
-  private switch(value: unknown, path: StudyPath): boolean {
-    if (typeof value === 'boolean') return value
-    return this.fail(path, `${String(path.at(-1))} is ${showGiven(value)}; expected true or false`)
-  }
+function readSwitch(place: Place): boolean {
+  if (typeof place.value === 'boolean') return place.value
+  throw wrong(place, 'true or false')
+}
 
-  private unknown(path: StudyPath, key: string, known: readonly string[], kind?: PartKind): never {
-    const place = kind === undefined ? 'a call' : withArticle(kind.name)
-    // A part of your own is named by its file.
-    const isBundled = kind !== undefined && (this.system[String(path[1])] as Given)['part'] === kind.name
-    const more = isBundled ? `. What they mean: meanwhile describe ${kind.name}` : ''
-    return this.fail(
-      path,
-      `${place} has no "${key}".${didYouMean(key, known)} It has: ${known.join(', ')}${more}`,
-      'key',
-    )
-  }
-
-  private fail(path: StudyPath, message: string, at: 'value' | 'key' = 'value'): never {
-    throw this.source.error(path, message, at)
-  }
+/** Within a system a value is called by its key alone. */
+function wrong(place: Place, expected: string): Error {
+  return place.error(`${place.key} is ${showGiven(place.value)}; expected ${expected}`)
 }
 
 const withArticle = (noun: string): string => `${/^[aeiou]/.test(noun) ? 'an' : 'a'} ${noun}`
-
-function isMap(value: unknown): value is Given {
-  return typeof value === 'object' && value !== null && !Array.isArray(value)
-}

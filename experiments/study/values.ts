@@ -1,35 +1,27 @@
-import type { Model, PlainValue } from '../../models/definition.ts'
+import type { Model, Parameter, PlainValue } from '../../models/definition.ts'
 import { didYouMean } from '../../models/contract/suggest.ts'
-import { checked } from './check-shape.ts'
-import type { StudyPath, StudySource } from './text.ts'
+import { choices, type Place } from './place.ts'
 
 /**
  * A map from parameters to one value each, such as `fix`, read by the parameters.
  * @throws {StudyError} for a parameter that there is not, or a value that it does not take
  */
-export function readValues(
-  source: StudySource,
-  at: StudyPath,
-  given: Readonly<Record<string, unknown>>,
-  model: Model,
-): Record<string, PlainValue> {
-  return Object.fromEntries(
-    Object.entries(given).map(([name, value]) => {
-      const path = [...at, name]
-      knownParameter(source, path, model)
-      return [name, checked(source, path, () => model.parameters[name]!.parse(value))]
-    }),
-  )
+export function readValues(map: Place, given: object | undefined, model: Model): Record<string, PlainValue> {
+  const places = Object.keys(given ?? {}).map((name) => map.at(name))
+  return Object.fromEntries(places.map((place) => [place.key, place.readAs(parameterAt(place, model))]))
 }
 
-/** @throws {StudyError} when the model has no parameter of the name that a path ends in */
-export function knownParameter(source: StudySource, path: StudyPath, model: Model): void {
-  const name = String(path.at(-1))
-  if (Object.hasOwn(model.parameters, name)) return
-  const names = Object.keys(model.parameters)
-  throw source.error(
-    path,
-    `model "${model.name}" has no parameter "${name}".${didYouMean(name, names)} It has: ${names.join(', ')}`,
-    'key',
-  )
+/** The parameter that a key names. @throws {StudyError} when the model has none of that name */
+export function parameterAt(place: Place, model: Model): Parameter {
+  if (Object.hasOwn(model.parameters, place.key)) return model.parameters[place.key]!
+  throw place.keyError(noParameter(place.key, model))
+}
+
+export function noParameter(name: string, model: Model): string {
+  return `model "${model.name}" has no parameter "${name}".${choices(name, Object.keys(model.parameters))}`
+}
+
+export function noFactor(name: string, factors: readonly string[]): string {
+  const choice = factors.length === 0 ? 'The study varies nothing' : `Expected one of ${factors.join(', ')}`
+  return `"${name}" is no factor of this study.${didYouMean(name, factors)} ${choice}`
 }

@@ -1,4 +1,5 @@
 import type { Settings } from '../../analysis/command-line.ts'
+import { isMap } from './place.ts'
 import { StudyError } from './study-error.ts'
 import type { StudyPath, StudySource } from './text.ts'
 
@@ -17,38 +18,17 @@ export function withSettings(source: StudySource, settings: Settings): StudySour
     throw source.error([key, name], message, 'key')
   }
   // What is no map is refused with the rest of the file.
-  return isMap(fix) ? new SettingsSource(source, settings, { ...content, fix: { ...fix, ...settings } }) : source
-}
-
-/** Problems with a setting point at the option, all others at the file. */
-class SettingsSource implements StudySource {
-  readonly file: string
-  readonly content: unknown
-  readonly #source: StudySource
-  readonly #settings: Settings
-
-  constructor(source: StudySource, settings: Settings, content: unknown) {
-    this.file = source.file
-    this.content = content
-    this.#source = source
-    this.#settings = settings
+  if (!isMap(fix)) return source
+  const isSetting = ([key, name = '']: StudyPath): boolean => key === 'fix' && Object.hasOwn(settings, name)
+  // Problems with a setting point at the option, all others at the file.
+  return {
+    file: source.file,
+    content: { ...content, fix: { ...fix, ...settings } },
+    error(path, message, at, offset) {
+      if (!isSetting(path)) return source.error(path, message, at, offset)
+      const name = path[1]!
+      return new StudyError(`--set ${name}=${settings[name]}: ${message.replace(/^fix\./, '')}`, source.file)
+    },
+    place: (path, at) => (isSetting(path) ? undefined : source.place(path, at)),
   }
-
-  error(path: StudyPath, message: string, at?: 'value' | 'key', offset?: number): StudyError {
-    const name = this.#settingAt(path)
-    if (name === undefined) return this.#source.error(path, message, at, offset)
-    return new StudyError(`--set ${name}=${this.#settings[name]}: ${message.replace(/^fix\./, '')}`, this.file)
-  }
-
-  place(path: StudyPath, at?: 'value' | 'key'): ReturnType<StudySource['place']> {
-    return this.#settingAt(path) === undefined ? this.#source.place(path, at) : undefined
-  }
-
-  #settingAt([key, name]: StudyPath): string | undefined {
-    return key === 'fix' && typeof name === 'string' && Object.hasOwn(this.#settings, name) ? name : undefined
-  }
-}
-
-function isMap(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value)
 }

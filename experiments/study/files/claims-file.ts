@@ -1,6 +1,7 @@
 import type { StudyClaim } from '../../../analysis/claims/claim.ts'
 import { firstProblem } from '../check-shape.ts'
-import { parseClaims } from '../schema.ts'
+import { Place } from '../place.ts'
+import { claimsSchema } from '../schema.ts'
 import { StudyText, type StudySource } from '../text.ts'
 import { textOf } from './library.ts'
 import { isModule, readModule } from './module.ts'
@@ -16,9 +17,9 @@ export async function readClaimsFile(file: string): Promise<readonly StudyClaim[
   const source = Array.isArray(written.content) ? underKey(written) : written
   const { claims } = source.content as { claims?: unknown }
   if (claims === undefined) return undefined
-  const result = parseClaims(claims)
+  const result = claimsSchema.safeParse(claims)
   if (result.success) return result.data
-  throw firstProblem(source, ['claims'], result.error.issues, source.content)
+  throw firstProblem(new Place(source, ['claims']), result.error.issues)
 }
 
 /** A list of claims as a study has it. */

@@ -8,6 +8,7 @@ import { importProgram } from '../../../models/contract/import-program.ts'
 import { compileModule, ModuleFileError } from '../../own-model/compile.ts'
 import { packageRoot } from '../../package-root.ts'
 import { pointedAt } from '../../../analysis/pointed-at.ts'
+import { isMap } from '../place.ts'
 import type { StudyInput } from '../schema.ts'
 import { StudyError } from '../study-error.ts'
 import { type StudyPath, type StudySource } from '../text.ts'
@@ -58,10 +59,14 @@ export async function readModule(file: string, text: string): Promise<StudySourc
     if (error instanceof ModuleFileError) throw new StudyError(error.message, file)
     throw new StudyError(`${file}: the study can not be imported: ${(error as Error).message}`, file)
   }
-  const source = new ModuleSource(file, text, content)
-  if (typeof content !== 'object' || content === null || Array.isArray(content))
-    throw source.error([], 'there is no study; expected "export default defineStudy({ model, title, ... })"')
-  return source
+  const place: StudySource['place'] = (path) => placeIn(text, path)
+  const error: StudySource['error'] = (path, message) => {
+    const { line, column } = place(path) ?? { line: 1, column: 1 }
+    const source = text.split(/\r?\n/)[line - 1] ?? ''
+    return new StudyError(pointedAt(file, line, column, message, source), file, line, column)
+  }
+  if (isMap(content)) return { file, content, error, place }
+  throw error([], 'there is no study; expected "export default defineStudy({ model, title, ... })"')
 }
 
 async function importModule(file: string): Promise<{ default?: unknown }> {
@@ -71,38 +76,20 @@ async function importModule(file: string): Promise<{ default?: unknown }> {
   return (await import(/* @vite-ignore */ `${pathToFileURL(resolve(file)).href}?${statSync(file).mtimeMs}`)) as object
 }
 
-/** A study that was imported. Keys are looked up in the text, which finds most of them in most studies. */
-class ModuleSource implements StudySource {
-  readonly file: string
-  readonly content: unknown
-  readonly #text: string
-
-  constructor(file: string, text: string, content: unknown) {
-    this.file = file
-    this.content = content
-    this.#text = text
+/** Looks the keys of a path up in the text of a module, which finds most of them in most studies. */
+function placeIn(text: string, path: StudyPath): ReturnType<StudySource['place']> {
+  let at = Math.max(0, text.search(/export\s+default\b/))
+  let found = false
+  for (const key of path) {
+    if (typeof key !== 'string') continue
+    const place = new RegExp(`(?<![\\w$])(["']?)${key.replace(/[^\w]/g, '\\$&')}\\1\\s*[:(,}]`, 'g')
+    place.lastIndex = at
+    const match = place.exec(text)
+    if (match === null) break
+    at = match.index
+    found = true
   }
-
-  error(path: StudyPath, message: string): StudyError {
-    const { line, column } = this.place(path) ?? { line: 1, column: 1 }
-    const source = this.#text.split(/\r?\n/)[line - 1] ?? ''
-    return new StudyError(pointedAt(this.file, line, column, message, source), this.file, line, column)
-  }
-
-  place(path: StudyPath): { line: number; column: number } | undefined {
-    let at = Math.max(0, this.#text.search(/export\s+default\b/))
-    let found = false
-    for (const key of path) {
-      if (typeof key !== 'string') continue
-      const place = new RegExp(`(?<![\\w$])(["']?)${key.replace(/[^\w]/g, '\\$&')}\\1\\s*[:(,}]`, 'g')
-      place.lastIndex = at
-      const match = place.exec(this.#text)
-      if (match === null) break
-      at = match.index
-      found = true
-    }
-    if (!found && path.length > 0) return undefined
-    const before = this.#text.slice(0, at).split('\n')
-    return { line: before.length, column: before.at(-1)!.length + 1 }
-  }
+  if (!found && path.length > 0) return undefined
+  const before = text.slice(0, at).split('\n')
+  return { line: before.length, column: before.at(-1)!.length + 1 }
 }

@@ -1,0 +1,57 @@
+import type { ReplicationRule, RunLimits, StudyDescription, WarmUpRule } from '../../analysis/record.ts'
+import { declaredAdded } from '../../models/contract/added.ts'
+import type { Model, PlainValue } from '../../models/definition.ts'
+import type { SeriesRule } from './series-runs.ts'
+
+/** A model, and the hashes of its data files where it has any: see `StudyDescription.data`. */
+export interface FoundModel {
+  readonly model: Model
+  readonly data?: Readonly<Record<string, string>>
+}
+
+/** What the runs of a study are made and estimated by. */
+export interface PlannedStudy {
+  readonly model: Model
+  readonly description: StudyDescription
+  /** How the runs are made, complete: what the description leaves out is filled in. */
+  readonly rules: {
+    readonly replications: ReplicationRule
+    readonly warmUp: WarmUpRule
+    readonly limits: RunLimits
+    /** Wall-clock seconds for the whole sweep; undefined: as long as it takes. */
+    readonly budget: number | undefined
+    /** Runs made once more as time series; undefined: none. */
+    readonly series: SeriesRule | undefined
+  }
+  /** Every parameter of the model at each design point, in factor order. */
+  readonly points: readonly Readonly<Record<string, PlainValue>>[]
+}
+
+/** What a study file, or the options of a single run, decide; the rest of a description comes from the model. */
+type Decided = Omit<StudyDescription, 'model' | 'data' | 'parameters' | 'added' | 'metrics' | 'factorDocs'> & {
+  readonly metrics: readonly string[]
+  readonly points: PlannedStudy['points']
+  readonly series?: SeriesRule | undefined
+}
+
+/** Describes a study. Every single run comes here too, so that this must load neither the YAML reader nor the schema. */
+export function plannedStudy({ model, data }: FoundModel, decided: Decided): PlannedStudy {
+  const { name, title, parts, factors, metrics, points, series, ...others } = decided
+  const added = declaredAdded(model)
+  const description: StudyDescription = {
+    name,
+    title,
+    model: model.name,
+    ...(parts && { parts }),
+    ...(data && { data }),
+    parameters: Object.entries(model.parameters).map(([parameter, { unit }]) => ({ name: parameter, unit })),
+    ...(added && { added }),
+    factors,
+    metrics: metrics.map((metric) => ({ name: metric, ...model.metrics[metric]! })),
+    ...others,
+    factorDocs: Object.fromEntries(factors.map((factor) => [factor.name, model.parameters[factor.name]!.doc])),
+  }
+  const { replications: count, replicationRule: replications = { min: count, max: count, until: {} } } = others
+  const { warmUp: time, warmUpRule: warmUp = { rule: 'fixed', time } as const, limits = {}, budget } = others
+  return { model, description, rules: { replications, warmUp, limits, budget, series }, points }
+}
