@@ -13,6 +13,7 @@ const forCi = [
   'cli/commands/evidence/again',
   'cli/commands/models/{new-model,own-models}',
   'cli/{dotted-names,in-a-browser}',
+  'examples/examples',
   'experiments/limit/find-limit',
   'experiments/lint/missed-theory',
   'experiments/precision/study-sampler',
@@ -28,7 +29,7 @@ export default defineConfig({
   test: {
     // One less than there are cores, the default, would leave half of a machine of two idle.
     maxWorkers: '100%',
-    include: ['{engine,models,analysis,experiments,cli,bench,tools,.ci}/**/*.test.ts'],
+    include: ['{engine,models,analysis,experiments,cli,bench,tools,examples,.ci}/**/*.test.ts'],
     exclude,
     // Files share a process: what one of them changes there, it puts back. Loading all anew for each took longer than the tests.
     isolate: false,

@@ -75,3 +75,25 @@ it('lists every part on the page of systems', () => {
   const page = pages.get('docs/systems.md')!
   expect(withParts(page, partKinds.values()) === page, 'Run: npm run docs:tables').toBe(true)
 })
+
+it('names every key of a study file on the page of study files', () => {
+  interface Schema {
+    readonly properties?: Record<string, Schema>
+    readonly items?: Schema
+    readonly additionalProperties?: Schema
+    readonly anyOf?: Schema[]
+  }
+  // These have pages of their own.
+  const elsewhere = ['system', 'faults', 'charts']
+  const keysOf = ({ properties = {}, items, additionalProperties, anyOf = [] }: Schema): string[] => [
+    ...Object.entries(properties).flatMap(([key, inner]) => [key, ...(elsewhere.includes(key) ? [] : keysOf(inner))]),
+    ...[items, additionalProperties, ...anyOf].flatMap((inner) => (inner ? keysOf(inner) : [])),
+  ]
+  const keys = keysOf(JSON.parse(readPage('experiments/studies/study.schema.json')) as Schema)
+  const code = pages
+    .get('docs/studies.md')!
+    .match(/```[^]*?```|`.*?`/g)!
+    .join(' ')
+  expect(keys.length).toBeGreaterThan(40)
+  expect(keys.filter((key) => !new RegExp(`\\b${key}\\b`).test(code))).toEqual([])
+})

@@ -25,14 +25,14 @@ export interface CommandLine {
   readonly text: string
 }
 
-const isPage = /^(README|CONTRIBUTING)\.md$|^docs\/.*\.md$|^(engine|models|bench)\/.*README\.md$/
+const isPage = /^(README|CONTRIBUTING)\.md$|^docs\/.*\.md$|^(engine|models|bench|examples)\/.*README\.md$/
 
 /** The page that makes a model: what it says is done in a checkout, by the test of `meanwhile new`. */
 export const pageOfNewModel = 'docs/adding-a-model.md'
 
 /** The pages whose samples are tested, as paths from the root of the project. */
 export function allPages(): string[] {
-  const folders = ['docs', 'engine', 'models', 'bench']
+  const folders = ['docs', 'engine', 'models', 'bench', 'examples']
   const below = (folder: string): string[] =>
     readdirSync(join(packageRoot, folder), { recursive: true, encoding: 'utf8' }).map((path) => `${folder}/${path}`)
   return [...readdirSync(packageRoot), ...folders.flatMap(below)].filter((path) => isPage.test(path))

@@ -1,0 +1,56 @@
+import { execFile } from 'node:child_process'
+import { mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join, parse } from 'node:path'
+import { promisify } from 'node:util'
+import { afterAll, expect, it } from 'vitest'
+import { packageRoot } from '../experiments/package-root.ts'
+
+// After an intended change: CI=true npx vitest run examples --update
+
+const examples = join(packageRoot, 'examples')
+const read = (path: string): string => readFileSync(join(examples, path), 'utf8')
+const rows = Array.from(read('README.md').matchAll(/^\| \[.*?\]\((.*?)\) \|.*\| (.*) \|$/gm), ([, file, command]) => ({
+  file: file!,
+  words: /^`(.*)`$/.exec(command!)?.[1]!.split(' '),
+}))
+
+/** Sweeps write their results where they are called. */
+const folder = mkdtempSync(join(tmpdir(), 'meanwhile-examples-'))
+symlinkSync(examples, join(folder, 'examples'), 'junction')
+afterAll(() => rmSync(folder, { recursive: true }))
+
+async function printed(words: string[], cwd = folder): Promise<string> {
+  const { stdout } = await promisify(execFile)(process.execPath, words, { cwd, env: { ...process.env, NO_COLOR: '1' } })
+  return stdout
+}
+
+const meanwhile = (words: string[]): Promise<string> => printed([join(packageRoot, 'dist/cli/main.js'), ...words])
+
+function notebook(file: string): Promise<string> {
+  const { cells } = JSON.parse(read(file)) as { cells: { cell_type: string; source: string[] }[] }
+  const code = cells.filter((cell) => cell.cell_type === 'code').map(({ source }) => source.join(''))
+  return printed(['--input-type=module', '--eval', code.join('\n')], packageRoot)
+}
+
+it('lists every example', () => {
+  const files = readdirSync(examples).filter((name) => /\.(mjs|yaml|ipynb)$/.test(name))
+  expect(rows.map(({ file }) => file).toSorted()).toEqual(files.toSorted())
+})
+
+it.each(rows)('$file prints what its output says', async ({ file, words }) => {
+  const [program, ...rest] = words ?? []
+  const output = await (program === undefined ? notebook(file) : program === 'node' ? printed(rest) : meanwhile(rest))
+  await expect(output).toMatchFileSnapshot(join(examples, 'output', `${parse(file).name}.txt`))
+})
+
+it('finds that the claim of the own model agrees', async () => {
+  expect(await meanwhile(['validate', 'examples/own-model.mjs'])).toContain('1 agree, 0 undecided, 0 disagree')
+})
+
+it('has the shop and the chart that the pages show', async () => {
+  for (const page of ['README.md', 'docs/systems.md']) expect(read(`../${page}`)).toContain(read('shop.yaml'))
+  await meanwhile(['sweep', 'examples/shop.yaml'])
+  const chart = readFileSync(join(folder, 'results/shop/charts/latency.svg'), 'utf8')
+  await expect(chart).toMatchFileSnapshot(join(examples, 'output/shop.svg'))
+})
