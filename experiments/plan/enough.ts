@@ -1,5 +1,7 @@
 import { bottlenecks } from '../../models/contract/parts/bottleneck.ts'
+import { flowGraph } from '../../models/contract/parts/flow.ts'
 import type { Overload } from '../../models/contract/parts/load.ts'
+import { partsOf } from '../../models/contract/parts/system-parts.ts'
 import { resolveParameters } from '../../models/contract/resolve.ts'
 import type { Expression } from '../design/expression.ts'
 import type { Verdict } from './objective.ts'
@@ -148,10 +150,8 @@ export async function fullParts(
   const { study, kinds, clients, values: base } = scenario
   const values: Values = { ...base, ...withMost(sizes, base, chosen) }
   const responses = meansOf(await trials.run(values, window))
-  const limiting = bottlenecks(study.model.system!, kinds, {
-    p: resolveParameters(study.model, values).resolved,
-    responses,
-  })
+  const p = resolveParameters(study.model, values).resolved
+  const limiting = bottlenecks(flowGraph(partsOf(study.model.system!, kinds), p), { p, responses })
   const parts = new Set(clients.flatMap((name) => limiting(name)))
   const raisable = new Set(sizes.map(({ part }) => part))
   const full = [...parts].filter((part) => raisable.has(part))

@@ -1,5 +1,5 @@
-import { sharesJobs } from '../../models/contract/parts/flow.ts'
-import { scalings } from '../../models/contract/parts/scaling.ts'
+import { flowGraph, sharesJobs } from '../../models/contract/parts/flow.ts'
+import { partsOf } from '../../models/contract/parts/system-parts.ts'
 import { resolveParameters } from '../../models/contract/resolve.ts'
 import type { Scenario, Values } from './scenario.ts'
 import type { Sizes } from './plan-answer.ts'
@@ -21,19 +21,17 @@ export interface Size {
  * @throws for a price of something else
  */
 export function sizesOf({ study, kinds, values }: Scenario, prices: Sizes = {}): Size[] {
-  const system = study.model.system!
   const { resolved } = resolveParameters(study.model, values)
-  const scaled = scalings(system.parts, kinds)
-  const sizes = Object.entries(system.parts).flatMap(([part, { part: kind, copies }]): Size[] => {
-    const { places } = kinds.get(kind)!
+  const graph = flowGraph(partsOf(study.model.system!, kinds), resolved)
+  const sizes = [...graph].flatMap(([part, { given, kind, scaling }]): Size[] => {
+    const { places } = kind
     if (places === undefined) return []
     const servers = { part, parameter: `${part}.${places}` }
-    const scaling = scaled.get(part)
     const many = { part, parameter: scaling?.least ?? `${part}.copies`, ...(scaling && { atMost: scaling.most }) }
     const count = Number(values[many.parameter] ?? 1)
     const each = Number(values[servers.parameter])
     if (!Number.isFinite(each)) return []
-    const isRaised = copies !== undefined && count > 0 && sharesJobs(system, kinds, resolved, part)
+    const isRaised = given.copies !== undefined && count > 0 && sharesJobs(graph, resolved, part)
     const all = [{ ...servers, adds: Math.max(1, count) }, ...(isRaised ? [{ ...many, adds: each }] : [])]
     return all.map(({ adds, ...size }) => ({ ...size, price: prices[size.parameter] ?? adds }))
   })

@@ -2,6 +2,7 @@ import type { ChartSpec } from '../../analysis/record.ts'
 import { withFiles } from '../../models/contract/input-texts.ts'
 import type { System } from '../../models/contract/parts/description.ts'
 import { faultsOf } from '../../models/contract/parts/faults-of-system.ts'
+import { partsOf } from '../../models/contract/parts/system-parts.ts'
 import type { PartKind } from '../../models/contract/parts/part.ts'
 import type { Model } from '../../models/definition.ts'
 import { checkCharts } from './charts.ts'
@@ -122,7 +123,8 @@ async function findSystem(
   if (systems === undefined) throw place.keyError('a system can not be read here; expected a model')
   const parts = withFiles(inputReader(library.readText), () => readParts(place, system, systems.kinds))
   if (faults === undefined) return systems.find({ name, title, parts })
-  return systems.find({ name, title, parts, faults: String(root.at('faults').readAs(faultsOf(parts, systems.kinds))) })
+  const read = root.at('faults').readAs(faultsOf(partsOf({ parts }, systems.kinds)))
+  return systems.find({ name, title, parts, faults: String(read) })
 }
 
 /** Parts that a system names by the paths of their files. */

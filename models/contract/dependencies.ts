@@ -1,5 +1,4 @@
 import type { Parameters, PlainValue } from './parameter.ts'
-import type { Trait } from './parts/traits.ts'
 import { show } from './value-problem.ts'
 
 /** Settings of other parameters, all of them together: for each a value, one of several, or any but one. */
@@ -27,6 +26,9 @@ interface Declared {
   readonly dependsOn?: Dependencies | undefined
   readonly eachFor?: EachFor | undefined
 }
+
+/** What jobs may differ in. */
+export type Trait = 'key' | 'priority' | 'size' | 'write'
 
 /** A setting that was made in vain. */
 export interface Idle {

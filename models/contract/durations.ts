@@ -1,4 +1,4 @@
-import type { Law } from '../../engine/index.ts'
+import type { Duration, Law } from '../../engine/index.ts'
 
 /** Means above 0, in standard deviations, from which on a normal law is hardly ever negative: once in 10^9 times. */
 const farFromZero = 6
@@ -41,3 +41,6 @@ export function isExponential(law: Law): boolean {
 export function meanIfRegular({ mean, variance }: Law): number {
   return variance <= mean * mean * (1 + 1e-9) ? mean : NaN
 }
+
+/** The mean of a time that is fixed or follows a law, s. */
+export const meanTime = (time: Duration): number => (typeof time === 'number' ? time : time.mean)

@@ -1,8 +1,16 @@
-import { callsOf, type System } from './description.ts'
-import { flowsOf, routesOf, timesBehind } from './flow.ts'
-import type { Shown } from './load.ts'
+import { type FlowGraph, timesBehind } from './flow.ts'
+import type { Overload, Shown } from './load.ts'
 import { overloads } from './overload.ts'
-import type { PartKind } from './part.ts'
+import { copiesOf } from './system-parts.ts'
+
+/** What a run of a system has shown, beside what was known before it. */
+export interface Findings extends Shown {
+  readonly graph: FlowGraph
+  /** By the traffic equations. */
+  readonly known: readonly Overload[]
+  /** See `bottlenecks`. */
+  readonly limiting: (part: string) => string[]
+}
 
 /** Share of its places from which on a part is full all the time. */
 const always = 0.98
@@ -13,20 +21,17 @@ const always = 0.98
  * @source Bottleneck law: Denning and Buzen, The operational analysis of queueing network models, ACM Computing Surveys 10(3), 1978
  */
 export function bottlenecks(
-  system: System,
-  kinds: ReadonlyMap<string, PartKind>,
+  graph: FlowGraph,
   { p, responses }: Pick<Shown, 'p' | 'responses'>,
-): (part: string) => string[] {
-  const { parts } = system
-  const flows = flowsOf(parts, kinds, p)
-  const behind = timesBehind(routesOf(parts, flows, p), flows)
-  const overloaded = new Set(overloads(system, kinds, p).flatMap(({ part, isHidden }) => (isHidden ? [] : part)))
-  const placesOf = (name: string): string | undefined => kinds.get(parts[name]!.part)!.places
+  known: readonly Overload[] = overloads(graph, p),
+): Findings['limiting'] {
+  const behind = timesBehind(graph)
+  const overloaded = new Set(known.flatMap(({ part, isHidden }) => (isHidden ? [] : part)))
   const isFull = (name: string): boolean =>
     overloaded.has(name) ||
-    ((flows.get(name)!.places ?? Infinity) < Infinity && (responses[`${name}.utilisation`] ?? 0) >= always)
+    ((graph.get(name)!.flow.places ?? Infinity) < Infinity && (responses[`${name}.utilisation`] ?? 0) >= always)
   const waitsFor = (name: string): string[] =>
-    callsOf(parts[name]!).flatMap(({ to }) => (flows.get(to)!.patience === 0 ? [] : [to]))
+    graph.get(name)!.calls.flatMap(({ to }) => (graph.get(to)!.flow.patience === 0 ? [] : [to]))
 
   /** Those at the end of the calls that are full: who calls them is so because of them. */
   const fullFrom = (name: string, seen = new Set<string>()): string[] => {
@@ -41,10 +46,10 @@ export function bottlenecks(
   }
   /** Share of its places that its own work takes, and what it calls where that is done at once. */
   const ownLoad = (name: string): number => {
-    const places = placesOf(name)
-    const { work = 0, holds = true, places: present = Infinity } = flows.get(name)!
+    const places = graph.get(name)!.kind.places
+    const { work = 0, holds = true, places: present = Infinity } = graph.get(name)!.flow
     if (places === undefined || present === Infinity) return 0
-    const all = Number(p[`${name}.${places}`]) * Number(p[`${name}.copies`] ?? 1)
+    const all = Number(p[`${name}.${places}`]) * copiesOf(name, p)
     const rate = responses[`${name}.calls`] ?? responses[`${name}.done`] ?? 0
     const own = responses[`${name}.working`] ?? (rate * work) / all
     return own + (holds ? (rate * behind.get(name)!) / all : 0)
@@ -55,4 +60,10 @@ export function bottlenecks(
     if (full.some((one) => one !== name || overloaded.has(one))) return full
     return [[...allFrom(name)].reduce((most, one) => (ownLoad(one) > ownLoad(most) ? one : most), name)]
   }
+}
+
+/** `web is overloaded, because database is`. @param causes its bottlenecks */
+export function overloadedBy(part: string, causes: readonly string[]): string {
+  if (causes.includes(part)) return `${part} is overloaded`
+  return `${part} is overloaded, because ${causes.join(' and ')} ${causes.length === 1 ? 'is' : 'are'}`
 }

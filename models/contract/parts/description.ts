@@ -33,15 +33,3 @@ export interface System {
 export function callsOf({ calls = [] }: PartOf): readonly Exclude<CallOf, string>[] {
   return [calls].flat().map((call: CallOf) => (typeof call === 'string' ? { to: call } : call))
 }
-
-/** Whether another part adds and removes copies of those that a part calls. @param kinds by name */
-export function callsScaled(
-  name: string,
-  parts: System['parts'],
-  kinds: ReadonlyMap<string, { readonly refersTo?: object }>,
-): boolean {
-  const scaled = Object.values(parts).flatMap(({ part, ...given }) =>
-    'scales' in (kinds.get(part)!.refersTo ?? {}) ? [given['scales']] : [],
-  )
-  return callsOf(parts[name]!).some(({ to }) => scaled.includes(to))
-}

@@ -1,71 +1,55 @@
+import type { Simulation } from '../../../engine/index.ts'
 import { faultsIn } from '../faults/parameter.ts'
 import { type FaultList, ofAnyCalled, ofParts, type PartFault } from '../faults/part-faults.ts'
-import type { Simulation } from '../../../engine/index.ts'
-import type { Metric, Metrics } from '../metric.ts'
-import { type Parameter, type Parameters, real } from '../parameter.ts'
+import type { Metric } from '../metric.ts'
+import type { Parameter } from '../parameter.ts'
+import { amount } from '../quantities.ts'
 import type { Copies } from './copies.ts'
 import { Faults, type Faulty } from './faults.ts'
-import type { PartKind } from './part.ts'
-
-/** What a system says of its parts, as far as faults are concerned. */
-type Parts = Readonly<Record<string, { readonly part: string; readonly copies?: number; readonly scales?: unknown }>>
+import type { Values } from './load.ts'
+import type { SystemPart } from './system-parts.ts'
 
 /**
  * The faults of a system as a parameter. Its `parse` reads and checks a list from a study file, or text on one line.
  * @param given what happens unless something else is asked for
  */
-export function faultsOf(
-  parts: Parts,
-  kinds: ReadonlyMap<string, PartKind>,
-  given: FaultList = 'none',
-): Parameter<readonly PartFault[]> {
-  const sufferers = Object.entries(parts).map(([name, { part, copies }]) => {
-    const { isCalled = true, suffers = [] } = kinds.get(part)!
+export function faultsOf(parts: readonly SystemPart[], list: FaultList = 'none'): Parameter<readonly PartFault[]> {
+  const sufferers = parts.map(({ name, given: { copies }, kind: { isCalled = true, suffers = [] } }) => {
     return [name, { kinds: [...(isCalled ? ofAnyCalled : []), ...suffers], hasCopies: copies !== undefined }] as const
   })
   return faultsIn(ofParts(new Map(sufferers)), {
-    default: typeof given === 'string' ? given : JSON.stringify(given),
+    default: typeof list === 'string' ? list : JSON.stringify(list),
     doc: 'What happens to the parts, and when.',
   })
 }
 
-const intensity = real({
-  default: 1,
-  unit: '1',
-  min: 0,
-  doc: 'How much of it: faults by schedule last so many times as long, faults by law come so many times as often.',
-})
+const intensity = amount(
+  1,
+  '1',
+  'How much of it: faults by schedule last so many times as long, faults by law come so many times as often.',
+)
 
 const recovery: Metric = {
   unit: 's',
   doc: 'Time from the end of the last fault until no more jobs are inside than before the first; up to the end of the run, where that does not come.',
 }
 
-/** What faults add to the model of a system. */
-export interface Added {
-  readonly parameters: Parameters
-  readonly metrics: Metrics
-  /** See `Model.check`. */
-  check(p: Values): string | undefined
-  /** Has them happen in a run. @returns what reads the metrics */
-  begin(sim: Simulation, parts: readonly (Faulty | Copies)[], p: Values): () => Record<string, number | undefined>
+/** The faults that happen at a design point: none at intensity 0. */
+export function activeFaults(p: Values): { readonly faults: readonly PartFault[]; readonly intensity: number } {
+  const intensity = Number(p['intensity'] ?? 1)
+  return { faults: intensity === 0 ? [] : ((p['faults'] ?? []) as readonly PartFault[]), intensity }
 }
 
-type Values = Readonly<Record<string, unknown>>
-
-/** @param given the faults of its description; undefined where it has none, and nothing is added */
-export function addedByFaults(parts: Parts, kinds: ReadonlyMap<string, PartKind>, given?: FaultList): Added {
-  if (given === undefined) return { parameters: {}, metrics: {}, check: () => undefined, begin: () => () => ({}) }
+/** What faults add to the model of a system. @param list those of its description */
+export function addedByFaults(parts: readonly SystemPart[], list: FaultList) {
   // Controllers have no jobs.
-  const measured = Object.keys(parts).filter((name) => {
-    const { isCalled, calls } = kinds.get(parts[name]!.part)!
-    return isCalled !== false || calls !== 'nobody'
-  })
+  const measured = parts.flatMap(({ name, kind }) => (kind.isCalled !== false || kind.calls !== 'nobody' ? name : []))
   return {
-    parameters: { faults: faultsOf(parts, kinds, given), intensity },
+    parameters: { faults: faultsOf(parts, list), intensity },
     metrics: Object.fromEntries(measured.map((name) => [`${name}.recovery`, recovery])),
-    check: (p) => missingCopy(p['faults'] as readonly PartFault[], parts, p),
-    begin(sim, made, p) {
+    check: (p: Values) => missingCopy(p['faults'] as readonly PartFault[], parts, p),
+    /** Has them happen in a run. @returns what reads the metrics */
+    begin(sim: Simulation, made: readonly (Faulty | Copies)[], p: Values): () => Record<string, number | undefined> {
       const happening = new Faults(sim, made)
       happening.install(p['faults'] as readonly PartFault[], { intensity: p['intensity'] as number })
       return () => Object.fromEntries(measured.map((name) => [`${name}.recovery`, happening.recovery(name)]))
@@ -74,11 +58,11 @@ export function addedByFaults(parts: Parts, kinds: ReadonlyMap<string, PartKind>
 }
 
 /** What is wrong with faults of copies by number, once it is known how many there are. */
-function missingCopy(faults: readonly PartFault[], parts: Parts, p: Values): string | undefined {
+function missingCopy(faults: readonly PartFault[], parts: readonly SystemPart[], p: Values): string | undefined {
   for (const name of faults.flatMap((fault) => fault.parts)) {
     const [, pool = '', copy] = /^(.*)\.(\d+)$/.exec(name) ?? []
     const copies = p[`${pool}.copies`] as number
-    const mayGrow = Object.values(parts).some(({ scales }) => scales === pool)
+    const mayGrow = parts.some(({ given }) => given['scales'] === pool)
     if (Number(copy) > copies && !mayGrow) return `A fault names ${name}, but ${pool}.copies = ${copies}.`
   }
   return undefined

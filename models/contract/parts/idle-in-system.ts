@@ -1,9 +1,7 @@
 import type { Law } from '../../../engine/index.ts'
-import { type Idle, idleParameters, surplusEntries } from '../dependencies.ts'
+import { type Idle, idleParameters, surplusEntries, type Trait } from '../dependencies.ts'
 import type { PlainValue } from '../parameter.ts'
-import { callsOf, callsScaled, type System } from './description.ts'
-import type { PartKind } from './part.ts'
-import type { Trait } from './traits.ts'
+import { ownValues, servicesOf, type SystemPart } from './system-parts.ts'
 
 /** What jobs may differ in: the parameter of clients that says so, what that is called, and what to do where all are alike. */
 const traits = {
@@ -23,15 +21,14 @@ const traits = {
   write: { said: 'writes', noun: 'kind', alike: 'read', advice: 'Have some of them write: writes: 10%' },
 } as const satisfies Record<Trait, object>
 
-type Values = Readonly<Record<string, PlainValue>>
-
 /** Settings of a system that are made in vain: without others of the same part, or without a part that goes by them. */
-export function idleInSystem({ parts }: System, kinds: ReadonlyMap<string, PartKind>, values: Values): Idle[] {
-  const all = Object.entries(parts).map(([name, { part }]) => {
-    const kind = kinds.get(part)!
-    const own = Object.fromEntries(Object.keys(kind.parameters).map((key) => [key, values[`${name}.${key}`]!]))
+export function idleInSystem(parts: readonly SystemPart[], values: Readonly<Record<string, PlainValue>>): Idle[] {
+  const all = parts.map((part) => {
+    const { name, kind } = part
+    const own = ownValues(part, values)
+    const called = part.callsScaled ? undefined : servicesOf(part, values)
     const p = Object.fromEntries(Object.entries(own).map(([key, value]) => [key, kind.parameters[key]!.resolve(value)]))
-    return { name, kind, own, p, looksAt: kind.looksAt?.(p) }
+    return { name, kind, own, p, called, looksAt: kind.looksAt?.(p) }
   })
   const clients = all.filter(({ own }) => 'keys' in own)
   const isKnown = all.every(({ looksAt }) => looksAt !== undefined)
@@ -46,14 +43,8 @@ export function idleInSystem({ parts }: System, kinds: ReadonlyMap<string, PartK
           name: `${name}.${said}`,
           text: `"${name}.${said}" has no effect: no part goes by the ${noun} of a request.`,
         }))
-    if (
-      asking.length === 0 ||
-      !areAlike(
-        trait,
-        asking.map(({ p }) => p[said]),
-      )
-    )
-      return []
+    const asked = asking.map(({ p }) => p[said])
+    if (asked.length === 0 || !areAlike(trait, asked)) return []
     const who = asking.map(({ name }) => name).join(' and ')
     return concerned.flatMap(({ name, looksAt }) => {
       const so = looksAt![trait]!
@@ -62,25 +53,13 @@ export function idleInSystem({ parts }: System, kinds: ReadonlyMap<string, PartK
         : [{ name, trait, text: `All requests ${alike}, so that ${name} ${so}. ${advice} in ${who}.` }]
     })
   })
-  const ofParts = all.flatMap(({ name, kind, own }) => {
+  const ofParts = all.flatMap(({ name, kind, own, called }) => {
     const idle = idleParameters(kind, own, `${name}.`)
     const isIdle = (one: Idle): boolean => idle.some((other) => other.name === one.name)
-    const surplus = surplusEntries(kind, own, `${name}.`, servicesCalled(name, parts, kinds, values))
+    const surplus = surplusEntries(kind, own, `${name}.`, called)
     return [...idle, ...surplus.filter((one) => !isIdle(one))]
   })
   return [...ofParts, ...ofTraits]
-}
-
-/** Services among which a part chooses; undefined where another part adds copies. */
-function servicesCalled(
-  name: string,
-  parts: System['parts'],
-  kinds: ReadonlyMap<string, PartKind>,
-  values: Values,
-): number | undefined {
-  const calls = callsOf(parts[name]!)
-  if (callsScaled(name, parts, kinds)) return undefined
-  return calls.length === 1 ? Number(values[`${calls[0]!.to}.copies`] ?? 1) : calls.length
 }
 
 /** Whether all requests are the same in this. @param said by the clients of each kind: laws, or the share of those that write */

@@ -1,8 +1,11 @@
-import type { Duration, Schedule } from '../../../engine/index.ts'
-import type { PartFault } from '../faults/part-faults.ts'
+import type { Schedule } from '../../../engine/index.ts'
+import { meanTime } from '../durations.ts'
 import { largest, smallest } from '../extremes.ts'
-import type { Flow, Values } from './load.ts'
+import { activeFaults } from './faults-of-system.ts'
+import type { FlowGraph } from './flow.ts'
+import type { Values } from './load.ts'
 import { poolOf } from './seen.ts'
+import { copiesOf } from './system-parts.ts'
 
 /** A time in which nothing changes in what clients ask for, s. */
 export interface Stretch {
@@ -25,50 +28,40 @@ interface Influence {
 /** Changes that are looked at, of all that there are in a long run. */
 const most = 10_000
 
-/** How what clients ask for changes in a run, and how long work takes: by patterns of arrivals and by faults. */
-export class LoadOverTime {
-  /** Times in which nothing changes, the first from 0 on: one round, where it goes on for ever. */
-  readonly stretches: readonly Stretch[]
-  /** Whether the last of them is the end of a round, after which the first comes again. */
-  readonly repeats: boolean
-  /** How long the highest load lasts, s; Infinity where it is not drawn when it comes. */
-  readonly lasts: number
-  /** On the clients that begin at a part, and on the work of a part. */
-  private readonly influences: ReadonlyMap<string, readonly Influence[]>
-  private readonly hindrances: ReadonlyMap<string, readonly Influence[]>
+export type LoadOverTime = ReturnType<typeof loadOverTime>
 
-  /** @param horizon end of the run, s; Infinity where that is not known */
-  constructor(flows: ReadonlyMap<string, Flow>, p: Values, horizon: number) {
-    const faults = (p['faults'] ?? []) as readonly PartFault[]
-    const entries = [...flows].flatMap(([name, { pattern, clients }]): [string, Influence[]][] => {
-      if (pattern === undefined) return clients === undefined ? [] : [[name, ofFaults(faults, 'load', name, p)]]
-      const { rates, rate, isDrawn = false } = pattern
-      return [[name, [ofPattern(rates, rate, isDrawn), ...ofFaults(faults, 'load', name, p)]]]
-    })
-    const slowed = [...flows.keys()].flatMap((name): [string, Influence[]][] => {
-      const influences = ofFaults(faults, 'slow', name, p)
-      return influences.length === 0 ? [] : [[name, influences]]
-    })
-    const all = [...entries, ...slowed].flatMap(([, influences]) => influences)
-    const end = Math.min(horizon, roundOf(all))
-    const times = all.flatMap((one) => changesBefore(one, end))
-    const from = [...new Set([0, ...times])].toSorted((a, b) => a - b).slice(0, most)
-    this.influences = new Map(entries)
-    this.hindrances = new Map(slowed)
-    this.stretches = from.map((time, i) => ({ from: time, until: from[i + 1] ?? end }))
-    this.repeats = end < horizon
-    this.lasts = smallest(all.map(({ lasts = Infinity }) => lasts))
+/**
+ * How what clients ask for changes in a run, and how long work takes: by patterns of arrivals and by faults.
+ * @param horizon end of the run, s; Infinity where that is not known
+ */
+export function loadOverTime(graph: FlowGraph, p: Values, horizon: number) {
+  const onClients = new Map<string, readonly Influence[]>()
+  const onWork = new Map<string, readonly Influence[]>()
+  for (const [name, { flow }] of graph) {
+    const { pattern, clients } = flow
+    const own = pattern === undefined ? [] : [ofPattern(pattern.rates, pattern.rate, pattern.isDrawn)]
+    if ((pattern ?? clients) !== undefined) onClients.set(name, [...own, ...ofFaults('load', name, p)])
+    const slowdowns = ofFaults('slow', name, p)
+    if (slowdowns.length > 0) onWork.set(name, slowdowns)
   }
-
-  /** How many times as many as in the mean come at a time. @param drawn whether what is drawn is at its highest, or in the mean */
-  paceOf(part: string, time: number, drawn: boolean): number {
-    return product(this.influences.get(part), time, drawn)
-  }
-
-  /** How many times as long as without faults work takes at a time, of the parts where that is another time. */
-  slownessAt(time: number, drawn: boolean): ReadonlyMap<string, number> {
-    const all = [...this.hindrances].map(([part, influences]) => [part, product(influences, time, drawn)] as const)
-    return new Map(all.filter(([, slowness]) => slowness !== 1))
+  const all = [...onClients.values(), ...onWork.values()].flat()
+  const end = Math.min(horizon, roundOf(all))
+  const times = all.flatMap((one) => changesBefore(one, end))
+  const from = [...new Set([0, ...times])].toSorted((a, b) => a - b).slice(0, most)
+  return {
+    /** Times in which nothing changes, the first from 0 on: one round, where it goes on for ever. */
+    stretches: from.map((time, i): Stretch => ({ from: time, until: from[i + 1] ?? end })),
+    /** Whether the last of them is the end of a round, after which the first comes again. */
+    repeats: end < horizon,
+    /** How long the highest load lasts, s; Infinity where it is not drawn when it comes. */
+    lasts: smallest(all.map(({ lasts = Infinity }) => lasts)),
+    /** How many times as many as in the mean come at a time. @param drawn whether what is drawn is at its highest, or in the mean */
+    paceOf: (part: string, time: number, drawn: boolean): number => product(onClients.get(part), time, drawn),
+    /** How many times as long as without faults work takes at a time, of the parts where that is another time. */
+    slownessAt(time: number, drawn: boolean): ReadonlyMap<string, number> {
+      const each = [...onWork].map(([part, influences]) => [part, product(influences, time, drawn)] as const)
+      return new Map(each.filter(([, slowness]) => slowness !== 1))
+    },
   }
 }
 
@@ -83,7 +76,7 @@ function roundOf(all: readonly Influence[]): number {
   return again.length === 0 ? Infinity : begins + largest(again.map(({ period }) => period))
 }
 
-function ofPattern(rates: Schedule, mean: number, isDrawn: boolean): Influence {
+function ofPattern(rates: Schedule, mean: number, isDrawn = false): Influence {
   const { changes, period } = rates
   if (!isDrawn) return { changes: changes.map(([time]) => time), period, at: (time) => rates.at(time) / mean }
   const highest = largest(changes.map(([, rate]) => rate))
@@ -96,27 +89,24 @@ function ofPattern(rates: Schedule, mean: number, isDrawn: boolean): Influence {
  * Faults that strike all copies of a part, or some of them: then those together are changed in the mean. Of those that strike some who are
  * drawn nothing is known.
  */
-function ofFaults(faults: readonly PartFault[], kind: 'load' | 'slow', name: string, p: Values): Influence[] {
-  const intensity = Number(p['intensity'] ?? 1)
-  const copies = Number(p[`${name}.copies`] ?? 1)
+function ofFaults(kind: 'load' | 'slow', name: string, p: Values): Influence[] {
+  const { faults, intensity } = activeFaults(p)
   return faults.flatMap((fault): Influence[] => {
-    if (fault.kind !== kind || intensity === 0) return []
+    if (fault.kind !== kind) return []
     const struck = fault.parts.filter((part) => poolOf(part) === name)
     if (struck.length === 0 || fault.pick !== undefined) return []
-    const by = struck.includes(name) ? fault.by : 1 + ((fault.by - 1) * struck.length) / copies
+    const by = struck.includes(name) ? fault.by : 1 + ((fault.by - 1) * struck.length) / copiesOf(name, p)
     const { at = 0, for: length = Infinity, every } = fault
     if (every === undefined) {
-      const end = at + mean(length) * intensity
+      const end = at + meanTime(length) * intensity
       return [{ changes: [at, end], period: Infinity, at: (time) => (at <= time && time < end ? by : 1) }]
     }
-    const [pause, lasts] = [mean(every) / intensity, mean(length)]
+    const [pause, lasts] = [meanTime(every) / intensity, meanTime(length)]
     if (typeof every !== 'number') return [{ changes: [], period: Infinity, at: () => Math.max(1, by), lasts }]
     const isOn = (time: number): boolean => time >= at && (time - at) % (pause + lasts) >= pause
     return [{ changes: [at, at + pause], period: pause + lasts, at: (time) => (isOn(time) ? by : 1) }]
   })
 }
-
-const mean = (time: Duration): number => (typeof time === 'number' ? time : time.mean)
 
 function changesBefore({ changes, period }: Influence, end: number): number[] {
   const found: number[] = []

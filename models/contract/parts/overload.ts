@@ -1,12 +1,10 @@
 import { math } from '../../../engine/index.ts'
 import { erlangB, erlangC, erlangWait } from '../formulas/erlang.ts'
-import type { System } from './description.ts'
-import { sharesJobs, sparesOf, timesBehind } from './flow.ts'
+import { getOrInsert } from '../maps.ts'
+import { type FlowGraph, sharesJobs, sparesOf, timesBehind } from './flow.ts'
 import type { Flow, Overload, Values } from './load.ts'
-import { LoadOverTime, type Stretch } from './load-over-time.ts'
-import type { PartKind } from './part.ts'
-import { scalings } from './scaling.ts'
-import { type Demand, Traffic } from './traffic.ts'
+import { type LoadOverTime, loadOverTime, type Stretch } from './load-over-time.ts'
+import { type Demand, slowed, traffic } from './traffic.ts'
 
 /** What comes to one part in a time in which nothing changes. */
 interface Moment {
@@ -34,22 +32,16 @@ export const longestWait = 2
  * its end than the part has places.
  * @param horizon end of the run, s
  */
-export function overloads(
-  system: System,
-  kinds: ReadonlyMap<string, PartKind>,
-  p: Values,
-  horizon = Infinity,
-): Overload[] {
-  const traffic = new Traffic(system, kinds, p)
-  const load = new LoadOverTime(traffic.flows, p, horizon)
-  const usual = momentsIn(traffic, load, false)
-  const highest = load.lasts === Infinity ? usual : momentsIn(traffic, load, true)
-  const enough = enoughOf(traffic, highest)
-  const scaled = scalings(system.parts, kinds)
-  return traffic.demands().flatMap((mean): Overload[] => {
+export function overloads(graph: FlowGraph, p: Values, horizon = Infinity): Overload[] {
+  const load = loadOverTime(graph, p, horizon)
+  const usual = momentsIn(graph, p, load, false)
+  const highest = load.lasts === Infinity ? usual : momentsIn(graph, p, load, true)
+  const enough = enoughOf(graph, highest)
+  const demands = traffic(graph, p)
+  return demands().flatMap((mean): Overload[] => {
     const { part, copies } = mean
-    const parameter = kinds.get(system.parts[part]!.part)!.places
-    if (parameter === undefined) return []
+    const { kind, scaling, flow } = graph.get(part)!
+    if (kind.places === undefined) return []
     const known = worstSpan(usual.get(part)!, load)
     const most = worstSpan(highest.get(part)!, load, load.lasts) ?? known
     if (most === undefined) return []
@@ -58,7 +50,6 @@ export function overloads(
     const isAlways = load.repeats && isTooMuch(mean)
     const isFull = highest.get(part)!.some(({ demand }) => demand.rate > demand.does)
     const needs = (wanted * held) / copies
-    const scaling = scaled.get(part)
     const asCopies = copies / mean.places
     return [
       {
@@ -66,12 +57,12 @@ export function overloads(
         comes: wanted,
         does,
         ...(scaling === undefined
-          ? { places: `${part}.${parameter}`, needs, ...withRoom(needs, enough.get(part)!, traffic.flows.get(part)!) }
+          ? { places: `${part}.${kind.places}`, needs, ...withRoom(needs, enough.get(part)!, flow) }
           : { places: scaling.most, needs: needs * asCopies, enough: Math.ceil(enough.get(part)! * asCopies) }),
         ...(!isAlways && when),
         ...(known === undefined && { lasts: load.lasts }),
         ...(!isFull && { isHidden: true as const }),
-        ...(!sharesJobs(system, kinds, p, part) && { isForAll: true as const }),
+        ...(!sharesJobs(graph, p, part) && { isForAll: true as const }),
         ...(isClosed(most.worst) && { isClosed: true as const }),
       },
     ]
@@ -79,24 +70,22 @@ export function overloads(
 }
 
 /** Places of a part that would be taken at the highest load if there were any number; 0 where that is not known. */
-export function mostOffered(system: System, kinds: ReadonlyMap<string, PartKind>, p: Values, part: string): number {
-  const traffic = new Traffic(system, kinds, p)
-  const moments = momentsIn(traffic, new LoadOverTime(traffic.flows, p, Infinity), true).get(part)
+export function mostOffered(graph: FlowGraph, p: Values, part: string): number {
+  const moments = momentsIn(graph, p, loadOverTime(graph, p, Infinity), true).get(part)
   return moments === undefined ? 0 : taken(busiest(moments))
 }
 
 /** What comes to each part as time goes by. @param drawn see `LoadOverTime.paceOf` */
-function momentsIn(traffic: Traffic, load: LoadOverTime, drawn: boolean): Map<string, Moment[]> {
+function momentsIn(graph: FlowGraph, p: Values, load: LoadOverTime, drawn: boolean): Map<string, Moment[]> {
   const moments = new Map<string, Moment[]>()
-  for (const stretch of load.stretches)
-    for (const demand of traffic.demands(
-      (part) => load.paceOf(part, stretch.from, drawn),
-      load.slownessAt(stretch.from, drawn),
-    )) {
-      const before = moments.get(demand.part) ?? []
-      moments.set(demand.part, before)
-      before.push({ demand, stretch })
-    }
+  // Of thousands of stretches most have the same parts slow.
+  const bySlowness = new Map<string, ReturnType<typeof traffic>>()
+  for (const stretch of load.stretches) {
+    const slowness = load.slownessAt(stretch.from, drawn)
+    const demands = getOrInsert(bySlowness, JSON.stringify([...slowness]), () => traffic(slowed(graph, slowness), p))
+    for (const demand of demands((part) => load.paceOf(part, stretch.from, drawn)))
+      getOrInsert(moments, demand.part, () => []).push({ demand, stretch })
+  }
   return moments
 }
 
@@ -147,16 +136,16 @@ const busiest = (moments: readonly Moment[]): Demand =>
  * as if each part were alone: jobs before it keep theirs for as long.
  * @source Decomposition: Jackson, Jobshop-like queueing systems, Management Science 10(1), 1963
  */
-function enoughOf({ routes, flows }: Traffic, moments: ReadonlyMap<string, Moment[]>): Map<string, number> {
+function enoughOf(graph: FlowGraph, moments: ReadonlyMap<string, Moment[]>): Map<string, number> {
   const found = new Map<string, number>()
-  const withoutWaits = timesBehind(routes, flows)
-  const spares = sparesOf(routes, flows)
-  timesBehind(routes, flows, (part, behind) => {
+  const withoutWaits = timesBehind(graph)
+  const spares = sparesOf(graph)
+  timesBehind(graph, (part, behind) => {
     const all = moments.get(part)
     if (all === undefined) return 0
     const { wanted, does, held, copies, places } = busiest(all)
     if (does === Infinity) return 0
-    const { holds = true, waits = Infinity } = flows.get(part)!
+    const { holds = true, waits = Infinity } = graph.get(part)!.flow
     const time = held + (holds ? behind - withoutWaits.get(part)! : 0)
     const rate = wanted / copies
     const spare = Math.min(waits, spares.get(part) ?? Infinity) / time

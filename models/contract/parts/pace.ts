@@ -1,40 +1,36 @@
-import type { Duration } from '../../../engine/index.ts'
-import type { PartFault } from '../faults/part-faults.ts'
+import { meanTime } from '../durations.ts'
 import { failures, queueing, type SlowTime } from '../slow-times.ts'
-import type { System } from './description.ts'
-import { Traffic } from './traffic.ts'
-import type { Values } from './load.ts'
-import type { PartKind } from './part.ts'
+import { activeFaults } from './faults-of-system.ts'
+import { type FlowNode, flowGraph, withFlows } from './flow.ts'
+import type { Flow, Values } from './load.ts'
+import { copiesOf, ownValues, type SystemPart } from './system-parts.ts'
+import { traffic } from './traffic.ts'
+
+/**
+ * What is known whatever happens: nobody waits without end for one that refuses, nothing has to come to those behind it, and clients who wait
+ * for their answers may hardly ever ask.
+ */
+const atLeast = ({ flow: { clients: _, ...flow } }: FlowNode): Flow =>
+  flow.isLimited ? { ...flow, places: Infinity, passes: 0 } : flow
 
 /**
  * What is slow in a system: queues before its parts, as far as is known what comes to them, what its parts say of themselves, and parts that
  * fail and are repaired. Jobs are taken to keep a place for exponential times.
  */
-export function slowTimes(system: System, kinds: ReadonlyMap<string, PartKind>, p: Values): SlowTime[] {
-  const queues = new Traffic(system, kinds, p, true).demands().flatMap(({ part, rate, does, held, copies, places }) => {
+export function slowTimes(parts: readonly SystemPart[], p: Values): SlowTime[] {
+  const demands = traffic(withFlows(flowGraph(parts, p), atLeast), p)
+  const queues = demands().flatMap(({ part, rate, does, held, copies, places }) => {
     if (rate === 0 || does === Infinity) return []
     const service = { mean: held, variance: held * held }
     return queueing(`the queue of ${part}`, { rate: rate / copies, service, servers: places, copies })
   })
-  const parts = Object.entries(system.parts).flatMap(([name, { part }]) => {
-    const { parameters, slow } = kinds.get(part)!
-    const own = Object.keys(parameters).map((key) => [key, p[`${name}.${key}`]] as const)
-    return slow?.(Object.fromEntries(own)) ?? []
+  const ofParts = parts.flatMap((part) => part.kind.slow?.(ownValues(part, p)) ?? [])
+  const { faults, intensity } = activeFaults(p)
+  const ofChurn = faults.flatMap((fault) => {
+    if (fault.kind !== 'churn') return []
+    const of = fault.parts.reduce((sum, part) => sum + copiesOf(part, p), 0)
+    const times = { up: meanTime(fault.up) / intensity, down: meanTime(fault.down), of }
+    return failures(`failures of ${fault.parts.join(', ')}`, times)
   })
-  return [...queues, ...parts, ...churn((p['faults'] ?? []) as readonly PartFault[], p)]
+  return [...queues, ...ofParts, ...ofChurn]
 }
-
-function churn(faults: readonly PartFault[], p: Values): SlowTime[] {
-  const intensity = Number(p['intensity'] ?? 1)
-  return faults.flatMap((fault) => {
-    if (fault.kind !== 'churn' || intensity === 0) return []
-    const of = fault.parts.reduce((sum, part) => sum + Number(p[`${part}.copies`] ?? 1), 0)
-    return failures(`failures of ${fault.parts.join(', ')}`, {
-      up: mean(fault.up) / intensity,
-      down: mean(fault.down),
-      of,
-    })
-  })
-}
-
-const mean = (time: Duration): number => (typeof time === 'number' ? time : time.mean)

@@ -1,5 +1,5 @@
 import type { Simulation } from '../../../engine/index.ts'
-import type { Dependencies, EachFor } from '../dependencies.ts'
+import type { Dependencies, EachFor, Trait } from '../dependencies.ts'
 import type { Signs } from '../sign.ts'
 import type { Metrics } from '../metric.ts'
 import type { AddedParameters, Resolved, Responses } from '../model.ts'
@@ -10,7 +10,6 @@ import type { Copies } from './copies.ts'
 import type { Flow } from './load.ts'
 import type { PartOptions } from './options.ts'
 import type { Service } from './service.ts'
-import type { Traits } from './traits.ts'
 
 /** Whom a part calls: nobody, services that it may or must have, or several of which it chooses one. */
 export type Wiring = 'nobody' | 'optional' | 'required' | 'choice'
@@ -67,10 +66,10 @@ export interface PartKind<P extends Parameters = Parameters, M extends Metrics =
   /** See `Model.eachFor`. */
   readonly eachFor?: EachFor<P>
   /**
-   * What of a job it looks at, and what it does where that is the same for all jobs: `{ key: 'has nearly always what is asked for' }`.
-   * Without it nothing is known of that.
+   * What of a job it looks at: `true`, or what it does where that is the same for all jobs, as the words after its name:
+   * `{ key: 'has nearly always what is asked for' }`. Without it nothing is known of that.
    */
-  looksAt?(p: Resolved<P>): Traits
+  looksAt?(p: Resolved<P>): { readonly [T in Trait]?: string | true }
   /**
    * See `Model.always`; whatever the other parts do.
    * @param hasFaults whether faults may act on the system

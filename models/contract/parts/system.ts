@@ -1,24 +1,24 @@
-import type { ProcessBody, Simulation } from '../../../engine/index.ts'
-import type { Sign } from '../sign.ts'
-import type { Metric } from '../metric.ts'
-import type { Responses } from '../model.ts'
-import { spectatorOf } from '../spectator.ts'
-import { integer, type Parameter, type PlainValue } from '../parameter.ts'
 import { defineModel, type Model } from '../../definition.ts'
-import { type CallOf, callsOf, type PartOf, type System } from './description.ts'
-import type { Calls } from './calls.ts'
-import { Copies, copies } from './copies.ts'
-import { alwaysInSystem } from './always-in-system.ts'
+import type { Metric } from '../metric.ts'
+import type { Response } from '../model.ts'
+import { integer, type Parameter, type PlainValue } from '../parameter.ts'
+import type { Sign } from '../sign.ts'
+import { spectatorOf } from '../spectator.ts'
+import { bottlenecks } from './bottleneck.ts'
+import { Copies } from './copies.ts'
+import type { System } from './description.ts'
 import { addedByFaults } from './faults-of-system.ts'
-import type { Job } from './job.ts'
-import { slowTimes } from './pace.ts'
+import { flowGraph } from './flow.ts'
+import { partsFullAtTimes } from './full-at-times.ts'
+import { idleInSystem } from './idle-in-system.ts'
+import type { Values } from './load.ts'
 import { overloads } from './overload.ts'
+import { slowTimes } from './pace.ts'
 import type { Made, PartKind } from './part.ts'
 import { partsThatRefuse } from './refusals.ts'
 import { partsWithWaits } from './still-waiting.ts'
-import type { Outcome, Service } from './service.ts'
-import { partsFullAtTimes } from './full-at-times.ts'
-import { idleInSystem } from './idle-in-system.ts'
+import { ownValues, partsOf, type SystemPart } from './system-parts.ts'
+import { wire } from './wiring.ts'
 
 /**
  * Makes a model of a system: its parameters are `web.servers`, `web.copies` and so on, its metrics `web.utilisation`. Where faults
@@ -27,13 +27,13 @@ import { idleInSystem } from './idle-in-system.ts'
  * @throws when a part can not be made as it is described
  */
 export function modelOfSystem(system: System, kinds: ReadonlyMap<string, PartKind>): Model {
-  const { name, title, parts, faults, run } = system
+  const { name, title, faults, run } = system
+  const parts = partsOf(system, kinds)
   const parameters: Record<string, Parameter> = {}
   const added: Record<string, PlainValue> = {}
   const metrics: Record<string, Metric> = {}
   const signs: Record<string, Sign> = {}
-  for (const [called, given] of Object.entries(parts)) {
-    const kind = kinds.get(given.part)!
+  for (const { name: called, given, kind } of parts) {
     if (given.copies !== undefined)
       parameters[`${called}.copies`] = integer({ default: given.copies, unit: 'copies', min: 1, doc: 'Copies of it.' })
     for (const [key, parameter] of Object.entries(kind.parameters)) {
@@ -46,152 +46,63 @@ export function modelOfSystem(system: System, kinds: ReadonlyMap<string, PartKin
     for (const [key, metric] of Object.entries(kind.metrics)) metrics[`${called}.${key}`] = metric
     for (const [key, sign] of Object.entries(kind.signs ?? {})) signs[`${called}.${key}`] = sign!
   }
-  const ofFaults = addedByFaults(parts, kinds, faults)
+  const ofFaults = faults === undefined ? undefined : addedByFaults(parts, faults)
   return defineModel({
     name,
     title,
     source: 'Put together from parts.',
     system,
     signs,
-    parameters: { ...parameters, ...ofFaults.parameters },
+    parameters: { ...parameters, ...ofFaults?.parameters },
     added,
-    metrics: { ...metrics, ...ofFaults.metrics },
+    metrics: { ...metrics, ...ofFaults?.metrics },
     run: run ?? { warmUp: 60, horizon: 660, replications: 10 },
-    check: (p) => problemOfParts(parts, kinds, p) ?? ofFaults.check(p),
-    laws: { slow: (p) => slowTimes(system, kinds, p) },
-    overloads: (p, horizon) => overloads(system, kinds, p, horizon),
-    always: (p) => alwaysInSystem(system, kinds, p),
-    idle: (values) => idleInSystem(system, kinds, values),
-    ofWaits: (shown) => [
-      ...partsWithWaits(system, kinds, shown),
-      ...partsThatRefuse(system, kinds, shown),
-      ...partsFullAtTimes(system, kinds, shown),
-    ],
+    check: (p) => problemOfParts(system, parts, p) ?? ofFaults?.check(p),
+    laws: { slow: (p) => slowTimes(parts, p) },
+    overloads: (p, horizon) => overloads(flowGraph(parts, p), p, horizon),
+    always: (p) => alwaysInSystem(parts, p, faults !== undefined),
+    idle: (values) => idleInSystem(parts, values),
+    ofWaits(shown) {
+      const graph = flowGraph(parts, shown.p)
+      const known = overloads(graph, shown.p)
+      const findings = { ...shown, graph, known, limiting: bottlenecks(graph, shown, known) }
+      return [...partsWithWaits(findings), ...partsThatRefuse(findings), ...partsFullAtTimes(findings)]
+    },
     build(sim, p) {
-      const wiring = new Wiring(sim, parts, kinds, p)
-      const made = wiring.all()
-      const recoveries = ofFaults.begin(sim, wiring.parts, p)
-      spectatorOf(sim)?.parts?.(wiring.parts)
+      const made = wire(sim, parts, p)
+      // Copies share what they observe, and the first one may be gone by the end.
+      const observers = parts.map(({ name: called }) => firstCopy(made.get(called)!))
+      const recoveries = ofFaults?.begin(sim, [...made.values()], p)
+      spectatorOf(sim)?.parts?.([...made.values()])
       return () => {
-        const responses: Record<string, Responses<Record<string, Metric>>[string]> = {}
-        for (const [called, { seen }] of made)
-          for (const key of Object.keys(kinds.get(parts[called]!.part)!.metrics))
-            responses[`${called}.${key}`] = seen[key]
-        return { ...responses, ...recoveries() }
+        const responses: Record<string, Response> = {}
+        for (const [i, { name: called, kind }] of parts.entries())
+          for (const key of Object.keys(kind.metrics)) responses[`${called}.${key}`] = observers[i]!.seen[key]
+        return { ...responses, ...recoveries?.() }
       }
     },
   })
 }
 
+const firstCopy = (part: Made | Copies): Made => (part instanceof Copies ? (part.members[0] as unknown as Made) : part)
+
 /** What the parts say of their parameters, with the name of the first that is not content. */
-function problemOfParts(
-  parts: System['parts'],
-  kinds: ReadonlyMap<string, PartKind>,
-  p: Readonly<Record<string, unknown>>,
-): string | undefined {
-  for (const [name, part] of Object.entries(parts)) {
-    const { check, parameters } = kinds.get(part.part)!
-    if (check === undefined) continue
-    const own = Object.keys(parameters).map((key) => [key, p[`${name}.${key}`]] as const)
-    const called = callsOf(part).map(({ to }) => parts[to]!.part)
-    const problem = check(Object.fromEntries(own), called)
-    if (problem !== undefined) return `${name}.${problem}`
+function problemOfParts(system: System, parts: readonly SystemPart[], p: Values): string | undefined {
+  const kindsCalled = ({ calls }: SystemPart): string[] => calls.map(({ to }) => system.parts[to]!.part)
+  for (const part of parts) {
+    const problem = part.kind.check?.(ownValues(part, p), kindsCalled(part))
+    if (problem !== undefined) return `${part.name}.${problem}`
   }
   return undefined
 }
 
-/** Makes the parts of one run, each after those that it calls. */
-class Wiring {
-  private readonly sim: Simulation
-  private readonly described: System['parts']
-  private readonly kinds: ReadonlyMap<string, PartKind>
-  private readonly p: Readonly<Record<string, unknown>>
-  private readonly made = new Map<string, Made | Copies>()
-  private readonly begun = new Map<string, Later>()
-
-  constructor(
-    sim: Simulation,
-    parts: System['parts'],
-    kinds: ReadonlyMap<string, PartKind>,
-    p: Readonly<Record<string, unknown>>,
-  ) {
-    this.sim = sim
-    this.described = parts
-    this.kinds = kinds
-    this.p = p
-  }
-
-  /** All parts, once they are made. */
-  get parts(): readonly (Made | Copies)[] {
-    return [...this.made.values()]
-  }
-
-  /** What each part has seen, by its name. */
-  all(): Map<string, Pick<Made, 'seen'>> {
-    const names = Object.keys(this.described)
-    return new Map(
-      names.map((name) => {
-        const one = this.get(name)
-        return [name, one instanceof Copies ? (one.members[0] as unknown as Made) : one]
-      }),
-    )
-  }
-
-  private get(name: string): Made | Copies {
-    const before = this.made.get(name)
-    if (before !== undefined) return before
-    const later = new Later(name)
-    this.begun.set(name, later)
-    const one = this.make(name)
-    this.made.set(name, one)
-    later.service = one as unknown as Service
-    return one
-  }
-
-  private make(name: string): Made | Copies {
-    const given = this.described[name]!
-    const kind = this.kinds.get(given.part)!
-    const own = Object.keys(kind.parameters).map((key) => [key, this.p[`${name}.${key}`]] as const)
-    const calls = this.callsOf(given)
-    const others = Object.keys(kind.refersTo ?? {}).map((word) => [word, this.get(String(given[word]))] as const)
-    const options = { ...Object.fromEntries(own), calls, together: given.together, others: Object.fromEntries(others) }
-    if (given.copies === undefined) return kind.make(this.sim, { ...options, name })
-    const count = this.p[`${name}.copies`] as number
-    return copies(name, count, (copy) => {
-      const only = given.only?.[Number(copy.slice(name.length + 1))]
-      return kind.make(this.sim, { ...options, ...only, name: copy }) as Made & Service
-    })
-  }
-
-  private callsOf({ calls }: PartOf): Calls | Copies | undefined {
-    if (calls === undefined) return undefined
-    if (typeof calls === 'string') return this.reach(calls) as Service | Copies
-    const all = [calls].flat() as readonly CallOf[]
-    return all.map((call) =>
-      typeof call === 'string' ? this.reach(call) : { ...call, to: this.reach(call.to) },
-    ) as Calls
-  }
-
-  /** The part of this name, or what stands for it while it is being made: calls may go in a circle. */
-  private reach(name: string): Made | Copies | Service {
-    return this.made.get(name) ?? this.begun.get(name) ?? this.get(name)
-  }
-}
-
-/** Stands for a part that is being made. */
-class Later implements Service {
-  readonly name: string
-  service: Service | undefined = undefined
-
-  constructor(name: string) {
-    this.name = name
-  }
-
-  get inside(): number {
-    return this.service!.inside
-  }
-
-  call(job: Job): ProcessBody<Outcome> {
-    return this.service!.call(job)
-  }
+/** What the parts say of their shares, see `PartKind.always`; nothing of parts whose copies differ. */
+function alwaysInSystem(parts: readonly SystemPart[], p: Values, hasFaults: boolean): Record<string, 0 | 1> {
+  const dropsWaiting = parts.some(({ name }) => p[`${name}.cancels`] === 'queued')
+  const known = parts.flatMap((part) => {
+    if (part.given.only !== undefined) return []
+    const shares = part.kind.always?.(ownValues(part, p), hasFaults, { dropsWaiting, changesCopies: part.callsScaled })
+    return Object.entries(shares ?? {}).map(([key, value]) => [`${part.name}.${key}`, value])
+  })
+  return Object.fromEntries(known)
 }

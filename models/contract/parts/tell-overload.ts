@@ -8,15 +8,16 @@ import type { Overload, Values } from './load.ts'
  * @param where design points at which it is so, and the one that is told of, where there are several
  */
 export function tellOverload(
-  { part, comes, does, places, enough, room, isHidden, isClosed, isForAll, ...when }: Overload,
+  overload: Overload,
   p: Values,
   where: { readonly points: string; readonly worst: string } = { points: '', worst: '' },
 ): string {
+  const { part, comes, does, places, isHidden, isClosed } = overload
   const state = isClosed ? 'full' : 'overloaded'
   const is = isHidden ? `would be the next to be ${state}` : `is ${state}`
   const arrive = isClosed ? `would arrive if nobody had to wait` : 'arrive'
   const has = `${places.startsWith(`${part}.`) ? places.slice(part.length + 1) : places}: ${String(p[places])}`
-  return `${part} ${is}${timeOf(when)}${where.points}: ${roundedQuantity(comes, '1/s')} ${arrive}${where.worst}, and it handles ${roundedQuantity(does, '1/s')} (${has}). ${tellEnough([{ places, enough, ...(room !== undefined && { room }), ...(isForAll && { isForAll }) }], p)}`
+  return `${part} ${is}${timeOf(overload)}${where.points}: ${roundedQuantity(comes, '1/s')} ${arrive}${where.worst}, and it handles ${roundedQuantity(does, '1/s')} (${has}). ${tellEnough([overload], p)}`
 }
 
 /** Settings with which some parts together can do all that comes, as they could be typed. */

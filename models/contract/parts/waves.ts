@@ -1,8 +1,5 @@
-import type { System } from './description.ts'
-import type { Shown } from './load.ts'
+import type { Findings } from './bottleneck.ts'
 import { longestWait } from './overload.ts'
-import type { PartKind } from './part.ts'
-import { scalings } from './scaling.ts'
 
 /** Share of its places up to which a part is not full in the mean. */
 const notFull = 0.9
@@ -19,17 +16,12 @@ export interface Waves {
 }
 
 /** What a part has seen of jobs that come many at once; undefined where it is full all the time, or nobody waits for long. */
-export function waves(
-  part: string,
-  { parts }: System,
-  kinds: ReadonlyMap<string, PartKind>,
-  { p, responses }: Shown,
-): Waves | undefined {
+export function waves(part: string, { graph, p, responses }: Findings): Waves | undefined {
   // Jobs that wait for a repair wait for that, and not for places.
   if (((p['faults'] ?? []) as readonly unknown[]).length > 0) return undefined
   const of = (metric: string): number => responses[`${part}.${metric}`] ?? NaN
-  const present = Number(p[`${part}.${kinds.get(parts[part]!.part)!.places}`])
-  const scaling = scalings(parts, kinds).get(part)
+  const { kind, scaling } = graph.get(part)!
+  const present = Number(p[`${part}.${kind.places}`])
   const copies = scaling === undefined ? p[`${part}.copies`] : responses[scaling.mean]
   const taken = present * Number(copies ?? 1) * of('utilisation')
   const [held, wait] = [taken / of('calls'), of('meanWait')]
