@@ -1,3 +1,4 @@
+import type { FileListener } from '../models/contract/input-texts.ts'
 import { Command } from './options/command.ts'
 import { packageVersion } from '../experiments/package-root.ts'
 import { addBest } from './commands/study/best.ts'
@@ -64,13 +65,20 @@ export function makeProgram(): Command {
   const evidence = [addCompare, addCheck, addSql, addExport, addPack, addReproduce]
   const precision = [addBest, addExtend, addContrast, addWarmUp, addLongRun, addLimit, addPlan, addExplain]
   for (const add of [first, papers, own, scale, evidence, precision].flat()) add(program)
-  return program.hook('postAction', tellOfFiles).hook('postAction', keepSchemaFresh)
+  return tellingOfFiles(program).hook('postAction', keepSchemaFresh)
 }
 
-/** What was left out of the tables that a command has read. */
-async function tellOfFiles(): Promise<void> {
-  const { toldOfFiles } = await import('../models/contract/input-texts.ts')
-  toldOfFiles().forEach(warn)
+/** Has each command warn at its end of what was left out of the files that it has read. */
+function tellingOfFiles(program: Command): Command {
+  let told: FileListener
+  return program
+    .hook('preAction', async () => {
+      told = (await import('../models/contract/input-texts.ts')).listenToFiles()
+    })
+    .hook('postAction', () => {
+      told.stop()
+      told.take().forEach(warn)
+    })
 }
 
 /** Editors complete the models of a project as they are now. */

@@ -1,6 +1,5 @@
 import { CommanderError } from 'commander'
 import { vi } from 'vitest'
-import { toldOfFiles } from '../../models/contract/input-texts.ts'
 import { makeProgram } from '../program.ts'
 import { reportError } from '../terminal/terminal.ts'
 import type { Ended } from './installed-copy.ts'
@@ -15,8 +14,6 @@ export async function runHere(...words: string[]): Promise<Ended> {
     })
   const spies = [listen('stdout', 'out'), listen('stderr', 'err')]
   process.exitCode = 0
-  // What other tests have read is not told of here.
-  toldOfFiles()
   try {
     await makeProgram().parseAsync(words, { from: 'user' })
   } catch (error) {

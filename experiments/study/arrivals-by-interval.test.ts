@@ -1,5 +1,5 @@
-import { afterEach, describe, expect, it } from 'vitest'
-import { toldOfFiles, withFiles } from '../../models/contract/input-texts.ts'
+import { afterAll, afterEach, describe, expect, it } from 'vitest'
+import { listenToFiles, withFiles } from '../../models/contract/input-texts.ts'
 import { type ArrivalPattern, arrivalPattern } from '../../models/definition.ts'
 import { inputReader } from './input-reader.ts'
 
@@ -18,7 +18,9 @@ const table = (counts: readonly (number | string)[]): string =>
   ['time,requests', ...counts.map((count, i) => `2026-01-05 09:${String(i).padStart(2, '0')}:00,${count}`)].join('\n')
 const steady = [6000, 6060, 5940, 6000, 6120, 6060, 6000, 5940, 6060, 6000, 6060]
 
-afterEach(() => void toldOfFiles())
+const told = listenToFiles()
+afterEach(() => void told.take())
+afterAll(told.stop)
 
 describe('requests of each interval in a table', () => {
   it.each([
@@ -50,7 +52,7 @@ describe('requests of each interval in a table', () => {
     const days = 'time,requests\n46084.375,600\n46084.375694,1200\n46084.376389,1200\n'
     expect(() => ratesOf(days)).toThrow('"46084.375694" can be a date in days')
     expect(ratesOf(days, 'profile(load.csv requests, 1min)')).toEqual([10, 20, 20])
-    expect(toldOfFiles().join()).toContain('Its rows are taken to be 1min apart.')
+    expect(told.take().join()).toContain('Its rows are taken to be 1min apart.')
   })
 
   it('are refused where the table says another length', () => {
@@ -66,7 +68,7 @@ describe('requests of each interval in a table', () => {
     const withoutRows = lines.filter((line) => !line.endsWith(','))
     for (const written of [lines, withoutRows])
       expect(ratesOf(written.join('\n')).slice(10, 14)).toEqual([101, 101.167, 101.333, 101.5])
-    expect(toldOfFiles()).toEqual([
+    expect(told.take()).toEqual([
       'load.csv: 2 of 36 intervals have no value, and get one between those of their neighbours.',
     ])
   })
@@ -76,15 +78,15 @@ describe('requests of each interval in a table', () => {
     expect(ratesOf([first, ...others.filter((_, i) => i !== 2 && i !== 3)].join('\n'))).toEqual([
       0.05, 0.0166667, 0, 0, 0.0333333,
     ])
-    expect(toldOfFiles().join()).toContain('2 of 5 intervals have no row; nobody is taken to come in them.')
+    expect(told.take().join()).toContain('2 of 5 intervals have no row; nobody is taken to come in them.')
   })
 
   it('are as many as in the interval before where the last one was cut, which is told', () => {
     expect(ratesOf(table([...steady, 1800])).slice(-2)).toEqual([101, 101])
-    expect(toldOfFiles().join()).toContain('the last interval has only 1800 and seems to be cut')
+    expect(told.take().join()).toContain('the last interval has only 1800 and seems to be cut')
     expect(ratesOf(table([...steady, 5880])).at(-1)).toBe(98)
     expect(ratesOf(table([...steady.map(() => 6000), 1800])).at(-1)).toBe(30)
-    expect(toldOfFiles()).toEqual([])
+    expect(told.take()).toEqual([])
   })
 
   it('are refused where too little is known, or rows do not follow each other', () => {
@@ -100,12 +102,10 @@ describe('requests of each interval in a table', () => {
   it('are doubted where they look like rates', () => {
     for (const text of ['rate\n60.5\n61.2\n', 'calls\n60.5\n61.2\n', 'throughput\n60\n61\n']) {
       ratesOf(text, 'profile(load.csv, 1min)')
-      expect(toldOfFiles().join()).toContain(
-        'is read as counts of 1min each; for rates per second write load.csv (1/s).',
-      )
+      expect(told.take().join()).toContain('is read as counts of 1min each; for rates per second write load.csv (1/s).')
     }
     ratesOf('count\n60\n61\n', 'hourly(load.csv)')
-    expect(toldOfFiles().join()).toContain(
+    expect(told.take().join()).toContain(
       '"count" is read as a number per second; for counts write profile(load.csv, 1h)',
     )
   })

@@ -1,6 +1,6 @@
 import { afterAll, describe, expect, it } from 'vitest'
 import { Simulation } from '../../engine/index.ts'
-import { filesOf, toldOfFiles, withFiles } from '../../models/contract/input-texts.ts'
+import { filesOf, listenToFiles, withFiles } from '../../models/contract/input-texts.ts'
 import { columnNumbers, columnValue } from '../../models/contract/data-column.ts'
 import { arrivalPattern, file, law, type Parameter } from '../../models/definition.ts'
 import { inputReader } from './input-reader.ts'
@@ -14,8 +14,8 @@ const files: Readonly<Record<string, string>> = {
   'counts.csv': 'calls,rate (1/min)\n30,30\n120,120\n',
   'rates.csv': 'rate\n3600/h\n10800/h\n',
 }
-// Commands tell what is left; those of other tests are none of this.
-afterAll(() => void toldOfFiles())
+const told = listenToFiles()
+afterAll(told.stop)
 
 const withData = <T>(work: () => T): T =>
   withFiles(
@@ -106,9 +106,9 @@ describe('arrivals', () => {
   })
 
   it('are told to be per second where a column may have counts', () => {
-    toldOfFiles()
+    told.take()
     resolved(pattern, 'hourly(counts.csv calls)')
-    expect(toldOfFiles().join()).toContain(
+    expect(told.take().join()).toContain(
       '"calls" is read as a number per second; for counts write profile(counts.csv calls',
     )
   })
@@ -157,9 +157,9 @@ describe('a table as people have it', () => {
   ])('may have %s', (_, text, column) => expect(seconds(text, column)).toEqual([0.03, 0.05]))
 
   it('tells what is left out of it', () => {
-    toldOfFiles()
+    told.take()
     seconds('user,wait\na,3\nb,-\nc,5\nTotal,8\n', 'wait')
-    expect(toldOfFiles()).toEqual([
+    expect(told.take()).toEqual([
       'log.csv:5: the row "Total 8" sums up the others and is left out.',
       'log.csv: 1 of 3 cells of "wait" have no value and are left out.',
     ])

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { toldOfFiles } from '../../models/contract/input-texts.ts'
+import { listenToFiles } from '../../models/contract/input-texts.ts'
 import { StudyText } from './text.ts'
 
 const plain = `model: queueing/mmc
@@ -36,9 +36,11 @@ describe('a study file', () => {
   })
 
   it('tells of a text that ends at a #, which may be a part of it, and not of a comment', () => {
-    toldOfFiles()
+    const told = listenToFiles()
     read('question: Is desk #2 needed?\nmodel: queueing/mmc #the usual one\ntitle: Desks # for the paper')
-    expect(toldOfFiles()).toEqual([
+    told.stop()
+    read('title: Desk #3')
+    expect(told.take()).toEqual([
       'desk.yaml:1: "Is desk" ends before "#2 needed?", which YAML takes for a comment: put quotes around the whole text, or a space behind #.',
     ])
   })

@@ -43,19 +43,32 @@ export function fileValue({ name, text }: InputFile): string {
   return value
 }
 
-/** What users should know of the files that were read. */
-const told = new Set<string>()
+/** One set of sentences for each who listens at present. */
+const listeners = new Set<Set<string>>()
 
-/** Keeps a sentence on a file, such as on rows that are left out, for whoever talks with the user. */
+/** Tells those who listen what users should know of a file, such as that rows are left out. Without a listener nothing is kept. */
 export function tellOfFile(sentence: string): void {
-  told.add(sentence)
+  for (const heard of listeners) heard.add(sentence)
 }
 
-/** The sentences since this was last asked, each once. */
-export function toldOfFiles(): readonly string[] {
-  const sentences = [...told]
-  told.clear()
-  return sentences
+/** Collects what is told of files. */
+export interface FileListener {
+  /** The sentences since this was last called, each once. */
+  readonly take: () => readonly string[]
+  readonly stop: () => void
+}
+
+export function listenToFiles(): FileListener {
+  const heard = new Set<string>()
+  listeners.add(heard)
+  return {
+    take() {
+      const sentences = [...heard]
+      heard.clear()
+      return sentences
+    },
+    stop: () => void listeners.delete(heard),
+  }
 }
 
 /** Lets parameters that are read meanwhile name files. */
