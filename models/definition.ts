@@ -6,7 +6,7 @@ import type { Model } from './contract/model.ts'
 import type { Parameters } from './contract/parameter.ts'
 import { baseUnitInsteadOf } from './contract/quantity.ts'
 import { runLengthProblem } from './contract/run-length.ts'
-import { placeText, ValueProblem, show } from './contract/value-problem.ts'
+import { caught, placeText, ValueProblem, show } from './contract/value-problem.ts'
 
 export { claim, claimsWith } from './claim.ts'
 export type { Claim, ClaimDraft, Claims, Order, OrderClaim, RunLength, Setting, Tolerance } from './claim.ts'
@@ -65,97 +65,71 @@ export const reservedColumns: ReadonlySet<string> = new Set(
   ),
 )
 
-function nameProblems({ name, title, source }: Model): string[] {
-  const problems = []
-  if (!/^[a-z0-9]+(-[a-z0-9]+)*\/[a-z0-9]+(-[a-z0-9]+)*$/.test(name)) {
-    problems.push(`name ${show(name)}: expected area/name in lower case with hyphens, such as "queueing/mmc".`)
-  }
-  if (title.trim() === '') problems.push('title is empty: say what readers call the system.')
-  if (source.trim() === '') problems.push('source is empty: name the publication that defines the system.')
-  return problems
+function* nameProblems({ name, title, source }: Model): Generator<string> {
+  if (!/^[a-z0-9]+(-[a-z0-9]+)*\/[a-z0-9]+(-[a-z0-9]+)*$/.test(name))
+    yield `name ${show(name)}: expected area/name in lower case with hyphens, such as "queueing/mmc".`
+  if (title.trim() === '') yield 'title is empty: say what readers call the system.'
+  if (source.trim() === '') yield 'source is empty: name the publication that defines the system.'
 }
 
-function parameterProblems(parameters: Parameters): string[] {
-  return Object.entries(parameters).flatMap(([name, parameter]) => {
+function* parameterProblems(parameters: Parameters): Generator<string> {
+  for (const [name, parameter] of Object.entries(parameters)) {
     const where = `parameter "${name}"`
-    const columns = columnProblems(name, where, parameter.doc)
+    yield* columnProblems(name, where, parameter.doc)
     const unitless = ['boolean', 'choice', 'faults', 'file', 'weights'].includes(parameter.kind)
-    const problems = unitless ? columns : [...columns, ...unitProblems(where, parameter.unit)]
-    try {
-      parameter.parse(parameter.default)
-    } catch (problem) {
-      if (!(problem instanceof ValueProblem)) throw problem
-      problems.push(`${where}${placeText(problem.at)}: its default is not acceptable: ${problem.message}.`)
-    }
-    return problems
-  })
+    if (!unitless) yield* unitProblems(where, parameter.unit)
+    const usual = caught(ValueProblem, () => parameter.parse(parameter.default))
+    if (usual instanceof ValueProblem)
+      yield `${where}${placeText(usual.at)}: its default is not acceptable: ${usual.message}.`
+  }
 }
 
 function addedProblems({ parameters, added = {} }: Model): string[] {
   return Object.entries(added).flatMap(([name, value]) => {
     if (!Object.hasOwn(parameters, name)) return [`added "${name}": there is no parameter of this name.`]
-    try {
-      parameters[name]!.parse(value)
-      return []
-    } catch (problem) {
-      if (!(problem instanceof ValueProblem)) throw problem
-      return [`added "${name}" is ${problem.message}.`]
-    }
+    const read = caught(ValueProblem, () => parameters[name]!.parse(value))
+    return read instanceof ValueProblem ? [`added "${name}" is ${read.message}.`] : []
   })
 }
 
-function metricProblems({ metrics, parameters, theory = {}, controls = [], laws = {} }: Model): string[] {
-  const problems = Object.entries(metrics).flatMap(([name, { unit, doc }]) => {
+function* metricProblems({ metrics, parameters, theory = {}, controls = [], laws = {} }: Model): Generator<string> {
+  for (const [name, metric] of Object.entries(metrics)) {
     const where = `metric "${name}"`
-    const clash = Object.hasOwn(parameters, name)
-      ? [`${where}: a parameter has this name too; both are CSV columns.`]
-      : []
-    const noUnit = unit.trim() === '' ? [`${where}: unit is empty; use "1" for ratios.`] : []
-    return [
-      ...columnProblems(name, where, doc),
-      ...noUnit,
-      ...clash,
-      ...estimateProblems(where, metrics[name]!, metrics),
-    ]
-  })
-  if (Object.keys(metrics).length === 0) problems.push('metrics are empty: a model without output can not be studied.')
-  for (const name of Object.keys(theory)) {
-    if (!Object.hasOwn(metrics, name)) problems.push(`theory "${name}": there is no metric of this name.`)
+    yield* columnProblems(name, where, metric.doc)
+    if (metric.unit.trim() === '') yield `${where}: unit is empty; use "1" for ratios.`
+    if (Object.hasOwn(parameters, name)) yield `${where}: a parameter has this name too; both are CSV columns.`
+    yield* estimateProblems(where, metric, metrics)
   }
-  for (const name of controls) {
-    if (!Object.hasOwn(theory, name)) problems.push(`controls: "${name}" has no closed form under "theory".`)
-  }
-  return [...problems, ...lawProblems(laws, metrics)]
+  if (Object.keys(metrics).length === 0) yield 'metrics are empty: a model without output can not be studied.'
+  for (const name of Object.keys(theory))
+    if (!Object.hasOwn(metrics, name)) yield `theory "${name}": there is no metric of this name.`
+  for (const name of controls)
+    if (!Object.hasOwn(theory, name)) yield `controls: "${name}" has no closed form under "theory".`
+  yield* lawProblems(laws, metrics)
 }
 
-function estimateProblems(where: string, { quantile, proportion, ratio, best }: Metric, metrics: Metrics): string[] {
-  const problems = []
+function* estimateProblems(where: string, metric: Metric, metrics: Metrics): Generator<string> {
+  const { quantile, proportion, ratio, best } = metric
   if ([quantile, proportion, ratio].filter((given) => given !== undefined).length > 1)
-    problems.push(`${where}: quantile, proportion and ratio exclude one another.`)
+    yield `${where}: quantile, proportion and ratio exclude one another.`
   if (quantile !== undefined && !(quantile > 0 && quantile < 1))
-    problems.push(`${where}: quantile is ${quantile}; expected a number between 0 and 1, such as 0.99.`)
+    yield `${where}: quantile is ${quantile}; expected a number between 0 and 1, such as 0.99.`
   if (best !== undefined && !['smallest', 'largest'].includes(best))
-    problems.push(`${where}: best is ${show(best)}; expected "smallest" or "largest".`)
+    yield `${where}: best is ${show(best)}; expected "smallest" or "largest".`
   for (const name of ratio ?? [])
-    if (!Object.hasOwn(metrics, name)) problems.push(`${where}: ratio names "${name}", which is not a metric.`)
-  return problems
+    if (!Object.hasOwn(metrics, name)) yield `${where}: ratio names "${name}", which is not a metric.`
 }
 
-function columnProblems(name: string, where: string, doc: string): string[] {
-  const problems = []
+function* columnProblems(name: string, where: string, doc: string): Generator<string> {
   if (!/^[a-z][a-zA-Z0-9]*(\.[a-z][a-zA-Z0-9]*)*$/.test(name))
-    problems.push(
-      `${where}: expected a camelCase name of letters and digits, or several with dots between them: web.copies.`,
-    )
-  if (reservedColumns.has(name)) problems.push(`${where}: the result files have a column of this name; choose another.`)
-  if (doc.trim() === '') problems.push(`${where}: doc is empty; say in one sentence what it is.`)
-  return problems
+    yield `${where}: expected a camelCase name of letters and digits, or several with dots between them: web.copies.`
+  if (reservedColumns.has(name)) yield `${where}: the result files have a column of this name; choose another.`
+  if (doc.trim() === '') yield `${where}: doc is empty; say in one sentence what it is.`
 }
 
-function unitProblems(where: string, unit: string): string[] {
-  if (unit.trim() === '') return [`${where}: unit is empty; use "1" for ratios or a noun for counts.`]
+function* unitProblems(where: string, unit: string): Generator<string> {
+  if (unit.trim() === '') return yield `${where}: unit is empty; use "1" for ratios or a noun for counts.`
   const base = baseUnitInsteadOf(unit)
-  return base === undefined
-    ? []
-    : [`${where}: unit "${unit}" is not a base unit; use "${base}" (users may still write ${unit}).`]
+  if (base !== undefined)
+    yield `${where}: unit "${unit}" is not a base unit; use "${base}" (users may still write ${unit}).`
 }

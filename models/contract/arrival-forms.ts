@@ -6,6 +6,7 @@ import { arrivalTimes, timeBetween } from './arrival-times.ts'
 import { columnNumbers, columnValue, namesColumn } from './data-column.ts'
 import { tellOfFile } from './input-texts.ts'
 import { formatQuantity, isBare, parseQuantity, quantitiesOfOneKind } from './quantity.ts'
+import { caught, ValueProblem } from './value-problem.ts'
 
 /** A way to write arrivals, `name(...)`. */
 export interface ArrivalForm {
@@ -42,12 +43,8 @@ function intervalsIn(inside: string, usual?: number): Intervals {
 /** A duration with its unit. */
 function lengthIn(text: string): number | undefined {
   if (isBare(text)) return undefined
-  try {
-    const length = parseQuantity(text, 's')
-    return length > 0 ? length : undefined
-  } catch {
-    return undefined
-  }
+  const length = caught(ValueProblem, () => parseQuantity(text, 's'))
+  return typeof length === 'number' && length > 0 ? length : undefined
 }
 
 /** A rate, or a count, for each interval. @param usual length of the intervals, s; undefined where the text has to say it */

@@ -2,7 +2,7 @@ import { arrivalForms } from './arrival-forms.ts'
 import { type ArrivalPattern, poisson } from './arrival-kinds.ts'
 import { define, type Parameter, type PlainValue } from './parameter.ts'
 import { formatQuantity, parseQuantity } from './quantity.ts'
-import { ValueProblem } from './value-problem.ts'
+import { expecting, readOrRefuse, ValueProblem } from './value-problem.ts'
 
 const form = new RegExp(`^\\s*(${Object.keys(arrivalForms).join('|')})\\s*\\(\\s*(.*?)\\s*\\)\\s*$`, 'is')
 /** `1.5 * hourly(2/s, 8/s)`, or the factor behind it. */
@@ -24,16 +24,9 @@ const expects = `a rate > 0 in 1/s, such as 5/s; also ${examples.join(', ')}, 3 
 export function arrivalPattern(options: { doc: string; default: number | string }): Parameter<ArrivalPattern> {
   const parse = (input: unknown): PlainValue => {
     if (typeof input !== 'string' && typeof input !== 'number') throw new ValueProblem(input, expects)
-    try {
-      return canonical(input)
-    } catch (problem) {
-      const { name } = partsOf(input)
-      const expected = name === undefined ? expects : `something like ${arrivalForms[name]!.example}`
-      if (problem instanceof ValueProblem) throw new ValueProblem(input, expected, problem.found)
-      if (problem instanceof RangeError)
-        throw new ValueProblem(input, expected, `can not be read: ${problem.message.replace(/\.$/, '')}`)
-      throw problem
-    }
+    const { name } = partsOf(input)
+    const expected = name === undefined ? expects : `something like ${arrivalForms[name]!.example}`
+    return readOrRefuse(input, expected, () => expecting(input, expected, () => canonical(input)))
   }
   const written = (value: PlainValue): string => {
     const { factor, name, inside } = partsOf(value)

@@ -3,7 +3,7 @@ import { type ColumnReference, columnReference } from './column-reference.ts'
 import { type Column, fileValue, readColumn, tellOfFile, textOfValue } from './input-texts.ts'
 import { isBare, parseQuantity, quantitiesOfOneKind } from './quantity.ts'
 import { unitOfLargeTimes } from './time-scale.ts'
-import { ValueProblem } from './value-problem.ts'
+import { caught, ValueProblem } from './value-problem.ts'
 
 /** What stands for the numbers of a column once they have been read. */
 const read = /^[^\s(),]+@[0-9a-f]{16}$/
@@ -89,12 +89,8 @@ export function unitIn(column: Column, path: string, base?: string, isKnown = fa
 /** The power of ten of a unit in the base unit; undefined where it is none, or no such unit. */
 function exponentOf(unit: string | undefined, base: string): number | undefined {
   if (unit === undefined) return 0
-  try {
-    const [, exponent] = /^1e([-+]\d+)$/.exec(parseQuantity(`1 ${unit}`, base).toExponential()) ?? []
-    return exponent === undefined ? undefined : Number(exponent)
-  } catch {
-    return undefined
-  }
+  const one = caught(ValueProblem, () => parseQuantity(`1 ${unit}`, base).toExponential())
+  return typeof one === 'string' && /^1e[-+]\d+$/.test(one) ? Number(one.slice(2)) : undefined
 }
 
 /** A column of a file that a text names. */
@@ -141,16 +137,12 @@ export function valueOfNumbers({ path, name }: NamedColumn, numbers: readonly nu
 
 /** A column that is called so, or one whose name has the unit as well, where there are several: `latency (ms)` beside `latency (s)`. */
 function columnOf(path: string, name: string | undefined, unit: string | undefined, base: string): Column | undefined {
-  try {
-    return readColumn(path, name, base)
-  } catch (problem) {
-    if (name === undefined || unit === undefined) throw problem
-    try {
-      return readColumn(path, `${name} (${unit})`, base)
-    } catch {
-      throw problem
-    }
-  }
+  const column = caught(Error, () => readColumn(path, name, base))
+  if (!(column instanceof Error)) return column
+  if (name === undefined || unit === undefined) throw column
+  const withUnit = caught(Error, () => readColumn(path, `${name} (${unit})`, base))
+  if (withUnit instanceof Error) throw column
+  return withUnit
 }
 
 function isSame(unit: string, other: string, base: string): boolean {

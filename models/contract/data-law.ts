@@ -1,5 +1,6 @@
 import { type Law, laws, parseLaw } from '../../engine/index.ts'
 import { columnNumbers, columnValue, namesColumn } from './data-column.ts'
+import { getOrInsert } from './maps.ts'
 
 const form = /^\s*(empirical|trace)\s*\(\s*(.*?)\s*\)\s*$/is
 
@@ -25,12 +26,9 @@ export function lawOf(text: string, parseNumber: (text: string) => number): Law 
 function lawOfColumn(text: string): Law | undefined {
   const [, name, inside = ''] = form.exec(text) ?? []
   if (!namesColumn(inside)) return undefined
-  let law = known.get(text)
-  if (law === undefined) {
+  return getOrInsert(known, text, () => {
     const numbers = columnNumbers(inside)
     const { mean, variance, sample } = name === 'trace' ? laws.trace(numbers) : laws.empirical(numbers)
-    law = Object.freeze({ name: name!, mean, variance, sample, toString: () => text })
-    known.set(text, law)
-  }
-  return law
+    return Object.freeze({ name: name!, mean, variance, sample, toString: () => text })
+  })
 }

@@ -3,6 +3,7 @@ import type { OpenQueue } from './open-queue.ts'
 import type { PlainValue } from './parameter.ts'
 import { ParameterError, resolveParameters } from './resolve.ts'
 import { isShort, needOf, sufficientWindow, type Window } from './sufficient-window.ts'
+import { caught } from './value-problem.ts'
 
 /**
  * A run gets at most so many times the customers of one at the defaults of its model without being asked for; so many times its length,
@@ -20,7 +21,9 @@ export function defaultWindows(model: Model, points: readonly Readonly<Record<st
   const declared: Window = { warmUp: run.warmUp ?? 0, horizon: run.horizon }
   if ((laws.queues === undefined && laws.slow === undefined) || run.horizon === Infinity)
     return points.map(() => declared)
-  const usual = customers(atDefaults(() => laws.queues?.(resolveParameters(model, {}).resolved) ?? []))
+  // A model need not accept its own defaults together.
+  const atDefaults = caught(ParameterError, () => laws.queues?.(resolveParameters(model, {}).resolved) ?? [])
+  const usual = atDefaults instanceof ParameterError ? 0 : customers(atDefaults)
   return points.map((values) => {
     const { resolved } = resolveParameters(model, values)
     const need = needOf(laws, resolved)
@@ -40,14 +43,4 @@ export function defaultWindows(model: Model, points: readonly Readonly<Record<st
 /** Customers that arrive per second at all queues together. */
 function customers(queues: readonly OpenQueue[]): number {
   return queues.reduce((sum, { rate, copies = 1 }) => sum + copies * rate, 0)
-}
-
-/** A model need not accept its own defaults together. */
-function atDefaults(queues: () => readonly OpenQueue[]): readonly OpenQueue[] {
-  try {
-    return queues()
-  } catch (problem) {
-    if (!(problem instanceof ParameterError)) throw problem
-    return []
-  }
 }

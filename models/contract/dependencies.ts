@@ -1,5 +1,5 @@
 import type { Parameters, PlainValue } from './parameter.ts'
-import { show } from './value-problem.ts'
+import { caught, show } from './value-problem.ts'
 
 /** Settings of other parameters, all of them together: for each a value, one of several, or any but one. */
 export type Setting<P extends Parameters = Parameters> = {
@@ -55,12 +55,9 @@ export function idleParameters(
     if (missing === undefined) return []
     const [other, wanted] = missing
     const write = (value: PlainValue): string => parameters[other]!.format(value)
-    return [
-      {
-        name: `${prefix}${name}`,
-        text: `"${prefix}${name}" has no effect while ${prefix}${other} is ${write(values[other]!)}: it needs ${wantedText(wanted, write)}.`,
-      },
-    ]
+    const needed = `${isNot(wanted) ? 'anything but ' : ''}${listed(wanted).map(write).join(' or ')}`
+    const text = `"${prefix}${name}" has no effect while ${prefix}${other} is ${write(values[other]!)}: it needs ${needed}.`
+    return [{ name: `${prefix}${name}`, text }]
   })
 }
 
@@ -84,16 +81,17 @@ export function surplusEntries(
     if (wanted === undefined || given <= wanted) return []
     const first = given - wanted === 1 ? 'the last has' : `the last ${given - wanted} have`
     const what = other === 'calls' ? `${prefix.slice(0, -1)} calls ${wanted}` : `${prefix}${other} are ${wanted}`
-    return [
-      {
-        name: `${prefix}${name}`,
-        text: `"${prefix}${name}" is ${String(values[name])}, ${given} numbers, and ${what}: ${first} no effect.`,
-      },
-    ]
+    const text = `"${prefix}${name}" is ${String(values[name])}, ${given} numbers, and ${what}: ${first} no effect.`
+    return [{ name: `${prefix}${name}`, text }]
   })
 }
 
 type Wanted = NonNullable<Setting[string]>
+
+const isNot = (wanted: Wanted): wanted is { readonly not: PlainValue } => typeof wanted === 'object' && 'not' in wanted
+
+/** The values that are wanted, or the one that is not. */
+const listed = (wanted: Wanted): readonly PlainValue[] => (isNot(wanted) ? [wanted.not] : [wanted].flat())
 
 /** The first setting that a parameter lacks, of those that it needs, or that these need. */
 function missingFor(
@@ -104,24 +102,13 @@ function missingFor(
   const alternatives = [dependsOn[name] ?? {}].flat() as readonly Setting[]
   const missing = alternatives.map((setting) => {
     for (const [other, wanted] of Object.entries(setting) as [string, Wanted][]) {
-      if (!isMet(wanted, values[other]!)) return [other, wanted] as [string, Wanted]
+      if (listed(wanted).includes(values[other]!) === isNot(wanted)) return [other, wanted] as [string, Wanted]
       const behind = missingFor(other, dependsOn, values)
       if (behind !== undefined) return behind
     }
     return undefined
   })
   return missing.includes(undefined) ? undefined : missing[0]
-}
-
-function isMet(wanted: Wanted, value: PlainValue): boolean {
-  if (typeof wanted === 'object' && 'not' in wanted) return value !== wanted.not
-  return [wanted].flat().includes(value)
-}
-
-function wantedText(wanted: Wanted, write: (value: PlainValue) => string): string {
-  return typeof wanted === 'object' && 'not' in wanted
-    ? `anything but ${write(wanted.not)}`
-    : ([wanted].flat() as PlainValue[]).map(write).join(' or ')
 }
 
 /** What is wrong with a declaration: names that there are not, and values that their parameters do not take. */
@@ -132,17 +119,8 @@ export function dependencyProblems({ parameters, dependsOn = {} }: Declared): st
     return pairs.flatMap(([other, wanted]) => {
       const where = `dependsOn, "${name}" on "${other}"`
       if (!Object.hasOwn(parameters, other)) return [`${where}: there is no such parameter.`]
-      const values = typeof wanted === 'object' && 'not' in wanted ? [wanted.not] : ([wanted].flat() as PlainValue[])
-      const wrong = values.find((value) => !isCanonical(parameters[other]!, value))
+      const wrong = listed(wanted).find((value) => caught(Error, () => parameters[other]!.parse(value)) !== value)
       return wrong === undefined ? [] : [`${where}: ${show(wrong)} is not as it stands in files.`]
     })
   })
-}
-
-function isCanonical({ parse }: Parameters[string], value: PlainValue): boolean {
-  try {
-    return parse(value) === value
-  } catch {
-    return false
-  }
 }

@@ -1,10 +1,9 @@
 import type { Claims } from '../claim.ts'
 import type { Model } from './model.ts'
 import { isOrder } from './order.ts'
-import type { Parameters } from './parameter.ts'
 import { drawSystem } from './parts/drawing.ts'
 import { formatQuantity } from './quantity.ts'
-import { expectation } from './readme.ts'
+import { expectation, parameterRows } from './readme.ts'
 
 /** What is told of a model without running it, as plain data. */
 export interface ModelFacts {
@@ -52,14 +51,4 @@ export function factsOf(model: Model, claims: Claims, run: Model['run'] = model.
       source: claim.source,
     })),
   }
-}
-
-/** Name, default, what is accepted and meaning of each parameter. */
-export function parameterRows({ parameters }: { readonly parameters: Parameters }): string[][] {
-  return Object.entries(parameters).map(([name, parameter]) => [
-    name,
-    parameter.format(parameter.default),
-    parameter.expects,
-    parameter.doc,
-  ])
 }

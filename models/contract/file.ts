@@ -1,20 +1,13 @@
 import { fileValue, type InputFile, readText, textOfValue, valueForm } from './input-texts.ts'
 import { textOfColumns } from './number-table.ts'
 import type { Parameter, PlainValue } from './parameter.ts'
-import { show, ValueProblem } from './value-problem.ts'
+import { caught, show, ValueProblem } from './value-problem.ts'
 
 function inColumns(text: string, path: string, columns: readonly string[] | undefined): string {
   if (columns === undefined) return text
-  try {
-    return textOfColumns(text, path, columns)
-  } catch (problem) {
-    if (!(problem instanceof RangeError)) throw problem
-    throw new ValueProblem(
-      path,
-      `a table with the columns ${columns.join(' and ')}`,
-      `can not be read: ${problem.message}`,
-    )
-  }
+  const table = caught(RangeError, () => textOfColumns(text, path, columns))
+  if (typeof table === 'string') return table
+  throw new ValueProblem(path, `a table with the columns ${columns.join(' and ')}`, `can not be read: ${table.message}`)
 }
 
 /**

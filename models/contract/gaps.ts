@@ -33,7 +33,6 @@ export function gapsOf(model: Model, claims: Claims, shared: readonly string[] =
   const settings = claims.flatMap((claim) =>
     settingsOf(claim).map((setting) => resolveParameters(model, { ...claim.parameters, ...setting }).values),
   )
-  const named = (kind: Gap['kind'], names: readonly string[]): Gap[] => names.map((name) => ({ kind, name }))
   const isSubject = subjectOf(model)
   const parameters = Object.entries(model.parameters).filter(([name]) => isSubject(name))
   const idle = parameters.filter(([name, one]) => settings.every((values) => values[name] === one.default))
@@ -48,17 +47,15 @@ export function gapsOf(model: Model, claims: Claims, shared: readonly string[] =
   const metrics = Object.keys(model.metrics)
     .filter(isSubject)
     .filter((name) => !claims.some((claim) => name in expectedOf(claim)))
-  return [
-    ...named(
-      'parameter',
-      idle.map(([name]) => name),
-    ),
-    ...named('choice', choices),
-    ...named('metric', metrics),
-    ...named('constant', constants(model, claims).filter(isSubject)),
-    ...named('function', shared),
-    ...named('identity', identities(model, claims)),
-  ]
+  const names: Record<Gap['kind'], readonly string[]> = {
+    parameter: idle.map(([name]) => name),
+    choice: choices,
+    metric: metrics,
+    constant: constants(model, claims).filter(isSubject),
+    function: shared,
+    identity: identities(model, claims),
+  }
+  return (Object.keys(names) as Gap['kind'][]).flatMap((kind) => names[kind].map((name) => ({ kind, name })))
 }
 
 /** Claims of which each value is a metric that is always 0 or always 1, or what flow balance says of the arrivals. */

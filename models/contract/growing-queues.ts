@@ -1,4 +1,5 @@
 import { TimeWeighted, type Simulation } from '../../engine/index.ts'
+import { getOrInsert } from './maps.ts'
 import { roundedQuantity } from './quantity.ts'
 import type { Remark } from './remarks.ts'
 
@@ -23,6 +24,8 @@ interface Queue {
   earlier: number
   isGrowing: boolean
 }
+
+const afterEmpty = { counts: 0, earlier: 0, isGrowing: false }
 
 /** Where a run drowns. */
 export type Drowning = Pick<Queue, 'where' | 'since' | 'waiting'>
@@ -73,15 +76,7 @@ export class GrowingQueues {
       const level = monitors[this.#known]!
       const where = level instanceof TimeWeighted ? ofQueue.exec(level.name)?.[1] : undefined
       if (where === undefined) continue
-      const queue = this.#queues.get(where) ?? {
-        where,
-        since: now,
-        waiting: 0,
-        counts: 0,
-        earlier: 0,
-        isGrowing: false,
-      }
-      this.#queues.set(where, queue)
+      const queue = getOrInsert(this.#queues, where, () => ({ where, since: now, waiting: 0, ...afterEmpty }))
       this.#levels.push({ level: level as TimeWeighted, queue })
     }
   }
@@ -91,7 +86,7 @@ export class GrowingQueues {
     for (const queue of this.#queues.values()) queue.waiting = 0
     for (const { level, queue } of this.#levels) queue.waiting += level.level
     for (const queue of this.#queues.values()) {
-      if (queue.waiting === 0) Object.assign(queue, { counts: 0, earlier: 0, isGrowing: false })
+      if (queue.waiting === 0) Object.assign(queue, afterEmpty)
       else {
         if (queue.counts === 0) queue.since = now
         judge(queue)

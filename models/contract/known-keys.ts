@@ -2,7 +2,7 @@ import type { OptionNames } from '../../engine/index.ts'
 import type { Metric } from './metric.ts'
 import type { Model } from './model.ts'
 import type { RunLength } from './run-length.ts'
-import { didYouMean } from './suggest.ts'
+import { whatItHas } from './suggest.ts'
 
 const ofModel: OptionNames<Model> = {
   name: true,
@@ -52,5 +52,5 @@ export function keyProblems(where: string, given: object, known: object): string
   const names = Object.keys(known)
   return Object.keys(given)
     .filter((key) => !names.includes(key))
-    .map((key) => `${where} has no "${key}".${didYouMean(key, names)} It has: ${names.join(', ')}.`)
+    .map((key) => `${where} has no "${key}".${whatItHas(key, names)}.`)
 }

@@ -73,20 +73,24 @@ export function brokenLaws<P>(laws: Laws<P, string>, p: P, responses: Values, wi
   const value = (name: string): number => responses[name] ?? NaN
   const remarks: (Remark | undefined)[] = [
     ...little.map(({ number, rate, time }) => {
-      const sides = { left: value(number), right: value(rate) * value(time) }
       const tolerance = slack + errors / Math.sqrt(value(rate) * window) + (ends * value(time)) / window
-      return breach("Little's law", `${number} = ${rate} x ${time}`, sides, tolerance)
+      return breach(
+        "Little's law",
+        `${number} = ${rate} x ${time}`,
+        [value(number), value(rate) * value(time)],
+        tolerance,
+      )
     }),
     ...utilisation.map(({ utilisation: share = 'utilisation', rate = 'throughput', serviceTime, servers }) => {
       const busy = (value(rate) * serviceTime(p)) / servers(p)
       const tolerance = slack + errors / Math.sqrt(value(rate) * window)
       const text = `${share} = ${rate} x service time / servers`
-      return breach('utilisation law', text, { left: value(share), right: busy }, tolerance)
+      return breach('utilisation law', text, [value(share), busy], tolerance)
     }),
     ...flow.map(({ arrivals, departures }) => {
       const rate = arrivals(p)
       const tolerance = slack + errors / Math.sqrt(rate * window)
-      return breach('flow balance', `${departures} = arrivals`, { left: value(departures), right: rate }, tolerance)
+      return breach('flow balance', `${departures} = arrivals`, [value(departures), rate], tolerance)
     }),
   ]
   return remarks.filter((remark) => remark !== undefined)
@@ -111,26 +115,17 @@ export function shortRun<P>(laws: Laws<P, string>, p: P, window: Window): Remark
 /** What is wrong with the names in the laws of a model. */
 export function lawProblems(laws: Laws<never, string>, metrics: Metrics): string[] {
   const { little = [], utilisation = [], flow = [] } = laws
-  const used: [string, string][] = [
-    ...little.flatMap(({ number, rate, time }) =>
-      [number, rate, time].map((name): [string, string] => ['little', name]),
-    ),
-    ...utilisation.flatMap(({ utilisation: share = 'utilisation', rate = 'throughput' }) =>
-      [share, rate].map((name): [string, string] => ['utilisation', name]),
-    ),
-    ...flow.map(({ departures }): [string, string] => ['flow', departures]),
-  ]
-  return used
-    .filter(([, name]) => !Object.hasOwn(metrics, name))
-    .map(([law, name]) => `laws.${law}: there is no metric "${name}".`)
+  const used = {
+    little: little.flatMap(({ number, rate, time }) => [number, rate, time]),
+    utilisation: utilisation.flatMap(({ utilisation: share = 'utilisation', rate = 'throughput' }) => [share, rate]),
+    flow: flow.map(({ departures }) => departures),
+  }
+  return Object.entries(used).flatMap(([law, names]) =>
+    names.filter((name) => !Object.hasOwn(metrics, name)).map((name) => `laws.${law}: there is no metric "${name}".`),
+  )
 }
 
-function breach(
-  law: string,
-  text: string,
-  { left, right }: { left: number; right: number },
-  tolerance: number,
-): Remark | undefined {
+function breach(law: string, text: string, [left, right]: [number, number], tolerance: number): Remark | undefined {
   const difference = Math.abs(left - right)
   // A missing response is NaN, and NaN breaks no law.
   if (!(difference > tolerance * Math.max(Math.abs(left), Math.abs(right)))) return undefined

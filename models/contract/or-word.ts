@@ -1,5 +1,5 @@
 import type { Parameter } from './parameter.ts'
-import { ValueProblem } from './value-problem.ts'
+import { expecting } from './value-problem.ts'
 
 /** A parameter that accepts a word besides, which is its default: `build` then receives undefined. */
 export function orWord<T>(word: string, parameter: Parameter<T>): Parameter<T | undefined> {
@@ -8,14 +8,7 @@ export function orWord<T>(word: string, parameter: Parameter<T>): Parameter<T | 
     ...parameter,
     default: word,
     expects,
-    parse(input) {
-      if (input === word) return word
-      try {
-        return parameter.parse(input)
-      } catch (problem) {
-        throw problem instanceof ValueProblem ? new ValueProblem(input, expects, problem.found) : problem
-      }
-    },
+    parse: (input) => (input === word ? word : expecting(input, expects, () => parameter.parse(input))),
     resolve: (value) => (value === word ? undefined : parameter.resolve(value)),
     format: (value) => (value === word ? word : parameter.format(value)),
   }

@@ -3,7 +3,7 @@ import type { Claim, Order, OrderClaim, Setting } from '../claim.ts'
 import type { Model } from './model.ts'
 import { keyProblems } from './known-keys.ts'
 import { runLengthProblem } from './run-length.ts'
-import { didYouMean } from './suggest.ts'
+import { whatItHas } from './suggest.ts'
 import { show } from './value-problem.ts'
 
 /** One pair of settings of an order: the metric `is` less or greater `with` the first `than` with the second. */
@@ -81,8 +81,7 @@ export function claimProblem(model: Model, claim: Claim | OrderClaim): string | 
   if (isOrder(claim) && claim.expected !== undefined) return 'it has "expected" and "order"; make two claims of it'
   const metrics = Object.keys(isOrder(claim) ? claim.order : claim.expected)
   const unknown = metrics.find((metric) => !Object.hasOwn(model.metrics, metric))
-  if (unknown !== undefined)
-    return `there is no metric "${unknown}".${didYouMean(unknown, Object.keys(model.metrics))} It has: ${Object.keys(model.metrics).join(', ')}`
+  if (unknown !== undefined) return `there is no metric "${unknown}".${whatItHas(unknown, Object.keys(model.metrics))}`
   if (!isOrder(claim)) {
     const wrong = metrics.find((metric) => typeof claim.expected[metric] !== 'number')
     return wrong && `expected.${wrong} is ${show(claim.expected[wrong])}; expected a number in the unit of the metric`

@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { type Parameter, ValueProblem, boolean, choice, integer, law, real } from './parameter.ts'
+import { type Parameter, boolean, choice, integer, law, real } from './parameter.ts'
+import { ValueProblem } from './value-problem.ts'
 
 const doc = 'Documented.'
 const duration = real({ default: '10ms', unit: 's', above: 0, max: 60, doc })

@@ -1,9 +1,7 @@
 import { checkOptions, type Law } from '../../engine/index.ts'
 import { lawOf, withColumn } from './data-law.ts'
 import { describeQuantity, formatQuantity, parseQuantity, quantitiesOfOneKind } from './quantity.ts'
-import { ValueProblem } from './value-problem.ts'
-
-export { ValueProblem } from './value-problem.ts'
+import { caught, expecting, readOrRefuse, ValueProblem } from './value-problem.ts'
 
 /** A parameter value as it stands in files and on the command line. A law, or a list of faults, is its text. */
 export type PlainValue = number | string | boolean
@@ -129,13 +127,12 @@ export function law(options: Documented & { default: string; unit: string }): Pa
   const read = (text: string): Law => lawOf(text, (part) => parseQuantity(part, unit))
   const parse = (input: unknown): string => {
     if (typeof input !== 'string' && typeof input !== 'number') throw new ValueProblem(input, expects)
-    try {
-      return withColumn(String(input), unit) ?? lawOf(String(input), quantitiesOfOneKind(unit)).toString()
-    } catch (problem) {
-      if (problem instanceof RangeError)
-        throw new ValueProblem(input, expects, `can not be read: ${problem.message.replace(/\.$/, '')}`)
-      throw problem
-    }
+    const text = String(input)
+    return readOrRefuse(
+      input,
+      expects,
+      () => withColumn(text, unit) ?? lawOf(text, quantitiesOfOneKind(unit)).toString(),
+    )
   }
   const format = (value: PlainValue): string => formatLaw(String(value), unit, (text) => read(text).toString())
   return define('law', options, expects, parse, (value) => read(String(value)), format)
@@ -149,11 +146,7 @@ function formatLaw(text: string, unit: string, parse: (text: string) => string):
   for (const { 0: number, index } of [...text.matchAll(/(?<=[(, ])[-+.\de]+/g)].toReversed()) {
     const candidate =
       written.slice(0, index) + formatQuantity(Number(number), unit) + written.slice(index + number.length)
-    try {
-      if (parse(candidate) === text) written = candidate
-    } catch (problem) {
-      if (!(problem instanceof RangeError)) throw problem
-    }
+    if (caught(RangeError, () => parse(candidate)) === text) written = candidate
   }
   return written
 }
@@ -169,7 +162,9 @@ function numeric(
   const parse = (input: unknown): PlainValue => {
     // A word and not Infinity is what goes into files: JSON has no infinities.
     if (unlimited && (input === UNLIMITED || input === Infinity)) return UNLIMITED
-    const value = typeof input === 'string' ? readQuantity(input, options.unit, expects) : input
+    // The parameter knows its range, the quantity does not.
+    const value =
+      typeof input === 'string' ? expecting(input, expects, () => parseQuantity(input, options.unit)) : input
     // Adding 0 turns -0 into 0, which would print alike and compare unlike.
     if (typeof value === 'number' && accepts(value)) return value + 0
     throw new ValueProblem(input, expects)
@@ -178,15 +173,6 @@ function numeric(
   const format = (value: PlainValue): string =>
     value === UNLIMITED ? UNLIMITED : formatQuantity(value as number, options.unit)
   return define(kind, options, expects, parse, resolve, format)
-}
-
-function readQuantity(text: string, unit: string, expects: string): number {
-  try {
-    return parseQuantity(text, unit)
-  } catch (problem) {
-    // The parameter knows its range, the quantity does not.
-    throw problem instanceof ValueProblem ? new ValueProblem(text, expects, problem.found) : problem
-  }
 }
 
 export function define<T>(
@@ -198,17 +184,10 @@ export function define<T>(
   format: (value: PlainValue) => string,
 ): Parameter<T> {
   const { unit, doc } = options
-  return { kind, unit, doc, default: canonical(options.default, parse), expects, choices: [], parse, resolve, format }
-}
-
-/** A default that its own parameter rejects stays as it is: `defineModel` reports it with the parameter's name. */
-function canonical(value: PlainValue, parse: (input: unknown) => PlainValue): PlainValue {
-  try {
-    return parse(value)
-  } catch (problem) {
-    if (problem instanceof ValueProblem) return value
-    throw problem
-  }
+  const canonical = caught(ValueProblem, () => parse(options.default))
+  // A default that its own parameter rejects stays as it is: `defineModel` reports it with the parameter's name.
+  const usual = canonical instanceof ValueProblem ? options.default : canonical
+  return { kind, unit, doc, default: usual, expects, choices: [], parse, resolve, format }
 }
 
 function inRange(
@@ -219,11 +198,6 @@ function inRange(
 }
 
 function rangeText({ min, max, above, below }: OpenRange): string {
-  const conditions = [
-    above === undefined ? '' : `> ${above}`,
-    min === undefined ? '' : `>= ${min}`,
-    below === undefined ? '' : `< ${below}`,
-    max === undefined ? '' : `<= ${max}`,
-  ]
-  return conditions.filter((condition) => condition !== '').join(' and ')
+  const bounds = Object.entries({ '>': above, '>=': min, '<': below, '<=': max })
+  return bounds.flatMap(([sign, bound]) => (bound === undefined ? [] : `${sign} ${bound}`)).join(' and ')
 }

@@ -1,4 +1,4 @@
-import type { Claim, Claims, OrderClaim } from '../claim.ts'
+import { type Claim, type Claims, type OrderClaim, percent } from '../claim.ts'
 import type { Model } from '../definition.ts'
 import { isOrder, orderText, settingText } from './order.ts'
 import type { PartKind } from './parts/part.ts'
@@ -66,13 +66,13 @@ export async function updateReadmes(): Promise<string[]> {
   return changed
 }
 
+/** Name, default, what is accepted and meaning of each parameter. */
+export function parameterRows({ parameters }: Pick<Model, 'parameters'>): string[][] {
+  return Object.entries(parameters).map(([name, one]) => [name, one.format(one.default), one.expects, one.doc])
+}
+
 function parameterTable(model: Model): string {
-  const rows = Object.entries(model.parameters).map(([name, parameter]) => [
-    `\`${name}\``,
-    parameter.format(parameter.default),
-    parameter.expects,
-    parameter.doc,
-  ])
+  const rows = parameterRows(model).map(([name, ...others]) => [`\`${name}\``, ...others])
   return markdownTable(['Parameter', 'Default', 'Accepts', 'Meaning'], rows)
 }
 
@@ -87,12 +87,7 @@ function metricTable(model: Model): string {
 }
 
 function claimTable(model: Model, claims: Claims): string {
-  const rows = claims.map((claim) => [
-    claim.claim,
-    settingText(model, claim.parameters),
-    expectation(model, claim),
-    claim.source,
-  ])
+  const rows = claims.map((one) => [one.claim, settingText(model, one.parameters), expectation(model, one), one.source])
   return markdownTable(['Claim', 'Parameters', 'Expected', 'Source'], rows)
 }
 
@@ -108,10 +103,7 @@ export function expectation(model: Model, claim: Claim | OrderClaim): string {
     const written = unit === '1' ? '' : unit === '1/s' ? '/s' : ` ${unit}`
     return `${metric} = ${Number(value.toPrecision(6))}${written}`
   })
-  const reading =
-    tolerance === undefined
-      ? ''
-      : ` (within ${Number((100 * tolerance.relative).toPrecision(6))} %: ${tolerance.reason})`
+  const reading = tolerance === undefined ? '' : ` (within ${percent(tolerance.relative, 6)}: ${tolerance.reason})`
   return values.join(', ') + reading
 }
 

@@ -23,10 +23,7 @@ const extension = extname(thisFile)
 
 /** A model name that is not found on disk. */
 export class UnknownModelError extends Error {
-  constructor(message: string) {
-    super(message)
-    this.name = 'UnknownModelError'
-  }
+  override readonly name = 'UnknownModelError'
 }
 
 /** The models found on disk, sorted by name: each folder models/area/name with a model file is one. */
@@ -126,8 +123,7 @@ function subfolders(folder: string): string[] {
 }
 
 function entryOf(name: string): ModelEntry {
-  const entries = findModels()
-  const entry = entries.find((candidate) => candidate.name === name)
+  const entry = findModels().find((candidate) => candidate.name === name)
   if (entry !== undefined) return entry
   throw unknownModel(name)
 }

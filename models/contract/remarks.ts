@@ -1,4 +1,5 @@
 import type { Censored, Leak, Simulation, Stuck } from '../../engine/index.ts'
+import { getOrInsert } from './maps.ts'
 
 /** What a reader of a run's responses must know of how it ended. */
 export interface Remark {
@@ -36,32 +37,26 @@ export function remarksOn(sim: Simulation, ofWaits?: (censored: readonly Censore
   ]
 }
 
-/** Who holds servers of one resource, in the order of the report; at least one. */
-type Holders<T> = readonly [T, ...T[]]
-
-function byResource<T extends Stuck>(all: readonly T[]): Holders<T>[] {
-  const groups = new Map<string, [T, ...T[]]>()
-  for (const each of all) {
-    const group = groups.get(each.resource)
-    if (group === undefined) groups.set(each.resource, [each])
-    else group.push(each)
-  }
+/** Who holds servers of each resource, in the order of the report. */
+function byResource<T extends Stuck>(all: readonly T[]): T[][] {
+  const groups = new Map<string, T[]>()
+  for (const each of all) getOrInsert(groups, each.resource, () => []).push(each)
   return [...groups.values()]
 }
 
-function leak(holders: Holders<Leak>): Remark {
-  const [{ resource, process, since }] = holders
+function leak(holders: readonly Leak[]): Remark {
+  const { resource, process, since } = holders[0]!
   const text = `${units(holders)} of "${resource}" never released by processes that have ended, first by "${process}", which had them since t=${since} s. Hold leases with using.`
   return { kind: 'leak', subject: resource, text }
 }
 
-function stuck(holders: Holders<Stuck>): Remark {
-  const [{ resource, process }] = holders
+function stuck(holders: readonly Stuck[]): Remark {
+  const { resource, process } = holders[0]!
   const text = `${units(holders)} of "${resource}" in use although nothing is left to happen, first by "${process}".`
   return { kind: 'stuck', subject: resource, text }
 }
 
-function units(holders: Holders<Stuck>): string {
+function units(holders: readonly Stuck[]): string {
   const all = holders.reduce((sum, each) => sum + each.units, 0)
   return all === 1 ? '1 unit' : `${all} units`
 }

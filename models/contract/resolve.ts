@@ -1,15 +1,12 @@
 import type { Metrics } from './metric.ts'
 import type { Model, Resolved } from './model.ts'
 import type { Parameters, PlainValue } from './parameter.ts'
-import { didYouMean } from './suggest.ts'
-import { ValueProblem, placeText, show } from './value-problem.ts'
+import { whatItHas } from './suggest.ts'
+import { ValueProblem, caught, placeText, show } from './value-problem.ts'
 
 /** Parameters that a model does not have or can not take. */
 export class ParameterError extends Error {
-  constructor(message: string) {
-    super(message)
-    this.name = 'ParameterError'
-  }
+  override readonly name = 'ParameterError'
 }
 
 /**
@@ -23,19 +20,19 @@ export function resolveParameters<P extends Parameters, M extends Metrics>(
   given: Readonly<Record<string, unknown>>,
 ): { values: Record<string, PlainValue>; resolved: Resolved<P> } {
   const names = Object.keys(model.parameters)
-  for (const name of Object.keys(given)) {
-    if (!Object.hasOwn(model.parameters, name)) throw new ParameterError(unknownParameter(model, name))
-  }
+  const unknown = Object.keys(given).find((name) => !Object.hasOwn(model.parameters, name))
+  if (unknown !== undefined)
+    throw new ParameterError(`Model "${model.name}" has no parameter "${unknown}".${whatItHas(unknown, names)}.`)
   const values: Record<string, PlainValue> = {}
   const resolved: Record<string, unknown> = {}
   for (const name of names) {
-    const value = parseParameter(
-      model,
-      name,
-      Object.hasOwn(given, name) ? given[name] : model.parameters[name]!.default,
-    )
+    const parameter = model.parameters[name]!
+    const input = Object.hasOwn(given, name) ? given[name] : parameter.default
+    const value = caught(ValueProblem, () => parameter.parse(input))
+    if (value instanceof ValueProblem)
+      throw new ParameterError(`Model "${model.name}", parameter "${name}"${refusal(input, value)}.`)
     values[name] = value
-    resolved[name] = model.parameters[name]!.resolve(value)
+    resolved[name] = parameter.resolve(value)
   }
   // The mapped type can not be built up name by name; every name of P was just set by the parameter that types it.
   const complete = resolved as Resolved<P>
@@ -47,37 +44,19 @@ export function resolveParameters<P extends Parameters, M extends Metrics>(
   return { values, resolved: complete }
 }
 
-/**
- * Reads one parameter of a model, with the place in the message when it fails.
- * @throws {ParameterError} on an unknown name or an unacceptable value.
- */
-export function parseParameter<P extends Parameters, M extends Metrics>(
-  model: Model<P, M>,
-  name: string,
-  input: unknown,
-): PlainValue {
-  const parameter = Object.hasOwn(model.parameters, name) ? model.parameters[name] : undefined
-  if (parameter === undefined) throw new ParameterError(unknownParameter(model, name))
-  try {
-    return parameter.parse(input)
-  } catch (problem) {
-    if (!(problem instanceof ValueProblem)) throw problem
-    // Of a long list, what is wrong in it says more than the whole.
-    const given = problem.at.length === 0 ? input : problem.given
-    const place = problem.at.length === 0 ? '' : `, ${placeText(problem.at)}`
-    const found = problem.found === undefined ? '' : ` (this ${problem.found})`
-    throw new ParameterError(
-      `Model "${model.name}", parameter "${name}"${place} = ${show(given)}: expected ${problem.expected}${found}.`,
-    )
-  }
+/** What follows the name of a parameter in a message: ` = 2.5: expected an integer`. */
+function refusal(input: unknown, { at, given, expected, found }: ValueProblem): string {
+  // Of a long list, what is wrong in it says more than the whole.
+  const what = at.length === 0 ? ` = ${show(input)}` : `, ${placeText(at)} = ${show(given)}`
+  return `${what}: expected ${expected}${found === undefined ? '' : ` (this ${found})`}`
 }
 
 /** Parameters that a description names; a large system has thousands. */
 const mostDescribed = 30
 
 /** `arrivalRate=8/s, servers=10`: as it could be typed on a command line. */
-export function describeParameters<P extends Parameters, M extends Metrics>(
-  model: Model<P, M>,
+export function describeParameters(
+  model: Pick<Model, 'parameters'>,
   values: Readonly<Record<string, PlainValue>>,
 ): string {
   const all = Object.entries(values)
@@ -85,9 +64,4 @@ export function describeParameters<P extends Parameters, M extends Metrics>(
     .slice(0, mostDescribed)
     .map(([name, value]) => `${name}=${model.parameters[name]!.format(value)}`)
   return [...described, ...(all.length > mostDescribed ? [`${all.length - mostDescribed} more`] : [])].join(', ')
-}
-
-function unknownParameter<P extends Parameters, M extends Metrics>(model: Model<P, M>, name: string): string {
-  const names = Object.keys(model.parameters)
-  return `Model "${model.name}" has no parameter "${name}".${didYouMean(name, names)} It has: ${names.join(', ')}.`
 }

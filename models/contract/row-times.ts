@@ -1,7 +1,7 @@
 import { columnName } from './column-name.ts'
 import { numbersOf, unitIn, valuesOf } from './data-column.ts'
 import { type Column, readColumn } from './input-texts.ts'
-import { ValueProblem } from './value-problem.ts'
+import { caught, ValueProblem } from './value-problem.ts'
 
 /** When the rows of a table are from, as another of its columns says. */
 export interface RowTimes {
@@ -49,10 +49,6 @@ function timesIn(path: string, called: string): RowTimes | undefined {
 
 /** Without its unit, be that one that can be read or not. */
 function nameOf({ name }: Column): string {
-  try {
-    return columnName(name, 's').name
-  } catch (problem) {
-    if (problem instanceof ValueProblem) return name.replace(/\s*[([].*$/, '')
-    throw problem
-  }
+  const parts = caught(ValueProblem, () => columnName(name, 's'))
+  return parts instanceof ValueProblem ? name.replace(/\s*[([].*$/, '') : parts.name
 }

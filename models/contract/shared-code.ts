@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs'
 import { dirname, extname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { moduleText } from './joined-modules.ts'
+import { getOrInsert } from './maps.ts'
 
 /** A declaration at the top of a module, or a statement there that has no name. */
 interface Declaration {
@@ -51,11 +52,7 @@ export function sharedCode(model: string, validation = join(dirname(model), `val
 
 /** What the default export of a module needs, over all modules. */
 function reachable(entry: string, modules: Map<string, Module>): ReadonlySet<Declaration> {
-  const read = (file: string): Module => {
-    const known = modules.get(file) ?? readModule(file)
-    modules.set(file, known)
-    return known
-  }
+  const read = (file: string): Module => getOrInsert(modules, file, () => readModule(file))
   const found = new Set(read(entry).declarations.filter(({ text }) => text.startsWith('export default')))
   for (const { file, text } of found) {
     const { declarations, imports } = read(file)

@@ -54,6 +54,11 @@ export function didYouMean(given: string, candidates: readonly string[]): string
   return best === undefined ? '' : ` Did you mean "${best}"?`
 }
 
+/** The same and all names, without a full stop: ` Did you mean "servers"? It has: servers, rate`. */
+export function whatItHas(given: string, names: readonly string[]): string {
+  return `${didYouMean(given, names)} It has: ${names.join(', ')}`
+}
+
 /**
  * Number of insertions, deletions, replacements and swaps of neighbours that turn one text into the other
  * (optimal string alignment: no letter is edited twice).

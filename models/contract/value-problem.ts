@@ -24,6 +24,31 @@ export class ValueProblem extends Error {
   }
 }
 
+/** What some work returns, or the error of this kind that it throws. Other errors are passed on. */
+export function caught<T, E extends Error>(kind: new (...given: never[]) => E, work: () => T): T | E {
+  try {
+    return work()
+  } catch (problem) {
+    if (problem instanceof kind) return problem
+    throw problem
+  }
+}
+
+/** Reads a value. @throws {ValueProblem} in place of a RangeError, with its reason */
+export function readOrRefuse<T>(given: unknown, expected: string, read: () => T): T {
+  const value = caught(RangeError, read)
+  if (value instanceof RangeError)
+    throw new ValueProblem(given, expected, `can not be read: ${value.message.replace(/\.$/, '')}`)
+  return value as T
+}
+
+/** Reads a value. @throws {ValueProblem} that expects something else than the reader does, which knows less */
+export function expecting<T>(given: unknown, expected: string, read: () => T): T {
+  const value = caught(ValueProblem, read)
+  if (value instanceof ValueProblem) throw new ValueProblem(given, expected, value.found)
+  return value
+}
+
 /** A place inside a list or map as people write it: `[0].at`. */
 export function placeText(at: readonly (string | number)[]): string {
   return at.map((key) => (typeof key === 'number' ? `[${key}]` : `.${key}`)).join('')

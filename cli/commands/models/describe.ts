@@ -47,7 +47,7 @@ async function describe(given: string): Promise<void> {
 async function describePart(given: string, noModel: Error): Promise<void> {
   const { partKinds } = await import('../../../models/parts/index.ts')
   const { suggest } = await import('../../../models/contract/suggest.ts')
-  const { parameterRows } = await import('../../../models/contract/facts.ts')
+  const { parameterRows } = await import('../../../models/contract/readme.ts')
   const kind = partKinds.get(given)
   if (kind === undefined) {
     const near = /^[a-z-]+$/.test(given) ? suggest(given, [...partKinds.keys()]) : undefined

@@ -1,7 +1,7 @@
 import type { Duration, Law, Targets } from '../../../engine/index.ts'
 import { lawOf, withColumn } from '../data-law.ts'
 import { parseQuantity, quantitiesOfOneKind } from '../quantity.ts'
-import { ValueProblem } from '../value-problem.ts'
+import { readOrRefuse, ValueProblem } from '../value-problem.ts'
 
 /** How each field of a fault is read: from YAML's values or from text, with units. */
 export const fieldReaders: Readonly<Record<string, (given: unknown) => unknown>> = {
@@ -43,23 +43,17 @@ function duration(given: unknown): Duration {
       "the whole law in quotes, such as 'erlang(4, 10ms)'",
       'was cut off by YAML at a comma',
     )
-  let law: Law
-  try {
-    law = lawOf(withColumn(given, 's') ?? given, quantitiesOfOneKind('s'))
-  } catch (problem) {
-    if (!(problem instanceof RangeError)) throw problem
-    throw new ValueProblem(given, expected, `can not be read: ${problem.message.replace(/\.$/, '')}`)
-  }
+  const law = readOrRefuse(given, expected, () => lawOf(withColumn(given, 's') ?? given, quantitiesOfOneKind('s')))
   return law.name === 'deterministic' ? law.mean : law
 }
 
 function targets(given: unknown): Targets {
-  if (given === 'all') return 'all'
-  return Array.isArray(given) ? numbers(given as unknown[]) : numbers([given])
+  return given === 'all' ? 'all' : numbers(given)
 }
 
-/** Numbers from 0 on, and ranges of them such as `0..99`. */
-function numbers(given: readonly unknown[]): number[] {
+/** Numbers from 0 on, and ranges of them such as `0..99`: one, or a list. */
+function numbers(oneOrList: unknown): number[] {
+  const given = [oneOrList].flat()
   return given.flatMap((item, i) => {
     const range = typeof item === 'string' ? /^(\d+)\.\.(\d+)$/.exec(item.trim()) : null
     if (range === null) return [wholeNumber(item, given.length > 1 ? [i] : [])]
@@ -86,10 +80,7 @@ function count(given: unknown): number {
 
 function groups(given: unknown): (number[] | 'rest')[] {
   if (!Array.isArray(given)) throw new ValueProblem(given, 'groups of hosts, such as [[0, 1], [2]] or [[0..9], rest]')
-  return (given as unknown[]).map((group) => {
-    if (group === 'rest') return 'rest'
-    return Array.isArray(group) ? numbers(group as unknown[]) : numbers([group])
-  })
+  return (given as unknown[]).map((group) => (group === 'rest' ? 'rest' : numbers(group)))
 }
 
 function ratio(given: unknown): number {

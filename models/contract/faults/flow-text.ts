@@ -1,114 +1,78 @@
+import { ValueProblem } from '../value-problem.ts'
+
 /** What flow text says: scalars are text, whatever they mean. */
 export type FlowValue = string | readonly FlowValue[] | { readonly [key: string]: FlowValue }
-
-/** Text that is not lists and maps, and where it stops being so. */
-export class FlowTextError extends Error {}
 
 /**
  * Reads lists and maps on one line, as YAML's flow style and JSON write them: `[{kind: crash, host: 3, at: 10s}]`.
  * A plain scalar ends at a comma, a closing bracket or a colon with a space, but not inside parentheses: a law such as
  * `erlang(4, 10ms)` needs no quotes.
- * @throws FlowTextError that says what was expected, and where
+ * @param whole what the text is to be, for messages
+ * @throws {ValueProblem} that says what was expected, and where
  */
-export function readFlow(text: string): FlowValue {
-  const reader = new Reader(text)
-  const value = reader.value()
-  reader.end()
-  return value
-}
+export function readFlow(text: string, whole = 'lists and maps on one line'): FlowValue {
+  let position = 0
 
-class Reader {
-  private readonly text: string
-  private position = 0
-
-  constructor(text: string) {
-    this.text = text
-  }
-
-  value(): FlowValue {
-    this.space()
-    const next = this.text[this.position]
-    if (next === '[') return this.list()
-    if (next === '{') return this.map()
-    return this.scalar()
-  }
-
-  end(): void {
-    this.space()
-    if (this.position < this.text.length) this.fail('the end')
-  }
-
-  private list(): readonly FlowValue[] {
-    const items: FlowValue[] = []
-    this.position++
-    while (!this.closes(']')) {
-      items.push(this.value())
-      if (!this.takes(',') && !this.sees(']')) this.fail('"," or "]"')
-    }
-    return items
-  }
-
-  private map(): { readonly [key: string]: FlowValue } {
+  function value(): FlowValue {
+    if (takes('[')) return entries(']', value)
+    if (!takes('{')) return scalar()
     // Without a prototype, so that a key such as "constructor" is a key like any other.
     const map = Object.create(null) as Record<string, FlowValue>
-    this.position++
-    while (!this.closes('}')) {
-      const key = this.scalar()
-      if (key in map) this.fail(`"${key}" once`)
-      if (!this.takes(':')) this.fail(`":" behind "${key}"`)
-      map[key] = this.value()
-      if (!this.takes(',') && !this.sees('}')) this.fail('"," or "}"')
-    }
+    entries('}', () => {
+      const key = scalar()
+      if (key in map) fail(`"${key}" once`)
+      if (!takes(':')) fail(`":" behind "${key}"`)
+      map[key] = value()
+    })
     return map
   }
 
-  private scalar(): string {
-    this.space()
-    const quote = this.text[this.position]
-    if (quote === '"' || quote === "'") return this.quoted(quote)
-    const start = this.position
-    let depth = 0
-    for (; this.position < this.text.length; this.position++) {
-      const character = this.text[this.position]!
+  /** Reads what stands between commas, up to a closing bracket. */
+  function entries<T>(bracket: string, entry: () => T): T[] {
+    const all: T[] = []
+    while (!takes(bracket)) {
+      all.push(entry())
+      if (!takes(',') && next() !== bracket) fail(`"," or "${bracket}"`)
+    }
+    return all
+  }
+
+  function scalar(): string {
+    const first = next()
+    const start = position
+    if (first === '"' || first === "'") {
+      const end = text.indexOf(first, start + 1)
+      if (end < 0) fail(`a closing ${first}`)
+      position = end + 1
+      return text.slice(start + 1, end)
+    }
+    for (let depth = 0; position < text.length; position++) {
+      const character = text[position]!
       if (character === '(') depth++
       else if (character === ')') depth--
       else if (depth <= 0 && /[,[\]{}:]/.test(character)) break
     }
-    const scalar = this.text.slice(start, this.position).trim()
-    if (scalar === '') this.fail('a value')
-    return scalar
+    return text.slice(start, position).trim() || fail('a value')
   }
 
-  private quoted(quote: string): string {
-    const end = this.text.indexOf(quote, this.position + 1)
-    if (end < 0) this.fail(`a closing ${quote}`)
-    const scalar = this.text.slice(this.position + 1, end)
-    this.position = end + 1
-    return scalar
-  }
-
-  private closes(bracket: string): boolean {
-    return this.takes(bracket)
-  }
-
-  private takes(character: string): boolean {
-    if (!this.sees(character)) return false
-    this.position++
+  function takes(character: string): boolean {
+    if (next() !== character) return false
+    position++
     return true
   }
 
-  private sees(character: string): boolean {
-    this.space()
-    return this.text[this.position] === character
+  /** Skips white space. @returns the character behind it */
+  function next(): string | undefined {
+    while (/\s/.test(text[position] ?? '')) position++
+    return text[position]
   }
 
-  private space(): void {
-    while (/\s/.test(this.text[this.position] ?? '')) this.position++
-  }
-
-  private fail(expected: string): never {
-    const rest = this.text.slice(this.position, this.position + 12)
+  function fail(expected: string): never {
+    const rest = text.slice(position, position + 12)
     const found = rest === '' ? 'the end' : `"${rest}"`
-    throw new FlowTextError(`has ${found} at character ${this.position + 1}, where ${expected} was expected`)
+    throw new ValueProblem(text, whole, `has ${found} at character ${position + 1}, where ${expected} was expected`)
   }
+
+  const all = value()
+  return next() === undefined ? all : fail('the end')
 }

@@ -1,6 +1,5 @@
 import { describeFaultProblem, findFaultProblem, type Fault, type FaultWorld } from '../../../engine/index.ts'
-import type { Parameter } from '../parameter.ts'
-import { ValueProblem } from '../value-problem.ts'
+import { define, type Parameter, type PlainValue } from '../parameter.ts'
 import { type AnyFault, type FaultLanguage, ofHosts } from './language.ts'
 import { faultsExpected, readFaults } from './read-faults.ts'
 import { writeFaults } from './write-faults.ts'
@@ -27,32 +26,14 @@ export function faultsIn<F extends AnyFault>(
   language: FaultLanguage<F>,
   options: { doc: string; default: string },
 ): Parameter<readonly F[]> {
-  const parse = (input: unknown): string => writeFaults(readFaults(input, language), language, false)
-  return {
-    kind: 'faults',
-    unit: '',
-    doc: options.doc,
-    default: acceptable(options.default, parse),
-    expects: faultsExpected(language),
-    choices: [],
-    parse,
-    resolve: (value) => readFaults(value, language),
-    format: (value) => writeFaults(readFaults(value, language), language, true),
-  }
+  const read = (input: unknown): F[] => readFaults(input, language)
+  const parse = (input: unknown): string => writeFaults(read(input), language, false)
+  const format = (value: PlainValue): string => writeFaults(read(value), language, true)
+  return define('faults', { ...options, unit: '' }, faultsExpected(language), parse, read, format)
 }
 
 /** For the `check` of a model: what is wrong with faults in a world of so many hosts and links; undefined when nothing is. */
 export function faultsProblem(given: readonly Fault[], world: FaultWorld): string | undefined {
   const problem = findFaultProblem(given, world)
   return problem === undefined ? undefined : describeFaultProblem(problem)
-}
-
-/** A default that can not be read stays as it is: `defineModel` reports it with the parameter's name. */
-function acceptable(value: string, parse: (input: unknown) => string): string {
-  try {
-    return parse(value)
-  } catch (problem) {
-    if (problem instanceof ValueProblem) return value
-    throw problem
-  }
 }

@@ -1,9 +1,9 @@
 import { type Duration, type Fault, type FaultProblem, findFaultProblem } from '../../../engine/index.ts'
 import { parseQuantity } from '../quantity.ts'
-import { suggest } from '../suggest.ts'
 import { ValueProblem } from '../value-problem.ts'
 import { fieldReaders } from './fields.ts'
-import type { FaultLanguage } from './language.ts'
+import { type FaultLanguage, ofHosts } from './language.ts'
+import { hint } from './read-faults.ts'
 
 /** When a fault of parts happens, and to which: names of parts, `web` for all copies and `web.3` for one. */
 interface Struck {
@@ -90,7 +90,7 @@ export function ofParts(parts: ReadonlyMap<string, Sufferer>): FaultLanguage<Par
     example: '{kind: crash, part: web, at: 10s, for: 5s}',
     read: (kind, field, given) =>
       isFactor(kind, field) ? factor(given) : (readers[field] ?? fieldReaders[field])!(given),
-    isTime: (kind, field) => times.has(field) && !isFactor(kind, field),
+    isTime: (kind, field) => field === 'after' || (ofHosts.isTime(kind, field) && !isFactor(kind, field)),
     problem: (faults) => {
       for (const [entry, fault] of faults.entries()) {
         const found = problemOf(fault, parts)
@@ -100,8 +100,6 @@ export function ofParts(parts: ReadonlyMap<string, Sufferer>): FaultLanguage<Par
     },
   }
 }
-
-const times: ReadonlySet<string> = new Set(['at', 'for', 'every', 'up', 'down', 'by', 'after'])
 
 /** Work that is ten times as long has no unit; a delay has. */
 const isFactor = (kind: string, field: string): boolean => field === 'by' && (kind === 'slow' || kind === 'load')
@@ -162,10 +160,7 @@ function targetProblem(
   const [, pool = name, copy] = /^(.*)\.(\d+)$/.exec(name) ?? []
   const part = parts.get(pool)
   const names = [...parts.keys()]
-  if (part === undefined) {
-    const meant = suggest(pool, names)
-    return `a part of the system${meant === undefined ? '' : ` (did you mean "${meant}"?)`}: ${names.join(', ')}`
-  }
+  if (part === undefined) return `a part of the system${hint(pool, names)}: ${names.join(', ')}`
   if (copy !== undefined && (!part.hasCopies || copy === '0'))
     return part.hasCopies ? `a copy from ${pool}.1 on` : `${pool}, which has no copies`
   if (part.kinds.includes(kind)) return undefined

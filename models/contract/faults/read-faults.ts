@@ -1,6 +1,6 @@
 import { suggest } from '../suggest.ts'
-import { ValueProblem } from '../value-problem.ts'
-import { FlowTextError, readFlow } from './flow-text.ts'
+import { caught, ValueProblem } from '../value-problem.ts'
+import { readFlow } from './flow-text.ts'
 import type { AnyFault, FaultLanguage } from './language.ts'
 
 /** What a list of faults is, as a noun phrase. */
@@ -15,18 +15,15 @@ export function faultsExpected({ example }: { readonly example: string }): strin
  * @throws {ValueProblem} with the entry and field in its `at`
  */
 export function readFaults<F extends AnyFault>(input: unknown, language: FaultLanguage<F>): F[] {
-  const given = typeof input === 'string' ? readText(input, language) : input
+  if (typeof input === 'string' && input.trim() === 'none') return []
+  const given = typeof input === 'string' ? readFlow(input, faultsExpected(language)) : input
   const list = Array.isArray(given) ? (given as unknown[]) : [given]
   const single = !Array.isArray(given)
+  const each = single ? faultsExpected(language) : `a fault, such as ${language.example}`
   const faults = list.map((entry, i) => {
     const at = single ? [] : [i]
     if (typeof entry !== 'object' || entry === null || Array.isArray(entry))
-      throw new ValueProblem(
-        entry,
-        single ? faultsExpected(language) : `a fault, such as ${language.example}`,
-        undefined,
-        at,
-      )
+      throw new ValueProblem(entry, each, undefined, at)
     return readEntry(entry as Record<string, unknown>, at, language)
   })
   const problem = language.problem(faults)
@@ -42,16 +39,6 @@ export function readFaults<F extends AnyFault>(input: unknown, language: FaultLa
   if (value === undefined) throw new ValueProblem(source, `"${key}": ${expected}`, `lacks "${key}"`, at)
   if (index === undefined || !Array.isArray(value)) throw new ValueProblem(value, expected, undefined, [...at, key])
   throw new ValueProblem((value as unknown[])[Number(index)], expected, undefined, [...at, key, Number(index)])
-}
-
-function readText(text: string, language: { readonly example: string }): unknown {
-  if (text.trim() === 'none') return []
-  try {
-    return readFlow(text)
-  } catch (error) {
-    if (error instanceof FlowTextError) throw new ValueProblem(text, faultsExpected(language), error.message)
-    throw error
-  }
 }
 
 function readEntry<F extends AnyFault>(
@@ -71,14 +58,15 @@ function readEntry<F extends AnyFault>(
   for (const [key, value] of Object.entries(entry)) {
     if (key === 'kind') continue
     const field = fields.includes(`${key}s`) ? `${key}s` : key
+    const place = [...at, key]
     if (!fields.includes(field)) {
-      throw new ValueProblem(value, `no such field: ${kind} has ${fields.join(', ')}${hint(key, fields)}`, undefined, [
-        ...at,
-        key,
-      ])
+      const expected = `no such field: ${kind} has ${fields.join(', ')}${hint(key, fields)}`
+      throw new ValueProblem(value, expected, undefined, place)
     }
-    if (Object.hasOwn(read, field)) throw new ValueProblem(value, `"${field}" once`, undefined, [...at, key])
-    read[field] = placed([...at, key], () => language.read(kind, field, value))
+    if (Object.hasOwn(read, field)) throw new ValueProblem(value, `"${field}" once`, undefined, place)
+    const one = caught(ValueProblem, () => language.read(kind, field, value))
+    if (one instanceof ValueProblem) throw new ValueProblem(one.given, one.expected, one.found, [...place, ...one.at])
+    read[field] = one
   }
   for (const field of language.required[kind]!) {
     if (!Object.hasOwn(read, field))
@@ -88,19 +76,10 @@ function readEntry<F extends AnyFault>(
   return read as unknown as F
 }
 
-function hint(given: string, known: readonly string[]): string {
+/** ` (did you mean "crash"?)`, or nothing. */
+export function hint(given: string, known: readonly string[]): string {
   const meant = suggest(given, known)
   return meant === undefined ? '' : ` (did you mean "${meant}"?)`
 }
 
 const shorthand = (field: string): string => field.replace(/s$/, '')
-
-/** Puts the place in front of a problem. */
-function placed<T>(at: readonly (string | number)[], read: () => T): T {
-  try {
-    return read()
-  } catch (problem) {
-    if (!(problem instanceof ValueProblem)) throw problem
-    throw new ValueProblem(problem.given, problem.expected, problem.found, [...at, ...problem.at])
-  }
-}

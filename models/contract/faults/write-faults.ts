@@ -13,18 +13,16 @@ export function writeFaults<F extends AnyFault>(
   units: boolean,
 ): string {
   if (faults.length === 0) return 'none'
-  return `[${faults.map((fault) => writeFault(fault, language, units)).join(', ')}]`
-}
-
-function writeFault<F extends AnyFault>(fault: F, { fields, isTime }: FaultLanguage<F>, units: boolean): string {
-  const written = fields[fault.kind]!.flatMap((field) => {
-    const value = (fault as unknown as Record<string, unknown>)[field]
-    if (value === undefined) return []
-    return [
-      `${field}: ${isTime(fault.kind, field) ? writeTime(value as Duration, units) : writeField(field, value, units)}`,
-    ]
+  const written = faults.map((fault) => {
+    const fields = language.fields[fault.kind]!.flatMap((field) => {
+      const value = (fault as unknown as Record<string, unknown>)[field]
+      if (value === undefined) return []
+      const isTime = language.isTime(fault.kind, field)
+      return `${field}: ${isTime ? writeTime(value as Duration, units) : writeField(field, value, units)}`
+    })
+    return `{kind: ${fault.kind}, ${fields.join(', ')}}`
   })
-  return `{kind: ${fault.kind}, ${written.join(', ')}}`
+  return `[${written.join(', ')}]`
 }
 
 function writeField(field: string, value: unknown, units: boolean): string {

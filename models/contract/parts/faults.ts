@@ -8,7 +8,8 @@ import {
 } from '../../../engine/index.ts'
 import { type FaultList, ofAnyCalled, ofParts, type PartFault, type Sufferer } from '../faults/part-faults.ts'
 import { readFaults } from '../faults/read-faults.ts'
-import { placeText, ValueProblem } from '../value-problem.ts'
+import { getOrInsert } from '../maps.ts'
+import { caught, placeText, ValueProblem } from '../value-problem.ts'
 import { Copies } from './copies.ts'
 import { type Called, FaultGate } from './fault-gate.ts'
 import { type Measured, Recovery } from './recovery.ts'
@@ -55,7 +56,9 @@ export class Faults {
   install(faults: FaultList, { intensity = 1 }: { readonly intensity?: number } = {}): void {
     if (!(intensity >= 0 && intensity < Infinity))
       throw new RangeError(`Faults of intensity ${intensity}: expected a finite number >= 0.`)
-    const list = read(faults, this.parts)
+    const list = caught(ValueProblem, () => readFaults(faults, ofParts(sufferers(this.parts))))
+    if (list instanceof ValueProblem)
+      throw new RangeError(`faults${placeText(list.at)} is ${list.message}.`, { cause: list })
     const labels = streamLabels(list)
     if (intensity > 0) for (const [i, fault] of list.entries()) this.begin(fault, `faults.${labels[i]!}`, intensity)
   }
@@ -78,7 +81,7 @@ export class Faults {
       const { up: every, down } = fault
       const until = at + (fault.for ?? Infinity)
       this.forEach(fault, (part) => {
-        const effect = new Effect(this.recoveries, strike)
+        const effect = effectOf(this.recoveries, strike)
         effect.join(part)
         const stream = sim.stream(`${label}.${part.name}`)
         openWindows(sim, effect, { every, for: down }, { at: Math.max(at, sim.now), until, intensity, stream })
@@ -86,7 +89,7 @@ export class Faults {
     } else {
       const { pick } = fault
       const choose = pick === undefined ? undefined : { pick, stream: sim.stream(`${label}.pick`) }
-      const effect = new Effect(this.recoveries, strike, choose)
+      const effect = effectOf(this.recoveries, strike, choose)
       this.forEach(fault, (part) => effect.join(part))
       openWindows(sim, effect, fault, { at, intensity, stream: sim.stream(label) })
     }
@@ -129,16 +132,12 @@ export class Faults {
   }
 
   private gate(part: Faulty): FaultGate {
-    let gate = this.gates.get(part)
-    if (gate === undefined) this.gates.set(part, (gate = new FaultGate(this.sim, part as Called)))
-    return gate
+    return getOrInsert(this.gates, part, () => new FaultGate(this.sim, part as Called))
   }
 
   /** Several factors at a time are multiplied; without any the number is what it was. */
   private multiply(part: Faulty, field: keyof Changed, by: number): () => void {
-    let factors = this.factors.get(part)
-    if (factors === undefined) this.factors.set(part, (factors = [part[field]!]))
-    const present = factors
+    const present = getOrInsert(this.factors, part, () => [part[field]!])
     const apply = (): void => void (part[field] = present.reduce((product, factor) => product * factor))
     present.push(by)
     apply()
@@ -150,40 +149,30 @@ export class Faults {
 }
 
 /** What parts suffer while a fault lasts. */
-class Effect implements FaultEffect {
-  private readonly recoveries: Recovery
-  private readonly strike: (part: Faulty) => () => void
-  private readonly choose: { readonly pick: number; readonly stream: RandomStream } | undefined
-  private readonly parts: Faulty[] = []
-  private lasts = false
-  private takeBack: (() => void)[] = []
-
-  constructor(recoveries: Recovery, strike: (part: Faulty) => () => void, choose?: Effect['choose']) {
-    this.recoveries = recoveries
-    this.strike = strike
-    this.choose = choose
-  }
-
-  join(part: Faulty): void {
-    this.parts.push(part)
-    if (this.lasts && this.choose === undefined) this.takeBack.push(this.strike(part))
-  }
-
-  begin(): void {
-    const { parts, choose } = this
-    this.recoveries.begin()
-    this.lasts = true
-    const chosen =
-      choose === undefined
-        ? parts
-        : choose.stream.sampleIndices(parts.length, Math.min(choose.pick, parts.length)).map((i) => parts[i]!)
-    this.takeBack = chosen.map((part) => this.strike(part))
-  }
-
-  end(): void {
-    this.lasts = false
-    for (const takeBack of this.takeBack) takeBack()
-    this.recoveries.end()
+function effectOf(
+  recoveries: Recovery,
+  strike: (part: Faulty) => () => void,
+  choose?: { readonly pick: number; readonly stream: RandomStream },
+): FaultEffect & { join(part: Faulty): void } {
+  const parts: Faulty[] = []
+  /** Undefined while the fault does not last. */
+  let takeBack: (() => void)[] | undefined
+  return {
+    join(part) {
+      parts.push(part)
+      if (choose === undefined) takeBack?.push(strike(part))
+    },
+    begin() {
+      recoveries.begin()
+      const picked = choose?.stream.sampleIndices(parts.length, Math.min(choose.pick, parts.length))
+      takeBack = (picked?.map((i) => parts[i]!) ?? parts).map(strike)
+    },
+    end() {
+      const all = takeBack ?? []
+      takeBack = undefined
+      for (const each of all) each()
+      recoveries.end()
+    },
   }
 }
 
@@ -204,13 +193,4 @@ function sufferers(parts: readonly (Faulty | Copies)[]): Map<string, Sufferer> {
       return [part.name, { kinds, hasCopies: part instanceof Copies }]
     }),
   )
-}
-
-function read(faults: FaultList, parts: readonly (Faulty | Copies)[]): PartFault[] {
-  try {
-    return readFaults(faults, ofParts(sufferers(parts)))
-  } catch (problem) {
-    if (!(problem instanceof ValueProblem)) throw problem
-    throw new RangeError(`faults${placeText(problem.at)} is ${problem.message}.`, { cause: problem })
-  }
 }

@@ -1,7 +1,7 @@
 import type { Parameter, Parameters, PlainValue } from '../parameter.ts'
 import type { Resolved } from '../model.ts'
 import { didYouMean } from '../suggest.ts'
-import { ValueProblem } from '../value-problem.ts'
+import { caught, ValueProblem } from '../value-problem.ts'
 
 /** What the constructor of a part takes: its parameters, as text with units or as what `build` of a model receives. */
 export type PartOptions<P extends Parameters> = {
@@ -46,10 +46,7 @@ function refuseMisspelt(part: string, parameters: Parameters, given: object): vo
 const words = ['name', 'calls', 'together', 'others', 'scales', 'watches', 'tells', 'ends', 'origin']
 
 function resolved(name: string, parameter: Parameter, value: unknown): unknown {
-  try {
-    return parameter.resolve(parameter.parse(value))
-  } catch (problem) {
-    if (problem instanceof ValueProblem) throw new RangeError(`${name} is ${problem.message}.`, { cause: problem })
-    throw problem
-  }
+  const read = caught(ValueProblem, () => parameter.resolve(parameter.parse(value)))
+  if (read instanceof ValueProblem) throw new RangeError(`${name} is ${read.message}.`, { cause: read })
+  return read
 }

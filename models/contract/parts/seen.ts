@@ -1,4 +1,5 @@
 import type { Simulation } from '../../../engine/index.ts'
+import { getOrInsert } from '../maps.ts'
 
 const bySimulation = new WeakMap<Simulation, Map<string, unknown>>()
 
@@ -9,12 +10,10 @@ export function poolOf(name: string): string {
 
 /** What the copies of a part share, made by the first of them. @param name of one of them */
 export function sharedBy<T>(sim: Simulation, name: string, make: (pool: string) => T): T {
-  let all = bySimulation.get(sim)
-  if (all === undefined) bySimulation.set(sim, (all = new Map()))
+  const all = bySimulation.get(sim) ?? new Map<string, unknown>()
+  bySimulation.set(sim, all)
   const pool = poolOf(name)
-  let shared = all.get(pool)
-  if (shared === undefined) all.set(pool, (shared = make(pool)))
-  return shared as T
+  return getOrInsert(all, pool, () => make(pool)) as T
 }
 
 /**

@@ -2,7 +2,6 @@ import type { ProcessBody, Simulation } from '../../../engine/index.ts'
 import { showTo } from '../spectator.ts'
 import { Copies } from './copies.ts'
 import type { Frame, Job } from './job.ts'
-import type { Made } from './part.ts'
 import type { Outcome, Service } from './service.ts'
 
 /** Where the time of requests went, by part. */
@@ -35,28 +34,21 @@ interface Followed extends Frame {
 }
 
 /** What one request has spent, part by part. */
-class Spent {
-  latency = 0
-  /** Where the request stands among all, see `spread`. */
-  place = 0
-  readonly visits: Float64Array
-  readonly waits: Float64Array
-  readonly own: Float64Array
+type Spent = Readonly<Record<'visits' | 'waits' | 'own', Float64Array>>
 
-  constructor(parts: number) {
-    this.visits = new Float64Array(parts)
-    this.waits = new Float64Array(parts)
-    this.own = new Float64Array(parts)
-  }
+/** A request that has succeeded. */
+interface Ended extends Spent {
+  readonly latency: number
+  /** Where it stands among all, see `spread`. */
+  readonly place: number
+}
 
-  add(other: Spent): void {
-    for (const key of ['visits', 'waits', 'own'] as const)
-      for (const [part, value] of other[key].entries()) this[key][part]! += value
-  }
-
-  shorten(factor: number): void {
-    for (const times of [this.waits, this.own]) for (const part of times.keys()) times[part]! *= factor
-  }
+/** What has been seen of the requests of a run. */
+export interface TimeSpent {
+  /** What the table rests on: requests that succeeded and were followed, and whether these are all that succeeded. */
+  readonly basis: { readonly requests: number; readonly isAll: boolean }
+  /** By part, the one with the largest share first. */
+  table(): TimeOfPart[]
 }
 
 /** Seconds in which at least one of some calls lasted. */
@@ -70,126 +62,96 @@ function covered(calls: readonly (readonly [since: number, until: number])[]): n
 }
 
 /**
- * Has a run look where the time of its requests goes; before its system is built.
+ * Follows requests through the parts of a system: all of them, or where they are many an even share, chosen by their numbers and so without
+ * any random number. It stands before the `call` of the parts, so that runs without it pay nothing. To be called before the system is built.
  * @param from when requests begin to count, s
  */
 export function lookAtTime(sim: Simulation, from: number): TimeSpent {
-  const looker = new TimeSpent(sim, from)
-  showTo(sim, { parts: (parts) => looker.follow(parts) })
-  return looker
-}
-
-/**
- * Follows requests through the parts of a system: all of them, or where they are many an even share, chosen by their numbers and so without
- * any random number. It stands before the `call` of the parts, so that runs without it pay nothing.
- */
-export class TimeSpent {
-  private readonly sim: Simulation
-  private readonly from: number
-  private names: readonly string[] = []
-  private requests: Spent[] = []
+  let names: readonly string[] = []
+  let requests: Ended[] = []
   /** Requests whose place is below this are followed. Halved whenever there are too many. */
-  private below = all
+  let below = all
   /** How many of these have begun, about. */
-  private begun = 0
-
-  constructor(sim: Simulation, from: number) {
-    this.sim = sim
-    this.from = from
-  }
-
-  /** @param parts all of the system */
-  follow(parts: readonly (Made | Copies)[]): void {
-    const called = parts.filter((part) => part instanceof Copies || 'call' in part)
-    this.names = called.map(({ name }) => name)
-    for (const [index, part] of called.entries()) {
-      if (part instanceof Copies) part.forEach((copy: Service) => this.stand(copy, index))
-      else this.stand(part as Made & Service, index)
-    }
-  }
-
-  private stand(part: Service, index: number): void {
-    const { call } = part
-    const { sim, names } = this
-    const end = (spent: Spent, outcome: Outcome, since: number): void => this.end(spent, outcome, since)
-    const follow = function* (job: Job): ProcessBody<Outcome> {
-      const from = job.frame as Followed | undefined
-      const since = sim.now
-      const spent = new Spent(names.length)
-      const frame: Followed = { spent, calls: [], waited: 0 }
-      job.frame = frame
-      const outcome = yield* call.call(part, job)
-      const lasted = sim.now - since
-      // Calls that were made at once last together for less than their sum, and share what they took.
-      const below = covered(frame.calls)
-      const sum = frame.calls.reduce((total, [start, stop]) => total + stop - start, 0)
-      if (sum > below) spent.shorten(below / sum)
-      spent.visits[index]!++
-      spent.own[index]! += lasted - below
-      spent.waits[index]! += frame.waited
-      job.frame = from
-      // What is done for nobody is no part of any request.
-      if (job.isOver) return outcome
-      if (from === undefined) {
-        spent.place = spread(job.number)
-        end(spent, outcome, since)
-      } else {
-        from.calls.push([since, sim.now])
-        from.spent.add(spent)
-      }
-      return outcome
-    }
-    part.call = (job) => (job.frame !== undefined || this.begins(job) ? follow(job) : call.call(part, job))
-  }
+  let begun = 0
 
   /** Whether a request is to be followed from here on. One that is not at its first call never is. */
-  private begins({ number, enteredAt }: Job): boolean {
-    if (spread(number) >= this.below || enteredAt < this.from) return false
-    if (++this.begun > most) {
-      this.below /= 2
-      this.begun /= 2
-      this.requests = this.requests.filter(({ place }) => place < this.below)
-      return spread(number) < this.below
-    }
-    return true
+  function begins({ number, enteredAt }: Job): boolean {
+    if (spread(number) >= below || enteredAt < from) return false
+    if (++begun <= most) return true
+    below /= 2
+    begun /= 2
+    requests = requests.filter(({ place }) => place < below)
+    return spread(number) < below
   }
 
-  private end(spent: Spent, outcome: Outcome, since: number): void {
-    if (outcome !== undefined || since < this.from || spent.place >= this.below) return
-    spent.latency = this.sim.now - since
-    this.requests.push(spent)
+  function* follow(job: Job, index: number, call: Service['call']): ProcessBody<Outcome> {
+    const caller = job.frame as Followed | undefined
+    const since = sim.now
+    const zeros = (): Float64Array => new Float64Array(names.length)
+    const spent = { visits: zeros(), waits: zeros(), own: zeros() }
+    const frame: Followed = { spent, calls: [], waited: 0 }
+    job.frame = frame
+    const outcome = yield* call(job)
+    const latency = sim.now - since
+    addOwn(frame, index, latency)
+    job.frame = caller
+    // What is done for nobody is no part of any request.
+    if (job.isOver) return outcome
+    const place = spread(job.number)
+    if (caller !== undefined) {
+      caller.calls.push([since, sim.now])
+      for (const key of ['visits', 'waits', 'own'] as const)
+        for (const [part, value] of spent[key].entries()) caller.spent[key][part]! += value
+    } else if (outcome === undefined && since >= from && place < below) requests.push({ ...spent, latency, place })
+    return outcome
   }
 
-  /** What the table rests on: requests that succeeded and were followed, and whether these are all that succeeded. */
-  get basis(): { readonly requests: number; readonly isAll: boolean } {
-    return { requests: this.requests.length, isAll: this.below === all }
+  function standBefore(part: Service, index: number): void {
+    const call = part.call.bind(part)
+    part.call = (job) => (job.frame !== undefined || begins(job) ? follow(job, index, call) : call(job))
   }
 
-  /** What was seen, the part with the largest share first. */
-  table(): TimeOfPart[] {
-    const { requests, names } = this
-    const slowest = requests.toSorted((a, b) => b.latency - a.latency).slice(0, Math.ceil(requests.length / 100))
-    const mean = (of: readonly Spent[], what: (one: Spent) => number): number =>
-      of.reduce((sum, one) => sum + what(one), 0) / of.length
-    const latency = mean(requests, (one) => one.latency)
-    const slow = mean(slowest, (one) => one.latency)
-    return names
-      .map((part, i) => {
-        const own = mean(requests, (one) => one.own[i]!)
-        const wait = Math.min(
-          own,
-          mean(requests, (one) => one.waits[i]!),
-        )
-        const shareOfSlowest = mean(slowest, (one) => one.own[i]!) / slow
-        return {
-          part,
-          visits: mean(requests, (one) => one.visits[i]!),
-          wait,
-          work: own - wait,
-          share: own / latency,
-          shareOfSlowest,
-        }
-      })
-      .toSorted((a, b) => b.share - a.share)
+  showTo(sim, {
+    parts(parts) {
+      const called = parts.filter((part) => part instanceof Copies || 'call' in part) as (Copies | Service)[]
+      names = called.map(({ name }) => name)
+      for (const [index, part] of called.entries()) {
+        if (part instanceof Copies) part.forEach((copy: Service) => standBefore(copy, index))
+        else standBefore(part, index)
+      }
+    },
+  })
+  return {
+    get basis() {
+      return { requests: requests.length, isAll: below === all }
+    },
+    table: () => tableOf(names, requests),
   }
+}
+
+/** Adds what a call has spent in its own part. @param lasted with the calls that it has made, s */
+function addOwn({ spent, calls, waited }: Followed, index: number, lasted: number): void {
+  // Calls that were made at once last together for less than their sum, and share what they took.
+  const below = covered(calls)
+  const sum = calls.reduce((total, [start, stop]) => total + stop - start, 0)
+  if (sum > below) for (const times of [spent.waits, spent.own]) for (const i of times.keys()) times[i]! *= below / sum
+  spent.visits[index]!++
+  spent.own[index]! += lasted - below
+  spent.waits[index]! += waited
+}
+
+function tableOf(names: readonly string[], requests: readonly Ended[]): TimeOfPart[] {
+  const slowest = requests.toSorted((a, b) => b.latency - a.latency).slice(0, Math.ceil(requests.length / 100))
+  const mean = (of: readonly Ended[], what: (one: Ended) => number): number =>
+    of.reduce((sum, one) => sum + what(one), 0) / of.length
+  const latency = mean(requests, (one) => one.latency)
+  const slow = mean(slowest, (one) => one.latency)
+  const rows = names.map((part, i) => {
+    const ofAll = (key: keyof Spent): number => mean(requests, (one) => one[key][i]!)
+    const own = ofAll('own')
+    const wait = Math.min(own, ofAll('waits'))
+    const shareOfSlowest = mean(slowest, (one) => one.own[i]!) / slow
+    return { part, visits: ofAll('visits'), wait, work: own - wait, share: own / latency, shareOfSlowest }
+  })
+  return rows.toSorted((a, b) => b.share - a.share)
 }
