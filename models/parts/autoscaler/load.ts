@@ -14,29 +14,17 @@ const integrals: Readonly<Record<(typeof followed)[number], (copy: Scaled) => nu
   queueLength: ({ servers }) => servers.queue.lifetimeIntegral,
 }
 
-/** What copies have to do, over the time between two looks. */
-export class Load {
-  private readonly sim: Simulation
-  private readonly integralOf: (copy: Scaled) => number
-  private before: ReadonlyMap<Scaled, number> = new Map()
-  private since: number
-
-  constructor(sim: Simulation, follows: (typeof followed)[number]) {
-    this.sim = sim
-    this.since = sim.now
-    this.integralOf = integrals[follows]
-  }
-
-  /**
-   * Sum over copies of their mean level since the last look: their mean times their number, where some came in between too.
-   * @returns undefined when no time has passed
-   */
-  look(copies: readonly Scaled[]): number | undefined {
-    const { sim, before, since } = this
-    const now = new Map(copies.map((copy) => [copy, this.integralOf(copy)] as const))
-    this.before = now
-    this.since = sim.now
-    if (sim.now === since) return undefined
-    return copies.reduce((sum, copy) => sum + now.get(copy)! - (before.get(copy) ?? 0), 0) / (sim.now - since)
+/**
+ * Measures what copies have to do. Each call of the result gives the sum over copies of their mean level since the last one: their mean times
+ * their number, where some came in between too. It gives undefined when no time has passed.
+ */
+export function loadMeter(sim: Simulation, follows: (typeof followed)[number]) {
+  let last = { at: sim.now, integrals: new Map<Scaled, number>() }
+  return (copies: readonly Scaled[]): number | undefined => {
+    const { at, integrals: before } = last
+    const now = new Map(copies.map((copy) => [copy, integrals[follows](copy)]))
+    last = { at: sim.now, integrals: now }
+    if (sim.now === at) return undefined
+    return copies.reduce((sum, copy) => sum + now.get(copy)! - (before.get(copy) ?? 0), 0) / (sim.now - at)
   }
 }

@@ -5,7 +5,7 @@ import { type PartOptions, readOptions } from '../../contract/parts/options.ts'
 import { definePart } from '../../contract/parts/part.ts'
 import { observations } from '../../contract/parts/seen.ts'
 import { amount, choice, count, duration, durations } from '../../definition.ts'
-import { followed, Load, type Scaled } from './load.ts'
+import { followed, loadMeter, type Scaled } from './load.ts'
 import { Starter } from './starter.ts'
 
 const parameters = {
@@ -41,7 +41,7 @@ export class Autoscaler {
   private readonly sim: Simulation
   private readonly scaled: Copies<Scaled>
   private readonly p: Resolved<typeof parameters>
-  private readonly load: Load
+  private readonly load: ReturnType<typeof loadMeter>
   private readonly starts: RandomStream
   /** Copies that are starting, the youngest last. */
   private starting: readonly EventHandle[] = []
@@ -56,7 +56,7 @@ export class Autoscaler {
     this.sim = sim
     this.scaled = scales
     this.p = p
-    this.load = new Load(sim, p.follows)
+    this.load = loadMeter(sim, p.follows)
     this.starts = sim.stream(`${name}.startUp`)
     this.seen = observe(sim, name)
     this.seen.count.set(scales.members.length)
@@ -72,7 +72,7 @@ export class Autoscaler {
   private decide(): void {
     const { members } = this.scaled
     const { target, min, max } = this.p
-    const load = this.load.look(members)
+    const load = this.load(members)
     if (load !== undefined) {
       // 0.1 + 0.2 of a target of 0.3 are one copy, and not a bit more.
       const needed = Math.ceil(load / target - 1e-9)
@@ -109,7 +109,7 @@ export class Autoscaler {
   }
 
   private beginAgain(): void {
-    this.load.look(this.scaled.members)
+    this.load(this.scaled.members)
     this.wait()
   }
 

@@ -7,7 +7,6 @@ import type { Outcome, Service } from '../../contract/parts/service.ts'
 /** Takes the jobs that find no copy: they wait until one has started. */
 export class Starter extends Occupied implements Service {
   readonly name: string
-  /** Jobs that wait. */
   private readonly sim: Simulation
   private readonly copies: Copies
   private readonly start: () => void

@@ -53,15 +53,11 @@ export class Balancer implements Service {
 
   constructor(sim: Simulation, options: PartOptions<typeof parameters> & Wired) {
     const { name, calls } = options
-    const {
-      policy,
-      points,
-      weights: given,
-    } = readOptions(name, parameters, options, (p) => check(p, Array.isArray(calls) ? calls : []))
+    const p = readOptions(name, parameters, options, (given) => check(given, Array.isArray(calls) ? calls : []))
     this.name = name
     this.among = among(calls)
-    this.weights = given
-    this.policy = policies[policy]({ sim, name, points })
+    this.weights = p.weights
+    this.policy = policies[p.policy]({ sim, name, points: p.points })
     const passed = sharedBy(sim, name, (pool) => sim.counter(`${pool}.calls`))
     this.passed = passed
     const isDown = failure(name, 'down')

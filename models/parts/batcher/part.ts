@@ -1,9 +1,8 @@
 import { Batch, type Batched, type Process, type ProcessBody, type Simulation } from '../../../engine/index.ts'
 import { calledBy } from '../../contract/parts/calls.ts'
 import { Job } from '../../contract/parts/job.ts'
-import { Occupied } from '../../contract/parts/occupied.ts'
-import { type PartOptions, readOptions } from '../../contract/parts/options.ts'
-import { definePart, type Wired } from '../../contract/parts/part.ts'
+import { CalledPart, type Options } from '../../contract/parts/called-part.ts'
+import { definePart } from '../../contract/parts/part.ts'
 import { observations } from '../../contract/parts/seen.ts'
 import { calling, type Outcome, type Service } from '../../contract/parts/service.ts'
 import { count, duration } from '../../definition.ts'
@@ -29,23 +28,19 @@ const observe = observations(
 )
 
 /** Collects jobs and sends them on as one. */
-export class Batcher extends Occupied implements Service {
-  readonly name: string
+export class Batcher extends CalledPart<typeof parameters> implements Service {
   readonly seen: ReturnType<typeof observe>
-  private readonly sim: Simulation
   private readonly next: Service
   private readonly batch: Batch<Job>
   /** What became of each batch, for as long as somebody waits for it. */
   private readonly sent = new WeakMap<Batched<Job>, Process<Outcome>>()
 
-  constructor(sim: Simulation, options: PartOptions<typeof parameters> & Wired) {
-    super()
+  constructor(sim: Simulation, options: Options<typeof parameters>) {
+    super(sim, parameters, options)
     const { name } = options
-    const { size, wait } = readOptions(name, parameters, options)
+    const { size, wait } = this.p
     if (size === Infinity && wait === Infinity)
       throw new RangeError(`${name}.size and ${name}.wait are unlimited: expected one that has a batch sent.`)
-    this.name = name
-    this.sim = sim
     this.next = calledBy(sim, options)
     this.batch = new Batch(sim, { name, size, timeout: wait })
     this.seen = observe(sim, name)

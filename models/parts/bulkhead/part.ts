@@ -1,16 +1,8 @@
-import {
-  type Law,
-  type ProcessBody,
-  type RandomStream,
-  Reneged,
-  Resource,
-  type Simulation,
-} from '../../../engine/index.ts'
+import { type ProcessBody, type RandomStream, Reneged, Resource, type Simulation } from '../../../engine/index.ts'
 import { calledBy } from '../../contract/parts/calls.ts'
 import type { Job } from '../../contract/parts/job.ts'
-import { Occupied } from '../../contract/parts/occupied.ts'
-import { type PartOptions, readOptions } from '../../contract/parts/options.ts'
-import { definePart, type Wired } from '../../contract/parts/part.ts'
+import { CalledPart, type Options } from '../../contract/parts/called-part.ts'
+import { definePart } from '../../contract/parts/part.ts'
 import { poolOf, observations } from '../../contract/parts/seen.ts'
 import { answer, type Failure, failure, type Outcome, type Service } from '../../contract/parts/service.ts'
 import { count, duration, durations } from '../../definition.ts'
@@ -52,34 +44,23 @@ const observe = observations(
 )
 
 /** Lets only so many calls out at a time: what a slow service holds of its caller has an end. */
-export class Bulkhead extends Occupied implements Service {
-  readonly name: string
+export class Bulkhead extends CalledPart<typeof parameters> implements Service {
   readonly seen: ReturnType<typeof observe>
   readonly pool: Resource
-  private readonly sim: Simulation
   private readonly next: Service
-  private readonly size: number
   private readonly turn: { readonly patience: number }
-  /** Time to open a connection; undefined where it takes none. */
-  private readonly setUp: Law | undefined
   private readonly stream: RandomStream
-  private readonly keeps: number
   /** Until when each open connection that is idle stays so, s, the last one first to be used. */
   private readonly idle: number[] = []
   private readonly full: Failure
 
-  constructor(sim: Simulation, options: PartOptions<typeof parameters> & Wired) {
-    super()
+  constructor(sim: Simulation, options: Options<typeof parameters>) {
+    super(sim, parameters, options)
     const { name } = options
-    const { size, wait, setUp, keeps } = readOptions(name, parameters, options)
-    this.name = name
-    this.sim = sim
+    const { size, wait } = this.p
     this.next = calledBy(sim, options)
-    this.size = size
     this.turn = { patience: wait }
-    this.setUp = setUp.mean > 0 ? setUp : undefined
     this.stream = sim.stream(`${poolOf(name)}.set-up`)
-    this.keeps = keeps
     this.pool = new Resource(sim, { name, capacity: size })
     this.full = failure(name, 'refused')
     this.seen = observe(sim, name)
@@ -88,13 +69,14 @@ export class Bulkhead extends Occupied implements Service {
 
   call(job: Job): ProcessBody<Outcome> {
     this.seen.made.increment()
-    if (!job.dropped && (this.turn.patience > 0 || this.pool.inUse < this.size)) return this.admit(job)
+    if (!job.dropped && (this.turn.patience > 0 || this.pool.inUse < this.p.size)) return this.admit(job)
     this.seen.decided.increment()
     this.seen.turnedAway.increment()
     return answer(this.full)
   }
 
   private *admit(job: Job): ProcessBody<Outcome> {
+    const { setUp, keeps } = this.p
     const lease = this.pool.acquire(this.turn)
     this.inside++
     try {
@@ -107,9 +89,9 @@ export class Bulkhead extends Occupied implements Service {
       }
       job.waits = false
       if (job.frame !== undefined) job.frame.waited += this.sim.now - since
-      if (this.setUp !== undefined) yield* this.connect(this.setUp)
+      if (setUp.mean > 0) yield* this.connect()
       const outcome = yield* this.next.call(job)
-      if (this.setUp !== undefined) this.idle.push(this.sim.deadline(this.keeps))
+      if (setUp.mean > 0) this.idle.push(this.sim.deadline(keeps))
       return outcome
     } catch (error) {
       if (!(error instanceof Reneged)) throw error
@@ -123,13 +105,13 @@ export class Bulkhead extends Occupied implements Service {
   }
 
   /** Takes an open connection, or opens one. */
-  private *connect(setUp: Law): ProcessBody {
+  private *connect(): ProcessBody {
     const until = this.idle.pop()
     if (until !== undefined && this.sim.now <= until) return
     // The others have been idle for longer.
     this.idle.length = 0
     this.seen.opened.increment()
-    yield* this.sim.delay(setUp.sample(this.stream))
+    yield* this.sim.delay(this.p.setUp.sample(this.stream))
   }
 }
 

@@ -2,9 +2,8 @@ import type { Counter, ProcessBody, Simulation } from '../../../engine/index.ts'
 import type { Resolved } from '../../contract/model.ts'
 import { calledBy } from '../../contract/parts/calls.ts'
 import { Job } from '../../contract/parts/job.ts'
-import { Occupied } from '../../contract/parts/occupied.ts'
-import { type PartOptions, readOptions } from '../../contract/parts/options.ts'
-import { definePart, type Wired } from '../../contract/parts/part.ts'
+import { CalledPart, type Options } from '../../contract/parts/called-part.ts'
+import { definePart } from '../../contract/parts/part.ts'
 import { poolOf, observations } from '../../contract/parts/seen.ts'
 import { answered, type Outcome, type Service } from '../../contract/parts/service.ts'
 import { keptFor } from '../../contract/slow-times.ts'
@@ -65,35 +64,19 @@ const observe = observations(
 )
 
 /** Answers what was asked before, and asks the next service for the rest. */
-export class Cache extends Occupied implements Service {
-  readonly name: string
+export class Cache extends CalledPart<typeof parameters> implements Service {
   readonly seen: ReturnType<typeof observe>
   readonly contents: Contents
-  /** Jobs that wait for the next service. */
-  private readonly sim: Simulation
   private readonly next: Service
-  private readonly timeToLive: number
-  private readonly renews: boolean
-  private readonly writesBack: boolean
   /** Draws whether it has what is asked for; undefined where its contents say so. */
   private readonly drawsHit: (() => boolean) | undefined
   private readonly fetches: SharedFetches<Outcome> | undefined
 
-  constructor(sim: Simulation, options: PartOptions<typeof parameters> & Wired) {
-    super()
+  constructor(sim: Simulation, options: Options<typeof parameters>) {
+    super(sim, parameters, options, check)
     const { name } = options
-    const { size, policy, timeToLive, renews, starts, sharesFetch, hitRatio, writes } = readOptions(
-      name,
-      parameters,
-      options,
-      check,
-    )
-    this.name = name
-    this.sim = sim
+    const { size, policy, timeToLive, starts, sharesFetch, hitRatio } = this.p
     this.next = calledBy(sim, options)
-    this.timeToLive = timeToLive
-    this.renews = renews
-    this.writesBack = writes === 'back'
     const hits = sim.stream(`${poolOf(name)}.hits`)
     this.drawsHit = hitRatio === undefined ? undefined : () => hits.uniform01() < hitRatio
     this.fetches = sharesFetch ? new SharedFetches(sim) : undefined
@@ -115,12 +98,12 @@ export class Cache extends Occupied implements Service {
     const { seen, sim } = this
     seen.asked.increment()
     const entry = this.contents.find(job.key)
-    if (job.write) return this.writesBack ? this.writeBack(job) : this.passOn(job, seen.written)
+    if (job.write) return this.p.writes === 'back' ? this.writeBack(job) : this.passOn(job, seen.written)
     seen.reads.increment()
     const has = entry !== undefined && (entry.until > sim.now || entry.writtenBy !== undefined)
     if (this.drawsHit?.() ?? has) {
       seen.found.increment()
-      if (this.renews && entry !== undefined) entry.until = sim.expiry(this.timeToLive)
+      if (this.p.renews && entry !== undefined) entry.until = sim.expiry(this.p.timeToLive)
       return answered
     }
     if (this.fetches === undefined) return this.passOn(job, seen.fetched)
@@ -149,7 +132,7 @@ export class Cache extends Occupied implements Service {
 
   private keep(key: number): Entry | undefined {
     const { sim } = this
-    return this.contents.put(key, sim.expiry(this.timeToLive), sim.now, this.onOut)
+    return this.contents.put(key, sim.expiry(this.p.timeToLive), sim.now, this.onOut)
   }
 
   /** Passes on what was written to a key that makes room: nobody waits for that. */

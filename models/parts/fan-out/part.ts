@@ -1,10 +1,9 @@
 import type { ProcessBody, RandomStream, Simulation } from '../../../engine/index.ts'
-import { type Cancels, cancellations } from '../../contract/parts/attempt.ts'
+import { cancellations } from '../../contract/parts/attempt.ts'
 import { type Among, among } from '../../contract/parts/among.ts'
 import type { Job } from '../../contract/parts/job.ts'
-import { Occupied } from '../../contract/parts/occupied.ts'
-import { type PartOptions, readOptions } from '../../contract/parts/options.ts'
-import { definePart, type Wired } from '../../contract/parts/part.ts'
+import { CalledPart, type Options } from '../../contract/parts/called-part.ts'
+import { definePart } from '../../contract/parts/part.ts'
 import { observations } from '../../contract/parts/seen.ts'
 import { type Failure, failure, type Outcome, type Service } from '../../contract/parts/service.ts'
 import { choice, count } from '../../definition.ts'
@@ -46,31 +45,21 @@ const observe = observations(
 )
 
 /** Sends each job to several services at once, and goes on when enough of them have answered. */
-export class FanOut extends Occupied implements Service {
-  readonly name: string
+export class FanOut extends CalledPart<typeof parameters> implements Service {
   readonly seen: ReturnType<typeof observe>
-  private readonly sim: Simulation
   private readonly among: Among
-  private readonly width: number
-  private readonly needs: number
-  private readonly cancels: Cancels
   private readonly ring: Ring<Service> | undefined
   private readonly stream: RandomStream
   private readonly nobody: Failure
   private known: readonly Service[] | undefined = undefined
 
-  constructor(sim: Simulation, options: PartOptions<typeof parameters> & Wired) {
-    super()
+  constructor(sim: Simulation, options: Options<typeof parameters>) {
+    super(sim, parameters, options)
     const { name } = options
-    const { width, needs, picks, points, cancels } = readOptions(name, parameters, options)
+    const { width, needs, picks, points } = this.p
     if (needs < Infinity && needs > width)
       throw new RangeError(`${name}.needs is ${needs} and ${name}.width ${width}: expected needs <= width.`)
-    this.name = name
-    this.sim = sim
     this.among = among(options.calls)
-    this.width = width
-    this.needs = needs
-    this.cancels = cancels
     this.ring = width < Infinity && picks === 'hash' ? new Ring(sim, name, points) : undefined
     this.stream = sim.stream(`${name}.choice`)
     this.nobody = failure(name, 'down')
@@ -78,7 +67,8 @@ export class FanOut extends Occupied implements Service {
   }
 
   *call(job: Job): ProcessBody<Outcome> {
-    const { sim, seen, needs } = this
+    const { sim, seen } = this
+    const { needs, cancels } = this.p
     const services = this.chosenFor(job)
     const enough = needs === Infinity ? services.length : needs
     if (services.length < Math.max(1, enough)) return this.end(sim.now, this.nobody)
@@ -86,7 +76,7 @@ export class FanOut extends Occupied implements Service {
     const vote = new Vote(sim, enough, seen)
     this.inside++
     try {
-      const outcome = yield* vote.ask(services, job, this.cancels)
+      const outcome = yield* vote.ask(services, job, cancels)
       return this.end(beganAt, outcome)
     } finally {
       this.inside--
@@ -103,11 +93,11 @@ export class FanOut extends Occupied implements Service {
 
   private chosenFor({ key }: Job): readonly Service[] {
     const { members } = this.among
-    if (members.length <= this.width) return members
+    if (members.length <= this.p.width) return members
     if (this.ring === undefined)
-      return this.stream.sampleIndices(members.length, this.width).map((index) => members[index]!)
+      return this.stream.sampleIndices(members.length, this.p.width).map((index) => members[index]!)
     if (members !== this.known) this.ring.share((this.known = members))
-    return this.ring.ownersOf(key, this.width)
+    return this.ring.ownersOf(key, this.p.width)
   }
 }
 

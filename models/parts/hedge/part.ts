@@ -2,9 +2,8 @@ import type { ProcessBody, RandomStream, Simulation } from '../../../engine/inde
 import { cancellations, type Cancels } from '../../contract/parts/attempt.ts'
 import { type Among, among } from '../../contract/parts/among.ts'
 import type { Job } from '../../contract/parts/job.ts'
-import { Occupied } from '../../contract/parts/occupied.ts'
-import { type PartOptions, readOptions } from '../../contract/parts/options.ts'
-import { definePart, type Wired } from '../../contract/parts/part.ts'
+import { CalledPart, type Options } from '../../contract/parts/called-part.ts'
+import { definePart } from '../../contract/parts/part.ts'
 import { observations } from '../../contract/parts/seen.ts'
 import { answer, type Failure, failure, type Outcome, type Service } from '../../contract/parts/service.ts'
 import { choice, count, duration } from '../../definition.ts'
@@ -50,30 +49,17 @@ const observe = observations(
 )
 
 /** Asks further servers when the first one takes long, and takes the answer that comes first. */
-export class Hedge extends Occupied implements Service {
-  readonly name: string
+export class Hedge extends CalledPart<typeof parameters> implements Service {
   readonly seen: ReturnType<typeof observe>
-  private readonly sim: Simulation
   private readonly among: Among
-  private readonly after: number
-  private readonly more: number
-  private readonly picks: 'random' | 'first' | 'last-good'
-  private readonly cancels: Cancels
   private readonly stream: RandomStream
   private readonly nobody: Failure
   private lastGood: Service | undefined = undefined
 
-  constructor(sim: Simulation, options: PartOptions<typeof parameters> & Wired) {
-    super()
+  constructor(sim: Simulation, options: Options<typeof parameters>) {
+    super(sim, parameters, options)
     const { name, calls } = options
-    const { after, more, picks, cancels } = readOptions(name, parameters, options)
-    this.name = name
-    this.sim = sim
     this.among = among(calls)
-    this.after = after
-    this.more = more
-    this.picks = picks
-    this.cancels = cancels
     this.stream = sim.stream(`${name}.choice`)
     this.nobody = failure(name, 'down')
     this.seen = observe(sim, name)
@@ -82,7 +68,7 @@ export class Hedge extends Occupied implements Service {
   call(job: Job): ProcessBody<Outcome> {
     const { members } = this.among
     this.seen.made.increment()
-    if (members.length > 0 && this.after < Infinity) return this.ask(job, members, this.firstOf(members))
+    if (members.length > 0 && this.p.after < Infinity) return this.ask(job, members, this.firstOf(members))
     this.seen.askedOnce.increment()
     return members.length === 0 ? answer(this.nobody) : members[this.firstOf(members)]!.call(job)
   }
@@ -97,16 +83,16 @@ export class Hedge extends Occupied implements Service {
     this.inside++
     try {
       race.ask(members[place]!)
-      race.askLater(this.after, () => {
+      race.askLater(this.p.after, () => {
         others ??= [...members.slice(place + 1), ...members.slice(0, place)]
         const other = members.length === 1 ? members[0] : others.splice(this.placeIn(others), 1)[0]
-        if (other === undefined || further === this.more) return undefined
+        if (other === undefined || further === this.p.more) return undefined
         if (++further === 1) seen.askedTwice.increment()
         return other
       })
       const outcome = yield* race.over
       this.lastGood = race.winner ?? this.lastGood
-      left = this.cancels
+      left = this.p.cancels
       return outcome
     } finally {
       this.inside--
@@ -116,11 +102,11 @@ export class Hedge extends Occupied implements Service {
   }
 
   private firstOf(members: readonly Service[]): number {
-    return this.picks === 'last-good' ? Math.max(0, members.indexOf(this.lastGood!)) : this.placeIn(members)
+    return this.p.picks === 'last-good' ? Math.max(0, members.indexOf(this.lastGood!)) : this.placeIn(members)
   }
 
   private placeIn({ length }: readonly Service[]): number {
-    return this.picks === 'random' && length > 1 ? Math.floor(this.stream.uniform01() * length) : 0
+    return this.p.picks === 'random' && length > 1 ? Math.floor(this.stream.uniform01() * length) : 0
   }
 }
 

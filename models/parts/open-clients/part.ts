@@ -3,10 +3,9 @@ import { calledBy } from '../../contract/parts/calls.ts'
 import { clientMetrics, clientSigns, ClientsSeen, Request } from '../../contract/parts/clients-seen.ts'
 import { type PartOptions, readOptions } from '../../contract/parts/options.ts'
 import { definePart, type Wired } from '../../contract/parts/part.ts'
-import type { Service } from '../../contract/parts/service.ts'
 import { arrivalPattern } from '../../definition.ts'
 import { Arrivals, arrivingParameters } from '../../shared/clients/arriving.ts'
-import { Asking, askingParameters } from '../../shared/clients/asking.ts'
+import { askingParameters, describer } from '../../shared/clients/asking.ts'
 
 const parameters = {
   rate: arrivalPattern({ default: 100, doc: 'Requests per second.' }),
@@ -18,20 +17,20 @@ const parameters = {
 export class OpenClients {
   readonly name: string
   readonly seen: ClientsSeen
-  private readonly sim: Simulation
-  private readonly next: Service
-  private readonly asking: Asking
   private readonly source: Arrivals
 
   constructor(sim: Simulation, options: PartOptions<typeof parameters> & Wired) {
     const { name } = options
     const { rate, pace, ...p } = readOptions(name, parameters, options)
     this.name = name
-    this.sim = sim
-    this.next = calledBy(sim, options)
-    this.asking = new Asking(sim, name, p)
+    const next = calledBy(sim, options)
+    const describe = describer(sim, name, p)
     this.seen = new ClientsSeen(sim, name)
-    this.source = new Arrivals(sim, name, { rate, pace }, (number) => this.ask(number))
+    this.source = new Arrivals(sim, name, { rate, pace }, (number) => {
+      const request = new Request(number, sim.now, this.seen)
+      describe(request)
+      sim.begin(next.call(request), request)
+    })
   }
 
   /** How many times as often they ask as `rate` says. */
@@ -41,13 +40,6 @@ export class OpenClients {
 
   set pace(pace: number) {
     this.source.pace = pace
-  }
-
-  private ask(number: number): void {
-    const { sim, seen } = this
-    const request = new Request(number, sim.now, seen)
-    this.asking.describe(request)
-    sim.begin(this.next.call(request), request)
   }
 }
 

@@ -2,9 +2,8 @@ import type { ProcessBody, Simulation } from '../../../engine/index.ts'
 import type { Resolved } from '../../contract/model.ts'
 import { calledBy } from '../../contract/parts/calls.ts'
 import { Job } from '../../contract/parts/job.ts'
-import { Occupied } from '../../contract/parts/occupied.ts'
-import { type PartOptions, readOptions } from '../../contract/parts/options.ts'
-import { definePart, type Wired } from '../../contract/parts/part.ts'
+import { CalledPart, type Options } from '../../contract/parts/called-part.ts'
+import { definePart } from '../../contract/parts/part.ts'
 import { answer, answered, type Failure, failure, type Outcome, type Service } from '../../contract/parts/service.ts'
 import { choice, count, duration } from '../../definition.ts'
 import { Delivery, type Message } from './delivery.ts'
@@ -46,15 +45,11 @@ interface Told {
 }
 
 /** Accepts jobs at once, and gives them to consumers when these have time. */
-export class Queue extends Occupied implements Service {
-  readonly name: string
+export class Queue extends CalledPart<typeof parameters> implements Service {
   readonly seen: QueueSeen
-  /** Jobs that are not done yet, those with consumers too. */
   readonly hearsFailures: boolean
   readonly hearsLate: boolean
-  private readonly sim: Simulation
   private readonly next: Service
-  private readonly p: Resolved<typeof parameters>
   private readonly full: Failure
   private readonly line = new Line<Message>()
   /** By key, those who wait for one before them; undefined where the order is of no interest. */
@@ -63,16 +58,13 @@ export class Queue extends Occupied implements Service {
   private consumers: number
   private busy = 0
 
-  constructor(sim: Simulation, options: PartOptions<typeof parameters> & Wired & Told) {
-    super()
+  constructor(sim: Simulation, options: Options<typeof parameters> & Told) {
+    super(sim, parameters, options, check)
     const { name } = options
-    this.p = readOptions(name, parameters, options, check)
     this.hearsFailures = this.p.pause < Infinity
     this.hearsLate = this.p.late === 'counts'
     this.consumers = this.p.consumers
     this.ends = options.ends
-    this.name = name
-    this.sim = sim
     this.next = calledBy(sim, options)
     this.full = failure(name, 'refused')
     this.behind = this.p.order === 'key' ? new Map() : undefined

@@ -1,9 +1,8 @@
-import type { Law, ProcessBody, RandomStream, Simulation } from '../../../engine/index.ts'
+import type { ProcessBody, RandomStream, Simulation } from '../../../engine/index.ts'
 import { calledBy } from '../../contract/parts/calls.ts'
 import type { Job } from '../../contract/parts/job.ts'
-import { Occupied } from '../../contract/parts/occupied.ts'
-import { type PartOptions, readOptions } from '../../contract/parts/options.ts'
-import { definePart, type Wired } from '../../contract/parts/part.ts'
+import { CalledPart, type Options } from '../../contract/parts/called-part.ts'
+import { definePart } from '../../contract/parts/part.ts'
 import { poolOf, observations } from '../../contract/parts/seen.ts'
 import { type Failure, failure, type Outcome, type Service } from '../../contract/parts/service.ts'
 import { bandwidth, duration, durations, law, share } from '../../definition.ts'
@@ -44,34 +43,25 @@ const observe = observations(
 )
 
 /** A network between a caller and whom it calls. */
-export class Remote extends Occupied implements Service {
-  readonly name: string
+export class Remote extends CalledPart<typeof parameters> implements Service {
   readonly seen: ReturnType<typeof observe>
   readonly there: Way
   readonly back: Way
   /** Share of the messages that faults let through. */
   passes = 1
-  private readonly sim: Simulation
   private readonly losses: RandomStream
   private readonly next: Service
-  private readonly replySize: Law
   private readonly sizes: RandomStream
-  private readonly brokenAfter: number
   private readonly broken: Failure
 
-  constructor(sim: Simulation, options: PartOptions<typeof parameters> & Wired) {
-    super()
+  constructor(sim: Simulation, options: Options<typeof parameters>) {
+    super(sim, parameters, options)
     const { name } = options
-    const { replySize, brokenAfter, ...way } = readOptions(name, parameters, options)
-    this.name = name
-    this.sim = sim
     this.next = calledBy(sim, options)
-    this.there = new Way(sim, `${name}.there`, way)
-    this.back = new Way(sim, `${name}.back`, way)
+    this.there = new Way(sim, `${name}.there`, this.p)
+    this.back = new Way(sim, `${name}.back`, this.p)
     this.losses = sim.stream(`${poolOf(name)}.faults`)
-    this.replySize = replySize
     this.sizes = sim.stream(`${poolOf(name)}.replies`)
-    this.brokenAfter = brokenAfter
     this.broken = failure(name, 'lost')
     this.seen = observe(sim, name)
     this.seen.ways.push(this.there, this.back)
@@ -86,7 +76,7 @@ export class Remote extends Occupied implements Service {
       if (isGone) return yield* this.wait()
       const outcome = yield* this.next.call(job)
       if (outcome === undefined) job.served?.()
-      isGone = this.isLost() || !(yield* this.back.carry(this.replySize.sample(this.sizes)))
+      isGone = this.isLost() || !(yield* this.back.carry(this.p.replySize.sample(this.sizes)))
       return isGone ? yield* this.wait() : outcome
     } finally {
       this.inside--
@@ -101,8 +91,8 @@ export class Remote extends Occupied implements Service {
   /** Nobody tells the caller that a message was lost. */
   private *wait(): ProcessBody<Outcome> {
     this.seen.gone.increment()
-    if (this.brokenAfter === Infinity) yield* this.sim.signal(`answer to a message that ${this.name} has lost`)
-    else yield* this.sim.delay(this.brokenAfter)
+    if (this.p.brokenAfter === Infinity) yield* this.sim.signal(`answer to a message that ${this.name} has lost`)
+    else yield* this.sim.delay(this.p.brokenAfter)
     return this.broken
   }
 }

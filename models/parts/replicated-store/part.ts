@@ -1,15 +1,13 @@
 import type { ProcessBody, RandomStream, Simulation } from '../../../engine/index.ts'
-import type { Resolved } from '../../contract/model.ts'
 import { type Among, among } from '../../contract/parts/among.ts'
 import type { Job } from '../../contract/parts/job.ts'
-import { Occupied } from '../../contract/parts/occupied.ts'
-import { type PartOptions, readOptions } from '../../contract/parts/options.ts'
-import { definePart, type Wired } from '../../contract/parts/part.ts'
+import { CalledPart, type Options } from '../../contract/parts/called-part.ts'
+import { definePart } from '../../contract/parts/part.ts'
 import { type Failure, failure, type Outcome, type Service } from '../../contract/parts/service.ts'
 import { boolean, choice, count, duration } from '../../definition.ts'
 import { Ring } from '../../shared/hashing/ring.ts'
 import { Vote } from '../../shared/voting/vote.ts'
-import { HandOff } from './hand-off.ts'
+import { type HandOff, handOffs } from './hand-off.ts'
 import { metrics, observe, type StoreSeen } from './seen.ts'
 import { Versions } from './versions.ts'
 
@@ -33,12 +31,9 @@ const parameters = {
 }
 
 /** Keeps each key on several nodes, and asks as many of them as make a quorum. */
-export class ReplicatedStore extends Occupied implements Service {
-  readonly name: string
+export class ReplicatedStore extends CalledPart<typeof parameters> implements Service {
   readonly seen: StoreSeen
-  private readonly sim: Simulation
   private readonly among: Among
-  private readonly p: Resolved<typeof parameters>
   private readonly ring: Ring<Service>
   private readonly stream: RandomStream
   private readonly versions = new Versions()
@@ -46,20 +41,16 @@ export class ReplicatedStore extends Occupied implements Service {
   private readonly few: Failure
   private known: readonly Service[] | undefined = undefined
 
-  constructor(sim: Simulation, options: PartOptions<typeof parameters> & Wired) {
-    super()
-    const { name } = options
-    const p = readOptions(name, parameters, options)
+  constructor(sim: Simulation, options: Options<typeof parameters>) {
+    super(sim, parameters, options)
+    const { name, p } = this
     for (const key of ['reads', 'writes'] as const)
       if (p[key] > p.replicas)
         throw new RangeError(`${name}.${key} is ${p[key]} and ${name}.replicas ${p.replicas}: expected no more.`)
-    this.name = name
-    this.sim = sim
     this.among = among(options.calls)
-    this.p = p
     this.ring = new Ring(sim, name, p.points)
     this.stream = sim.stream(`${name}.choice`)
-    this.handOff = p.handOff === Infinity ? undefined : new HandOff(sim, p.handOff, this.versions)
+    this.handOff = p.handOff === Infinity ? undefined : handOffs(sim, p.handOff, this.versions)
     this.few = failure(name, 'down')
     this.seen = observe(sim, name)
   }
@@ -119,7 +110,7 @@ export class ReplicatedStore extends Occupied implements Service {
     const onGood = (node: Service): void => {
       const home = absent.get(node)
       if (home === undefined) versions.put(node, key, version)
-      else handOff!.keep(home, job, version)
+      else handOff!(home, job, version)
     }
     // It has the write before the store hears so.
     const onServed = (node: Service): void => {

@@ -2,8 +2,8 @@ import type { EndListener, Law, RandomStream, Simulation } from '../../../engine
 import type { ClientsSeen } from '../../contract/parts/clients-seen.ts'
 import { Job } from '../../contract/parts/job.ts'
 import type { Outcome, Service } from '../../contract/parts/service.ts'
-import { durations } from '../../definition.ts'
-import { Asking, askingParameters, type AskingSettings } from './asking.ts'
+import { durations, type Resolved } from '../../definition.ts'
+import { askingParameters, describer } from './asking.ts'
 
 /** What is said of clients who wait for an answer before they ask again. */
 export const thinkingParameters = {
@@ -11,29 +11,25 @@ export const thinkingParameters = {
   ...askingParameters,
 }
 
+type Thinking = Resolved<typeof thinkingParameters>
+
 /** Clients who ask one thing at a time: after an answer, good or not, they think before the next request. */
 export class ThinkingClients {
   readonly sim: Simulation
   readonly next: Service
   readonly seen: ClientsSeen
-  readonly asking: Asking
+  readonly describe: (job: Job) => void
   /** What times to think are divided by, from the next answer on. */
   pace = 1
   private readonly law: Law
   private readonly stream: RandomStream
   private sent = 0
 
-  constructor(
-    sim: Simulation,
-    name: string,
-    next: Service,
-    seen: ClientsSeen,
-    p: AskingSettings & { readonly think: Law },
-  ) {
+  constructor(sim: Simulation, name: string, next: Service, seen: ClientsSeen, p: Thinking) {
     this.sim = sim
     this.next = next
     this.seen = seen
-    this.asking = new Asking(sim, name, p)
+    this.describe = describer(sim, name, p)
     this.law = p.think
     this.stream = sim.stream(`${name}.think`)
   }
@@ -85,7 +81,7 @@ class Client implements EndListener<Outcome> {
     const { all } = this
     const { sim } = all
     const job = new Job(all.number(), sim.now)
-    all.asking.describe(job)
+    all.describe(job)
     all.seen.inside++
     this.askedAt = sim.now
     sim.begin(all.next.call(job), this)
