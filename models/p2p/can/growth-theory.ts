@@ -1,4 +1,5 @@
 import { math } from '../../../engine/index.ts'
+import { memoized } from '../../shared/formulas/memoized.ts'
 
 /*
  * Zones and neighbours of a CAN that grows by uniform joins, exactly in expectation.
@@ -33,9 +34,8 @@ const depths = 34
 /** A zone that has expected half as many joins is not there any more; one that expects more would need shorter steps. */
 const surelyHit = 60
 
-const known = new Map<string, Growth>()
-/** States at `exactZones` zones, by dimensions: all larger networks go on from there. */
-const starts = new Map<number, Float64Array>()
+/** Probability that a join meets a zone, by its depth. */
+const rate = Float64Array.from({ length: depths }, (_, depth) => math.pow(2, -depth))
 
 /**
  * Expected zones by depth, and mean number of neighbours, of a CAN of `nodes` nodes that joined at uniform points.
@@ -43,131 +43,99 @@ const starts = new Map<number, Float64Array>()
  * @param dimensions an integer >= 1
  * @source derived here (comment at the top of the file)
  */
-export function growth(nodes: number, dimensions: number): Growth {
-  const key = `${nodes}/${dimensions}`
-  let result = known.get(key)
-  if (result === undefined) {
-    result = grow(nodes, dimensions)
-    known.set(key, result)
-  }
-  return result
-}
-
-function grow(nodes: number, dimensions: number): Growth {
-  const system = new Faces(dimensions)
-  const start = nodes < exactZones ? undefined : starts.get(dimensions)
-  let zones = 1
-  if (start !== undefined) {
-    system.state.set(start)
-    zones = exactZones
-  }
-  for (; zones < Math.min(nodes, exactZones); zones++) system.add(1, system.change(zones, system.state), system.state)
-  if (zones === exactZones) starts.set(dimensions, system.state.slice())
-  while (zones < nodes) {
+export const growth = memoized((nodes: number, dimensions: number): Growth => {
+  const state = nodes < exactZones ? joinByJoin(nodes, dimensions) : start(dimensions).slice()
+  for (let zones = exactZones; zones < nodes;) {
     const step = Math.min(nodes - zones, relativeStep * zones)
-    system.advance(zones, step)
+    advance(state, dimensions, zones, step)
     zones += step
   }
-  return system.read(nodes)
+  let faces = 0
+  for (let j = 0; j < dimensions; j++) {
+    for (let a = 0; a < depths; a++) {
+      for (let b = 0; b < depths; b++) {
+        faces += state[face(j, 0, a, b)]!
+        // Both were halved once in dimension j: the face round the torus joins the same two as the inner one.
+        if (Math.max(a, b) > j + dimensions) faces += state[face(j, 1, a, b)]!
+      }
+    }
+  }
+  return { zones: state.slice(0, depths), neighbours: (2 * faces) / nodes }
+})
+
+/** The state at `exactZones` zones: all larger networks go on from there. */
+const start = memoized((dimensions: number) => joinByJoin(exactZones, dimensions))
+
+/** Where faces stand in a state: after the expected zones by depth, inner and outer (round the torus) ones by dimension and depths. */
+function face(dimension: number, outer: number, a: number, b: number): number {
+  return depths + ((2 * dimension + outer) * depths + a) * depths + b
 }
 
-/** The linear system: expected zones by depth, then inner and outer (round the torus) faces by dimension and depths. */
-class Faces {
-  state: Float64Array<ArrayBuffer>
-  private readonly dimensions: number
-  private readonly rate: Float64Array
+function joinByJoin(nodes: number, dimensions: number): Float64Array {
+  const state = new Float64Array(face(dimensions, 0, 0, 0))
+  state[0] = 1
+  for (let zones = 1; zones < nodes; zones++) add(state, 1, changeOf(state, dimensions, zones))
+  return state
+}
 
-  constructor(dimensions: number) {
-    this.dimensions = dimensions
-    this.state = new Float64Array(depths + 2 * dimensions * depths * depths)
-    this.state[0] = 1
-    this.rate = Float64Array.from({ length: depths }, (_, depth) => math.pow(2, -depth))
+/** Least depth at which there are still zones. */
+function shallowest(zones: number): number {
+  return Math.max(0, Math.ceil(math.log2(zones / surelyHit)))
+}
+
+/** Expected change of a state by one join. */
+function changeOf(state: Float64Array, dimensions: number, zones: number): Float64Array {
+  const change = new Float64Array(state.length)
+  const first = shallowest(zones)
+  const last = Math.min(depths - 2, Math.ceil(math.log2(zones)) + spareDepths)
+  /** Faces that are left of one when the zone of depth `a` on one side is halved. */
+  const kept = (dimension: number, a: number, b: number): number => (a % dimensions === dimension || b > a ? 1 : 2)
+  for (let a = first; a <= last; a++) {
+    const hits = rate[a]! * state[a]!
+    change[a]! -= hits
+    change[a + 1]! += 2 * hits
+    const j = a % dimensions
+    change[face(j, 0, a + 1, a + 1)]! += hits
+    if (a < dimensions) change[face(j, 1, a + 1, a + 1)]! += hits
   }
-
-  /** Expected change of a state by one join. */
-  change(zones: number, state: Float64Array): Float64Array {
-    const { dimensions, rate } = this
-    const change = new Float64Array(state.length)
-    const first = Math.max(0, Math.ceil(math.log2(zones / surelyHit)))
-    const last = Math.min(depths - 2, Math.ceil(math.log2(zones)) + spareDepths)
-    for (let a = first; a <= last; a++) {
-      const hits = rate[a]! * state[a]!
-      change[a]! -= hits
-      change[a + 1]! += 2 * hits
-      const j = a % dimensions
-      change[this.face(j, 0, a + 1, a + 1)]! += hits
-      if (a < dimensions) change[this.face(j, 1, a + 1, a + 1)]! += hits
+  for (let j = 0; j < dimensions; j++) {
+    for (let outer = 0; outer < 2; outer++) {
+      for (let a = first; a <= last; a++) {
+        for (let b = first; b <= last; b++) {
+          const faces = state[face(j, outer, a, b)]!
+          if (faces === 0) continue
+          const below = rate[a]! * faces
+          const above = rate[b]! * faces
+          change[face(j, outer, a, b)]! -= below + above
+          change[face(j, outer, a + 1, b)]! += kept(j, a, b) * below
+          change[face(j, outer, a, b + 1)]! += kept(j, b, a) * above
+        }
+      }
     }
+  }
+  return change
+}
+
+/** One step of Runge and Kutta. */
+function advance(state: Float64Array, dimensions: number, zones: number, step: number): void {
+  // What must have been hit is taken out, so that its fast decay does not limit the step.
+  for (let a = 0; a < shallowest(zones); a++) {
+    state[a] = 0
     for (let j = 0; j < dimensions; j++) {
       for (let outer = 0; outer < 2; outer++) {
-        for (let a = first; a <= last; a++) {
-          for (let b = first; b <= last; b++) {
-            const faces = state[this.face(j, outer, a, b)]!
-            if (faces === 0) continue
-            const below = rate[a]! * faces
-            const above = rate[b]! * faces
-            change[this.face(j, outer, a, b)]! -= below + above
-            change[this.face(j, outer, a + 1, b)]! += this.kept(j, a, b) * below
-            change[this.face(j, outer, a, b + 1)]! += this.kept(j, b, a) * above
-          }
-        }
-      }
-    }
-    return change
-  }
-
-  /** One step of Runge and Kutta. */
-  advance(zones: number, step: number): void {
-    this.forget(zones)
-    const { state } = this
-    const k1 = this.change(zones, state)
-    const k2 = this.change(zones, this.add(step / 2, k1))
-    const k3 = this.change(zones, this.add(step / 2, k2))
-    const k4 = this.change(zones, this.add(step, k3))
-    for (let i = 0; i < state.length; i++) state[i]! += (step / 6) * (k1[i]! + 2 * k2[i]! + 2 * k3[i]! + k4[i]!)
-  }
-
-  /** The state plus `factor` times a change, into a copy unless told otherwise. */
-  add(factor: number, change: Float64Array, sum = this.state.slice()): Float64Array {
-    for (let i = 0; i < sum.length; i++) sum[i] = this.state[i]! + factor * change[i]!
-    return sum
-  }
-
-  read(nodes: number): Growth {
-    const { dimensions, state } = this
-    let faces = 0
-    for (let j = 0; j < dimensions; j++) {
-      for (let a = 0; a < depths; a++) {
-        for (let b = 0; b < depths; b++) {
-          faces += state[this.face(j, 0, a, b)]!
-          // Both were halved once in dimension j: the face round the torus joins the same two as the inner one.
-          if (Math.max(a, b) > j + dimensions) faces += state[this.face(j, 1, a, b)]!
-        }
-      }
-    }
-    return { zones: state.slice(0, depths), neighbours: (2 * faces) / nodes }
-  }
-
-  /** Faces that are left of one when the zone of depth `a` on one side is halved. */
-  private kept(dimension: number, a: number, b: number): number {
-    return a % this.dimensions === dimension || b > a ? 1 : 2
-  }
-
-  /** Takes what must have been hit out, so that its fast decay does not limit the step. */
-  private forget(zones: number): void {
-    const { dimensions, state } = this
-    const first = Math.max(0, Math.ceil(math.log2(zones / surelyHit)))
-    for (let a = 0; a < first; a++) {
-      state[a] = 0
-      for (let j = 0; j < dimensions; j++) {
-        for (let outer = 0; outer < 2; outer++) {
-          for (let b = 0; b < depths; b++) state[this.face(j, outer, a, b)] = state[this.face(j, outer, b, a)] = 0
-        }
+        for (let b = 0; b < depths; b++) state[face(j, outer, a, b)] = state[face(j, outer, b, a)] = 0
       }
     }
   }
+  const k1 = changeOf(state, dimensions, zones)
+  const k2 = changeOf(add(state.slice(), step / 2, k1), dimensions, zones)
+  const k3 = changeOf(add(state.slice(), step / 2, k2), dimensions, zones)
+  const k4 = changeOf(add(state.slice(), step, k3), dimensions, zones)
+  for (let i = 0; i < state.length; i++) state[i]! += (step / 6) * (k1[i]! + 2 * k2[i]! + 2 * k3[i]! + k4[i]!)
+}
 
-  private face(dimension: number, outer: number, a: number, b: number): number {
-    return depths + ((2 * dimension + outer) * depths + a) * depths + b
-  }
+/** Adds `factor` times a change to a state, and returns that. */
+function add(state: Float64Array, factor: number, change: Float64Array): Float64Array {
+  for (let i = 0; i < state.length; i++) state[i]! += factor * change[i]!
+  return state
 }

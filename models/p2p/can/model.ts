@@ -1,5 +1,6 @@
 import { defineModel } from '../../definition.ts'
-import { failedNodes } from '../../shared/overlay/membership.ts'
+import { failureProblem } from '../../shared/overlay/membership.ts'
+import { Outcomes } from '../../shared/overlay/outcomes.ts'
 import { underlay } from '../../shared/overlay/underlay.ts'
 import { lookUpInTurn } from '../../shared/overlay/workload.ts'
 import { dependsOn, parameters } from './parameters.ts'
@@ -44,61 +45,46 @@ export default defineModel({
   theory: { meanHops, meanLatency, lostShare, neighbours, shareAtVolume },
   run: { horizon: Infinity, replications: 10 },
   check(p) {
-    if (failedNodes(p) === p.nodes)
-      return `failedFraction = ${p.failedFraction} of ${p.nodes} nodes leaves nobody alive; lower it.`
-    if (p.placement === 'even' && (p.peersPerZone > 1 || !isPowerOfTwo(p.nodes)))
-      return `placement = even with nodes = ${p.nodes}, peersPerZone = ${p.peersPerZone}: expected a power of two and 1.`
-    return undefined
+    const isUneven = p.placement === 'even' && (p.peersPerZone > 1 || (p.nodes & (p.nodes - 1)) !== 0)
+    const uneven = `placement = even with nodes = ${p.nodes}, peersPerZone = ${p.peersPerZone}: expected a power of two and 1.`
+    return failureProblem(p) ?? (isUneven ? uneven : undefined)
   },
   build(sim, p) {
     const space = populate(sim, p)
     const between = underlay(sim, p)
     const router = new Router(space.realities, between, space.dead, p)
     showZones(sim, space, router, between)
-    const lengths = sim.quantiles('hops')
+    const outcomes = new Outcomes(sim)
+    const hops = sim.counter('hops made')
+    const travel = sim.counter('delays of hops')
     const point = new Float64Array(p.dimensions)
-    let [arrived, stuck, hops, travel, latency, direct, timeouts] = [0, 0, 0, 0, 0, 0, 0]
 
     lookUpInTurn(sim, space.failed, p.lookups, (origin, keys, next) => {
       drawPoint(point, keys)
       router.walk(origin, point)
-      timeouts += router.timeouts
+      outcomes.timeouts += router.timeouts
       next(router.latency)
-      if (!router.arrived) {
-        stuck++
-        return
-      }
-      arrived++
-      hops += router.hops
-      lengths.record(router.hops)
-      travel += router.travel
-      latency += router.latency
-      direct += between(origin, router.end)
-    })
-    sim.onWarmUpEnd(() => {
-      arrived = stuck = hops = travel = latency = direct = timeouts = 0
+      if (!router.arrived) return outcomes.giveUp()
+      outcomes.answer(router.hops, router.latency, true)
+      outcomes.direct += between(origin, router.end)
+      hops.increment(router.hops)
+      travel.increment(router.travel)
     })
 
     return () => {
-      const survey = surveyOf(space.realities, p.countedVolume)
-      const mean = (sum: number, count: number): number | undefined => (count === 0 ? undefined : sum / count)
+      const { meanHops, meanLatency, timeouts, failedShare } = outcomes.responses
       return {
-        meanHops: mean(hops, arrived),
-        p99Hops: lengths,
-        meanLatency: mean(latency, arrived),
-        hopLatency: mean(travel, hops),
-        directLatency: mean(direct, arrived),
-        stretch: mean(latency, direct),
-        timeouts: mean(timeouts, arrived + stuck),
-        stuckShare: mean(stuck, arrived + stuck),
+        meanHops,
+        p99Hops: outcomes.hops,
+        meanLatency,
+        hopLatency: travel.count / hops.count,
+        ...outcomes.detour,
+        timeouts,
+        stuckShare: failedShare,
         lostShare: space.lostShare,
-        ...survey,
-        takeOverRequests: mean(space.requests, space.searches),
+        ...surveyOf(space.realities, p.countedVolume),
+        takeOverRequests: space.takeOverRequests,
       }
     }
   },
 })
-
-function isPowerOfTwo(count: number): boolean {
-  return (count & (count - 1)) === 0
-}

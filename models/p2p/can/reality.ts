@@ -1,3 +1,4 @@
+import { withRoomFor } from '../../shared/overlay/growing.ts'
 import type { Latency } from '../../shared/overlay/underlay.ts'
 import type { Can } from './parameters.ts'
 import { Partition } from './partition.ts'
@@ -38,10 +39,7 @@ export class Reality {
   joinSplit(node: number, zone: number): void {
     const { peersPerZone } = this.p
     const count = this.counts[zone]!
-    if (count < peersPerZone) {
-      this.enter(node, zone)
-      return
-    }
+    if (count < peersPerZone) return this.enter(node, zone)
     const added = this.partition.split(zone)
     // The members divide themselves equally; those who came first stay.
     const staying = Math.ceil(count / 2)
@@ -78,11 +76,7 @@ export class Reality {
     for (let zone = 0; zone < partition.zones; zone++) {
       if (partition.has(zone)) {
         partition.neighbours(zone, near)
-        if (used + near.length > all.length) {
-          const larger = new Int32Array(2 * all.length + near.length)
-          larger.set(all)
-          all = larger
-        }
+        all = withRoomFor(all, used + near.length)
         for (const other of near) all[used++] = other
       }
       this.starts[zone + 1] = used

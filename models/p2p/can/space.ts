@@ -12,9 +12,8 @@ export interface Space {
   readonly dead: Uint8Array
   /** Share of sampled keys of which no copy was left. */
   readonly lostShare: number
-  /** Take-overs that needed a search for siblings, and their requests. */
-  readonly searches: number
-  readonly requests: number
+  /** Mean requests of the take-overs that needed a search for siblings; NaN without any. */
+  readonly takeOverRequests: number
 }
 
 /** Keys by which the share that is lost is estimated. */
@@ -29,21 +28,14 @@ export function populate(sim: Simulation, p: Can): Space {
   const leaving = failures > 0 ? sim.stream('failures').sampleIndices(p.nodes, failures) : []
   for (const node of leaving) failed[node] = 1
   const lostShare = failures > 0 ? lost(realities, failed, p.dimensions, sim.stream('stored keys')) : 0
-  let searches = 0
-  let requests = 0
-  if (p.takenOver) {
-    for (const reality of realities) {
-      for (const node of leaving) {
-        const asked = reality.leave(node)
-        if (asked <= 0) continue
-        searches++
-        requests += asked
-      }
-    }
-  }
+  const takenOver = p.takenOver ? leaving : []
+  const searches = realities.flatMap((reality) =>
+    takenOver.map((node) => reality.leave(node)).filter((asked) => asked > 0),
+  )
+  const takeOverRequests = searches.reduce((sum, asked) => sum + asked, 0) / searches.length
   for (const reality of realities) reality.link()
   const dead = p.takenOver ? new Uint8Array(p.nodes) : failed
-  return { realities, failed, dead, lostShare, searches, requests }
+  return { realities, failed, dead, lostShare, takeOverRequests }
 }
 
 /** Fills `point` with a uniform point of the space. */

@@ -1,3 +1,4 @@
+import { math } from '../../../engine/index.ts'
 import type { Reality } from './reality.ts'
 import { octave } from './theory.ts'
 
@@ -16,7 +17,7 @@ export function surveyOf(realities: readonly Reality[], countedVolume: number) {
       nodes += counts[zone]!
       pairs += counts[zone]! * (counts[zone]! - 1)
     }
-    largest = Math.max(largest, partition.live * volumeOf(least))
+    largest = Math.max(largest, partition.live * math.pow(2, -least))
   }
   return {
     neighbours: (faces / zones) * realities.length,
@@ -24,11 +25,4 @@ export function surveyOf(realities: readonly Reality[], countedVolume: number) {
     shareAtVolume: counted / zones,
     largestVolume: largest,
   }
-}
-
-/** Volume of a zone that was halved so many times. */
-function volumeOf(depth: number): number {
-  let volume = 1
-  for (let left = depth; left > 0; left--) volume /= 2
-  return volume
 }

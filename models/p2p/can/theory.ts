@@ -1,12 +1,14 @@
 import { math } from '../../../engine/index.ts'
+import { bitsOf } from '../../shared/overlay/identifiers.ts'
 import { failedNodes } from '../../shared/overlay/membership.ts'
 import { growth } from './growth-theory.ts'
 import type { Can } from './parameters.ts'
 
-/** Exponent of a power of two; undefined for other numbers, of which there are no equal zones. */
-function bitsOf(nodes: number): number | undefined {
-  const bits = Math.round(math.log2(nodes))
-  return math.pow(2, bits) === nodes ? bits : undefined
+/** Equal zones side by side in each dimension; undefined unless the nodes are a power of two. */
+function sides({ nodes, dimensions }: Can): number[] | undefined {
+  const bits = bitsOf(nodes)
+  if (1 << bits !== nodes) return undefined
+  return Array.from({ length: dimensions }, (_, i) => 1 << Math.ceil(Math.max(0, bits - i) / dimensions))
 }
 
 /** Whether zones are as the joins left them, one node each. */
@@ -22,14 +24,7 @@ function plain(p: Can): boolean {
  */
 export function meanHops(p: Can): number | undefined {
   if (p.placement !== 'even' || !plain(p) || failedNodes(p) > 0) return undefined
-  const bits = bitsOf(p.nodes)
-  if (bits === undefined) return undefined
-  let hops = 0
-  for (let i = 0; i < p.dimensions; i++) {
-    const halvings = Math.ceil(Math.max(0, bits - i) / p.dimensions)
-    if (halvings > 0) hops += math.pow(2, halvings) / 4
-  }
-  return hops
+  return sides(p)?.reduce((hops, zones) => hops + (zones > 1 ? zones / 4 : 0), 0)
 }
 
 /** Mean time of a lookup where every hop takes the same time, s. */
@@ -46,11 +41,7 @@ export function meanLatency(p: Can): number | undefined {
 export function neighbours(p: Can): number | undefined {
   if (!plain(p)) return undefined
   if (p.placement === 'random') return p.uniformPartitioning ? undefined : growth(p.nodes, p.dimensions).neighbours
-  const bits = bitsOf(p.nodes)
-  if (bits === undefined) return undefined
-  let count = 0
-  for (let i = 0; i < p.dimensions; i++) count += Math.min(2, Math.ceil(Math.max(0, bits - i) / p.dimensions))
-  return count
+  return sides(p)?.reduce((count, zones) => count + Math.min(2, zones - 1), 0)
 }
 
 /**

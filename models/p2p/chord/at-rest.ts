@@ -8,6 +8,7 @@ import type { Population } from './population.ts'
 export function atRest({ routed: ring, dead }: Pick<Population, 'routed' | 'dead'>, successors: number): Overlay {
   const listed = Math.min(successors, ring.size - 1)
   return {
+    traffic: undefined,
     listed,
     complete: listed === ring.size - 1,
     idOf: (node) => ring.ids[node]!,

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { hopDistribution, hopQuantile, meanHops } from './hop-theory.ts'
+import { quantileOfCounts } from '../../shared/formulas/quantile.ts'
+import { hopDistribution, meanHops } from './hop-theory.ts'
 
 describe('the law of the path length', () => {
   it.each([
@@ -35,7 +36,7 @@ describe('the law of the path length', () => {
     [2 ** 12, 2, 10],
     [2 ** 14, 3, 11],
   ])('has the percentiles of an independent simulation for N = %d', (nodes, first, last) => {
-    expect([hopQuantile(nodes, 0.01), hopQuantile(nodes, 0.99)]).toEqual([first, last])
+    expect([0.01, 0.99].map((q) => quantileOfCounts(hopDistribution(nodes), q))).toEqual([first, last])
   })
 
   it('needs one hop at most where the successor list holds the whole ring', () => {

@@ -1,5 +1,6 @@
 import { math } from '../../../engine/index.ts'
-import { lnBinomial } from '../../shared/formulas/binomial.ts'
+import { fairCoins } from '../../shared/formulas/binomial.ts'
+import { memoized } from '../../shared/formulas/memoized.ts'
 
 /*
  * Path length of a lookup on a ring of random ids with perfect tables, exactly.
@@ -25,7 +26,7 @@ interface ShortStretches {
   law(n: number, m: number): Float64Array
 }
 
-const tables = new Map<string, ShortStretches>()
+const shortStretches = memoized(tabulate)
 /** More hops than any of these stretches takes with a probability that a double can tell from 0. */
 const SHORT_HOPS = 30
 /** Probabilities below this are left out. */
@@ -57,17 +58,6 @@ export function hopDistribution(nodes: number, reach = 1): Float64Array {
 /** Mean number of hops to the predecessor of the key; arguments as in `hopDistribution`. */
 export function meanHops(nodes: number, reach = 1): number {
   return hopDistribution(nodes, reach).reduce((sum, probability, hops) => sum + hops * probability, 0)
-}
-
-/**
- * Smallest number of hops that a share q of the lookups does not exceed.
- * @param q in (0, 1)
- */
-export function hopQuantile(nodes: number, q: number, reach = 1): number {
-  const law = hopDistribution(nodes, reach)
-  let hops = 0
-  for (let below = law[0]!; below < q && hops < law.length - 1; below += law[hops]!) hops++
-  return hops
 }
 
 /** The key is one of `nodes` exchangeable points: each m is equally likely. */
@@ -112,21 +102,11 @@ function poisson(mean: number, limit: number): Float64Array {
   return Float64Array.from({ length: limit + 1 }, (_, k) => math.exp(k * math.ln(mean) - mean - math.gammaln(k + 1)))
 }
 
-function shortStretches(points: number, reach: number): ShortStretches {
-  const key = `${points}/${reach}`
-  let table = tables.get(key)
-  if (table === undefined) {
-    table = tabulate(points, reach)
-    tables.set(key, table)
-  }
-  return table
-}
-
 function tabulate(points: number, reach: number): ShortStretches {
   const laws: Float64Array[] = []
   const law = (n: number, m: number): Float64Array => laws[(n * (n + 1)) / 2 + m]!
   for (let n = 0; n <= points; n++) {
-    const halves = Float64Array.from({ length: n + 1 }, (_, k) => math.exp(lnBinomial(n, k) - n * Math.LN2))
+    const halves = Float64Array.from({ length: n + 1 }, (_, k) => fairCoins(n, k))
     for (let m = n; m >= 0; m--) {
       const index = (n * (n + 1)) / 2 + m
       const before = n - m

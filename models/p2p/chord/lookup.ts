@@ -1,7 +1,6 @@
 import type { Simulation, Tally } from '../../../engine/index.ts'
 import { LookupUnderWay, Lookups } from '../../shared/overlay/lookup.ts'
 import { Outcomes } from '../../shared/overlay/outcomes.ts'
-import type { Traffic } from '../../shared/overlay/traffic.ts'
 import type { Latency } from '../../shared/overlay/underlay.ts'
 import { type Overlay, closestBefore, distanceToKey, firstBehind, ownsAsFarAsItKnows } from './overlay.ts'
 import type { Chord } from './parameters.ts'
@@ -33,20 +32,11 @@ export class ChordLookups extends Lookups<ChordLookup, Overlay, Travel> {
   private readonly isLost: (key: number) => boolean
 
   /** @param isLost whether no copy of a key is left */
-  constructor(
-    sim: Simulation,
-    overlay: Overlay,
-    between: Latency,
-    isLost: (key: number) => boolean,
-    p: Travel,
-    traffic?: Traffic,
-  ) {
-    super(sim, overlay, between, new Outcomes(sim), p, traffic)
+  constructor(sim: Simulation, overlay: Overlay, between: Latency, isLost: (key: number) => boolean, p: Travel) {
+    super(sim, overlay, between, new Outcomes(sim), p)
     this.isLost = isLost
     this.latency = sim.tally('lookup latency')
-    sim.onWarmUpEnd(() => {
-      this.lost = 0
-    })
+    sim.onWarmUpEnd(() => (this.lost = 0))
   }
 
   protected make(): ChordLookup {
@@ -55,30 +45,18 @@ export class ChordLookups extends Lookups<ChordLookup, Overlay, Travel> {
 
   /** The lookup has arrived somewhere: it is forwarded, or it ends. */
   advance(lookup: ChordLookup): void {
-    if (lookup.over) {
-      this.finish(lookup)
-      return
-    }
+    if (lookup.over) return this.finish(lookup)
     const { network: overlay, p } = this
     const { at, key, avoid } = lookup
-    if (overlay.isDead(at)) {
-      this.stepBack(lookup)
-      return
-    }
+    if (overlay.isDead(at)) return this.stepBack(lookup)
     const distance = distanceToKey(overlay, at, key)
     const known = avoid.length
     for (;;) {
       const next = closestBefore(overlay, at, distance, avoid, p.routing === 'fingers-and-successors')
       if (next < 0) break
-      if (!overlay.isDead(next)) {
-        this.forward(lookup, next, known)
-        return
-      }
+      if (!overlay.isDead(next)) return this.forward(lookup, next, known)
       avoid.push(next)
-      if (p.atDead === 'give up') {
-        this.end(lookup, this.waited(lookup, known))
-        return
-      }
+      if (p.atDead === 'give up') return this.end(lookup, this.waited(lookup, known))
     }
     const owner = firstBehind(overlay, at, distance, (dead) => {
       if (p.destination === 'owner' && !avoid.includes(dead)) avoid.push(dead)
@@ -115,11 +93,7 @@ export class ChordLookups extends Lookups<ChordLookup, Overlay, Travel> {
       lookup.at = owner
       lookup.hops++
     }
-    if (this.p.style === 'recursive' && lookup.at !== lookup.origin) {
-      delay += this.between(lookup.at, lookup.origin)
-      this.send(1, 1)
-    }
-    this.end(lookup, delay)
+    this.end(lookup, delay + this.reply(lookup))
   }
 
   protected override finish(lookup: ChordLookup): void {

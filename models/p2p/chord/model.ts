@@ -1,18 +1,16 @@
 import { arrivals } from '../../../engine/index.ts'
 import { defineModel } from '../../definition.ts'
-import { admit, failedNodes, livingNodes, presentAtStart } from '../../shared/overlay/membership.ts'
-import { runningMetrics, runningResponses } from '../../shared/overlay/metrics.ts'
-import { Staleness } from '../../shared/overlay/staleness.ts'
-import { Traffic } from '../../shared/overlay/traffic.ts'
+import { quantileOfCounts, quantileOfSorted } from '../../shared/formulas/quantile.ts'
+import { anyoneAlive, failureProblem, livingNodes, presentAtStart } from '../../shared/overlay/membership.ts'
+import { observe, runningMetrics } from '../../shared/overlay/metrics.ts'
+import { runProtocol } from '../../shared/overlay/runs.ts'
 import { showRingAtRest } from '../../shared/overlay/view.ts'
-import { lookUpEverywhere } from '../../shared/overlay/workload.ts'
 import { atRest } from './at-rest.ts'
 import { latencyModel } from './latency.ts'
 import { ChordLookups } from './lookup.ts'
 import { dependsOn, parameters } from './parameters.ts'
-import { anyoneAlive, isLost, populate, storeKeys } from './population.ts'
+import { isLost, populate, storeKeys } from './population.ts'
 import { churnAtRate } from './poisson-churn.ts'
-import { quantileOfCounts, quantileOfSorted } from './quantile.ts'
 import { Ring, randomId, randomIds } from './ring.ts'
 import { Running } from './running.ts'
 import * as theory from './theory.ts'
@@ -57,12 +55,12 @@ export default defineModel({
     p99Hops: (p) => theory.hopQuantile(0.99, p),
     shareAtHops: theory.shareAtHops,
     meanLatency: theory.meanLatency,
-    timeouts: theory.timeouts,
+    timeouts: theory.noneIfTablesHold,
     messages: theory.messages,
-    unansweredShare: theory.unansweredShare,
+    unansweredShare: theory.noneIfTablesHold,
     wrongShare: theory.wrongShare,
     lostShare: theory.lostShare,
-    failedShare: (p) => (theory.wrongShare(p) === 0 ? theory.unansweredShare(p) : undefined),
+    failedShare: (p) => (theory.wrongShare(p) === 0 ? theory.noneIfTablesHold(p) : undefined),
     deadShare: theory.deadShare,
     livingNodes,
     misledShare: theory.misledShare,
@@ -74,8 +72,8 @@ export default defineModel({
   },
   run: { horizon: Infinity, replications: 10 },
   check(p) {
-    if (failedNodes(p) === p.nodes)
-      return `failedFraction = ${p.failedFraction} of ${p.nodes} nodes leaves nobody alive; lower it.`
+    const problem = failureProblem(p)
+    if (problem !== undefined) return problem
     const positions = p.nodes * p.virtualNodes
     if (positions > 4_000_000)
       return `nodes x virtualNodes = ${positions}: expected at most 4000000 positions on the ring.`
@@ -95,16 +93,11 @@ export default defineModel({
     const population = populate(sim, p)
     const loads = storeKeys(population, p.nodes, p.keys, sim.stream('stored keys')).sort()
     const between = latencyModel(sim, p.latency, p.latencyScope)
-    const traffic = moving ? new Traffic(sim, p) : undefined
     const start =
       sessions && presentAtStart(p) < p.nodes
         ? new Ring(randomIds(presentAtStart(p), sim.stream('ids')), p.nodes)
         : population.routed
-    const running = traffic && new Running(sim, start, p.nodes, traffic, p)
-    const kept = running && {
-      traffic: traffic!,
-      staleness: new Staleness(sim, running.roster, (node, count) => running.inspect(node, count)),
-    }
+    const running = moving ? new Running(sim, start, p.nodes, p) : undefined
     if (!moving) showRingAtRest(sim, population.routed.ids, population.dead)
     const lookups = new ChordLookups(
       sim,
@@ -112,31 +105,29 @@ export default defineModel({
       moving ? between : (from, to) => between(population.routedHostOf(from), population.routedHostOf(to)),
       (key) => population.anyFailed && isLost(population, key, p.replicas),
       p,
-      traffic,
     )
+    const { outcomes } = lookups
+    const responses = observe(sim, outcomes, running)
 
-    if (running && sessions) {
-      admit(sim, running.roster, p, running)
-      lookUpEverywhere(sim, running.roster, p, (origin, key) => lookups.start(origin, key))
-    } else {
+    if (running && sessions) runProtocol(sim, p, running, lookups)
+    else {
       if (running) churnAtRate(sim, running, p.churnRate)
       const origins = sim.stream('lookup origins')
       const wanted = sim.stream('lookup keys')
       arrivals(sim, { rate: p.lookupRate, stream: sim.stream('lookup arrivals'), limit: p.lookups }, () =>
-        lookups.start(running?.roster.anyone(origins) ?? anyoneAlive(population, origins), randomId(wanted)),
+        lookups.start(running?.roster.anyone(origins) ?? anyoneAlive(population.dead, origins), randomId(wanted)),
       )
     }
 
     return () => {
-      const { outcomes } = lookups
       const { byHops, answered, ended } = outcomes
       const perHost = (value: number | undefined): number | undefined => (p.keys === 0 ? undefined : value)
       return {
-        ...runningResponses(outcomes, kept),
+        ...responses(),
         p1Hops: quantileOfCounts(byHops, 0.01),
         p99Hops: quantileOfCounts(byHops, 0.99),
         shareAtHops: outcomes.shareAt(p.countedHops),
-        meanLatency: lookups.latency.mean,
+        meanLatency: lookups.latency,
         p50Latency: outcomes.latencies.quantile(0.5),
         p99Latency: outcomes.latencies.quantile(0.99),
         unansweredShare: outcomes.perLookup(ended - answered),

@@ -1,7 +1,11 @@
-import { clockwise, exponentBelow, idSpace } from './ring.ts'
+import { clockwise, idSpace } from '../../shared/overlay/identifiers.ts'
+import type { Traffic } from '../../shared/overlay/traffic.ts'
+import { exponentBelow } from './ring.ts'
 
 /** The tables that lookups are forwarded by, as they are now. Nodes are numbers; -1 stands for nobody. */
 export interface Overlay {
+  /** Where bytes are counted; not at rest. */
+  readonly traffic: Traffic | undefined
   idOf(node: number): number
   /** Distance from one node to another, a full circle from a node to itself. */
   distance(from: number, to: number): number

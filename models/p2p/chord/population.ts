@@ -29,23 +29,12 @@ export function populate(sim: Simulation, p: Chord): Population {
   const down = failures(sim, p)
   const failed = p.virtualNodes === 1 ? down : Uint8Array.from({ length: positions }, (_, i) => down[hostOf(i)]!)
   const anyFailed = failedNodes(p) > 0
-  if (!anyFailed || !p.stabilised) {
-    return { stored, failed, routed: stored, dead: failed, anyFailed, hostOf, routedHostOf: hostOf }
-  }
-  const survivors = Uint32Array.from({ length: positions }, (_, position) => position).filter(
-    (position) => failed[position] === 0,
-  )
+  const before = { stored, failed, anyFailed, hostOf }
+  if (!anyFailed || !p.stabilised) return { ...before, routed: stored, dead: failed, routedHostOf: hostOf }
+  const survivors = Uint32Array.from(failed.keys()).filter((position) => failed[position] === 0)
   const routed = new Ring(Float64Array.from(survivors, (position) => stored.ids[position]!))
   const dead = new Uint8Array(routed.size)
-  return {
-    stored,
-    failed,
-    routed,
-    dead,
-    anyFailed,
-    hostOf,
-    routedHostOf: (position) => hostOf(survivors[position]!),
-  }
+  return { ...before, routed, dead, routedHostOf: (position) => hostOf(survivors[position]!) }
 }
 
 /** True when every host that stored a copy of the key has failed. */
@@ -57,14 +46,6 @@ export function isLost({ stored, failed }: Population, key: number, replicas: nu
   return true
 }
 
-/** A live position of the ring that lookups travel, each equally likely. */
-export function anyoneAlive({ routed, dead }: Population, stream: RandomStream): number {
-  for (;;) {
-    const position = stream.integer(0, routed.size - 1)
-    if (dead[position] === 0) return position
-  }
-}
-
 /** Number of keys on each host when `keys` uniform keys are stored, one copy each. */
 export function storeKeys(
   { stored, hostOf }: Population,
@@ -73,10 +54,7 @@ export function storeKeys(
   stream: RandomStream,
 ): Uint32Array {
   const load = new Uint32Array(nodes)
-  for (let key = 0; key < keys; key++) {
-    const host = hostOf(stored.ownerOf(randomId(stream)))
-    load[host]! += 1
-  }
+  for (let key = 0; key < keys; key++) load[hostOf(stored.ownerOf(randomId(stream)))]!++
   return load
 }
 

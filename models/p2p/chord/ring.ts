@@ -33,10 +33,8 @@ export class Ring {
   constructor(ids: Float64Array, expected = ids.length) {
     this.size = ids.length
     this.ids = ids
-    let slices = 1
-    while (slices < ids.length) slices *= 2
     this.levels = Math.min(idBits, bitsOf(expected) + spareBits)
-    this.slices = new Uint32Array(slices)
+    this.slices = new Uint32Array(1 << bitsOf(ids.length))
     this.sliceWidth = idSpace / this.slices.length
     this.fingers = new Uint32Array(this.size * this.levels)
     this.fillSlices()

@@ -1,15 +1,14 @@
 import { describe, expect, it } from 'vitest'
 import { Simulation, laws } from '../../../engine/index.ts'
-import { Traffic } from '../../shared/overlay/traffic.ts'
 import { Ring, evenIds, randomIds } from './ring.ts'
 import { Running } from './running.ts'
 
 /** A ring whose nodes do a round about every 30 s, and neither come nor go by themselves. */
 function quiet(ring: Ring, successors: number, fingerRounds = 1) {
   const sim = new Simulation({ seed: 'quiet' })
-  const traffic = new Traffic(sim, { headerBytes: 20, entryBytes: 4 })
   const period = { stabilisePeriod: laws.uniform(15, 45), fingerRounds, fingersPerRound: 1 }
-  return { sim, traffic, running: new Running(sim, ring, ring.size, traffic, { successors, ...period }) }
+  const running = new Running(sim, ring, ring.size, { successors, ...period, headerBytes: 20, entryBytes: 4 })
+  return { sim, traffic: running.traffic, running }
 }
 
 describe('a ring whose protocol runs', () => {

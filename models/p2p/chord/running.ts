@@ -1,13 +1,13 @@
 import type { RandomStream, Simulation } from '../../../engine/index.ts'
 import { withRoomFor } from '../../shared/overlay/growing.ts'
+import type { EntryCount } from '../../shared/overlay/roster.ts'
 import { RunningNetwork } from '../../shared/overlay/running.ts'
-import type { EntryCount } from '../../shared/overlay/staleness.ts'
-import type { Traffic } from '../../shared/overlay/traffic.ts'
+import type { MessageSizes } from '../../shared/overlay/traffic.ts'
 import { type Overlay, closestBefore, distanceToKey, firstBehind, ownsAsFarAsItKnows } from './overlay.ts'
 import type { Chord } from './parameters.ts'
 import { type Ring, clockwise, idBits, idSpace, randomId } from './ring.ts'
 
-type Maintenance = Pick<Chord, 'successors' | 'stabilisePeriod' | 'fingerRounds' | 'fingersPerRound'>
+type Maintenance = Pick<Chord, 'successors' | 'stabilisePeriod' | 'fingerRounds' | 'fingersPerRound'> & MessageSizes
 
 /**
  * Every node stabilises, notifies its successor and refreshes fingers at intervals of its own. Tables are rows of arrays, by slot
@@ -31,8 +31,8 @@ export class Running extends RunningNetwork<Maintenance> implements Overlay {
    * Starts from a ring at rest.
    * @param expected about as many nodes as there will be
    */
-  constructor(sim: Simulation, ring: Ring, expected: number, traffic: Traffic, p: Maintenance) {
-    super(sim, expected, traffic, p)
+  constructor(sim: Simulation, ring: Ring, expected: number, p: Maintenance) {
+    super(sim, expected, p)
     this.periods = sim.stream('stabilisation')
     this.listed = p.successors
     this.levels = ring.levels
@@ -52,9 +52,7 @@ export class Running extends RunningNetwork<Maintenance> implements Overlay {
       }
       this.keep(node)
     }
-    sim.onWarmUpEnd(() => {
-      this.inspected = this.misled = 0
-    })
+    sim.onWarmUpEnd(() => (this.inspected = this.misled = 0))
   }
 
   idOf(node: number): number {
@@ -93,12 +91,7 @@ export class Running extends RunningNetwork<Maintenance> implements Overlay {
 
   /** Tells of the fingers of a node that reach beyond its successor, and looks whether that is the next living node. */
   inspect(node: number, count: EntryCount): void {
-    const start = this.roster.slotOf(node) * this.levels
-    const reaching = this.reaching(node)
-    for (let level = 0; level < reaching; level++) {
-      const finger = this.fingers[start + level]!
-      if (finger >= 0) count(!this.isDead(finger))
-    }
+    this.roster.inspect(this.fingers, this.roster.slotOf(node) * this.levels, this.reaching(node), count)
     this.inspected++
     const id = this.idOf(node)
     if (this.successor(node, 1) !== this.roster.atOrAfter(id + 1 < idSpace ? id + 1 : 0)) this.misled++

@@ -1,5 +1,6 @@
 import { math } from '../../../engine/index.ts'
-import { lnBinomial } from '../../shared/formulas/binomial.ts'
+import { fairCoins } from '../../shared/formulas/binomial.ts'
+import { bitsOf } from '../../shared/overlay/identifiers.ts'
 import { changing as changingTables, failedNodes } from '../../shared/overlay/membership.ts'
 import { deadShareBetweenChecks } from '../../shared/overlay/renewal.ts'
 import { betaBinomialOrderStatistic, betaBinomialZero, harmonic } from './load-theory.ts'
@@ -25,9 +26,9 @@ function hopsToPredecessor(p: Chord): Float64Array | undefined {
   if (size === undefined) return undefined
   const reach = p.routing === 'fingers' ? 1 : Math.min(p.successors, size)
   if (p.placement === 'random') return reach > longestReach ? undefined : hopDistribution(size, reach)
-  const bits = Math.round(math.log2(size))
-  if (reach > 1 || failedNodes(p) > 0 || math.pow(2, bits) !== size) return undefined
-  return Float64Array.from({ length: bits + 1 }, (_, ones) => math.exp(lnBinomial(bits, ones) - bits * math.ln(2)))
+  const bits = bitsOf(size)
+  if (reach > 1 || failedNodes(p) > 0 || 1 << bits !== size) return undefined
+  return Float64Array.from({ length: bits + 1 }, (_, ones) => fairCoins(bits, ones))
 }
 
 /** Positions on the ring that lookups travel, undefined where dead ones are among them. */
@@ -36,13 +37,9 @@ function routedPositions(p: Chord): number | undefined {
   return changing(p) || (failures > 0 && !p.stabilised) ? undefined : (p.nodes - failures) * p.virtualNodes
 }
 
-function meanHopsToPredecessor(p: Chord): number | undefined {
-  return hopsToPredecessor(p)?.reduce((sum, probability, hops) => sum + hops * probability, 0)
-}
-
 /** Mean hops of a lookup. The owner is one hop from the predecessor, unless it is the origin itself: one key in `size`. */
 export function meanHops(p: Chord): number | undefined {
-  const mean = meanHopsToPredecessor(p)
+  const mean = hopsToPredecessor(p)?.reduce((sum, probability, hops) => sum + hops * probability, 0)
   return mean === undefined || p.destination === 'predecessor' ? mean : mean + 1 - 1 / routedPositions(p)!
 }
 
@@ -74,16 +71,12 @@ export function hopQuantile(q: number, p: Chord): number | undefined {
  * unless the origin itself knows the answer, as it does for one key in `size`.
  */
 export function meanLatency(p: Chord): number | undefined {
-  const trips = singleTrips(p)
+  const trips = messages(p)
   return trips === undefined || p.virtualNodes > 1 || p.latency.mean === Infinity ? undefined : trips * p.latency.mean
 }
 
 /** Messages of a lookup: each is one of the trips that make its latency. */
 export function messages(p: Chord): number | undefined {
-  return singleTrips(p)
-}
-
-function singleTrips(p: Chord): number | undefined {
   const hops = meanHops(p)
   const size = routedPositions(p)
   if (hops === undefined || size === undefined) return undefined
@@ -92,14 +85,9 @@ function singleTrips(p: Chord): number | undefined {
   return p.destination === 'owner' ? hops + 1 : hops + 1 - 1 / size
 }
 
-/** Time-outs of a lookup: none where the tables hold no dead node. */
-export function timeouts(p: Chord): number | undefined {
+/** Time-outs of a lookup, and share of lookups without an answer: none where the tables hold no dead node. */
+export function noneIfTablesHold(p: Chord): number | undefined {
   return routedPositions(p) === undefined ? undefined : 0
-}
-
-/** Share of lookups without an answer: none where the tables hold no dead node. */
-export function unansweredShare(p: Chord): number | undefined {
-  return timeouts(p)
 }
 
 /** Share of lookups with a wrong answer: none on a ring at rest. */

@@ -1,7 +1,6 @@
 import { withRoomFor } from '../../shared/overlay/growing.ts'
 import { bitsOf, idBits, idSpace, sharedBits, xorDistance } from '../../shared/overlay/identifiers.ts'
-import type { Roster } from '../../shared/overlay/roster.ts'
-import type { EntryCount } from '../../shared/overlay/staleness.ts'
+import type { EntryCount, Roster } from '../../shared/overlay/roster.ts'
 
 /** Buckets beyond those that the number of nodes asks for: one node in 2^8 has a contact that belongs farther down. */
 const spareLevels = 8
@@ -115,12 +114,8 @@ export class Buckets {
   /** Tells of every contact of a node. */
   inspect(node: number, count: EntryCount): void {
     const first = this.rowOf(node, 0)
-    for (let row = first; row < first + this.levels; row++) {
-      const start = row * this.capacity
-      for (let place = start; place < start + this.counts[row]!; place++) {
-        count(this.roster.isAlive(this.contacts[place]!))
-      }
-    }
+    for (let row = first; row < first + this.levels; row++)
+      this.roster.inspect(this.contacts, row * this.capacity, this.counts[row]!, count)
   }
 
   /**

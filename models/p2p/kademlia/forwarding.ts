@@ -38,14 +38,9 @@ export class Recursive extends Forwarding<LookupUnderWay, Running, Kademlia> {
   }
 
   protected conclude(lookup: LookupUnderWay, waited: number): void {
-    const { at, origin } = lookup
-    if (at === origin) {
-      this.end(lookup, waited)
-      return
-    }
+    if (lookup.at === lookup.origin) return this.end(lookup, waited)
     lookup.over = true
-    this.send(1, 1)
-    this.sim.schedule(waited + this.between(at, origin), lookup)
+    this.sim.schedule(waited + this.reply(lookup), lookup)
   }
 
   protected override finish(lookup: LookupUnderWay): void {

@@ -1,5 +1,6 @@
 import { math } from '../../../engine/index.ts'
-import { lnBinomial } from '../../shared/formulas/binomial.ts'
+import { fairCoins } from '../../shared/formulas/binomial.ts'
+import { memoized } from '../../shared/formulas/memoized.ts'
 
 /*
  * Path length of a lookup with full buckets, exactly in expectation.
@@ -20,7 +21,7 @@ const exactNodes = 512
 /** Probabilities below this are left out. */
 const negligible = 1e-14
 
-const tables = new Map<number, Float64Array[]>()
+const tabulated = memoized(tabulate)
 
 /**
  * Mean hops from a uniformly chosen node to the node closest to a uniformly chosen key, going each time to the contact that
@@ -49,7 +50,7 @@ export function meanHops(nodes: number, capacity: number): number {
       next[h] = none * (1 + value[capacity]! - (h / 2) * slope[capacity]!)
       nextSlope[h] = (none * slope[capacity]!) / 2
       for (let s = 1; s <= h; s++) {
-        const weight = binomial(h, s)
+        const weight = fairCoins(h, s)
         next[h]! += weight * (value[s]! + (s - h / 2) * slope[s]!)
         nextSlope[h]! += (weight * slope[s]!) / 2
       }
@@ -72,25 +73,16 @@ function hopsOf(table: Float64Array[], nodes: number, drawn: number): number {
 }
 
 /** table[h][u] is G(u, h). */
-function tabulated(capacity: number): Float64Array[] {
-  let table = tables.get(capacity)
-  if (table === undefined) {
-    table = tabulate(capacity)
-    tables.set(capacity, table)
-  }
-  return table
-}
-
 function tabulate(capacity: number): Float64Array[] {
   const most = exactNodes + 5
   const table = Array.from({ length: capacity + 1 }, () => new Float64Array(most + 1))
   for (let u = 1; u <= most; u++) {
-    const others = Float64Array.from({ length: u + 1 }, (_, v) => binomial(u, v))
+    const others = Float64Array.from({ length: u + 1 }, (_, v) => fairCoins(u, v))
     const first = others.findIndex((probability) => probability > negligible)
     for (let h = 1; h <= capacity; h++) {
       let sum = 0
       for (let s = 0; s <= h; s++) {
-        const weight = binomial(h, s)
+        const weight = fairCoins(h, s)
         for (let v = first; v <= u - first; v++) {
           const probability = weight * others[v]!
           // The two cases in which nothing has changed are taken to the other side of the equation.
@@ -103,9 +95,4 @@ function tabulate(capacity: number): Float64Array[] {
     }
   }
   return table
-}
-
-/** Probability of `successes` among `count` fair coins. */
-function binomial(count: number, successes: number): number {
-  return math.exp(lnBinomial(count, successes) - count * Math.LN2)
 }

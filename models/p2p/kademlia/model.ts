@@ -1,10 +1,18 @@
+import type { Simulation } from '../../../engine/index.ts'
 import { defineModel } from '../../definition.ts'
-import { failedNodes, livingNodes, noneIfAllLive } from '../../shared/overlay/membership.ts'
-import { runningMetrics, runningResponses } from '../../shared/overlay/metrics.ts'
+import { livingNodes, noneIfAllLive, presentAtStart } from '../../shared/overlay/membership.ts'
+import { observe, runningMetrics } from '../../shared/overlay/metrics.ts'
 import { Outcomes } from '../../shared/overlay/outcomes.ts'
-import { dependsOn, parameters } from './parameters.ts'
-import { rest, run } from './runs.ts'
-import * as theory from './theory.ts'
+import { protocolProblem, runAtRest, runProtocol } from '../../shared/overlay/runs.ts'
+import { lastingUnderlay, underlay } from '../../shared/overlay/underlay.ts'
+import { Recursive } from './forwarding.ts'
+import { iterativeLookups } from './iterative.ts'
+import { dependsOn, type Kademlia, parameters } from './parameters.ts'
+import { forwardedLookups } from './recursive.ts'
+import { Running } from './running.ts'
+import { Searches } from './searching.ts'
+import { Tables } from './tables.ts'
+import { lookupBandwidth, meanHops, meanLatency, messages } from './theory.ts'
 
 /** Contacts that the buckets of a running network may hold: some 30 times as many places are kept. */
 const mostContacts = 8_000_000
@@ -27,35 +35,43 @@ export default defineModel({
     ...runningMetrics,
   },
   theory: {
-    meanHops: theory.meanHops,
-    meanLatency: theory.meanLatency,
-    messages: theory.messages,
+    meanHops,
+    meanLatency,
+    messages,
     timeouts: noneIfAllLive,
     wrongShare: noneIfAllLive,
     failedShare: noneIfAllLive,
-    lookupBandwidth: theory.lookupBandwidth,
+    lookupBandwidth,
     livingNodes,
   },
   run: { horizon: Infinity, replications: 10 },
-  check(p) {
-    if (failedNodes(p) === p.nodes)
-      return `failedFraction = ${p.failedFraction} of ${p.nodes} nodes leaves nobody alive; lower it.`
-    if (p.protocol === 'at rest') return undefined
-    if (p.failedFraction > 0)
-      return 'protocol = running has departures of its own (lifetime); leave failedFraction at 0.'
-    return p.nodes * p.bucketSize > mostContacts
-      ? `nodes x bucketSize = ${p.nodes * p.bucketSize}: expected at most ${mostContacts} while the protocol runs.`
-      : undefined
-  },
+  check: (p) => protocolProblem(p) ?? sizeProblem(p),
   build(sim, p) {
     const outcomes = new Outcomes(sim)
-    const kept = p.protocol === 'running' ? run(sim, p, outcomes) : undefined
-    if (kept === undefined) rest(sim, p, outcomes)
-    return () => ({
-      p99Hops: outcomes.hops,
-      p50Latency: outcomes.latencies,
-      p99Latency: outcomes.latencies,
-      ...runningResponses(outcomes, kept),
-    })
+    const responses = observe(sim, outcomes, start(sim, p, outcomes))
+    const { hops, latencies } = outcomes
+    return () => ({ ...responses(), p99Hops: hops, p50Latency: latencies, p99Latency: latencies })
   },
 })
+
+function sizeProblem({ protocol, nodes, bucketSize }: Kademlia): string | undefined {
+  if (protocol === 'at rest' || nodes * bucketSize <= mostContacts) return undefined
+  return `nodes x bucketSize = ${nodes * bucketSize}: expected at most ${mostContacts} while the protocol runs.`
+}
+
+/** Builds the overlay and starts its lookups. @returns the network, unless it is at rest */
+function start(sim: Simulation, p: Kademlia, outcomes: Outcomes): Running | undefined {
+  const nodes = p.protocol === 'running' ? presentAtStart(p) : p.nodes
+  const tables = new Tables(nodes, p.bucketSize, sim.stream('ids'), sim.stream('contacts'))
+  const isIterative = p.style === 'iterative'
+  if (p.protocol === 'at rest') {
+    runAtRest(sim, p, tables, underlay(sim, p), outcomes, (dead, hops) =>
+      isIterative ? iterativeLookups(sim, tables, dead, hops, p) : forwardedLookups(tables, dead, hops, p.timeout),
+    )
+    return undefined
+  }
+  const network = new Running(sim, tables, p)
+  const lookups = new (isIterative ? Searches : Recursive)(sim, network, lastingUnderlay(sim, p), outcomes, p)
+  runProtocol(sim, p, network, lookups)
+  return network
+}

@@ -2,7 +2,6 @@ import { describe, expect, it } from 'vitest'
 import { RandomStream, Simulation } from '../../../engine/index.ts'
 import type { PlainValue } from '../../contract/parameter.ts'
 import { resolveParameters } from '../../contract/resolve.ts'
-import { Traffic } from '../../shared/overlay/traffic.ts'
 import { simulate } from '../../simulate.ts'
 import model from './model.ts'
 import { Running } from './running.ts'
@@ -51,7 +50,7 @@ describe('a running Kademlia network', () => {
     const sim = new Simulation({ seed: '1' })
     const { resolved } = resolveParameters(model, { protocol: 'running', nodes: 64, bucketSize: 1 })
     const tables = new Tables(64, 1, new RandomStream('1', 'ids'), new RandomStream('1', 'contacts'))
-    const network = new Running(sim, tables, new Traffic(sim, resolved), resolved)
+    const network = new Running(sim, tables, resolved)
     const contacts = (alive: boolean): number => {
       let count = 0
       for (const node of network.roster.present())

@@ -1,7 +1,7 @@
 import type { RandomStream, Simulation } from '../../../engine/index.ts'
 import { idSpace, randomId, xorDistance } from '../../shared/overlay/identifiers.ts'
+import type { EntryCount } from '../../shared/overlay/roster.ts'
 import { RunningNetwork } from '../../shared/overlay/running.ts'
-import type { Traffic } from '../../shared/overlay/traffic.ts'
 import { Buckets } from './buckets.ts'
 import { ANSWERED, DEAD, Shortlist } from './shortlist.ts'
 import type { Kademlia } from './parameters.ts'
@@ -18,8 +18,8 @@ export class Running extends RunningNetwork<Kademlia> {
   private readonly list: Shortlist
 
   /** Starts from full buckets. */
-  constructor(sim: Simulation, tables: Tables, traffic: Traffic, p: Kademlia) {
-    super(sim, p.nodes, traffic, p)
+  constructor(sim: Simulation, tables: Tables, p: Kademlia) {
+    super(sim, p.nodes, p)
     this.periods = sim.stream('refresh times')
     this.refreshed = sim.stream('refreshed ids')
     this.buckets = new Buckets(this.roster, p.bucketSize, p.nodes)
@@ -30,6 +30,10 @@ export class Running extends RunningNetwork<Kademlia> {
       for (let i = 0; i < known; i++) this.buckets.see(node, tables.found[i]!)
       this.keep(node)
     }
+  }
+
+  inspect(node: number, count: EntryCount): void {
+    this.buckets.inspect(node, count)
   }
 
   /** The living node closest to a key: what no node can see. */
@@ -60,14 +64,10 @@ export class Running extends RunningNetwork<Kademlia> {
     if (node === from || !this.roster.isAlive(node)) return
     const oldest = this.buckets.see(node, from)
     if (oldest < 0) return
-    if (this.roster.isAlive(oldest)) {
-      this.traffic.maintain(2, 0)
-      this.buckets.see(node, oldest)
-    } else {
-      this.traffic.maintain(1, 0)
-      this.buckets.forget(node, oldest)
-      this.buckets.see(node, from)
-    }
+    const answers = this.roster.isAlive(oldest)
+    this.traffic.maintain(answers ? 2 : 1, 0)
+    if (!answers) this.buckets.forget(node, oldest)
+    this.buckets.see(node, answers ? oldest : from)
   }
 
   /** A node has waited in vain for another. */

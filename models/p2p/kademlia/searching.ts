@@ -53,15 +53,14 @@ export class Searches extends Lookups<Search, Running, Kademlia> {
   /** Asks the closest of those not asked yet, as many at a time as allowed, or ends. */
   private proceed(search: Search): void {
     const { list } = search
-    const { parallel, until, bucketSize } = this.p
-    const found = list.closest()
-    if (until === 'closest' ? list.states[found] === ANSWERED : list.complete(bucketSize)) {
+    const { parallel, bucketSize } = this.p
+    const found = list.result(this.p)
+    if (found >= 0) {
       search.hops = list.hops[found]!
       search.answered = true
       search.right = this.network.isClosest(list.nodes[found]!, list.key)
       search.serial++
-      this.finish(search)
-      return
+      return this.finish(search)
     }
     while (search.waiting < parallel) {
       const place = list.next(bucketSize)

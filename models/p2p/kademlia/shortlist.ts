@@ -1,4 +1,5 @@
-import { xorDistance } from '../../shared/overlay/identifiers.ts'
+import { lowerBound, xorDistance } from '../../shared/overlay/identifiers.ts'
+import type { Kademlia } from './parameters.ts'
 
 /** What is known of a node on the list. */
 export const NEW = 0
@@ -35,12 +36,7 @@ export class Shortlist {
   add(node: number, id: number, hops: number): void {
     const { nodes, states, distances } = this
     const distance = xorDistance(id, this.key)
-    let low = 0
-    for (let high = this.size; low < high;) {
-      const middle = (low + high) >>> 1
-      if (distances[middle]! < distance) low = middle + 1
-      else high = middle
-    }
+    const low = lowerBound(distances, distance, 0, this.size)
     // Who came back under an id of before would be at the same distance: ids of 52 bits do not repeat.
     if (low === nodes.length || (low < this.size && distances[low] === distance)) return
     const end = Math.min(this.size, nodes.length - 1)
@@ -81,6 +77,12 @@ export class Shortlist {
       if (this.states[place] === NEW) return place
     }
     return -1
+  }
+
+  /** Place of the node that the lookup has found; -1 while it has to go on. */
+  result({ until, bucketSize }: Pick<Kademlia, 'until' | 'bucketSize'>): number {
+    const place = this.closest()
+    return (until === 'closest' ? this.states[place] === ANSWERED : this.complete(bucketSize)) ? place : -1
   }
 
   /** Whether so many of the closest, those known to be dead apart, have answered. */

@@ -63,7 +63,12 @@ describe('the tables of a node', () => {
       const closest = living.reduce((a, b) =>
         xorDistance(tables.ids[b]!, key) < xorDistance(tables.ids[a]!, key) ? b : a,
       )
-      expect(tables.owner(key, alive)).toBe(closest)
+      expect(
+        tables.owner(
+          key,
+          Uint8Array.from(tables.ids.keys(), (node) => (alive(node) ? 0 : 1)),
+        ),
+      ).toBe(closest)
     }
   })
 })

@@ -57,32 +57,20 @@ export class Tables {
     return count
   }
 
-  /** The node closest to a key among those that `alive` admits, as nobody in the network can tell; -1 if there is none. */
-  owner(key: number, alive: (node: number) => boolean): number {
-    return this.closest(0, this.ids.length, 0, idSpace, key, alive)
-  }
-
-  private closest(
-    low: number,
-    high: number,
-    base: number,
-    width: number,
-    key: number,
-    alive: (node: number) => boolean,
-  ): number {
-    if (low === high) return -1
-    if (high - low === 1) return alive(low) ? low : -1
-    const cut = base + width / 2
-    const middle = lowerBound(this.ids, cut, low, high)
-    const upper = key >= cut
-    // The key of the other half as its mirror image: the bit is flipped, the rest stays.
-    const near = upper
-      ? this.closest(middle, high, cut, width / 2, key, alive)
-      : this.closest(low, middle, base, width / 2, key, alive)
-    if (near >= 0) return near
-    return upper
-      ? this.closest(low, middle, base, width / 2, key - width / 2, alive)
-      : this.closest(middle, high, cut, width / 2, key + width / 2, alive)
+  /** The live node closest to a key, as nobody in the network can tell; -1 if there is none. @param dead 1 for each other */
+  owner(key: number, dead: Uint8Array): number {
+    const closest = (low: number, high: number, base: number, width: number, offset: number): number => {
+      if (high - low <= 1) return high > low && dead[low] === 0 ? low : -1
+      const half = width / 2
+      const middle = lowerBound(this.ids, base + half, low, high)
+      // In the half that does not hold the key its mirror image counts: the bit is flipped, the rest stays.
+      const upper = offset >= half
+      const rest = upper ? offset - half : offset
+      const near = upper ? closest(middle, high, base + half, half, rest) : closest(low, middle, base, half, rest)
+      if (near >= 0) return near
+      return upper ? closest(low, middle, base, half, rest) : closest(middle, high, base + half, half, rest)
+    }
+    return closest(0, this.ids.length, 0, idSpace, key)
   }
 
   /** Finds the bounds of all buckets of a node and on which side the key is; returns how many buckets there are. */

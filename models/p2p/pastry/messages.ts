@@ -27,13 +27,7 @@ export class Messages extends Forwarding<Routed, Running, Pastry> {
   }
 
   protected conclude(lookup: Routed, waited: number): void {
-    const { at, origin } = lookup
-    let delay = waited
-    if (this.p.style === 'recursive' && at !== origin) {
-      this.send(1, 1)
-      delay += this.between(at, origin)
-    }
-    this.end(lookup, delay)
+    this.end(lookup, waited + this.reply(lookup))
   }
 
   protected override finish(lookup: Routed): void {

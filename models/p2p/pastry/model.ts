@@ -1,9 +1,16 @@
+import type { Simulation } from '../../../engine/index.ts'
 import { defineModel } from '../../definition.ts'
-import { failedNodes, livingNodes, noneIfAllLive } from '../../shared/overlay/membership.ts'
-import { runningMetrics, runningResponses } from '../../shared/overlay/metrics.ts'
+import { livingNodes, noneIfAllLive, presentAtStart } from '../../shared/overlay/membership.ts'
+import { observe, runningMetrics } from '../../shared/overlay/metrics.ts'
 import { Outcomes } from '../../shared/overlay/outcomes.ts'
-import { dependsOn, parameters } from './parameters.ts'
-import { rest, run } from './runs.ts'
+import { protocolProblem, runAtRest, runProtocol } from '../../shared/overlay/runs.ts'
+import { watchEntries } from '../../shared/overlay/staleness.ts'
+import { lastingUnderlay, underlay } from '../../shared/overlay/underlay.ts'
+import { Messages } from './messages.ts'
+import { dependsOn, parameters, type Pastry } from './parameters.ts'
+import { route } from './route.ts'
+import { Running } from './running.ts'
+import { Tables } from './tables.ts'
 import * as theory from './theory.ts'
 
 /** Nodes of a running network, whose tables are kept. */
@@ -51,29 +58,42 @@ export default defineModel({
   run: { horizon: Infinity, replications: 10 },
   check(p) {
     if (p.leafSet % 2 !== 0) return `leafSet = ${p.leafSet}: expected an even number, half of it on either side.`
-    if (failedNodes(p) === p.nodes)
-      return `failedFraction = ${p.failedFraction} of ${p.nodes} nodes leaves nobody alive; lower it.`
-    if (p.protocol === 'at rest') return undefined
-    if (p.failedFraction > 0)
-      return 'protocol = running has departures of its own (lifetime); leave failedFraction at 0.'
-    return p.nodes > mostRunning
-      ? `nodes = ${p.nodes}: expected at most ${mostRunning} while the protocol runs.`
-      : undefined
+    const isTooLarge = p.protocol === 'running' && p.nodes > mostRunning
+    const tooLarge = `nodes = ${p.nodes}: expected at most ${mostRunning} while the protocol runs.`
+    return protocolProblem(p) ?? (isTooLarge ? tooLarge : undefined)
   },
   build(sim, p) {
     const outcomes = new Outcomes(sim)
-    const q = { ...p, digitBits: Number(p.digitBits) }
-    const watched = p.protocol === 'running' ? run(sim, q, outcomes) : rest(sim, q, outcomes)
+    const responses = (p.protocol === 'running' ? run : rest)(sim, { ...p, digitBits: Number(p.digitBits) }, outcomes)
     return () => ({
+      ...responses(),
+      ...outcomes.detour,
       p99Hops: outcomes.hops,
       shareAtHops: outcomes.shareAt(p.countedHops),
       p50Latency: outcomes.latencies,
       p99Latency: outcomes.latencies,
-      directLatency: outcomes.answered === 0 ? undefined : outcomes.direct / outcomes.answered,
-      stretch: outcomes.direct === 0 ? undefined : outcomes.totalLatency / outcomes.direct,
-      tableEntries: watched.entries?.(),
-      ...runningResponses(outcomes, watched.kept),
-      deadLeafShare: watched.leaves?.deadShare,
     })
   },
 })
+
+function rest(sim: Simulation, p: Pastry, outcomes: Outcomes) {
+  const between = underlay(sim, p)
+  const tables = new Tables(p, sim.stream('ids'), sim.stream('entries'), between)
+  runAtRest(sim, p, tables, between, outcomes, (dead, hops) => (origin, key, done) => {
+    const outcome = route(tables, dead, hops, p, origin, key)
+    outcomes.direct += between(origin, outcome.end)
+    done(outcome, outcome.latency)
+  })
+  const responses = observe(sim, outcomes)
+  return () => ({ ...responses(), tableEntries: tables.meanEntries(), deadLeafShare: undefined })
+}
+
+function run(sim: Simulation, p: Pastry, outcomes: Outcomes) {
+  const between = lastingUnderlay(sim, p)
+  const tables = new Tables({ ...p, nodes: presentAtStart(p) }, sim.stream('ids'), sim.stream('entries'), between)
+  const network = new Running(sim, tables, between, p)
+  runProtocol(sim, p, network, new Messages(sim, network, between, outcomes, p))
+  const responses = observe(sim, outcomes, network)
+  const deadLeaves = watchEntries(sim, network.roster, (node, count) => network.state.inspectLeaves(node, count))
+  return () => ({ ...responses(), tableEntries: undefined, deadLeafShare: deadLeaves() })
+}

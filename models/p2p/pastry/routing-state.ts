@@ -1,9 +1,8 @@
 import { withRoomFor } from '../../shared/overlay/growing.ts'
-import { bitsOf, clockwise, idBits, idSpace, sharedBits } from '../../shared/overlay/identifiers.ts'
-import type { Roster } from '../../shared/overlay/roster.ts'
-import type { EntryCount } from '../../shared/overlay/staleness.ts'
+import { bitsOf, clockwise, idBits, sharedBits } from '../../shared/overlay/identifiers.ts'
+import type { EntryCount, Roster } from '../../shared/overlay/roster.ts'
 import type { Latency } from '../../shared/overlay/underlay.ts'
-import { type TableParameters, circular } from './tables.ts'
+import { type TableParameters, circular, widthOf } from './tables.ts'
 
 /** Rows beyond those that the number of nodes asks for, in bits: one node in 2^8 has an entry that belongs farther down. */
 const spareBits = 8
@@ -57,9 +56,7 @@ export class RoutingState {
     this.putLeaf(node, other, false)
     this.putLeaf(node, other, true)
     const place = this.placeOf(node, this.roster.idOf(other))
-    const entry = this.table[place]!
-    if (entry < 0 || (this.nearer && entry !== other && this.between(node, other) < this.between(node, entry)))
-      this.table[place] = other
+    if (this.prefers(node, other, this.table[place]!)) this.table[place] = other
   }
 
   /** Takes a node out of the leaf set and the routing table of another. */
@@ -92,9 +89,12 @@ export class RoutingState {
   lacks(node: number, other: number): boolean {
     if (node === other) return false
     if (this.lacksLeaf(node, other, false) || this.lacksLeaf(node, other, true)) return true
-    const entry = this.entryFor(node, this.roster.idOf(other))
-    if (entry < 0) return true
-    return this.nearer && entry !== other && this.between(node, other) < this.between(node, entry)
+    return this.prefers(node, other, this.entryFor(node, this.roster.idOf(other)))
+  }
+
+  /** Whether a node would put another in place of an entry of its routing table. */
+  private prefers(node: number, other: number, entry: number): boolean {
+    return entry < 0 || (this.nearer && entry !== other && this.between(node, other) < this.between(node, entry))
   }
 
   /** Whether a key lies between the outermost members of the leaf set, and so whether the closest of all is known. */
@@ -132,27 +132,19 @@ export class RoutingState {
   /** Members of the leaf set. */
   leafCount(node: number): number {
     let count = 0
-    for (let i = this.leafStart(node, false); i < this.leafStart(node, false) + 2 * this.side; i++)
-      if (this.leaves[i]! >= 0) count++
+    this.inspectLeaves(node, () => count++)
     return count
   }
 
   /** Tells of every entry of the routing table of a node. */
   inspect(node: number, count: EntryCount): void {
-    const start = this.roster.slotOf(node) * this.rows * this.base
-    for (let place = start; place < start + this.rows * this.base; place++) {
-      const entry = this.table[place]!
-      if (entry >= 0) count(this.roster.isAlive(entry))
-    }
+    const entries = this.rows * this.base
+    this.roster.inspect(this.table, this.roster.slotOf(node) * entries, entries, count)
   }
 
   /** Tells of every member of the leaf set of a node. */
   inspectLeaves(node: number, count: EntryCount): void {
-    const start = this.leafStart(node, false)
-    for (let place = start; place < start + 2 * this.side; place++) {
-      const leaf = this.leaves[place]!
-      if (leaf >= 0) count(this.roster.isAlive(leaf))
-    }
+    this.roster.inspect(this.leaves, this.leafStart(node, false), 2 * this.side, count)
   }
 
   /** Distance of a node from a key on the circle. */
@@ -193,8 +185,7 @@ export class RoutingState {
   /** Where an id belongs in the routing table of a node. Ids that share more digits than there are rows go into the last row. */
   private placeOf(node: number, id: number): number {
     const row = Math.min(this.shared(node, id), this.rows - 1)
-    let width = idSpace
-    for (let digit = 0; digit <= row; digit++) width /= this.base
+    const width = widthOf(row, this.base)
     return (this.roster.slotOf(node) * this.rows + row) * this.base + (Math.floor(id / width) % this.base)
   }
 }

@@ -1,7 +1,7 @@
 import type { RandomStream, Simulation } from '../../../engine/index.ts'
 import { randomId } from '../../shared/overlay/identifiers.ts'
+import type { EntryCount } from '../../shared/overlay/roster.ts'
 import { RunningNetwork } from '../../shared/overlay/running.ts'
-import type { Traffic } from '../../shared/overlay/traffic.ts'
 import type { Latency } from '../../shared/overlay/underlay.ts'
 import { nextHop } from './choice.ts'
 import type { Pastry } from './parameters.ts'
@@ -21,8 +21,8 @@ export class Running extends RunningNetwork<Pastry> {
   private readonly gone: number[] = []
 
   /** Starts from full tables. */
-  constructor(sim: Simulation, tables: Tables, between: Latency, traffic: Traffic, p: Pastry) {
-    super(sim, p.nodes, traffic, p)
+  constructor(sim: Simulation, tables: Tables, between: Latency, p: Pastry) {
+    super(sim, p.nodes, p)
     this.leafTimes = sim.stream('leaf set times')
     this.tableTimes = sim.stream('table times')
     this.asked = sim.stream('nodes asked for rows')
@@ -37,6 +37,10 @@ export class Running extends RunningNetwork<Pastry> {
       }
       this.keep(node, true)
     }
+  }
+
+  inspect(node: number, count: EntryCount): void {
+    this.state.inspect(node, count)
   }
 
   /** Whether a node is the living one closest to a key: what no node can see. */
@@ -175,10 +179,7 @@ export class Running extends RunningNetwork<Pastry> {
   private meet(node: number, other: number): void {
     const { state, roster, traffic } = this
     if (other < 0 || !state.lacks(node, other)) return
-    if (!roster.isAlive(other)) {
-      traffic.maintain(1, 1)
-      return
-    }
+    if (!roster.isAlive(other)) return traffic.maintain(1, 1)
     traffic.maintain(2, 1)
     state.learn(node, other)
     state.learn(other, node)

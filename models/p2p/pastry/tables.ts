@@ -1,15 +1,25 @@
 import type { RandomStream } from '../../../engine/index.ts'
-import { Redraw, clockwise, idSpace, lowerBound, randomIds } from '../../shared/overlay/identifiers.ts'
+import { Redraw, clockwise, idSpace, lowerBound, randomIds, sharedBits } from '../../shared/overlay/identifiers.ts'
 import type { Latency } from '../../shared/overlay/underlay.ts'
 import type { Pastry } from './parameters.ts'
 
 /** What the tables depend on. */
 export type TableParameters = Pick<Pastry, 'nodes' | 'digitBits' | 'leafSet' | 'candidates'>
 
+/** Nodes whose routing tables are counted in a run. */
+const countedTables = 200
+
 /** Distance of two ids on the circle, 0 to idSpace / 2. */
 export function circular(a: number, b: number): number {
   const straight = Math.abs(a - b)
   return straight < idSpace / 2 ? straight : idSpace - straight
+}
+
+/** Width of the ids that share the digits up to and with that of a row. @param base digits are 0 to base - 1 */
+export function widthOf(row: number, base: number): number {
+  let width = idSpace
+  for (let digit = 0; digit <= row; digit++) width /= base
+  return width
 }
 
 /**
@@ -37,8 +47,7 @@ export class Tables {
     this.between = between
     this.complete = p.nodes <= p.leafSet + 1
     this.side = this.complete ? p.nodes - 1 : p.leafSet / 2
-    this.base = 1
-    for (let bit = 0; bit < p.digitBits; bit++) this.base *= 2
+    this.base = 1 << p.digitBits
   }
 
   /** The member of a leaf set that is so many places on, 1 to `side` on one side and -1 to -`side` on the other. */
@@ -57,24 +66,19 @@ export class Tables {
 
   /** Leading digits that the id of a node shares with a key. */
   shared(node: number, key: number): number {
-    const own = this.ids[node]!
-    let digits = 0
-    for (let width = idSpace / this.base; width >= 1 && Math.floor(own / width) === Math.floor(key / width); digits++) {
-      width /= this.base
-    }
-    return digits
+    return Math.floor(sharedBits(this.ids[node]!, key) / this.p.digitBits)
   }
 
   /** The entry of a node that shares one digit more with the key than the node itself; -1 where nobody does. */
   towards(node: number, key: number, row: number): number {
-    return this.entry(node, row, Math.floor(key / this.width(row)) * this.width(row))
+    return this.entry(node, row, Math.floor(key / widthOf(row, this.base)) * widthOf(row, this.base))
   }
 
   /** Nodes in the routing table of a node from a row on, each told to `visit`. */
   rows(node: number, from: number, visit: (entry: number) => void): void {
     const own = this.ids[node]!
     for (let row = from; ; row++) {
-      const width = this.width(row)
+      const width = widthOf(row, this.base)
       const begin = Math.floor(own / (width * this.base)) * width * this.base
       const alone =
         lowerBound(this.ids, begin + width * this.base, 0, this.p.nodes) - lowerBound(this.ids, begin, 0, this.p.nodes)
@@ -88,6 +92,14 @@ export class Tables {
     }
   }
 
+  /** Mean number of entries in a routing table, over nodes spread evenly along the ids. */
+  meanEntries(): number {
+    const counted = Math.min(this.p.nodes, countedTables)
+    let entries = 0
+    for (let i = 0; i < counted; i++) this.rows(Math.floor((i * this.p.nodes) / counted), 0, () => entries++)
+    return entries / counted
+  }
+
   /** The live node whose id is closest to a key, as nobody in the network can tell. */
   owner(key: number, dead: Uint8Array): number {
     const { nodes } = this.p
@@ -98,16 +110,9 @@ export class Tables {
     return circular(this.ids[down]!, key) < circular(this.ids[up]!, key) ? down : up
   }
 
-  /** Width of the ids that share the digits up to and with that of a row. */
-  private width(row: number): number {
-    let width = idSpace
-    for (let digit = 0; digit <= row; digit++) width /= this.base
-    return width
-  }
-
   private entry(node: number, row: number, start: number): number {
     const low = lowerBound(this.ids, start, 0, this.p.nodes)
-    const high = lowerBound(this.ids, start + this.width(row), low, this.p.nodes)
+    const high = lowerBound(this.ids, start + widthOf(row, this.base), low, this.p.nodes)
     if (low === high) return -1
     this.redraw.begin(this.seed, node, low)
     let best = low + this.redraw.below(high - low)

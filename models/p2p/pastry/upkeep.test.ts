@@ -2,7 +2,6 @@ import { describe, expect, it } from 'vitest'
 import { RandomStream, Simulation } from '../../../engine/index.ts'
 import type { PlainValue } from '../../contract/parameter.ts'
 import { resolveParameters } from '../../contract/resolve.ts'
-import { Traffic } from '../../shared/overlay/traffic.ts'
 import model from './model.ts'
 import { Running } from './running.ts'
 import { Tables } from './tables.ts'
@@ -14,9 +13,8 @@ function network(parameters: Record<string, PlainValue>, seed = '1') {
   const p = { ...resolved, digitBits: Number(resolved.digitBits) }
   const between = (): number => 0.05
   const tables = new Tables(p, new RandomStream(seed, 'ids'), new RandomStream(seed, 'entries'), between)
-  const traffic = new Traffic(sim, p)
-  const running = new Running(sim, tables, between, traffic, p)
-  return { sim, running, traffic, roster: running.roster, state: running.state }
+  const running = new Running(sim, tables, between, p)
+  return { sim, running, traffic: running.traffic, roster: running.roster, state: running.state }
 }
 
 describe('a node of Pastry', () => {

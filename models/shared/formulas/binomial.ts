@@ -9,6 +9,11 @@ export function lnBinomial(n: number, k: number): number {
   return k === 0 ? 0 : math.gammaln(n + 1) - math.gammaln(k + 1) - math.gammaln(n - k + 1)
 }
 
+/** Probability that k of n fair coins show heads. */
+export function fairCoins(n: number, k: number): number {
+  return math.exp(lnBinomial(n, k) - n * Math.LN2)
+}
+
 /**
  * Probability of at least k successes in n trials, each of which succeeds with probability `success` on its own.
  * @param n an integer >= 0 @param k an integer from 0 to n

@@ -2,20 +2,20 @@ import { describe, expect, it } from 'vitest'
 import { Simulation } from '../../../engine/index.ts'
 import { Outcomes } from './outcomes.ts'
 import { Roster } from './roster.ts'
-import { Staleness } from './staleness.ts'
+import { watchEntries } from './staleness.ts'
 import { Traffic } from './traffic.ts'
 import { lookUpEverywhere } from './workload.ts'
 
 describe('outcomes', () => {
   it('give means over answered lookups and shares of all', () => {
     const outcomes = new Outcomes(new Simulation({ seed: '1' }))
-    expect(outcomes.failedShare).toBeUndefined()
+    expect(outcomes.responses.failedShare).toBeNaN()
     outcomes.answer(2, 0.1, true)
     outcomes.answer(4, 0.5, false)
     outcomes.giveUp()
     outcomes.giveUp()
-    expect(outcomes).toMatchObject({ ended: 4, answered: 2, wrong: 1, meanHops: 3, failedShare: 0.75 })
-    expect(outcomes.meanLatency).toBeCloseTo(0.3, 12)
+    expect(outcomes).toMatchObject({ ended: 4, answered: 2, wrong: 1, responses: { meanHops: 3, failedShare: 0.75 } })
+    expect(outcomes.responses.meanLatency).toBeCloseTo(0.3, 12)
     expect(outcomes.shareAt(4)).toBe(0.5)
   })
 
@@ -25,7 +25,7 @@ describe('outcomes', () => {
     outcomes.answer(2, 0.1, false)
     sim.run(1)
     sim.endWarmUp()
-    expect([outcomes.ended, outcomes.meanHops, outcomes.hops.count]).toEqual([0, undefined, 0])
+    expect([outcomes.ended, outcomes.responses.meanHops, outcomes.hops.count]).toEqual([0, NaN, 0])
   })
 })
 
@@ -54,14 +54,14 @@ describe('the share of dead entries', () => {
     const roster = new Roster(1)
     roster.enter(5)
     let entries = [true, false, false, false]
-    const staleness = new Staleness(sim, roster, (_, count) => entries.forEach(count))
-    expect(staleness.deadShare).toBeUndefined()
+    const deadShare = watchEntries(sim, roster, (_, count) => entries.forEach(count))
+    expect(deadShare()).toBeNaN()
     sim.run(10)
-    expect(staleness.deadShare).toBe(0.75)
+    expect(deadShare()).toBe(0.75)
     sim.endWarmUp()
     entries = [true]
     sim.run(20)
-    expect(staleness.deadShare).toBe(0)
+    expect(deadShare()).toBe(0)
   })
 })
 

@@ -2,7 +2,7 @@ import { type LookupRules, type LookupUnderWay, Lookups } from './lookup.ts'
 import type { RunningNetwork } from './running.ts'
 
 /** A running network whose nodes learn from lookups. */
-interface Learning extends RunningNetwork<unknown> {
+interface Learning extends RunningNetwork {
   /** A node has waited in vain for another, on behalf of a lookup for a key. */
   miss(node: number, dead: number, key: number): void
   /** Whether a node is the living one closest to a key: what no node can see. */
@@ -19,26 +19,22 @@ export abstract class Forwarding<L extends LookupUnderWay, N extends Learning, P
   advance(lookup: L): void {
     const { network, p } = this
     const { at, before, origin, key, avoid } = lookup
-    if (lookup.over) this.finish(lookup)
-    else if (network.roster.isAlive(at)) {
+    if (lookup.over) return this.finish(lookup)
+    if (network.roster.isAlive(at)) {
       const known = avoid.length
       const next = this.next(lookup)
-      if (next !== at) {
-        this.forward(lookup, next, known)
-        return
-      }
+      if (next !== at) return this.forward(lookup, next, known)
       lookup.answered = true
       lookup.right = network.isClosest(at, key)
-      this.conclude(lookup, this.waited(lookup, known))
-    } else {
-      // It left before the request came: whoever sent it waits in vain, and looks further.
-      lookup.at = lookup.before = network.roster.isAlive(before) ? before : origin
-      lookup.over = !network.roster.isAlive(lookup.at)
-      this.outcomes.timeouts++
-      avoid.push(at)
-      if (p.style !== 'iterative') network.miss(lookup.at, at, key)
-      this.sim.schedule(p.timeout, lookup)
+      return this.conclude(lookup, this.waited(lookup, known))
     }
+    // It left before the request came: whoever sent it waits in vain, and looks further.
+    lookup.at = lookup.before = network.roster.isAlive(before) ? before : origin
+    lookup.over = !network.roster.isAlive(lookup.at)
+    this.outcomes.timeouts++
+    avoid.push(at)
+    if (p.style !== 'iterative') network.miss(lookup.at, at, key)
+    this.sim.schedule(p.timeout, lookup)
   }
 
   /** Where the holder sends the request, itself if it knows nobody closer. The dead that it tries are to be avoided from then on. */

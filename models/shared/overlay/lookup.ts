@@ -41,33 +41,31 @@ export interface LookupRules {
   readonly timeout: number
 }
 
+/** A network at rest counts no bytes. */
+type Counted = { readonly traffic: Traffic | undefined }
+
 /**
  * Carries out the lookups of an overlay and counts how they went; the run ends with the last of them. One event a hop; time-outs
  * are part of the hop.
  */
-export abstract class Lookups<L extends LookupUnderWay, N, P extends LookupRules> {
+export abstract class Lookups<L extends LookupUnderWay, N extends Counted, P extends LookupRules> {
   readonly outcomes: Outcomes
   protected readonly sim: Simulation
   protected readonly network: N
   protected readonly between: Latency
   protected readonly p: P
-  private readonly traffic: Traffic | undefined
   /** Those that are over are used again, so that none is made for a message. */
   private readonly idle: L[] = []
   private left: number
   private underway = 0
 
-  /**
-   * @param between one-way delay from one node of the overlay to another, s
-   * @param traffic where bytes are counted, if they are
-   */
-  constructor(sim: Simulation, network: N, between: Latency, outcomes: Outcomes, p: P, traffic?: Traffic) {
+  /** @param between one-way delay from one node of the overlay to another, s */
+  constructor(sim: Simulation, network: N, between: Latency, outcomes: Outcomes, p: P) {
     this.sim = sim
     this.network = network
     this.between = between
     this.outcomes = outcomes
     this.p = p
-    this.traffic = traffic
     this.left = p.lookups
     const tell = spectatorOf(sim)?.message
     if (tell !== undefined) this.tellOfContacts(tell)
@@ -128,10 +126,17 @@ export abstract class Lookups<L extends LookupUnderWay, N, P extends LookupRules
     return iterative ? between(origin, next) + between(next, origin) : between(at, next)
   }
 
+  /** Time for the reply that the last node of a recursive lookup sends to the origin, s; 0 where none is sent. */
+  protected reply({ origin, at }: L): number {
+    if (this.p.style !== 'recursive' || at === origin) return 0
+    this.send(1, 1)
+    return this.between(at, origin)
+  }
+
   /** Messages are sent that name so many nodes and keys together. */
   protected send(messages: number, entries: number): void {
     this.outcomes.messages += messages
-    this.traffic?.lookUp(messages, entries)
+    this.network.traffic?.lookUp(messages, entries)
   }
 
   /** The lookup ends, answered or not, when so much more time has passed, s. */

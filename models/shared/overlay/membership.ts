@@ -1,9 +1,11 @@
-import type { Simulation } from '../../../engine/index.ts'
+import type { RandomStream, Simulation } from '../../../engine/index.ts'
 import type { RunningParameters } from './parameters.ts'
 import type { Roster } from './roster.ts'
 
 /** Who takes part and for how long. */
 export type MembershipParameters = Pick<RunningParameters, 'nodes' | 'churn' | 'lifetime' | 'downtime' | 'joinPhase'>
+
+type FailureParameters = Pick<RunningParameters, 'nodes' | 'failedFraction'>
 
 /** What an overlay does when a node comes or goes. */
 export interface Entrance {
@@ -30,24 +32,38 @@ export function changing(p: RunningParameters): boolean {
 }
 
 /** Nodes that fail: the nearest whole number to the fraction. */
-export function failedNodes({ nodes, failedFraction }: { nodes: number; failedFraction: number }): number {
+export function failedNodes({ nodes, failedFraction }: FailureParameters): number {
   return Math.round(nodes * failedFraction)
+}
+
+/** Refuses failures that leave nobody to look anything up. */
+export function failureProblem(p: FailureParameters): string | undefined {
+  if (failedNodes(p) < p.nodes) return undefined
+  return `failedFraction = ${p.failedFraction} of ${p.nodes} nodes leaves nobody alive; lower it.`
 }
 
 /**
  * Time-outs of a lookup, and share of lookups that end wrongly: none on complete tables without dead nodes, for who is not the
  * closest knows somebody closer.
  */
-export function noneIfAllLive(p: RunningParameters & { readonly failedFraction: number }): 0 | undefined {
+export function noneIfAllLive(p: RunningParameters): 0 | undefined {
   return failedNodes(p) === 0 && !changing(p) ? 0 : undefined
 }
 
 /** 1 for each node that has failed, each equally likely. */
-export function failures(sim: Simulation, p: { nodes: number; failedFraction: number }): Uint8Array {
+export function failures(sim: Simulation, p: FailureParameters): Uint8Array {
   const failed = new Uint8Array(p.nodes)
   const count = failedNodes(p)
   if (count > 0) for (const node of sim.stream('failures').sampleIndices(p.nodes, count)) failed[node] = 1
   return failed
+}
+
+/** A random node that has not failed. @param failed 1 for each node that has */
+export function anyoneAlive(failed: Uint8Array, stream: RandomStream): number {
+  for (;;) {
+    const node = stream.integer(0, failed.length - 1)
+    if (failed[node] === 0) return node
+  }
 }
 
 /** Nodes with complete tables at the start: those up on average, or one whom the others join one after the other. */
@@ -67,10 +83,7 @@ export function admit(sim: Simulation, roster: Roster, p: MembershipParameters, 
     if (p.churn) sim.schedule(p.lifetime.sample(lifetimes), () => end(node))
   }
   const end = (node: number): void => {
-    if (roster.size === 1) {
-      up(node)
-      return
-    }
+    if (roster.size === 1) return up(node)
     entrance.leave(node)
     down()
   }

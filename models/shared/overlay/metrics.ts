@@ -1,6 +1,7 @@
+import type { Simulation } from '../../../engine/index.ts'
 import type { Outcomes } from './outcomes.ts'
-import type { Staleness } from './staleness.ts'
-import type { Traffic } from './traffic.ts'
+import type { RunningNetwork } from './running.ts'
+import { watchEntries } from './staleness.ts'
 
 /** Metrics of every overlay whose protocol can run, alike in name and meaning. */
 export const runningMetrics = {
@@ -15,31 +16,20 @@ export const runningMetrics = {
   livingNodes: { unit: 'nodes', doc: 'Mean number of living nodes; no value at rest.' },
 } as const
 
-/** What an overlay keeps of a run, for `runningResponses`. */
-export interface Kept {
-  readonly traffic: Traffic
-  readonly staleness: Staleness
-}
-
-/** What overlays have in common besides. */
-type LookupMetric = 'meanHops' | 'meanLatency' | 'messages' | 'timeouts' | 'wrongShare'
-
-/** The responses of `runningMetrics`, and means over the lookups. */
-export function runningResponses(
-  outcomes: Outcomes,
-  kept: Kept | undefined,
-): Record<keyof typeof runningMetrics | LookupMetric, number | undefined> {
-  return {
-    meanHops: outcomes.meanHops,
-    meanLatency: outcomes.meanLatency,
-    messages: outcomes.perLookup(outcomes.messages),
-    timeouts: outcomes.perLookup(outcomes.timeouts),
-    wrongShare: outcomes.perLookup(outcomes.wrong),
-    failedShare: outcomes.failedShare,
-    bandwidth: kept && kept.traffic.maintenance + kept.traffic.lookups,
-    maintenanceBandwidth: kept?.traffic.maintenance,
-    lookupBandwidth: kept?.traffic.lookups,
-    deadShare: kept?.staleness.deadShare,
-    livingNodes: kept?.traffic.nodes.mean,
-  }
+/**
+ * Begins to observe an overlay.
+ * @param network undefined at rest
+ * @returns what reads the responses of `runningMetrics`, and the means over the lookups
+ */
+export function observe(sim: Simulation, outcomes: Outcomes, network?: RunningNetwork) {
+  const deadShare = network && watchEntries(sim, network.roster, (node, count) => network.inspect(node, count))
+  const traffic = network?.traffic
+  return () => ({
+    ...outcomes.responses,
+    bandwidth: traffic && traffic.maintenance + traffic.lookups,
+    maintenanceBandwidth: traffic?.maintenance,
+    lookupBandwidth: traffic?.lookups,
+    deadShare: deadShare?.(),
+    livingNodes: traffic?.nodes,
+  })
 }

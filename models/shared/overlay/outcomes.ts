@@ -32,11 +32,10 @@ export class Outcomes {
   /** Path lengths and latencies of answered lookups. */
   readonly hops: Quantiles
   readonly latencies: Quantiles
-  /** Latencies of answered lookups together, s. */
-  totalLatency = 0
   /** Delay from the origins to the ends of answered lookups over the network below, s together; where somebody adds it. */
   direct = 0
   private hopSum = 0
+  private totalLatency = 0
 
   constructor(sim: Simulation) {
     this.hops = sim.quantiles('hops')
@@ -76,27 +75,32 @@ export class Outcomes {
     this.ended++
   }
 
-  get meanHops(): number | undefined {
-    return this.answered === 0 ? undefined : this.hopSum / this.answered
-  }
-
-  /** s */
-  get meanLatency(): number | undefined {
-    return this.answered === 0 ? undefined : this.totalLatency / this.answered
-  }
-
   /** Share of answered lookups that took so many hops. */
-  shareAt(hops: number): number | undefined {
-    return this.answered === 0 ? undefined : this.byHops[hops]! / this.answered
+  shareAt(hops: number): number {
+    return this.byHops[hops]! / this.answered
   }
 
-  /** Share of lookups that ended without an answer or with a wrong one. */
-  get failedShare(): number | undefined {
-    return this.perLookup(this.ended - this.answered + this.wrong)
+  /** Means over answered lookups, and counts for each lookup that ended; NaN where there is none. */
+  get responses() {
+    const { ended, answered, wrong } = this
+    return {
+      meanHops: this.hopSum / answered,
+      meanLatency: this.totalLatency / answered,
+      timeouts: this.perLookup(this.timeouts),
+      messages: this.perLookup(this.messages),
+      wrongShare: this.perLookup(wrong),
+      failedShare: this.perLookup(ended - answered + wrong),
+    }
+  }
+
+  /** How lookups compare with the direct way, where somebody adds that up. */
+  get detour() {
+    const { direct } = this
+    return { directLatency: direct / this.answered, stretch: direct === 0 ? NaN : this.totalLatency / direct }
   }
 
   /** A count over all lookups that ended, answered or not. */
-  perLookup(count: number): number | undefined {
-    return this.ended === 0 ? undefined : count / this.ended
+  perLookup(count: number): number {
+    return this.ended === 0 ? NaN : count / this.ended
   }
 }

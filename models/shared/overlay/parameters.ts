@@ -52,9 +52,12 @@ export const runningDependencies = {
 } as const
 
 /** What the network below an overlay depends on. */
-export type UnderlayParameters = Pick<Resolved<typeof lookupParameters>, 'underlay' | 'latency'>
+export type UnderlayParameters = Pick<Resolved<typeof lookupParameters>, 'underlay' | 'latency'> & {
+  readonly nodes: number
+}
 /** What a running overlay depends on. */
 export type RunningParameters = Resolved<typeof runningParameters> & {
   readonly nodes: number
   readonly lookups: number
+  readonly failedFraction: number
 }

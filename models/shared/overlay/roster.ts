@@ -1,6 +1,9 @@
 import type { RandomStream } from '../../../engine/index.ts'
-import { idSpace } from './identifiers.ts'
+import { bitsOf, idSpace } from './identifiers.ts'
 import { enlarge } from './growing.ts'
+
+/** Is told of every entry of a node's tables: whether the node it names is alive. */
+export type EntryCount = (alive: boolean) => void
 
 /** Nodes that share a stretch of the id space are kept together, about this many. */
 const perStretch = 8
@@ -29,8 +32,7 @@ export class Roster {
 
   /** @param expected about as many living nodes as there will be */
   constructor(expected: number) {
-    let count = 1
-    while (count * perStretch < expected) count *= 2
+    const count = 1 << bitsOf(expected / perStretch)
     this.stretches = Array.from({ length: count }, () => [])
     this.width = idSpace / count
     this.ids = new Float64Array(expected)
@@ -87,6 +89,11 @@ export class Roster {
 
   isAlive(node: number): boolean {
     return this.slotOfNumber[node]! >= 0
+  }
+
+  /** Tells `count` of each node that a stretch of a table names whether it is alive; entries of -1 are empty. */
+  inspect(table: Int32Array, start: number, length: number, count: EntryCount): void {
+    for (let place = start; place < start + length; place++) if (table[place]! >= 0) count(this.isAlive(table[place]!))
   }
 
   /** Where the tables of a living node are, 0 to slots - 1. */

@@ -1,28 +1,34 @@
 import type { Law, RandomStream, Simulation } from '../../../engine/index.ts'
-import { Roster } from './roster.ts'
-import type { Traffic } from './traffic.ts'
+import { type EntryCount, Roster } from './roster.ts'
+import { type MessageSizes, Traffic } from './traffic.ts'
 import { showRing } from './view.ts'
 
 /**
  * A network that nodes join and leave without notice, kept by its protocol. The messages of this maintenance arrive at once;
  * lookups take their time.
  */
-export abstract class RunningNetwork<P> {
+export abstract class RunningNetwork<P extends MessageSizes = MessageSizes> {
   readonly roster: Roster
+  readonly traffic: Traffic
   protected readonly sim: Simulation
-  protected readonly traffic: Traffic
   protected readonly p: P
   protected readonly newcomers: RandomStream
 
   /** @param expected about as many nodes as there will be */
-  constructor(sim: Simulation, expected: number, traffic: Traffic, p: P) {
+  constructor(sim: Simulation, expected: number, p: P) {
     this.sim = sim
-    this.traffic = traffic
+    this.traffic = new Traffic(sim, p)
     this.p = p
     this.newcomers = sim.stream('joins')
     this.roster = new Roster(expected)
     showRing(sim, this.roster)
   }
+
+  /** A node joins by the protocol; its number, or -1 when it finds no way in. */
+  abstract join(): number
+
+  /** Tells of the routing entries of a node. */
+  abstract inspect(node: number, count: EntryCount): void
 
   /** A node with this id is there; its number, or -1 when a living node has the id. */
   protected enter(id: number): number {

@@ -1,7 +1,7 @@
 import type { Simulation, TimeWeighted } from '../../../engine/index.ts'
 import type { RunningParameters } from './parameters.ts'
 
-type MessageSizes = Pick<RunningParameters, 'headerBytes' | 'entryBytes'>
+export type MessageSizes = Pick<RunningParameters, 'headerBytes' | 'entryBytes'>
 
 /**
  * Counts what the nodes of an overlay send. A message is a header and the nodes and keys it names, so that any two overlays
@@ -19,9 +19,7 @@ export class Traffic {
   constructor(sim: Simulation, sizes: MessageSizes) {
     this.nodes = sim.timeWeighted('living nodes')
     this.sizes = sizes
-    sim.onWarmUpEnd(() => {
-      this.maintenanceBytes = this.lookupBytes = 0
-    })
+    sim.onWarmUpEnd(() => (this.maintenanceBytes = this.lookupBytes = 0))
   }
 
   /** Messages sent to keep the overlay, and how many nodes and keys they name together. */

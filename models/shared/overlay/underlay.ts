@@ -1,18 +1,19 @@
 import type { Law, RandomStream, Simulation } from '../../../engine/index.ts'
+import { mixed } from '../hashing/mixed.ts'
 import type { UnderlayParameters } from './parameters.ts'
 
 /** One-way delay of a message between two hosts, s; 0 from a host to itself. */
 export type Latency = (from: number, to: number) => number
 
 /** The network below an overlay. */
-export function underlay(sim: Simulation, p: UnderlayParameters & { readonly nodes: number }): Latency {
+export function underlay(sim: Simulation, p: UnderlayParameters): Latency {
   return p.underlay === 'pairs'
     ? pairLatency(p.latency, sim.stream('latency'))
     : transitStub(p.nodes, sim.stream('underlay'))
 }
 
 /** The same where nodes come and go: who is new has the place of somebody before. */
-export function lastingUnderlay(sim: Simulation, p: UnderlayParameters & { readonly nodes: number }): Latency {
+export function lastingUnderlay(sim: Simulation, p: UnderlayParameters): Latency {
   const places = underlay(sim, p)
   return (from, to) => places(from % p.nodes, to % p.nodes)
 }
@@ -54,10 +55,7 @@ const stubDelay = 0.001
 export function transitStub(hosts: number, stream: RandomStream): Latency {
   const backbone = hopCounts(transits, transitLinks, stream)
   const stubs = transits * stubsEach
-  const inside = new Uint8Array(stubs * stubRouters * stubRouters)
-  for (let stub = 0; stub < stubs; stub++) {
-    inside.set(hopCounts(stubRouters, stubLinks, stream), stub * stubRouters * stubRouters)
-  }
+  const inside = Array.from({ length: stubs }, () => hopCounts(stubRouters, stubLinks, stream))
   // The gateway of a stub domain is its router 0: the first row of its hop counts leads there.
   const routerOf = Uint16Array.from({ length: hosts }, () => stream.integer(0, stubs * stubRouters - 1))
   const routers = stubs * stubRouters
@@ -70,9 +68,8 @@ export function transitStub(hosts: number, stream: RandomStream): Latency {
   function delay(a: number, b: number): number {
     const [stubA, stubB] = [Math.floor(a / stubRouters), Math.floor(b / stubRouters)]
     const [inA, inB] = [a % stubRouters, b % stubRouters]
-    const domain = stubRouters * stubRouters
-    if (stubA === stubB) return stubDelay * inside[stubA * domain + inA * stubRouters + inB]!
-    const edges = inside[stubA * domain + inA]! + inside[stubB * domain + inB]!
+    if (stubA === stubB) return stubDelay * inside[stubA]![inA * stubRouters + inB]!
+    const edges = inside[stubA]![inA]! + inside[stubB]![inB]!
     const across = backbone[Math.floor(stubA / stubsEach) * transits + Math.floor(stubB / stubsEach)]!
     return stubDelay * edges + 2 * accessDelay + transitDelay * across
   }
@@ -100,13 +97,7 @@ function hopCounts(routers: number, probability: number, stream: RandomStream): 
   return hops
 }
 
-/**
- * Mixes two host numbers into 32 bits, the same for either order.
- * @source finaliser of MurmurHash3 (A. Appleby, public domain), applied to the pair
- */
+/** Mixes two host numbers into 32 bits, the same for either order. */
 function pairHash(a: number, b: number): number {
-  let hash = Math.imul(Math.min(a, b), 0x9e3779b1) ^ Math.imul(Math.max(a, b), 0x85ebca77)
-  hash = Math.imul(hash ^ (hash >>> 16), 0x85ebca6b)
-  hash = Math.imul(hash ^ (hash >>> 13), 0xc2b2ae35)
-  return (hash ^ (hash >>> 16)) >>> 0
+  return mixed(Math.imul(Math.min(a, b), 0x9e3779b1) ^ Math.imul(Math.max(a, b), 0x85ebca77)) >>> 0
 }

@@ -1,5 +1,6 @@
 import { arrivals, laws, type RandomStream, type Simulation } from '../../../engine/index.ts'
 import { randomId } from './identifiers.ts'
+import { anyoneAlive } from './membership.ts'
 import type { RunningParameters } from './parameters.ts'
 import type { Roster } from './roster.ts'
 
@@ -45,10 +46,6 @@ export function lookUpInTurn(
   const next = (after: number): void => {
     if (left-- > 0) sim.schedule(after, begin)
   }
-  const begin = (): void => {
-    let origin = origins.integer(0, failed.length - 1)
-    while (failed[origin] !== 0) origin = origins.integer(0, failed.length - 1)
-    lookUp(origin, keys, next)
-  }
+  const begin = (): void => lookUp(anyoneAlive(failed, origins), keys, next)
   next(0)
 }
