@@ -1,23 +1,15 @@
 import { arrivals, math } from '../../../engine/index.ts'
-import { count, defineModel, share } from '../../definition.ts'
-import { pathMetrics, pathParameters, Paths } from '../../shared/anonymity/paths.ts'
+import { defineModel } from '../../definition.ts'
+import { pathMetrics, watchPaths } from '../../shared/anonymity/paths.ts'
 import { sender } from '../../shared/anonymity/pursuit.ts'
+import { parameters } from './parameters.ts'
 import { formulas, trustInLogs } from './theory.ts'
 
 export default defineModel({
   name: 'p2p/anonymity',
   title: 'Crowds: members who ask for one another',
   source: 'Reiter and Rubin, "Crowds: anonymity for web transactions", TISSEC 1(1), 1998',
-  parameters: {
-    ...pathParameters,
-    corrupt: count(100, 'members', 'Members who belong to the observer, c.', { min: 0 }),
-    forwardProbability: share(
-      0.75,
-      'Probability that a member passes a request on to another one and not to the server, p.',
-      { below: 1 },
-    ),
-    rounds: count(1, 'paths', 'Paths of one sender after which the observer names somebody.'),
-  },
+  parameters,
   metrics: {
     ...pathMetrics,
     otherExposed: { unit: '1', doc: 'Share of the paths that point at a given other member.' },
@@ -30,7 +22,7 @@ export default defineModel({
       : `corrupt = ${corrupt} of ${members} members: expected fewer, for the sender is not corrupt`,
   build(sim, p) {
     const { members, corrupt } = p
-    const paths = new Paths(sim, p, p.rounds)
+    const paths = watchPaths(sim, p, p.rounds)
     const choices = sim.stream('choices')
     const misled = sim.tally('paths that point at others')
     const transfer = (8 * p.page) / p.bandwidth
@@ -59,6 +51,6 @@ export default defineModel({
     }
     arrivals(sim, { rate: p.rate, stream: sim.stream('messages') }, send)
 
-    return () => ({ ...paths.responses, otherExposed: misled.mean / others })
+    return () => ({ ...paths.responses(), otherExposed: misled.mean / others })
   },
 })

@@ -1,28 +1,15 @@
 import { math } from '../../../engine/index.ts'
+import type { Settings } from './parameters.ts'
 
 const { log2, pow } = math
 
-interface Settings {
-  readonly members: number
-  readonly corrupt: number
-  readonly forwardProbability: number
-  readonly rounds: number
-  readonly sightings: number
-  readonly linkRtt: number
-  readonly queueing: { readonly mean: number }
-  readonly page: number
-  readonly bandwidth: number
-}
+type Crowd = Pick<Settings, 'members' | 'corrupt' | 'forwardProbability'>
 
 /**
  * Probability that the first corrupt member of a path logs the sender, given that there is one.
  * @source Reiter and Rubin, TISSEC 1(1), 1998, theorem 5.2
  */
-export function trustInLogs({
-  members: n,
-  corrupt: c,
-  forwardProbability: p,
-}: Pick<Settings, 'members' | 'corrupt' | 'forwardProbability'>): number {
+export function trustInLogs({ members: n, corrupt: c, forwardProbability: p }: Crowd): number {
   return 1 - (p * (n - c - 1)) / n
 }
 

@@ -1,13 +1,10 @@
 import type { RandomStream, Simulation } from '../../../engine/index.ts'
 import { Blocks } from './blocks.ts'
-import type { Connections } from './connections.ts'
 import { enlarge } from '../../shared/overlay/growing.ts'
+import type { Tables } from './neighbourhood.ts'
 import type { Orders } from './orders.ts'
-import type { Peers } from './peers.ts'
 import type { Picker } from './picker.ts'
-import type { Pieces } from './pieces.ts'
 import type { Rules } from './rules.ts'
-import type { Transfers } from './transfers.ts'
 
 /**
  * Blocks of pieces: a peer has up to `pipeline` requests open with each neighbour that serves it, and always goes on
@@ -18,12 +15,7 @@ import type { Transfers } from './transfers.ts'
  */
 export function blockOrders(
   sim: Simulation,
-  {
-    peers,
-    connections,
-    pieces,
-    transfers,
-  }: { peers: Peers; connections: Connections; pieces: Pieces; transfers: Transfers },
+  { peers, connections, pieces, transfers }: Omit<Tables, 'choker'>,
   picker: Picker,
   rules: Rules,
   stream: RandomStream,
@@ -78,10 +70,6 @@ export function blockOrders(
     return true
   }
 
-  function refuse(half: number): boolean {
-    return giveUp(half, 1)
-  }
-
   function stop(half: number, arrived: boolean): boolean {
     breakOff(half, arrived)
     return giveUp(half, 0)
@@ -107,7 +95,7 @@ export function blockOrders(
     const receiver = connections.end[half]!
     let piece = last
     while (open[half]! < pipeline) {
-      if (piece < 0 || !blocks.isBegun(receiver, piece)) piece = picker.pick(sender, receiver)
+      if (piece < 0 || !pieces.isBegun(receiver, piece)) piece = picker.pick(sender, receiver)
       if (piece < 0 && !(endGame && pieces.inEndGame(receiver))) return
       const block = piece >= 0 ? blocks.ask(receiver, piece) : askAgain(half, sender, receiver)
       if (block < 0) return
@@ -124,14 +112,11 @@ export function blockOrders(
     let found = 0
     let chosen = -1
     for (let i = 0; i < words; i++) {
-      for (
-        let rest = have[sender * words + i]! & taken[receiver * words + i]! & ~have[receiver * words + i]!;
-        rest !== 0;
-        rest &= rest - 1
-      ) {
+      const awaited = taken[receiver * words + i]! & ~have[receiver * words + i]!
+      for (let rest = have[sender * words + i]! & awaited; rest !== 0; rest &= rest - 1) {
         const first = (i * 32 + 31 - Math.clz32(rest & -rest)) * blocks.perPiece
         for (let block = first; block < first + blocks.perPiece; block++) {
-          if (!blocks.isAwaited(receiver, block) || isOpen(half, block)) continue
+          if (blocks.timesAsked(receiver, block) === 0 || placeOf(half, block) >= 0) continue
           if (stream.integer(0, found++) === 0) chosen = block
         }
       }
@@ -140,9 +125,9 @@ export function blockOrders(
     return chosen
   }
 
-  function isOpen(half: number, block: number): boolean {
-    const at = half * rules.pipeline
-    return queue.subarray(at, at + open[half]!).includes(block)
+  /** Place of a block among the open requests of a half; -1 when it is not there. */
+  function placeOf(half: number, block: number): number {
+    return queue.subarray(half * rules.pipeline, half * rules.pipeline + open[half]!).indexOf(block)
   }
 
   /** A block has arrived that others have been asked for too: they need not send it. */
@@ -151,8 +136,7 @@ export function blockOrders(
     const list = lists[receiver]!
     for (let i = degree[receiver]! - 1; i >= 0; i--) {
       const half = list[i]! ^ 1
-      if (open[half] === 0) continue
-      const at = queue.subarray(half * rules.pipeline, half * rules.pipeline + open[half]!).indexOf(block)
+      const at = open[half] === 0 ? -1 : placeOf(half, block)
       if (at < 0) continue
       if (at === 0) breakOff(half, false)
       remove(half, at)
@@ -197,5 +181,5 @@ export function blockOrders(
     return Math.floor(block / blocks.perPiece)
   }
 
-  return { done, pauses, begin, arrived, proceed, refuse, stop }
+  return { done, pauses, begin, arrived, proceed, refuse: (half) => giveUp(half, 1), stop }
 }

@@ -28,17 +28,11 @@ export class Blocks {
     })
   }
 
-  /** Whether a peer has begun a piece and not yet asked for all of it. */
-  isBegun(peer: number, piece: number): boolean {
-    const { begun, words } = this.pieces
-    return ((begun[peer * words + (piece >>> 5)]! >>> (piece & 31)) & 1) === 1
-  }
-
   /** Asks for the first block of a piece that has not been asked for: there must be one. */
   ask(peer: number, piece: number): number {
     const { pieces, perPiece, asked } = this
     const at = peer * pieces.count + piece
-    if (!this.isBegun(peer, piece)) {
+    if (!pieces.isBegun(peer, piece)) {
       asked.fill(0, at * perPiece, (at + 1) * perPiece)
       this.left[at] = perPiece
       pieces.missing[at] = perPiece
@@ -60,12 +54,6 @@ export class Blocks {
   timesAsked(peer: number, block: number): number {
     const times = this.asked[peer * this.pieces.count * this.perPiece + block]!
     return times === this.arrived ? 0 : times
-  }
-
-  /** Whether a block has been asked for and has not arrived. */
-  isAwaited(peer: number, block: number): boolean {
-    const times = this.asked[peer * this.pieces.count * this.perPiece + block]!
-    return times > 0 && times < this.arrived
   }
 
   /** A block has arrived; returns whether its piece is complete. */

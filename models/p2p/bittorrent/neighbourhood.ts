@@ -21,9 +21,11 @@ export interface Tables {
  * @param couldServe told of a peer with a free slot that has got a new neighbour
  */
 export function makeNeighbourhood(tables: Tables, tracker: Tracker, rules: Rules, couldServe: (peer: number) => void) {
+  const { peers, connections, pieces, transfers, choker } = tables
+
   /** Asks the tracker when neighbours are few, or when none of them has anything to offer to a leecher. */
   function lookAround(peer: number): void {
-    const { degree } = tables.connections
+    const { degree } = connections
     const starved = isStarved(peer)
     if (degree[peer]! >= rules.minNeighbours && !starved) return
     if (starved && degree[peer]! >= rules.maxNeighbours) dropIdleNeighbour(peer)
@@ -32,12 +34,10 @@ export function makeNeighbourhood(tables: Tables, tracker: Tracker, rules: Rules
 
   /** Connects a peer with those of the members named by the tracker that have room for a neighbour. */
   function askTracker(peer: number): void {
-    const { connections, pieces } = tables
     const { maxNeighbours, trackerList } = rules
-    const { degree, end } = connections
+    const { degree } = connections
     if (degree[peer]! >= maxNeighbours) return
-    const known = new Set<number>()
-    for (let i = degree[peer]! - 1; i >= 0; i--) known.add(end[connections.lists[peer]![i]!]!)
+    const known = new Set(connections.neighbours[peer]!.subarray(0, degree[peer]))
     for (const other of tracker.list(peer, trackerList)) {
       if (degree[other]! >= maxNeighbours || known.has(other)) continue
       if (pieces.isComplete(peer) && pieces.isComplete(other)) continue
@@ -47,7 +47,6 @@ export function makeNeighbourhood(tables: Tables, tracker: Tracker, rules: Rules
   }
 
   function connect(a: number, b: number): void {
-    const { connections, pieces, transfers, choker } = tables
     const half = connections.connect(a, b)
     for (const direction of [half, half ^ 1]) {
       const near = connections.end[direction ^ 1]!
@@ -60,7 +59,6 @@ export function makeNeighbourhood(tables: Tables, tracker: Tracker, rules: Rules
 
   /** Ends a connection on which nothing is being sent. */
   function disconnect(half: number): void {
-    const { connections, pieces } = tables
     const near = connections.end[half ^ 1]!
     const far = connections.end[half]!
     pieces.countNews(near, far, -1)
@@ -70,8 +68,8 @@ export function makeNeighbourhood(tables: Tables, tracker: Tracker, rules: Rules
 
   /** Tells the neighbours of a peer that it has one piece more. */
   function announce(peer: number, piece: number): void {
-    const { wanted, lists, neighbours, degree } = tables.connections
-    const { availability, count } = tables.pieces
+    const { wanted, lists, neighbours, degree } = connections
+    const { availability, count } = pieces
     const list = lists[peer]!
     const near = neighbours[peer]!
     for (let i = degree[peer]! - 1; i >= 0; i--) {
@@ -87,7 +85,6 @@ export function makeNeighbourhood(tables: Tables, tracker: Tracker, rules: Rules
   }
 
   function isStarved(peer: number): boolean {
-    const { peers, transfers, connections } = tables
     if (transfers.downloads[peer]! > 0 || peers.role[peer] !== Role.leecher) return false
     const { wanted, lists, degree } = connections
     const list = lists[peer]!
@@ -96,7 +93,6 @@ export function makeNeighbourhood(tables: Tables, tracker: Tracker, rules: Rules
   }
 
   function dropIdleNeighbour(peer: number): void {
-    const { connections, choker } = tables
     const list = connections.lists[peer]!
     for (let i = 0; i < connections.degree[peer]!; i++) {
       if (choker.slot[list[i]!] === Slot.none) return disconnect(list[i]!)

@@ -6,7 +6,7 @@ import { LastMileTransfers } from './last-mile.ts'
 import model from './model.ts'
 import { Peers } from './peers.ts'
 import { Picker } from './picker.ts'
-import { PieceOrders } from './piece-orders.ts'
+import { pieceOrders } from './piece-orders.ts'
 import { Pieces } from './pieces.ts'
 import { rulesOf } from './rules.ts'
 
@@ -38,7 +38,7 @@ describe('a smart seed', () => {
       const connections = new Connections(peers)
       const told = { arrived: () => {}, moved: () => {} }
       const transfers = new LastMileTransfers(new Simulation({ seed: '1' }), peers, connections, told, false)
-      const orders = new PieceOrders(connections, pieces, transfers, picker, 1e6)
+      const orders = pieceOrders({ connections, pieces, transfers }, picker, 1e6)
       const half = connections.connect(0, 1)
       orders.begin(half)
       const brokenOff = transfers.piece[half]!

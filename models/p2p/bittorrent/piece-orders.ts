@@ -1,59 +1,40 @@
-import type { Connections } from './connections.ts'
+import type { Tables } from './neighbourhood.ts'
 import type { Orders } from './orders.ts'
 import type { Picker } from './picker.ts'
-import type { Pieces } from './pieces.ts'
-import type { Transfers } from './transfers.ts'
 
 /** Whole pieces: a peer asks each neighbour that serves it for one at a time, and nobody for what another one sends. */
-export class PieceOrders implements Orders {
-  readonly done: number[] = []
-  readonly pauses = false
-  private readonly connections: Connections
-  private readonly pieces: Pieces
-  private readonly transfers: Transfers
-  private readonly picker: Picker
-  private readonly pieceBits: number
-
-  constructor(connections: Connections, pieces: Pieces, transfers: Transfers, picker: Picker, pieceBits: number) {
-    this.connections = connections
-    this.pieces = pieces
-    this.transfers = transfers
-    this.picker = picker
-    this.pieceBits = pieceBits
-  }
-
-  begin(half: number): void {
-    const sender = this.connections.end[half ^ 1]!
-    const receiver = this.connections.end[half]!
-    const piece = this.picker.pick(sender, receiver)
-    this.picker.countSent(sender, piece, 1)
-    this.transfers.start(half, piece, this.pieces.fetch(receiver, piece, this.pieceBits))
-  }
-
-  arrived(half: number): number {
-    return this.transfers.piece[half]!
-  }
-
-  proceed(half: number): boolean {
-    const sender = this.connections.end[half ^ 1]!
-    const receiver = this.connections.end[half]!
-    const piece = this.picker.pick(sender, receiver)
+export function pieceOrders(
+  { connections, pieces, transfers }: Omit<Tables, 'peers' | 'choker'>,
+  picker: Picker,
+  pieceBits: number,
+): Orders {
+  /** Has the next piece sent; false when there is none. @param follows whether another one has just arrived */
+  function ask(half: number, follows: boolean): boolean {
+    const sender = connections.end[half ^ 1]!
+    const receiver = connections.end[half]!
+    const piece = picker.pick(sender, receiver)
     if (piece < 0) return false
-    this.picker.countSent(sender, piece, 1)
-    this.transfers.proceed(half, piece, this.pieces.fetch(receiver, piece, this.pieceBits))
+    picker.countSent(sender, piece, 1)
+    const bits = pieces.fetch(receiver, piece, pieceBits)
+    if (follows) transfers.proceed(half, piece, bits)
+    else transfers.start(half, piece, bits)
     return true
   }
 
-  refuse(): boolean {
-    return false
-  }
-
-  stop(half: number, arrived: boolean): boolean {
-    const piece = this.transfers.piece[half]!
-    const missing = this.transfers.stop(half)
-    if (arrived) return false
-    this.pieces.interrupt(this.connections.end[half]!, piece, missing)
-    this.picker.countSent(this.connections.end[half ^ 1]!, piece, -1)
-    return true
+  return {
+    done: [],
+    pauses: false,
+    begin: (half) => ask(half, false),
+    arrived: (half) => transfers.piece[half]!,
+    proceed: (half) => ask(half, true),
+    refuse: () => false,
+    stop(half, arrived) {
+      const piece = transfers.piece[half]!
+      const missing = transfers.stop(half)
+      if (arrived) return false
+      pieces.interrupt(connections.end[half]!, piece, missing)
+      picker.countSent(connections.end[half ^ 1]!, piece, -1)
+      return true
+    },
   }
 }

@@ -74,20 +74,17 @@ export class Pieces {
    * piece of `sender`.
    */
   couldServe(sender: number, receiver: number): boolean {
-    const { words, have, taken } = this
-    if (this.endGame && this.inEndGame(receiver)) return this.hasNews(sender, receiver)
-    let from = sender * words
-    let to = receiver * words
-    for (let i = 0; i < words; i++, from++, to++) {
-      if ((have[from]! & ~taken[to]!) !== 0) return true
+    const { words, have } = this
+    const unwanted = this.endGame && this.inEndGame(receiver) ? have : this.taken
+    for (let i = 0, from = sender * words, to = receiver * words; i < words; i++, from++, to++) {
+      if ((have[from]! & ~unwanted[to]!) !== 0) return true
     }
     return false
   }
 
-  private hasNews(sender: number, receiver: number): boolean {
-    const { words, have } = this
-    for (let i = 0; i < words; i++) if ((have[sender * words + i]! & ~have[receiver * words + i]!) !== 0) return true
-    return false
+  /** Whether a peer has begun a piece and not yet asked for all of it. */
+  isBegun(peer: number, piece: number): boolean {
+    return (this.begun[peer * this.words + (piece >>> 5)]! & (1 << (piece & 31))) !== 0
   }
 
   /**
@@ -96,22 +93,14 @@ export class Pieces {
    * @returns bits still to be sent
    */
   fetch(peer: number, piece: number, whole: number): number {
-    const word = peer * this.words + (piece >>> 5)
-    const bit = 1 << (piece & 31)
-    this.taken[word]! |= bit
-    this.inFlight[peer]!++
-    if ((this.begun[word]! & bit) === 0) return whole
-    this.begun[word]! &= ~bit
-    return this.missing[peer * this.count + piece]!
+    const bits = this.isBegun(peer, piece) ? this.missing[peer * this.count + piece]! : whole
+    this.askedWhole(peer, piece)
+    return bits
   }
 
   /** The piece is no longer on its way; what has arrived of it is kept. */
   interrupt(peer: number, piece: number, missing: number): void {
-    const word = peer * this.words + (piece >>> 5)
-    const bit = 1 << (piece & 31)
-    this.taken[word]! &= ~bit
-    this.inFlight[peer]!--
-    this.begun[word]! |= bit
+    this.askedInPart(peer, piece)
     this.missing[peer * this.count + piece] = missing
   }
 
@@ -120,7 +109,7 @@ export class Pieces {
     this.begun[peer * this.words + (piece >>> 5)]! |= 1 << (piece & 31)
   }
 
-  /** What was left of a begun piece has been asked for. */
+  /** What was left of a piece has been asked for. */
   askedWhole(peer: number, piece: number): void {
     const word = peer * this.words + (piece >>> 5)
     this.begun[word]! &= ~(1 << (piece & 31))
@@ -148,10 +137,8 @@ export class Pieces {
 
   /** The piece has arrived. */
   gain(peer: number, piece: number): void {
-    const word = peer * this.words + (piece >>> 5)
-    const bit = 1 << (piece & 31)
     this.inFlight[peer]!--
-    this.have[word]! |= bit
+    this.have[peer * this.words + (piece >>> 5)]! |= 1 << (piece & 31)
     this.availability[peer * this.count + piece] = HELD
     this.held[peer]!++
   }
@@ -165,10 +152,8 @@ export class Pieces {
     const base = receiver * this.count
     let news = 0
     for (let i = 0; i < words; i++) {
-      let rest = have[sender * words + i]! & ~have[receiver * words + i]!
-      while (rest !== 0) {
+      for (let rest = have[sender * words + i]! & ~have[receiver * words + i]!; rest !== 0; rest &= rest - 1) {
         availability[base + i * 32 + 31 - Math.clz32(rest & -rest)]! += change
-        rest &= rest - 1
         news++
       }
     }

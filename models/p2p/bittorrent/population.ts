@@ -29,9 +29,7 @@ export function makePopulation(sim: Simulation, crowd: BitTorrent, swarm: Swarm,
       arrivals(sim, { rate: crowd.arrivalRate, stream: joining, nextFirst: true }, () => admit(1))
       return
     }
-    const times = Array.from({ length: crowd.leechers }, () => joining.uniform(0, crowd.joinWindow)).sort(
-      (a, b) => a - b,
-    )
+    const times = Float64Array.from({ length: crowd.leechers }, () => joining.uniform(0, crowd.joinWindow)).sort()
     for (let i = 0; i < times.length;) {
       const time = times[i]!
       let together = 0
@@ -44,13 +42,13 @@ export function makePopulation(sim: Simulation, crowd: BitTorrent, swarm: Swarm,
     const { departureEvent } = swarm.peers
     if (departureEvent[peer]! >= 0) sim.cancel(departureEvent[peer]!)
     departureEvent[peer] = -1
-    ledger.leecherCompleted(peer)
+    ledger.leecherEnded(peer, true)
     countDown()
     if (crowd.afterDownload === 'leave' || swarm.peers.freeRider[peer] === 1) return swarm.depart(peer)
     swarm.becomeSeed(peer)
-    ledger.seedStays()
+    ledger.seeds.add(1)
     if (crowd.afterDownload === 'stay') return
-    departureEvent[peer] = sim.schedule(lingering.exponential(crowd.meanLinger), () => seedLeaves(peer))
+    departureEvent[peer] = sim.schedule(lingering.exponential(crowd.meanLinger), () => leave(peer))
   }
 
   /** The least makespan of the flash crowd as it has turned out; undefined before all have joined or when some gave up. */
@@ -78,22 +76,18 @@ export function makePopulation(sim: Simulation, crowd: BitTorrent, swarm: Swarm,
     joined.uploads += swarm.peers.up[peer]!
     joined.slowest = Math.min(joined.slowest, swarm.peers.down[peer]!)
     if (crowd.abortRate === 0) return
-    swarm.peers.departureEvent[peer] = sim.schedule(aborts.exponential(1 / crowd.abortRate), () => abort(peer))
+    swarm.peers.departureEvent[peer] = sim.schedule(aborts.exponential(1 / crowd.abortRate), () => leave(peer))
   }
 
-  function abort(peer: number): void {
+  /** A leecher gives up, or a seed has lingered for long enough. */
+  function leave(peer: number): void {
+    const isLeecher = swarm.peers.role[peer] === Role.leecher
     swarm.peers.departureEvent[peer] = -1
-    ledger.leecherAborted(peer)
+    if (isLeecher) ledger.leecherEnded(peer, false)
+    else ledger.seeds.add(-1)
     swarm.leave(peer)
     swarm.settleUp()
-    countDown()
-  }
-
-  function seedLeaves(peer: number): void {
-    swarm.peers.departureEvent[peer] = -1
-    ledger.seedLeft()
-    swarm.leave(peer)
-    swarm.settleUp()
+    if (isLeecher) countDown()
   }
 
   function countDown(): void {

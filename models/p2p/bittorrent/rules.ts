@@ -10,6 +10,7 @@ export function rulesOf(p: BitTorrent) {
     ...p,
     fileBits,
     pieceBits,
+    endGame: p.transferUnit === 'block' && p.endGame,
     /** What a leecher sends a neighbour beyond what it has received from it, at most, bit; Infinity: no limit. */
     creditBits: p.leecherChoking === 'pairwise' ? p.pairwiseCredit * pieceBits : Infinity,
     /** Whether leechers serve anybody, as if all their slots were optimistic. */

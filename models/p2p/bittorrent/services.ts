@@ -5,6 +5,7 @@ import { Slot } from './slots.ts'
 
 /** Who is being served: services begin and end on halves, and slots that become free are filled at the end of an event. */
 export function makeServices(sim: Simulation, tables: Tables, orders: Orders) {
+  const { peers, connections, pieces, transfers, choker } = tables
   /** Peers that may have a slot to fill, and peers that somebody with a free slot could serve now. */
   const idle: number[] = []
   const waiting: number[] = []
@@ -21,7 +22,7 @@ export function makeServices(sim: Simulation, tables: Tables, orders: Orders) {
 
   /** Fills free slots: the last thing in an event but for the rates. */
   function fill(): void {
-    const { present } = tables.peers
+    const { present } = peers
     for (const peer of waiting) if (present[peer] === 1) findServers(peer)
     waiting.length = 0
     for (const peer of idle) if (present[peer] === 1) fillSlots(peer)
@@ -30,29 +31,29 @@ export function makeServices(sim: Simulation, tables: Tables, orders: Orders) {
 
   /** Gives a neighbour a slot and sends what it asks for. */
   function begin(half: number, slot: Slot): void {
-    tables.choker.occupy(half, slot, sim.now)
+    choker.occupy(half, slot, sim.now)
     orders.begin(half)
   }
 
   /** From now on a neighbour is sent no more than what is on its way; or, when `closed` is false, as before. */
   function close(half: number, closed: boolean): void {
-    tables.choker.closing[half] = closed ? 1 : 0
-    if (closed && orders.refuse(half)) waiting.push(tables.connections.end[half]!)
+    choker.closing[half] = closed ? 1 : 0
+    if (closed && orders.refuse(half)) waiting.push(connections.end[half]!)
   }
 
   /** What was on its way has arrived, and nothing follows: the slot is free. */
   function end(half: number): void {
-    const { end } = tables.connections
+    const { end } = connections
     if (orders.stop(half, true)) waiting.push(end[half]!)
-    tables.choker.vacate(half)
+    choker.vacate(half)
     idle.push(end[half ^ 1]!)
   }
 
   /** Ends a service before what is on its way has arrived. */
   function interrupt(half: number): void {
     orders.stop(half, false)
-    tables.choker.vacate(half)
-    waiting.push(tables.connections.end[half]!)
+    choker.vacate(half)
+    waiting.push(connections.end[half]!)
   }
 
   /**
@@ -61,7 +62,6 @@ export function makeServices(sim: Simulation, tables: Tables, orders: Orders) {
    */
   function interruptPaused(peer: number, kept: number): void {
     if (!orders.pauses) return
-    const { choker, transfers, connections } = tables
     const list = connections.lists[peer]!
     for (let i = connections.degree[peer]! - 1; i >= 0; i--) {
       const half = list[i]!
@@ -72,7 +72,6 @@ export function makeServices(sim: Simulation, tables: Tables, orders: Orders) {
   /** Ends the services to a peer that have nothing on its way. */
   function dropPaused(peer: number): void {
     if (!orders.pauses) return
-    const { choker, connections } = tables
     const list = connections.lists[peer]!
     for (let i = connections.degree[peer]! - 1; i >= 0; i--) {
       const half = list[i]! ^ 1
@@ -84,7 +83,6 @@ export function makeServices(sim: Simulation, tables: Tables, orders: Orders) {
 
   /** Serves those who are next, until no slot is free or nobody could use it. */
   function fillSlots(peer: number): void {
-    const { choker } = tables
     for (let slot = choker.freeSlot(peer); slot !== Slot.none; slot = choker.freeSlot(peer)) {
       const half = choker.successor(peer, slot)
       if (half < 0) return
@@ -94,7 +92,6 @@ export function makeServices(sim: Simulation, tables: Tables, orders: Orders) {
 
   /** Takes free slots at neighbours that have something for a peer. */
   function findServers(peer: number): void {
-    const { choker, pieces, connections } = tables
     const { end, wanted, lists, degree } = connections
     const list = lists[peer]!
     for (let i = degree[peer]! - 1; i >= 0; i--) {

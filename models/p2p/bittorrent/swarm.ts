@@ -8,7 +8,7 @@ import { makeNeighbourhood, type Neighbourhood } from './neighbourhood.ts'
 import type { Orders } from './orders.ts'
 import { type Links, Peers, Role, type Speed } from './peers.ts'
 import { Picker } from './picker.ts'
-import { PieceOrders } from './piece-orders.ts'
+import { pieceOrders } from './piece-orders.ts'
 import { Pieces } from './pieces.ts'
 import type { Rules } from './rules.ts'
 import { makeServices, type Services } from './services.ts'
@@ -21,9 +21,9 @@ export interface Observer {
   /** The last piece has arrived. Now the peer either leaves or becomes a seed: call one of the two. */
   completed(peer: number): void
   /** Bits have been uploaded; told at irregular times, see `Swarm.settle`. */
-  moved(sender: number, bits: number): void
+  readonly moved: (sender: number, bits: number) => void
   /** Bits have been received in vain. */
-  wasted(bits: number): void
+  readonly wasted: (bits: number) => void
 }
 
 /** Slots of a server, which has no choke rounds: more than there can be clients. */
@@ -39,7 +39,6 @@ export class Swarm {
   readonly pieces: Pieces
   private readonly sim: Simulation
   private readonly rules: Rules
-  private readonly endGame: boolean
   private readonly observer: Observer
   readonly transfers: Transfers
   private readonly orders: Orders
@@ -54,13 +53,8 @@ export class Swarm {
     this.sim = sim
     this.rules = rules
     this.observer = observer
-    const endGame = rules.transferUnit === 'block' && rules.endGame
-    this.endGame = endGame
-    this.pieces = new Pieces(this.peers, rules.pieces, endGame)
-    const told: Told = {
-      arrived: (half) => this.arrived(half),
-      moved: (sender, bits) => observer.moved(sender, bits),
-    }
+    this.pieces = new Pieces(this.peers, rules.pieces, rules.endGame)
+    const told: Told = { arrived: (half) => this.arrived(half), moved: observer.moved }
     this.transfers =
       rules.bandwidth === 'max-min'
         ? new MaxMinTransfers(sim, this.peers, this.connections, told)
@@ -69,8 +63,8 @@ export class Swarm {
     const picker = new Picker(this.pieces, rules, choice)
     this.orders =
       rules.transferUnit === 'piece'
-        ? new PieceOrders(this.connections, this.pieces, this.transfers, picker, rules.pieceBits)
-        : blockOrders(sim, this, picker, rules, choice, (bits) => observer.wasted(bits))
+        ? pieceOrders(this, picker, rules.pieceBits)
+        : blockOrders(sim, this, picker, rules, choice, observer.wasted)
     this.choker = new Choker(sim, this, rules, sim.stream('choking'))
     this.tracker = new Tracker(this.peers, sim.stream('tracker'))
     this.neighbourhood = makeNeighbourhood(this, this.tracker, rules, (peer) => this.services.mayServe(peer))
@@ -111,14 +105,9 @@ export class Swarm {
     const { rules } = this
     const serves = up[peer]! > 0 && (!rules.clientServer || role[peer] === Role.origin)
     const blind = rules.blindLeechers && role[peer] === Role.leecher
-    const regular = rules.clientServer ? UNLIMITED : blind ? 0 : rules.regularSlots
-    const optimistic = rules.clientServer
-      ? 0
-      : blind
-        ? rules.regularSlots + rules.optimisticSlots
-        : rules.optimisticSlots
-    regularSlots[peer] = serves ? regular : 0
-    optimisticSlots[peer] = serves ? optimistic : 0
+    const regular = blind ? 0 : rules.regularSlots
+    regularSlots[peer] = !serves ? 0 : rules.clientServer ? UNLIMITED : regular
+    optimisticSlots[peer] = serves && !rules.clientServer ? rules.regularSlots + rules.optimisticSlots - regular : 0
   }
 
   /** A leecher that has the whole file stays to serve others. */
@@ -202,7 +191,7 @@ export class Swarm {
     }
     orders.done.length = 0
     if (choker.freeSlot(receiver) !== Slot.none) this.services.mayServe(receiver)
-    if (this.endGame && pieces.inEndGame(receiver)) this.services.mayBeServed(receiver)
+    if (this.rules.endGame && pieces.inEndGame(receiver)) this.services.mayBeServed(receiver)
     if (piece >= 0 && pieces.isComplete(receiver)) {
       this.transfers.settleUploads(receiver)
       this.observer.completed(receiver)
@@ -213,13 +202,9 @@ export class Swarm {
   private endService(half: number): void {
     const sender = this.connections.end[half ^ 1]!
     this.services.end(half)
-    if (this.peers.role[sender] === Role.leaving) this.takeLeave(half)
-  }
-
-  /** One of the last uploads of a peer that is leaving has ended. */
-  private takeLeave(half: number): void {
-    const peer = this.connections.end[half ^ 1]!
-    if (this.transfers.uploads[peer] === 0) this.leave(peer)
+    if (this.peers.role[sender] !== Role.leaving) return
+    // One of the last uploads of a peer that is leaving has ended.
+    if (this.transfers.uploads[sender] === 0) this.leave(sender)
     else this.neighbourhood.disconnect(half)
   }
 

@@ -1,4 +1,4 @@
-import { claimsWith, type Claim } from '../../claim.ts'
+import { claimsWith, type Claim, type ClaimDraft } from '../../claim.ts'
 import { mechanismClaims } from './mechanism-claims.ts'
 import * as theory from './theory.ts'
 
@@ -7,6 +7,8 @@ const kurose = 'Kurose and Ross, Computer Networking (6th ed. 2013), section 2.6
 const qiu = 'Qiu and Srikant, SIGCOMM 2004, steady state of the fluid model'
 const bharambe =
   'Bharambe, Herley and Padmanabhan, INFOCOM 2006: base run of their own simulator, repeated with 210 leechers'
+
+const oneRun = 'one unseeded run of their simulator'
 
 const file = { fileSize: '10MB', upload: '100kbps', seedUpload: '100kbps' }
 const fileBits = 80e6
@@ -33,34 +35,25 @@ const octo = {
 }
 const claim = claimsWith({ run: { horizon: 10_000, replications: 5 } })
 
-const slowSeed = (
-  seed: 'smart' | 'plain',
-  seedUpload: string,
-  expected: { meanDownload: number; uploadUse: number },
-  relative = 0.05,
-  replications = 5,
-): Claim =>
+const slowSeed = (seed: 'smart' | 'plain', seedUpload: string, relative = 0.05): ClaimDraft =>
   claim(
     seed === 'smart'
       ? `A smart seed of ${seedUpload} leaves uplinks idle only as long as it has not sent the file once.`
       : `A plain seed of ${seedUpload} that repeats pieces and breaks them off keeps a flash crowd waiting.`,
   )
     .from('Bharambe, Herley and Padmanabhan, INFOCOM 2006, figures 3 and 4: their own simulator, repeated')
-    .with(
-      seed === 'smart'
-        ? { ...octo, seedUpload, smartSeed: true }
-        : { ...octo, seedUpload, chokeAt: 'at-once', rateCount: 'by-piece' },
-    )
-    .run({ horizon: 10_000, replications })
-    .tolerance({ relative, reason: 'one unseeded run of their simulator' })
-    .gives(expected)
-/** The flash crowd of 210 leechers under another way of sharing links. */
-const shared = (bandwidth: string, sentence: string, relative: number, reason: string): Claim =>
-  claim(sentence)
-    .from(bharambe)
-    .with({ ...flashCrowd, bandwidth })
-    .tolerance({ relative, reason })
-    .gives({ meanDownload: 1974, uploadUse: 0.955 })
+    .with({ ...octo, seedUpload })
+    .with(seed === 'smart' ? { smartSeed: true } : { chokeAt: 'at-once', rateCount: 'by-piece' })
+    .tolerance({ relative, reason: oneRun })
+
+/** The flash crowd of 210 leechers, however its links are shared. */
+const crowd = claimsWith({
+  source: bharambe,
+  parameters: flashCrowd,
+  run: { horizon: 10_000, replications: 5 },
+  tolerance: { relative: 0.05, reason: oneRun },
+})
+const baseRun = { meanDownload: 1974, uploadUse: 0.955 }
 
 /** One piece of 1 Mbit, everybody knows everybody, sends to one at a time and stays: a round is 1 s. */
 const onePiece = {
@@ -84,8 +77,14 @@ const doubling = (k: number): Claim =>
 
 /** Open swarm: each peer uploads .00125 files/s; initial seeds add the capacity of as many more. */
 const open = { arrivals: 'poisson', afterDownload: 'linger', ...file, initialSeeds: 2 }
-const openRates = { upload: 0.00125, originUpload: 0.0025 }
+/** Such a swarm for the closed forms. @param download files/s */
+function openSwarm(arrivalRate: number, download: number, meanLinger: number, abortRate = 0): theory.OpenSwarm {
+  return { arrivalRate, upload: 0.00125, originUpload: 0.0025, download, abortRate, seedLeaveRate: 1 / meanLinger }
+}
 const effectiveness = 'the fluid limit takes every uplink as used; a newcomer waits for a slot and its first piece'
+
+const crowdTime = theory.clientServerTime({ fileBits, serverRate: 8e6, clients: 200 }, 1.5e6)
+const bound = theory.distributionBound({ fileBits: 819.2e6, serverRate: 1.2e6, clients: 63 }, 63 * 400e3, 1.5e6)
 
 export default [
   doubling(6),
@@ -94,10 +93,7 @@ export default [
     .from(`${kurose}: N F / us`)
     .with({ distribution: 'client-server', leechers: 200, ...file, seedUpload: '8Mbps', pieces: 20 })
     .run({ horizon: 10_000, replications: 10 })
-    .gives({
-      meanDownload: theory.clientServerTime({ fileBits, serverRate: 8e6, clients: 200 }, 1.5e6),
-      makespan: theory.clientServerTime({ fileBits, serverRate: 8e6, clients: 200 }, 1.5e6),
-    }),
+    .gives({ meanDownload: crowdTime, makespan: crowdTime }),
   claim('Clients of a very fast server wait for nothing but their own downlinks.')
     .from(`${kurose}: F / d`)
     .with({
@@ -137,44 +133,29 @@ export default [
       relative: 0.06,
       reason: 'the bound is for a fluid; pieces take seconds to send, so uplinks idle at start and end',
     })
-    .gives({
-      makespan: theory.distributionBound({ fileBits: 819.2e6, serverRate: 1.2e6, clients: 63 }, 63 * 400e3, 1.5e6),
-      lowerBound: theory.distributionBound({ fileBits: 819.2e6, serverRate: 1.2e6, clients: 63 }, 63 * 400e3, 1.5e6),
-    }),
-  claim('A flash crowd keeps 95 % of its upload capacity in use.')
-    .from(bharambe)
-    .with(flashCrowd)
-    .tolerance({ relative: 0.05, reason: 'one unseeded run of their simulator' })
-    .gives({ meanDownload: 1974, uploadUse: 0.955 }),
-  slowSeed('smart', '200kbps', { meanDownload: 4231, uploadUse: 0.483 }, 0.05, 4),
-  slowSeed('smart', '400kbps', { meanDownload: 2452, uploadUse: 0.827 }, 0.07),
-  slowSeed('plain', '400kbps', { meanDownload: 2949, uploadUse: 0.692 }),
-  shared(
-    'max-min',
-    'A flash crowd of equal peers is as fast with links that are shared max-min fairly.',
-    0.05,
-    'one unseeded run of their simulator',
-  ),
-  shared(
-    'equal-share',
-    'Equal shares of downlinks, whoever sends, cost a flash crowd of equal peers about a twentieth.',
-    0.08,
-    'one unseeded run of their simulator (5 %), and what equal shares leave unused of downlinks that the seed would fill',
-  ),
+    .gives({ makespan: bound, lowerBound: bound }),
+  crowd('A flash crowd keeps 95 % of its upload capacity in use.').gives(baseRun),
+  slowSeed('smart', '200kbps')
+    .run({ horizon: 10_000, replications: 4 })
+    .gives({ meanDownload: 4231, uploadUse: 0.483 }),
+  slowSeed('smart', '400kbps', 0.07).gives({ meanDownload: 2452, uploadUse: 0.827 }),
+  slowSeed('plain', '400kbps').gives({ meanDownload: 2949, uploadUse: 0.692 }),
+  crowd('A flash crowd of equal peers is as fast with links that are shared max-min fairly.')
+    .with({ bandwidth: 'max-min' })
+    .gives(baseRun),
+  crowd('Equal shares of downlinks, whoever sends, cost a flash crowd of equal peers about a twentieth.')
+    .with({ bandwidth: 'equal-share' })
+    .tolerance({
+      relative: 0.08,
+      reason: `${oneRun} (5 %), and what equal shares leave unused of downlinks that the seed would fill`,
+    })
+    .gives(baseRun),
   claim('When downlinks limit, nobody waits for anything else: T = 1 / c.')
     .from(qiu)
     .with({ ...open, arrivalRate: 0.05, download: '80kbps', meanLinger: 1000, pieces: 200, maxNeighbours: 30 })
     .run({ warmUp: 2500, horizon: 4300, replications: 8 })
     .tolerance({ relative: 0.06, reason: effectiveness })
-    .gives({
-      meanStay: theory.qiuSrikant({
-        arrivalRate: 0.05,
-        upload: 0.00125,
-        download: 0.001,
-        abortRate: 0,
-        seedLeaveRate: 0.001,
-      }).stay,
-    }),
+    .gives({ meanStay: theory.qiuSrikant(openSwarm(0.05, 0.001, 1000)).stay }),
   claim('When downlinks limit, those who give up shorten the mean time as a leecher to (1 - exp(-theta / c)) / theta.')
     .from('Conservation of bits and Little: theory.ts, constantSizeState; Qiu and Srikant for a file of one size')
     .with({
@@ -184,21 +165,12 @@ export default [
       meanLinger: 1000,
       abortRate: 0.001,
       pieces: 200,
-
       maxNeighbours: 30,
     })
     .run({ warmUp: 2000, horizon: 4500, replications: 12 })
     .precision(0.06)
     .tolerance({ relative: 0.08, reason: effectiveness })
-    .gives({
-      meanStay: theory.constantSizeState({
-        ...openRates,
-        arrivalRate: 0.1,
-        download: 0.001,
-        abortRate: 0.001,
-        seedLeaveRate: 0.001,
-      }).stay,
-    }),
+    .gives({ meanStay: theory.constantSizeState(openSwarm(0.1, 0.001, 1000, 0.001)).stay }),
   claim(
     'When uplinks limit, lingering seeds shorten the download: T = 1 / mu - 1 / gamma, less what the initial seeds give.',
   )
@@ -215,15 +187,7 @@ export default [
     .run({ warmUp: 2500, horizon: 6500, replications: 12 })
     .precision(0.06)
     .tolerance({ relative: 0.08, reason: effectiveness })
-    .gives({
-      meanStay: theory.constantSizeState({
-        ...openRates,
-        arrivalRate: 0.05,
-        download: 0.01,
-        abortRate: 0,
-        seedLeaveRate: 0.005,
-      }).stay,
-    }),
+    .gives({ meanStay: theory.constantSizeState(openSwarm(0.05, 0.01, 200)).stay }),
   claim(
     'Peers who all ask for the pieces in order have little to give to one another: rare or random ones are done sooner.',
   )

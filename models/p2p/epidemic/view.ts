@@ -1,19 +1,13 @@
 import type { Simulation } from '../../../engine/index.ts'
 import { spectatorOf } from '../../contract/spectator.ts'
-import { inRows } from '../../shared/gossip/in-rows.ts'
+import { showInRows } from '../../shared/gossip/in-rows.ts'
 import type { Rumour } from './rumour.ts'
 
 /** Shows the sites in rows, who has heard the rumour, and who meets whom. */
 export function showSites(sim: Simulation, rumour: Rumour, sites: number): void {
   const spectator = spectatorOf(sim)
   if (spectator === undefined) return
-  spectator.nodes?.({
-    shape: 'square',
-    present: () => new Uint8Array(sites).keys(),
-    place: inRows(sites),
-    states: ['spreading it', 'tired of it', 'ignorant'],
-    state: (site) => [2, 0, 1][rumour.stateOf(site)]!,
-  })
+  showInRows(sim, sites, ['spreading it', 'tired of it', 'ignorant'], (site) => [2, 0, 1][rumour.stateOf(site)]!)
   const { meet } = rumour
   rumour.meet = (site) => {
     const partner = meet.call(rumour, site)

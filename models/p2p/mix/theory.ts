@@ -1,15 +1,7 @@
 import { math } from '../../../engine/index.ts'
-import type { Resolved } from '../../definition.ts'
-import type { mixParameters } from '../../shared/anonymity/mix.ts'
+import type { Settings } from './parameters.ts'
 
 const { log2, pow } = math
-
-type Settings = Resolved<typeof mixParameters> & {
-  readonly rate: number
-  readonly members: number
-  readonly online: number
-  readonly rounds: number
-}
 
 /** Mean time of a message inside, s: by Little's law, from the messages that are there on average. */
 function delay({ kind, rate, batch, pool, period, meanDelay }: Settings): number {

@@ -1,6 +1,7 @@
 import { defineModel } from '../../definition.ts'
 import { clustering } from '../../shared/graph/clustering.ts'
 import { afterRemoval, pathLength } from '../../shared/graph/search.ts'
+import { takeShare } from '../../shared/gossip/draws.ts'
 import { Views } from '../../shared/gossip/views.ts'
 import { dependsOn, parameters } from './parameters.ts'
 import { protocolOf } from './protocols.ts'
@@ -74,18 +75,8 @@ export default defineModel({
       if (protocol !== undefined) {
         for (let node = 0; node < joined; node++) if (views.alive[node] === 1) protocol.exchange(node, cycles)
       }
-      if (cycles === p.crashAt) crash()
+      if (cycles === p.crashAt) takeShare(p.crash, joined, crashes, (node) => (views.alive[node] = 0))
       if (cycles < p.cycles) sim.schedule(1, cycle)
-    }
-
-    function crash(): void {
-      // Exactly that share, any of them equally likely: each is taken with the chance that is left.
-      let wanted = Math.round(p.crash * joined)
-      for (let node = 0; node < joined; node++) {
-        if (crashes.uniform01() * (joined - node) >= wanted) continue
-        views.alive[node] = 0
-        wanted--
-      }
     }
 
     showFame(sim, views, p.view)

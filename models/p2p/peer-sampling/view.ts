@@ -1,6 +1,5 @@
 import type { Simulation } from '../../../engine/index.ts'
-import { spectatorOf } from '../../contract/spectator.ts'
-import { inRows } from '../../shared/gossip/in-rows.ts'
+import { showInRows } from '../../shared/gossip/in-rows.ts'
 import type { Views } from '../../shared/gossip/views.ts'
 import { degreesOf } from './survey.ts'
 
@@ -8,18 +7,10 @@ import { degreesOf } from './survey.ts'
 export function showFame(sim: Simulation, views: Views, view: number): void {
   let event = -1
   let degrees = new Int32Array(0) as Int32Array
-  spectatorOf(sim)?.nodes?.({
-    shape: 'square',
-    present: () => views.alive.keys(),
-    place: inRows(views.nodes),
-    states: [`in about ${view} views`, 'in half as many or fewer, or in twice as many or more', 'not there'],
-    state(node) {
-      if (views.alive[node] === 0) return 2
-      if (event !== sim.executed) {
-        event = sim.executed
-        degrees = degreesOf(views)
-      }
-      return degrees[node]! > view / 2 && degrees[node]! < 2 * view ? 0 : 1
-    },
+  const states = [`in about ${view} views`, 'in half as many or fewer, or in twice as many or more', 'not there']
+  showInRows(sim, views.nodes, states, (node) => {
+    if (views.alive[node] === 0) return 2
+    if (event !== sim.executed) [event, degrees] = [sim.executed, degreesOf(views)]
+    return degrees[node]! > view / 2 && degrees[node]! < 2 * view ? 0 : 1
   })
 }

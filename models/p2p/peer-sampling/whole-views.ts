@@ -1,5 +1,6 @@
 import type { RandomStream } from '../../../engine/index.ts'
 import { Coins } from '../../shared/gossip/coins.ts'
+import { type Entries, entries, put } from '../../shared/gossip/entries.ts'
 import { PeerSet } from '../../shared/gossip/peer-set.ts'
 import type { Views } from '../../shared/gossip/views.ts'
 import type { PeerSampling } from './parameters.ts'
@@ -18,10 +19,8 @@ export class WholeViews {
   private readonly coins: Coins
   private readonly taken: PeerSet
   /** What a node knows after an exchange, the freshest first, and what its partner does. */
-  private readonly ownPeers: Int32Array
-  private readonly ownFreshness: Int32Array
-  private readonly otherPeers: Int32Array
-  private readonly otherFreshness: Int32Array
+  private readonly own: Entries
+  private readonly other: Entries
 
   constructor(views: Views, stream: RandomStream, rules: PeerSampling) {
     const most = 2 * views.size + 1
@@ -30,23 +29,20 @@ export class WholeViews {
     this.rules = rules
     this.coins = new Coins(stream)
     this.taken = new PeerSet(most + 1)
-    this.ownPeers = new Int32Array(most)
-    this.ownFreshness = new Int32Array(most)
-    this.otherPeers = new Int32Array(most)
-    this.otherFreshness = new Int32Array(most)
+    this.own = entries(most)
+    this.other = entries(most)
   }
 
   /** The exchange that a node begins in a cycle. */
   exchange(node: number, cycle: number): void {
-    const { ownPeers, ownFreshness, otherPeers, otherFreshness } = this
     const { propagation } = this.rules
     const partner = choosePartner(this.views, node, this.rules, this.stream)
     if (partner < 0 || this.views.alive[partner] === 0) return
     // Both send what they had before the exchange.
-    const others = propagation === 'pull' ? -1 : this.pool(partner, node, cycle, otherPeers, otherFreshness)
-    const own = propagation === 'push' ? -1 : this.pool(node, partner, cycle, ownPeers, ownFreshness)
-    if (others >= 0) this.keep(partner, otherPeers, otherFreshness, others)
-    if (own >= 0) this.keep(node, ownPeers, ownFreshness, own)
+    const others = propagation === 'pull' ? -1 : this.pool(partner, node, cycle, this.other)
+    const own = propagation === 'push' ? -1 : this.pool(node, partner, cycle, this.own)
+    if (others >= 0) this.keep(partner, this.other, others)
+    if (own >= 0) this.keep(node, this.own, own)
   }
 
   /**
@@ -54,7 +50,7 @@ export class WholeViews {
    * freshest descriptor.
    * @returns how many there are
    */
-  private pool(node: number, sender: number, cycle: number, peers: Int32Array, fresh: Int32Array): number {
+  private pool(node: number, sender: number, cycle: number, known: Entries): number {
     const { views, taken, coins } = this
     const { stride, peer, freshness } = views
     const hop = this.rules.freshness === 'hops' ? 1 : 0
@@ -75,15 +71,13 @@ export class WholeViews {
       const candidate = ownIsNext ? peer[i]! : j < senderFrom ? sender : peer[j]!
       if (ownIsNext) i++
       else j++
-      if (!taken.add(candidate)) continue
-      peers[length] = candidate
-      fresh[length++] = ownIsNext ? ours : theirs
+      if (taken.add(candidate)) put(known, length++, candidate, ownIsNext ? ours : theirs)
     }
     return length
   }
 
   /** Puts into a view what it has room for, in the same order. */
-  private keep(node: number, peers: Int32Array, fresh: Int32Array, length: number): void {
+  private keep(node: number, known: Entries, length: number): void {
     const { views, stream } = this
     const { size, stride } = views
     const { viewSelection } = this.rules
@@ -94,8 +88,7 @@ export class WholeViews {
     for (let i = 0; i < kept; at++) {
       // At random: each with the chance that makes all subsets equally likely.
       if (viewSelection === 'rand' && stream.uniform01() * (length - at) >= kept - i) continue
-      views.peer[to + i] = peers[at]!
-      views.freshness[to + i++] = fresh[at]!
+      put(views, to + i++, known.peer[at]!, known.freshness[at]!)
     }
   }
 }

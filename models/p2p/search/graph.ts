@@ -1,4 +1,5 @@
 import { math, type RandomStream } from '../../../engine/index.ts'
+import { shuffle } from '../../shared/gossip/draws.ts'
 import { type Graph, undirectedGraph } from '../../shared/graph/rows.ts'
 
 /** Pairs whose places in the table are fetched from memory at the same time. */
@@ -25,17 +26,11 @@ export function randomGraph(nodes: number, links: number, stream: RandomStream):
  */
 export function powerLawGraph(nodes: number, meanDegree: number, maxDegree: number, stream: RandomStream): Graph {
   const degree = powerLawDegrees(nodes, meanDegree, maxDegree)
-  let ends = 0
-  for (const each of degree) ends += each
+  const ends = degree.reduce((sum, each) => sum + each)
   const stub = new Int32Array(ends)
   let at = 0
   for (let node = 0; node < nodes; node++) for (let i = 0; i < degree[node]!; i++) stub[at++] = node
-  for (let i = ends - 1; i > 0; i--) {
-    const j = (stream.uniform01() * (i + 1)) | 0
-    const swapped = stub[i]!
-    stub[i] = stub[j]!
-    stub[j] = swapped
-  }
+  shuffle(stub, stream)
   const pairs = new Pairs(nodes, ends >> 1)
   for (let i = 0; i + 1 < ends; i += 2) pairs.add(stub[i]!, stub[i + 1]!)
   return rows(pairs)

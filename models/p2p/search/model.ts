@@ -6,7 +6,7 @@ import { PathReplication } from './path-replication.ts'
 import { copies, Placement, popularity, totalCopies } from './replication.ts'
 import { Searches } from './searches.ts'
 import { slope } from './slope.ts'
-import * as theory from './theory.ts'
+import { formulas } from './theory.ts'
 import { showSearches } from './view.ts'
 
 export default defineModel({
@@ -28,13 +28,7 @@ export default defineModel({
     busiest: { unit: 'messages', doc: 'Messages a query that the busiest node received.' },
     slope: { unit: '1', doc: 'Slope of the logarithm of the copies over that of the popularity, by least squares.' },
   },
-  theory: {
-    success: theory.success,
-    messages: theory.messages,
-    visited: theory.visited,
-    duplicates: theory.duplicates,
-    hops: theory.hops,
-  },
+  theory: formulas,
   run: { horizon: Infinity, replications: 10 },
   check(p) {
     const square = Math.round(Math.sqrt(p.nodes))
@@ -68,13 +62,8 @@ export default defineModel({
     const queries = sim.stream('queries')
     const hops = sim.stream('hops')
     const copyCount = new Float64Array(p.objects)
+    const total = { found: 0, messages: 0, visited: 0, duplicates: 0, checks: 0, hops: 0 }
     let asked = 0
-    let found = 0
-    let messages = 0
-    let visited = 0
-    let duplicates = 0
-    let checks = 0
-    let hopsToFirst = 0
 
     function search(): void {
       if (asked === p.settle) searches.load.clear()
@@ -92,13 +81,13 @@ export default defineModel({
     }
 
     function observe(): void {
-      messages += searches.messages
-      visited += searches.visited
-      duplicates += searches.duplicates
-      checks += searches.checks
+      total.messages += searches.messages
+      total.visited += searches.visited
+      total.duplicates += searches.duplicates
+      total.checks += searches.checks
       if (searches.hops >= 0) {
-        found++
-        hopsToFirst += searches.hops
+        total.found++
+        total.hops += searches.hops
       }
       // Fixed copies need no mean over time.
       if (asked === p.settle + 1 || p.allocation === 'path')
@@ -108,12 +97,12 @@ export default defineModel({
     showSearches(sim, p.nodes, objects, searches.load)
     sim.schedule(1, search)
     return () => ({
-      success: found / p.queries,
-      messages: messages / p.queries,
-      visited: visited / p.queries,
-      duplicates: messages > 0 ? duplicates / messages : undefined,
-      hops: found > 0 ? hopsToFirst / found : undefined,
-      checks: checks / p.queries,
+      success: total.found / p.queries,
+      messages: total.messages / p.queries,
+      visited: total.visited / p.queries,
+      duplicates: total.duplicates / total.messages,
+      hops: total.hops / total.found,
+      checks: total.checks / p.queries,
       busiest: searches.load.max() / p.queries,
       slope: slope(q, copyCount),
     })

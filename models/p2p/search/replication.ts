@@ -29,12 +29,10 @@ export function copies(q: Float64Array, total: number, nodes: number, replicatio
   const weight = q.map((each) =>
     replication === 'uniform' ? 1 : replication === 'proportional' ? each : Math.sqrt(each),
   )
-  let sum = 0
-  for (const each of weight) sum += each
+  const sum = weight.reduce((a, b) => a + b)
   const wanted = weight.map((each) => Math.min(nodes - 1, Math.max(1, (each * total) / sum)))
   const found = Int32Array.from(wanted, Math.floor)
-  let missing = total
-  for (const each of found) missing -= each
+  let missing = total - found.reduce((a, b) => a + b)
   const byRemainder = Array.from(wanted.keys()).toSorted((a, b) => (wanted[b]! % 1) - (wanted[a]! % 1) || a - b)
   for (const object of byRemainder) {
     if (missing <= 0) break

@@ -117,12 +117,11 @@ export class Searches {
    * @param steps hops after which a walker gives up
    */
   walk(origin: number, walkers: number, steps: number, check: number, memory: Memory, stream: RandomStream): void {
-    const { queue, from, load, reached, copies } = this
+    const { queue, from, reached, copies } = this
     const { start } = this.graph
     this.begin()
-    const number = ++this.number
     if (memory === 'unused links' && this.used.length === 0) this.used = new Int32Array(start[this.graph.nodes]!)
-    reached[origin] = number
+    reached[origin] = ++this.number
     if (start[origin] === start[origin + 1]) return
     // The arrays of floods serve as places and last places of walkers.
     const place = walkers <= queue.length ? queue : new Int32Array(walkers)
@@ -138,13 +137,7 @@ export class Searches {
         const other = this.next(node, last[w]!, memory, stream)
         last[w] = node
         place[w] = other
-        this.messages++
-        load.increment(other)
-        if (reached[other] === number) this.duplicates++
-        else {
-          reached[other] = number
-          this.visited++
-        }
+        this.arrive(other)
         if (other === origin || !copies.holds(other)) continue
         if (this.hops < 0) this.hops = step
         // The last walker takes its place in the list, and has its own turn in this step.
@@ -158,6 +151,15 @@ export class Searches {
         if (this.hops >= 0) return
       }
     }
+  }
+
+  /** A walker or a probe comes to a node. */
+  private arrive(node: number): void {
+    this.messages++
+    this.load.increment(node)
+    if (this.reached[node] === this.number) this.duplicates++
+    else this.visited++
+    this.reached[node] = this.number
   }
 
   /** A random neighbour, of those that the memory allows when there are any. */
@@ -187,20 +189,13 @@ export class Searches {
 
   /** Asks random other nodes one after the other, whatever the links, until one has the object. */
   probe(origin: number, steps: number, stream: RandomStream): void {
-    const { reached, load, copies } = this
+    const { reached, copies } = this
     const { nodes } = this.graph
     this.begin()
-    const number = ++this.number
-    reached[origin] = number
+    reached[origin] = ++this.number
     for (let step = 1; step <= steps; step++) {
       const other = (origin + 1 + ((stream.uniform01() * (nodes - 1)) | 0)) % nodes
-      this.messages++
-      load.increment(other)
-      if (reached[other] === number) this.duplicates++
-      else {
-        reached[other] = number
-        this.visited++
-      }
+      this.arrive(other)
       if (!copies.holds(other)) continue
       this.hops = step
       return

@@ -2,22 +2,13 @@ import { math } from '../../../engine/index.ts'
 
 /** Slope of ln y over ln x by least squares, over the points with y > 0; undefined when all x are equal. */
 export function slope(x: Float64Array, y: Float64Array): number | undefined {
-  let points = 0
-  let sumX = 0
-  let sumY = 0
-  for (let i = 0; i < x.length; i++) {
-    if (y[i]! <= 0) continue
-    points++
-    sumX += math.ln(x[i]!)
-    sumY += math.ln(y[i]!)
+  const points = [...x.keys()].filter((i) => y[i]! > 0)
+  const centred = (values: Float64Array): number[] => {
+    const logarithms = points.map((i) => math.ln(values[i]!))
+    const mean = logarithms.reduce((sum, each) => sum + each, 0) / points.length
+    return logarithms.map((each) => each - mean)
   }
-  let covariance = 0
-  let variance = 0
-  for (let i = 0; i < x.length; i++) {
-    if (y[i]! <= 0) continue
-    const dx = math.ln(x[i]!) - sumX / points
-    covariance += dx * (math.ln(y[i]!) - sumY / points)
-    variance += dx * dx
-  }
-  return variance < 1e-12 ? undefined : covariance / variance
+  const [dx, dy] = [centred(x), centred(y)]
+  const variance = dx.reduce((sum, each) => sum + each * each, 0)
+  return variance < 1e-12 ? undefined : dx.reduce((sum, each, i) => sum + each * dy[i]!, 0) / variance
 }

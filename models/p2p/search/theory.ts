@@ -1,4 +1,5 @@
 import { math } from '../../../engine/index.ts'
+import { closedForms } from '../../shared/formulas/closed-forms.ts'
 import { type Course, missed, randomGraphCourses, rings, torusCourse } from './flood-theory.ts'
 import type { Search } from './parameters.ts'
 import { copies, popularity, type Replication, totalCopies } from './replication.ts'
@@ -15,52 +16,32 @@ interface Means {
 }
 
 /**
- * Fraction of the queries that find their object; undefined for walkers, grids, power-law graphs, origins in
- * the largest component of a random graph, and path replication.
+ * The closed forms of the metrics; undefined for walkers, grids, power-law graphs, origins in the largest component of a random
+ * graph, and path replication.
  * @source see `randomGraphCourses`, `torusCourse` and `missed`; for probes the geometric law.
  */
-export const success = (p: Search): number | undefined => means(p)?.success
-/** Messages a query, mean. @source as `success`. */
-export const messages = (p: Search): number | undefined => means(p)?.messages
-/** Nodes that a query reaches, mean. @source as `success`. */
-export const visited = (p: Search): number | undefined => means(p)?.visited
-/** Fraction of the messages that reach a node that was reached before. @source as `success`. */
-export function duplicates(p: Search): number | undefined {
-  const found = means(p)
-  return found === undefined || found.messages === 0 ? undefined : found.duplicates / found.messages
-}
-/** Hops to the first copy, mean over the queries that find one. @source as `success`. */
-export function hops(p: Search): number | undefined {
-  const found = means(p)
-  return found === undefined || found.success === 0 ? undefined : found.hops / found.success
-}
-
-/** Charts ask for one metric after the other at the same point. */
-const remembered = { key: '', value: undefined as Means | undefined }
-
-function means(p: Search): Means | undefined {
-  const { graph, nodes, meanDegree, strategy, ttl, firstRing, ringStep, steps, origins } = p
-  const { objects, popularityExponent, allocation, replicationRatio } = p
-  const flood = [graph, nodes, meanDegree, strategy, ttl, firstRing, ringStep, steps, origins]
-  const key = [...flood, objects, popularityExponent, allocation, replicationRatio].join()
-  if (remembered.key !== key) {
-    remembered.key = key
-    remembered.value = compute(p)
+export const formulas = closedForms(['success', 'messages', 'visited', 'duplicates', 'hops'], (p: Search) => {
+  const cases = casesOf(p)
+  if (cases === undefined) return undefined
+  const mean = (key: keyof Means): number => cases.reduce((sum, [means, weight]) => sum + weight * means[key], 0)
+  const [success, messages] = [mean('success'), mean('messages')]
+  return {
+    success,
+    messages,
+    visited: mean('visited'),
+    duplicates: messages === 0 ? undefined : mean('duplicates') / messages,
+    hops: success === 0 ? undefined : mean('hops') / success,
   }
-  return remembered.value
-}
+})
 
-function compute(p: Search): Means | undefined {
+/** What may become of a query, each with its probability. */
+function casesOf(p: Search): (readonly [Means, weight: number])[] | undefined {
   if (p.allocation === 'path' || p.strategy === 'walkers') return undefined
   const asked = demand(p, p.allocation)
-  if (p.strategy === 'probes') return sum(asked.map(([copied, weight]) => scaled(probing(p, copied), weight)))
-  const courses = coursesOf(p)
-  if (courses === undefined) return undefined
+  if (p.strategy === 'probes') return asked.map(([copied, weight]) => [probing(p, copied), weight])
   const reaches = p.strategy === 'flooding' ? [p.ttl] : rings(p.firstRing, p.ringStep, p.ttl)
-  return sum(
-    courses.flatMap((course) =>
-      asked.map(([copied, weight]) => scaled(flooding(course, reaches, p.nodes - 1, copied), weight * course.weight)),
-    ),
+  return coursesOf(p)?.flatMap((course) =>
+    asked.map(([copied, weight]) => [flooding(course, reaches, p.nodes - 1, copied), weight * course.weight] as const),
   )
 }
 
@@ -116,27 +97,4 @@ function probing(p: Search, copied: number): Means {
     duplicates: probes - reached,
     hops: probes - p.steps * fail,
   }
-}
-
-function scaled(each: Means, weight: number): Means {
-  const { success: found, messages: sent, visited: reached, duplicates: again, hops: far } = each
-  return {
-    success: weight * found,
-    messages: weight * sent,
-    visited: weight * reached,
-    duplicates: weight * again,
-    hops: weight * far,
-  }
-}
-
-function sum(parts: readonly Means[]): Means {
-  const total: Means = { success: 0, messages: 0, visited: 0, duplicates: 0, hops: 0 }
-  for (const part of parts) {
-    total.success += part.success
-    total.messages += part.messages
-    total.visited += part.visited
-    total.duplicates += part.duplicates
-    total.hops += part.hops
-  }
-  return total
 }

@@ -1,24 +1,18 @@
 import type { Simulation } from '../../../engine/index.ts'
 import { spectatorOf } from '../../contract/spectator.ts'
-import { inRows } from '../../shared/gossip/in-rows.ts'
+import { showInRows } from '../../shared/gossip/in-rows.ts'
 import type { Asked } from './asked.ts'
 import type { Counters } from './counters.ts'
 
 /** Shows who has what the latest query asks for, and whom it has reached. */
 export function showSearches(sim: Simulation, nodes: number, objects: Asked, load: Counters): void {
-  const spectator = spectatorOf(sim)
-  if (spectator === undefined) return
+  if (spectatorOf(sim) === undefined) return
   const before = new Float64Array(nodes)
   const { ask } = objects
   objects.ask = (stream) => {
     ask.call(objects, stream)
     for (let node = 0; node < nodes; node++) before[node] = load.get(node)
   }
-  spectator.nodes?.({
-    shape: 'square',
-    present: () => before.keys(),
-    place: inRows(nodes),
-    states: ['asked', 'with a copy', 'not asked'],
-    state: (node) => (objects.holds(node) ? 1 : load.get(node) > before[node]! ? 0 : 2),
-  })
+  const state = (node: number): number => (objects.holds(node) ? 1 : load.get(node) > before[node]! ? 0 : 2)
+  showInRows(sim, nodes, ['asked', 'with a copy', 'not asked'], state)
 }

@@ -13,13 +13,7 @@ export interface Clusters {
 export function equalClusters(peers: number, count: number, partners: number): Clusters {
   const cluster = new Int32Array(peers)
   for (let peer = 0; peer < peers; peer++) cluster[peer] = peer % count
-  return {
-    peers,
-    count,
-    partners,
-    cluster,
-    isSuperPeer: (peer) => peer < count * partners,
-  }
+  return { peers, count, partners, cluster, isSuperPeer: (peer) => peer < count * partners }
 }
 
 /** Clusters that so many peers form when a cluster has so many, its super-peers among them. */

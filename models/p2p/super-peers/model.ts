@@ -1,4 +1,5 @@
 import { arrivals } from '../../../engine/index.ts'
+import { largest } from '../../contract/extremes.ts'
 import { defineModel } from '../../definition.ts'
 import { clusterCount, type Clusters, equalClusters } from './clusters.ts'
 import { capacities } from './capacity.ts'
@@ -6,7 +7,7 @@ import { failSuperPeers } from './failures.ts'
 import { completeOverlay, regularOverlay } from './overlay.ts'
 import { dependsOn, parameters } from './parameters.ts'
 import { fewestSuperPeers, SelfOrganisation } from './sg-1.ts'
-import * as theory from './theory.ts'
+import { formulas } from './theory.ts'
 import { Traffic } from './traffic.ts'
 
 export default defineModel({
@@ -32,19 +33,7 @@ export default defineModel({
     results: { unit: 'results', doc: 'Results of a query, those of its own cluster included.' },
     pathLength: { unit: 'hops', doc: 'Hops among super-peers that a response of another cluster comes, mean, EPL.' },
   },
-  theory: {
-    superPeers: theory.superPeers,
-    fewest: theory.fewest,
-    superPeerLoad: theory.superPeerLoad,
-    clientLoad: theory.clientLoad,
-    aggregateLoad: theory.aggregateLoad,
-    served: theory.served,
-    reach: theory.reach,
-    messages: theory.messages,
-    duplicates: theory.duplicates,
-    results: theory.results,
-    pathLength: theory.pathLength,
-  },
+  theory: formulas,
   run: { horizon: 30, replications: 10 },
   check(p) {
     if (p.formation === 'sg-1')
@@ -101,29 +90,22 @@ export default defineModel({
       const { received, sent, queries, unserved, forwarded, responses } = traffic
       const asked = queries - unserved
       const bitsPerSecond = 8 / (sim.now - since)
-      let superPeers = 0
-      let sentBySuperPeers = 0
-      let most = 0
-      for (let cluster = 0; cluster < count; cluster++) {
-        const both = received[cluster]! + sent[cluster]!
-        superPeers += both
-        sentBySuperPeers += sent[cluster]!
-        if (both > most) most = both
-      }
+      const both = received.map((bytes, cluster) => bytes + sent[cluster]!)
+      const total = (bytes: Float64Array): number => bytes.reduce((sum, each) => sum + each, 0)
       const clients = living - count * p.partners
       return {
         superPeers: count * p.partners,
         fewest,
-        superPeerLoad: (superPeers * bitsPerSecond) / (count * p.partners),
+        superPeerLoad: (total(both) * bitsPerSecond) / (count * p.partners),
         clientLoad: clients > 0 ? ((traffic.clientReceived + traffic.clientSent) * bitsPerSecond) / clients : undefined,
-        aggregateLoad: (sentBySuperPeers + traffic.clientSent) * bitsPerSecond,
-        busiest: (most * bitsPerSecond) / p.partners,
-        served: queries > 0 ? asked / queries : undefined,
-        reach: asked > 0 ? traffic.reached / asked : undefined,
-        messages: asked > 0 ? forwarded / asked : undefined,
-        duplicates: forwarded > 0 ? traffic.duplicates / forwarded : undefined,
-        results: asked > 0 ? traffic.results / asked : undefined,
-        pathLength: responses > 0 ? traffic.responseHops / responses : undefined,
+        aggregateLoad: (total(sent) + traffic.clientSent) * bitsPerSecond,
+        busiest: (largest(both) * bitsPerSecond) / p.partners,
+        served: asked / queries,
+        reach: traffic.reached / asked,
+        messages: forwarded / asked,
+        duplicates: traffic.duplicates / forwarded,
+        results: traffic.results / asked,
+        pathLength: traffic.responseHops / responses,
       }
     }
   },

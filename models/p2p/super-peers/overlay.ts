@@ -1,4 +1,5 @@
 import type { RandomStream } from '../../../engine/index.ts'
+import { shuffle, swapNodes } from '../../shared/gossip/draws.ts'
 
 /** Links among super-peers in compressed rows, or every super-peer linked to every other, which needs none. */
 export interface Overlay {
@@ -33,23 +34,11 @@ export function regularOverlay(clusters: number, degree: number, stream: RandomS
   return { clusters, complete: false, ...rows.compressed() }
 }
 
-function shuffle(order: Int32Array, stream: RandomStream): void {
-  for (let i = order.length - 1; i > 0; i--) {
-    const j = (stream.uniform01() * (i + 1)) | 0
-    const swapped = order[i]!
-    order[i] = order[j]!
-    order[j] = swapped
-  }
-}
-
 /** Links place i of the order with the next, which changes places with a later one while the two are linked already. */
 function linkNext(rows: Rows, order: Int32Array, i: number, stream: RandomStream): void {
   const from = order[i]!
   for (let tries = 20; tries > 0 && rows.linked(from, order[i + 1]!); tries--) {
-    const j = i + 1 + ((stream.uniform01() * (order.length - i - 1)) | 0)
-    const swapped = order[i + 1]!
-    order[i + 1] = order[j]!
-    order[j] = swapped
+    swapNodes(order, i + 1, i + 1 + ((stream.uniform01() * (order.length - i - 1)) | 0))
   }
   rows.link(from, order[i + 1]!)
 }

@@ -1,4 +1,5 @@
 import type { RandomStream } from '../../../engine/index.ts'
+import { takeShare } from '../../shared/gossip/draws.ts'
 import type { Clusters } from './clusters.ts'
 
 /**
@@ -64,12 +65,7 @@ export class SelfOrganisation {
    */
   crash(share: number, stream: RandomStream): void {
     const { capacity, first, next, load, place, superPeers, crashed } = this
-    let wanted = Math.round(share * capacity.length)
-    for (let peer = 0; peer < capacity.length; peer++) {
-      if (stream.uniform01() * (capacity.length - peer) >= wanted) continue
-      crashed[peer] = 1
-      wanted--
-    }
+    takeShare(share, capacity.length, stream, (peer) => (crashed[peer] = 1))
     const before = superPeers.slice(0, this.count)
     this.count = 0
     const serveItself = (peer: number): void => {

@@ -1,7 +1,17 @@
 import { math } from '../../../engine/index.ts'
+import { closedForms } from '../../shared/formulas/closed-forms.ts'
 import { capacityLaw } from './capacity.ts'
 import { clusterCount } from './clusters.ts'
 import type { SuperPeers } from './parameters.ts'
+
+/** The closed forms of the metrics, each undefined where none is known. */
+export const formulas = {
+  superPeers: (p: SuperPeers) => (p.formation === 'equal' ? clusterCount(p) * p.partners : undefined),
+  fewest,
+  ...closedForms(['superPeerLoad', 'clientLoad', 'aggregateLoad'], ofEqualClusters),
+  served,
+  ...closedForms(['reach', 'messages', 'duplicates', 'results', 'pathLength'], ofEqualClusters),
+}
 
 /** What becomes of a query: other clusters that it reaches, messages that carry it, hops to those clusters in total. */
 interface Flood {
@@ -56,54 +66,21 @@ function missed(degree: number, share: number, candidates: number): number {
   return probability
 }
 
-/** What holds for clusters of equal size whose super-peers do not fail, and for no others. */
-function equal<T>(p: SuperPeers, formula: (p: SuperPeers) => T): T | undefined {
-  return p.formation === 'equal' && p.uptime === Infinity ? formula(p) : undefined
-}
-
 /**
  * Share of the queries that find a super-peer of their own cluster up: not all k are down at a time, each being so for
  * the share of time that its replacement takes.
  * @source alternating renewal processes, independent of each other; Yang and Garcia-Molina, ICDE 2003, section 3.2: the
  *   probability that all partners fail before any is replaced.
  */
-export function served(p: SuperPeers): number {
+function served(p: SuperPeers): number {
   const down = p.uptime === Infinity ? 0 : p.replacement / (p.uptime + p.replacement)
   return 1 - math.pow(down, p.partners)
 }
 
-/** Super-peers when clusters have equal size. @source elementary. */
-export const superPeers = (p: SuperPeers): number | undefined =>
-  p.formation === 'equal' ? clusterCount(p) * p.partners : undefined
-
-/** Clusters reached by a query, its own not counted; see `floodOf`. */
-export const reach = (p: SuperPeers): number | undefined => equal(p, floodOf)?.reached
-
-/** Messages among super-peers that carry a query; see `floodOf`. */
-export const messages = (p: SuperPeers): number | undefined => equal(p, floodOf)?.messages
-
-/** Fraction of these that reach a cluster that has the query; see `floodOf`. */
-export function duplicates(p: SuperPeers): number | undefined {
-  const found = equal(p, floodOf)
-  return found === undefined || found.messages === 0 ? undefined : Math.max(0, 1 - found.reached / found.messages)
-}
-
-/** Hops that responses of other clusters come, mean; see `floodOf`. */
-export function pathLength(p: SuperPeers): number | undefined {
-  const found = equal(p, floodOf)
-  return found === undefined || found.reached === 0 || p.match === 0 ? undefined : found.hops / found.reached
-}
-
-/** Results of a query: peers in reach that match. @source elementary. */
-export function results(p: SuperPeers): number | undefined {
-  return equal(p, (d) => d.match * ((d.peers / clusterCount(d)) * (1 + floodOf(d).reached) - 1))
-}
-
 /** Bytes a second: all that super-peers send or receive, all that clients do, and all that is sent. */
-function loadsOf(p: SuperPeers): { superPeers: number; clients: number; sent: number } {
+function loadsOf(p: SuperPeers, { reached, messages: forwarded, hops }: Flood) {
   const clusters = clusterCount(p)
   const size = p.peers / clusters
-  const { reached, messages: forwarded, hops } = floodOf(p)
   const client = Math.max(0, 1 - p.partners / size)
   const response = (peers: number): number =>
     peers <= 0 ? 0 : (1 - math.exp(peers * math.log1p(-p.match))) * p.responseBytes + peers * p.match * p.resultBytes
@@ -122,26 +99,36 @@ function loadsOf(p: SuperPeers): { superPeers: number; clients: number; sent: nu
   }
 }
 
-/** Bit/s that a super-peer sends and receives, mean. @source sums of the messages of `Traffic`, each with its rate. */
-export function superPeerLoad(p: SuperPeers): number | undefined {
-  return equal(p, (d) => (8 * loadsOf(d).superPeers) / (clusterCount(d) * d.partners))
+/**
+ * What holds for clusters of equal size whose super-peers do not fail, and for no others.
+ * @source `floodOf`; loads are sums of the messages of `Traffic`, each with its rate; the rest is elementary.
+ */
+function ofEqualClusters(p: SuperPeers) {
+  if (p.formation !== 'equal' || p.uptime !== Infinity) return undefined
+  const clusters = clusterCount(p)
+  const clients = p.peers - clusters * p.partners
+  const flood = floodOf(p)
+  const loads = loadsOf(p, flood)
+  const { reached, messages, hops } = flood
+  return {
+    superPeerLoad: (8 * loads.superPeers) / (clusters * p.partners),
+    clientLoad: clients <= 0 ? undefined : (8 * loads.clients) / clients,
+    aggregateLoad: 8 * loads.sent,
+    reach: reached,
+    messages,
+    duplicates: messages === 0 ? undefined : Math.max(0, 1 - reached / messages),
+    // Peers in reach that match.
+    results: p.match * ((p.peers / clusters) * (1 + reached) - 1),
+    pathLength: reached === 0 || p.match === 0 ? undefined : hops / reached,
+  }
 }
-
-/** Bit/s that a client sends and receives, mean; undefined without clients. @source as `superPeerLoad`. */
-export function clientLoad(p: SuperPeers): number | undefined {
-  const clients = p.peers - clusterCount(p) * p.partners
-  return clients <= 0 ? undefined : equal(p, (d) => (8 * loadsOf(d).clients) / clients)
-}
-
-/** Bit/s that all peers send. @source as `superPeerLoad`. */
-export const aggregateLoad = (p: SuperPeers): number | undefined => equal(p, (d) => 8 * loadsOf(d).sent)
 
 /**
  * Fewest super-peers that can serve all others when peers choose themselves: the largest capacities first, as many of each as
  * expected.
  * @source elementary; the bound that SG-1 (Montresor, P2P 2004) is measured against.
  */
-export function fewest(p: SuperPeers): number | undefined {
+function fewest(p: SuperPeers): number | undefined {
   if (p.formation !== 'sg-1') return undefined
   const probability = capacityLaw(p)
   const peers = p.crashAt > p.formationCycles ? p.peers : p.peers - Math.round(p.crash * p.peers)

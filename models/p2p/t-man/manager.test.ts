@@ -3,7 +3,7 @@ import { RandomStream } from '../../../engine/index.ts'
 import { resolveParameters } from '../../contract/resolve.ts'
 import { TopologyManager } from './manager.ts'
 import model from './model.ts'
-import { IdealSampling, type Sampling } from './sampling.ts'
+import { idealSampling, type Sampling } from './sampling.ts'
 import { targetOf } from './target.ts'
 
 const rules = resolveParameters(model, { nearest: 1, random: 0 }).resolved
@@ -52,7 +52,7 @@ it('tells all that it knows and random peers besides, where messages are not lim
 
 it('has everybody know everybody where there is room, though all are equally near', () => {
   for (let seed = 0; seed < 10; seed++) {
-    const below = new IdealSampling(3, new RandomStream('1', `sampling ${seed}`))
+    const below = idealSampling(3, new RandomStream('1', `sampling ${seed}`))
     const all = new TopologyManager(
       { ...rules, nodes: 3, view: 2 },
       targetOf('ring', 3),

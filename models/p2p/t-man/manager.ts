@@ -1,4 +1,5 @@
 import type { RandomStream } from '../../../engine/index.ts'
+import { swapNodes } from '../../shared/gossip/draws.ts'
 import type { TMan } from './parameters.ts'
 import type { Sampling } from './sampling.ts'
 import type { Target } from './target.ts'
@@ -52,11 +53,8 @@ export class TopologyManager {
     const { order, stream } = this
     this.sampling.cycle()
     for (let i = order.length - 1; i >= 0; i--) {
-      const chosen = (stream.uniform01() * (i + 1)) | 0
-      const node = order[chosen]!
-      order[chosen] = order[i]!
-      order[i] = node
-      this.exchange(node)
+      swapNodes(order, i, (stream.uniform01() * (i + 1)) | 0)
+      this.exchange(order[i]!)
     }
   }
 
@@ -122,10 +120,8 @@ export class TopologyManager {
     const held = count[node]!
     const distance = this.target.distance(node, candidate)
     let at = from + held
-    if (held === view) {
-      // Those who are there stay before others at the same distance.
-      if (far[at - 1]! <= distance) return
-    }
+    // Those who are there stay before others at the same distance.
+    if (held === view && far[at - 1]! <= distance) return
     let place = at
     while (place > from && far[place - 1]! > distance) place--
     for (let i = place; i > from && far[i - 1] === distance; i--) if (peer[i - 1] === candidate) return

@@ -5,7 +5,7 @@ import { resolveParameters } from '../../definition.ts'
 import { simulate } from '../../simulate.ts'
 import { TopologyManager } from './manager.ts'
 import model from './model.ts'
-import { IdealSampling, NewscastSampling } from './sampling.ts'
+import { idealSampling, newscastSampling } from './sampling.ts'
 import { targetOf } from './target.ts'
 
 const run = (parameters: Record<string, PlainValue>) =>
@@ -20,7 +20,7 @@ const manager = (nodes: number, rules: { view?: number; nearest?: number; messag
   new TopologyManager(
     { ...resolveParameters(model, {}).resolved, nodes, view: 6, nearest: 3, ...rules },
     targetOf('ring', nodes),
-    new IdealSampling(nodes, stream('sampling')),
+    idealSampling(nodes, stream('sampling')),
     stream(),
   )
 
@@ -124,7 +124,7 @@ describe('the topology', () => {
 
 describe('Newscast below', () => {
   it('keeps distinct peers and gives each of them', () => {
-    const layer = new NewscastSampling(50, 6, stream())
+    const layer = newscastSampling(50, 6, stream())
     for (let cycle = 0; cycle < 30; cycle++) layer.cycle()
     for (let node = 0; node < 50; node++) {
       const seen = new Set(Array.from({ length: 300 }, () => layer.peerOf(node)))

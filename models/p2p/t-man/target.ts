@@ -10,25 +10,13 @@ export type Shape = 'ring' | 'torus' | 'tree'
 
 /** @param nodes at least 3; a square number of at least 9 for a torus */
 export function targetOf(shape: Shape, nodes: number): Target {
-  if (shape === 'ring') {
-    return {
-      links: 2 * nodes,
-      distance: (a, b) => {
-        const apart = a < b ? b - a : a - b
-        return 2 * apart <= nodes ? apart : nodes - apart
-      },
-    }
-  }
+  if (shape === 'ring') return { links: 2 * nodes, distance: (a, b) => around(a, b, nodes) }
   if (shape === 'torus') {
     const side = Math.round(Math.sqrt(nodes))
     const row = Int32Array.from({ length: nodes }, (_, node) => Math.floor(node / side))
-    const wrapped = (one: number, other: number): number => {
-      const apart = one < other ? other - one : one - other
-      return 2 * apart <= side ? apart : side - apart
-    }
     return {
       links: 4 * nodes,
-      distance: (a, b) => wrapped(row[a]!, row[b]!) + wrapped(a - row[a]! * side, b - row[b]! * side),
+      distance: (a, b) => around(row[a]!, row[b]!, side) + around(a - row[a]! * side, b - row[b]! * side, side),
     }
   }
   return {
@@ -45,4 +33,10 @@ export function targetOf(shape: Shape, nodes: number): Target {
       return hops
     },
   }
+}
+
+/** The shorter way between two of so many places on a circle. */
+function around(a: number, b: number, places: number): number {
+  const apart = a < b ? b - a : a - b
+  return 2 * apart <= places ? apart : places - apart
 }

@@ -1,5 +1,6 @@
 import type { RandomStream } from '../../../engine/index.ts'
 import { Coins } from './coins.ts'
+import { type Entries, entries } from './entries.ts'
 import { PeerSet } from './peer-set.ts'
 import type { Views } from './views.ts'
 
@@ -13,30 +14,28 @@ export class Newscast {
   private readonly stream: RandomStream
   private readonly coins: Coins
   private readonly taken: PeerSet
-  private readonly newPeers: Int32Array
-  private readonly newFreshness: Int32Array
+  /** The two new views, one behind the other. */
+  private readonly pooled: Entries
 
   constructor(views: Views, stream: RandomStream) {
     this.views = views
     this.stream = stream
     this.coins = new Coins(stream)
     this.taken = new PeerSet(2 + views.size)
-    this.newPeers = new Int32Array(2 * views.size)
-    this.newFreshness = new Int32Array(2 * views.size)
+    this.pooled = entries(2 * views.size)
   }
 
   /** The exchange that a node begins in a cycle. */
   exchange(node: number, cycle: number): void {
     const { views, stream } = this
-    const known = views.count[node]!
-    if (known === 0) return
-    const partner = views.peer[node * views.stride + ((stream.uniform01() * known) | 0)]!
+    if (views.count[node] === 0) return
+    const partner = views.anyPeer(node, stream)
     // A crashed peer does not answer; its descriptor goes when it is among the oldest.
     if (views.alive[partner] === 0) return
     const own = this.pool(node, partner, cycle, 0)
     const others = this.pool(partner, node, cycle, views.size)
-    this.store(node, own, 0)
-    this.store(partner, others, views.size)
+    views.replace(node, this.pooled, 0, own)
+    views.replace(partner, this.pooled, views.size, others)
   }
 
   /**
@@ -45,7 +44,8 @@ export class Newscast {
    * @returns how many there are, from `at` in the new entries
    */
   private pool(node: number, partner: number, cycle: number, at: number): number {
-    const { views, coins, taken, newPeers, newFreshness } = this
+    const { views, coins, taken } = this
+    const { peer: newPeers, freshness: newFreshness } = this.pooled
     const { size, stride, peer, freshness } = views
     taken.clear()
     taken.add(node)
@@ -67,26 +67,12 @@ export class Newscast {
       newFreshness[at + length] = freshness[next]!
       if (taken.add(peer[next]!)) length++
     }
-    for (; length < size && i < iEnd; i++) {
-      newPeers[at + length] = peer[i]!
-      newFreshness[at + length] = freshness[i]!
-      if (taken.add(peer[i]!)) length++
-    }
-    for (; length < size && j < jEnd; j++) {
-      newPeers[at + length] = peer[j]!
-      newFreshness[at + length] = freshness[j]!
-      if (taken.add(peer[j]!)) length++
+    // One of the two views is used up.
+    for (let next = i < iEnd ? i : j, end = i < iEnd ? iEnd : jEnd; length < size && next < end; next++) {
+      newPeers[at + length] = peer[next]!
+      newFreshness[at + length] = freshness[next]!
+      if (taken.add(peer[next]!)) length++
     }
     return length
-  }
-
-  private store(node: number, length: number, at: number): void {
-    const { views, newPeers, newFreshness } = this
-    const from = node * views.stride
-    for (let i = 0; i < length; i++) {
-      views.peer[from + i] = newPeers[at + i]!
-      views.freshness[from + i] = newFreshness[at + i]!
-    }
-    views.count[node] = length
   }
 }

@@ -1,10 +1,11 @@
 import type { RandomStream } from '../../../engine/index.ts'
+import { copy, type Entries, put } from './entries.ts'
 
 /**
  * The partial views of all nodes: for each node up to `size` entries, an entry being a peer and how fresh its descriptor is.
  * Typed arrays, no object for a node or an entry.
  */
-export class Views {
+export class Views implements Entries {
   readonly nodes: number
   readonly size: number
   /** Places from the first entry of a node to that of the next. */
@@ -35,9 +36,24 @@ export class Views {
 
   /** Appends an entry to a view that has room for it. */
   add(node: number, peer: number, freshness: number): void {
-    const at = node * this.stride + this.count[node]!++
-    this.peer[at] = peer
-    this.freshness[at] = freshness
+    put(this, node * this.stride + this.count[node]!++, peer, freshness)
+  }
+
+  /** Makes the view of a node so many entries, those from a place on. */
+  replace(node: number, entries: Entries, from: number, length: number): void {
+    copy(entries, from, this, node * this.stride, length)
+    this.count[node] = length
+  }
+
+  /** All descriptors in a view grow older by one. */
+  age(node: number): void {
+    const { freshness, stride, count } = this
+    for (let i = node * stride, end = i + count[node]!; i < end; i++) freshness[i]!--
+  }
+
+  /** A random peer of a view that is not empty. */
+  anyPeer(node: number, stream: RandomStream): number {
+    return this.peer[node * this.stride + ((stream.uniform01() * this.count[node]!) | 0)]!
   }
 
   has(node: number, peer: number): boolean {

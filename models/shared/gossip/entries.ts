@@ -1,0 +1,36 @@
+/** Peers, each with the freshness of its descriptor in the same place: a message, or the views of all nodes. */
+export interface Entries {
+  readonly peer: Int32Array
+  readonly freshness: Int32Array
+}
+
+/** Room for so many entries. */
+export function entries(room: number): Entries {
+  return { peer: new Int32Array(room), freshness: new Int32Array(room) }
+}
+
+/** Puts an entry in a place. */
+export function put(into: Entries, at: number, peer: number, freshness: number): void {
+  into.peer[at] = peer
+  into.freshness[at] = freshness
+}
+
+/** Copies so many entries, the first one first: they may move towards the front of the same arrays. */
+export function copy({ peer, freshness }: Entries, from: number, into: Entries, at: number, length: number): void {
+  for (let i = 0; i < length; i++) put(into, at + i, peer[from + i]!, freshness[from + i]!)
+}
+
+/** Has two entries change places. */
+export function swap(among: Entries, a: number, b: number): void {
+  const peer = among.peer[a]!
+  const freshness = among.freshness[a]!
+  put(among, a, among.peer[b]!, among.freshness[b]!)
+  put(among, b, peer, freshness)
+}
+
+/** Place of the oldest descriptor in [from, end); of equally old ones that in `preferred`, else the first. */
+export function oldest({ freshness }: Entries, from: number, end: number, preferred: number): number {
+  let found = preferred
+  for (let i = from; i < end; i++) if (freshness[i]! < freshness[found]!) found = i
+  return found
+}
