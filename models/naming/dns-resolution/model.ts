@@ -34,15 +34,13 @@ export default defineModel({
   build(sim, p) {
     const servers = serversOf(sim, p)
     const names = sim.stream('names')
-    const seenHits = sim.tally('hits')
-    const time = sim.tally('look-up')
-    const times = sim.quantiles('look-up')
+    const seen = { meanLookup: sim.tally('look-up'), p95Lookup: sim.quantiles('look-up'), hits: sim.tally('hits') }
     function* lookUp(resolver: Resolver, name: number): ProcessBody {
       const since = sim.now
       const isHit = yield* resolver(name)
-      seenHits.record(isHit ? 1 : 0)
-      time.record(sim.now - since)
-      times.record(sim.now - since)
+      seen.hits.record(isHit ? 1 : 0)
+      seen.meanLookup.record(sim.now - since)
+      seen.p95Lookup.record(sim.now - since)
     }
     for (let i = 1; i <= p.resolvers; i++) {
       const resolver = resolverOf(sim, p, servers)
@@ -52,19 +50,15 @@ export default defineModel({
       })
     }
 
-    return () => {
-      const [root, top, zone] = servers.asked as [Counter, Counter, Counter]
-      return {
-        meanLookup: time.mean,
-        p95Lookup: times,
-        hits: seenHits.mean,
-        rootQueries: root.rate,
-        topQueries: top.rate,
-        zoneQueries: zone.rate,
-        serverHits: servers.spared.count / root.count,
-        rootErrors: servers.errors.count / root.count,
-        packets: (2 * (root.count + top.count + zone.count)) / time.count,
-      }
-    }
+    const [root, top, zone] = servers.asked as [Counter, Counter, Counter]
+    return () => ({
+      ...seen,
+      rootQueries: root,
+      topQueries: top,
+      zoneQueries: zone,
+      serverHits: servers.spared.count / root.count,
+      rootErrors: servers.errors.count / root.count,
+      packets: (2 * (root.count + top.count + zone.count)) / seen.hits.count,
+    })
   },
 })

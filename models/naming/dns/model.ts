@@ -45,22 +45,22 @@ export default defineModel({
       hits: sim.tally('hits'),
       stale: sim.tally('stale'),
       answered: sim.tally('answered'),
-      time: sim.tally('look-up'),
+      meanLookup: sim.tally('look-up'),
       queries: sim.counter('questions'),
-      packets: sim.counter('packets'),
-      lost: sim.counter('packets without an answer'),
     }
+    const packets = sim.counter('packets')
+    const lost = sim.counter('packets without an answer')
 
     function* ask(name: number): ProcessBody<Address | undefined> {
       const since = sim.now
       seen.queries.increment()
       if (silences.bernoulli(p.silent)) {
-        seen.packets.increment(p.attempts)
-        seen.lost.increment(p.attempts)
+        packets.increment(p.attempts)
+        lost.increment(p.attempts)
         yield* sim.delay(p.attempts * p.timeout)
         return undefined
       }
-      seen.packets.increment(2)
+      packets.increment(2)
       yield* sim.delay(p.roundTrip)
       const changesAt = p.changeRate > 0 ? since + changes.exponential(1 / p.changeRate) : Infinity
       // Its time counts from the question, so that nobody keeps it for too long.
@@ -81,7 +81,7 @@ export default defineModel({
           seen.stale.record(address.changesAt <= sim.now ? 1 : 0)
         seen.hits.record(asks ? 0 : 1)
         seen.answered.record(address === undefined ? 0 : 1)
-        seen.time.record(sim.now - since)
+        seen.meanLookup.record(sim.now - since)
       }
     }
 
@@ -91,14 +91,6 @@ export default defineModel({
     )
     clients.pace = (p.gaps.mean * p.clients * p.requestRate) / p.burst
 
-    return () => ({
-      hits: seen.hits.mean,
-      stale: seen.stale.mean,
-      answered: seen.answered.mean,
-      meanLookup: seen.time.mean,
-      queries: seen.queries.rate,
-      packets: seen.packets.count / seen.time.count,
-      lostPackets: seen.lost.count / seen.packets.count,
-    })
+    return () => ({ ...seen, packets: packets.count / seen.hits.count, lostPackets: lost.count / packets.count })
   },
 })

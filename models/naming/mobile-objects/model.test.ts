@@ -4,7 +4,7 @@ import type { PlainValue } from '../../definition.ts'
 import { simulate } from '../../simulate.ts'
 import model from './model.ts'
 import { chain, meanDistance } from './theory.ts'
-import { World } from './world.ts'
+import { worldOf } from './world.ts'
 
 function run(parameters: Record<string, PlainValue>, horizon = 2000) {
   const given = { objects: 50, ...parameters }
@@ -41,7 +41,7 @@ it('moves each object, the only one as well', () => {
 })
 
 describe('the world', () => {
-  const world = new World(3, 8)
+  const world = worldOf(3, 8)
 
   it('has straight ways', () => {
     expect(world.sites).toBe(64)

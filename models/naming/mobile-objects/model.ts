@@ -4,7 +4,7 @@ import { goneAfter } from '../../contract/slow-times.ts'
 import { OpenClients, type Outcome } from '../../parts/index.ts'
 import { dependsOn, parameters } from './parameters.ts'
 import { asked, directLookup, meanLookup, meanUpdate } from './theory.ts'
-import { World } from './world.ts'
+import { worldOf } from './world.ts'
 
 export default defineModel({
   name: 'naming/mobile-objects',
@@ -28,7 +28,7 @@ export default defineModel({
   run: { warmUp: 500, horizon: 5500, replications: 10 },
   build(sim, p) {
     const { strategy, objects, callers } = p
-    const world = new World(p.levels, p.side)
+    const world = worldOf(p.levels, p.side)
     const [places, looks, moves] = [sim.stream('places'), sim.stream('look-ups'), sim.stream('moves')]
     const homes = Int32Array.from({ length: objects }, () => places.integer(0, world.sites - 1))
     const at = homes.map((home) => world.near(home, p.movesWithin, places))
@@ -36,7 +36,7 @@ export default defineModel({
     const remembered = Int32Array.from({ length: objects * callers }, (_, i) => at[Math.floor(i / callers)]!)
     /** Where each object went from the sites that it was at. */
     const pointers = Array.from({ length: objects }, () => new Map<number, number>())
-    const seen = { direct: sim.tally('direct'), asked: sim.tally('asked'), update: sim.tally('update') }
+    const seen = { directLookup: sim.tally('direct'), asked: sim.tally('asked'), meanUpdate: sim.tally('update') }
 
     /** The way from a site to where an object is said to be: how long it takes, and how many are asked. */
     function way(object: number, from: number): { to: number; seconds: number; asks: number } {
@@ -53,7 +53,7 @@ export default defineModel({
       const object = looks.integer(0, objects - 1)
       const caller = object * callers + looks.integer(0, callers - 1)
       const start = world.near(at[object]!, p.callersWithin, looks)
-      seen.direct.record(2 * world.between(start, at[object]!))
+      seen.directLookup.record(2 * world.between(start, at[object]!))
       let [place, count] = [start, 0]
       if (strategy === 'forwarding') {
         place = remembered[caller]!
@@ -86,9 +86,9 @@ export default defineModel({
       while (to === from) to = world.near(homes[object]!, p.movesWithin, moves)
       at[object] = to
       pointers[object]!.set(from, to)
-      if (strategy === 'forwarding') seen.update.record(0)
-      else if (strategy === 'home') seen.update.record(world.between(to, homes[object]!))
-      else seen.update.record(2 * world.upTo(world.commonLevel(from, to)))
+      if (strategy === 'forwarding') seen.meanUpdate.record(0)
+      else if (strategy === 'home') seen.meanUpdate.record(world.between(to, homes[object]!))
+      else seen.meanUpdate.record(2 * world.upTo(world.commonLevel(from, to)))
     }
 
     const asking = new OpenClients(sim, {
@@ -98,11 +98,6 @@ export default defineModel({
     })
     arrivals(sim, { rate: objects * p.moveRate, stream: sim.stream('times of moves') }, move)
 
-    return () => ({
-      meanLookup: asking.seen.meanLatency,
-      directLookup: seen.direct.mean,
-      asked: seen.asked.mean,
-      meanUpdate: seen.update.mean,
-    })
+    return () => ({ ...seen, meanLookup: asking.seen.meanLatency })
   },
 })

@@ -4,14 +4,9 @@ import type { Settings } from './parameters.ts'
 export function meanDistance(n: number): number {
   let sum = 0
   // By how many columns and rows they differ, each way, and how many pairs do.
+  const pairs = (apart: number): number => (apart === 0 ? 1 : 2) * (n - apart)
   for (let across = 0; across < n; across++)
-    for (let down = 0; down < n; down++)
-      sum +=
-        (across === 0 ? 1 : 2) *
-        (down === 0 ? 1 : 2) *
-        (n - across) *
-        (n - down) *
-        Math.sqrt(across * across + down * down)
+    for (let down = 0; down < n; down++) sum += pairs(across) * pairs(down) * Math.sqrt(across * across + down * down)
   return sum / (n * n * n * n)
 }
 

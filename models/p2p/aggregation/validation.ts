@@ -1,5 +1,5 @@
 import { math } from '../../../engine/index.ts'
-import { claimsWith } from '../../claim.ts'
+import { claim, claimsWith } from '../../claim.ts'
 
 const toc = 'Jelasity, Montresor and Babaoglu, ACM TOCS 23(3), 2005'
 /** What a cycle leaves of the variance when each node calls once: 1/(2 sqrt(e)). */
@@ -7,9 +7,7 @@ const once = math.exp(-0.5) / 2
 const lottery = 'a single node has all of the variance at first: the first cycles are a lottery'
 const theorem = `${toc}, theorem 3.1: E(2^-phi)`
 
-const claim = claimsWith({ run: { horizon: Infinity, replications: 20 } })
-
-const factor = claimsWith({ parameters: { start: 'uniform' }, run: { horizon: Infinity, replications: 20 } })
+const factor = claimsWith({ parameters: { start: 'uniform' } })
 
 export default [
   factor('When each node calls once, a cycle leaves 30 % of the variance.')

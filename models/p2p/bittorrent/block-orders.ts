@@ -1,10 +1,10 @@
 import type { RandomStream, Simulation } from '../../../engine/index.ts'
 import { Blocks } from './blocks.ts'
 import { enlarge } from '../../shared/overlay/growing.ts'
-import type { Tables } from './neighbourhood.ts'
 import type { Orders } from './orders.ts'
 import type { Picker } from './picker.ts'
 import type { Rules } from './rules.ts'
+import type { Tables } from './tables.ts'
 
 /**
  * Blocks of pieces: a peer has up to `pipeline` requests open with each neighbour that serves it, and always goes on
@@ -15,7 +15,7 @@ import type { Rules } from './rules.ts'
  */
 export function blockOrders(
   sim: Simulation,
-  { peers, connections, pieces, transfers }: Omit<Tables, 'choker'>,
+  { peers, connections, pieces, transfers }: Tables,
   picker: Picker,
   rules: Rules,
   stream: RandomStream,

@@ -1,10 +1,10 @@
 import type { RandomStream, Simulation } from '../../../engine/index.ts'
 import { enlarge } from '../../shared/overlay/growing.ts'
-import type { Tables } from './neighbourhood.ts'
 import { Role } from './peers.ts'
 import type { Pieces } from './pieces.ts'
 import type { Rules } from './rules.ts'
 import { Slot, Slots } from './slots.ts'
+import type { Tables } from './tables.ts'
 import type { Transfers } from './transfers.ts'
 
 /** The score of a neighbour that gets no regular slot. */
@@ -37,7 +37,7 @@ export class Choker extends Slots {
   private found = 0
 
   /** @param stream breaks ties and chooses whom to serve optimistically */
-  constructor(sim: Simulation, swarm: Omit<Tables, 'choker'>, rules: Rules, stream: RandomStream) {
+  constructor(sim: Simulation, swarm: Tables, rules: Rules, stream: RandomStream) {
     super(swarm.peers, swarm.connections)
     this.sim = sim
     this.pieces = swarm.pieces

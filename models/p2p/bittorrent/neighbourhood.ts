@@ -1,26 +1,21 @@
 import type { Choker } from './choker.ts'
-import type { Connections } from './connections.ts'
-import { type Peers, Role } from './peers.ts'
-import { HELD, type Pieces } from './pieces.ts'
+import { Role } from './peers.ts'
+import { HELD } from './pieces.ts'
 import type { Rules } from './rules.ts'
 import { Slot } from './slots.ts'
+import type { Tables } from './tables.ts'
 import type { Tracker } from './tracker.ts'
-import type { Transfers } from './transfers.ts'
-
-/** The tables of a swarm that say who knows whom and what each has. */
-export interface Tables {
-  readonly peers: Peers
-  readonly connections: Connections
-  readonly pieces: Pieces
-  readonly transfers: Transfers
-  readonly choker: Choker
-}
 
 /**
  * Who gets to know whom: what the tracker is asked for, and what a connection that begins or ends means to both ends.
  * @param couldServe told of a peer with a free slot that has got a new neighbour
  */
-export function makeNeighbourhood(tables: Tables, tracker: Tracker, rules: Rules, couldServe: (peer: number) => void) {
+export function makeNeighbourhood(
+  tables: Tables & { readonly choker: Choker },
+  tracker: Tracker,
+  rules: Rules,
+  couldServe: (peer: number) => void,
+) {
   const { peers, connections, pieces, transfers, choker } = tables
 
   /** Asks the tracker when neighbours are few, or when none of them has anything to offer to a leecher. */

@@ -1,10 +1,10 @@
-import type { Tables } from './neighbourhood.ts'
 import type { Orders } from './orders.ts'
 import type { Picker } from './picker.ts'
+import type { Tables } from './tables.ts'
 
 /** Whole pieces: a peer asks each neighbour that serves it for one at a time, and nobody for what another one sends. */
 export function pieceOrders(
-  { connections, pieces, transfers }: Omit<Tables, 'peers' | 'choker'>,
+  { connections, pieces, transfers }: Omit<Tables, 'peers'>,
   picker: Picker,
   pieceBits: number,
 ): Orders {

@@ -1,10 +1,11 @@
 import type { Simulation } from '../../../engine/index.ts'
-import type { Tables } from './neighbourhood.ts'
+import type { Choker } from './choker.ts'
 import type { Orders } from './orders.ts'
 import { Slot } from './slots.ts'
+import type { Tables } from './tables.ts'
 
 /** Who is being served: services begin and end on halves, and slots that become free are filled at the end of an event. */
-export function makeServices(sim: Simulation, tables: Tables, orders: Orders) {
+export function makeServices(sim: Simulation, tables: Tables & { readonly choker: Choker }, orders: Orders) {
   const { peers, connections, pieces, transfers, choker } = tables
   /** Peers that may have a slot to fill, and peers that somebody with a free slot could serve now. */
   const idle: number[] = []

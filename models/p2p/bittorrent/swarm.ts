@@ -13,7 +13,7 @@ import { Pieces } from './pieces.ts'
 import type { Rules } from './rules.ts'
 import { makeServices, type Services } from './services.ts'
 import { Slot } from './slots.ts'
-import { Tracker } from './tracker.ts'
+import { makeTracker, type Tracker } from './tracker.ts'
 import type { Told, Transfers } from './transfers.ts'
 
 /** Who is told what happens in a swarm. */
@@ -66,7 +66,7 @@ export class Swarm {
         ? pieceOrders(this, picker, rules.pieceBits)
         : blockOrders(sim, this, picker, rules, choice, observer.wasted)
     this.choker = new Choker(sim, this, rules, sim.stream('choking'))
-    this.tracker = new Tracker(this.peers, sim.stream('tracker'))
+    this.tracker = makeTracker(sim.stream('tracker'))
     this.neighbourhood = makeNeighbourhood(this, this.tracker, rules, (peer) => this.services.mayServe(peer))
     this.services = makeServices(sim, this, this.orders)
     this.phase = sim.stream('choke phase')

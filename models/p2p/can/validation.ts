@@ -1,4 +1,4 @@
-import { claim, type Claim } from '../../claim.ts'
+import { claim, pairs, type Claim } from '../../claim.ts'
 import { growth } from './growth-theory.ts'
 
 const paper = 'Ratnasamy et al., CAN, SIGCOMM 2001'
@@ -16,7 +16,7 @@ const equalZones = (dimensions: number, bits: number, meanHops: number): Claim =
     .run({ ...run, replications: 6 })
     .gives({ meanHops, neighbours: 2 * dimensions })
 
-const joined = (bits: number, meanHops: number): Claim =>
+const joined = ([bits, meanHops]: [number, number]): Claim =>
   claim(`After 2^${bits} random joins in two dimensions a lookup takes ${meanHops} hops.`)
     .from(independent)
     .with({ nodes: 1 << bits, lookups: 3000 })
@@ -25,7 +25,7 @@ const joined = (bits: number, meanHops: number): Claim =>
     .tolerance({ relative: 0.02, reason: 'the reference is a simulation, too' })
     .gives({ meanHops })
 
-const neighbours = (dimensions: number, count: number): Claim =>
+const neighbours = ([dimensions, count]: [number, number]): Claim =>
   claim(
     `After random joins in ${dimensions} dimensions a node has ${count} neighbours, of which none is counted twice.`,
   )
@@ -52,7 +52,7 @@ const volumes: Claim[] = [-3, -2, -1, 0, 1, 2].map((countedVolume) => {
   )
 })
 
-const roundTrips = (dimensions: number, hopLatency: number): Claim =>
+const roundTrips = ([dimensions, hopLatency]: [number, number]): Claim =>
   claim(
     `Weighing progress against round-trip time brings a hop in ${dimensions} dimensions down to ${(1000 * hopLatency).toFixed(1)} ms.`,
   )
@@ -66,7 +66,7 @@ const roundTrips = (dimensions: number, hopLatency: number): Claim =>
     })
     .gives({ hopLatency })
 
-const takeOvers = (dimensions: number, takeOverRequests: number): Claim =>
+const takeOvers = ([dimensions, takeOverRequests]: [number, number]): Claim =>
   claim(
     `In ${dimensions} dimensions the search for two siblings that can merge takes ${takeOverRequests} requests, and nobody gets stuck after it.`,
   )
@@ -76,7 +76,7 @@ const takeOvers = (dimensions: number, takeOverRequests: number): Claim =>
     .tolerance({ relative: 0.02, reason: 'printed with three digits, for a number of nodes that is not stated' })
     .gives({ takeOverRequests, stuckShare: 0, timeouts: 0 })
 
-const lost = (realities: number, lostShare: number): Claim =>
+const lost = ([realities, lostShare]: [number, number]): Claim =>
   claim(
     `With a copy in each of ${realities} realities, 30 % of the nodes take ${100 * lostShare} % of the keys with them.`,
   )
@@ -92,11 +92,7 @@ export default [
   equalZones(4, 12, 8),
   equalZones(2, 16, 128),
   equalZones(4, 16, 16),
-  joined(8, 6.81),
-  joined(10, 13.03),
-  joined(12, 25.5),
-  joined(14, 50.5),
-  joined(16, 100),
+  ...pairs({ 8: 6.81, 10: 13.03, 12: 25.5, 14: 50.5, 16: 100 }).map(joined),
   claim('After 2^18 random joins in two dimensions a lookup takes 198 hops, and a node has 4.57 neighbours.')
     .from(`${paper}, tables 4 and 5`)
     .with({ nodes: 1 << 18, lookups: 2000 })
@@ -107,28 +103,17 @@ export default [
   claim('When neighbours are judged by the centres of their zones, 3.5 % of the lookups go round in circles.')
     .from(independent)
     .with({ nodes: 1024, measuredTo: 'centre', lookups: 20_000 })
-    .run(run)
     .precision(0.1)
     .tolerance({ relative: 0.08, reason: 'the reference is printed with two digits, for a number of nodes not stated' })
     .gives({ stuckShare: 0.035 }),
   claim('Over equal hops of 50 ms, 4096 equal zones answer within 1.6 s on average.')
     .from(`${paper}, routing: (d/4) n^(1/d) hops`)
     .with({ placement: 'even', nodes: 4096, underlay: 'pairs', latency: 'constant(50ms)', lookups: 5000 })
-    .run(run)
     .precision(0.02)
     .gives({ meanLatency: 1.6, hopLatency: 0.05 }),
-  neighbours(2, 4.575),
-  neighbours(3, 7.21),
-  neighbours(4, 9.84),
+  ...pairs({ 2: 4.575, 3: 7.21, 4: 9.84 }).map(neighbours),
   ...volumes,
-  roundTrips(2, 0.0883),
-  roundTrips(3, 0.0761),
-  roundTrips(4, 0.0712),
-  roundTrips(5, 0.0709),
-  takeOvers(2, 1.12),
-  takeOvers(3, 1.09),
-  takeOvers(4, 1.07),
-  lost(1, 0.3),
-  lost(2, 0.09),
-  lost(3, 0.027),
+  ...pairs({ 2: 0.0883, 3: 0.0761, 4: 0.0712, 5: 0.0709 }).map(roundTrips),
+  ...pairs({ 2: 1.12, 3: 1.09, 4: 1.07 }).map(takeOvers),
+  ...pairs({ 1: 0.3, 2: 0.09, 3: 0.027 }).map(lost),
 ]

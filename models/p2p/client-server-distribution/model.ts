@@ -32,24 +32,19 @@ export default defineModel({
   run: { horizon: 100_000, replications: 5 },
   build(sim, p) {
     const classes = sim.stream('classes')
-    const choices = sim.stream('server')
-    const pools = p.striping ? 1 : p.servers
-    const capacity = (p.servers * p.serverUpload) / pools
     const times = [sim.tally('typical'), sim.tally('fast')] as const
     const present = sim.timeWeighted('clients')
     let left = p.arrivals === 'flash-crowd' ? p.clients : Infinity
     let lastEnd: number | undefined
-    const service = makeService(sim, { pools, capacity, slots: p.slots, bits: 8 * p.fileSize }, (since, fast) => {
+    const service = makeService(sim, p, (since, fast) => {
       times[fast].record(sim.now - since)
       present.add(-1)
       lastEnd = sim.now
       if (--left === 0) sim.stop()
     })
     const arrive = (): void => {
-      const fast = classes.uniform01() < p.fastShare ? 1 : 0
-      const pool = pools === 1 ? 0 : choices.integer(0, pools - 1)
       present.add(1)
-      service.request(pool, fast === 1 ? p.fastDownload : p.download, fast)
+      service.request(classes.uniform01() < p.fastShare ? 1 : 0)
     }
     if (p.arrivals === 'flash-crowd') for (let i = 0; i < p.clients; i++) arrive()
     else arrivals(sim, { rate: p.arrivalRate, stream: sim.stream('arrivals'), nextFirst: true }, arrive)
@@ -57,13 +52,13 @@ export default defineModel({
       const [typical, fast] = times
       const completed = typical.count + fast.count
       return {
-        meanDownload: completed === 0 ? undefined : (typical.sum + fast.sum) / completed,
-        typicalTime: typical.count === 0 ? undefined : typical.mean,
-        fastTime: fast.count === 0 ? undefined : fast.mean,
+        meanDownload: (typical.sum + fast.sum) / completed,
+        typicalTime: typical,
+        fastTime: fast,
         makespan: left === 0 ? lastEnd : undefined,
         lowerBound: p.arrivals === 'flash-crowd' ? theory.distributionBound(p) : undefined,
-        meanClients: present.mean,
-        uploadUse: service.utilisation,
+        meanClients: present,
+        uploadUse: service.utilisation(),
         completed,
       }
     }

@@ -1,48 +1,38 @@
 import { Fluid, Resource, type Simulation } from '../../../engine/index.ts'
-
-/** Servers and what they serve. */
-interface Facilities {
-  /** Independent uplinks, each with a queue of its own. */
-  readonly pools: number
-  /** Capacity of each, bit/s. */
-  readonly capacity: number
-  /** Clients that each serves at the same time; Infinity: all. */
-  readonly slots: number
-  /** Size of the file, bit. */
-  readonly bits: number
-}
+import type { Distribution } from './parameters.ts'
 
 /**
  * Uplinks that clients share max-min fairly, none faster than its downlink; with slots, clients queue for them.
  * @param done told of a client that has the file: when it came, and whether it is a fast one
  */
-export function makeService(sim: Simulation, facilities: Facilities, done: (since: number, fast: 0 | 1) => void) {
-  const { pools, capacity, bits } = facilities
+export function makeService(sim: Simulation, p: Distribution, done: (since: number, fast: 0 | 1) => void) {
+  /** Independent uplinks, each with a queue of its own, and the capacity of each, bit/s. */
+  const pools = p.striping ? 1 : p.servers
+  const capacity = (p.servers * p.serverUpload) / pools
+  const choices = sim.stream('server')
   const fluid = new Fluid(sim)
   for (let pool = 0; pool < pools; pool++) fluid.addConstraint(capacity)
   const slots = Array.from(
     { length: pools },
-    (_, pool) => new Resource(sim, { name: `uplink ${pool}`, capacity: facilities.slots, observe: false }),
+    (_, pool) => new Resource(sim, { name: `uplink ${pool}`, capacity: p.slots, observe: false }),
   )
 
-  /** A client wants the file from an uplink. */
-  function request(pool: number, download: number, fast: 0 | 1): void {
+  /** A client wants the file from any uplink. */
+  function request(fast: 0 | 1): void {
+    const pool = pools === 1 ? 0 : choices.integer(0, pools - 1)
     const since = sim.now
     slots[pool]!.request((slot) => {
-      fluid.start({ constraints: [pool], amount: bits, bound: download }, () => {
-        slot.release()
-        done(since, fast)
-      })
+      fluid.start(
+        { constraints: [pool], amount: 8 * p.fileSize, bound: fast === 1 ? p.fastDownload : p.download },
+        () => {
+          slot.release()
+          done(since, fast)
+        },
+      )
     })
   }
 
-  return {
-    request,
-    /** Fraction of all uplinks in use since the start or the end of the warm-up. */
-    get utilisation(): number {
-      let sum = 0
-      for (let pool = 0; pool < pools; pool++) sum += fluid.meter.utilisation(pool)
-      return sum / pools
-    },
-  }
+  /** Fraction of all uplinks in use since the start or the end of the warm-up. */
+  const utilisation = (): number => slots.reduce((sum, _, pool) => sum + fluid.meter.utilisation(pool), 0) / pools
+  return { request, utilisation }
 }

@@ -1,4 +1,4 @@
-import { claimsWith, type Claim, type RunLength, type Tolerance } from '../../claim.ts'
+import { claimsWith, type Claim, type RunLength, type Setting, type Tolerance } from '../../claim.ts'
 
 const demers = 'Demers et al., Epidemic algorithms for replicated database maintenance, PODC 1987'
 
@@ -13,7 +13,17 @@ const runs = (replications: number): RunLength => ({ horizon: Infinity, replicat
 
 const claim = claimsWith({ source: `${demers}, section 1.4: s = exp(-k (1 - s)), s = exp(-m)`, run: runs(60) })
 
-const row = claimsWith({ parameters: { sites: 1000 }, precision: 0.1, tolerance: printed })
+/** A row of a table of the paper, which has 1000 sites. */
+const table = (number: number, parameters: Setting) =>
+  claimsWith({
+    source: `${demers}, table ${number}`,
+    parameters: { sites: 1000, ...parameters },
+    precision: 0.1,
+    tolerance: printed,
+  })
+const counting = table(1, {})
+const tossing = table(2, { feedback: false, interest: 'coin' })
+const asking = table(3, { exchange: 'pull' })
 
 function everywhere(sentence: string, exchange: string, sites: number, lastDelay: number, replications: number): Claim {
   return claim(sentence)
@@ -39,56 +49,47 @@ function thousand(sentence: string, exchange: string, lastDelay: number, replica
 const better = claimsWith({ source: `${demers}, section 1.4`, parameters: { k: 2 }, run: runs(200) })
 
 export default [
-  row('Telling on until one telling was in vain leaves every sixth site ignorant.')
-    .from(`${demers}, table 1`)
+  counting('Telling on until one telling was in vain leaves every sixth site ignorant.')
     .with({ k: 1 })
     .run(runs(400))
     .gives({ residue: 0.18, traffic: 1.7, lastDelay: 16.8 }),
-  row('Until two in a row were in vain, it leaves four in a hundred.')
-    .from(`${demers}, table 1`)
+  counting('Until two in a row were in vain, it leaves four in a hundred.')
     .with({ k: 2 })
     .run(runs(400))
     .gives({ residue: 0.037, traffic: 3.3, lastDelay: 16.9 }),
-  row('Until three in a row were in vain, it leaves one in a hundred.')
-    .from(`${demers}, table 1`)
+  counting('Until three in a row were in vain, it leaves one in a hundred.')
     .with({ k: 3 })
     .run(runs(600))
     .tolerance(fewDigits)
     .gives({ residue: 0.011, traffic: 4.5, lastDelay: 17.4 }),
-  row('Until four in a row were in vain, it leaves one in three hundred.')
-    .from(`${demers}, table 1`)
+  counting('Until four in a row were in vain, it leaves one in three hundred.')
     .with({ k: 4 })
     .run(runs(800))
     .tolerance(fewDigits)
     .gives({ residue: 0.0036, traffic: 5.6, lastDelay: 17.5 }),
-  row('Telling two on average, whether or not they knew, leaves every fifth site ignorant and takes twice as long.')
-    .from(`${demers}, table 2`)
-    .with({ k: 2, feedback: false, interest: 'coin' })
+  tossing('Telling two on average, whether or not they knew, leaves every fifth site ignorant and takes twice as long.')
+    .with({ k: 2 })
     .run(runs(400))
     .gives({ residue: 0.2, traffic: 1.6, lastDelay: 33 }),
-  row('Telling three on average leaves six in a hundred.')
-    .from(`${demers}, table 2`)
-    .with({ k: 3, feedback: false, interest: 'coin' })
+  tossing('Telling three on average leaves six in a hundred.')
+    .with({ k: 3 })
     .run(runs(1000))
     .gives({ residue: 0.06, traffic: 2.8, lastDelay: 32 }),
-  row('Telling four on average leaves two in a hundred.')
-    .from(`${demers}, table 2`)
-    .with({ k: 4, feedback: false, interest: 'coin' })
+  tossing('Telling four on average leaves two in a hundred.')
+    .with({ k: 4 })
     .run(runs(600))
     .tolerance(fewDigits)
     .gives({ residue: 0.021, traffic: 3.9, lastDelay: 32 }),
-  row('Telling five on average leaves eight in a thousand.')
-    .from(`${demers}, table 2`)
-    .with({ k: 5, feedback: false, interest: 'coin' })
+  tossing('Telling five on average leaves eight in a thousand.')
+    .with({ k: 5 })
     .run(runs(800))
     .tolerance({
       relative: 0.15,
       reason: 'the residue is printed with one digit, and the Monte-Carlo behind it is small',
     })
     .gives({ residue: 0.008, traffic: 4.9, lastDelay: 32 }),
-  row('Asking instead of telling leaves three in a hundred with a single useless cycle to lose interest.')
-    .from(`${demers}, table 3`)
-    .with({ k: 1, exchange: 'pull' })
+  asking('Asking instead of telling leaves three in a hundred with a single useless cycle to lose interest.')
+    .with({ k: 1 })
     .run(runs(600))
     .tolerance(fewDigits)
     .gives({ residue: 0.031, traffic: 2.7, lastDelay: 17.6 }),

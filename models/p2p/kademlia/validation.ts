@@ -1,27 +1,27 @@
 import { math } from '../../../engine/index.ts'
-import { claimsWith, type Claim } from '../../claim.ts'
+import { claim, pairs, type Claim } from '../../claim.ts'
 import { meanHops } from './hop-theory.ts'
 
 const exact = 'Exact mean on full buckets (hop-theory.ts)'
 const independent = 'independent Monte-Carlo program, written from the description of the protocol'
-const run = { horizon: Infinity, replications: 10 } as const
 const recursive = { style: 'recursive', lookups: 4000 } as const
 const oneByOne = { style: 'iterative', parallel: 1, latency: 'constant(50ms)', lookups: 4000 } as const
 
-const claim = claimsWith({ run })
-
-const published = (bucketSize: number, bits: number, hops: number): Claim =>
-  claim(
-    `With ${bucketSize} ${bucketSize === 1 ? 'contact' : 'contacts'} in a bucket, a lookup among 2^${bits} nodes takes ${hops} hops to the node closest to the key.`,
+/** @param paths mean hops by the binary logarithm of the nodes */
+const published = (bucketSize: number, paths: Readonly<Record<number, number>>): Claim[] =>
+  pairs(paths).map(([bits, hops]) =>
+    claim(
+      `With ${bucketSize} ${bucketSize === 1 ? 'contact' : 'contacts'} in a bucket, a lookup among 2^${bits} nodes takes ${hops} hops to the node closest to the key.`,
+    )
+      .from(`${independent}; the exact mean (hop-theory.ts) is ${meanHops(1 << bits, bucketSize).toFixed(3)}`)
+      .with({ ...recursive, nodes: 1 << bits, bucketSize })
+      .precision(0.02)
+      .tolerance({
+        relative: 0.025,
+        reason: 'the reference is a simulation with choices of its own, such as how a bucket is filled',
+      })
+      .gives({ meanHops: hops, wrongShare: 0 }),
   )
-    .from(`${independent}; the exact mean (hop-theory.ts) is ${meanHops(1 << bits, bucketSize).toFixed(3)}`)
-    .with({ ...recursive, nodes: 1 << bits, bucketSize })
-    .precision(0.02)
-    .tolerance({
-      relative: 0.025,
-      reason: 'the reference is a simulation with choices of its own, such as how a bucket is filled',
-    })
-    .gives({ meanHops: hops, wrongShare: 0 })
 
 const hops = (nodes: number, bucketSize: number): Claim =>
   claim(
@@ -30,7 +30,7 @@ const hops = (nodes: number, bucketSize: number): Claim =>
     .from(exact)
     .with({ ...recursive, nodes, bucketSize })
     // Few nodes: where their ids happen to lie matters.
-    .run({ ...run, replications: nodes < 100 ? 100 : 10 })
+    .run({ horizon: Infinity, replications: nodes < 100 ? 100 : 10 })
     .precision(0.02)
     .gives({
       meanHops: meanHops(nodes, bucketSize),
@@ -114,16 +114,9 @@ const protocol: Claim[] = [
 ]
 
 export default [
-  published(1, 10, 4.84),
-  published(1, 16, 7.82),
-  published(8, 10, 2.42),
-  published(8, 12, 2.89),
-  published(8, 14, 3.34),
-  published(8, 16, 3.8),
-  published(20, 10, 1.97),
-  published(20, 12, 2.34),
-  published(20, 14, 2.7),
-  published(20, 16, 3.04),
+  ...published(1, { 10: 4.84, 16: 7.82 }),
+  ...published(8, { 10: 2.42, 12: 2.89, 14: 3.34, 16: 3.8 }),
+  ...published(20, { 10: 1.97, 12: 2.34, 14: 2.7, 16: 3.04 }),
   hops(30, 3),
   hops(500, 8),
   hops(3000, 5),

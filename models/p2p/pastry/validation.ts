@@ -1,23 +1,21 @@
 import { laws } from '../../../engine/index.ts'
-import { claimsWith, type Claim } from '../../claim.ts'
+import { claim, type Claim } from '../../claim.ts'
 import { deadShareBetweenChecks } from '../../shared/overlay/renewal.ts'
 import { tableEntries } from './theory.ts'
 
 const paper = 'Rowstron and Druschel, Pastry, Middleware 2001'
 const independent = 'independent Monte-Carlo program with random tables, written from the description of the protocol'
-const run = { horizon: Infinity, replications: 10 } as const
-
-const claim = claimsWith({ run })
+const simulated = {
+  relative: 0.012,
+  reason: 'the reference is a simulation, too; one leaf fewer makes a difference of 0.3 %',
+}
 
 const paths = (nodes: number, meanHops: number): Claim =>
   claim(`Among ${nodes} nodes with digits of four bits a message takes ${meanHops} hops.`)
     .from(`${independent}; ${paper}: below log16 N`)
     .with({ nodes, lookups: 10_000 })
     .precision(0.01)
-    .tolerance({
-      relative: 0.012,
-      reason: 'the reference is a simulation, too; one leaf fewer makes a difference of 0.3 %',
-    })
+    .tolerance(simulated)
     .gives({ meanHops, wrongShare: 0 })
 
 const shares = (countedHops: number, shareAtHops: number, relative: number): Claim =>
@@ -51,10 +49,7 @@ const protocol: Claim[] = [
     .with({ ...sessions, nodes: 1000, churn: false, lookupInterval: 10 })
     .run({ horizon: 100, replications: 10 })
     .precision(0.03)
-    .tolerance({
-      relative: 0.012,
-      reason: 'the reference is a simulation, too; one leaf fewer makes a difference of 0.3 %',
-    })
+    .tolerance(simulated)
     .gives({ meanHops: 2.48, lookupBandwidth: (28 * 2.48) / 10, failedShare: 0 }),
   claim('Tables made by joins, one after the other, are as good as random full ones.')
     .from(independent)

@@ -6,7 +6,7 @@ import { Views } from '../../shared/gossip/views.ts'
 import { dependsOn, parameters } from './parameters.ts'
 import { protocolOf } from './protocols.ts'
 import { deadLinks, inDegrees, overlayOf } from './survey.ts'
-import * as theory from './theory.ts'
+import { formulas } from './theory.ts'
 import { showFame } from './view.ts'
 
 export default defineModel({
@@ -33,12 +33,7 @@ export default defineModel({
     },
     components: { unit: 'components', doc: 'Components that the nodes left fall into.' },
   },
-  theory: {
-    inDegreeSd: theory.inDegreeSd,
-    shareAtDegree: theory.shareAtDegree,
-    clustering: theory.clustering,
-    outsideLargest: theory.outsideLargest,
-  },
+  theory: formulas,
   check({ protocol, shuffle, view, healer, swapper }) {
     if (protocol === 'cyclon' && shuffle > view)
       return `shuffle = ${shuffle}: expected at most the size of a view, ${view}.`

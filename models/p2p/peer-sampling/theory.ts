@@ -1,6 +1,9 @@
 import { math } from '../../../engine/index.ts'
 import type { PeerSampling } from './parameters.ts'
 
+/** The closed forms of the metrics: those of a random graph. */
+export const formulas = { inDegreeSd, shareAtDegree, clustering, outsideLargest }
+
 const isRandomGraph = (p: PeerSampling): boolean =>
   p.protocol === 'none' && p.start === 'random' && p.nodes > p.view && p.crashAt > p.cycles
 
@@ -39,8 +42,7 @@ export function shareAtDegree(p: PeerSampling): number | undefined {
  * @source elementary; the random graph of Jelasity et al., Middleware 2004, section 5.
  */
 export function clustering(p: PeerSampling): number | undefined {
-  if (!isRandomGraph(p)) return undefined
-  if (p.nodes < 3) return undefined
+  if (!isRandomGraph(p) || p.nodes < 3) return undefined
   const q = p.view / (p.nodes - 1)
   const drawn = (p.view - 1 / (2 - q)) / (p.nodes - 2)
   return drawn * (2 - drawn)

@@ -1,5 +1,4 @@
-import { claimsWith, type Claim, type RunLength, type Tolerance } from '../../claim.ts'
-import type { PlainValue } from '../../contract/parameter.ts'
+import { claimsWith, type Claim, type RunLength, type Setting, type Tolerance } from '../../claim.ts'
 
 const service = 'Jelasity et al., The peer sampling service, Middleware 2004'
 const cyclon = 'Voulgaris, Gavidia and van Steen, CYCLON, J. Network and Systems Management 13(2), 2005'
@@ -26,12 +25,7 @@ const steady = claimsWith({
   tolerance: oneRun,
 })
 
-function afterCrash(
-  sentence: string,
-  parameters: Record<string, PlainValue>,
-  cycles: number,
-  deadLinks: number,
-): Claim {
+function afterCrash(sentence: string, parameters: Setting, cycles: number, deadLinks: number): Claim {
   return claim(sentence)
     .from(`${parameters['protocol'] === 'cyclon' ? cyclon : service}; ${reproduced}`)
     .with({ nodes: 10_000, ...parameters, crashAt: 50, crash: 0.5, cycles: 50 + cycles, sample: 1, sources: 1 })
@@ -53,6 +47,7 @@ const framework2007 = claimsWith({
   run: runs(5),
 })
 
+const cyclonOf20 = { protocol: 'cyclon', view: 20 }
 /** Three nodes in ten crash, ten cycles before the end. */
 const crashed = { crashAt: 30, crash: 0.3, cycles: 40 }
 
@@ -117,13 +112,8 @@ export default [
   afterCrash('When half of the nodes crash, Newscast has half of its links dead a cycle later.', {}, 1, 14.6),
   afterCrash('Newscast forgets a third of them in three cycles.', {}, 3, 9.3),
   { ...afterCrash('Newscast has forgotten nine in ten of them after five.', {}, 5, 1.6), precision: 0.2 },
-  afterCrash('Cyclon drops one dead link a cycle: hardly any after one.', { protocol: 'cyclon', view: 20 }, 1, 9.5),
-  afterCrash(
-    'Cyclon drops one dead link a cycle: a fourth are gone after ten.',
-    { protocol: 'cyclon', view: 20 },
-    10,
-    6.7,
-  ),
+  afterCrash('Cyclon drops one dead link a cycle: hardly any after one.', cyclonOf20, 1, 9.5),
+  afterCrash('Cyclon drops one dead link a cycle: a fourth are gone after ten.', cyclonOf20, 10, 6.7),
   framework2007('The more of the oldest entries are given up first, the sooner the dead are forgotten.')
     .with(crashed)
     .order({ deadLinks: { falls: [{ healer: 0 }, { healer: 3 }, { healer: 15 }] } }),

@@ -1,4 +1,4 @@
-import { claimsWith, type Claim, type RunLength, type Tolerance } from '../../claim.ts'
+import { claimsWith, type RunLength, type Tolerance } from '../../claim.ts'
 
 const lv = 'Lv et al., Search and replication in unstructured peer-to-peer networks, ICS 2002'
 const cohen = 'Cohen and Shenker, Replication strategies in unstructured peer-to-peer networks, SIGCOMM 2002'
@@ -9,56 +9,46 @@ const sampled: Tolerance = { relative: 0.05, reason: 'the reference is one Monte
 const walked: Tolerance = { relative: 0.08, reason: 'the reference is one Monte-Carlo run on one graph' }
 const runs = (replications: number): RunLength => ({ horizon: Infinity, replications })
 
-const claim = claimsWith({ source: `${lv}; ${reproduced}`, run: runs(15) })
+const reference = { source: `${lv}; ${reproduced}`, run: runs(15) }
+const claim = claimsWith(reference)
 
-function flood(sentence: string, ttl: number, queries: number, expected: Record<string, number>): Claim {
-  return claim(sentence).with({ ttl, queries, popularityExponent: 0 }).tolerance(sampled).gives(expected)
-}
+const flood = claimsWith({ ...reference, parameters: { popularityExponent: 0 }, tolerance: sampled })
 
 const course = claimsWith({ source: `${chain}, layer by layer`, run: runs(30) })
 
-function walk(
-  sentence: string,
-  walkers: number,
-  replicationRatio: number,
-  queries: number,
-  expected: Record<string, number>,
-  tolerance = walked,
-): Claim {
-  return claim(sentence)
-    .with({
-      strategy: 'walkers',
-      memory: 'none',
-      origins: 'largest component',
-      walkers,
-      replicationRatio,
-      queries,
-      popularityExponent: 0,
-    })
-    .precision(0.1)
-    .tolerance(tolerance)
-    .gives(expected)
-}
+const walk = claimsWith({
+  ...reference,
+  parameters: {
+    strategy: 'walkers',
+    memory: 'none',
+    origins: 'largest component',
+    queries: 400,
+    popularityExponent: 0,
+  },
+  precision: 0.1,
+  tolerance: walked,
+})
 
 const cost = claimsWith({
+  source: `${cohen}, section 4: (sum of sqrt q)^2 / rho`,
   parameters: { strategy: 'probes', nodes: 10_000, replicationRatio: 0.01, popularityExponent: 1, queries: 2000 },
   run: runs(30),
 })
 
 export default [
-  flood('A flood of four hops reaches 350 of ten thousand nodes.', 4, 600, { messages: 360, visited: 352 }),
-  flood('Five hops reach one node in seven.', 5, 600, { messages: 1470, visited: 1350 }),
-  flood('Five hops find three in four of the objects that one node in 800 has.', 5, 600, { success: 0.76 }),
-  flood('Seven hops send two messages for each node that they reach.', 7, 150, {
-    messages: 14_800,
-    visited: 7600,
-    duplicates: 0.49,
-  }),
-  flood('Eight hops reach nearly all; two messages in three are in vain.', 8, 120, {
-    messages: 26_000,
-    visited: 9480,
-    duplicates: 0.63,
-  }),
+  flood('A flood of four hops reaches 350 of ten thousand nodes.')
+    .with({ ttl: 4, queries: 600 })
+    .gives({ messages: 360, visited: 352 }),
+  flood('Five hops reach one node in seven.').with({ ttl: 5, queries: 600 }).gives({ messages: 1470, visited: 1350 }),
+  flood('Five hops find three in four of the objects that one node in 800 has.')
+    .with({ ttl: 5, queries: 600 })
+    .gives({ success: 0.76 }),
+  flood('Seven hops send two messages for each node that they reach.')
+    .with({ ttl: 7, queries: 150 })
+    .gives({ messages: 14_800, visited: 7600, duplicates: 0.49 }),
+  flood('Eight hops reach nearly all; two messages in three are in vain.')
+    .with({ ttl: 8, queries: 120 })
+    .gives({ messages: 26_000, visited: 9480, duplicates: 0.63 }),
   course('Six hops reach two nodes in five, with a fourth of the messages in vain.')
     .with({ ttl: 6, queries: 300 })
     .gives({ messages: 5321.69, visited: 3955.21, duplicates: 0.256776 }),
@@ -88,21 +78,22 @@ export default [
     .with({ graph: 'torus', nodes: 10_000, ttl: 10, queries: 400, replicationRatio: 0.01, popularityExponent: 0 })
     .run(runs(20))
     .gives({ success: 0.893115, hops: 5.511687 }),
-  walk('One walker makes 1200 hops to find what one node in 800 has: a third of them in vain.', 1, 0.00125, 400, {
-    hops: 1206,
-    messages: 1207,
-  }),
-  walk('Eight walkers are eight times as fast, for as many messages.', 8, 0.00125, 400, { hops: 155, messages: 1254 }),
-  walk('Sixteen are sixteen times as fast.', 16, 0.00125, 400, { hops: 78, messages: 1263 }),
-  walk('Sixty-four waste a third more messages than one.', 64, 0.00125, 400, { hops: 24, messages: 1660 }),
-  walk(
-    'Sixteen walkers find what one node in 200 has with 324 messages, where a flood of seven hops takes 15 000.',
-    16,
-    0.005,
-    400,
-    { messages: 324 },
-    { relative: 0.2, reason: 'the reference gives the ratio to a flood, within a factor of 1.2' },
-  ),
+  walk('One walker makes 1200 hops to find what one node in 800 has: a third of them in vain.')
+    .with({ walkers: 1, replicationRatio: 0.00125 })
+    .gives({ hops: 1206, messages: 1207 }),
+  walk('Eight walkers are eight times as fast, for as many messages.')
+    .with({ walkers: 8, replicationRatio: 0.00125 })
+    .gives({ hops: 155, messages: 1254 }),
+  walk('Sixteen are sixteen times as fast.')
+    .with({ walkers: 16, replicationRatio: 0.00125 })
+    .gives({ hops: 78, messages: 1263 }),
+  walk('Sixty-four waste a third more messages than one.')
+    .with({ walkers: 64, replicationRatio: 0.00125 })
+    .gives({ hops: 24, messages: 1660 }),
+  walk('Sixteen walkers find what one node in 200 has with 324 messages, where a flood of seven hops takes 15 000.')
+    .with({ walkers: 16, replicationRatio: 0.005 })
+    .tolerance({ relative: 0.2, reason: 'the reference gives the ratio to a flood, within a factor of 1.2' })
+    .gives({ messages: 324 }),
   cost('Equal copies on one node in a hundred cost a hundred probes.')
     .from(`${cohen}, section 3: m / rho`)
     .gives({ messages: 99.99 }),
@@ -111,15 +102,12 @@ export default [
     .with({ allocation: 'proportional' })
     .gives({ messages: 99.99 }),
   cost('Copies by the root of popularity cost two thirds of that.')
-    .from(`${cohen}, section 4: (sum of sqrt q)^2 / rho`)
     .with({ allocation: 'square-root' })
     .gives({ messages: 66.6115 }),
   cost('The more popularity differs, the more the root saves.')
-    .from(`${cohen}, section 4: (sum of sqrt q)^2 / rho`)
     .with({ allocation: 'square-root', popularityExponent: 1.2 })
     .gives({ messages: 53.2553 }),
   cost('With two objects it saves at most a half; a fifth when one is eight times as popular.')
-    .from(`${cohen}, section 4: (sum of sqrt q)^2 / rho`)
     .with({ allocation: 'square-root', popularityExponent: 3, objects: 2 })
     .gives({ messages: 81.4188 }),
   claim('Searches that leave copies on their way make copies by the root of popularity, whatever they began with.')

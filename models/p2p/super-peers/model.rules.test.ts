@@ -3,7 +3,7 @@ import { RandomStream } from '../../../engine/index.ts'
 import { simulate } from '../../simulate.ts'
 import model from './model.ts'
 import { regularOverlay } from './overlay.ts'
-import { SelfOrganisation } from './sg-1.ts'
+import { selfOrganisation } from './sg-1.ts'
 
 const run = (parameters: Record<string, string | number>) =>
   simulate(model, { parameters, seed: '1', replication: 0, warmUp: 0, horizon: 5 }).responses
@@ -23,7 +23,7 @@ it('links clusters at random, whatever their numbers', () => {
 
 it('has peers crash whatever their numbers, and those left serve themselves', () => {
   const peers = 1000
-  const organisation = new SelfOrganisation(
+  const organisation = selfOrganisation(
     Int32Array.from({ length: peers }, (_, peer) => peer),
     1,
     new RandomStream('1', 'gossip'),

@@ -6,7 +6,7 @@ import { simulate } from '../../simulate.ts'
 import { equalClusters } from './clusters.ts'
 import model from './model.ts'
 import { completeOverlay, type Overlay, regularOverlay } from './overlay.ts'
-import { fewestSuperPeers, SelfOrganisation } from './sg-1.ts'
+import { fewestSuperPeers, selfOrganisation } from './sg-1.ts'
 import { Traffic } from './traffic.ts'
 
 const run = (parameters: Record<string, PlainValue>, horizon = 5) =>
@@ -78,7 +78,7 @@ describe('a query', () => {
   it('stops after its hops', () => {
     const traffic = new Traffic({ ...rules, ttl: 1 }, line, equalClusters(6, 3, 1), stream())
     traffic.query(0)
-    expect([traffic.reached, traffic.forwarded, traffic.duplicates]).toEqual([1, 1, 0])
+    expect([traffic.reached, traffic.flood.forwarded, traffic.flood.duplicates]).toEqual([1, 1, 0])
   })
 
   it('costs the same in a complete overlay whether its links are written down or not', () => {
@@ -92,7 +92,7 @@ describe('a query', () => {
       })
       expect([...one!.sent]).toEqual([...other!.sent])
       expect([...one!.received]).toEqual([...other!.received])
-      expect(one!.duplicates).toBe(other!.duplicates)
+      expect(one!.flood.duplicates).toBe(other!.flood.duplicates)
     }
   })
 
@@ -128,7 +128,7 @@ describe('super-peers that fail', () => {
     const traffic = new Traffic(rules, line, equalClusters(12, 3, 2), stream())
     traffic.up[0] = 0
     traffic.query(9)
-    expect([traffic.queries, traffic.unserved, traffic.forwarded]).toEqual([1, 1, 0])
+    expect([traffic.queries, traffic.unserved, traffic.flood.forwarded]).toEqual([1, 1, 0])
     traffic.up[0] = 1
     traffic.query(9)
     expect([traffic.queries, traffic.unserved, traffic.reached]).toEqual([2, 1, 2])
@@ -139,7 +139,7 @@ describe('super-peers that fail', () => {
     traffic.up[1] = 0
     traffic.query(0)
     // One message is sent, and nobody hears it.
-    expect([traffic.forwarded, traffic.reached, traffic.sent[0], traffic.received[1]]).toEqual([1, 0, 10, 0])
+    expect([traffic.flood.forwarded, traffic.reached, traffic.sent[0], traffic.received[1]]).toEqual([1, 0, 10, 0])
   })
 
   it('cost the same in a complete overlay whether its links are written down or not', () => {
@@ -154,7 +154,7 @@ describe('super-peers that fail', () => {
       })
       expect([...one!.sent]).toEqual([...other!.sent])
       expect([...one!.received]).toEqual([...other!.received])
-      expect([one!.duplicates, one!.reached]).toEqual([other!.duplicates, other!.reached])
+      expect([one!.flood.duplicates, one!.reached]).toEqual([other!.flood.duplicates, other!.reached])
     }
   })
 
@@ -201,7 +201,7 @@ describe('super-peers that choose themselves', () => {
   const capacity = Int32Array.from({ length: 3000 }, (_, peer) => 1 + ((peer * 7919) % 100))
 
   it('serve every other peer once, nobody more than it can', () => {
-    const organisation = new SelfOrganisation(capacity, 10, stream())
+    const organisation = selfOrganisation(capacity, 10, stream())
     for (let cycle = 0; cycle < 12; cycle++) {
       organisation.cycle()
       const { cluster, count, isSuperPeer } = organisation.clusters()
@@ -218,12 +218,12 @@ describe('super-peers that choose themselves', () => {
   })
 
   it('become fewer, down to the fewest that can serve all', () => {
-    const organisation = new SelfOrganisation(capacity, 30, stream())
-    let last = organisation.count
+    const organisation = selfOrganisation(capacity, 30, stream())
+    let last = organisation.count()
     for (let cycle = 0; cycle < 60; cycle++) {
       organisation.cycle()
-      expect(organisation.count).toBeLessThanOrEqual(last)
-      last = organisation.count
+      expect(organisation.count()).toBeLessThanOrEqual(last)
+      last = organisation.count()
     }
     const least = fewestSuperPeers(capacity)
     expect(last).toBeGreaterThanOrEqual(least)
@@ -231,21 +231,21 @@ describe('super-peers that choose themselves', () => {
   })
 
   it('take the clients of crashed ones over again', () => {
-    const organisation = new SelfOrganisation(capacity, 30, stream())
+    const organisation = selfOrganisation(capacity, 30, stream())
     for (let cycle = 0; cycle < 40; cycle++) organisation.cycle()
-    const before = organisation.count
+    const before = organisation.count()
     organisation.crash(0.5, stream('crash'))
     // Half of the clients have lost their super-peers, give or take what the few large clusters decide.
-    expect(organisation.count).toBeGreaterThan(5 * before)
+    expect(organisation.count()).toBeGreaterThan(5 * before)
     const { cluster } = organisation.clusters()
     expect(cluster.filter((each) => each >= 0)).toHaveLength(1500)
     expect(organisation.living()).toHaveLength(1500)
     for (let cycle = 0; cycle < 60; cycle++) organisation.cycle()
     const least = fewestSuperPeers(organisation.living())
-    expect(organisation.count).toBeGreaterThanOrEqual(least)
-    expect(organisation.count).toBeLessThanOrEqual(least + 1)
-    let served = organisation.count
-    for (let i = 0; i < organisation.count; i++) served += organisation.load[organisation.superPeers[i]!]!
+    expect(organisation.count()).toBeGreaterThanOrEqual(least)
+    expect(organisation.count()).toBeLessThanOrEqual(least + 1)
+    let served = organisation.count()
+    for (let i = 0; i < organisation.count(); i++) served += organisation.load[organisation.superPeers[i]!]!
     expect(served).toBe(1500)
   })
 

@@ -6,7 +6,7 @@ import { capacities } from './capacity.ts'
 import { failSuperPeers } from './failures.ts'
 import { completeOverlay, regularOverlay } from './overlay.ts'
 import { dependsOn, parameters } from './parameters.ts'
-import { fewestSuperPeers, SelfOrganisation } from './sg-1.ts'
+import { fewestSuperPeers, selfOrganisation } from './sg-1.ts'
 import { formulas } from './theory.ts'
 import { Traffic } from './traffic.ts'
 
@@ -50,7 +50,7 @@ export default defineModel({
     let clusters: Clusters
     if (p.formation === 'sg-1') {
       const capacity = capacities(p, sim.stream('capacities'))
-      const organisation = new SelfOrganisation(capacity, p.attempts, sim.stream('gossip'))
+      const organisation = selfOrganisation(capacity, p.attempts, sim.stream('gossip'))
       for (let cycle = 0; cycle <= p.formationCycles; cycle++) {
         if (cycle > 0) organisation.cycle()
         if (cycle === p.crashAt) organisation.crash(p.crash, sim.stream('crash'))
@@ -87,7 +87,7 @@ export default defineModel({
     })
 
     return () => {
-      const { received, sent, queries, unserved, forwarded, responses } = traffic
+      const { received, sent, queries, unserved, responses, flood } = traffic
       const asked = queries - unserved
       const bitsPerSecond = 8 / (sim.now - since)
       const both = received.map((bytes, cluster) => bytes + sent[cluster]!)
@@ -102,8 +102,8 @@ export default defineModel({
         busiest: (largest(both) * bitsPerSecond) / p.partners,
         served: asked / queries,
         reach: traffic.reached / asked,
-        messages: forwarded / asked,
-        duplicates: traffic.duplicates / forwarded,
+        messages: flood.forwarded / asked,
+        duplicates: flood.duplicates / flood.forwarded,
         results: traffic.results / asked,
         pathLength: traffic.responseHops / responses,
       }

@@ -23,10 +23,10 @@ export class Traffic {
   /** Responses of other clusters, and hops that they came. */
   responses = 0
   responseHops = 0
+  readonly flood: Flood
   private readonly rules: SuperPeers
   private readonly clusters: Clusters
   private readonly stream: RandomStream
-  private readonly flood: Flood
   /** Bytes by cluster, of all its super-peers together, those not counted that the flood still has as messages. */
   private readonly receivedBytes: Float64Array
   private readonly sentBytes: Float64Array
@@ -49,16 +49,6 @@ export class Traffic {
     this.matches = new Int32Array(count)
   }
 
-  /** Messages among super-peers that carry a query. */
-  get forwarded(): number {
-    return this.flood.forwarded
-  }
-
-  /** Of these, messages to clusters that had the query. */
-  get duplicates(): number {
-    return this.flood.duplicates
-  }
-
   /** Bytes that each cluster has received, all its super-peers together; added up when asked for. */
   get received(): Float64Array {
     return this.withQueries(this.receivedBytes, this.flood.received)
@@ -70,11 +60,7 @@ export class Traffic {
   }
 
   private withQueries(bytes: Float64Array, messages: Int32Array): Float64Array {
-    const { queryBytes } = this.rules
-    const sum = new Float64Array(bytes.length)
-    for (let cluster = 0; cluster < sum.length; cluster++)
-      sum[cluster] = bytes[cluster]! + messages[cluster]! * queryBytes
-    return sum
+    return bytes.map((each, cluster) => each + messages[cluster]! * this.rules.queryBytes)
   }
 
   /** Turns the messages of floods into bytes, before a count of 32 bits is full. */

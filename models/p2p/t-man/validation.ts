@@ -1,5 +1,4 @@
-import { claim, type Claim, type Tolerance } from '../../claim.ts'
-import type { PlainValue } from '../../contract/parameter.ts'
+import { claim, type Claim, type Setting, type Tolerance } from '../../claim.ts'
 
 const paper = 'Jelasity and Babaoglu, T-Man, technical report UBLCS-2004-7; Computer Networks 53, 2009'
 const reproduced = 'figures of an independent implementation from the description, one run each'
@@ -8,13 +7,7 @@ const early: Tolerance = { relative: 0.05, reason: 'the reference is a single ru
 /** Few links are missing, and they lie in clumps. */
 const late: Tolerance = { relative: 0.2, reason: 'the reference is a single run, in which few links are missing' }
 
-function row(
-  sentence: string,
-  parameters: Record<string, PlainValue>,
-  missing: number,
-  replications: number,
-  tolerance = early,
-): Claim {
+function row(sentence: string, parameters: Setting, missing: number, replications: number, tolerance = early): Claim {
   return claim(sentence)
     .from(`${paper}; ${reproduced}`)
     .with(parameters)
@@ -30,7 +23,6 @@ export default [
   claim('A random view of twenty hardly ever holds a neighbour in the ring.')
     .from('elementary: each of n - 1 others is in it with probability c / (n - 1)')
     .with({ cycles: 0 })
-    .run({ horizon: Infinity, replications: 10 })
     .gives({ missing: 0.980449658 }),
   row('A thousand nodes know six in ten links of their ring after three cycles.', { cycles: 3 }, 0.378, 20),
   row('They know nine in ten after four.', { cycles: 4 }, 0.108, 60),

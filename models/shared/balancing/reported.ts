@@ -1,29 +1,9 @@
-import type { ProcessBody, Simulation } from '../../../engine/index.ts'
+import type { Simulation } from '../../../engine/index.ts'
 import type { Job } from '../../contract/parts/job.ts'
-import type { Outcome, Service } from '../../contract/parts/service.ts'
-
-/** A service as those know it who hear of its load now and then: with as many jobs inside as it last said. */
-class Reported implements Service {
-  readonly name: string
-  inside = 0
-  private readonly service: Service
-
-  constructor(service: Service) {
-    this.name = service.name
-    this.service = service
-  }
-
-  call(job: Job): ProcessBody<Outcome> {
-    return this.service.call(job)
-  }
-
-  report(): void {
-    this.inside = this.service.inside
-  }
-}
+import type { Service } from '../../contract/parts/service.ts'
 
 /**
- * Services that say how busy they are every so many seconds, all at once.
+ * Services that say how busy they are every so many seconds, all at once: others know each with as many jobs inside as it last said.
  * @param period 0: whoever looks sees it @param onReport called each time, from the beginning on
  */
 export function reported(
@@ -33,9 +13,9 @@ export function reported(
   onReport?: () => void,
 ): readonly Service[] {
   if (period === 0) return services
-  const known = services.map((service) => new Reported(service))
+  const known = services.map((service) => ({ name: service.name, inside: 0, call: (job: Job) => service.call(job) }))
   function report(): void {
-    for (const service of known) service.report()
+    for (const [i, service] of services.entries()) known[i]!.inside = service.inside
     onReport?.()
     sim.schedule(period, report)
   }

@@ -24,9 +24,9 @@ describe('a breadth-first search', () => {
   it('adds up the distances to all that it reaches', () => {
     const search = new BreadthFirst(line(5))
     expect(search.from(0, everybody(5))).toBe(4)
-    expect([search.hops, search.depth]).toEqual([1 + 2 + 3 + 4, 4])
+    expect(search.hops).toBe(1 + 2 + 3 + 4)
     expect(search.from(2, everybody(5))).toBe(4)
-    expect([search.hops, search.depth]).toEqual([1 + 1 + 2 + 2, 2])
+    expect(search.hops).toBe(1 + 1 + 2 + 2)
   })
 
   it('does not pass nodes that are closed, and closes those it reaches', () => {
@@ -35,7 +35,7 @@ describe('a breadth-first search', () => {
     expect(search.from(0, open)).toBe(1)
     expect([...open]).toEqual([0, 0, 0, 1, 1])
     expect(search.from(3, Uint8Array.of(0, 0, 0, 1, 0))).toBe(0)
-    expect([search.hops, search.depth]).toEqual([0, 0])
+    expect(search.hops).toBe(0)
   })
 })
 

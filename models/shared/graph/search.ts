@@ -5,10 +5,8 @@ import type { Graph } from './rows.ts'
 export class BreadthFirst {
   /** Sum of the distances from the source of the last search to the nodes it reached, in hops. */
   hops = 0
-  /** Largest distance of the last search, in hops. */
-  depth = 0
-  /** Nodes that the last search reached, in order of distance; the source is the first of `queue[0 .. reached]`. */
-  readonly queue: Int32Array
+  /** Nodes that the last search reached, in order of distance, the source first. */
+  private readonly queue: Int32Array
   private readonly graph: Graph
 
   constructor(graph: Graph) {
@@ -28,7 +26,6 @@ export class BreadthFirst {
     let tail = 1
     let head = 0
     this.hops = 0
-    this.depth = 0
     for (let distance = 1; head < tail; distance++) {
       const before = tail
       for (; head < before; head++) {
@@ -40,9 +37,7 @@ export class BreadthFirst {
           queue[tail++] = other
         }
       }
-      if (tail === before) continue
       this.hops += distance * (tail - before)
-      this.depth = distance
     }
     return tail - 1
   }
@@ -95,20 +90,17 @@ export function components(graph: Graph, allowed: Uint8Array): Components {
 
 /** 1 for the nodes of the largest component, the first found of equals. */
 export function largestComponent(graph: Graph): Uint8Array {
-  const everybody = new Uint8Array(graph.nodes).fill(1)
-  const { member } = components(graph, everybody)
-  const search = new BreadthFirst(graph)
-  const reached = search.from(member, everybody)
-  const marked = new Uint8Array(graph.nodes)
-  for (let i = 0; i <= reached; i++) marked[search.queue[i]!] = 1
-  return marked
+  const open = new Uint8Array(graph.nodes).fill(1)
+  new BreadthFirst(graph).from(components(graph, open).member, open)
+  return open.map((isOpen) => 1 - isOpen)
 }
 
 /**
  * Takes each of the allowed nodes out with the same probability, and tells what becomes of the rest.
  * @param removed probability, 0 to 1
+ * @returns nodes that are left, nodes of their largest component, and the number of their components
  */
-export function afterRemoval(graph: Graph, allowed: Uint8Array, removed: number, stream: RandomStream): RemovalOutcome {
+export function afterRemoval(graph: Graph, allowed: Uint8Array, removed: number, stream: RandomStream) {
   const left = allowed.slice()
   let nodes = 0
   for (let node = 0; node < graph.nodes; node++) {
@@ -117,15 +109,6 @@ export function afterRemoval(graph: Graph, allowed: Uint8Array, removed: number,
   }
   const { largest, count } = components(graph, left)
   return { left: nodes, largest, components: count }
-}
-
-/** What is left of a graph. */
-export interface RemovalOutcome {
-  /** Nodes that are left. */
-  readonly left: number
-  /** Nodes of the largest component. */
-  readonly largest: number
-  readonly components: number
 }
 
 /** A random node among those allowed, of which there must be one. */

@@ -3,22 +3,15 @@ import { filling, keptFor, type SlowTime } from '../../contract/slow-times.ts'
 import type { OpenQueue } from '../../contract/open-queue.ts'
 import { isExponential } from '../../contract/durations.ts'
 import { cheHits, fifoHitsOfMany, turnover, zipfShares } from '../../shared/formulas/caching.ts'
+import { closedForms } from '../../shared/formulas/closed-forms.ts'
 import { erlangWait } from '../../contract/formulas/erlang.ts'
 import type { Settings } from './parameters.ts'
 
-const known = new WeakMap<Settings, number | undefined>()
-
-/** Share of the requests that proxies answer themselves; undefined where it is not known. */
-export function hitRatio(p: Settings): number | undefined {
-  if (!known.has(p)) known.set(p, computeHits(p))
-  return known.get(p)
-}
-
-/** Requests that the origin gets, 1/s: (1 - h) lambda. */
-export function originRate(p: Settings): number | undefined {
-  const hits = hitRatio(p)
-  return hits === undefined ? undefined : (1 - hits) * p.requestRate
-}
+/** Share of the requests that proxies answer themselves, h, and requests that the origin gets, (1 - h) lambda; undefined where not known. */
+export const { hitRatio, originRate } = closedForms(['hitRatio', 'originRate'], (p: Settings) => {
+  const hits = computeHits(p)
+  return hits === undefined ? undefined : { hitRatio: hits, originRate: (1 - hits) * p.requestRate }
+})
 
 /**
  * Mean time of a request, T_p + (1 - h) (RTT + W), s. What proxies pass on is taken to be a Poisson process: M/M/c.

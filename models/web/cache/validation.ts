@@ -8,6 +8,7 @@ const gelenbe =
 const best = 'Sum of the shares of the objects most asked for'
 /** Nothing takes time: hits alone count, and requests can come as fast as they may. */
 const instant = { requestRate: 1000, proxyTime: 0, originRtt: 0, originTime: '0s' }
+const expiring = { ...instant, requestRate: 100, catalogue: 10, alpha: 0, capacity: 'unlimited', timeToLive: '200ms' }
 
 /** Hit ratios of 10 000 objects: alpha, room, and those of LRU, of FIFO and RANDOM, of LFU. */
 const table = [
@@ -20,17 +21,12 @@ const table = [
   [1, 1000, 0.6756, 0.6309, 0.7648],
 ] as const
 
-const words = {
-  lru: ['what was asked for longest ago makes room', che],
-  fifo: ['what came first makes room', gelenbe],
-  random: ['anything makes room', gelenbe],
-  lfu: ['what is asked for least often makes room', best],
-} as const
+const sources = { lru: che, fifo: gelenbe, random: gelenbe, lfu: best }
 
 const fewObjects = { relative: 0.03, reason: 'an approximation for many objects, and there is room for ten' }
-const hits = (policy: keyof typeof words, alpha: number, capacity: number, expected: number): Claim =>
+const hits = (policy: keyof typeof sources, alpha: number, capacity: number, expected: number): Claim =>
   claim(`With ${policy}, room for ${capacity} of 10 000 objects hits ${percent(expected)} at alpha = ${alpha}.`)
-    .from(words[policy][1])
+    .from(sources[policy])
     .with({ ...instant, alpha, capacity, policy, starts: 'full' })
     .run({ warmUp: capacity === 1000 ? 5 : 1, horizon: capacity === 1000 ? 15 : 7, replications: 8 })
     .tolerance(capacity === 10 ? fewObjects : undefined)
@@ -47,7 +43,7 @@ export default [
     ([capacity, lru, lfu]): Claim[] =>
       rows(['lru', lru], ['lfu', lfu]).map(([policy, expected]) =>
         claim(`With ${policy}, room for ${capacity} of a million objects hits ${percent(expected)}.`)
-          .from(words[policy][1])
+          .from(sources[policy])
           .with({ ...instant, catalogue: 1_000_000, capacity, policy, starts: 'full' })
           .run({
             warmUp: policy === 'lru' ? capacity / 500 : 0,
@@ -96,20 +92,12 @@ export default [
     .gives({ hitRatio: 0.4367 }),
   claim('An object that lives for a time T is fetched once in T and the time until somebody asks again.')
     .from('Renewal argument: rT / (1 + rT) of the requests for an object are hits; ten objects alike')
-    .with({ ...instant, requestRate: 100, catalogue: 10, alpha: 0, capacity: 'unlimited', timeToLive: '200ms' })
+    .with(expiring)
     .run({ warmUp: 1, horizon: 51, replications: 10 })
     .gives({ hitRatio: 2 / 3 }),
   claim('Who asks for an object that is on its way misses it too.')
     .from('Renewal argument for fetches of time f: r (T + l) hits and 1 + r f misses, l = f - (1 - exp(-r f)) / r')
-    .with({
-      ...instant,
-      requestRate: 100,
-      catalogue: 10,
-      alpha: 0,
-      capacity: 'unlimited',
-      timeToLive: '200ms',
-      originRtt: '50ms',
-    })
+    .with({ ...expiring, originRtt: '50ms' })
     .run({ warmUp: 1, horizon: 51, replications: 10 })
     .gives({ hitRatio: 0.584087 }),
   claim('One object in room for one is hit whenever the last request was for it too.')

@@ -1,8 +1,7 @@
 import type { Simulation } from '../../../engine/index.ts'
 import { mixed } from '../../shared/hashing/mixed.ts'
 import { Ring } from '../../shared/hashing/ring.ts'
-
-export const schemes = ['ring', 'modulo', 'rendezvous', 'bounded'] as const
+import type { Settings } from './parameters.ts'
 
 /** A server among those that share the keys. */
 export interface Server {
@@ -14,21 +13,12 @@ export interface Server {
 /** Says whose each key is, for keys from 0 on that are given one after the other. */
 export type Owner = (key: number) => Server
 
-export interface SchemeOptions {
-  readonly sim: Simulation
-  /** Unique, for the places on the ring: servers keep theirs when others come and go. */
-  readonly name: string
-  readonly points: number
-  readonly keys: number
-  /** bounded: keys of a server at most, relative to the mean. */
-  readonly bound: number
-}
-
-/** @returns what begins to share the keys among some servers */
-export function schemeOf(
-  scheme: (typeof schemes)[number],
-  { sim, name, points, keys, bound }: SchemeOptions,
-): (servers: readonly Server[]) => Owner {
+/**
+ * @param name unique, for the places on the ring: servers keep theirs when others come and go
+ * @returns what begins to share the keys among some servers
+ */
+export function schemeOf(sim: Simulation, p: Settings, name: string): (servers: readonly Server[]) => Owner {
+  const { scheme, points, keys, bound } = p
   if (scheme === 'modulo') return (servers) => (key) => servers[(mixed(key) >>> 0) % servers.length]!
   if (scheme === 'rendezvous') return (servers) => (key) => highest(key, servers)
   const ring = new Ring<Server>(sim, name, points)

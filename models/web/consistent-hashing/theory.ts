@@ -1,12 +1,5 @@
 import { harmonic } from '../../shared/formulas/harmonic.ts'
-import type { schemes } from './schemes.ts'
-
-interface Settings {
-  readonly servers: number
-  readonly scheme: (typeof schemes)[number]
-  readonly points: number
-  readonly keys: number
-}
+import type { Settings } from './parameters.ts'
 
 /** The new server's fair share, or, under `modulo`, all but that. */
 export function movedByJoin({ scheme, servers }: Settings): number | undefined {

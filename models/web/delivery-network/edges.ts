@@ -3,16 +3,12 @@ import { Balancer, Cache, type Job, Remote, type Service } from '../../parts/ind
 import { CacheIndex } from '../../shared/fetching/cache-index.ts'
 import type { Settings } from './parameters.ts'
 
-/** The edges with their caches, and what they do together. */
-export interface Edges {
-  /** Whom a client asks at each edge. */
-  readonly doors: readonly Service[]
-  readonly caches: readonly Cache[]
-  readonly parent: Cache | undefined
-}
-
-/** @param origin from where the way to it begins */
-export function edgesOf(sim: Simulation, p: Settings, origin: Service): Edges {
+/**
+ * The edges with their caches, and what they do together.
+ * @param origin from where the way to it begins
+ * @returns as `doors` whom a client asks at each edge
+ */
+export function edgesOf(sim: Simulation, p: Settings, origin: Service) {
   const far = (name: string, time: number, calls: Service): Remote =>
     new Remote(sim, { name, latency: time / 2, calls })
   const cache = (name: string, size: number, calls: Service): Cache =>

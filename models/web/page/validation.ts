@@ -1,11 +1,9 @@
-import { claimsWith } from '../../claim.ts'
+import { claim } from '../../claim.ts'
 
 const kurose = 'Kurose and Ross, Computer Networking (3rd ed. 2005), section 2.2'
 const nielsen = 'Nielsen et al., SIGCOMM 1997, abstract'
 /** Round trips alone take time. */
 const wide = { bandwidth: 'unlimited', initialWindow: 'unlimited' }
-
-const claim = claimsWith({ run: { horizon: Infinity, replications: 3 } })
 
 export default [
   claim('A connection for each of 43 requests takes two round trips each.')

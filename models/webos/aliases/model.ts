@@ -24,7 +24,7 @@ export default defineModel({
   run: { horizon: 300_000, replications: 10 },
   build(sim, p) {
     const squares = sim.tally('squares of the shares')
-    const largest = sim.tally('largest share')
+    const largestShare = sim.tally('largest share')
     const overloaded = sim.tally('overloaded')
     const answers = sim.stream('answers')
     const weights = zipfShares(p.resolvers, p.skew)
@@ -33,16 +33,12 @@ export default defineModel({
       const shares = Array.from({ length: p.replicas }, () => 0)
       for (const weight of weights) shares[answers.integer(0, p.replicas - 1)]! += weight * p.replicas
       squares.record(shares.reduce((sum, share) => sum + share * share, 0) / p.replicas)
-      largest.record(shares.reduce((most, share) => Math.max(most, share), 0))
+      largestShare.record(shares.reduce((most, share) => Math.max(most, share), 0))
       // Sums of shares are a rounding error off.
       overloaded.record(shares.filter((share) => share * p.load >= 1 - 1e-9).length / p.replicas)
       sim.schedule(p.ttl, ask)
     }
     ask()
-    return () => ({
-      spread: Math.sqrt(Math.max(0, squares.mean - 1)),
-      largestShare: largest.mean,
-      overloaded: overloaded.mean,
-    })
+    return () => ({ spread: Math.sqrt(Math.max(0, squares.mean - 1)), largestShare, overloaded })
   },
 })

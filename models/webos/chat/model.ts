@@ -48,20 +48,22 @@ export default defineModel({
     // The server sends all copies of a message one after the other before it begins with the next message.
     const uplink = new Station(sim, { name: 'uplink', work: p.members * each })
     const written = sim.counter('messages')
-    const sent = sim.counter('copies')
-    const last = sim.tally('last delay')
-    const delay = sim.tally('delay')
-    const delays = sim.quantiles('delay')
+    const seen = {
+      meanDelay: sim.tally('delay'),
+      p99Delay: sim.quantiles('delay'),
+      lastDelay: sim.tally('last delay'),
+      copies: sim.counter('copies'),
+    }
     const places = sim.stream('places')
 
     function* call(job: Job): ProcessBody<Outcome> {
       written.increment()
       const outcome = yield* uplink.call(job)
       const took = sim.now - job.enteredAt
-      sent.increment(p.members)
-      last.record(took)
-      delay.record(took - ((p.members - 1) * each) / 2)
-      delays.record(took - places.integer(0, p.members - 1) * each)
+      seen.copies.increment(p.members)
+      seen.lastDelay.record(took)
+      seen.meanDelay.record(took - ((p.members - 1) * each) / 2)
+      seen.p99Delay.record(took - places.integer(0, p.members - 1) * each)
       return outcome
     }
     void new OpenClients(sim, {
@@ -71,10 +73,7 @@ export default defineModel({
     })
 
     return () => ({
-      meanDelay: delay.mean,
-      p99Delay: delays,
-      lastDelay: last.mean,
-      copies: sent.rate,
+      ...seen,
       utilisation: uplink.seen.utilisation,
       largestRoom: p.members / Math.sqrt(written.rate * p.members * each),
     })

@@ -45,6 +45,6 @@ export default defineModel({
       sim.schedule(offline, comeBack)
     }
     sim.schedule(offline, comeBack)
-    return () => ({ conflicts: conflicts.mean, replayed: replayed.mean })
+    return () => ({ conflicts, replayed })
   },
 })
