@@ -1,16 +1,15 @@
 import { dirname, relative, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import type { Plugin } from 'esbuild'
+import type { Message, Plugin } from 'esbuild'
 import { pointedAt } from '../../analysis/pointed-at.ts'
-import { noteFile } from './files-read.ts'
 import { ownCopy } from '../../models/contract/import-program.ts'
+
+/** Gathers the absolute paths of the user's files that are read, for a caller who has to take them along. */
+export type FilesRead = Set<string> | undefined
 
 /** A model or study whose file does not compile: the message shows each place. */
 export class ModuleFileError extends Error {
-  constructor(message: string) {
-    super(message)
-    this.name = 'ModuleFileError'
-  }
+  override name = 'ModuleFileError'
 }
 
 /** `meanwhile` in a model is the copy that runs it, not the one that is installed beside the model. */
@@ -33,7 +32,7 @@ const thisCopy: Plugin = {
  */
 export async function compileModule(
   file: string,
-  options: { readonly inPlace?: boolean; readonly text?: string } = {},
+  options: { readonly inPlace?: boolean; readonly text?: string; readonly read?: FilesRead } = {},
 ): Promise<string> {
   const { build } = await import('esbuild')
   try {
@@ -57,18 +56,13 @@ export async function compileModule(
       ...(options.inPlace === true && { define: { 'import.meta.url': JSON.stringify(pathToFileURL(file).href) } }),
     })
     for (const input of Object.keys(metafile.inputs))
-      if (!/[\\/]node_modules[\\/]/.test(`/${input}`)) noteFile(resolve(dirname(file), input))
+      if (!/[\\/]node_modules[\\/]/.test(`/${input}`)) options.read?.add(resolve(dirname(file), input))
     return outputFiles[0]!.text
   } catch (error) {
     const { errors = [] } = error as { errors?: readonly Message[] }
     if (errors.length === 0) throw error
     throw new ModuleFileError(errors.map((message) => describe(message, dirname(file))).join('\n'))
   }
-}
-
-interface Message {
-  readonly text: string
-  readonly location: { file: string; line: number; column: number; lineText: string } | null
 }
 
 function describe({ text, location }: Message, folder: string): string {

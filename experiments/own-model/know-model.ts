@@ -6,7 +6,7 @@ import { importProgram } from '../../models/contract/import-program.ts'
 import { programValue } from '../../models/contract/programs.ts'
 import { isBundled, loadClaims, loadModel, unknownModel } from '../../models/contract/registry.ts'
 import { packageRoot } from '../package-root.ts'
-import { compileModule } from './compile.ts'
+import { compileModule, type FilesRead } from './compile.ts'
 
 const extensions = ['.ts', '.mts', '.js', '.mjs']
 const looksLikePath = /^\.{0,2}[\\/]|^\.{1,2}$|^[a-z]:[\\/]|\.m?[jt]s$/i
@@ -34,9 +34,9 @@ export function remembered(known: KnownModel): KnownModel {
  * @param folder from which paths count, and in or above which the project is
  * @throws {UnknownModelError} when there is none, with a suggestion and the list
  */
-export async function knowModel(given: string, folder = '.'): Promise<KnownModel> {
+export async function knowModel(given: string, folder = '.', read?: FilesRead): Promise<KnownModel> {
   const file = fileOf(given, folder)
-  if (file !== undefined) return remembered(await knowFile(file))
+  if (file !== undefined) return remembered(await knowFile(file, read))
   if (isBundled(given)) return { model: await loadModel(given), claims: () => loadClaims(given) }
   const known = loadedByPath.get(given)
   if (known === undefined) throw unknownModel(given, [...projectModels(folder).keys()])
@@ -70,9 +70,9 @@ function fileOf(given: string, folder: string): string | undefined {
   return projectModels(folder).get(given) ?? (isFolder(path) ? moduleIn(path) : undefined)
 }
 
-async function knowFile(file: string): Promise<KnownModel> {
+async function knowFile(file: string, read: FilesRead): Promise<KnownModel> {
   const shown = relative(process.cwd(), file)
-  const text = await compileModule(file)
+  const text = await compileModule(file, { read })
   const { default: model, claims } = await importModule(shown, text)
   const name = (model as Model | undefined)?.name
   if (typeof name !== 'string' || !('build' in (model as object)))

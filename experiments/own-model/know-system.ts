@@ -4,17 +4,18 @@ import { ownCopy } from '../../models/contract/import-program.ts'
 import type { System } from '../../models/contract/parts/description.ts'
 import type { PartKind } from '../../models/contract/parts/part.ts'
 import { programValue } from '../../models/contract/programs.ts'
-import { compileModule } from './compile.ts'
+import { compileModule, type FilesRead } from './compile.ts'
 import { importModule } from './know-model.ts'
 
 /**
  * A kind of part of the user.
  * @throws when the file is not there, does not compile, or has none
  */
-export async function loadPart(file: string): Promise<PartKind> {
+export async function loadPart(file: string, read?: FilesRead): Promise<PartKind> {
   const shown = relative(process.cwd(), file)
   if (!existsSync(file)) throw new Error(`There is no file "${shown}" with a part.`)
-  const kind = (await importModule(shown, await compileModule(file)))['default'] as Partial<PartKind> | undefined
+  const text = await compileModule(file, { read })
+  const kind = (await importModule(shown, text))['default'] as Partial<PartKind> | undefined
   if (typeof kind?.name === 'string' && typeof kind.make === 'function') return kind as PartKind
   throw new Error(`${shown}: expected a default export, "export default definePart({ ... })".`)
 }

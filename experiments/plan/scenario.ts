@@ -4,10 +4,9 @@ import type { PlainValue } from '../../models/contract/parameter.ts'
 import type { PartKind } from '../../models/contract/parts/part.ts'
 import { resolveParameters } from '../../models/contract/resolve.ts'
 import type { PartFault } from '../../models/contract/faults/part-faults.ts'
-import { withFilesRead } from '../own-model/files-read.ts'
 import { loadStudy } from '../study/files/load-study.ts'
 import { onDisk } from '../study/files/library.ts'
-import { readStudy, type Study } from '../study/study.ts'
+import { ownParts, readStudy, type Study } from '../study/study.ts'
 import type { StudySource } from '../study/text.ts'
 import { withSettings } from '../study/with-settings.ts'
 import type { AskedLoad } from './load-option.ts'
@@ -45,21 +44,16 @@ export interface ScenarioOptions {
  * @throws when it has no system, or nobody whose load can change
  */
 export async function scenarioOf(file: string, options: ScenarioOptions): Promise<Scenario> {
-  const { result, files } = await withFilesRead(() => readScenario(file, options))
-  return { ...result, files }
-}
-
-async function readScenario(file: string, options: ScenarioOptions): Promise<Omit<Scenario, 'files'>> {
   const { set = {}, seed, replications } = options
-  const given = await loadStudy(file)
+  const read = new Set<string>()
+  const given = await loadStudy(file, {}, read)
   const { content } = given
   if (content.system === undefined)
     throw new Error(
       `A plan needs a system of parts, and ${file} has the model ${given.model.name}. How much load a model takes is told by: meanwhile limit ${given.model.name} --vary PARAMETER --until CONDITION`,
     )
-  const library = onDisk(dirname(given.file))
-  const own = Object.values(content.system).map((part) => String((part as { part?: unknown }).part))
-  const { kinds } = await library.systems!([...new Set(own.filter((part) => /\.m?[jt]s$/.test(part)))])
+  const library = onDisk(dirname(given.file), read)
+  const { kinds } = await library.systems!(ownParts(content.system))
   const { parts } = given.model.system!
   const clients = Object.keys(parts).filter((name) => kinds.get(parts[name]!.part)!.suffers?.includes('load'))
   if (clients.length === 0)
@@ -89,6 +83,7 @@ async function readScenario(file: string, options: ScenarioOptions): Promise<Omi
     kinds,
     clients,
     load,
+    files: [...read].sort(),
     values: { ...usual, faults: study.model.parameters['faults']!.parse(load.faults) },
   }
 }

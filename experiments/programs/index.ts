@@ -104,7 +104,7 @@ export async function validate(
 async function readObject<P extends Parameters, M extends Metrics>(given: StudyObject<P, M>): Promise<Study> {
   const model = given.model as string | Model | undefined
   const disk = onDisk('.')
-  const library = typeof model === 'object' ? holding(model, (path) => disk.readText(path)) : disk
+  const library = typeof model === 'object' ? holding(model, disk.readText) : disk
   return await studyOfObject({ ...given, model }, library)
 }
 

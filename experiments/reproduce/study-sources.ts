@@ -3,7 +3,6 @@ import { dirname, extname, isAbsolute, join, relative, resolve, sep } from 'node
 import type { Settings } from '../../analysis/command-line.ts'
 import { textOfFile } from '../../analysis/text-of-file.ts'
 import { compileModule } from '../own-model/compile.ts'
-import { withFilesRead } from '../own-model/files-read.ts'
 import { projectOf } from '../own-model/know-model.ts'
 import { packageRoot } from '../package-root.ts'
 import { loadStudy } from '../study/files/load-study.ts'
@@ -29,16 +28,14 @@ export interface StudySources {
  * @param set what `sweep --set` gave to parameters
  */
 export async function sourcesOf(given: string, set: Settings = {}): Promise<StudySources> {
-  const { result: study, files } = await withFilesRead(async () => {
-    const loaded = await loadStudy(given, set)
-    // What a study in JavaScript imports is known only to who compiles it.
-    if (isModule(loaded.file)) await compileModule(resolve(loaded.file), { inPlace: true })
-    return loaded
-  })
+  const read = new Set<string>()
+  const study = await loadStudy(given, set, read)
+  // What a study in JavaScript imports is known only to who compiles it.
+  if (isModule(study.file)) await compileModule(resolve(study.file), { inPlace: true, read })
   const own = resolve(study.file)
   const written = textOfFile(readFileSync(own), (_, problem) => new Error(problem))
   const text = [written, ...Object.values(set)].join('\n')
-  const others = files.filter((file) => file !== own && existsSync(file))
+  const others = [...read].sort().filter((file) => file !== own && existsSync(file))
   const unreachable = others.filter((file) => isAbsolute(file) && text.includes(file))
   const reached = others.filter((file) => !unreachable.includes(file))
   const project = projectOf(dirname(own))

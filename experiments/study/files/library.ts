@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { textOfFile } from '../../../analysis/text-of-file.ts'
 import { listModels, UnknownModelError } from '../../../models/contract/registry.ts'
-import { noteFile } from '../../own-model/files-read.ts'
+import type { FilesRead } from '../../own-model/compile.ts'
 import { knowModel, projectModels, remembered } from '../../own-model/know-model.ts'
 import { modelData } from './model-data.ts'
 import type { FoundModel, StudyLibrary } from '../study.ts'
@@ -13,17 +13,17 @@ import { roomProblem } from './room.ts'
  * A model that is on disk: see `knowModel`.
  * @throws {UnknownModelError} when there is none
  */
-export async function findModel(given: string, folder = '.'): Promise<FoundModel> {
-  const { model } = await knowModel(given, folder)
+export async function findModel(given: string, folder = '.', read?: FilesRead): Promise<FoundModel> {
+  const { model } = await knowModel(given, folder, read)
   return { model, ...modelData(model) }
 }
 
 /** The models of this machine, and the files beside a study. */
-export function onDisk(folder: string): StudyLibrary {
+export function onDisk(folder: string, read?: FilesRead): StudyLibrary {
   return {
     modelNames: async () => [...(await listModels()).map(({ name }) => name), ...projectModels(folder).keys()],
     findModel: (given) =>
-      findModel(given, folder).catch((error: unknown) => {
+      findModel(given, folder, read).catch((error: unknown) => {
         // Which models there are is said with the place in the study.
         if (error instanceof UnknownModelError) return undefined
         throw error
@@ -34,7 +34,7 @@ export function onDisk(folder: string): StudyLibrary {
         import('../../own-model/know-system.ts'),
       ])
       const files = ownParts.map((path) => resolve(folder, path))
-      const own = await Promise.all(files.map((file) => loadPart(file)))
+      const own = await Promise.all(files.map((file) => loadPart(file, read)))
       const kinds = own.flatMap((kind, i) => [[ownParts[i]!, kind] as const, [kind.name, kind] as const])
       return {
         kinds: new Map([...partKinds, ...kinds]),
@@ -47,7 +47,9 @@ export function onDisk(folder: string): StudyLibrary {
     },
     readText(path) {
       const file = resolve(folder, path)
-      return existsSync(file) ? textOf(file, '', path) : undefined
+      if (!existsSync(file)) return undefined
+      read?.add(file)
+      return textOf(file, '', path)
     },
   }
 }
@@ -62,6 +64,5 @@ export function textOf(file: string, what: string, shown = file): string {
   } catch (error) {
     throw new StudyError(`The ${what}file "${shown}" can not be read: ${(error as Error).message}`, shown)
   }
-  noteFile(file)
   return textOfFile(bytes, (line, problem) => new StudyError(`${shown}:${line}:1: ${problem}`, shown, line, 1))
 }

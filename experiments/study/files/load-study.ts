@@ -1,5 +1,6 @@
-import { dirname } from 'node:path'
+import { dirname, resolve } from 'node:path'
 import type { Settings } from '../../../analysis/command-line.ts'
+import type { FilesRead } from '../../own-model/compile.ts'
 import { readStudy, type Study } from '../study.ts'
 import { StudyText } from '../text.ts'
 import { withSettings } from '../with-settings.ts'
@@ -13,12 +14,14 @@ import { isModule, readModule } from './module.ts'
  * @param set values of parameters in place of those in the file, as if they stood under its `fix`
  * @throws {StudyError} for a problem in the file, with its place, or in a setting
  */
-export async function loadStudy(nameOrFile: string, set: Settings = {}): Promise<Study> {
+export async function loadStudy(nameOrFile: string, set: Settings = {}, read?: FilesRead): Promise<Study> {
   const { name, file } = findStudy(nameOrFile)
   const text = textOf(file, 'study ')
-  const source = isModule(file) ? await readModule(file, text) : new StudyText(file, text)
-  if (Object.keys(set).length === 0) return readStudy(name, source, onDisk(dirname(file)))
-  const study = await readStudy(name, withSettings(source, set), onDisk(dirname(file)))
+  read?.add(resolve(file))
+  const library = onDisk(dirname(file), read)
+  const source = isModule(file) ? await readModule(file, text, read) : new StudyText(file, text)
+  if (Object.keys(set).length === 0) return readStudy(name, source, library)
+  const study = await readStudy(name, withSettings(source, set), library)
   return { ...study, description: { ...study.description, set } }
 }
 

@@ -5,7 +5,7 @@ import type { Metrics } from '../../../models/contract/metric.ts'
 import type { Model } from '../../../models/contract/model.ts'
 import type { Parameters } from '../../../models/contract/parameter.ts'
 import { importProgram } from '../../../models/contract/import-program.ts'
-import { compileModule, ModuleFileError } from '../../own-model/compile.ts'
+import { compileModule, type FilesRead, ModuleFileError } from '../../own-model/compile.ts'
 import { packageRoot } from '../../package-root.ts'
 import { pointedAt } from '../../../analysis/pointed-at.ts'
 import { isMap } from '../place.ts'
@@ -51,10 +51,10 @@ export function isModule(file: string): boolean {
  * @param text of the file, for the places of problems
  * @throws {StudyError} when it can not be imported or has no default export
  */
-export async function readModule(file: string, text: string): Promise<StudySource> {
+export async function readModule(file: string, text: string, read?: FilesRead): Promise<StudySource> {
   let content: unknown
   try {
-    content = (await importModule(file)).default
+    content = (await importModule(file, read)).default
   } catch (error) {
     if (error instanceof ModuleFileError) throw new StudyError(error.message, file)
     throw new StudyError(`${file}: the study can not be imported: ${(error as Error).message}`, file)
@@ -69,9 +69,9 @@ export async function readModule(file: string, text: string): Promise<StudySourc
   throw error([], 'there is no study; expected "export default defineStudy({ model, title, ... })"')
 }
 
-async function importModule(file: string): Promise<{ default?: unknown }> {
+async function importModule(file: string, read: FilesRead): Promise<{ default?: unknown }> {
   if (/\.m?ts$/.test(file))
-    return await importProgram(await compileModule(resolve(file), { inPlace: true }), packageRoot)
+    return await importProgram(await compileModule(resolve(file), { inPlace: true, read }), packageRoot)
   // A file that was changed is imported anew, not taken from the cache of the process.
   return (await import(/* @vite-ignore */ `${pathToFileURL(resolve(file)).href}?${statSync(file).mtimeMs}`)) as object
 }
