@@ -26,7 +26,7 @@ export async function executeRun(spec: RunSpec, eventList?: EventListKind, liste
 }
 
 /** The model of a run, which may have come along with it. */
-export async function modelOf(spec: RunSpec): Promise<Model> {
+async function modelOf(spec: RunSpec): Promise<Model> {
   takeFiles(spec.files)
   const key = spec.program ?? spec.model
   let loading = models.get(key)
@@ -55,7 +55,9 @@ export async function recordOf(
 /** The same run in this thread, which gets its turn for signals and timers whenever the listener is told of the run. */
 export async function executeInTurns(
   spec: RunSpec,
-  { eventList, listener, onlooker }: { eventList?: EventListKind; listener: Listener; onlooker?: Onlooker },
+  listener: Listener,
+  eventList?: EventListKind,
+  onlooker?: Onlooker,
 ): Promise<RunRecord> {
   try {
     const model = await modelOf(spec)

@@ -32,6 +32,21 @@ export async function recordsOf(
   return specs.flatMap(({ id }) => records.get(id) ?? [])
 }
 
+/** Runs in a batch at most. */
+const largestBatch = 500
+
+/** Takes runs for one batch. @param wanted how many would take the time that a batch is to take */
+export function takeBatch(next: () => RunSpec | undefined, wanted: number): RunSpec[] {
+  const batch: RunSpec[] = []
+  const size = Math.min(largestBatch, Math.max(1, Math.round(wanted)))
+  while (batch.length < size) {
+    const spec = next()
+    if (spec === undefined) break
+    batch.push(spec)
+  }
+  return batch
+}
+
 /** What there is to tell of runs while they are made. */
 export interface UnderWay {
   /** How many are done of those that have not been handed over, each counted by the share of its simulated time. */

@@ -9,8 +9,6 @@ import type { Listener } from './run-watch.ts'
 
 export interface SerialOptions {
   readonly eventList?: EventListKind | undefined
-  /** MiB that a run may keep in memory; default: three quarters of what this process may have. */
-  readonly memory?: number
   /** Looks on at each run. */
   readonly onlooker?: Onlooker
 }
@@ -19,9 +17,9 @@ export interface SerialOptions {
  * Does the runs one after the other in this process: no start-up cost, but a model that exits takes the command along, and one that loops within
  * an event can not be stopped.
  */
-export function serialExecutor({ eventList, memory, onlooker }: SerialOptions = {}): Executor {
-  const limit = memory ?? Math.floor((0.75 * getHeapStatistics().heap_size_limit) / 1_048_576)
-  const exceeds = memoryLimit(limit)
+export function serialExecutor({ eventList, onlooker }: SerialOptions = {}): Executor {
+  // A run may keep three quarters of what this process may have.
+  const exceeds = memoryLimit(Math.floor((0.75 * getHeapStatistics().heap_size_limit) / 1_048_576))
   let current: Listener | undefined
   return {
     async *execute(specs, signal, unfinished) {
@@ -39,11 +37,7 @@ export function serialExecutor({ eventList, memory, onlooker }: SerialOptions = 
           },
         }
         current = listener
-        const record = await executeInTurns(spec, {
-          listener,
-          ...(eventList && { eventList }),
-          ...(onlooker && { onlooker }),
-        })
+        const record = await executeInTurns(spec, listener, eventList, onlooker)
         current = undefined
         if (isStopped() && record.soFar !== undefined) return unfinished?.(record)
         yield record

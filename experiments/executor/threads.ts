@@ -2,7 +2,7 @@ import type { RunRecord } from '../../analysis/record.ts'
 import type { EventListKind } from '../../engine/index.ts'
 import type { RunSpec } from '../design/plan.ts'
 import { Crew, type Outcome } from './worker-threads.ts'
-import type { Executor, Limits } from './executor.ts'
+import { type Executor, type Limits, takeBatch } from './executor.ts'
 
 export interface ThreadOptions extends Limits {
   /** Number of worker threads, an integer >= 1. */
@@ -20,7 +20,6 @@ export interface ThreadExecutor extends Executor {
 
 /** Milliseconds of work that are sent to a worker at once: far above the cost of sending, far below a lunch break. */
 const targetTime = 100
-const largestBatch = 500
 /** Milliseconds that running batches get to hand over what they have after an abort. */
 const grace = 500
 
@@ -80,15 +79,17 @@ async function* dispatch(
   let timeUp = false
   let broken: unknown
   const isStopped = (): boolean => signal?.aborted === true
-
-  const forget = afterAbort(
-    signal,
-    () => crew.stop(),
-    () => {
+  const next = (): RunSpec | undefined => returned.shift() ?? (queue.next().value as RunSpec | undefined)
+  let timer: NodeJS.Timeout | undefined
+  const stop = (): void => {
+    crew.stop()
+    timer = setTimeout(() => {
       timeUp = true
       wake()
-    },
-  )
+    }, grace)
+  }
+  if (isStopped()) stop()
+  else signal?.addEventListener('abort', stop)
   try {
     for (;;) {
       if (broken !== undefined) throw broken
@@ -104,29 +105,19 @@ async function* dispatch(
       else await new Promise<void>((resolve) => (wake = resolve))
     }
   } finally {
-    forget()
+    signal?.removeEventListener('abort', stop)
+    clearTimeout(timer)
   }
 
   /** Keeps one batch more under way than there are workers, so that none waits while its results are being saved. */
   function handOut(): void {
     while (running <= crew.jobs && !isStopped()) {
       const suspect = suspects.shift()
-      const batch = suspect === undefined ? take() : [suspect]
+      const batch = suspect === undefined ? takeBatch(next, targetTime / crew.timePerRun) : [suspect]
       if (batch.length === 0) return
       running++
       void run(batch, suspect !== undefined)
     }
-  }
-
-  function take(): RunSpec[] {
-    const batch: RunSpec[] = []
-    const size = Math.min(largestBatch, Math.max(1, Math.round(targetTime / crew.timePerRun)))
-    while (batch.length < size) {
-      const spec = returned.shift() ?? (queue.next().value as RunSpec | undefined)
-      if (spec === undefined) break
-      batch.push(spec)
-    }
-    return batch
   }
 
   async function run(batch: readonly RunSpec[], second: boolean): Promise<void> {
@@ -137,20 +128,5 @@ async function* dispatch(
     }
     running--
     wake()
-  }
-}
-
-/** Calls back at an abort, and when the grace after it is over. Returns a function that takes the request back. */
-function afterAbort(signal: AbortSignal | undefined, atOnce: () => void, later: () => void): () => void {
-  let timer: NodeJS.Timeout | undefined
-  const listener = (): void => {
-    atOnce()
-    timer = setTimeout(later, grace)
-  }
-  if (signal?.aborted === true) listener()
-  else signal?.addEventListener('abort', listener, { once: true })
-  return () => {
-    signal?.removeEventListener('abort', listener)
-    clearTimeout(timer)
   }
 }

@@ -1,7 +1,6 @@
-import { join } from 'node:path'
-import { Worker } from 'node:worker_threads'
-import { compiledRoot } from '../package-root.ts'
+import { setTimeout } from 'node:timers/promises'
 import type { RunSpec } from '../design/plan.ts'
+import { Crew } from './worker-threads.ts'
 
 /** What a few runs cost. */
 export interface Pilot {
@@ -13,11 +12,8 @@ export interface Pilot {
   readonly failures: readonly string[]
 }
 
-/** What the worker sends for each run. */
-export interface PilotMessage {
-  readonly seconds: number
-  readonly error?: string
-}
+/** Milliseconds under which the first run is done again: most of it was loading and compiling, which a sweep pays once. */
+const cold = 500
 
 /**
  * Times a few runs on a thread of their own, one after the other; nothing is saved.
@@ -26,27 +22,24 @@ export interface PilotMessage {
 export async function runPilot(specs: readonly RunSpec[], limit: number): Promise<Pilot> {
   const seconds: number[] = []
   const failures: string[] = []
-  const worker = new Worker(join(compiledRoot, 'experiments', 'executor', 'timed-pilot-worker.js'), {
-    workerData: specs,
-    execArgv: [],
-  })
-  await new Promise<void>((resolve) => {
-    const timer = setTimeout(resolve, limit * 1000)
-    worker.on('message', ({ seconds: spent, error }: PilotMessage) => {
-      seconds.push(spent)
-      if (error !== undefined) failures.push(error)
-      if (seconds.length === specs.length) resolve()
-    })
-    // A model that ends its worker (out of memory, process.exit) ends the pilot, not the command.
-    worker.on('error', (error) => {
-      failures.push(error.message)
-      resolve()
-    })
-    worker.on('exit', () => resolve())
-    worker.once('exit', () => clearTimeout(timer))
-  })
-  await worker.terminate()
-  return { seconds, unfinished: seconds.length < specs.length ? 1 : 0, failures }
+  const crew = new Crew({ jobs: 1 })
+  const timeAll = async (): Promise<void> => {
+    for (const spec of specs) {
+      let outcome = await crew.run([spec], true)
+      if (spec === specs[0] && (outcome.elapsed ?? cold) < cold) outcome = await crew.run([spec], true)
+      for (const { error } of outcome.records) if (error !== undefined) failures.push(error)
+      // A model that ends its worker (out of memory, process.exit) ends the pilot, not the command.
+      if (outcome.elapsed === undefined) return
+      seconds.push(outcome.elapsed / 1000)
+    }
+  }
+  try {
+    await Promise.race([timeAll(), setTimeout(limit * 1000, undefined, { ref: false })])
+    // Copies: the run that `close` breaks off is no failure.
+    return { seconds: [...seconds], unfinished: seconds.length < specs.length ? 1 : 0, failures: [...failures] }
+  } finally {
+    await crew.close()
+  }
 }
 
 /** At most `count` of the specs, evenly spread over the design, one replication of a point each. */

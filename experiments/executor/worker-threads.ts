@@ -20,6 +20,8 @@ export interface Outcome {
   readonly suspects: readonly RunSpec[]
   /** What the run had found out that was under way when the batch was stopped. */
   readonly unfinished?: RunRecord
+  /** Milliseconds that the worker spent; absent where it died. */
+  readonly elapsed?: number
 }
 
 /** MiB; beyond this a runaway model keeps a machine busy for minutes before it fails. A thread with less than the least hardly starts. */
@@ -98,12 +100,13 @@ export class Crew {
         budget,
         clock: clock.buffer,
         memory: this.#memory,
-        ...(this.#eventList && { eventList: this.#eventList }),
+        eventList: this.#eventList,
       }
-      const { records, elapsed, unfinished } = await this.#pool.ask<Batch, BatchResult>(message, signal)
+      const result = await this.#pool.ask<Batch, BatchResult>(message, signal)
+      const { records, elapsed } = result
       this.busy += elapsed
       this.timePerRun = 0.7 * this.timePerRun + (0.3 * elapsed) / Math.max(1, records.length)
-      return { records, remaining: batch.slice(records.length), suspects: [], ...(unfinished && { unfinished }) }
+      return { ...result, remaining: batch.slice(records.length), suspects: [] }
     } catch (error) {
       if (error instanceof NoWorker) throw new Error(noWorkers(error.message, this.#memory), { cause: error })
       // The records of the batch died with the worker; only the run it was at is to blame.

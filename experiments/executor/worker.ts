@@ -14,7 +14,7 @@ export interface Batch {
   readonly specs: readonly RunSpec[]
   /** Files that the runs need, by value: once for all, for a copy is made of each text. */
   readonly files: Readonly<Record<string, string>>
-  readonly eventList?: EventListKind
+  readonly eventList: EventListKind | undefined
   /** No further run of the batch begins after this time, in milliseconds. */
   readonly budget: number
   /** Shared with the sender: see `RunClock`. */

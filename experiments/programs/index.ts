@@ -89,11 +89,7 @@ export async function validate(
   const { jobs = 1, signal, seed } = options
   const executor = await threads(jobs)
   try {
-    const results = await validateNames([models].flat(), {
-      executor,
-      ...(signal && { signal }),
-      ...(seed !== undefined && { seed }),
-    })
+    const results = await validateNames([models].flat(), { executor, signal, seed })
     if (results === undefined) throw stopped(signal)
     return results
   } finally {

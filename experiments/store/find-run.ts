@@ -2,13 +2,11 @@ import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parse } from 'csv-parse/sync'
 import { hasManifest, type Manifest, readManifest } from '../../analysis/manifest.ts'
-import { twinOf } from '../../analysis/reduction.ts'
-import { type RunRecord, type StudyDescription, windowOf } from '../../analysis/record.ts'
+import type { RunRecord, StudyDescription } from '../../analysis/record.ts'
 import { missingParameters } from '../../models/contract/added.ts'
 import { filesOfRun } from '../../models/contract/programs.ts'
 import type { Model } from '../../models/definition.ts'
-import type { RunSpec } from '../design/plan.ts'
-import { runId } from '../design/run-id.ts'
+import { planSettings, type RunSpec, specOf } from '../design/plan.ts'
 import type { RunCode } from './code-hash.ts'
 import { modelOfResults } from './input-files.ts'
 import { recordedPoints, recordedRuns } from './recorded-runs.ts'
@@ -25,12 +23,12 @@ export interface FoundRun {
   readonly folder: string
   /** What the study said, for the columns; undefined when the sweep has not been finished. */
   readonly study: StudyDescription | undefined
-  /** The row of runs.csv, without the end of the line; undefined when there is none yet. */
-  readonly row: string | undefined
-  /** What the journal has of it; undefined where only the tables are left. */
-  readonly record: RunRecord | undefined
+  /** The row of runs.csv, without the end of the line; absent when there is none yet. */
+  readonly row?: string
+  /** What the journal has of it; absent where only the tables are left. */
+  readonly record?: RunRecord
   /** The files of the code that made it, where they are known. */
-  readonly code: RunCode | undefined
+  readonly code?: RunCode | undefined
   /** Hash of that code, where it is known. */
   readonly codeHash: string | undefined
 }
@@ -80,8 +78,8 @@ async function runsIn(folder: string, id: string, ofTables: Manifest | undefined
   // Of records by several versions of the code the last one counts.
   for (const { record, writtenId, code } of savedRuns(folder, isAsked)) {
     const model = await modelOf(record.model)
-    const spec = specOf(model, record)
-    runs.set(record.id, { spec, model, folder, study, row: undefined, record, code, codeHash: code?.hash })
+    const spec = specOfRecord(model, record)
+    runs.set(record.id, { spec, model, folder, study, record, code, codeHash: code?.hash })
     names.add(record.id).add(writtenId)
   }
   const file = join(folder, 'runs.csv')
@@ -93,7 +91,7 @@ async function runsIn(folder: string, id: string, ofTables: Manifest | undefined
     if (!isAsked(written) && !names.has(written)) continue
     const model = await modelOf(manifest.study.model)
     const spec = specOfRow(model, header, row, manifest.study)
-    const known = runs.get(spec.id) ?? { spec, model, folder, study, record: undefined, code: undefined, codeHash }
+    const known = runs.get(spec.id) ?? { spec, model, folder, study, codeHash }
     runs.set(spec.id, { ...known, row })
   }
   return [...runs.values()]
@@ -106,19 +104,10 @@ async function recordedIn(folder: string, manifest: Manifest, isAsked: (id: stri
   const specs = recordedRuns(model, manifest, recordedPoints(folder, manifest))
   return specs
     .filter((spec) => isAsked(spec.id) || isAsked(idOfRelease(spec) ?? ''))
-    .map((spec) => ({
-      spec,
-      model,
-      folder,
-      study,
-      row: undefined,
-      record: undefined,
-      code: undefined,
-      codeHash: code.hash,
-    }))
+    .map((spec) => ({ spec, model, folder, study, codeHash: code.hash }))
 }
 
-function specOf(ofResults: Model, record: RunRecord): RunSpec {
+function specOfRecord(ofResults: Model, record: RunRecord): RunSpec {
   const { id, study, model, point, replication, seed, warmUp, horizon, responses } = record
   const missing = missingParameters(ofResults, Object.keys({ ...record.parameters, ...responses }))
   const parameters = { ...record.parameters, ...missing }
@@ -138,11 +127,6 @@ function specOfRow(model: Model, header: string, row: string, study: StudyDescri
     ]),
   )
   const { point, seed } = cells as Record<'point' | 'seed', string>
-  const { name, data } = study
-  const replication = Number(cells!['replication'])
-  const { warmUp, horizon } = windowOf(study, point, replication)
-  const twin = study.pairs === undefined ? undefined : twinOf(replication)
-  const mirrored = twin === undefined ? {} : { twinOf: twin }
-  const run = { model: model.name, seed, replication, ...mirrored, warmUp, horizon, parameters }
-  return { id: runId({ ...run, added, ...(data && { data }) }), study: name, point, ...run }
+  const settings = { ...planSettings({ description: study, model }), added, seed }
+  return specOf(settings, { id: point, parameters }, Number(cells!['replication']))
 }

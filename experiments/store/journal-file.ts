@@ -1,4 +1,5 @@
 import { closeSync, constants, fdatasyncSync, fstatSync, ftruncateSync, openSync, readSync, writeSync } from 'node:fs'
+import { hostname } from 'node:os'
 import type { Settings } from '../../analysis/command-line.ts'
 import { fileError } from '../../analysis/errors.ts'
 import { fromJson, toJson } from '../../analysis/json.ts'
@@ -192,17 +193,14 @@ export class JournalFile {
   #write(line: string): { offset: number; length: number } {
     const bytes = Buffer.from(`${line}\n`)
     const fd = this.#writable()
-    let written: number
     try {
-      written = writeSync(fd, bytes, 0, bytes.length, this.#end)
+      if (writeSync(fd, bytes, 0, bytes.length, this.#end) < bytes.length) {
+        // A part of a line, were anything written behind it, would make a damaged one of both.
+        ftruncateSync(fd, this.#end)
+        throw Object.assign(new Error('the disk took only a part'), { code: 'ENOSPC' })
+      }
     } catch (error) {
       throw fileError(`Cannot save a run in ${this.path}`, error)
-    }
-    if (written < bytes.length) {
-      // A part of a line, were anything written behind it, would make a damaged one of both.
-      ftruncateSync(fd, this.#end)
-      const full = Object.assign(new Error('the disk took only a part'), { code: 'ENOSPC' })
-      throw fileError(`Cannot save a run in ${this.path}`, full)
     }
     const offset = this.#end
     this.#end += bytes.length
@@ -220,6 +218,11 @@ function plainRun(bytes: Buffer): string | undefined {
   // Two beginnings are a line that was cut off and another behind it.
   const whole = bytes.at(-1) === closingBrace && bytes.indexOf('{"id":', 1) < 0 && bytes.indexOf('"error"') < 0
   return whole ? id : undefined
+}
+
+/** A part of a file name that no other process has had: such files need no locks, which network file systems do not keep well. */
+export function uniqueName(): string {
+  return `${hostname().replace(/[^\w-]/g, '_')}.${process.pid}.${Date.now().toString(36)}`
 }
 
 export function decodeRecord(line: Buffer): RunRecord {

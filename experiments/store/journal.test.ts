@@ -115,14 +115,14 @@ describe('a journal', () => {
     saved(record('a'))
     writeFileSync(join(folder, 'runs.csv'), 'old')
     writeFileSync(join(folder, 'notes.txt'), 'mine')
-    Journal.open(folder, { study: 'other', model: 'm' }, true).close()
+    Journal.open(folder, { study: 'other', model: 'm' }, { fresh: true }).close()
     expect(readdirSync(folder).sort()).toEqual(['journal.ndjson', 'notes.txt'])
 
     const foreign = join(folder, 'foreign')
     Journal.open(foreign, identity).close()
     rmSync(join(foreign, 'journal.ndjson'))
     writeFileSync(join(foreign, 'runs.csv'), 'mine')
-    Journal.open(foreign, identity, true).close()
+    Journal.open(foreign, identity, { fresh: true }).close()
     expect(existsSync(join(foreign, 'runs.csv'))).toBe(true)
   })
 

@@ -1,12 +1,18 @@
 import { existsSync, mkdirSync, readdirSync, rmSync, statSync } from 'node:fs'
-import { hostname } from 'node:os'
 import { join } from 'node:path'
 import { commandLine, settingWords } from '../../analysis/command-line.ts'
 import { fileError } from '../../analysis/errors.ts'
 import type { RunRecord } from '../../analysis/record.ts'
 import type { RunCode } from './code-hash.ts'
 import type { IdRule } from './id-rule.ts'
-import { decodeRecord, JournalFile, type Entry, type JournalIdentity, type SameCode } from './journal-file.ts'
+import {
+  decodeRecord,
+  JournalFile,
+  type Entry,
+  type JournalIdentity,
+  type SameCode,
+  uniqueName,
+} from './journal-file.ts'
 import { lockFolder } from './lock.ts'
 import type { Shard } from './shard.ts'
 
@@ -18,11 +24,11 @@ export interface JournalOptions {
   /** This process does a part of the study; others may write to the same folder, each to a file of its own. */
   readonly shard?: Shard | undefined
   /** The code that the runs to come are made with; noted with them. Default: runs count whatever code has made them. */
-  readonly code?: RunCode
+  readonly code?: RunCode | undefined
   /** Other results folders whose runs are used as if they were in this one. */
   readonly reuse?: readonly string[]
   /** How the runs are called that are asked for; default: as the journals call them. */
-  readonly ids?: IdRule
+  readonly ids?: IdRule | undefined
 }
 
 interface Place {
@@ -63,7 +69,7 @@ export class Journal {
   /** Undefined when whatever study may be there. */
   readonly #identity: JournalIdentity | undefined
   readonly #options: JournalOptions
-  readonly #unlock: () => void
+  #unlock = (): void => {}
   readonly #files = new Map<string, JournalFile>()
   /** Runs that count. */
   readonly #places = new Map<string, Place>()
@@ -75,16 +81,10 @@ export class Journal {
   #accepted: ReadonlySet<string | undefined>
   #own: JournalFile | undefined
 
-  private constructor(
-    folder: string,
-    identity: JournalIdentity | undefined,
-    options: JournalOptions,
-    unlock: () => void,
-  ) {
+  private constructor(folder: string, identity: JournalIdentity | undefined, options: JournalOptions) {
     this.#folder = folder
     this.#identity = identity
     this.#options = options
-    this.#unlock = unlock
     this.#accepted = new Set([options.code?.hash])
   }
 
@@ -92,40 +92,32 @@ export class Journal {
    * Opens the journal of a results folder, creating both when needed. Without a shard it locks the folder.
    * @throws when the folder can not be written, is in use, or holds another study
    */
-  static open(folder: string, identity: JournalIdentity, options: JournalOptions | boolean = {}): Journal {
-    const settings = typeof options === 'boolean' ? { fresh: options } : options
-    let unlock = (): void => {}
+  static open(folder: string, identity: JournalIdentity, options: JournalOptions = {}): Journal {
+    const journal = new Journal(folder, identity, options)
     try {
       mkdirSync(folder, { recursive: true })
-      if (settings.shard === undefined) unlock = lockFolder(folder)
-    } catch (error) {
-      throw explainFolder(error, folder)
-    }
-    const journal = new Journal(folder, identity, settings, unlock)
-    try {
-      if (settings.fresh === true) deleteResults(folder)
-      if (settings.shard === undefined) journal.#openOwn(join(folder, Journal.fileName))
+      if (options.shard === undefined) journal.#unlock = lockFolder(folder)
+      if (options.fresh === true) deleteResults(folder)
+      if (options.shard === undefined) journal.#ownFile()
       journal.refresh()
       return journal
     } catch (error) {
       journal.close()
-      throw explainFolder(error, folder)
+      const isFileError = error instanceof Error && 'syscall' in error
+      throw isFileError ? fileError(`Cannot write the results folder "${folder}"`, error) : error
     }
   }
 
   /** The runs of a results folder that count with this code, or all; none when there is no such folder. Takes no lock. */
   static savedIds(folder: string, code?: RunCode, ids?: IdRule): Set<string> {
-    const journal = new Journal(folder, undefined, { ...(code && { code }), ...(ids && { ids }) }, () => {})
+    const journal = new Journal(folder, undefined, { code, ids })
     journal.refresh()
     return new Set([...journal.#places.keys()].filter((id) => journal.has(id)))
   }
 
   /** All that the journals of a results folder hold, file by file. Takes no lock. */
-  static *entries(folder: string, ids?: IdRule): Generator<{ entry: Entry; file: JournalFile }> {
-    for (const path of journalFiles(folder)) {
-      const file = JournalFile.read(path, ids)
-      for (const entry of file.news()) yield { entry, file }
-    }
+  static *entries(folder: string, ids?: IdRule): Generator<Entry> {
+    for (const path of journalFiles(folder)) yield* JournalFile.read(path, ids).news()
   }
 
   /** Whether the run is saved and did not fail. */
@@ -140,7 +132,7 @@ export class Journal {
 
   /** Saves a finished run with a single write; a later record of the same run takes the place of the earlier one. */
   append(record: RunRecord): void {
-    const own = this.#own ?? this.#openOwn(this.#ownPath())
+    const own = this.#ownFile()
     const place = own.append(record, this.#options.code)
     this.#places.set(record.id, { file: own, ...place, ok: record.stop !== 'error', code: this.#options.code?.hash })
   }
@@ -169,7 +161,7 @@ export class Journal {
   /** Has the runs of other code count from now on, because it gives the same results. */
   acceptCode(other: string): void {
     const codes: SameCode = [other, this.#options.code!.hash]
-    ;(this.#own ?? this.#openOwn(this.#ownPath())).appendSame(codes)
+    this.#ownFile().appendSame(codes)
     this.#same.push(codes)
     this.#promote()
   }
@@ -227,8 +219,12 @@ export class Journal {
     }
   }
 
-  #openOwn(path: string): JournalFile {
-    const own = JournalFile.write(path, this.#options.ids)
+  /** The file that this process writes; that of a shard is made when there is something to write. */
+  #ownFile(): JournalFile {
+    if (this.#own !== undefined) return this.#own
+    const { shard, ids } = this.#options
+    const name = shard ? `journal.${shard.index}-of-${shard.count}.${uniqueName()}.ndjson` : Journal.fileName
+    const own = JournalFile.write(join(this.#folder, name), ids)
     this.#own = own
     this.#take(own)
     own.cutTorn()
@@ -236,19 +232,13 @@ export class Journal {
     return own
   }
 
-  #ownPath(): string {
-    const { index, count } = this.#options.shard!
-    const host = hostname().replace(/[^\w-]/g, '_')
-    // A name that no other process has had: shards need no locks, which network file systems do not keep well.
-    const unique = `${host}.${process.pid}.${Date.now().toString(36)}`
-    return join(this.#folder, `journal.${index}-of-${count}.${unique}.ndjson`)
-  }
-
   #take(file: JournalFile): void {
     const inFolder = !(this.#options.reuse ?? []).some((folder) => file.path.startsWith(join(folder, 'journal')))
     for (const entry of file.news()) {
-      if (entry.kind === 'header' && inFolder && this.#identity !== undefined)
-        refuseOther(this.#folder, entry.identity, this.#identity)
+      if (entry.kind === 'header' && inFolder && this.#identity !== undefined) {
+        const problem = problemOfHeader(this.#folder, entry.identity, this.#identity)
+        if (problem !== undefined) throw new Error(problem)
+      }
       if (entry.kind === 'code') this.#codes.set(entry.code.hash, entry.code)
       if (entry.kind === 'same') this.#same.push(entry.codes)
       if (entry.kind !== 'run') continue
@@ -325,11 +315,6 @@ export function otherResults(folder: string, wanted: JournalIdentity): string | 
   return undefined
 }
 
-function refuseOther(folder: string, found: Partial<JournalIdentity> | undefined, wanted: JournalIdentity): void {
-  const problem = problemOfHeader(folder, found, wanted)
-  if (problem !== undefined) throw new Error(problem)
-}
-
 function problemOfHeader(
   folder: string,
   found: Partial<JournalIdentity> | undefined,
@@ -356,9 +341,4 @@ function refuseContradiction(one: Place, other: Place): void {
       'Equal runs must give equal results: does the model use something that differs between machines (Math.random, ' +
       'Math.pow, the time)? Remove one of the two files to go on.',
   )
-}
-
-function explainFolder(error: unknown, folder: string): unknown {
-  const isFileError = error instanceof Error && 'syscall' in error
-  return isFileError ? fileError(`Cannot write the results folder "${folder}"`, error) : error
 }

@@ -14,8 +14,6 @@ export interface SavedRun {
   readonly code: RunCode | undefined
   /** The id that its record has: another where the code was still a part of it. */
   readonly writtenId: string
-  /** Results folder. */
-  readonly folder: string
 }
 
 /** How deep below a folder results folders are looked for: results/area/name, and one more. */
@@ -28,14 +26,14 @@ export function* savedRuns(
   ids?: IdRule,
 ): Generator<SavedRun> {
   let code: RunCode | undefined
-  for (const { entry } of Journal.entries(folder, ids)) {
+  for (const entry of Journal.entries(folder, ids)) {
     if (entry.kind === 'header') code = undefined
     else if (entry.kind === 'code') code = entry.code
     else if (entry.kind === 'run') {
       const { id, writtenId, bytes } = entry
       if (!wanted(id) && !wanted(writtenId)) continue
       const record = { ...decodeRecord(bytes), id }
-      yield { record: ids?.added === undefined ? record : completed(record, ids.added), writtenId, code, folder }
+      yield { record: ids?.added === undefined ? record : completed(record, ids.added), writtenId, code }
     }
   }
 }

@@ -24,6 +24,6 @@ export async function studyOfFolder(
 
 /** Undefined where there are no results. */
 function settingsOf(folder: string): Settings | undefined {
-  for (const { entry } of Journal.entries(folder)) if (entry.kind === 'header') return entry.identity?.set ?? {}
+  for (const entry of Journal.entries(folder)) if (entry.kind === 'header') return entry.identity?.set ?? {}
   return hasManifest(folder) ? (readManifest(folder).study.set ?? {}) : undefined
 }

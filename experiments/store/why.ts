@@ -1,3 +1,4 @@
+import { groupBy } from '../../analysis/group-by.ts'
 import type { PlainValue } from '../../models/contract/parameter.ts'
 import { type RunCode, runCode } from './code-hash.ts'
 import type { RunSpec } from '../design/plan.ts'
@@ -31,25 +32,13 @@ const listed = 4
  */
 export function explainPlan(specs: readonly RunSpec[], folder: string, ids?: IdRule): Explanation {
   const current = specs.length === 0 ? new Set<string>() : Journal.savedIds(folder, runCode(specs[0]!), ids)
-  const saved = new SavedSet(savedRuns(folder, undefined, ids))
-  const reasons = new Map<string, { runs: number; values: Set<number> }>()
-  let hits = 0
-  for (const spec of specs) {
-    if (current.has(spec.id)) {
-      hits++
-      continue
-    }
-    const { text, value } = saved.reason(spec)
-    const reason = reasons.get(text) ?? { runs: 0, values: new Set() }
-    reason.runs++
-    if (value !== undefined) reason.values.add(value)
-    reasons.set(text, reason)
-  }
-  const inWords = [...reasons].map(([text, { runs, values }]) => ({
-    text: text.replace('%', ranges([...values])),
-    runs,
+  const missing = specs.filter(({ id }) => !current.has(id))
+  const described = missing.map(describer([...savedRuns(folder, undefined, ids)]))
+  const reasons = [...groupBy(described, ({ text }) => text)].map(([text, runs]) => ({
+    text: text.replace('%', ranges([...new Set(runs.flatMap(({ value }) => value ?? []))])),
+    runs: runs.length,
   }))
-  return { total: specs.length, saved: hits, reasons: inWords.sort((a, b) => b.runs - a.runs) }
+  return { total: specs.length, saved: specs.length - missing.length, reasons: reasons.sort((a, b) => b.runs - a.runs) }
 }
 
 /** What of two versions of the code differs, in words. */
@@ -73,102 +62,72 @@ interface Described {
   readonly value?: number
 }
 
-/** Saved runs, arranged so that the nearest to a missing one is found quickly. */
-class SavedSet {
-  readonly #ok = new Set<string>()
-  readonly #failed = new Map<string, string>()
-  readonly #codeChanges = new Map<string, string>()
-  readonly #byPoint = new Map<string, SavedRun[]>()
-  readonly #byDesign = new Map<string, Described>()
+type Values = Readonly<Record<string, PlainValue>>
 
-  constructor(runs: Iterable<SavedRun>) {
-    for (const run of runs) {
-      const { id, point, stop, error = '' } = run.record
-      if (stop === 'error') this.#failed.set(id, error)
-      else {
-        this.#ok.add(id)
-        const others = this.#byPoint.get(point)
-        if (others === undefined) this.#byPoint.set(point, [run])
-        else others.push(run)
-      }
-    }
+/** Says why a run is missing. The saved runs are arranged so that the nearest to it is found quickly. */
+function describer(saved: readonly SavedRun[]): (spec: RunSpec) => Described {
+  const hasFailed = ({ record }: SavedRun): boolean => record.stop === 'error'
+  const errors = new Map(saved.filter(hasFailed).map(({ record: { id, error = '' } }) => [id, error]))
+  const finished = saved.filter((run) => !hasFailed(run))
+  const byPoint = groupBy(finished, ({ record }) => record.point)
+  const points = [...byPoint.values()].map(([run]) => run!.record.parameters)
+  const newPoints = new Map<string, string>()
+  const changes = new Map<string | undefined, string>()
+  const change = (now: RunCode, before: RunCode | undefined): string => {
+    if (!changes.has(before?.hash)) changes.set(before?.hash, codeChange(now, before))
+    return changes.get(before?.hash)!
   }
-
-  reason(spec: RunSpec): Described {
-    const error = this.#failed.get(spec.id)
-    if (error !== undefined) return { text: `it failed the last time: ${error}` }
-    if (this.#ok.size === 0) return { text: 'nothing is saved in this folder' }
-    const same = this.#byPoint.get(spec.point)
-    return same === undefined ? this.#newPoint(spec) : this.#nearest(spec, same)
+  return (spec) => {
+    const { id, point, parameters } = spec
+    if (errors.has(id)) return { text: `it failed the last time: ${errors.get(id)}` }
+    if (finished.length === 0) return { text: 'nothing is saved in this folder' }
+    if (byPoint.has(point)) return nearestRun(spec, byPoint.get(point)!, change)
+    if (!newPoints.has(point) && newPoints.size < examined) newPoints.set(point, nearestPoint(parameters, points))
+    return { text: newPoints.get(point) ?? 'the design point is new (not looked at closely)' }
   }
+}
 
-  /** Among runs of the same design point, that with the fewest other differences. */
-  #nearest(spec: RunSpec, candidates: readonly SavedRun[]): Described {
-    const current = runCode(spec)
-    let best: { differences: string[]; value?: number } | undefined
-    for (const { record, code } of candidates) {
-      const differences: string[] = []
-      if (code?.hash !== current.hash) differences.push(this.#codeChange(current, code))
-      if (record.seed !== spec.seed) differences.push(`the seed is ${spec.seed} (saved: ${record.seed})`)
-      if (record.warmUp !== spec.warmUp) differences.push(`the warm-up is ${spec.warmUp} s (saved: ${record.warmUp} s)`)
-      if (record.horizon !== spec.horizon)
-        differences.push(`the horizon is ${spec.horizon} s (saved: ${record.horizon} s)`)
-      if (record.twinOf !== spec.twinOf)
-        differences.push(`the run is ${spec.twinOf === undefined ? 'no' : 'the'} mirror of another`)
-      const isNew = record.replication !== spec.replication
-      if (isNew) differences.push('replications % are new')
-      if (best === undefined || differences.length < best.differences.length)
-        best = { differences, ...(isNew && { value: spec.replication }) }
-      if (differences.length === 1 && !isNew) break
-    }
-    const { differences, value } = best!
-    // Equal in all that a record tells and yet another id: the rest of the inputs are the data files of the model.
-    const text = differences.length === 0 ? 'a data file of the model has changed' : differences.join('; ')
-    return { text, ...(value !== undefined && { value }) }
+/** Among runs of the same design point, how that with the fewest other differences differs. */
+function nearestRun(spec: RunSpec, candidates: readonly SavedRun[], change: typeof codeChange): Described {
+  const current = runCode(spec)
+  let best: { differences: string[]; isNew: boolean } | undefined
+  for (const { record, code } of candidates) {
+    const differences: string[] = []
+    if (code?.hash !== current.hash) differences.push(change(current, code))
+    if (record.seed !== spec.seed) differences.push(`the seed is ${spec.seed} (saved: ${record.seed})`)
+    if (record.warmUp !== spec.warmUp) differences.push(`the warm-up is ${spec.warmUp} s (saved: ${record.warmUp} s)`)
+    if (record.horizon !== spec.horizon)
+      differences.push(`the horizon is ${spec.horizon} s (saved: ${record.horizon} s)`)
+    if (record.twinOf !== spec.twinOf)
+      differences.push(`the run is ${spec.twinOf === undefined ? 'no' : 'the'} mirror of another`)
+    const isNew = record.replication !== spec.replication
+    if (isNew) differences.push('replications % are new')
+    if (best === undefined || differences.length < best.differences.length) best = { differences, isNew }
+    if (differences.length === 1 && !isNew) break
   }
+  // Equal in all that a record tells and yet another id: the rest of the inputs are the data files of the model.
+  const text = best!.differences.join('; ') || 'a data file of the model has changed'
+  return { text, ...(best!.isNew && { value: spec.replication }) }
+}
 
-  #codeChange(now: RunCode, before: RunCode | undefined): string {
-    const key = before?.hash ?? ''
-    let text = this.#codeChanges.get(key)
-    if (text === undefined) this.#codeChanges.set(key, (text = codeChange(now, before)))
-    return text
+/** How a design point differs from the saved one that is most like it. */
+function nearestPoint(wanted: Values, points: readonly Values[]): string {
+  let best: { point: Values; names: string[] } | undefined
+  for (const point of points) {
+    const names = Object.keys({ ...wanted, ...point }).filter((name) => point[name] !== wanted[name])
+    if (best === undefined || names.length < best.names.length) best = { point, names }
+    if (best.names.length === 1) break
   }
-
-  #newPoint(spec: RunSpec): Described {
-    const known = this.#byDesign.get(spec.point)
-    if (known !== undefined) return known
-    const described =
-      this.#byDesign.size < examined ? this.#compare(spec) : { text: 'the design point is new (not looked at closely)' }
-    this.#byDesign.set(spec.point, described)
-    return described
-  }
-
-  #compare(spec: RunSpec): Described {
-    const names = Object.keys(spec.parameters)
-    let nearest: Readonly<Record<string, PlainValue>> | undefined
-    let differing: string[] = names
-    for (const runs of this.#byPoint.values()) {
-      const { parameters } = runs[0]!.record
-      const differ = [...new Set([...names, ...Object.keys(parameters)])].filter(
-        (name) => parameters[name] !== spec.parameters[name],
-      )
-      if (nearest !== undefined && differ.length >= differing.length) continue
-      nearest = parameters
-      differing = differ
-      if (differ.length === 1) break
-    }
-    return { text: differing.map((name) => this.#difference(name, spec.parameters[name], nearest?.[name])).join('; ') }
-  }
-
-  #difference(name: string, wanted: PlainValue | undefined, nearest: PlainValue | undefined): string {
-    if (wanted === undefined) return `parameter ${name} is gone`
+  const difference = (name: string): string => {
+    const [level, nearest] = [wanted[name], best!.point[name]]
+    if (level === undefined) return `parameter ${name} is gone`
     if (nearest === undefined) return `parameter ${name} is new`
-    const levels = new Set<PlainValue | undefined>()
-    for (const runs of this.#byPoint.values()) levels.add(runs[0]!.record.parameters[name])
-    if (levels.has(wanted)) return `the combination is new: ${name}=${wanted} (nearest saved: ${name}=${nearest})`
+    const levels = new Set(points.map((point) => point[name]))
+    if (levels.has(level)) return `the combination is new: ${name}=${level} (nearest saved: ${name}=${nearest})`
     const some = [...levels].slice(0, listed).join(', ')
-    return `${name}=${wanted} is new (saved: ${some}${levels.size > listed ? ', ...' : ''})`
+    return `${name}=${level} is new (saved: ${some}${levels.size > listed ? ', ...' : ''})`
   }
+  return best!.names.map(difference).join('; ')
 }
 
 /** `0 to 3, 7`. */

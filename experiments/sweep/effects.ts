@@ -70,24 +70,13 @@ function twoLevelTable({ design, description }: Study, responses: Responses): Ef
       return []
     }
     const { effects, errorSquares, totalSquares } = twoLevelEffects(twoLevel, values)
-    const single = values[0]!.map(
-      (_, i) =>
-        twoLevelEffects(
-          twoLevel,
-          values.map((row) => [row[i]!]),
-        ).effects,
-    )
+    const replications = values[0]!.map((_, i) => values.map((row) => [row[i]!]))
+    const single = replications.map((one) => twoLevelEffects(twoLevel, one).effects)
     const table = effects.map(({ mask, value, variation }, k): Cell[] => {
-      const effect =
-        mask === 0
-          ? 'mean'
-          : membersOf(mask)
-              .map((i) => names[i])
-              .join('*')
-      const { halfWidth } = meanInterval(
-        single.map((each) => each[k]!.value),
-        description.confidence,
-      )
+      const factors = membersOf(mask).map((i) => names[i])
+      const effect = factors.join('*') || 'mean'
+      const ofReplications = single.map((each) => each[k]!.value)
+      const { halfWidth } = meanInterval(ofReplications, description.confidence)
       return [name, unit, effect, value, value - halfWidth, value + halfWidth, variation]
     })
     return [...table, [name, unit, 'error', NaN, NaN, NaN, errorSquares / totalSquares]]

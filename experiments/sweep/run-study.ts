@@ -72,8 +72,7 @@ export async function runStudy(study: Parameters<typeof samplerOf>[0], options: 
   const series = overTime === undefined ? [] : pilotSpecs(planSettings(study), points, overTime)
   const rounds = new Rounds(options)
   const isComplete = (await rounds.all(sampler)) && (await rounds.also(series)) && options.shard === undefined
-  const { total, reused, missing, left, failures } = rounds
-  const made = { total, reused, missing, left, failures }
+  const made = rounds.counts()
   if (!isComplete || estimated === undefined) return made
   const found = { ...made, allocation: estimated.allocation }
   const { warmUp, notes } = estimated.choice!
@@ -98,7 +97,7 @@ class Rounds {
   readonly #records = new Map<string, RunRecord>()
   /** Runs that failed here: they are done, and tried again the next time. */
   readonly #failed = new Set<string>()
-  reused = 0
+  #reused = 0
   #done = 0
   /** Those that were to be done here in the present round. */
   #own: readonly RunSpec[] = []
@@ -108,22 +107,17 @@ class Rounds {
     this.#options = options
   }
 
-  get total(): number {
-    return this.#specs.length
-  }
-
-  get missing(): number {
-    return this.#specs.filter(({ id }) => !this.#isDone(id)).length
-  }
-
-  get left(): number {
-    return this.#own.filter(({ id }) => !this.#isDone(id)).length
-  }
-
-  get failures(): readonly RunRecord[] {
+  counts(): StudyRuns {
     const { merging = false } = this.#options
     const hasFailed = ({ id }: RunSpec): boolean => this.#failed.has(id) || (merging && !this.#store.has(id))
-    return this.records(this.#specs.filter(hasFailed))
+    const open = (specs: readonly RunSpec[]): number => specs.filter(({ id }) => !this.#isDone(id)).length
+    return {
+      total: this.#specs.length,
+      reused: this.#reused,
+      missing: open(this.#specs),
+      left: open(this.#own),
+      failures: this.records(this.#specs.filter(hasFailed)),
+    }
   }
 
   /** @returns whether every run that the sampler wants is done */
@@ -144,7 +138,7 @@ class Rounds {
     await look?.(round.filter(isOwn))
     const missing = round.filter(({ id }) => !this.#store.has(id))
     this.#own = missing.filter(isOwn)
-    this.reused += round.length - missing.length
+    this.#reused += round.length - missing.length
     this.#done += round.length - missing.length
     const total = this.#specs.length - (missing.length - this.#own.length)
     const tell = (): void => onProgress?.({ done: this.#done, total, failed: this.#failed.size })
@@ -163,10 +157,7 @@ class Rounds {
 
   /** The records of some runs in the same order; those that are not there are left out. */
   records(specs: readonly RunSpec[]): RunRecord[] {
-    return specs.flatMap((spec) => {
-      const record = this.#records.get(spec.id) ?? this.#read(spec)
-      return record === undefined ? [] : [record]
-    })
+    return specs.flatMap((spec) => this.#records.get(spec.id) ?? this.#read(spec) ?? [])
   }
 
   #read(spec: RunSpec): RunRecord | undefined {

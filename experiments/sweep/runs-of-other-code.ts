@@ -20,86 +20,57 @@ export interface TakeOverOptions {
   readonly metrics: readonly string[]
 }
 
-/** Saved runs that are wanted and were made by other code. */
-export class RunsOfOtherCode {
-  readonly #journal: Journal
-  readonly #options: TakeOverOptions
+type Runs = readonly RunSpec[]
+
+/** Looks among wanted runs for saved ones that other code has made, and takes them over where that is asked for and right. */
+export function lookForOtherCode(journal: Journal, options: TakeOverOptions): (wanted: Runs) => Promise<void> {
+  const { executor, sameCode = false, notice, signal, metrics } = options
   /** Hashes of code that the user has been told of. */
-  readonly #known = new Set<string | undefined>()
-
-  constructor(journal: Journal, options: TakeOverOptions) {
-    this.#journal = journal
-    this.#options = options
-  }
-
-  /** Looks for them among some runs, and takes them over where that is asked for and right. */
-  async look(wanted: readonly RunSpec[]): Promise<void> {
-    this.#leaveOut(wanted.filter(({ id }) => this.#journal.has(id)))
-    const codeOf = ({ id }: RunSpec) => (this.#journal.has(id) ? null : this.#journal.otherCodeOf(id))
-    for (const [code, runs] of groupBy(wanted, codeOf)) {
-      if (code === null || this.#known.has(code)) continue
-      this.#known.add(code)
-      if (this.#options.sameCode === true && code !== undefined) await this.#compare(code, runs)
-      else this.#tell(code, runs)
-    }
-  }
-
-  #tell(code: string | undefined, runs: readonly RunSpec[]): void {
-    this.#options.notice?.(
-      `${runsText(runs.length)} made by other code and done again: ${this.#change(code, runs)}. ` +
-        'With --same-code they are kept, if a sample of them gives the same results.',
-    )
-  }
-
-  async #compare(code: string, runs: readonly RunSpec[]): Promise<void> {
-    const { executor, signal, notice } = this.#options
-    if (this.#lacksMetrics(runs, this.#journal.readOther(runs[0]!.id)!)) return
-    const chosen = sampleOf(
-      runs.map(({ id }) => id),
-      sample,
-      'same code',
-    ).map((position) => runs[position]!)
-    let equal = 0
-    let other: RunRecord | undefined
-    for await (const record of executor.execute(chosen, signal)) {
-      if (hasOutcomeOf(this.#journal.readOther(record.id)!, record)) equal++
-      else other ??= record
-      this.#journal.append(record)
-    }
-    if (other === undefined && equal < chosen.length) return
-    if (other === undefined) {
-      this.#journal.acceptCode(code)
-      notice?.(
-        `${runsText(runs.length)} taken over from other code: ${equal} of them, done again, gave the same results.`,
-      )
-      return
-    }
-    notice?.(
-      `${runsText(runs.length)} not taken over but done again: replication ${other.replication} of point ${other.point} ` +
-        `comes out otherwise, for ${this.#change(code, runs)}.`,
-    )
-  }
-
-  /** Runs that were taken over once count no longer where the study has come to measure more. */
-  #leaveOut(saved: readonly RunSpec[]): void {
-    for (const runs of groupBy(saved, ({ id }) => this.#journal.makerOf(id)).values())
-      if (this.#lacksMetrics(runs, this.#journal.read(runs[0]!.id)!))
-        for (const { id } of runs) this.#journal.forget(id)
-  }
+  const known = new Set<string | undefined>()
+  const tell = (runs: Runs, text: string): void => notice?.(`${runsText(runs.length)} ${text}`)
+  const change = (code: string | undefined, [run]: Runs): string => codeChange(runCode(run!), journal.codeOf(code))
 
   /** Whether some runs by one version of the code, such as this one, have no value of something that the study measures. */
-  #lacksMetrics(runs: readonly RunSpec[], { series, responses }: RunRecord): boolean {
-    const unknown = this.#options.metrics.filter((name) => !Object.hasOwn(series ?? responses, name))
+  function lacksMetrics(runs: Runs, { series, responses }: RunRecord): boolean {
+    const unknown = metrics.filter((name) => !Object.hasOwn(series ?? responses, name))
     if (unknown.length === 0) return false
-    this.#options.notice?.(
-      `${runsText(runs.length)} made when the model had no ${unknown.join(', ')}, and done again. ` +
-        'A study whose "measure" leaves that out can keep them.',
-    )
+    const advice = 'A study whose "measure" leaves that out can keep them.'
+    tell(runs, `made when the model had no ${unknown.join(', ')}, and done again. ${advice}`)
     return true
   }
 
-  #change(code: string | undefined, [run]: readonly RunSpec[]): string {
-    return codeChange(runCode(run!), this.#journal.codeOf(code))
+  async function compare(code: string, runs: Runs): Promise<void> {
+    if (lacksMetrics(runs, journal.readOther(runs[0]!.id)!)) return
+    const ids = runs.map(({ id }) => id)
+    const chosen = sampleOf(ids, sample, 'same code').map((position) => runs[position]!)
+    let equal = 0
+    let other: RunRecord | undefined
+    for await (const record of executor.execute(chosen, signal)) {
+      if (hasOutcomeOf(journal.readOther(record.id)!, record)) equal++
+      else other ??= record
+      journal.append(record)
+    }
+    if (other !== undefined) {
+      const run = `replication ${other.replication} of point ${other.point}`
+      tell(runs, `not taken over but done again: ${run} comes out otherwise, for ${change(code, runs)}.`)
+    } else if (equal === chosen.length) {
+      journal.acceptCode(code)
+      tell(runs, `taken over from other code: ${equal} of them, done again, gave the same results.`)
+    }
+  }
+
+  return async (wanted) => {
+    // Runs that were taken over once count no longer where the study has come to measure more.
+    const saved = wanted.filter(({ id }) => journal.has(id))
+    for (const runs of groupBy(saved, ({ id }) => journal.makerOf(id)).values())
+      if (lacksMetrics(runs, journal.read(runs[0]!.id)!)) for (const { id } of runs) journal.forget(id)
+    const advice = 'With --same-code they are kept, if a sample of them gives the same results.'
+    for (const [code, runs] of groupBy(wanted, ({ id }) => (journal.has(id) ? null : journal.otherCodeOf(id)))) {
+      if (code === null || known.has(code)) continue
+      known.add(code)
+      if (sameCode && code !== undefined) await compare(code, runs)
+      else tell(runs, `made by other code and done again: ${change(code, runs)}. ${advice}`)
+    }
   }
 }
 

@@ -8,7 +8,7 @@ import { theoryText } from '../../analysis/csv/theory.ts'
 import { buildManifest, codeState, writeManifest } from '../../analysis/manifest.ts'
 import type { RunRecord, StudyDescription } from '../../analysis/record.ts'
 import type { SummaryRow } from '../../analysis/summary.ts'
-import { planSettings, pointsOf, type RunSpec } from '../design/plan.ts'
+import { planSettings, pointsOf } from '../design/plan.ts'
 import { theoryValues } from '../design/theory.ts'
 import type { Executor } from '../executor/executor.ts'
 import { unseededIn } from '../executor/unseeded.ts'
@@ -25,7 +25,7 @@ import { withStoredIds } from '../store/stored-ids.ts'
 import type { Findings } from './findings.ts'
 import { type OverloadedPart, overloadedParts } from './overloaded-parts.ts'
 import { runStudy, type StudyOptions, type StudyRuns } from './run-study.ts'
-import { RunsOfOtherCode } from './runs-of-other-code.ts'
+import { lookForOtherCode } from './runs-of-other-code.ts'
 
 export interface SweepOptions extends Omit<StudyOptions, 'store' | 'onRun' | 'look' | 'theory'> {
   /** Results folder; made when it does not exist. */
@@ -75,15 +75,14 @@ export async function sweep(asked: AllocatedStudy, options: SweepOptions): Promi
   const theory = theoryValues(study.model, points)
   const identity = { study: study.name, model: description.model, set: description.set }
   // Whoever merges takes the runs as they are.
-  const code = merging ? {} : { code: runCode(planSettings(study)) }
-  const journal = Journal.open(out, identity, { fresh, shard, reuse, ids: idRuleOf(study), ...code })
+  const code = merging ? undefined : runCode(planSettings(study))
+  const journal = Journal.open(out, identity, { fresh, shard, reuse, ids: idRuleOf(study), code })
   try {
     // Runs of a sweep that is stopped can be made again too; finished results keep theirs until there are others.
     if (!existsSync(join(out, 'manifest.json'))) saveInputs(out, study.model, points)
     // Nobody does runs again while parts are merged.
     const metrics = merging ? [] : description.metrics.map(({ name }) => name)
-    const ofOtherCode = new RunsOfOtherCode(journal, { ...options, metrics })
-    const look = (wanted: readonly RunSpec[]): Promise<void> => ofOtherCode.look(wanted)
+    const look = lookForOtherCode(journal, { ...options, metrics })
     const { findings, allocation = {}, ...runs } = await runStudy(study, { ...options, store: journal, look, theory })
     journal.sync()
     const counts = { points: points.length, ...runs, saved: runs.total - runs.missing - runs.failures.length }

@@ -2,7 +2,7 @@ import exp from '@stdlib/math-base-special-exp'
 import ln from '@stdlib/math-base-special-ln'
 import { groupBy } from '../../analysis/group-by.ts'
 import type { TheoryRow } from '../../analysis/csv/theory.ts'
-import type { ChartSpec, StudyDescription, TheoryValue } from '../../analysis/record.ts'
+import type { StudyDescription, TheoryValue } from '../../analysis/record.ts'
 import type { Model } from '../../models/definition.ts'
 import { ParameterError, resolveParameters } from '../../models/contract/resolve.ts'
 import type { DesignPoint } from '../design/plan.ts'
@@ -18,21 +18,14 @@ const between = 12
  */
 export function theoryGrid(model: Model, study: StudyDescription, points: readonly DesignPoint[]): TheoryRow[] {
   if (Object.keys(model.theory ?? {}).length === 0) return []
-  const byFactor = new Map<string, Set<string>>()
-  for (const chart of study.charts) {
-    if (!wantsTheory(chart) || !study.factors.some(({ name }) => name === chart.x)) continue
-    const metrics = byFactor.get(chart.x) ?? new Set()
-    byFactor.set(chart.x, metrics)
-    for (const name of typeof chart.y === 'string' ? [chart.y] : (chart.y ?? [])) metrics.add(name)
-  }
-  return [...byFactor].flatMap(([factor, metrics]) => {
+  const lines = study.charts.filter(
+    ({ kind, overlay, x }) => kind === 'line' && overlay !== 'none' && study.factors.some(({ name }) => name === x),
+  )
+  return [...groupBy(lines, ({ x }) => x)].flatMap(([factor, charts]) => {
+    const metrics = charts.flatMap(({ y }) => y ?? [])
     const rows = neighbours(points, factor).flatMap((pair) => rowsBetween(model, study, pair, factor))
-    return rows.filter(({ metric }) => metrics.has(metric))
+    return rows.filter(({ metric }) => metrics.includes(metric))
   })
-}
-
-function wantsTheory({ kind, overlay }: ChartSpec): boolean {
-  return kind === 'line' && overlay !== 'none'
 }
 
 type Pair = readonly [left: DesignPoint, right: DesignPoint]

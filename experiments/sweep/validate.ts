@@ -29,34 +29,28 @@ export interface PlannedClaim {
   replications: number
 }
 
+interface Options {
+  readonly executor: Executor
+  /** Root of all random numbers in place of what the claims say: a claim that is true does not depend on it. */
+  readonly seed?: string | undefined
+  /** The words of a claim: the others are left out. */
+  readonly only?: string
+  /** How many of the claims, drawn by a salt; those that share their runs are mostly drawn together. */
+  readonly sample?: { readonly size: SampleSize; readonly salt: string }
+  readonly signal?: AbortSignal | undefined
+}
+
 /** A claim gets at most so many times the replications that it asks for. */
 const mostTimes = 6
 
 /**
  * Simulates the claims of some models and judges each expected value.
  * @param names of models, or the paths of their files
- * @param options.only the words of a claim: the others are left out
- * @param options.sample how many of the claims, drawn by a salt; those that share their runs are mostly drawn together
- * @param options.seed root of all random numbers in place of what the claims say: a claim that is true does not depend on it
  * @returns the results in the order of models, claims and metrics; undefined when the signal stopped it
  * @throws when a claim names a parameter or metric that its model does not have
  */
-export async function validate(
-  names: readonly string[],
-  {
-    executor,
-    seed,
-    only,
-    sample,
-    signal,
-  }: {
-    executor: Executor
-    seed?: string
-    only?: string
-    sample?: { readonly size: SampleSize; readonly salt: string }
-    signal?: AbortSignal
-  },
-): Promise<ClaimResult[] | undefined> {
+export async function validate(names: readonly string[], options: Options): Promise<ClaimResult[] | undefined> {
+  const { executor, seed, only, sample, signal } = options
   let planned: PlannedClaim[] = []
   for (const name of names) {
     const { model, ...known } = await knowModel(name)

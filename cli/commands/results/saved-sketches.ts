@@ -6,7 +6,7 @@ import { Journal } from '../../../experiments/store/journal.ts'
 /** The observations that the journals of a results folder keep of its runs; none where only the tables were copied. */
 export const savedSketches: SketchSource = (folder) => {
   const found = new Map<string, NonNullable<RunRecord['sketches']>>()
-  for (const { entry } of Journal.entries(folder)) {
+  for (const entry of Journal.entries(folder)) {
     if (entry.kind !== 'run' || !entry.ok) continue
     const { id, sketches } = decodeRecord(entry.bytes)
     if (sketches === undefined) continue

@@ -40,9 +40,15 @@ type Save = (key: string, text: string) => Promise<void>
  * @throws when there is no Redis, or when a sweep runs other code than this worker
  */
 export async function serve(options: ServeOptions): Promise<void> {
-  const { redis: url, signal, notice } = options
+  const { redis: url, jobs, eventList, signal, notice } = options
   const redis = await connect(url, notice)
-  const crews = new Crews(options)
+  /** Worker threads by the limits of the sweep: threads have their memory limit from birth. Idle ones end by themselves. */
+  const crews = new Map<string, ThreadExecutor>()
+  const crewFor = (limits: Limits): Executor => {
+    const key = JSON.stringify(limits)
+    if (!crews.has(key)) crews.set(key, threadExecutor({ jobs, eventList, keep: true, ...limits }))
+    return crews.get(key)!
+  }
   let refused: Error | undefined
   let leave = (): void => {}
   const left = new Promise<void>((resolve) => (leave = resolve))
@@ -69,7 +75,7 @@ export async function serve(options: ServeOptions): Promise<void> {
     const specs = decodeSpecs(job.data.specs, await fetchFiles(redis, job.data.files))
     const problem = disagreement(job.data, specs)
     if (problem === undefined) {
-      const result = doRuns({ ...job.data, specs }, redis, save, crews.get(job.data.limits), options.jobs)
+      const result = doRuns({ ...job.data, specs }, redis, save, crewFor(job.data.limits), jobs)
       underWay.add(result)
       return await result.finally(() => underWay.delete(result))
     }
@@ -90,12 +96,12 @@ export async function serve(options: ServeOptions): Promise<void> {
   await worker.waitUntilReady().catch(refusals.hear)
   signal.addEventListener('abort', leave)
   if (signal.aborted) leave()
-  notice(`Worker on ${hostname()} with ${options.jobs} threads waits for runs at ${publicUrl(url)}; ^C to leave.`)
+  notice(`Worker on ${hostname()} with ${jobs} threads waits for runs at ${publicUrl(url)}; ^C to leave.`)
   await left
   // The runs under way are finished, unless there is nobody to give them to: they go to another worker.
   await Promise.race([worker.pause(), allDone(underWay), absence(redis)])
   await worker.close(true)
-  await crews.close()
+  await Promise.all([...crews.values()].map((crew) => crew.close()))
   redis.disconnect()
   if (refused !== undefined) throw refused
 }
@@ -144,29 +150,4 @@ function disagreement({ code, version }: JobData, specs: readonly RunSpec[]): st
     `The worker on ${hostname()} has other code for model "${model}" than the sweep: version ${packageVersion()}, ` +
     `code ${own}; the sweep has version ${version}, code ${code}. Bring both to the same commit, build, and start the worker again.`
   )
-}
-
-/** Worker threads by the limits of the sweep: threads have their memory limit from birth. Idle ones end by themselves. */
-class Crews {
-  readonly #options: ServeOptions
-  readonly #crews = new Map<string, ThreadExecutor>()
-
-  constructor(options: ServeOptions) {
-    this.#options = options
-  }
-
-  get(limits: Limits): Executor {
-    const key = JSON.stringify(limits)
-    const { jobs, eventList } = this.#options
-    let crew = this.#crews.get(key)
-    if (crew === undefined) {
-      crew = threadExecutor({ jobs, eventList, keep: true, ...limits })
-      this.#crews.set(key, crew)
-    }
-    return crew
-  }
-
-  async close(): Promise<void> {
-    await Promise.all([...this.#crews.values()].map((crew) => crew.close()))
-  }
 }

@@ -5,7 +5,7 @@ import { packageVersion } from '../../package-root.ts'
 import { allFiles } from '../../../models/contract/input-texts.ts'
 import type { RunSpec } from '../../design/plan.ts'
 import { failedRun } from '../run-spec.ts'
-import type { Executor, Limits } from '../executor.ts'
+import { type Executor, type Limits, takeBatch } from '../executor.ts'
 import { absence, connect } from './connection.ts'
 import { publicUrl } from './public-url.ts'
 import { lastingRefusal, listenForRefusals, mayPass } from './refusals.ts'
@@ -33,7 +33,6 @@ export interface BullmqOptions extends Limits {
 
 /** Milliseconds of work in a batch: enough to hide the way to Redis and back, little enough to lose. */
 const targetTime = 400
-const largestBatch = 500
 /** Batches under way at once: work for some thirty workers, and no more than a restart would have to look for. */
 const window = 64
 /** Milliseconds without news after which all is asked for: an event may have been lost. */
@@ -88,6 +87,7 @@ async function* submit(
   events.on('failed', ({ jobId, failedReason }) => tell(jobId, failedReason))
 
   const isStopped = (): boolean => signal?.aborted === true
+  const next = (): RunSpec | undefined => source.next().value as RunSpec | undefined
   const stop = (): void => {
     wake()
     void absence(redis).then(() => redis.disconnect())
@@ -120,7 +120,7 @@ async function* submit(
 
   async function* handOut(): AsyncGenerator<RunRecord> {
     while (underWay.size < window && !isStopped()) {
-      const batch = again.shift() ?? { specs: take(), second: false }
+      const batch = again.shift() ?? { specs: takeBatch(next, targetTime / timePerRun), second: false }
       if (batch.specs.length === 0) return
       const { found, missing } = await look(batch.specs, options.fresh === true || batch.second)
       yield* claim(found)
@@ -128,21 +128,9 @@ async function* submit(
     }
   }
 
-  function take(): RunSpec[] {
-    const batch: RunSpec[] = []
-    const size = Math.min(largestBatch, Math.max(1, Math.round(targetTime / timePerRun)))
-    while (batch.length < size) {
-      const spec = source.next().value as RunSpec | undefined
-      if (spec === undefined) break
-      batch.push(spec)
-    }
-    return batch
-  }
-
   /** @returns whether Redis has taken the batch; where not, its turn comes again */
   async function add({ specs, second }: Batch): Promise<boolean> {
-    const { time, memory } = options
-    const limits: Limits = { ...(time !== undefined && { time }), ...(memory !== undefined && { memory }) }
+    const limits: Limits = { time: options.time, memory: options.memory }
     const code = runCode(specs[0]!).hash
     const id = batchId(code, specs)
     underWay.set(id, { specs, second })

@@ -8,7 +8,7 @@ import { compiledRoot, packageVersion } from '../../package-root.ts'
 import type { RunSpec } from '../../design/plan.ts'
 import type { Executor, Limits } from '../executor.ts'
 import { jobState, largestArray, sbatch, scancel } from './commands.ts'
-import { TaskResults, writeOrder } from './task-files.ts'
+import { taskResults, writeOrder } from './task-files.ts'
 
 export interface SlurmOptions extends Limits {
   /** Folder for orders, results and logs of the tasks; all nodes must see it under the same path. */
@@ -49,7 +49,7 @@ async function* jobArray(
   const isStopped = (): boolean => signal?.aborted === true
   const folder = resolve(options.folder)
   const wanted = new Map(specs.map((spec) => [spec.id, spec]))
-  const results = new TaskResults(folder, specs.length === 0 ? '' : runCode(specs[0]!).hash)
+  const news = taskResults(folder, specs.length === 0 ? '' : runCode(specs[0]!).hash)
 
   mkdirSync(join(folder, 'log'), { recursive: true })
   let job = submittedBefore()
@@ -82,7 +82,7 @@ async function* jobArray(
   }
 
   function* harvest(accepts: (record: RunRecord) => boolean = () => true): Generator<RunRecord> {
-    for (const record of results.news()) {
+    for (const record of news()) {
       if (!wanted.has(record.id) || !accepts(record)) continue
       wanted.delete(record.id)
       attempts = 0
@@ -95,11 +95,10 @@ async function* jobArray(
     const specs = [...wanted.values()]
     const { tasks, jobs, time, memory, sbatch: more = [] } = options
     const count = Math.max(1, Math.min(tasks, await largestArray(), Math.ceil(specs.length / fewestRuns)))
-    const limits: Limits = { ...(time !== undefined && { time }), ...(memory !== undefined && { memory }) }
     const code = Object.fromEntries(specs.map((spec) => [spec.model, runCode(spec).hash]))
     const order = join(folder, `order.${Date.now().toString(36)}.json`)
     for (const old of orders()) rmSync(join(folder, old), { force: true })
-    writeOrder(order, { specs, code, version: packageVersion(), limits })
+    writeOrder(order, { specs, code, version: packageVersion(), limits: { time, memory } })
     job = await sbatch(script(order, count), [
       `--job-name=meanwhile`,
       `--array=1-${count}`,

@@ -1,10 +1,9 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync } from 'node:fs'
-import { hostname } from 'node:os'
 import { join } from 'node:path'
 import { writeWholeFile } from '../../../analysis/atomic-file.ts'
 import { fromJson, toJson } from '../../../analysis/json.ts'
 import type { RunRecord } from '../../../analysis/record.ts'
-import { decodeRecord, JournalFile } from '../../store/journal-file.ts'
+import { decodeRecord, JournalFile, uniqueName } from '../../store/journal-file.ts'
 import type { RunSpec } from '../../design/plan.ts'
 import type { Limits } from '../executor.ts'
 import { decodeSpecs, encodeSpecs } from '../specs-text.ts'
@@ -32,27 +31,18 @@ export function readOrder(file: string): TaskOrder {
   return { ...order, specs: decodeSpecs(order.specs) }
 }
 
-/** Reads what tasks have finished with some code; each call gives what is new since the last. */
-export class TaskResults {
-  readonly #folder: string
-  readonly #code: string
-  readonly #files = new Map<string, JournalFile>()
-
-  /** @param code hash of the code whose results count */
-  constructor(folder: string, code: string) {
-    this.#folder = folder
-    this.#code = code
-  }
-
-  *news(): Generator<RunRecord> {
-    if (!existsSync(this.#folder)) return
-    for (const name of readdirSync(this.#folder).sort()) {
+/**
+ * Reads what tasks have finished; each call of the function gives what is new since the last.
+ * @param code hash of the code whose results count
+ */
+export function taskResults(folder: string, code: string): () => Generator<RunRecord> {
+  const files = new Map<string, JournalFile>()
+  return function* () {
+    for (const name of existsSync(folder) ? readdirSync(folder).sort() : []) {
       if (!resultName.test(name)) continue
-      let file = this.#files.get(name)
-      if (file === undefined) this.#files.set(name, (file = JournalFile.read(join(this.#folder, name))))
-      for (const entry of file.news()) {
-        if (entry.kind === 'run' && entry.code === this.#code) yield decodeRecord(entry.bytes)
-      }
+      if (!files.has(name)) files.set(name, JournalFile.read(join(folder, name)))
+      for (const entry of files.get(name)!.news())
+        if (entry.kind === 'run' && entry.code === code) yield decodeRecord(entry.bytes)
     }
   }
 }
@@ -60,6 +50,5 @@ export class TaskResults {
 /** Where one task saves its results: a file that no other process has had, so that a task that runs twice does no harm. */
 export function openTaskResults(folder: string, task: number): JournalFile {
   mkdirSync(folder, { recursive: true })
-  const host = hostname().replace(/[^\w-]/g, '_')
-  return JournalFile.write(join(folder, `results.${task}.${host}.${process.pid}.${Date.now().toString(36)}.ndjson`))
+  return JournalFile.write(join(folder, `results.${task}.${uniqueName()}.ndjson`))
 }

@@ -3,7 +3,7 @@ import { runCode } from '../../store/code-hash.ts'
 import { packageVersion } from '../../package-root.ts'
 import type { Shard } from '../../store/shard.ts'
 import { threadExecutor } from '../threads.ts'
-import { openTaskResults, readOrder, TaskResults } from './task-files.ts'
+import { openTaskResults, readOrder, taskResults } from './task-files.ts'
 
 /**
  * Does one part of the runs of an order, those left out that are done already. This is what each task of a job array does.
@@ -25,7 +25,8 @@ export async function doTask(file: string, shard: Shard, jobs: number, signal: A
   const folder = dirname(file)
   const own = runCode(specs[0]!)
   const done = new Set<string>()
-  for (const { id, stop } of new TaskResults(folder, own.hash).news()) if (stop !== 'error') done.add(id)
+  const finished = taskResults(folder, own.hash)
+  for (const { id, stop } of finished()) if (stop !== 'error') done.add(id)
   const part = specs.filter((_, place) => place % shard.count === shard.index - 1)
   const todo = part.filter(({ id }) => !done.has(id))
   if (todo.length === 0) return 0
