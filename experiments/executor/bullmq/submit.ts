@@ -123,7 +123,7 @@ async function* submit(
       const batch = again.shift() ?? { specs: takeBatch(next, targetTime / timePerRun), second: false }
       if (batch.specs.length === 0) return
       const { found, missing } = await look(batch.specs, options.fresh === true || batch.second)
-      yield* claim(found)
+      yield* claim(found, batch.specs)
       if (missing.length > 0 && !(await add({ specs: missing, second: batch.second }))) return
     }
   }
@@ -166,10 +166,12 @@ async function* submit(
   }
 
   /** Hands over records; when the caller comes back for the next one, it has saved them. */
-  async function* claim(records: readonly RunRecord[]): AsyncGenerator<RunRecord> {
+  async function* claim(records: readonly RunRecord[], specs: readonly RunSpec[]): AsyncGenerator<RunRecord> {
     yield* records
     const pipeline = redis.pipeline()
-    for (const record of records) pipeline.expire(keyOf(record), resultLife.claimed)
+    // A record does not tell the program of its model, on which the key depends.
+    const saved = new Set(records.map(({ id }) => id))
+    for (const spec of specs) if (saved.has(spec.id)) pipeline.expire(keyOf(spec), resultLife.claimed)
     await pipeline.exec()
   }
 
@@ -178,7 +180,8 @@ async function* submit(
     if (batch === undefined) return
     underWay.delete(id)
     const texts = await redis.mget(batch.specs.map(keyOf))
-    yield* claim(texts.flatMap((text) => (text === null ? [] : [decodeRecord(text)])))
+    const records = texts.flatMap((text) => (text === null ? [] : [decodeRecord(text)]))
+    yield* claim(records, batch.specs)
     const left = batch.specs.filter((_, index) => texts[index] === null)
     if (left.length === 0) return
     if (failure === undefined) await add({ specs: left, second: batch.second })
