@@ -1,9 +1,10 @@
-import { claim, pairs, rows, type Claim } from '../../claim.ts'
+import { claim, claimsWith, pairs, rows, type Claim } from '../../claim.ts'
 import { cheHits, zipfShares } from '../../shared/formulas/caching.ts'
 
 const kleinrock = 'Kleinrock, Queueing Systems vol. 1 (1975)'
 const lard = 'Pai et al., Locality-aware request distribution in cluster-based network servers, ASPLOS 1998'
 const oldNews = 'Mitzenmacher, How useful is old information?, IEEE TPDS 11(1), 2000'
+const erlangArrivals = (servers: number): string => `E${servers}/M/1: ${kleinrock}, section 6.4`
 
 /** Seconds that a queue has to be watched for, by its load: the fuller, the longer it remembers. */
 const watch: Readonly<Record<number, number>> = { 0.5: 30_000, 0.8: 50_000, 0.9: 90_000, 0.95: 140_000 }
@@ -41,27 +42,17 @@ function choices(policy: string, means: Readonly<Record<number, number>>): Claim
 
 /** More files than one memory has room for, and fewer than all have. */
 const files = { files: 500, skew: 0, disk: '100ms' }
-const settled = { warmUp: 1500, horizon: 4500, replications: 10 }
+const settled = claimsWith({ run: { warmUp: 1500, horizon: 4500, replications: 10 } })
 /** More requests than four servers can answer. */
 const full = { servers: 4, files: 1000, cacheSize: 200, work: '10ms', disk: '100ms', rate: 250 }
-const saturated = { warmUp: 100, horizon: 150, replications: 5 }
+const saturated = claimsWith({ parameters: full, run: { warmUp: 100, horizon: 150, replications: 5 } })
 /** All want the same file. */
 const hot = { policy: 'locality-aware', files: 1, rate: 5 }
 
 export default [
   ...times('random', 10, { 0.5: 2, 0.8: 5, 0.9: 10, 0.95: 20 }, `M/M/1: ${kleinrock}, section 3.2: 1 / (1 - load)`),
-  ...times(
-    'round-robin',
-    2,
-    { 0.5: 1.618, 0.8: 3.844, 0.9: 7.5883, 0.95: 15.0857 },
-    `E2/M/1: ${kleinrock}, section 6.4`,
-  ),
-  ...times(
-    'round-robin',
-    10,
-    { 0.5: 1.3246, 0.8: 2.9223, 0.9: 5.6603, 0.95: 11.1549 },
-    `E10/M/1: ${kleinrock}, section 6.4`,
-  ),
+  ...times('round-robin', 2, { 0.5: 1.618, 0.8: 3.844, 0.9: 7.5883, 0.95: 15.0857 }, erlangArrivals(2)),
+  ...times('round-robin', 10, { 0.5: 1.3246, 0.8: 2.9223, 0.9: 5.6603, 0.95: 11.1549 }, erlangArrivals(10)),
   ...rows([2, 2.7778, 5.2632], [4, 1.7455, 2.9694], [10, 1.2046, 1.6687], [100, 1.001, 1.0217]).flatMap(
     ([servers, at80, at90]) =>
       times('central-queue', servers, { 0.8: at80, 0.9: at90 }, `M/M/c: ${kleinrock}, section 3.5`),
@@ -97,40 +88,32 @@ export default [
     .with({ servers: 8, rate: 7.2, loadPeriod: 10 })
     .run({ warmUp: 500, horizon: 5500, replications: 10 })
     .order({ meanTime: { with: { policy: 'random' }, is: 'less', than: { policy: 'least-loaded' } } }),
-  claim('Servers that each get any request have a fifth of 500 files in memory, and the disk makes them busier.')
+  settled('Servers that each get any request have a fifth of 500 files in memory, and the disk makes them busier.')
     .from('Counting: room for 100 files that are all as popular; 0.8 (1 s + 0.8 x 0.1 s) of work per second')
     .with({ ...files, policy: 'round-robin' })
-    .run(settled)
     .gives({ hits: 0.2, utilisation: 0.864 }),
-  claim('Where each file has its server, the memories of all together have all 500 files.')
+  settled('Where each file has its server, the memories of all together have all 500 files.')
     .from(`${lard}: the memories add up`)
     .with({ ...files, policy: 'locality-aware' })
-    .run(settled)
     .gives({ hits: 1, utilisation: 0.8 }),
-  claim('It is the same where each server has its share of the names of all files.')
+  settled('It is the same where each server has its share of the names of all files.')
     .from('Counting: shares of some 50 files, and room for 100')
     .with({ ...files, policy: 'hash' })
-    .run(settled)
     .gives({ hits: 1, utilisation: 0.8 }),
-  claim('A cluster that has more to do than it can does what its disks allow.')
+  saturated('A cluster that has more to do than it can does what its disks allow.')
     .from('Che, Tung, Wang, IEEE JSAC 20(7), 2002, for the hits h: n / (work + (1 - h) disk)')
-    .with({ ...full, policy: 'random' })
-    .run(saturated)
+    .with({ policy: 'random' })
     .gives({ throughput: 4 / (0.01 + 0.1 * (1 - cheHits(zipfShares(1000, 0.8), 200))), utilisation: 1 }),
-  claim('Where each file has its server, the same cluster does more.')
+  saturated('Where each file has its server, the same cluster does more.')
     .from(`${lard}: two to four times as much, where one memory is too small for all files`)
-    .with(full)
-    .run(saturated)
     .order({ throughput: { with: { policy: 'locality-aware' }, is: 'greater', than: { policy: 'round-robin' } } }),
-  claim('Of 1000 files with popularities by Zipf, a memory for 200 has what half of the requests ask for.')
+  settled('Of 1000 files with popularities by Zipf, a memory for 200 has what half of the requests ask for.')
     .from('Che, Tung, Wang, Hierarchical web caching systems, IEEE JSAC 20(7), 2002')
     .with({ policy: 'random', files: 1000, cacheSize: 200 })
-    .run(settled)
     .gives({ hits: cheHits(zipfShares(1000, 0.8), 200) }),
-  claim('With each server that is added a locality-aware cluster has more of its files in memory.')
+  settled('With each server that is added a locality-aware cluster has more of its files in memory.')
     .from(lard)
     .with({ policy: 'locality-aware', files: 1000, cacheSize: 200 })
-    .run(settled)
     .order({ hits: { rises: [1, 2, 4].map((servers) => ({ servers, rate: 0.8 * servers })) } }),
   claim('One server has all the work as long as all want the same file and it is not too busy.')
     .from('Counting: half a second of work per second for one of ten servers')

@@ -1,16 +1,15 @@
-import { claim, percent, type Claim } from '../../claim.ts'
+import { claimsWith, percent, type Claim } from '../../claim.ts'
 
 const brewer = 'Brewer, Lessons from giant-scale services, IEEE Internet Computing 5(4), 2001'
 
 /** Nothing fails but what a claim says. */
 const sound = { mtbf: 'unlimited' }
-const hour = { warmUp: 0, horizon: 3600, replications: 3 }
+const claim = claimsWith({ run: { warmUp: 0, horizon: 3600, replications: 3 } })
 
 const upgrade = (plan: string, lost: number, text: string): Claim =>
   claim(`${text}; the work that is not done is that of ten minutes of the cluster, as under any plan.`)
     .from(`${brewer}, equation 5 and figure 5: n u DQ / n; beyond 70 % load what the nodes that are left can not do`)
     .with({ ...sound, upgrade: plan })
-    .run(hour)
     .gives({ dqLost: 600, queriesLost: lost, uptime: 5 / 6 })
 
 /** Users who wait 4 s, in a queue that grows. */
@@ -40,7 +39,6 @@ export default [
   claim('When two of five replicas are dead, two fifths of the capacity are lost and the others have 5/3 of the load.')
     .from(`${brewer}, table 1: k / n and n / (n - k)`)
     .with({ ...sound, nodes: 5, dead: 2, load: 1 })
-    .run(hour)
     .gives({ uptime: 0.6, nodeLoad: 5 / 3 }),
   claim('When one of two replicas is dead at full load, half of the queries are answered, from all data.')
     .from(`${brewer}: replicas lose yield`)
@@ -95,6 +93,5 @@ export default [
   claim('The longer each node takes, the more work an upgrade costs.')
     .from(`${brewer}, equation 5: n u DQ / n`)
     .with({ ...sound, upgrade: 'rolling', upgradeTime: '15min' })
-    .run(hour)
     .gives({ dqLost: 900, queriesLost: 0 }),
 ]

@@ -6,6 +6,8 @@ const paper = 'Dean and Ghemawat, MapReduce: simplified data processing on large
 const calm = { startup: 0, workerMtbf: 'unlimited', slowFraction: 0 }
 /** A task for each of 200 workers, one in a hundred of which takes five times as long. */
 const wave = { ...calm, workers: 200, mapTasks: 200, reduceTasks: 0, taskTime: '1s', slowFraction: 0.01 }
+/** Ten workers with a map and a reduce task each, whose steps take a second. */
+const small = { workers: 10, mapTasks: 10, reduceTasks: 10, taskTime: '1s', fetchTime: '1s', reduceTime: '1s' }
 
 /**
  * The sort of a terabyte. Fitted: the times of the tasks, to 891 s in all and maps that are done by 200 s (figure 3), and the slowness of the
@@ -66,17 +68,7 @@ export default [
     .gives({ deaths: 1.2, undisturbed: 0.301 }),
   claim('Workers that die lose the maps that they have done: all killed after 1.5 s, a job of 2 s takes 3.5 s.')
     .from(`${paper}, section 3.3: maps and reduce tasks begin anew`)
-    .with({
-      ...calm,
-      workers: 10,
-      mapTasks: 10,
-      reduceTasks: 10,
-      taskTime: '1s',
-      fetchTime: '1s',
-      reduceTime: '1s',
-      killed: 10,
-      killedAt: '1.5s',
-    })
+    .with({ ...calm, ...small, killed: 10, killedAt: '1.5s' })
     .gives({ makespan: 3.5, mapsDone: 2.5 }),
   claim('Where each worker has each block, 90 % of the data are fetched, and the result goes to the nine others.')
     .from('Counting: 100 MB x (0.9 + 9)')

@@ -1,5 +1,5 @@
 import { fileValue } from '../../definition.ts'
-import { claimsWith, pairs, rows, type Claim } from '../../claim.ts'
+import { claimsWith, pairs, rows } from '../../claim.ts'
 import { graham } from './parameters.ts'
 
 const bounds = 'Graham, Bounds on multiprocessing timing anomalies, SIAM Journal on Applied Mathematics 17(2), 1969'
@@ -13,11 +13,8 @@ const lines = graham.text.trimEnd().split('\n')
 const shorter = lines.map((line) => line.replace(/ (\d+)/, (_, time: string) => ` ${Number(time) - 1}`))
 const reordered = [1, 2, 4, 5, 6, 3, 9, 7, 8].map((task) => lines[task - 1]!)
 /** Tasks that need nothing, with these times. */
-const timed = (times: readonly number[]): string =>
-  fileOf(
-    'times.txt',
-    times.map((time, i) => `T${i + 1} ${time}`),
-  )
+const timed = (times: readonly number[]): string => fileOf('times.txt', times.map(lineOf))
+const lineOf = (time: number, i: number): string => `T${i + 1} ${time}`
 
 function fileOf(name: string, content: readonly string[]): string {
   return fileValue({ name, text: `${content.join('\n')}\n` })
@@ -25,39 +22,30 @@ function fileOf(name: string, content: readonly string[]): string {
 
 const claim = claimsWith({ source: 'Arithmetic', run: once })
 
-const listed = (
-  sentence: string,
-  machines: number,
-  expected: Claim['expected'],
-  list?: string,
-  order = 'as-listed',
-): Claim =>
-  claim(sentence)
-    .from(bounds)
-    .with({ graph: 'file', machines, order, ...(list !== undefined && { list }) })
-    .gives(expected)
+const listed = claimsWith({ source: bounds, parameters: { graph: 'file', order: 'as-listed' }, run: once })
 
 const worst = timed([...Array.from({ length: 12 }, () => 1), 4])
 
 export default [
-  listed("Graham's nine tasks take 12 s on three machines.", 3, { makespan: 12, longestChain: 12, work: 34 }),
-  listed('With a fourth machine they take longer.', 4, { makespan: 15 }),
-  listed('If each of them is 1 s shorter they take longer, too.', 3, { makespan: 13 }, fileOf('shorter.txt', shorter)),
-  listed('They take longer if the list has another order.', 3, { makespan: 14 }, fileOf('reordered.txt', reordered)),
-  listed(
-    'A list that ends with the longest task takes 2 - 1/m times the best, and no list takes more.',
-    4,
-    { makespan: 7, work: 16, longestChain: 4, idle: 12 / 28 },
-    worst,
-  ),
-  listed('The longest first is the best there.', 4, { makespan: 4, speedUp: 4 }, worst, 'longest-first'),
-  listed(
-    'At worst the longest first takes 4/3 - 1/(3m) times the best: 11 s and not 9.',
-    3,
-    { makespan: 11, work: 27 },
-    timed([5, 5, 4, 4, 3, 3, 3]),
-    'longest-first',
-  ),
+  listed("Graham's nine tasks take 12 s on three machines.")
+    .with({ machines: 3 })
+    .gives({ makespan: 12, longestChain: 12, work: 34 }),
+  listed('With a fourth machine they take longer.').with({ machines: 4 }).gives({ makespan: 15 }),
+  listed('If each of them is 1 s shorter they take longer, too.')
+    .with({ machines: 3, list: fileOf('shorter.txt', shorter) })
+    .gives({ makespan: 13 }),
+  listed('They take longer if the list has another order.')
+    .with({ machines: 3, list: fileOf('reordered.txt', reordered) })
+    .gives({ makespan: 14 }),
+  listed('A list that ends with the longest task takes 2 - 1/m times the best, and no list takes more.')
+    .with({ machines: 4, list: worst })
+    .gives({ makespan: 7, work: 16, longestChain: 4, idle: 12 / 28 }),
+  listed('The longest first is the best there.')
+    .with({ machines: 4, list: worst, order: 'longest-first' })
+    .gives({ makespan: 4, speedUp: 4 }),
+  listed('At worst the longest first takes 4/3 - 1/(3m) times the best: 11 s and not 9.')
+    .with({ machines: 3, list: timed([5, 5, 4, 4, 3, 3, 3]), order: 'longest-first' })
+    .gives({ makespan: 11, work: 27 }),
   ...rows([10, 11.93, 8.383], [20, 7.598, 13.16]).map(([machines, makespan, speedUp]) =>
     claim(`A hundred random tasks on ${machines} machines leave some idle in the end: ${speedUp} times as fast as one.`)
       .from(memoryless)

@@ -19,7 +19,10 @@ const saturated = (interceptors: number, threads: number, throughput: number): C
     .gives({ throughput, utilisation: 1 })
 
 /** Calls of 50 ms, twenty a second, each with a thread for itself: the youngest inside ends last. */
+const apart = { rate: 20, work: '50ms', cost: 0, threads: 1000 }
 const drained = 0.05 - (1 - math.exp(-1)) / 20
+
+const compressing = { messageInterceptors: 1, messages: 20, messageCost: '0.1ms', compression: 0.4 }
 
 export default [
   around(0, '50us', 0.003),
@@ -35,16 +38,7 @@ export default [
     .gives({ meanCall: 0.0048, utilisation: 0.8 }),
   claim('A layer that sees each message pays for itself on a slow link, where it leaves 40 % of them.')
     .from('Arithmetic: 20 kB x 40 % at 10 Mbit/s and 20 x 0.1 ms, against 16 ms')
-    .with({
-      rate: 1,
-      interceptors: 0,
-      bandwidth: '10Mbps',
-      size: '20kB',
-      messageInterceptors: 1,
-      messages: 20,
-      messageCost: '0.1ms',
-      compression: 0.4,
-    })
+    .with({ ...compressing, rate: 1, interceptors: 0, bandwidth: '10Mbps', size: '20kB' })
     .gives({ meanCall: 0.0064 + 0.002 + 0.001 }),
   claim('Calls that come while the component is exchanged are lost where they are refused: (q + s) lambda of them.')
     .from('A Poisson process: 0.02 s to end what is inside and 0.2 s to exchange, at 100 calls a second')
@@ -58,16 +52,7 @@ export default [
     .gives({ met: 22, success: 1, p99Call: 0.22 * (1 - 0.01 / (0.22 / 2.22)) }),
   claim('A component is closed for longer where calls inside have to end first.')
     .from('Poisson arrivals: the youngest call of those inside came an exponential time ago, cut off at its length')
-    .with({
-      rate: 20,
-      work: '50ms',
-      cost: 0,
-      threads: 1000,
-      swapEvery: '1s',
-      quiesce: 0,
-      swap: '100ms',
-      meanwhile: 'refused',
-    })
+    .with({ ...apart, swapEvery: '1s', quiesce: 0, swap: '100ms', meanwhile: 'refused' })
     .run({ warmUp: 0, horizon: 600, replications: 10 })
     .gives({ closed: 0.1 + drained }),
 ]

@@ -56,9 +56,7 @@ export default [
     .from('Arithmetic: 2 x 5 ms, and 2 rho in each of 1000 s')
     .with({ ...even, algorithm: 'none', drift: 1e-4, offset: '5ms' })
     .gives({ maxSkew: 0.21 }),
-  worst(2),
-  worst(4),
-  worst(10),
+  ...[2, 4, 10].map(worst),
   claim('The mean of all clocks goes along when one of them jumps, unless those that are far off do not count.')
     .from('Gusella and Zatti, IEEE Trans. Software Engineering 15(7), 1989: the accuracy of TEMPO in Berkeley UNIX')
     .with({ ...even, ...instant, algorithm: 'berkeley', stepEvery: '500s', step: '10s' })

@@ -1,8 +1,12 @@
-import { claimsWith } from '../../claim.ts'
+import { claimsWith, type OrderClaim } from '../../claim.ts'
 
 const agrawal = 'Agrawal, Carey and Livny, Concurrency control performance modeling, ACM TODS 12(4), 1987'
 const terminals = { writeLocks: 'at-write' }
 const level = (control: string, multiprogramming: number) => ({ control, multiprogramming })
+/** One control at one level of multiprogramming does more than the other at any of some levels. */
+const beats = (control: string, many: number, other: string, levels: readonly number[]): OrderClaim['order'] => ({
+  throughput: { with: level(control, many), is: 'greater', than: levels.map((each) => level(other, each)) },
+})
 
 const alone = { control: 'none', terminals: 1, think: 'exponential(2s)' }
 
@@ -35,26 +39,14 @@ export default [
     .order({ committed: { with: { restartDelay: '2s' }, is: 'greater', than: { restartDelay: 0 } } }),
   claim('With resources for all, optimism does more than locks, however many transactions are let in.')
     .with({ ...terminals, units: 'unlimited' })
-    .order({
-      throughput: {
-        with: level('optimistic', 200),
-        is: 'greater',
-        than: [25, 50].map((many) => level('locking', many)),
-      },
-    }),
+    .order(beats('optimistic', 200, 'locking', [25, 50])),
   claim('Locks thrash: the more transactions are let in beyond fifty, the fewer come to their end.')
     .with({ ...terminals, units: 'unlimited' })
     .order({ throughput: { falls: [50, 200].map((many) => level('locking', many)) } }),
   claim('With one processor and two disks locks do more than optimism.')
     .with(terminals)
     .run({ warmUp: 50, horizon: 250, replications: 5 })
-    .order({
-      throughput: {
-        with: level('locking', 25),
-        is: 'greater',
-        than: [5, 10, 25].map((many) => level('optimistic', many)),
-      },
-    }),
+    .order(beats('locking', 25, 'optimistic', [5, 10, 25])),
   ...['locking', 'optimistic'].map((control) =>
     claim(`With one processor and two disks all thrash, ${control === 'locking' ? 'locks' : 'optimism'} too.`)
       .with(terminals)
@@ -64,21 +56,9 @@ export default [
   claim('With ten processors and twenty disks locks still do more.')
     .from(`${agrawal}: up to some 25 units`)
     .with({ ...terminals, units: 10 })
-    .order({
-      throughput: {
-        with: level('locking', 50),
-        is: 'greater',
-        than: [25, 50].map((many) => level('optimistic', many)),
-      },
-    }),
+    .order(beats('locking', 50, 'optimistic', [25, 50])),
   claim('With fifty processors and a hundred disks optimism does.')
     .from(`${agrawal}: beyond some 25 units`)
     .with({ ...terminals, units: 50 })
-    .order({
-      throughput: {
-        with: level('optimistic', 100),
-        is: 'greater',
-        than: [25, 50].map((many) => level('locking', many)),
-      },
-    }),
+    .order(beats('optimistic', 100, 'locking', [25, 50])),
 ]

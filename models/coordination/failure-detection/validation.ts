@@ -1,5 +1,5 @@
 import { math } from '../../../engine/index.ts'
-import { claimsWith, type Claim } from '../../claim.ts'
+import { claimsWith, pairs, type Claim } from '../../claim.ts'
 
 const steady = { meanUp: 'unlimited', delay: 0, loss: 0 }
 const trials = 'Trials until the first k failures in a row: Feller, vol. 1 (1968), XIII.7: (1 - p^k) / (p^k (1 - p))'
@@ -18,7 +18,7 @@ const missed = (misses: number, loss: number, expected: number, seconds: number,
 
 /** Heartbeats every second, more or less, and gaps enough to know how much. */
 const irregular = { ...steady, detector: 'phi', interval: 'normal(1s, 200ms)', samples: 10_000 }
-const phi = (threshold: number, deviations: number): Claim =>
+const phi = ([threshold, deviations]: [number, number]): Claim =>
   claim(`A suspicion of ${threshold} is reached ${deviations} standard deviations after the next heartbeat was due.`)
     .with({ ...irregular, threshold })
     .run({ warmUp: 10_000, horizon: 30_000, replications: 10 })
@@ -50,12 +50,7 @@ export default [
     .run({ warmUp: 0, horizon: 15_000_000, replications: 40 })
     .precision(0.035)
     .gives({ detection: 2.75, quickest: 2.25, slowest: 3.25, unnoticed: 1 - math.exp(-0.0275) }),
-  phi(1, 1.2816),
-  phi(3, 3.0902),
-  phi(5, 4.2649),
-  phi(8, 5.612),
-  phi(10, 6.3613),
-  phi(12, 7.0345),
+  ...pairs({ 1: 1.2816, 3: 3.0902, 5: 4.2649, 8: 5.612, 10: 6.3613, 12: 7.0345 }).map(phi),
   wrong(1, 100_000, 10),
   wrong(3, 400_000, 40),
   claim('Who knows only ten gaps takes an eighth of the heartbeats for too late, where a tenth was meant.')

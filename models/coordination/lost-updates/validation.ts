@@ -26,6 +26,7 @@ const counter = (compute: number): Claim =>
 
 /** An audit takes a second, in which one transfer comes on average. */
 const transfers = { changes: 2, compute: 0, audits: 1, restarts: 'never' }
+const repeatedAudits = { ...transfers, restarts: 'again', restartDelay: '1s' }
 const wrong = (accounts: number, expected: number): Claim =>
   claim(`With one transfer per audit ${percent(expected)} of the totals of ${accounts} accounts are wrong.`)
     .from('Poisson process of transfers between the reads of their accounts: 1 - exp(-lambda t (n + 1) / (3 (n - 1)))')
@@ -38,10 +39,7 @@ export default [
   lost('500ms', 0.5),
   lost('1s', 1),
   lost('exponential(1s)', 1),
-  counter(0.1),
-  counter(0.5),
-  counter(1),
-  counter(2),
+  ...[0.1, 0.5, 1, 2].map(counter),
   claim('Locks lose nothing, and have transactions wait in order: half a lock time each at a load of a half.')
     .from('M/D/1: Kleinrock, Queueing Systems vol. 1 (1975), ch. 5')
     .with({ ...updates, compute: '500ms' })
@@ -66,16 +64,7 @@ export default [
     .gives({ wrongTotals: 0, auditsDone: math.exp(-1) }),
   claim('Optimistic audits that begin again until they succeed take e times as long, and the pauses between.')
     .from('Geometric number of attempts: t exp(lambda t), and a pause less than there are attempts')
-    .with({
-      ...transfers,
-      control: 'optimistic',
-      accounts: 4,
-      rate: 0.5,
-      audits: 0.5,
-      auditTime: '2s',
-      restarts: 'again',
-      restartDelay: '1s',
-    })
+    .with({ ...repeatedAudits, control: 'optimistic', accounts: 4, rate: 0.5, audits: 0.5, auditTime: '2s' })
     .run({ ...run, horizon: 10_010 })
     .gives({ auditResponse: 2 * math.exp(1) + math.exp(1) - 1 }),
   claim('In order of their beginning an audit bears transfers between accounts that it has read already.')

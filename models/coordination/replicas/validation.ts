@@ -6,7 +6,6 @@ const orders = 'Order statistics of exponential times: Feller, vol. 2 (1971), I.
 const calm = { meanUp: 'unlimited' }
 /** A write is long done when the next one comes. */
 const seldom = { ...calm, quorum: 'chosen', asks: 'quorum', rate: 1, writeShare: 0.1, serviceTime: '1ms' }
-const run = { warmUp: 100, horizon: 10_100, replications: 10 }
 
 const busy = { ...calm, rate: 100, writeShare: 0.5 }
 const short = { warmUp: 10, horizon: 110, replications: 10 }
@@ -33,12 +32,10 @@ export default [
   claim('A read of one of three replicas misses the last write of one other in two thirds of the cases.')
     .from('Bailis et al., PVLDB 5(8), 2012: C(N - W, R) / C(N, R)')
     .with({ ...seldom, reads: 1, writes: 1 })
-    .run(run)
     .gives({ staleReads: 2 / 3 }),
   claim('With two of three written it is a third.')
     .from('Bailis et al., PVLDB 5(8), 2012: C(N - W, R) / C(N, R)')
     .with({ ...seldom, reads: 1, writes: 2 })
-    .run(run)
     .gives({ staleReads: 1 / 3 }),
   claim('Reads and writes that have a replica in common miss nothing, and take as long as the answers that they need.')
     .from(`${orders}; R + W > N: Gifford, Weighted voting for replicated data, SOSP 1979`)

@@ -23,8 +23,6 @@ const table: Readonly<Record<string, Row>> = {
   wan: { reads: [3.4, 151.31, 153.86], writes: [55.12, 167.72, 241.55], visible: [113, 30.2] },
 }
 
-const percent = (share: number): string => `${(100 * share).toFixed(0)} %`
-
 const claim = claimsWith({ source: `${paper}, table 4`, run })
 
 const latency = (delays: string, answers: number, readTime: number, writeTime: number): Claim =>
@@ -44,7 +42,9 @@ const visibility = (delays: string, reads: number, visible: number): Claim =>
     .gives({ staleReads: 0.001 })
 
 const atOnce = (replicas: number, delays: string, consistent: number, section: string): Claim =>
-  claim(`Under ${delays}, ${percent(1 - consistent)} of the reads of one of ${replicas} replicas miss the last write.`)
+  claim(
+    `Under ${delays}, ${(100 * (1 - consistent)).toFixed(0)} % of the reads of one of ${replicas} replicas miss the last write.`,
+  )
     .from(`${paper}, section ${section}`)
     .with({ delays, replicas })
     .tolerance({ relative: 0.07, reason: 'from laws that table 3 rounds' })

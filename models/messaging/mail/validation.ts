@@ -1,5 +1,5 @@
 import { math } from '../../../engine/index.ts'
-import { claimsWith, type Claim, type RunLength } from '../../claim.ts'
+import { claimsWith, type RunLength } from '../../claim.ts'
 
 const hour = 3600
 const chain =
@@ -10,15 +10,11 @@ const porcupine = 'Saito, Bershad and Levy, "Manageability, availability and per
 const years: RunLength = { warmUp: 100 * hour, horizon: 50_100 * hour, replications: 20 }
 const days = { senderUp: '8h', senderDown: '16h', receiverUp: '8h', receiverDown: '16h', messageRate: '0.3/h' }
 
-const online: Claim['parameters'] = {
-  senderUp: 'unlimited',
-  receiverUp: 'unlimited',
-  messageRate: '8000/s',
-}
-const overload: RunLength = { warmUp: 1, horizon: 4, replications: 4 }
+const online = { senderUp: 'unlimited', receiverUp: 'unlimited', messageRate: '8000/s' }
 const rounded = { relative: 0.03, reason: 'the source rounds what follows from its figures' }
 
 const claim = claimsWith({ run: years })
+const overloaded = claimsWith({ source: porcupine, run: { warmUp: 1, horizon: 4, replications: 4 } })
 
 export default [
   claim('Two who are there for one hour in four need 5.6 hours to meet.')
@@ -59,28 +55,21 @@ export default [
     .from(`${memory}; 1 - (1 - a) exp(-T / D)`)
     .with({ timeToLive: '3h' })
     .gives({ delivered: 1 - 0.75 * math.exp(-1) }),
-  claim('A network of 1 Gbps lets a cluster store some 6500 messages per second, however many nodes there are.')
-    .from(porcupine)
+  overloaded('A network of 1 Gbps lets a cluster store some 6500 messages per second, however many nodes there are.')
     .with({ ...online, nodes: 100 })
-    .run(overload)
     .tolerance(rounded)
     .gives({ throughput: 6500 }),
-  claim('Replicated messages cross it five times in place of four, which leaves some 5200.')
-    .from(porcupine)
+  overloaded('Replicated messages cross it five times in place of four, which leaves some 5200.')
     .with({ ...online, nodes: 100, crossings: 5 })
-    .run(overload)
     .tolerance(rounded)
     .gives({ throughput: 5200 }),
-  claim('It takes 62 nodes with three disks each to fill that network.')
-    .from(porcupine)
+  overloaded('It takes 62 nodes with three disks each to fill that network.')
     .with({ ...online, nodes: 62 })
-    .run(overload)
     .tolerance(rounded)
     .gives({ throughput: 6500 }),
-  claim('Thirty nodes with one disk each store 690 messages per second.')
+  overloaded('Thirty nodes with one disk each store 690 messages per second.')
     .from(`${porcupine}: 23 per second and node`)
     .with({ ...online, nodes: 30, nodeRate: '23/s' })
-    .run(overload)
     .gives({ throughput: 690 }),
   claim('Of large messages on a slow network the bandwidth lets two per second pass.')
     .from('Arithmetic: 100 Mbps / (8 x 1.5625 MB x 4)')

@@ -8,6 +8,8 @@ const fluid = 'Fluid: what has come in the outage is served by the spare capacit
 const calm = { loss: 0, ackLoss: 0 }
 /** Repeats soon, and consumers enough for all. */
 const brisk = { visibility: '1s', maxReceives: 'unlimited' }
+/** Consumers who take a second, and never lack. */
+const slow = { ...calm, rate: 50, consumers: 1000, processing: 'exponential(1s)', maxReceives: 'unlimited' }
 
 const claim = claimsWith({ source: geometric, run: { warmUp: 10, horizon: 40, replications: 10 } })
 
@@ -16,15 +18,7 @@ const hidden = (ratio: number, lateDelete: string, sent: number, formula: string
     `A time-out of ${ratio === 1 ? 'one mean processing time' : `${ratio} mean processing times`} has messages sent ${sent.toFixed(3)} times${lateDelete === 'counts' ? '' : ' where late deletes are ignored'}.`,
   )
     .from(formula)
-    .with({
-      ...calm,
-      rate: 50,
-      consumers: 1000,
-      processing: 'exponential(1s)',
-      visibility: ratio,
-      lateDelete,
-      maxReceives: 'unlimited',
-    })
+    .with({ ...slow, visibility: ratio, lateDelete })
     .run({ warmUp: 20, horizon: 520, replications: 10 })
     .precision(0.01)
     .gives({ sent })

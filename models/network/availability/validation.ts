@@ -5,6 +5,9 @@ const independent = 'independent hosts: A^2 for a message, a binomial tail for a
 const steady: RunLength = { warmUp: 20_000, horizon: 420_000, replications: 20 }
 const fixed: RunLength = { horizon: 1200, replications: 10 }
 
+const pair = { hosts: 2, quorum: 1, bytes: 125, bandwidth: '1Mbps', latency: '20ms' }
+const churn = '{kind: churn, hosts: all, up: exponential(55min), down: exponential(5min)}'
+
 const claim = claimsWith({ source: `${renewal}; ${independent}`, run: steady })
 
 export default [
@@ -32,10 +35,7 @@ export default [
     .gives({ availability: 0.666666667, delivered: 0.444444444, quorumAvailability: 0.790123457 }),
   claim('Losses of 10 % come on top of hosts that are down.')
     .from(`${renewal}; ${independent}, times 1 - p`)
-    .with({
-      faults:
-        '[{kind: churn, hosts: all, up: exponential(55min), down: exponential(5min)}, {kind: loss, probability: 10%}]',
-    })
+    .with({ faults: `[${churn}, {kind: loss, probability: 10%}]` })
     .gives({ delivered: 0.75625, availability: 0.9166666667, lost: 0.0916666667 }),
   claim('A partition of five hosts from the other five stops five messages in nine for as long as it lasts.')
     .from('Arithmetic: of 90 ordered pairs 50 are separated, for 300 of 1200 s')
@@ -49,15 +49,7 @@ export default [
     .gives({ availability: 0.85, quorumAvailability: 0.75, crashRate: 0.0005 }),
   claim('One direction that is down for a quarter of the time stops an eighth of the messages, and delays no other.')
     .from('Arithmetic: half of the messages, for 300 of 1200 s; 20 ms of propagation and 1000 bits at 1 Mbps')
-    .with({
-      hosts: 2,
-      quorum: 1,
-      messageRate: 50,
-      bytes: 125,
-      bandwidth: '1Mbps',
-      latency: '20ms',
-      faults: '[{kind: link, links: 0, at: 5min, for: 5min}]',
-    })
+    .with({ ...pair, messageRate: 50, faults: '[{kind: link, links: 0, at: 5min, for: 5min}]' })
     .run(fixed)
     .gives({ linkDown: 0.125, meanDelay: 0.021 }),
 ]

@@ -1,23 +1,17 @@
-import { claimsWith, type RunLength } from '../../claim.ts'
+import { claimsWith, pairs, type RunLength } from '../../claim.ts'
 
 const crossings = 'Kermani and Kleinrock, Computer Networks 3 (1979), section 3'
 const repair = 'Machine repair: Kleinrock, Queueing Systems vol. 1 (1975), section 3.8'
 const meanValues = 'Mean value analysis: Reiser and Lavenberg, Journal of the ACM 27 (1980)'
 const logp = 'Culler et al., LogP, PPoPP 1993, section 4.1.1'
-const told: RunLength = { horizon: Infinity, replications: 3 }
 const steady: RunLength = { warmUp: 2, horizon: 32, replications: 20 }
 
+const constant = { sizes: 'constant', service: 'deterministic(10ms)', think: 'deterministic(100ms)' }
+/** Messages that take no time. */
+const instant = { request: 0, reply: 0, latency: 0 }
+
 /** A megabyte over three links of 10 Mbps and 5 ms. */
-const megabyte = {
-  hops: 3,
-  request: 1_000_000,
-  reply: 0,
-  sizes: 'constant',
-  service: 'deterministic(10ms)',
-  think: 'deterministic(100ms)',
-}
-/** Processors of the CM-5. */
-const cm5 = { operation: 'broadcast' }
+const megabyte = { hops: 3, request: 1_000_000, reply: 0, ...constant }
 /** Two messages of 0.8 ms each a call, 8.4 ms apart. */
 const bus = {
   medium: 'bus',
@@ -30,6 +24,9 @@ const bus = {
 }
 
 const claim = claimsWith({ run: { horizon: 60, replications: 3 } })
+
+/** Among processors of the CM-5, unless others are named. */
+const broadcast = claimsWith({ parameters: { operation: 'broadcast' }, run: { horizon: Infinity, replications: 3 } })
 
 export default [
   claim('A megabyte that each of two relays stores whole takes three times its 0.8 s: 2.415 s.')
@@ -62,15 +59,7 @@ export default [
     .gives({ communicationTime: 0.50792 }),
   claim('Ten clients that think for 5 s find a server of 1 s busy 98 % of the time and wait 4.19 s.')
     .from(repair)
-    .with({
-      clients: 10,
-      servers: 1,
-      think: 'exponential(5s)',
-      service: 'exponential(1s)',
-      request: 0,
-      reply: 0,
-      latency: 0,
-    })
+    .with({ ...instant, clients: 10, servers: 1, think: 'exponential(5s)', service: 'exponential(1s)' })
     .run({ warmUp: 200, horizon: 8200, replications: 20 })
     .gives({ throughput: 0.98161543, responseTime: 5.18728893, queueingTime: 4.18728893 }),
   claim('Four clients on a bus wait for each other: two messages of 0.8 ms take 2.6 ms.')
@@ -93,39 +82,29 @@ export default [
     .with({ ...bus, clients: 5, servers: 1, service: 'exponential(5ms)', think: 'exponential(20ms)' })
     .run(steady)
     .gives({ throughput: 152.971415, queueingTime: 0.00568893575, communicationTime: 0.00199690956 }),
-  claim('On a CM-5 a broadcast reaches 8 processors after 24 us.')
+  broadcast('On a CM-5 a broadcast reaches 8 processors after 24 us.')
     .from(`${logp}, figure 3`)
-    .with(cm5)
-    .run(told)
     .gives({ broadcastTime: 24e-6 }),
-  claim('It reaches 16 processors after 32 us.')
-    .from(`${logp}: everyone who knows tells another every max(g, o), evaluated by hand`)
-    .with({ ...cm5, processors: 16 })
-    .run(told)
-    .gives({ broadcastTime: 32e-6 }),
-  claim('It reaches 64 processors after 46 us.')
-    .from(`${logp}: everyone who knows tells another every max(g, o), evaluated by hand`)
-    .with({ ...cm5, processors: 64 })
-    .run(told)
-    .gives({ broadcastTime: 46e-6 }),
-  claim('The root alone needs 258 us to tell 64 processors, a chain 630 us.')
+  ...pairs({ 16: 32, 64: 46 }).map(([processors, micros]) =>
+    broadcast(`It reaches ${processors} processors after ${micros} us.`)
+      .from(`${logp}: everyone who knows tells another every max(g, o), evaluated by hand`)
+      .with({ processors })
+      .gives({ broadcastTime: micros / 1e6 }),
+  ),
+  broadcast('The root alone needs 258 us to tell 64 processors, a chain 630 us.')
     .from('LogP: (P - 2) g + L + 2 o; for the chain see the next claim')
-    .with({ ...cm5, processors: 64, tree: 'flat' })
-    .run(told)
+    .with({ processors: 64, tree: 'flat' })
     .gives({ broadcastTime: 258e-6 }),
-  claim('A chain of 64 processors takes 63 messages one after the other.')
+  broadcast('A chain of 64 processors takes 63 messages one after the other.')
     .from('LogP: (P - 1) (L + 2 o)')
-    .with({ ...cm5, processors: 64, tree: 'chain' })
-    .run(told)
+    .with({ processors: 64, tree: 'chain' })
     .gives({ broadcastTime: 630e-6 }),
-  claim('A binomial tree of 64 processors takes six messages one after the other: it ignores who is free early.')
+  broadcast('A binomial tree of 64 processors takes six messages one after the other: it ignores who is free early.')
     .from('LogP: the processor with all bits set is told last, log2 P (L + 2 o)')
-    .with({ ...cm5, processors: 64, tree: 'binomial' })
-    .run(told)
+    .with({ processors: 64, tree: 'binomial' })
     .gives({ broadcastTime: 60e-6 }),
-  claim('On a machine with L = 10, o = 3 and g = 5 us the root alone needs 326 us.')
+  broadcast('On a machine with L = 10, o = 3 and g = 5 us the root alone needs 326 us.')
     .from('LogP: (P - 2) g + L + 2 o')
-    .with({ ...cm5, processors: 64, tree: 'flat', logpLatency: '10us', overhead: '3us', gap: '5us' })
-    .run(told)
+    .with({ processors: 64, tree: 'flat', logpLatency: '10us', overhead: '3us', gap: '5us' })
     .gives({ broadcastTime: 326e-6 }),
 ]

@@ -12,6 +12,10 @@ const long: RunLength = { warmUp: 20, horizon: 520, replications: 20 }
 const sixDigits = { relative: 1e-6, reason: 'printed with six digits' }
 
 const claim = claimsWith({ source: sharing, run: once })
+const capped = claimsWith({ source: limited, run: moderate })
+const batch = claimsWith({ source: maxMin, parameters: { load: 'batch' }, run: once })
+/** 100 kB over 1 Mbps and 10 ms. */
+const lv08 = { preset: 'tcp-lv08', size: 'deterministic(100kB)', bandwidth: 1e6, latency: 0.01 }
 
 /** Flows of 125 kB take 10 ms alone on the default 100 Mbps. */
 export default [
@@ -31,18 +35,13 @@ export default [
     .with({ flowRate: 50, size: 'empirical(12.5kB 0.9, 1137.5kB 0.1)' })
     .run({ warmUp: 20, horizon: 620, replications: 20 })
     .gives({ meanTransferTime: 0.02, slowdown: 2, meanFlows: 1 }),
-  claim('Flows limited to a tenth of the link hardly meet at 80 % load: 20 % longer than alone.')
-    .from(limited)
+  capped('Flows limited to a tenth of the link hardly meet at 80 % load: 20 % longer than alone.')
     .with({ flowRate: 80, rateLimit: 10_000_000 })
-    .run(moderate)
     .gives({ meanTransferTime: 0.120459, slowdown: 1.20459 }),
-  claim('The same goes for limited flows of one size.')
-    .from(limited)
+  capped('The same goes for limited flows of one size.')
     .with({ flowRate: 80, rateLimit: 10_000_000, size: 'deterministic(125kB)' })
-    .run(moderate)
     .gives({ meanTransferTime: 0.120459, slowdown: 1.20459 }),
-  claim('At 90 % load flows limited to a quarter of the link take three times as long as alone.')
-    .from(limited)
+  capped('At 90 % load flows limited to a quarter of the link take three times as long as alone.')
     .with({ flowRate: 90, rateLimit: 25_000_000 })
     .run({ warmUp: 40, horizon: 1040, replications: 20 })
     .precision(0.1)
@@ -52,46 +51,36 @@ export default [
     .with({ pattern: 'incast', width: 8, flowRate: 50, latency: 0.001 })
     .run(moderate)
     .gives({ meanTransferTime: 0.022, slowdown: 2, meanFlows: 1.1 }),
-  claim('On a parking lot of equal links a long flow has the same half of each link as the short ones.')
+  batch('On a parking lot of equal links a long flow has the same half of each link as the short ones.')
     .from(`${maxMin}; SimGrid's test of its solver`)
-    .with({ pattern: 'parking-lot', load: 'batch', width: 2 })
+    .with({ pattern: 'parking-lot', width: 2 })
     .gives({ longRate: 50e6, shortRate: 50e6, fairness: 1 }),
-  claim('Where the second link is twice as wide, its short flow has all that is left: three quarters.')
+  batch('Where the second link is twice as wide, its short flow has all that is left: three quarters.')
     .from(`${maxMin}: rates 0.5, 0.5 and 1.5 on links of 1 and 2`)
-    .with({ pattern: 'parking-lot', load: 'batch', width: 2, otherBandwidth: 200e6 })
+    .with({ pattern: 'parking-lot', width: 2, otherBandwidth: 200e6 })
     .gives({ longRate: 50e6, shortRate: 100e6, fairness: 0.7575757575757576 }),
-  claim('Three long flows and two short ones on each of six links have a fifth of a link each.')
-    .from(maxMin)
-    .with({ pattern: 'parking-lot', load: 'batch', width: 6, longFlows: 3, flows: 2 })
+  batch('Three long flows and two short ones on each of six links have a fifth of a link each.')
+    .with({ pattern: 'parking-lot', width: 6, longFlows: 3, flows: 2 })
     .gives({ longRate: 20e6, shortRate: 20e6 }),
-  claim('When each of ten hosts sends to all others, each flow has a ninth of a link and all end together.')
-    .from(maxMin)
-    .with({ pattern: 'all-to-all', load: 'batch', width: 9, size: 'deterministic(125kB)' })
+  batch('When each of ten hosts sends to all others, each flow has a ninth of a link and all end together.')
+    .with({ pattern: 'all-to-all', width: 9, size: 'deterministic(125kB)' })
     .gives({ shortRate: 11.1111111111111e6, meanTransferTime: 0.09, makespan: 0.09, utilisation: 1, fairness: 1 }),
-  claim('Twenty pairs across one link have a twentieth of it, unless their own links are narrower.')
-    .from(maxMin)
-    .with({ pattern: 'dumbbell', load: 'batch', width: 20, size: 'deterministic(125kB)', otherBandwidth: 20e6 })
+  batch('Twenty pairs across one link have a twentieth of it, unless their own links are narrower.')
+    .with({ pattern: 'dumbbell', width: 20, size: 'deterministic(125kB)', otherBandwidth: 20e6 })
     .gives({ shortRate: 5e6, makespan: 0.2, slowdown: 4 }),
-  claim('Under the rules of LV08, 100 kB over 1 Mbps and 10 ms take 0.996 s when acknowledgements use the same link.')
+  batch('Under the rules of LV08, 100 kB over 1 Mbps and 10 ms take 0.996 s when acknowledgements use the same link.')
     .from(`${simgrid}, documentation of its models: 13.01 x 0.01 + 800 000 x 1.05 / (0.97 x 1e6)`)
-    .with({
-      load: 'batch',
-      preset: 'tcp-lv08',
-      duplex: 'half',
-      size: 'deterministic(100kB)',
-      bandwidth: 1e6,
-      latency: 0.01,
-    })
+    .with({ ...lv08, duplex: 'half' })
     .tolerance(sixDigits)
     .gives({ meanTransferTime: 0.996079 }),
-  claim('They take 0.955 s where acknowledgements have a link of their own.')
+  batch('They take 0.955 s where acknowledgements have a link of their own.')
     .from(`${simgrid}, network/crosstraffic off: 13.01 x 0.01 + 800 000 / (0.97 x 1e6)`)
-    .with({ load: 'batch', preset: 'tcp-lv08', size: 'deterministic(100kB)', bandwidth: 1e6, latency: 0.01 })
+    .with(lv08)
     .tolerance(sixDigits)
     .gives({ meanTransferTime: 0.954842 }),
-  claim('A TCP window of 4 MiB stretches 10 GB over 10 GB/s and 1 ms from one second to 4.8.')
+  batch('A TCP window of 4 MiB stretches 10 GB over 10 GB/s and 1 ms from one second to 4.8.')
     .from(`${simgrid}, its test of the TCP window: rate = window / (2 latency)`)
-    .with({ load: 'batch', preset: 'tcp-cm02', size: 'deterministic(10GB)', bandwidth: 80e9, latency: 0.001 })
+    .with({ preset: 'tcp-cm02', size: 'deterministic(10GB)', bandwidth: 80e9, latency: 0.001 })
     .tolerance(sixDigits)
     .gives({ meanTransferTime: 4.769372 }),
 ]

@@ -3,13 +3,15 @@ import { claimsWith, type RunLength } from '../../claim.ts'
 const pollaczek = 'Pollaczek and Khinchin: Kleinrock, Queueing Systems vol. 1 (1975), section 5.6'
 const mm1k = 'M/M/1/K: Kleinrock, Queueing Systems vol. 1 (1975), section 3.6: (1 - rho) rho^K / (1 - rho^(K + 1))'
 const moderate: RunLength = { warmUp: 20, horizon: 520, replications: 20 }
+const long: RunLength = { warmUp: 60, horizon: 1560, replications: 20 }
 const constant = 'deterministic(1000B)'
 
 const red =
   'Floyd and Jacobson, Random early detection gateways, IEEE/ACM Transactions on Networking 1(4), 1993, section 4'
 const codel = 'Nichols and Jacobson, Controlled delay active queue management, RFC 8289 (2018), section 3'
 
-const claim = claimsWith({ run: { warmUp: 60, horizon: 1560, replications: 20 } })
+const claim = claimsWith({ run: long })
+const md1 = claimsWith({ source: `${pollaczek}, M/D/1: Wq = rho S / (2 (1 - rho))`, run: long })
 
 /** A link that is offered all that it can carry: what waits depends on the queue alone. */
 const managed = claimsWith({
@@ -19,18 +21,15 @@ const managed = claimsWith({
 
 /** Packets of 1000 bytes take 8 ms on the default 1 Mbps: 125 per second are its capacity. */
 export default [
-  claim('At 80 % load packets of 1000 bytes wait 16 ms for a link of 1 Mbps, 1.6 of them at a time.')
-    .from(`${pollaczek}, M/D/1: Wq = rho S / (2 (1 - rho))`)
+  md1('At 80 % load packets of 1000 bytes wait 16 ms for a link of 1 Mbps, 1.6 of them at a time.')
     .with({ packetRate: 100, size: constant })
     .run(moderate)
     .gives({ meanWait: 0.016, meanQueueLength: 1.6, utilisation: 0.8, meanDelay: 0.034 }),
-  claim('At 50 % load of 10 Mbps packets of one size wait for half a transmission of 0.8 ms.')
-    .from(`${pollaczek}, M/D/1: Wq = rho S / (2 (1 - rho))`)
+  md1('At 50 % load of 10 Mbps packets of one size wait for half a transmission of 0.8 ms.')
     .with({ packetRate: 625, size: constant, bandwidth: '10Mbps', latency: '1ms' })
     .run({ warmUp: 2, horizon: 52, replications: 20 })
     .gives({ meanWait: 0.0004, meanQueueLength: 0.25, utilisation: 0.5, meanDelay: 0.0022 }),
-  claim('At 90 % load packets of one size wait for four and a half transmissions.')
-    .from(`${pollaczek}, M/D/1: Wq = rho S / (2 (1 - rho))`)
+  md1('At 90 % load packets of one size wait for four and a half transmissions.')
     .with({ packetRate: 112.5, size: constant })
     .gives({ meanWait: 0.036, meanQueueLength: 4.05 }),
   claim('At 80 % load packets of exponential size wait twice as long as those of one size.')
@@ -94,15 +93,7 @@ export default [
   managed('The thresholds of RED set the length of the queue.')
     .from(red)
     .with({ queue: 'red' })
-    .order({
-      meanWait: {
-        rises: [
-          { redMin: 5, redMax: 15 },
-          { redMin: 10, redMax: 30 },
-          { redMin: 20, redMax: 60 },
-        ],
-      },
-    }),
+    .order({ meanWait: { rises: [5, 10, 20].map((redMin) => ({ redMin, redMax: 3 * redMin })) } }),
   managed('RED that drops with a higher probability between them keeps the queue shorter.')
     .from(red)
     .with({ queue: 'red' })

@@ -1,4 +1,4 @@
-import { claim, pairs, percent, type Claim, type RunLength, type Setting } from '../../claim.ts'
+import { claim, claimsWith, pairs, percent, type Claim, type RunLength, type Setting } from '../../claim.ts'
 
 const abramson = 'Abramson, "The ALOHA system", AFIPS Fall Joint Computer Conference 1970: G exp(-2 G)'
 const roberts = 'Roberts, "ALOHA packet system with and without slots and capture", 1972: G exp(-G)'
@@ -21,45 +21,42 @@ const carries = (name: string, source: string, setting: Setting, points: Readonl
   )
 
 const csma = (propagation: number) => ({ access: 'csma', propagation })
+const persistent = (propagation: number) => ({ ...csma(propagation), persistence: '1-persistent' })
 
 /** The Ethernet of 1976, whose stations always have a frame, and know how many they are. */
 const busy = { access: 'csma-cd', attempts: 'unlimited', backoff: 'known', attemptLimit: 'unlimited' }
 const first = { ...busy, bitRate: '3Mbps', slotTime: '16us' }
 
-const acquisition = (bits: number, stations: number, throughput: number): Claim =>
-  claim(`${stations} busy stations with frames of ${bits} bit use ${percent(throughput)} of the Ethernet of 1976.`)
-    .from(ethernet)
-    .with({ ...first, frame: bits / 8, stations })
-    // Some thousand frames; the shorter they are, the more varies the time between them.
-    .run({ warmUp: 0.01, horizon: 0.01 + (bits < 100 ? 0.1 : bits / 4096), replications: 20 })
-    .precision(0.03)
-    .gives({ throughput })
+/** Throughput by the number of stations. */
+const acquisition = (bits: number, points: Readonly<Record<number, number>>): Claim[] =>
+  pairs(points).map(([stations, throughput]) =>
+    claim(`${stations} busy stations with frames of ${bits} bit use ${percent(throughput)} of the Ethernet of 1976.`)
+      .from(ethernet)
+      .with({ ...first, frame: bits / 8, stations })
+      // Some thousand frames; the shorter they are, the more varies the time between them.
+      .run({ warmUp: 0.01, horizon: 0.01 + (bits < 100 ? 0.1 : bits / 4096), replications: 20 })
+      .precision(0.03)
+      .gives({ throughput }),
+  )
 
-const ring = { access: 'token-ring', stations: 10, attempts: 0.6 }
-const ringRun: RunLength = { warmUp: 1, horizon: 13, replications: 20 }
-/** Whole turns of the token of 10.5 ms. */
-const turns: RunLength = { warmUp: 0.1, horizon: 2.2, replications: 3 }
+const polled = claimsWith({
+  parameters: { access: 'token-ring', stations: 10, attempts: 0.6 },
+  run: { warmUp: 1, horizon: 13, replications: 20 },
+  precision: 0.02,
+})
+/** For whole turns of the token of 10.5 ms. */
+const fullRing = claimsWith({ source: arithmetic, run: { warmUp: 0.1, horizon: 2.2, replications: 3 } })
 
 export default [
   ...carries('ALOHA', abramson, { access: 'aloha' }, { 0.1: 0.0819, 0.5: 0.1839, 1: 0.1353 }),
   ...carries('Slotted ALOHA', roberts, { access: 'slotted-aloha' }, { 0.5: 0.3033, 1: 0.3679, 2: 0.2707 }),
   ...carries('Carrier sensing over short cables', sensing, csma(0.01), { 1: 0.4925, 9.44: 0.8151, 10: 0.8148 }),
   ...carries('Carrier sensing over long cables', sensing, csma(0.1), { 1: 0.4299, 2.54: 0.5153, 10: 0.2974 }),
-  ...carries(
-    '1-persistent carrier sensing over short cables',
-    sensing,
-    { ...csma(0.01), persistence: '1-persistent' },
-    { 1: 0.5286, 3: 0.1882 },
-  ),
-  ...carries(
-    '1-persistent carrier sensing over long cables',
-    sensing,
-    { ...csma(0.1), persistence: '1-persistent' },
-    { 1: 0.4515 },
-  ),
+  ...carries('1-persistent carrier sensing over short cables', sensing, persistent(0.01), { 1: 0.5286, 3: 0.1882 }),
+  ...carries('1-persistent carrier sensing over long cables', sensing, persistent(0.1), { 1: 0.4515 }),
   claim('Stations that send as soon as the medium is free block it: of ten attempts one in 22 000 succeeds.')
     .from(sensing)
-    .with({ ...csma(0.01), persistence: '1-persistent', attempts: 10 })
+    .with({ ...persistent(0.01), attempts: 10 })
     .run({ horizon: 50, replications: 40 })
     .precision(0.15)
     .gives({ throughput: 0.000445 }),
@@ -75,18 +72,10 @@ export default [
     { ...csma(0.01), sensing: 'when-ready' },
     { 13.39: 0.8575 },
   ),
-  acquisition(4096, 2, 0.9884),
-  acquisition(4096, 10, 0.9818),
-  acquisition(4096, 256, 0.9803),
-  acquisition(1024, 2, 0.9552),
-  acquisition(1024, 10, 0.931),
-  acquisition(1024, 256, 0.9257),
-  acquisition(512, 2, 0.9143),
-  acquisition(512, 10, 0.8709),
-  acquisition(512, 256, 0.8616),
-  acquisition(48, 2, 0.5),
-  acquisition(48, 10, 0.3874),
-  acquisition(48, 256, 0.3686),
+  ...acquisition(4096, { 2: 0.9884, 10: 0.9818, 256: 0.9803 }),
+  ...acquisition(1024, { 2: 0.9552, 10: 0.931, 256: 0.9257 }),
+  ...acquisition(512, { 2: 0.9143, 10: 0.8709, 256: 0.8616 }),
+  ...acquisition(48, { 2: 0.5, 10: 0.3874, 256: 0.3686 }),
   claim('Far too much load from 120 hosts leaves the Ethernet of 3 Mb/s 98 % of its bit rate.')
     .from('Measured: Shoch and Hupp, CACM 23(12), 1980, abstract')
     .with({ ...first, frame: 512, stations: 120 })
@@ -116,26 +105,17 @@ export default [
     .with({ access: 'csma-cd', attempts: 'unlimited', frame: 64 })
     .run({ warmUp: 0.1, horizon: 2.1, replications: 10 })
     .order({ busiestShare: { with: { backoff: 'binary' }, is: 'greater', than: { backoff: 'known' } } }),
-  claim('Frames wait 1.34 ms for a token at 60 % load where each station sends all that it has.')
+  polled('Frames wait 1.34 ms for a token at 60 % load where each station sends all that it has.')
     .from(`${polling}: (rho b + r (N - rho)) / 2 (1 - rho)`)
-    .with({ ...ring, framesPerToken: 'unlimited' })
-    .run(ringRun)
-    .precision(0.02)
+    .with({ framesPerToken: 'unlimited' })
     .gives({ meanWait: 0.0013375, meanDelay: 0.0023375 }),
-  claim('They wait 1.53 ms where it sends one at a time.')
+  polled('They wait 1.53 ms where it sends one at a time.')
     .from(`${polling}: (rho b + r (N + rho)) / 2 (1 - rho - rho r / b)`)
-    .with(ring)
-    .run(ringRun)
-    .precision(0.02)
     .gives({ meanWait: 0.001527, throughput: 0.6 }),
-  claim('Under full load a token ring carries frames in 95 % of the time, and nobody waits longer than 9.5 ms.')
-    .from(arithmetic)
+  fullRing('Under full load a token ring carries frames in 95 % of the time, and nobody waits longer than 9.5 ms.')
     .with({ access: 'token-ring', stations: 10, attempts: 'unlimited' })
-    .run(turns)
     .gives({ throughput: 1 / 1.05, longestWait: 0.0095, busiestShare: 0.1 }),
-  claim('A token that takes 0.25 ms from one station to the next costs a fifth of the ring.')
-    .from(arithmetic)
+  fullRing('A token that takes 0.25 ms from one station to the next costs a fifth of the ring.')
     .with({ access: 'token-ring', stations: 8, attempts: 'unlimited', walk: '0.25ms' })
-    .run(turns)
     .gives({ throughput: 0.8, longestWait: 0.009 }),
 ]

@@ -1,4 +1,4 @@
-import { claimsWith, type Claims, type RunLength } from '../../claim.ts'
+import { claimsWith, rows, type Claim, type RunLength } from '../../claim.ts'
 
 const slowStart =
   'Kurose and Ross, Computer Networking (3rd ed. 2005), section 3.7.2: 2 RTT + O/R + P (RTT + S/R) - (2^P - 1) S/R'
@@ -11,106 +11,85 @@ const padhye = 'Padhye, Firoiu, Towsley, Kurose, Modeling TCP Throughput, SIGCOM
 /** Nothing but losses holds the sender back; minTimeout is T0 of PFTK. */
 const lossy = { rtt: 0.1, mss: 1460, bandwidth: 1e9, minTimeout: 0.4 }
 const long: RunLength = { horizon: Infinity, replications: 20 }
-const approximate = {
-  relative: 0.1,
-  reason: 'a model of rounds: losses to the end of a round, no time for recovery, no spread of round trips',
-}
-
 const claim = claimsWith({ source: slowStart, run: once })
+const withLosses = claimsWith({ parameters: { ...lossy, congestion: 'newreno' }, run: long })
 
-const losses: Claims = [
-  claim('NewReno that loses a segment in 1000 at random has 1.31 MSS / (RTT sqrt p).')
+const rare = { loss: 0.001, objectBytes: 292_000_000 }
+const frequent = { loss: 0.01, objectBytes: 90_000_000 }
+const delayed = { delayedAcks: true, ackDelay: 0.04 }
+const periodic = { relative: 0.1, reason: 'derived for losses at equal distances; random ones have 7 % more (table 1)' }
+const rounds = 'a model of rounds: losses to the end of a round, no time for recovery, no spread of round trips'
+
+const pftk = (sentence: string) => withLosses(sentence).from(padhye).tolerance({ relative: 0.1, reason: rounds })
+
+const losses = [
+  withLosses('NewReno that loses a segment in 1000 at random has 1.31 MSS / (RTT sqrt p).')
     .from(`${mathis}, table 1: 1.31 for random losses, every segment acknowledged`)
-    .with({ ...lossy, congestion: 'newreno', loss: 0.001, objectBytes: 292_000_000 })
-    .run(long)
+    .with(rare)
     .tolerance({ relative: 0.05, reason: 'the limit of rare losses: recoveries and whole segments cost a few percent' })
     .gives({ throughput: 4_838_538 }),
-  claim('NewReno that loses a segment in 1000 is near MSS / RTT sqrt(3 / 2p).')
+  withLosses('NewReno that loses a segment in 1000 is near MSS / RTT sqrt(3 / 2p).')
     .from(`${mathis}, equation 3, for losses at equal distances`)
-    .with({ ...lossy, congestion: 'newreno', loss: 0.001, objectBytes: 292_000_000 })
-    .run(long)
-    .tolerance({ relative: 0.1, reason: 'derived for losses at equal distances; random ones have 7 % more (table 1)' })
+    .with(rare)
+    .tolerance(periodic)
     .gives({ throughput: 4_523_644 }),
-  claim('NewReno that loses a segment in 1000 has sqrt 2 times less where one acknowledgement answers two.')
+  withLosses('NewReno that loses a segment in 1000 has sqrt 2 times less where one acknowledgement answers two.')
     .from(`${mathis}, equation 3 with b = 2`)
-    .with({ ...lossy, congestion: 'newreno', loss: 0.001, delayedAcks: true, ackDelay: 0.04, objectBytes: 292_000_000 })
-    .run(long)
-    .tolerance({ relative: 0.1, reason: 'derived for losses at equal distances; random ones have 7 % more (table 1)' })
+    .with({ ...rare, ...delayed })
+    .tolerance(periodic)
     .gives({ throughput: 3_198_699 }),
-  claim('NewReno that loses one segment in 100 has 1.312 Mbps of a path of 100 ms.')
-    .from(padhye)
-    .with({ ...lossy, congestion: 'newreno', loss: 0.01, objectBytes: 90_000_000 })
-    .run(long)
-    .tolerance(approximate)
+  pftk('NewReno that loses one segment in 100 has 1.312 Mbps of a path of 100 ms.')
+    .with(frequent)
     .gives({ throughput: 1_312_040 }),
-  claim('Reno that loses one segment in 100 has 1.312 Mbps of a path of 100 ms.')
-    .from(padhye)
-    .with({ ...lossy, congestion: 'reno', loss: 0.01, objectBytes: 90_000_000 })
-    .run(long)
-    .tolerance(approximate)
+  pftk('Reno that loses one segment in 100 has 1.312 Mbps of a path of 100 ms.')
+    .with({ ...frequent, congestion: 'reno' })
     .gives({ throughput: 1_312_040 }),
-  claim('NewReno that loses one segment in 20 has 431 kbps of a path of 100 ms: time-outs count.')
-    .from(padhye)
-    .with({ ...lossy, congestion: 'newreno', loss: 0.05, objectBytes: 40_000_000 })
-    .run(long)
-    .tolerance(approximate)
+  pftk('NewReno that loses one segment in 20 has 431 kbps of a path of 100 ms: time-outs count.')
+    .with({ loss: 0.05, objectBytes: 40_000_000 })
     .gives({ throughput: 430_511 }),
-  claim('NewReno that loses one segment in 100 has 928 kbps with delayed acknowledgements.')
-    .from(padhye)
-    .with({ ...lossy, congestion: 'newreno', loss: 0.01, delayedAcks: true, ackDelay: 0.04, objectBytes: 90_000_000 })
-    .run(long)
-    .tolerance(approximate)
+  pftk('NewReno that loses one segment in 100 has 928 kbps with delayed acknowledgements.')
+    .with({ ...frequent, ...delayed })
     .gives({ throughput: 927_753 }),
-  claim('NewReno sends again what was lost, once: a segment in 100 of 27 397.')
+  withLosses('NewReno sends again what was lost, once: a segment in 100 of 27 397.')
     .from('RFC 6582 (2012), section 3; count: N p / (1 - p)')
-    .with({ ...lossy, congestion: 'newreno', loss: 0.01, objectBytes: 40_000_000 })
-    .run(long)
+    .with({ loss: 0.01, objectBytes: 40_000_000 })
     .tolerance({ relative: 0.05, reason: 'a time-out sends again what has arrived, too' })
     .gives({ retransmissions: 276.7 }),
-  claim('The more segments are lost, the more often only a time-out tells.')
+  withLosses('The more segments are lost, the more often only a time-out tells.')
     .from('Padhye et al., SIGCOMM 1998, section 2.2: a loss ends in a time-out with probability min(1, 3 / w)')
-    .with({ ...lossy, congestion: 'reno', objectBytes: 4_000_000 })
-    .run(long)
+    .with({ congestion: 'reno', objectBytes: 4_000_000 })
     .order({ timeouts: { rises: [{ loss: 0.01 }, { loss: 0.03 }, { loss: 0.1 }] } }),
 ]
 
-const claims: Claims = [
-  claim('Over 28 kbps and 100 ms slow start stalls after the first window of 100 kB: 28.8714 s packet by packet.')
-    .with({ ...kurose, detail: 'packets', objectBytes: 100000, bandwidth: 28000 })
-    .gives({ latency: 28.871428571 }),
-  claim('Over 28 kbps and 100 ms slow start stalls after the first window of 100 kB: 28.8714 s as computed.')
-    .with({ ...kurose, detail: 'formula', objectBytes: 100000, bandwidth: 28000 })
-    .gives({ latency: 28.871428571 }),
-  claim('Over 100 kbps and 100 ms slow start stalls after two windows of 100 kB: 8.35712 s packet by packet.')
-    .with({ ...kurose, detail: 'packets', objectBytes: 100000, bandwidth: 100000 })
-    .gives({ latency: 8.35712 }),
-  claim('Over 100 kbps and 100 ms slow start stalls after two windows of 100 kB: 8.35712 s as computed.')
-    .with({ ...kurose, detail: 'formula', objectBytes: 100000, bandwidth: 100000 })
-    .gives({ latency: 8.35712 }),
-  claim('Over 1 Mbps and 100 ms slow start stalls after five windows of 100 kB: 1.38851 s packet by packet.')
-    .with({ ...kurose, detail: 'packets', objectBytes: 100000, bandwidth: 1000000 })
-    .gives({ latency: 1.388512 }),
-  claim('Over 1 Mbps and 100 ms slow start stalls after five windows of 100 kB: 1.38851 s as computed.')
-    .with({ ...kurose, detail: 'formula', objectBytes: 100000, bandwidth: 1000000 })
-    .gives({ latency: 1.388512 }),
-  claim('Over 10 Mbps and 100 ms slow start stalls after seven windows of 100 kB: 0.928544 s packet by packet.')
-    .with({ ...kurose, detail: 'packets', objectBytes: 100000, bandwidth: 10000000 })
-    .gives({ latency: 0.928544 }),
-  claim('Over 10 Mbps and 100 ms slow start stalls after seven windows of 100 kB: 0.928544 s as computed.')
-    .with({ ...kurose, detail: 'formula', objectBytes: 100000, bandwidth: 10000000 })
-    .gives({ latency: 0.928544 }),
-  claim('Over 28 kbps and 100 ms slow start stalls after the first window of 5 kB: 1.72857 s packet by packet.')
-    .with({ ...kurose, detail: 'packets', objectBytes: 5000, bandwidth: 28000 })
-    .gives({ latency: 1.728571429 }),
-  claim('Over 100 kbps and 100 ms slow start stalls after two windows of 5 kB: 0.75712 s packet by packet.')
-    .with({ ...kurose, detail: 'packets', objectBytes: 5000, bandwidth: 100000 })
-    .gives({ latency: 0.75712 }),
-  claim('Over 1 Mbps and 100 ms slow start stalls after three windows of 5 kB: 0.522848 s packet by packet.')
-    .with({ ...kurose, detail: 'packets', objectBytes: 5000, bandwidth: 1000000 })
-    .gives({ latency: 0.522848 }),
-  claim('Over 10 Mbps and 100 ms slow start stalls after three windows of 5 kB: 0.502285 s packet by packet.')
-    .with({ ...kurose, detail: 'packets', objectBytes: 5000, bandwidth: 10000000 })
-    .gives({ latency: 0.5022848 }),
+/** Bandwidth, bit/s, the windows after which slow start stalls, and the latency, s, of an object of 100 kB and of 5 kB. */
+const large = rows(
+  [28e3, 'the first window', 28.871428571],
+  [100e3, 'two windows', 8.35712],
+  [1e6, 'five windows', 1.388512],
+  [10e6, 'seven windows', 0.928544],
+)
+const small = rows(
+  [28e3, 'the first window', 1.728571429],
+  [100e3, 'two windows', 0.75712],
+  [1e6, 'three windows', 0.522848],
+  [10e6, 'three windows', 0.5022848],
+)
+
+function stalls(
+  kilobytes: number,
+  detail: string,
+  [bandwidth, windows, latency]: readonly [number, string, number],
+): Claim {
+  const rate = bandwidth < 1e6 ? `${bandwidth / 1e3} kbps` : `${bandwidth / 1e6} Mbps`
+  const time = `${Number(latency.toPrecision(6))} s ${detail === 'packets' ? 'packet by packet' : 'as computed'}`
+  return claim(`Over ${rate} and 100 ms slow start stalls after ${windows} of ${kilobytes} kB: ${time}.`)
+    .with({ ...kurose, detail, objectBytes: 1000 * kilobytes, bandwidth })
+    .gives({ latency })
+}
+
+export default [
+  ...large.flatMap((row) => [stalls(100, 'packets', row), stalls(100, 'formula', row)]),
+  ...small.map((row) => stalls(5, 'packets', row)),
   claim('The formula holds for a first window of 10 segments of 1460 bytes as well.')
     .from('The same sum with windows w, 2w, 4w...: 2 RTT + O/R + P (RTT + S/R) - w (2^P - 1) S/R')
     .with({ objectBytes: 1000000, bandwidth: 50000000, initialWindow: 10, rtt: 0.04, mss: 1460 })
@@ -133,4 +112,3 @@ const claims: Claims = [
     .gives({ latency: 0.20116, overhead: 201.16 }),
   ...losses,
 ]
-export default claims

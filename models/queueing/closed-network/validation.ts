@@ -22,20 +22,16 @@ const thinking = rows([1, 0.05248, 4.055], [5, 0.240466, 5.793], [10, 0.400205, 
       }),
 )
 
+const restless = { think: '0s', discipline: 'fcfs' }
+const ebizDemands = { cpu: 'exponential(9.8ms)', disk: 'exponential(2.5ms)', database: 'exponential(0.72ms)' }
+const master = { cpu: 'exponential(10.9ms)', disk: '0s', database: '0s' }
+
 const ebiz = pairs({ 1: 43.821, 5: 83.755, 10: 92.395, 20: 97.082 }).map(([population, throughput]) =>
   claim(
     `A three-tier web application at its test load of ${population} answers ${throughput.toFixed(1)} requests per second.`,
   )
     .from(`Demands: ${gunther}, the e-business example; ${mva}`)
-    .with({
-      population,
-      think: '0s',
-      discipline: 'fcfs',
-      cpu: 'exponential(9.8ms)',
-      disk: 'exponential(2.5ms)',
-      database: 'exponential(0.72ms)',
-      branch: 'exponential(9.8ms)',
-    })
+    .with({ ...restless, ...ebizDemands, population, branch: 'exponential(9.8ms)' })
     .gives({ throughput }),
 )
 
@@ -44,16 +40,7 @@ const prefork = pairs({ 1: 65.359, 2: 86.414, 5: 91.733 }).map(([population, thr
     `A web server whose ${population} clients meet at its master process, not at its 16 slaves, answers ${throughput.toFixed(1)} requests per second.`,
   )
     .from(`Demands: ${gunther}, the prefork web server example; ${mva}`)
-    .with({
-      population,
-      think: '0s',
-      discipline: 'fcfs',
-      cpu: 'exponential(10.9ms)',
-      disk: '0s',
-      database: '0s',
-      branch: 'exponential(4.4ms)',
-      branches: 16,
-    })
+    .with({ ...restless, ...master, population, branch: 'exponential(4.4ms)', branches: 16 })
     .gives({ throughput }),
 )
 

@@ -1,5 +1,5 @@
 import { math } from '../../../engine/index.ts'
-import { claim, pairs, rows, type Claim, type Tolerance } from '../../claim.ts'
+import { claim, claimsWith, pairs, rows, type Claim, type Tolerance } from '../../claim.ts'
 import type { PlainValue } from '../../definition.ts'
 
 type Values = Record<string, PlainValue>
@@ -51,21 +51,13 @@ const windows = [1, 2, 4, 8, 9, 16].map((slots): Claim => {
 })
 
 /** Four words each way, 10 us to reverse one; a round trip of 1 ms. */
+const swapping = { ...bare, latency: '0.5ms', argumentWords: 4, resultWords: 4, swapTime: '10us' }
 const conversions = (encoding: string, clientOrder: string, serverOrder: string, swaps: number): Claim =>
   claim(
     `Under ${encoding} a call from a ${clientOrder}-endian to a ${serverOrder}-endian machine reverses each word ${swaps} times in all.`,
   )
     .from('Count of the conversions; RFC 4506 (XDR): the most significant byte first')
-    .with({
-      ...bare,
-      latency: '0.5ms',
-      argumentWords: 4,
-      resultWords: 4,
-      swapTime: '10us',
-      encoding,
-      clientOrder,
-      serverOrder,
-    })
+    .with({ ...swapping, encoding, clientOrder, serverOrder })
     .run(certain(1.0005))
     .gives({ meanCall: 1e-3 + swaps * 4 * 10e-6 })
 
@@ -105,18 +97,13 @@ function cedarTotals(
   // Each word is marshalled and unmarshalled, there and back.
   const perWord = (longest - wire(many) - (shortest - wire(few))) / (many - few) / 4
   const fixed = shortest - wire(few) - 4 * perWord * few
+  const fitted = { marshalTime: `${perWord}us`, clientStub: `${fixed}us` }
   return pairs(rows).map(([words, micros]) =>
     claim(
       `The ${column} time of a Cedar call with ${words} ${what} is ${micros} us, as calls with ${few} and ${many} foretell.`,
     )
       .from(`${bn84}; fitted on the rows of ${few} and ${many} ${what}`)
-      .with({
-        ...cedar,
-        argumentWords: words,
-        resultWords: words,
-        marshalTime: `${perWord}us`,
-        clientStub: `${fixed}us`,
-      })
+      .with({ ...cedar, ...fitted, argumentWords: words, resultWords: words })
       .run(certain(0.5))
       .tolerance(calibrated)
       .gives({ meanCall: micros * 1e-6 }),
@@ -148,14 +135,16 @@ const nulls = ([2, 8] as const).map((callers): Claim => {
     .gives({ throughput: rate })
 })
 
+/** Calls of MaxResult, by the rates of one thread and of many in Mb/s. */
+const fetching = (alone: number, most: number, serial: (mean: string) => string): Values => ({
+  ...threads((alone * 1e6) / maxResultBits, (most * 1e6) / maxResultBits, serial),
+  resultWords: 360,
+})
+
 const results = (callers: number, rate: number): Claim =>
   claim(`${callers} threads fetch ${rate} Mb/s on the Firefly by calls of MaxResult.`)
     .from(`${firefly}, table I; fitted on 1, 2 and 6 threads`)
-    .with({
-      ...threads(1.82e6 / maxResultBits, 4.7e6 / maxResultBits, (mean) => `erlang(2, ${mean})`),
-      resultWords: 360,
-      callers,
-    })
+    .with({ ...fetching(1.82, 4.7, (mean) => `erlang(2, ${mean})`), callers })
     .run(measured)
     .tolerance({ relative: 0.05, reason: 'three parameters fitted on three other rows of a measured table' })
     .gives({ payloadRate: rate * 1e6 })
@@ -163,11 +152,7 @@ const results = (callers: number, rate: number): Claim =>
 const processors = (cpus: number, alone: number, most: number, callers: number, rate: number): Claim =>
   claim(`With ${cpus} processor${cpus > 1 ? 's' : ''} at either end, ${callers} threads fetch ${rate} Mb/s.`)
     .from(`${firefly}, table XI; fitted on 1 and 5 threads`)
-    .with({
-      ...threads((alone * 1e6) / maxResultBits, (most * 1e6) / maxResultBits, exponential),
-      resultWords: 360,
-      callers,
-    })
+    .with({ ...fetching(alone, most, exponential), callers })
     .run(measured)
     .tolerance({ relative: 0.1, reason: 'printed with two digits; two parameters fitted on two other rows' })
     .gives({ payloadRate: rate * 1e6 })
@@ -212,6 +197,10 @@ const moving = { ...bare, latency: '4ms', procedure: '2ms', lookupTime: '3ms', t
 const gap = 0.01 + 0.01
 const stale = (1 - math.exp(-20 * gap)) * math.exp(20 * 0.008)
 
+/** Arguments of 4000 bytes. */
+const long = { ...bare, argumentWords: 1000 }
+const exact = claimsWith({ source: cycleMean, tolerance: { relative: 1e-9, reason: 'sums of doubles' } })
+
 export default [
   claim('The first call asks the portmapper and takes 2 r + L + S, all others take r + S.')
     .from(sum)
@@ -229,18 +218,14 @@ export default [
     .run({ warmUp: 1, horizon: 61, replications: 10 })
     .gives({ lookups: stale, meanCall: 0.01 + stale * (0.008 + 0.008 + 0.003) }),
   ...windows,
-  claim('Eight futures in a round hide all but one round trip, and the computation as well.')
-    .from(cycleMean)
+  exact('Eight futures in a round hide all but one round trip, and the computation as well.')
     .with({ ...distant, mode: 'future', slots: 8, thinkTime: '12ms' })
     .run({ warmUp: 0.9995, horizon: 0.9995 + 1.6, replications: 3 })
-    .tolerance({ relative: 1e-9, reason: 'sums of doubles' })
     // The last result is there after r + 8 S = 16 ms; of these the caller waits 4.
     .gives({ throughput: 8 / 0.016, callerBlocked: 0.004 / 8 }),
-  claim('A computation longer than the calls hides them altogether.')
-    .from(cycleMean)
+  exact('A computation longer than the calls hides them altogether.')
     .with({ ...distant, mode: 'future', slots: 8, thinkTime: '20ms' })
     .run({ warmUp: 0.9995, horizon: 0.9995 + 2, replications: 3 })
-    .tolerance({ relative: 1e-9, reason: 'sums of doubles' })
     .gives({ throughput: 8 / 0.02, callerBlocked: 0 }),
   conversions('xdr', 'little', 'little', 4),
   conversions('xdr', 'big', 'big', 0),
@@ -257,17 +242,9 @@ export default [
   ...cedarTotals('words of an array', 'shortest', { 1: 1069, 40: 1643 }, { 4: 1106, 10: 1214 }),
   ...cedarTotals('words of an array', 'median', { 1: 1111, 40: 1695 }, { 4: 1153, 10: 1250 }),
   ...nulls,
-  results(3, 4.25),
-  results(4, 4.65),
-  results(5, 4.69),
-  results(7, 4.69),
-  results(8, 4.69),
-  processors(5, 2.0, 4.7, 2, 3.4),
-  processors(5, 2.0, 4.7, 3, 4.6),
-  processors(5, 2.0, 4.7, 4, 4.7),
-  processors(1, 1.3, 2.5, 2, 2.0),
-  processors(1, 1.3, 2.5, 3, 2.4),
-  processors(1, 1.3, 2.5, 4, 2.5),
+  ...pairs({ 3: 4.25, 4: 4.65, 5: 4.69, 7: 4.69, 8: 4.69 }).map((row) => results(...row)),
+  ...pairs({ 2: 3.4, 3: 4.6, 4: 4.7 }).map((row) => processors(5, 2.0, 4.7, ...row)),
+  ...pairs({ 2: 2.0, 3: 2.4, 4: 2.5 }).map((row) => processors(1, 1.3, 2.5, ...row)),
   composed('Null()', parts.stubs + 2 * parts.shortPacket, 2645, 0.055),
   composed('MaxResult(b)', parts.stubs + parts.marshalling + parts.shortPacket + parts.fullPacket, 6350, 0.03),
   ...domains,
@@ -285,25 +262,15 @@ export default [
       .tolerance({ relative: 0.1, reason: 'read from a figure' })
       .gives({ throughput: 4000 }),
   ),
-  claim('A message of 4000 bytes in packets of 1000 takes four headers with it.')
+  exact('A message of 4000 bytes in packets of 1000 takes four headers with it.')
     .from(`${sum}: 0.5 ms in the stub, 4160 bytes, 1 ms of work, 40 bytes back at 10 Mbps`)
-    .with({
-      ...bare,
-      argumentWords: 1000,
-      headerSize: 40,
-      packetSize: 1000,
-      bandwidth: '10Mbps',
-      clientStub: '0.5ms',
-      procedure: '1ms',
-    })
+    .with({ ...long, headerSize: 40, packetSize: 1000, bandwidth: '10Mbps', clientStub: '0.5ms', procedure: '1ms' })
     .run(certain(0.486))
-    .tolerance({ relative: 1e-9, reason: 'sums of doubles' })
     .gives({ meanCall: 0.00486, clientBusy: 0.5 / 4.86, serverBusy: 1 / 4.86 }),
-  claim('Where requests and replies share a cable eight callers fill it with half as many calls.')
+  exact('Where requests and replies share a cable eight callers fill it with half as many calls.')
     .from(`${cycleMean}: messages of 1 ms, two of them a call`)
     .with({ ...bare, headerSize: 125, bandwidth: '1Mbps', medium: 'shared', callers: 8 })
     .run({ warmUp: 1.0005, horizon: 2.6005, replications: 3 })
-    .tolerance({ relative: 1e-9, reason: 'sums of doubles' })
     .gives({ throughput: 500, meanCall: 0.016 }),
   ...(['kernel', 'user'] as const).map((buffering) =>
     claim(
@@ -311,10 +278,9 @@ export default [
     )
       .from(`${sum}: 1000 words of 1 us each, or 4000 bytes`)
       .with({
-        ...bare,
+        ...long,
         mode: 'asynchronous',
         slots: 8,
-        argumentWords: 1000,
         bandwidth: '16Mbps',
         copyTime: '1us',
         thinkTime: '3ms',

@@ -3,42 +3,23 @@ import { claim, rows, type Claim } from '../../claim.ts'
 const published =
   'Brooker, "Exponential backoff and jitter", AWS Architecture Blog (2015); means of 100 runs of the simulator published with it'
 
-/** Clients, and for each way to back off the number of calls and the time until all are done, ms. */
-const table = [
-  [10, { none: [51, 383], exponential: [50, 3427], equal: [42, 711], full: [38, 461], decorrelated: [38, 437] }],
-  [
-    50,
-    { none: [689, 1136], exponential: [627, 37_094], equal: [347, 4300], full: [332, 2855], decorrelated: [374, 2136] },
-  ],
-  [
-    190,
-    {
-      none: [7999, 3536],
-      exponential: [5156, 100_726],
-      equal: [1760, 9412],
-      full: [1772, 7511],
-      decorrelated: [2432, 8052],
-    },
-  ],
-] as const
-
-const ways = {
-  none: { backoff: 'none', jitter: 'none' },
-  exponential: { backoff: 'exponential', jitter: 'none' },
-  equal: { backoff: 'exponential', jitter: 'equal' },
-  full: { backoff: 'exponential', jitter: 'full' },
-  decorrelated: { backoff: 'exponential', jitter: 'decorrelated' },
+/** For each way to back off, by the number of clients: the calls, and the time until all are done, ms. */
+const table = {
+  none: { 10: [51, 383], 50: [689, 1136], 190: [7999, 3536] },
+  exponential: { 10: [50, 3427], 50: [627, 37_094], 190: [5156, 100_726] },
+  equal: { 10: [42, 711], 50: [347, 4300], 190: [1760, 9412] },
+  full: { 10: [38, 461], 50: [332, 2855], 190: [1772, 7511] },
+  decorrelated: { 10: [38, 437], 50: [374, 2136], 190: [2432, 8052] },
 } as const
 
 export default [
-  ...table.flatMap(([clients, row]) =>
-    (Object.keys(ways) as (keyof typeof ways)[]).map((way): Claim => {
-      const [calls, millis] = row[way]
-      return claim(
-        `${clients} clients take ${calls} calls and ${millis} ms with ${way === 'none' ? 'no back-off' : way === 'exponential' ? 'an exponential back-off' : `${way} jitter`}.`,
-      )
+  ...([10, 50, 190] as const).flatMap((clients) =>
+    Object.entries(table).map(([way, row]): Claim => {
+      const [calls, millis] = row[clients]
+      const name = { none: 'no back-off', exponential: 'an exponential back-off' }[way] ?? `${way} jitter`
+      return claim(`${clients} clients take ${calls} calls and ${millis} ms with ${name}.`)
         .from(published)
-        .with({ clients, ...ways[way] })
+        .with({ clients, backoff: way === 'none' ? way : 'exponential', jitter: way === 'exponential' ? 'none' : way })
         .run({ horizon: Infinity, replications: { 10: 1000, 50: 400, 190: 100 }[clients] })
         .tolerance({ relative: 0.05, reason: 'the published means are of 100 runs, some of great variance' })
         .gives({ calls, completion: millis / 1000 })

@@ -46,6 +46,9 @@ const replicated = ([6200, 4200] as const).map((callRate) =>
     .gives(callRate === 4200 ? { goodput: callRate / scale, requestRate: callRate / scale } : { goodput: 0 }),
 )
 
+const fixedPoints = (callRate: number, timeout: string) =>
+  retryFixedPoints({ callRate, serviceRate: 300, timeout: Number(timeout.slice(0, -1)), retries: 1 })
+
 const stormy = (callRate: number, timeout: string, outageLength: string, rate: number): Claim =>
   claim(
     `With exponential executions, a time-out of ${timeout} and ${outageLength === '0s' ? 'no outage' : 'an outage of 10 s'}, ${callRate} calls a second settle at ${rate} requests.`,
@@ -54,14 +57,7 @@ const stormy = (callRate: number, timeout: string, outageLength: string, rate: n
     .with({ executionTime: 'exponential(3.3333333333333335ms)', callRate, timeout, outageStart: '20s', outageLength })
     .run({ warmUp: 80, horizon: 180, replications: 10 })
     .precision(0.02)
-    .gives({
-      requestRate: retryFixedPoints({
-        callRate,
-        serviceRate: 300,
-        timeout: Number(timeout.slice(0, -1)),
-        retries: 1,
-      }).at(rate > 2 * callRate - 1 ? -1 : 0)!.rate,
-    })
+    .gives({ requestRate: fixedPoints(callRate, timeout).at(rate > 2 * callRate - 1 ? -1 : 0)!.rate })
 
 const budgeted = (retryBudget: number, requestRate: number, goodput: number): Claim =>
   claim(

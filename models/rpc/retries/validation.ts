@@ -23,6 +23,7 @@ const tenPercent = { requestLoss: 0.1, replyLoss: 0.1, attempts: Infinity }
 const fourAttempts = { requestLoss: 0.1, replyLoss: 0.1, attempts: 4 }
 const worse = { requestLoss: 0.2, replyLoss: 0.3, attempts: Infinity }
 const twoAttempts = { requestLoss: 0.2, replyLoss: 0.3, attempts: 2 }
+const threeAttempts = { ...twoAttempts, attempts: 3 }
 
 /** Many short calls without queues, so that only losses make time-outs run out: 11 ms if all goes well, else + 50 ms. */
 const lossy = {
@@ -39,17 +40,29 @@ const lossy = {
 const p10q10 = { ...lossy, requestLoss: 0.1, replyLoss: 0.1, attempts: 0 }
 const p20q30 = { ...lossy, requestLoss: 0.2, replyLoss: 0.3, attempts: 0 }
 const paused = { ...p10q10, backoffBase: '1s', backoffCap: 0 }
+const lossless = { ...lossy, requestLoss: 0, replyLoss: 0 }
+/** Each request arrives, and its record is done at once. */
+const recorded = { semantics: 'at-most-once', requestLoss: 0, executionTime: 'deterministic(0)' }
+const overtaking = { delaySpread: 'exponential(50ms)', lowWaterMark: false }
+const twoLayers = { attempts: 2, layers: 2 }
+const narrow = { bandwidth: '1Mbps', requestSize: 1000, replySize: 500 }
+/** The 95th percentile of an exponential execution of 1 s. */
+const hedgeAfter = math.ln(20)
 
-const claim = claimsWith({ run: { warmUp: 2, horizon: 32, replications: 10 } })
+const claim = claimsWith({ source: geometric, run: { warmUp: 2, horizon: 32, replications: 10 } })
+/** Rare calls with very long pauses carry much of the mean. */
+const growing = claimsWith({
+  parameters: { ...paused, backoff: 'exponential', calls: 40_000 },
+  run: { horizon: Infinity, replications: 20 },
+  precision: 0.05,
+})
 
 export default [
   claim('Retransmission until a reply comes takes 1 / s requests, and each costs one time-out more.')
-    .from(geometric)
     .with({ ...p10q10, semantics: 'at-least-once' })
     .precision(0.02)
     .gives({ transmissions: transmissions(tenPercent), meanLatency: 0.011 + 0.05 * (transmissions(tenPercent) - 1) }),
   claim('At-least-once adds 1000 / (1 - q) to X per call "increment X by 1000", and repeats a fraction q of the calls.')
-    .from(geometric)
     .with({ ...p10q10, semantics: 'at-least-once' })
     .precision(0.03)
     .gives({
@@ -60,13 +73,11 @@ export default [
   claim(
     'Executions of at-least-once depend on the loss of replies alone: 1 / (1 - q) although 40 % of the requests are lost.',
   )
-    .from(geometric)
     .with({ ...p10q10, semantics: 'at-least-once', requestLoss: 0.4, replyLoss: 0.2 })
     .run({ warmUp: 2, horizon: 22, replications: 10 })
     .precision(0.03)
     .gives({ executions: 1 / (1 - 0.2), repeated: 0.2, transmissions: 1 / (0.6 * 0.8) }),
   claim('Losing one reply in twenty adds 1053 to X per call, however many requests are lost.')
-    .from(geometric)
     .with({ ...p10q10, semantics: 'at-least-once', requestLoss: 0.3, replyLoss: 0.05 })
     .run({ warmUp: 2, horizon: 42, replications: 10 })
     .precision(0.03)
@@ -104,7 +115,6 @@ export default [
       executions: executed(twoAttempts),
     }),
   claim('A call that is sent only once ("maybe") is executed with probability 1 - p and succeeds with probability s.')
-    .from(geometric)
     .with({ ...p20q30, semantics: 'maybe' })
     .run({ warmUp: 2, horizon: 22, replications: 10 })
     .precision(0.03)
@@ -112,7 +122,6 @@ export default [
   claim(
     'Exactly-once costs 1 / s requests, 1 / (1 - q) replies and one acknowledgement; a fraction a of the records outlives it.',
   )
-    .from(geometric)
     .with({ ...p10q10, semantics: 'exactly-once', ackLoss: 0.2 })
     .precision(0.03)
     .gives({
@@ -139,14 +148,7 @@ export default [
     .gives({ executions: executionsRemembering(worse, 2) }),
   claim('A table that keeps 1000 calls per second for 60 s holds 60 000 records.')
     .from(little)
-    .with({
-      ...p10q10,
-      semantics: 'at-most-once',
-      requestLoss: 0,
-      executionTime: 'deterministic(0)',
-      attempts: 4,
-      retention: '60s',
-    })
+    .with({ ...p10q10, ...recorded, attempts: 4, retention: '60s' })
     .run({ warmUp: 61, horizon: 71, replications: 5 })
     .precision(0.02)
     .gives({ tableSize: 1000 * 60 }),
@@ -154,17 +156,7 @@ export default [
     .from(
       'Two delays of exponential law, mean m, differ by a Laplace law: P(|T + D2 - D1| > H) = (exp(-(H - T) / m) + exp(-(H + T) / m)) / 2',
     )
-    .with({
-      ...lossy,
-      semantics: 'at-most-once',
-      requestLoss: 0,
-      replyLoss: 1,
-      attempts: 2,
-      executionTime: 'deterministic(0)',
-      delaySpread: 'exponential(50ms)',
-      retention: '100ms',
-      lowWaterMark: false,
-    })
+    .with({ ...lossy, ...recorded, ...overtaking, replyLoss: 1, attempts: 2, retention: '100ms' })
     .precision(0.03)
     .gives({
       repeated: (math.exp(-1) + math.exp(-3)) / 2,
@@ -176,18 +168,13 @@ export default [
     .run({ horizon: Infinity, replications: 10 })
     .precision(0.03)
     .gives({ retryWait: unlimitedRetryWait(tenPercent, 1, 1) }),
-  claim('Pauses that double from 1 s cost f / (1 - 2 f) s per call.')
+  growing('Pauses that double from 1 s cost f / (1 - 2 f) s per call.')
     .from(series)
-    .with({ ...paused, backoff: 'exponential', backoffFactor: 2, calls: 40_000 })
-    .run({ horizon: Infinity, replications: 20 })
-    // Rare calls with very long pauses carry much of the mean.
-    .precision(0.05)
+    .with({ backoffFactor: 2 })
     .gives({ retryWait: unlimitedRetryWait(tenPercent, 1, 2) }),
-  claim('Full jitter halves the mean pause of the same back-off.')
+  growing('Full jitter halves the mean pause of the same back-off.')
     .from(`${series}; full jitter: Brooker, "Exponential backoff and jitter", AWS Architecture Blog (2015)`)
-    .with({ ...paused, backoff: 'exponential', backoffFactor: 2, jitter: 'full', calls: 40_000 })
-    .run({ horizon: Infinity, replications: 20 })
-    .precision(0.05)
+    .with({ backoffFactor: 2, jitter: 'full' })
     .gives({ retryWait: unlimitedRetryWait(tenPercent, 1, 2) / 2 }),
   ...[0.1, 0.5, 0.9, 1].map((failure) =>
     claim(
@@ -208,15 +195,7 @@ export default [
     .gives({ transmissions: 64, success: 0 }),
   claim('Two layers that each try twice send (1 - f^4) / (1 - f) requests, and pause as each layer does.')
     .from(`${truncated}; each pause is the first of its layer`)
-    .with({
-      ...lossy,
-      requestLoss: 0.6,
-      replyLoss: 0,
-      attempts: 2,
-      layers: 2,
-      backoff: 'exponential',
-      backoffBase: '10ms',
-    })
+    .with({ ...lossy, ...twoLayers, requestLoss: 0.6, replyLoss: 0, backoff: 'exponential', backoffBase: '10ms' })
     .run({ warmUp: 1, horizon: 11, replications: 10 })
     .precision(0.02)
     .gives({ transmissions: (1 - math.pow(0.6, 4)) / 0.4, retryWait: 0.01 * (0.6 + 0.36 + 0.216) }),
@@ -247,7 +226,6 @@ export default [
   claim(
     'A server that repeats its reply until it is acknowledged sends 1 / ((1 - q)(1 - a)) replies, and gets 1 / (1 - a) acknowledgements sent.',
   )
-    .from(geometric)
     .with({ ...p10q10, semantics: 'exactly-once', acknowledging: 'server', ackLoss: 0.2 })
     .precision(0.02)
     .gives({ executions: 1, success: 1, replies: 1 / (0.9 * 0.8), acknowledgements: 1 / 0.8 }),
@@ -256,40 +234,24 @@ export default [
     .with({ ...p20q30, attempts: 0, deadline: '120ms' })
     .run({ warmUp: 2, horizon: 22, replications: 10 })
     .precision(0.02)
-    .gives({
-      success: success({ requestLoss: 0.2, replyLoss: 0.3, attempts: 3 }),
-      transmissions: transmissions({ requestLoss: 0.2, replyLoss: 0.3, attempts: 3 }),
-    }),
+    .gives({ success: success(threeAttempts), transmissions: transmissions(threeAttempts) }),
   claim(
     'A hedge after the 95th percentile costs 5 % more requests and brings the 99th percentile from 4.6 to 3.8 service times.',
   )
     .from(
       'Dean and Barroso, "The tail at scale", CACM 56(2), 2013; P(T > t) = P(S > t) P(S > t - d) for independent servers',
     )
-    .with({
-      ...lossy,
-      callRate: 100,
-      requestLoss: 0,
-      replyLoss: 0,
-      latency: 0,
-      executionTime: 'exponential(1s)',
-      timeout: '1000s',
-      hedgeAfter: math.ln(20),
-    })
+    .with({ ...lossless, callRate: 100, latency: 0, executionTime: 'exponential(1s)', timeout: '1000s', hedgeAfter })
     .run({ warmUp: 20, horizon: 420, replications: 20 })
     .tolerance({ relative: 0.005, reason: 'percentiles come from buckets up to 0.8 % wide' })
     .gives({ hedges: 0.05, meanLatency: 0.95 + 0.05 / 2, p99Latency: 3.8005, p999Latency: 4.9517 }),
-  claim('Equal jitter takes a quarter of the mean pause, here of pauses that grow by half.')
+  growing('Equal jitter takes a quarter of the mean pause, here of pauses that grow by half.')
     .from(`${series}; equal jitter: Brooker, "Exponential backoff and jitter", AWS Architecture Blog (2015)`)
-    .with({ ...paused, backoff: 'exponential', backoffFactor: 1.5, jitter: 'equal', calls: 40_000 })
-    .run({ horizon: Infinity, replications: 20 })
-    .precision(0.05)
+    .with({ backoffFactor: 1.5, jitter: 'equal' })
     .gives({ retryWait: (0.75 * 0.19) / (1 - 1.5 * 0.19) }),
-  claim('Decorrelated jitter makes pauses of 3 x 1.5^(k - 1) - 1 s on average.')
+  growing('Decorrelated jitter makes pauses of 3 x 1.5^(k - 1) - 1 s on average.')
     .from(`${series}; each is uniform between 1 s and three times the last: Brooker, AWS Architecture Blog (2015)`)
-    .with({ ...paused, backoff: 'exponential', jitter: 'decorrelated', calls: 40_000 })
-    .run({ horizon: Infinity, replications: 20 })
-    .precision(0.05)
+    .with({ jitter: 'decorrelated' })
     .gives({ retryWait: (3 * 0.19) / (1 - 1.5 * 0.19) - 0.19 / 0.81 }),
   claim('Time-outs of 50, 100 and then always 150 ms cost 14.4 ms a call.')
     .from(`${geometric}; T (f + 2 f^2 + 3 f^3 / (1 - f))`)
@@ -297,17 +259,7 @@ export default [
     .gives({ meanLatency: 0.011 + 0.05 * 0.19 * (1 + 2 * 0.19 + (3 * 0.19 * 0.19) / 0.81) }),
   claim('A caller who thinks 77 ms and sends 1000 bytes for 500 over 1 Mbps makes ten calls a second.')
     .from('Sum: 8 ms, 5 ms of propagation, 1 ms of execution, 4 ms and 5 ms back')
-    .with({
-      ...lossy,
-      load: 'serial',
-      clients: 1,
-      thinkTime: '77ms',
-      bandwidth: '1Mbps',
-      requestSize: 1000,
-      replySize: 500,
-      requestLoss: 0,
-      replyLoss: 0,
-    })
+    .with({ ...lossless, ...narrow, load: 'serial', clients: 1, thinkTime: '77ms' })
     .run({ warmUp: 1.05, horizon: 11.05, replications: 3 })
     .tolerance({ relative: 1e-9, reason: 'sums of doubles' })
     .gives({ meanLatency: 0.023, goodput: 10 }),

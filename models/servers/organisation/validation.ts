@@ -15,6 +15,9 @@ const squares = cpu * cpu + blocking * blocking
 const answeredBy = (threads: number): number =>
   terminalThroughput({ population: threads, delay: blocking, service: cpu, servers: 1 })
 
+const inetd = { organisation: 'super-server', listener: 'dedicated' }
+const seda = { organisation: 'staged', arrivalRate: 1000, cpu: 'deterministic(0.1ms)', blocking: 'deterministic(20ms)' }
+
 const responses: Claim[] = [
   claim('An iterative server that computes 2 ms and blocks 8 ms takes 43.60 ms at 80 requests per second.')
     .from(`M/G/1, Pollaczek-Khinchine: ${kleinrock}, eq. 5.113`)
@@ -58,14 +61,7 @@ const responses: Claim[] = [
     .gives(pick(poolEquilibrium({ rate: 240, cpu, blocking, cores: 1, threads: 4, backlog: 200 }), ['meanResponse'])),
   claim('A super-server with a core of its own is an M/M/1 listener in tandem with its children.')
     .from(`Burke, Operations Research 4(6), 1956; ${sharing}`)
-    .with({
-      organisation: 'super-server',
-      listener: 'dedicated',
-      ports: 5,
-      arrivalRate: 300,
-      spawn: 'exponential(2ms)',
-      cpu: 'gamma(2, 1ms)',
-    })
+    .with({ ...inetd, ports: 5, arrivalRate: 300, spawn: 'exponential(2ms)', cpu: 'gamma(2, 1ms)' })
     .run({ warmUp: 10, horizon: 310, replications: 10 })
     .gives({
       meanWait: 0.6 * (0.002 / 0.4),
@@ -104,13 +100,7 @@ const limited: Claim[] = [
     'The listener of an inetd that takes 2 ms to fork and queues nobody misses a third of 250 connections per second.',
   )
     .from('Erlang B with one server, insensitive: a / (1 + a)')
-    .with({
-      organisation: 'super-server',
-      listener: 'dedicated',
-      spawn: 'deterministic(2ms)',
-      backlog: 0,
-      arrivalRate: 250,
-    })
+    .with({ ...inetd, spawn: 'deterministic(2ms)', backlog: 0, arrivalRate: 250 })
     .run({ warmUp: 5, horizon: 105, replications: 10 })
     .gives({ rejection: 0.5 / 1.5, throughput: 250 / 1.5 }),
 ]
@@ -209,26 +199,13 @@ export default [
     'For 1000 requests a second of which 15 % block for 20 ms, the controller of the second stage needs 3 threads at work.',
   )
     .from('Welsh, Culler, Brewer, SOSP 2001, section 4.2; Little, Operations Research 9 (1961)')
-    .with({
-      organisation: 'staged',
-      arrivalRate: 1000,
-      cpu: 'deterministic(0.1ms)',
-      blocking: 'deterministic(20ms)',
-      missRatio: 0.15,
-    })
+    .with({ ...seda, missRatio: 0.15 })
     .run({ warmUp: 60, horizon: 160, replications: 5 })
     .precision(0.03)
     .gives({ blockedThreads: 3, throughput: 1000 }),
   claim('A stage whose requests would keep 10 threads busy gets the 5 that it may have, and no more.')
     .from('Welsh, Culler, Brewer, SOSP 2001, section 4.2: up to a maximum number of threads per stage; X = 5 / B')
-    .with({
-      organisation: 'staged',
-      arrivalRate: 1000,
-      cpu: 'deterministic(0.1ms)',
-      blocking: 'deterministic(20ms)',
-      missRatio: 0.5,
-      stageThreads: 5,
-    })
+    .with({ ...seda, missRatio: 0.5, stageThreads: 5 })
     .run({ warmUp: 20, horizon: 40, replications: 3 })
     .tolerance({ relative: 1e-6, reason: 'sums of doubles' })
     .gives({ processes: 1 + 5, blockedThreads: 5, throughput: 500 + 250 }),

@@ -75,6 +75,12 @@ const dropped = (refreshLoss: number, missedRefreshes: number, hours: number): C
     .run({ warmUp: 3600, horizon: hours * 3600, replications: 10 })
     .gives({ falseExpiry: math.pow(refreshLoss, missedRefreshes) })
 
+/** Nobody reads or writes. */
+const quiet = { readRate: 0, writeRate: 0 }
+/** A scanner whose blocks take 20 ms to come, and 4 ms of work each. */
+const scanning = { ...quiet, scanners: 1, scanTime: '4ms', propagation: '8ms', processing: 0, serverTime: '4ms' }
+const reopening = { ...quiet, protocol: 'callback', clients: 100, handles: 50, reopenTime: '3ms' }
+
 export default [
   ...([1, 2, 5, 10, 20, 30] as const).map((term) =>
     claim(`A lease of ${term} s on an unshared file leaves ${(100 * relative(1, term)).toFixed(1)} % of the messages.`)
@@ -169,32 +175,14 @@ export default [
       `Reading blocks that take 20 ms, ${prefetch} in advance, and 4 ms of work each gives ${rate.toFixed(1)} blocks a second.`,
     )
       .from('Maximum cycle mean of an event graph: Baccelli et al., Synchronization and Linearity (1992), section 2.5')
-      .with({
-        readRate: 0,
-        writeRate: 0,
-        scanners: 1,
-        scanTime: '4ms',
-        prefetch,
-        propagation: '8ms',
-        processing: 0,
-        serverTime: '4ms',
-      })
+      .with({ ...scanning, prefetch })
       .run({ warmUp: 1, horizon: 61, replications: 3 })
       .tolerance({ relative: 0.001, reason: 'whole blocks are counted' })
       .gives({ scanRate: rate, serverBusy: rate * 0.004 })
   }),
   claim('After a crash, N clients with h files each are all at work again after N h c, on average after half of it.')
     .from('N h jobs of length c at one server at once: the i-th is done after i c')
-    .with({
-      protocol: 'callback',
-      clients: 100,
-      readRate: 0,
-      writeRate: 0,
-      handles: 50,
-      reopenTime: '3ms',
-      crashAt: '5s',
-      outage: '20s',
-    })
+    .with({ ...reopening, crashAt: '5s', outage: '20s' })
     .run({ horizon: 100, replications: 3 })
     .gives({ lastRecovered: 100 * 50 * 0.003, meanRecovered: (5001 / 2) * 0.003 }),
   claim(

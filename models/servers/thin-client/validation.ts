@@ -10,7 +10,6 @@ const jackson =
 const bcmp = 'Baskett, Chandy, Muntz and Palacios, "Open, closed, and mixed networks of queues", JACM 22(2), 1975'
 
 const short: RunLength = { warmUp: 10, horizon: 1010, replications: 10 }
-const busy: RunLength = { warmUp: 10, horizon: 210, replications: 10 }
 
 /** Nothing but the editor, and screens beside it. */
 const editorAlone = { fileCalls: 0, rtt: 0, bandwidth: 'unlimited' }
@@ -20,7 +19,10 @@ const besideFaulty = { ...editorAlone, load: 'open', arrivalRate: '30/s', faulty
 /** Round trip at which both protocols take the same time: 49 round trips make up for 900 kB. */
 const even = (0.8 - 0.08) / 49
 
-const claim = claimsWith({ run: { horizon: 300, replications: 3 } })
+const run = { horizon: 300, replications: 3 }
+const claim = claimsWith({ run })
+const faulty = claimsWith({ parameters: besideFaulty, run: { warmUp: 10, horizon: 210, replications: 10 } })
+const video = claimsWith({ source: slowMotion, parameters: { load: 'video', editorTime: 0, fileCalls: 0 }, run })
 
 export default [
   ...[0.001, 0.066, 0.2].flatMap((rtt): Claim[] => [
@@ -87,36 +89,24 @@ export default [
     .with({ ...editorAlone, load: 'open', arrivalRate: '50/s' })
     .run(short)
     .gives({ p99Response: 0.02 * math.ln(100) }),
-  claim(
+  faulty(
     'A client who may have one update inside at a time can ask as often as he will: others wait 1.7 times as long, no more.',
   )
     .from(`${bcmp}: S / (1 - rho) x (1 + share of the time that his update is there)`)
-    .with({ ...besideFaulty, quota: 1 })
-    .run(busy)
+    .with({ quota: 1 })
     .gives({ serverTime: (0.01 / 0.7) * (1 + 2 / 2.7), faultyThroughput: (200 * 0.7) / 2.7, success: 1 }),
-  claim('Where all share ten places he takes them, and others are refused 57 % of their updates.')
+  faulty('Where all share ten places he takes them, and others are refused 57 % of their updates.')
     .from('M/M/1/K: Kleinrock, Queueing Systems vol. 1 (1975), section 3.6')
-    .with({ ...besideFaulty, room: 10 })
-    .run(busy)
+    .with({ room: 10 })
     .gives({ success: (math.pow(2.3, 10) - 1) / (math.pow(2.3, 11) - 1) }),
-  claim('A share of these places for each client keeps others apart from one who is out of order.')
+  faulty('A share of these places for each client keeps others apart from one who is out of order.')
     .from(`${bcmp}: 0.07 % are refused in place of 57 %`)
-    .with({ ...besideFaulty, room: 10 })
-    .run(busy)
+    .with({ room: 10 })
     .order({ success: { with: { quota: 2 }, is: 'greater', than: { quota: 'unlimited' } } }),
-  claim('Of a film with frames of 100 kB half are seen at 10 Mbps, even if nobody waits for replies.')
-    .from(slowMotion)
-    .with({ load: 'video', clients: 3, 'x11.roundTrips': 0, editorTime: 0, fileCalls: 0 })
+  video('Of a film with frames of 100 kB half are seen at 10 Mbps, even if nobody waits for replies.')
+    .with({ clients: 3, 'x11.roundTrips': 0 })
     .gives({ quality: 1 / (24 * 0.08) }),
-  claim('A screen that asks for each frame, 66 ms away, sees 12 of 20 kB per second.')
-    .from(slowMotion)
-    .with({
-      load: 'video',
-      frameRate: '20/s',
-      protocol: 'picture',
-      'picture.bytes': '20kB',
-      editorTime: 0,
-      fileCalls: 0,
-    })
+  video('A screen that asks for each frame, 66 ms away, sees 12 of 20 kB per second.')
+    .with({ frameRate: '20/s', protocol: 'picture', 'picture.bytes': '20kB' })
     .gives({ quality: 1 / (20 * 0.082) }),
 ]

@@ -34,6 +34,8 @@ const manyToOne: Claim[] = [
     .gives({ throughput: 100, wastedCores: 3.8, efficiency: 0.05 }),
 ]
 
+const switching = { contextSwitch: 0.0005, crowding: 0, tolerated: 0 }
+
 const oneToOne: Claim[] = [
   ...([1, 2, 4, 8, 16] as const).map((threads) =>
     claim(
@@ -54,16 +56,7 @@ const oneToOne: Claim[] = [
   claim('Switches between kernel threads cost a loaded core their time.')
     .from('Embedded chain of M/G/1//N: Takacs, Introduction to the Theory of Queues (1962), chapter 5')
     .with({ threads: 8, kernelSwitch: '0.5ms' })
-    .gives({
-      throughput: switchingEquilibrium({
-        threads: 8,
-        cpu: 0.002,
-        blocking: 0.008,
-        contextSwitch: 0.0005,
-        crowding: 0,
-        tolerated: 0,
-      }).throughput,
-    }),
+    .gives({ throughput: switchingEquilibrium({ threads: 8, cpu: 0.002, blocking: 0.008, ...switching }).throughput }),
   claim('Time slices of half a mean make five switches of every two bursts.')
     .from('Lack of memory: a burst of mean C takes 1 / (1 - exp(-q / C)) slices of length q')
     .with({ threads: 6, cores: 2, blocking: '0s', kernelSwitch: '100us', quantum: '1ms' })
@@ -100,14 +93,14 @@ const manyToMany: Claim[] = [
 
 const free = { userSync: 0, kernelSync: 0 }
 const phases = { workload: 'barrier', cpu: 'exponential(1s)', blocking: '0s', ...free } as const
+const inPhases = claimsWith({ parameters: phases, run: { warmUp: 0, horizon: 10_000, replications: 10 } })
 
 const phased = (threads: number, efficiency: number): Claim =>
-  claim(
+  inPhases(
     `A barrier of ${threads} exponential phases, with a core each, has an efficiency of ${(100 * efficiency).toFixed(1)} %.`,
   )
     .from(longest)
-    .with({ ...phases, threads, cores: threads })
-    .run({ warmUp: 0, horizon: 10_000, replications: 10 })
+    .with({ threads, cores: threads })
     .gives({ meanCycle: harmonic(threads), efficiency })
 
 const signalled = (mapping: string, microseconds: number): Claim =>
@@ -120,15 +113,13 @@ const signalled = (mapping: string, microseconds: number): Claim =>
 const barriers: Claim[] = [
   phased(8, 0.36794),
   phased(64, 0.2108),
-  claim('Sixty-four phases on eight cores wait for the last eight only: 82 % of the core time is used.')
+  inPhases('Sixty-four phases on eight cores wait for the last eight only: 82 % of the core time is used.')
     .from(`${longest}; eight cores work until eight threads are left`)
-    .with({ ...phases, threads: 64, cores: 8 })
-    .run({ warmUp: 0, horizon: 10_000, replications: 10 })
+    .with({ threads: 64, cores: 8 })
     .gives({ meanCycle: 7 + harmonic(8), efficiency: 8 / (7 + harmonic(8)) }),
-  claim('Threads on four kernel threads use four of eight cores between barriers.')
+  inPhases('Threads on four kernel threads use four of eight cores between barriers.')
     .from(`${longest}; four kernel threads work until four threads are left`)
-    .with({ ...phases, mapping: 'many-to-many', kernelThreads: 4, threads: 12, cores: 8 })
-    .run({ warmUp: 0, horizon: 10_000, replications: 10 })
+    .with({ mapping: 'many-to-many', kernelThreads: 4, threads: 12, cores: 8 })
     .gives({ meanCycle: 2 + harmonic(4) }),
   claim('One thread with half as much work again makes seven others wait for a third of the time.')
     .from('The barrier waits for the slowest: efficiency (8 + 0.5) / (8 x 1.5)')

@@ -2,14 +2,14 @@ import { claim, type Claim } from '../../claim.ts'
 
 const seda = 'Welsh, Culler, Brewer, SEDA, SOSP 2001'
 
+const computing = { think: 'deterministic(0s)', blocking: 'deterministic(0s)', cores: 4 }
+
 /**
  * Four constants, fitted to the throughput at 1, 4, 16, 64, 256 and 1024 threads of figure 2 by the smallest largest error
  * (5.8 %). These points are no claims; the others are.
  */
 export const sedaThreaded = {
-  think: 'deterministic(0s)',
-  blocking: 'deterministic(0s)',
-  cores: 4,
+  ...computing,
   cpu: 'exponential(77.75us)',
   interference: 0.38,
   crowding: '1.32us',
@@ -17,14 +17,7 @@ export const sedaThreaded = {
 }
 
 /** Two constants, fitted to the throughput with 1 and with 1024 tasks of figure 4. */
-export const sedaEvents = {
-  think: 'deterministic(0s)',
-  blocking: 'deterministic(0s)',
-  threads: 4,
-  cores: 4,
-  cpu: 'exponential(76.9us)',
-  interference: 0.244,
-}
+export const sedaEvents = { ...computing, threads: 4, cpu: 'exponential(76.9us)', interference: 0.244 }
 
 const pooled = (threads: number, throughput: number, latency?: number): Claim =>
   claim(

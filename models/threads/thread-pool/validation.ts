@@ -1,5 +1,5 @@
 import { laws } from '../../../engine/index.ts'
-import { claim, type Claim } from '../../claim.ts'
+import { claim, claimsWith, type Claim } from '../../claim.ts'
 import { queueEquilibrium } from '../../shared/formulas/birth-death.ts'
 import { erlangB, erlangC } from '../../contract/formulas/erlang.ts'
 import { pollaczekKhinchine } from '../../shared/formulas/pollaczek-khinchine.ts'
@@ -14,15 +14,13 @@ const bcmp = 'Baskett, Chandy, Muntz, Palacios, JACM 22(2), 1975'
 const noBlocking = { blocking: 'deterministic(0s)' }
 const noThinking = { think: 'deterministic(0s)' }
 
-/** M/M/c as a pool: c threads on c cores that never block. */
-const mmc = (servers: number, arrivalRate: number | string, cpu: string) => ({
-  load: 'open',
-  arrivalRate,
-  threads: servers,
-  cores: servers,
-  cpu,
-  ...noBlocking,
-})
+/** Requests that compute for 2 ms and block for 8 ms. */
+const usual = { cpu: 'exponential(2ms)', blocking: 'exponential(8ms)' }
+const oneCore = { ...usual, ...noThinking, cores: 1 }
+/** Poisson arrivals at c threads with a core each. */
+const poisson = (c: number, arrivalRate: number) => ({ load: 'open', arrivalRate, threads: c, cores: c })
+/** M/M/c as a pool: the threads never block. */
+const mmc = (c: number, arrivalRate: number, cpu: string) => ({ ...poisson(c, arrivalRate), cpu, ...noBlocking })
 
 const offered = 3.2
 const waiting = erlangC(4, offered)!
@@ -70,42 +68,19 @@ const open: Claim[] = [
     .gives(refusing(10, 1.2, 1)),
   claim('Threads without a queue lose what Erlang B says, whatever the laws of computing and blocking.')
     .from('Erlang B and its insensitivity (Sevastyanov, Theory of Probability and its Applications 2, 1957)')
-    .with({
-      load: 'open',
-      arrivalRate: 10,
-      threads: 10,
-      cores: 10,
-      cpu: 'deterministic(500ms)',
-      blocking: 'hyperexponential(500ms, 2)',
-      queueLimit: 0,
-    })
+    .with({ ...poisson(10, 10), cpu: 'deterministic(500ms)', blocking: 'hyperexponential(500ms, 2)', queueLimit: 0 })
     .run({ warmUp: 100, horizon: 6_100, replications: 10 })
     .gives({ rejection: erlangB(10, 10), meanResponse: 1, busyThreads: 10 * (1 - erlangB(10, 10)), liveThreads: 10 }),
   claim('Queries that block 20 ms and arrive at 150 per second keep 3 threads busy.')
     .from("Welsh, Culler, Brewer, SEDA, SOSP 2001, the thread controller example; Little's law")
-    .with({
-      load: 'open',
-      arrivalRate: 150,
-      threads: 64,
-      cores: 64,
-      cpu: 'deterministic(0s)',
-      blocking: 'deterministic(20ms)',
-    })
+    .with({ ...poisson(64, 150), cpu: 'deterministic(0s)', blocking: 'deterministic(20ms)' })
     .run({ warmUp: 1, horizon: 301, replications: 10 })
     .gives({ busyThreads: 3, meanResponse: 0.02, throughput: 150 }),
   ...[laws.deterministic(1), laws.erlang(4, 1)].map((law) => pk(law.toString(), 0.8, law.variance, 240_000)),
   pk('hyperexponential(1, 2)', 0.5, laws.hyperexponential(1, 2).variance, 600_000),
   claim('A single thread is an M/G/1 server whose service is computing plus blocking, however many cores there are.')
     .from(`Pollaczek-Khinchine: ${kleinrock}, eq. 5.113`)
-    .with({
-      load: 'open',
-      arrivalRate: 60,
-      threads: 1,
-      cores: 4,
-      contextSwitch: '1ms',
-      cpu: 'exponential(2ms)',
-      blocking: 'exponential(8ms)',
-    })
+    .with({ ...poisson(1, 60), ...usual, cores: 4, contextSwitch: '1ms' })
     .run({ warmUp: 10, horizon: 1_210, replications: 10 })
     .gives({
       meanResponse: 0.01 + pollaczekKhinchine(60, 0.01, 0.002 * 0.002 + 0.008 * 0.008)!,
@@ -118,10 +93,13 @@ function pk(cpu: string, arrivalRate: number, variance: number, horizon: number)
     `At ${arrivalRate * 100} % load a service with cv^2 = ${Number(variance.toFixed(9))} has the response of M/G/1.`,
   )
     .from(`Pollaczek-Khinchine: ${kleinrock}, eq. 5.113`)
-    .with({ ...mmc(1, arrivalRate, cpu) })
+    .with(mmc(1, arrivalRate, cpu))
     .run({ warmUp: 1_000, horizon, replications: 10 })
     .gives({ meanResponse: 1 + pollaczekKhinchine(arrivalRate, 1, variance)! })
 }
+
+/** Clients with a thread each. */
+const ownThreads = (clients: number, think: string, cores: number) => ({ clients, think, threads: clients, cores })
 
 const repaired = (population: number, delay: number, service: number, servers: number, horizon: number): Claim => {
   const terminals = { population, delay, service, servers }
@@ -130,10 +108,7 @@ const repaired = (population: number, delay: number, service: number, servers: n
   )
     .from(`M/M/c//N, the machine repair problem: ${kleinrock}, section 3.8`)
     .with({
-      clients: population,
-      think: `exponential(${delay}s)`,
-      threads: population,
-      cores: servers,
+      ...ownThreads(population, `exponential(${delay}s)`, servers),
       cpu: `exponential(${service}s)`,
       ...noBlocking,
     })
@@ -153,7 +128,7 @@ const closed: Claim[] = [
         : `${threads} threads on one core compute while others of them block.`,
     )
       .from(`Machine repair with the core as repairman: ${kleinrock}, section 3.8`)
-      .with({ clients: 32, ...noThinking, threads, cores: 1, cpu: 'exponential(2ms)', blocking: 'exponential(8ms)' })
+      .with({ ...oneCore, clients: 32, threads })
       .run({ warmUp: 2, horizon: 122, replications: 10 })
       .gives({ throughput: terminalThroughput({ population: threads, delay: 0.008, service: 0.002, servers: 1 }) }),
   ),
@@ -167,10 +142,7 @@ const closed: Claim[] = [
   claim('Requests of several stages with any law of blocking and thinking are a product-form network.')
     .from(bcmp)
     .with({
-      clients: 40,
-      think: 'uniform(0s, 2s)',
-      threads: 40,
-      cores: 2,
+      ...ownThreads(40, 'uniform(0s, 2s)', 2),
       stages: 4,
       cpu: 'exponential(20ms)',
       blocking: 'lognormal(50ms, 2)',
@@ -182,7 +154,10 @@ const closed: Claim[] = [
     }),
 ]
 
-const contention = { clients: 20, ...noThinking, threads: 6, cores: 2, ...noBlocking }
+const contended = claimsWith({
+  parameters: { clients: 20, ...noThinking, threads: 6, cores: 2, ...noBlocking, cpu: 'exponential(2ms)' },
+  run: { warmUp: 2, horizon: 102, replications: 10 },
+})
 
 const blocking = (threads: number, milliseconds: number, microseconds: number): Claim => {
   const costs = { contextSwitch: milliseconds / 1e3, crowding: microseconds / 1e6, tolerated: 0 }
@@ -191,16 +166,7 @@ const blocking = (threads: number, milliseconds: number, microseconds: number): 
     `${threads} threads that block pay for a switch unless the core was idle and its last thread comes back first.`,
   )
     .from('Embedded chain of M/G/1//N: Takacs, Introduction to the Theory of Queues (1962), chapter 5')
-    .with({
-      clients: 64,
-      ...noThinking,
-      threads,
-      cores: 1,
-      cpu: 'exponential(2ms)',
-      blocking: 'exponential(8ms)',
-      contextSwitch: `${milliseconds}ms`,
-      crowding: `${microseconds}us`,
-    })
+    .with({ ...oneCore, clients: 64, threads, contextSwitch: `${milliseconds}ms`, crowding: `${microseconds}us` })
     .run({ warmUp: 2, horizon: 122, replications: 10 })
     .gives({ throughput, coreUtilisation: utilisation })
 }
@@ -208,20 +174,17 @@ const blocking = (threads: number, milliseconds: number, microseconds: number): 
 const switching: Claim[] = [
   blocking(2, 2, 0),
   blocking(32, 0.2, 20),
-  claim('More busy threads than cores pay for a switch in every burst.')
+  contended('More busy threads than cores pay for a switch in every burst.')
     .from('A core whose thread leaves takes the next one: X = m / (C + switch)')
-    .with({ ...contention, cpu: 'exponential(2ms)', contextSwitch: '0.5ms' })
-    .run({ warmUp: 2, horizon: 102, replications: 10 })
+    .with({ contextSwitch: '0.5ms' })
     .gives({ throughput: 2 / 0.0025, switchOverhead: 0.2, switchesPerRequest: 1 }),
-  claim('Crowded caches make a switch dearer by each thread that waits for a core.')
+  contended('Crowded caches make a switch dearer by each thread that waits for a core.')
     .from('Four of six threads wait whenever one of two cores changes hands: X = m / (C + switch + 4 crowding)')
-    .with({ ...contention, cpu: 'exponential(2ms)', contextSwitch: '0.1ms', crowding: '0.1ms' })
-    .run({ warmUp: 2, horizon: 102, replications: 10 })
+    .with({ contextSwitch: '0.1ms', crowding: '0.1ms' })
     .gives({ throughput: 2 / 0.0025, switchOverhead: 0.2 }),
-  claim('Time slices multiply the switches by the number of slices, which is geometric for exponential bursts.')
+  contended('Time slices multiply the switches by the number of slices, which is geometric for exponential bursts.')
     .from('Lack of memory: a burst of mean C takes 1 / (1 - exp(-q / C)) slices of length q')
-    .with({ ...contention, cpu: 'exponential(2ms)', contextSwitch: '0.5ms', quantum: '1ms' })
-    .run({ warmUp: 2, horizon: 102, replications: 10 })
+    .with({ contextSwitch: '0.5ms', quantum: '1ms' })
     .gives({
       throughput: 2 / (0.002 + 0.0005 * exponentialSlices(0.002, 0.001)),
       switchesPerRequest: exponentialSlices(0.002, 0.001),

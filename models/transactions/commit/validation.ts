@@ -1,29 +1,20 @@
-import { claimsWith, type Claim, type Setting, type Tolerance } from '../../claim.ts'
+import { claimsWith, rows, type Claim, type Tolerance } from '../../claim.ts'
 
 const paper = 'Haskin et al., "Recovery management in QuickSilver", ACM TOCS 6(1), 1988'
 const short = { warmUp: 1, horizon: 5, replications: 3 }
 
-/** Milliseconds with one, two and three servers: a row for each size and number of operations. */
-type Times = readonly (readonly [string, number, readonly number[]])[]
+/** What the rows of each table are for: size and number of operations. */
+const operationsOfRows = rows(['32B', 1], ['32B', 10], ['1024B', 1], ['1024B', 10])
 
 const claim = claimsWith({ run: short })
 
-/** One claim for each time of a table. */
-function table(
-  what: string,
-  source: string,
-  parameters: Setting,
-  times: Times,
-  tolerance: Tolerance,
-  run = short,
-): Claim[] {
-  return times.flatMap(([size, operations, row]) =>
-    row.map((milliseconds, i) =>
-      claim(`${what}, ${i + 1} ${i === 0 ? 'server' : 'servers'}, ${operations} x ${size} each: ${milliseconds} ms.`)
-        .from(source)
-        .with({ ...parameters, size, operations, servers: i + 1 })
-        .run(run)
-        .tolerance(tolerance)
+/** One claim for each time of a table, ms: a column for one, two and three servers. */
+function table(what: string, said: Parameters<typeof claimsWith>[0], ...times: readonly number[][]): Claim[] {
+  const measured = claimsWith({ source: paper, run: short, ...said })
+  return operationsOfRows.flatMap(([size, operations], row) =>
+    times[row]!.map((milliseconds, i) =>
+      measured(`${what}, ${i + 1} ${i === 0 ? 'server' : 'servers'}, ${operations} x ${size} each: ${milliseconds} ms.`)
+        .with({ size, operations, servers: i + 1 })
         .gives({ time: milliseconds / 1000 }),
     ),
   )
@@ -35,65 +26,47 @@ const network = { warmUp: 1, horizon: 161, replications: 10 }
 export default [
   ...table(
     'Reading here',
-    `${paper}, table 3`,
-    { protocol: 'read-only', place: 'here' },
-    [
-      ['32B', 1, [6.1, 8.7, 11.2]],
-      ['32B', 10, [14.1, 24.1, 35.2]],
-      ['1024B', 1, [6.6, 9.6, 12.6]],
-      ['1024B', 10, [18.7, 33.8, 48.9]],
-    ],
-    fitted(0.03, 'four'),
+    {
+      source: `${paper}, table 3`,
+      parameters: { protocol: 'read-only', place: 'here' },
+      tolerance: fitted(0.03, 'four'),
+    },
+    [6.1, 8.7, 11.2],
+    [14.1, 24.1, 35.2],
+    [6.6, 9.6, 12.6],
+    [18.7, 33.8, 48.9],
   ),
   ...table(
     'Reading elsewhere',
-    paper,
-    { protocol: 'read-only' },
-    [
-      ['32B', 1, [31.9, 45.5, 58.8]],
-      ['32B', 10, [121, 224, 329]],
-      ['1024B', 1, [38.1, 57.9, 77.5]],
-      ['1024B', 10, [183, 348, 515]],
-    ],
-    fitted(0.01, 'four'),
-    network,
+    { parameters: { protocol: 'read-only' }, tolerance: fitted(0.01, 'four'), run: network },
+    [31.9, 45.5, 58.8],
+    [121, 224, 329],
+    [38.1, 57.9, 77.5],
+    [183, 348, 515],
   ),
   ...table(
     'Writing here without a disk',
-    `${paper}, table 5`,
-    { log: 'none', place: 'here' },
-    [
-      ['32B', 1, [19.5, 25.7, 31.7]],
-      ['32B', 10, [43.1, 72.7, 102]],
-      ['1024B', 1, [20.5, 28.4, 35.4]],
-      ['1024B', 10, [57.4, 103, 148]],
-    ],
-    fitted(0.03, 'three'),
+    { source: `${paper}, table 5`, parameters: { log: 'none', place: 'here' }, tolerance: fitted(0.03, 'three') },
+    [19.5, 25.7, 31.7],
+    [43.1, 72.7, 102],
+    [20.5, 28.4, 35.4],
+    [57.4, 103, 148],
   ),
   ...table(
     'Writing here',
-    paper,
-    { place: 'here' },
-    [
-      ['32B', 1, [41.7, 41.7, 42.4]],
-      ['32B', 10, [58.4, 92, 125]],
-      ['1024B', 1, [41.7, 50.8, 66.9]],
-      ['1024B', 10, [119, 181, 239]],
-    ],
-    fitted(0.05, 'three'),
+    { parameters: { place: 'here' }, tolerance: fitted(0.05, 'three') },
+    [41.7, 41.7, 42.4],
+    [58.4, 92, 125],
+    [41.7, 50.8, 66.9],
+    [119, 181, 239],
   ),
   ...table(
     'Writing elsewhere',
-    paper,
-    {},
-    [
-      ['32B', 1, [77, 101, 122]],
-      ['32B', 10, [201, 325, 447]],
-      ['1024B', 1, [80, 124, 152]],
-      ['1024B', 10, [335, 533, 725]],
-    ],
-    fitted(0.1, 'four'),
-    { warmUp: 1, horizon: 61, replications: 10 },
+    { tolerance: fitted(0.1, 'four'), run: { warmUp: 1, horizon: 61, replications: 10 } },
+    [77, 101, 122],
+    [201, 325, 447],
+    [80, 124, 152],
+    [335, 533, 725],
   ),
   claim('One phase calls each server once, and a server that only reads hears nothing of the outcome.')
     .from(`${paper}, table 1: a call to begin, one to commit, and one a server`)
