@@ -1,6 +1,6 @@
 # Changes that make no difference that anybody could see, not in a byte of a result, with the reason: by file, then by line before and after.
 models/clusters/fan-out/model.ts:
-  "calls: { name: 'query', inside: 0, call: query },  ->  calls: { name: 'query', inside: 1, call: query },": The clients never ask how many are inside.
+  "const { seen } = new OpenClients(sim, { name: 'users', rate: p.rate, calls: { name: 'query', inside: 0, call } })  ->  const { seen } = new OpenClients(sim, { name: 'users', rate: p.rate, calls: { name: 'query', inside: 1, call } })": The clients never ask how many are inside.
 models/clusters/fan-out/root.ts:
   if (time > longest) longest = time  ->  if (time >= longest) longest = time: Of two equal times either is the longest.
 models/clusters/slice-bandwidth/slice.ts:
@@ -35,15 +35,14 @@ models/machines/code-migration/model.ts:
   "const call = (service: Service, size = 0): ProcessBody<unknown> => {  ->  const call = (service: Service, size = 1): ProcessBody<unknown> => {": Only the network looks at a size, and is always told one.
 models/machines/live-migration/model.ts:
   const isLastTry = next > p.maxRate && p.triesMaxRate && rate < p.maxRate  ->  const isLastTry = next >= p.maxRate && p.triesMaxRate && rate < p.maxRate: A round at the highest rate itself is made in any case.
-  "laterServed: later.time > 0 ? later.served / later.time : undefined,  ->  laterServed: later.time >= 0 ? later.served / later.time : undefined,": 0 over 0 is no number, and is written as none.
 models/machines/load-sharing/cluster.ts:
   "return waiting > 0 && age > p.transfer / waiting ? find(at, 1) : undefined  ->  return waiting >= 0 && age > p.transfer / waiting ? find(at, 1) : undefined": Where nobody waits, no age is above the transfer over 0.
 models/messaging/data-space/space.ts:
   "const service = (name: string, call: Service['call']): Service => ({ name, inside: 0, call })  ->  const service = (name: string, call: Service['call']): Service => ({ name, inside: 1, call })": The clients never ask how many are inside.
 models/messaging/mail/model.ts:
-  "calls: { name: 'mail', inside: 0, call },  ->  calls: { name: 'mail', inside: 1, call },": The clients never ask how many are inside.
+  "const mail = { name: 'mail', inside: 0, call }  ->  const mail = { name: 'mail', inside: 1, call }": The clients never ask how many are inside.
 models/messaging/publish-subscribe/model.ts:
-  "calls: { name: 'publish', inside: 0, call: publish },  ->  calls: { name: 'publish', inside: 1, call: publish },": The clients never ask how many are inside.
+  "const calls = { name: 'publish', inside: 0, call: publish }  ->  const calls = { name: 'publish', inside: 1, call: publish }": The clients never ask how many are inside.
 models/messaging/publish-subscribe/receivers.ts:
   "return { name, inside: 0, call }  ->  return { name, inside: 1, call }": The clients never ask how many are inside.
 models/messaging/queue/model.ts:
@@ -161,15 +160,15 @@ models/queueing/mg1/model.ts:
   let busySince = 0  ->  let busySince = 1: It is set before it is read.
 models/queueing/tandem/model.ts:
   "} while (p.feedback > 0 && again.bernoulli(p.feedback))  ->  } while (p.feedback >= 0 && again.bernoulli(p.feedback))": Nobody comes back with a probability of 0.
-models/rpc/call/network.ts:
-  "arrivals(sim, { rate: serverMoves, stream: sim.stream('server moves') }, () => this.port++)  ->  arrivals(sim, { rate: serverMoves, stream: sim.stream('server moves') }, () => this.port--)": Ports only have to differ.
+models/rpc/call/exchange.ts:
+  "arrivals(sim, { rate: p.serverMoves, stream: sim.stream('server moves') }, () => serverPort++)  ->  arrivals(sim, { rate: p.serverMoves, stream: sim.stream('server moves') }, () => serverPort--)": Ports only have to differ.
 models/rpc/optimistic-update/model.ts:
   if (current) version++  ->  if (current) version--: Versions only have to differ.
   let version = 0  ->  let version = 1: Versions only have to differ.
 models/rpc/retries/schedule.ts:
   if (p.jitter === 'decorrelated') return [Math.max(timeouts, 1.5), Math.max(timeouts * timeouts, 3)]  ->  if (p.jitter === 'decorrelated') return [Math.max(timeouts, (1.5 + 1)), Math.max(timeouts * timeouts, 3)]: "More attempts are summed than matter: the others add nothing."
 models/rpc/retries/slice.ts:
-  if (now >= this.start && now < this.end) this.count++  ->  if (now >= this.start && now <= this.end) this.count++: "Nothing happens at the very end of a slice: times are continuous."
+  if (sim.now >= start && sim.now < end) count++  ->  if (sim.now >= start && sim.now <= end) count++: "Nothing happens at the very end of a slice: times are continuous."
 models/servers/organisation/pool-chain.ts:
   const shares = equilibrium((room + 1) * width, width + 1, flow)  ->  const shares = equilibrium((room + (1 + 1)) * width, width + 1, flow): "There are never more requests than there is room for: further states have no share."
 models/servers/state/server.ts:

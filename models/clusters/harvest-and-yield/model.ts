@@ -2,7 +2,7 @@ import { defineModel } from '../../definition.ts'
 import { failures } from '../../contract/slow-times.ts'
 import { OpenClients } from '../../parts/index.ts'
 import { clusterOf } from './cluster.ts'
-import { parameterProblem, dependsOn, parameters } from './parameters.ts'
+import { parameterProblem, parameters } from './parameters.ts'
 import { formulas } from './theory.ts'
 
 export default defineModel({
@@ -10,7 +10,7 @@ export default defineModel({
   title: 'Fewer answers, or poorer ones',
   source: 'Brewer, Lessons from giant-scale services, IEEE Internet Computing 5(4), 2001',
   parameters,
-  dependsOn,
+  dependsOn: { queueBound: { admission: { not: 'none' } }, upgradeTime: { upgrade: { not: 'none' } } },
   metrics: {
     yield: { unit: '1', doc: 'Queries that are answered while their user waits, over those that come.' },
     harvest: { unit: '1', doc: 'Data that an answer comes from over all data, on average.' },

@@ -32,9 +32,3 @@ export function parameterProblem({ nodes, dead, mtbf, mttr, cost }: Settings): s
   if (cost.mean === 0) return 'cost is 0: queries without work load no cluster.'
   return durationProblem({ cost })
 }
-
-/** Which of them have an effect only with others. */
-export const dependsOn = {
-  queueBound: { admission: { not: 'none' } },
-  upgradeTime: { upgrade: { not: 'none' } },
-}

@@ -13,7 +13,7 @@ import {
   Station,
 } from '../../parts/index.ts'
 import { concurrencyControl } from '../../shared/transactions/concurrency-control.ts'
-import { demandsOf, parameterProblem, dependsOn, parameters } from './parameters.ts'
+import { demandsOf, parameterProblem, parameters } from './parameters.ts'
 
 const aborted = failure('database', 'refused')
 
@@ -28,7 +28,7 @@ export default defineModel({
   title: 'Concurrent transactions: locks, optimism or nothing at all',
   source: 'Agrawal, Carey and Livny, Concurrency control performance modeling, ACM TODS 12(4), 1987',
   parameters,
-  dependsOn,
+  dependsOn: { writeLocks: { control: 'locking' }, restartDelay: { control: { not: 'none' } } },
   metrics: {
     throughput: { unit: '1/s', doc: 'Transactions that commit per second.' },
     response: { unit: 's', doc: 'Mean time of a transaction from its first beginning to its end.' },

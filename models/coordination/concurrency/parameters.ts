@@ -36,9 +36,3 @@ export function parameterProblem({ reads, spread, objects }: Settings): string |
     ? `reads + spread = ${reads + spread}: expected at most objects = ${objects}.`
     : undefined
 }
-
-/** Which of them have an effect only with others. */
-export const dependsOn = {
-  writeLocks: { control: 'locking' },
-  restartDelay: { control: { not: 'none' } },
-}

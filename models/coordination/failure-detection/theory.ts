@@ -28,14 +28,8 @@ function patience(p: Settings): number | undefined {
 function detection(p: Settings): number | undefined {
   const { mean, variance } = p.interval
   const after = patience(p)
-  if (
-    after === undefined ||
-    p.loss > 0 ||
-    p.linkUp < Infinity ||
-    p.meanUp < 100 * after ||
-    variance > 0.16 * mean * mean
-  )
-    return undefined
+  const isSteady = p.loss === 0 && p.linkUp === Infinity && variance <= 0.16 * mean * mean
+  if (after === undefined || !isSteady || p.meanUp < 100 * after) return undefined
   return after + p.delay.mean - (mean * mean + variance) / (2 * mean)
 }
 

@@ -1,36 +1,27 @@
 import { math } from '../../../engine/index.ts'
 import { isConstant } from '../../contract/durations.ts'
+import { whereKnown } from '../../shared/formulas/where-known.ts'
 import type { Settings } from './parameters.ts'
 
 /** The closed forms of the metrics, each undefined where no exact one is known. */
-export const formulas = {
-  throughput: (p: Settings) => {
-    const tasks = overlap(p)
-    if (tasks === undefined || p.control !== 'locking' || p.accounts > 1) return undefined
-    return tasks === 0 ? p.rate : Math.min(p.rate, p.rate / tasks)
-  },
+export const formulas = whereKnown({
+  throughput: (p: Settings) => (p.control === 'locking' && p.accounts === 1 ? p.rate / Math.max(1, overlap(p)) : NaN),
   response: lockedResponse,
   committed,
-  surviving: (p: Settings) => {
-    const tasks = overlap(p)
-    return p.control === 'none' ? tasks && 1 / (1 + tasks) : 1
-  },
-  overwritten: (p: Settings) => {
-    const tasks = overlap(p)
-    return p.control === 'none' ? tasks && 1 - math.exp(-tasks) : 0
-  },
+  surviving: (p: Settings) => (p.control === 'none' ? overlap(p) && 1 / (1 + overlap(p)) : 1),
+  overwritten: (p: Settings) => (p.control === 'none' ? 1 - math.exp(-overlap(p)) : 0),
   wrongTotals,
-}
+})
 
-/** Mean number of transactions at work on an account, lambda tau / n, where each changes a single one and nobody adds them up; undefined elsewhere. */
-function overlap({ changes, audits, rate, compute, accounts }: Settings): number | undefined {
-  return changes === 1 && audits === 0 ? (rate * compute.mean) / accounts : undefined
+/** Mean number of transactions at work on an account, lambda tau / n, where each changes a single one and nobody adds them up; NaN elsewhere. */
+function overlap({ changes, audits, rate, compute, accounts }: Settings): number {
+  return changes === 1 && audits === 0 ? (rate * compute.mean) / accounts : NaN
 }
 
 /** Transactions that come while a lock is held wait for it, in order. @source Pollaczek and Khinchin; Kleinrock, Queueing Systems vol. 1 (1975), ch. 5 */
-function lockedResponse(p: Settings): number | undefined {
+function lockedResponse(p: Settings): number {
   const tasks = overlap(p)
-  if (tasks === undefined || tasks >= 1 || p.control !== 'locking') return undefined
+  if (tasks >= 1 || p.control !== 'locking') return NaN
   const { mean, variance } = p.compute
   return mean + ((p.rate / p.accounts) * (mean * mean + variance)) / (2 * (1 - tasks))
 }
@@ -40,12 +31,12 @@ function lockedResponse(p: Settings): number | undefined {
  * to be written.
  * @source Feller, vol. 2 (1971), XI.1: counters of type I
  */
-function committed(p: Settings): number | undefined {
+function committed(p: Settings): number {
   if (p.control === 'none') return 1
   const tasks = overlap(p)
-  if (tasks === undefined) return undefined
+  if (Number.isNaN(tasks)) return NaN
   if (p.control === 'locking') return 1
-  if (p.restarts === 'again' || p.compute.variance > 0) return undefined
+  if (p.restarts === 'again' || p.compute.variance > 0) return NaN
   return p.control === 'optimistic' ? 1 / (1 + tasks) : math.exp(-tasks)
 }
 
@@ -53,9 +44,9 @@ function committed(p: Settings): number | undefined {
  * An audit is wrong when it sees one half of a transfer: when that comes between the reads of its two accounts, which are (n + 1) / 3 steps
  * apart on average.
  */
-function wrongTotals(p: Settings): number | undefined {
-  if (p.audits === 0) return undefined
+function wrongTotals(p: Settings): number {
+  if (p.audits === 0) return NaN
   if (p.control !== 'none') return 0
-  if (!isConstant(p.compute, 0) || p.changes !== 2) return undefined
+  if (!isConstant(p.compute, 0) || p.changes !== 2) return NaN
   return 1 - math.exp((-p.rate * p.auditTime * (p.accounts + 1)) / (3 * (p.accounts - 1)))
 }

@@ -3,7 +3,7 @@ import { defineModel } from '../../definition.ts'
 import { failures } from '../../contract/slow-times.ts'
 import { failure, type Job, OpenClients, type Outcome, ReplicatedStore, Retry } from '../../parts/index.ts'
 import { crashingReplicas } from '../../shared/replicas/replicas.ts'
-import { parameterProblem, dependsOn, parameters, quorums } from './parameters.ts'
+import { parameterProblem, parameters, quorums } from './parameters.ts'
 import { formulas } from './theory.ts'
 
 const notFound = failure('directory', 'down')
@@ -13,7 +13,7 @@ export default defineModel({
   title: 'Quorums of replicas: how available, how stale, how slow',
   source: 'Gifford, Weighted voting for replicated data, SOSP 1979',
   parameters,
-  dependsOn,
+  dependsOn: { reads: { quorum: 'chosen' }, writes: { quorum: 'chosen' }, pause: { attempts: { not: 1 } } },
   metrics: {
     unreadable: { unit: '1', doc: 'Share of the attempts to read that too few replicas answer.' },
     unwritable: { unit: '1', doc: 'Share of the attempts to write that too few replicas answer.' },

@@ -37,10 +37,3 @@ export function quorums({ quorum, replicas, reads, writes }: Settings): { reads:
   const majority = Math.floor(replicas / 2) + 1
   return { reads: majority, writes: majority }
 }
-
-/** Which of them have an effect only with others. */
-export const dependsOn = {
-  reads: { quorum: 'chosen' },
-  writes: { quorum: 'chosen' },
-  pause: { attempts: { not: 1 } },
-}

@@ -1,7 +1,7 @@
 import type { ProcessBody } from '../../../engine/index.ts'
 import { defineModel } from '../../definition.ts'
 import { Job, Remote, type Service, Station } from '../../parts/index.ts'
-import { parameterProblem, dependsOn, parameters } from './parameters.ts'
+import { parameterProblem, parameters } from './parameters.ts'
 import { actionOf, formulas, shareLeft } from './theory.ts'
 
 export default defineModel({
@@ -10,7 +10,7 @@ export default defineModel({
   source:
     'Fuggetta, Picco and Vigna, "Understanding code mobility", IEEE TSE 24(5), 1998; Tanenbaum and van Steen, Distributed Systems (2007), section 3.5',
   parameters,
-  dependsOn,
+  dependsOn: { state: { mobility: 'strong' } },
   metrics: {
     total: { unit: 's', doc: 'Time from the decision until the program has ended.' },
     away: { unit: 's', doc: 'Time from the decision until it runs at the other machine.' },

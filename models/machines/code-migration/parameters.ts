@@ -41,8 +41,3 @@ export function parameterProblem({ action, binding, attachment }: Settings): str
   if (action === 'first' || action === 'cheapest' || choices.includes(action)) return undefined
   return `action = ${action} is not possible for a resource that is ${attachment} and bound by ${binding}: expected ${choices.join(' or ')}.`
 }
-
-/** Which of them have an effect only with others. */
-export const dependsOn = {
-  state: { mobility: 'strong' },
-}

@@ -2,7 +2,7 @@ import { arrivals, type ProcessBody, Resource } from '../../../engine/index.ts'
 import { defineModel } from '../../definition.ts'
 import { failures } from '../../contract/slow-times.ts'
 import { groupOf } from './group.ts'
-import { dependsOn, parameters } from './parameters.ts'
+import { parameters } from './parameters.ts'
 import { formulas, load } from './theory.ts'
 import { largest } from '../../contract/extremes.ts'
 
@@ -11,7 +11,7 @@ export default defineModel({
   title: 'A group of consumers that shares a log',
   source: 'Kreps, Narkhede, Rao, Kafka: a distributed messaging system for log processing, NetDB 2011',
   parameters,
-  dependsOn,
+  dependsOn: { rebalance: { life: { not: 'unlimited' } } },
   metrics: {
     written: { unit: '1/s', doc: 'Messages that the producer writes per second.' },
     throughput: { unit: '1/s', doc: 'Messages that the group processes per second, those again left out.' },

@@ -1,4 +1,5 @@
 import { math } from '../../../engine/index.ts'
+import { shareUp } from '../../shared/formulas/availability.ts'
 import type { Settings } from './parameters.ts'
 
 /** Mean times that somebody stays and is away, s. */
@@ -15,17 +16,12 @@ const server = (p: Settings): Presence => ({ up: p.serverUp, down: p.serverDown 
 const firstTo = (p: Settings): Presence => (p.transfer === 'direct' ? receiver(p) : server(p))
 const lastFrom = (p: Settings): Presence => (p.transfer === 'direct' ? sender(p) : server(p))
 
-/** Long-run share of the time that somebody is there. */
-export function availability({ up, down }: Presence): number {
-  return up === Infinity ? 1 : up / (up + down)
-}
-
 /**
  * Mean time until two are there together, s, from a moment at which the second is there or not as in the long run.
  * @param isHere whether the first is there at that moment, or also as in the long run
  * @source Mean hitting times of a Markov chain of three states, from the equations of the first step (Norris, Markov Chains (1997), theorem 3.3.3)
  */
-export function untilTogether(a: Presence, b: Presence, isHere: boolean): number {
+function untilTogether(a: Presence, b: Presence, isHere: boolean): number {
   const [leavesA, leavesB, comesA, comesB] = [1 / a.up, 1 / b.up, 1 / a.down, 1 / b.down]
   // With x, z and y the means when only a, only b and nobody is there:
   // x = (1 + leavesA y) / (leavesA + comesB), z = (1 + leavesB y) / (leavesB + comesA), y = (1 + comesA x + comesB z) / (comesA + comesB)
@@ -35,8 +31,8 @@ export function untilTogether(a: Presence, b: Presence, isHere: boolean): number
     (1 + comesA / onlyA + comesB / onlyB) / (comesA + comesB - (comesA * leavesA) / onlyA - (comesB * leavesB) / onlyB)
   const x = (1 + leavesA * nobody) / onlyA
   const z = (1 + leavesB * nobody) / onlyB
-  const hereA = isHere ? 1 : availability(a)
-  const hereB = availability(b)
+  const hereA = isHere ? 1 : shareUp(a)
+  const hereB = shareUp(b)
   return hereA * (1 - hereB) * x + (1 - hereA) * hereB * z + (1 - hereA) * (1 - hereB) * nobody
 }
 
@@ -44,17 +40,17 @@ export function untilTogether(a: Presence, b: Presence, isHere: boolean): number
  * Mean time that a message waits longer, s, because its receiver asks every so often and is not told at once.
  * @source Lack of memory: a question finds a stay of mean U still to come, which ends before the next with probability 1 - exp(-tau / U)
  */
-export function pollingDelay(up: number, interval: number): number {
+function pollingDelay(up: number, interval: number): number {
   return up === Infinity ? interval / 2 : up - interval / math.expm1(interval / up)
 }
 
 /** Messages per second that the servers can store: as many as the nodes or the network between them let pass. */
-export function capacity({ nodes, nodeRate, bandwidth, messageSize, crossings }: Settings): number {
+function capacity({ nodes, nodeRate, bandwidth, messageSize, crossings }: Settings): number {
   return Math.min(nodes * nodeRate, bandwidth / (8 * messageSize * crossings))
 }
 
 /** Messages that are written per second. */
-const writtenRate = (p: Settings): number => p.messageRate * (p.written === 'online' ? availability(sender(p)) : 1)
+const writtenRate = (p: Settings): number => p.messageRate * (p.written === 'online' ? shareUp(sender(p)) : 1)
 
 /** Messages that are written over those that the servers can store; from 1 on ever more of them wait. */
 export const load = (p: Settings): number => (p.transfer === 'direct' ? 0 : writtenRate(p) / capacity(p))
@@ -74,9 +70,9 @@ export const formulas = {
       if (!waitsForReceiverAlone(p)) return undefined
       const { timeToLive: end, receiverDown: down } = p
       const late = math.exp(-end / down)
-      return ((1 - availability(receiver(p))) * (down - (end + down) * late)) / delivered(p)!
+      return ((1 - shareUp(receiver(p))) * (down - (end + down) * late)) / delivered(p)!
     }
-    if (p.delivery === 'pull' && availability(lastFrom(p)) < 1) return undefined
+    if (p.delivery === 'pull' && shareUp(lastFrom(p)) < 1) return undefined
     const polling = p.delivery === 'pull' ? pollingDelay(p.receiverUp, p.pollInterval) : 0
     const first = untilTogether(sender(p), firstTo(p), p.written === 'online')
     return first + polling + (p.transfer === 'direct' ? 0 : untilTogether(server(p), receiver(p), true))
@@ -86,8 +82,8 @@ export const formulas = {
     if (p.timeToLive < Infinity) return undefined
     return p.transfer === 'direct' ? writtenRate(p) : Math.min(writtenRate(p), capacity(p))
   },
-  canSend: (p: Settings) => availability(sender(p)) * availability(firstTo(p)),
-  canReceive: (p: Settings) => availability(lastFrom(p)) * availability(receiver(p)),
+  canSend: (p: Settings) => shareUp(sender(p)) * shareUp(firstTo(p)),
+  canReceive: (p: Settings) => shareUp(lastFrom(p)) * shareUp(receiver(p)),
   /** Questions of a stay: one, and another for each interval that it lasts. */
   polls(p: Settings): number {
     if (p.delivery === 'push') return 0
@@ -99,5 +95,5 @@ export const formulas = {
 function delivered(p: Settings): number | undefined {
   if (p.timeToLive === Infinity) return 1
   if (!waitsForReceiverAlone(p) || !isStoredAtOnce(p)) return undefined
-  return 1 - (1 - availability(receiver(p))) * math.exp(-p.timeToLive / p.receiverDown)
+  return 1 - (1 - shareUp(receiver(p))) * math.exp(-p.timeToLive / p.receiverDown)
 }

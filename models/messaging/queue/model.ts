@@ -3,7 +3,7 @@ import { defineModel } from '../../definition.ts'
 import { fading } from '../../contract/slow-times.ts'
 import { type Job, OpenClients, type Outcome, Queue } from '../../parts/index.ts'
 import { consumersOf, POISON } from './consumers.ts'
-import { dependsOn, parameters, type Settings } from './parameters.ts'
+import { parameters, type Settings } from './parameters.ts'
 import { formulas, load, queues } from './theory.ts'
 
 export default defineModel({
@@ -11,7 +11,7 @@ export default defineModel({
   title: 'A message queue and its promises',
   source: 'Amazon SQS Developer Guide: visibility time-out and dead-letter queues',
   parameters,
-  dependsOn,
+  dependsOn: { retention: { promise: 'exactly-once' } },
   metrics: {
     sent: { unit: 'deliveries', doc: 'Deliveries per message.' },
     executed: { unit: 'executions', doc: 'How often a message is processed, crashes included, on average.' },

@@ -1,34 +1,31 @@
 import { math } from '../../../engine/index.ts'
 import { isExponential } from '../../contract/durations.ts'
 import { equilibrium } from '../../shared/formulas/markov-chain.ts'
+import { whereKnown } from '../../shared/formulas/where-known.ts'
 import type { Settings } from './parameters.ts'
 
 /** The closed forms of the metrics, each undefined where no exact one is known. */
-export const formulas = {
+export const formulas = whereKnown({
   late,
-  lost: (p: Settings) => (p.packets === Infinity ? p.loss : undefined),
+  lost: (p: Settings) => (p.packets === Infinity ? p.loss : NaN),
   dropped,
-  gaps: (p: Settings) => {
-    const [tooLate, refused] = [late(p), dropped(p)]
-    return tooLate === undefined || refused === undefined ? undefined : 1 - (1 - refused) * (1 - p.loss) * (1 - tooLate)
-  },
-  meanDelay: (p: Settings) => (p.playout === 'fixed' && p.clockDrift === 0 ? p.delay + p.playoutDelay : undefined),
-  needed: (p: Settings) =>
-    isExponential(p.jitter) && p.bucket !== 'shaping' ? p.jitter.mean * math.ln(100) : undefined,
+  gaps: (p: Settings) => 1 - (1 - dropped(p)) * (1 - p.loss) * (1 - late(p)),
+  meanDelay: (p: Settings) => (p.playout === 'fixed' && p.clockDrift === 0 ? p.delay + p.playoutDelay : NaN),
+  needed: (p: Settings) => (isExponential(p.jitter) && p.bucket !== 'shaping' ? p.jitter.mean * math.ln(100) : NaN),
   rtpJitter,
-}
+})
 
 /** Share of the packets that come too late, for exponential jitter of mean j. @source exp(-d/j); the mean deviation of that law is 2j/e. */
-function late(p: Settings): number | undefined {
-  if (!isExponential(p.jitter) || p.clockDrift !== 0 || p.bucket === 'shaping') return undefined
+function late(p: Settings): number {
+  if (!isExponential(p.jitter) || p.clockDrift !== 0 || p.bucket === 'shaping') return NaN
   if (p.playout === 'fixed') return math.exp(-p.playoutDelay / p.jitter.mean)
   // Estimates that follow the latest packets are off now and then, which makes more of them late.
-  return p.weight > 0.002 ? undefined : math.exp(-(1 + (p.deviations * 2) / math.exp(1)))
+  return p.weight > 0.002 ? NaN : math.exp(-(1 + (p.deviations * 2) / math.exp(1)))
 }
 
-function dropped(p: Settings): number | undefined {
+function dropped(p: Settings): number {
   if (p.bucket !== 'policing') return 0
-  if (p.tokenDepth > 200 || p.packets < Infinity || !isExponential(p.interval)) return undefined
+  if (p.tokenDepth > 200 || p.packets < Infinity || !isExponential(p.interval)) return NaN
   return policed(1 / (p.interval.mean * p.tokenRate), p.tokenDepth)
 }
 
@@ -58,9 +55,9 @@ export function policed(packets: number, depth: number): number {
 }
 
 /** Mean distance of two delays. @source RFC 3550, section 6.4.1: J follows |D|, whose mean is j for exponential delays, 2 sigma / sqrt(pi) for normal ones. */
-function rtpJitter({ jitter, delay }: Settings): number | undefined {
+function rtpJitter({ jitter, delay }: Settings): number {
   if (isExponential(jitter)) return jitter.mean
   const sd = Math.sqrt(jitter.variance)
   // Nearly no packet would come before it is sent.
-  return jitter.name === 'normal' && delay + jitter.mean > 4 * sd ? (2 * sd) / Math.sqrt(Math.PI) : undefined
+  return jitter.name === 'normal' && delay + jitter.mean > 4 * sd ? (2 * sd) / Math.sqrt(Math.PI) : NaN
 }

@@ -1,5 +1,6 @@
 import { type ChurnFault, type Fault, type Law, math } from '../../../engine/index.ts'
 import { failures, type SlowTime } from '../../contract/slow-times.ts'
+import { shareUp } from '../../shared/formulas/availability.ts'
 
 /** What the formulas need; units as in the model. */
 export interface Hosts {
@@ -12,11 +13,10 @@ export interface Hosts {
 /**
  * Fraction of time that a host is up in the long run, E[up] / (E[up] + E[down]), where the intensity divides E[up].
  * Undefined unless hosts go down by churn of all of them, for ever, and by nothing else.
- * @source Barlow and Proschan, Mathematical Theory of Reliability (1965), ch. 3: only the means of the laws matter
  */
 export function availability(p: Hosts): number | undefined {
   const times = sessions(p)
-  return times && (times.up === Infinity ? 1 : times.up / (times.up + times.down))
+  return times && shareUp(times)
 }
 
 /** Hosts that go down and come back. */
@@ -53,7 +53,8 @@ export function quorumAvailability(p: Hosts): number | undefined {
   const up = availability(p)
   if (up === undefined || !areIndependent(p)) return undefined
   let sum = 0
-  for (let k = p.quorum; k <= p.hosts; k++) sum += binomial(p.hosts, k) * power(up, k) * power(1 - up, p.hosts - k)
+  for (let k = p.quorum; k <= p.hosts; k++)
+    sum += binomial(p.hosts, k) * math.pow(up, k) * math.pow(1 - up, p.hosts - k)
   return Math.min(1, sum)
 }
 
@@ -86,9 +87,4 @@ function binomial(n: number, k: number): number {
   let value = 1
   for (let i = 1; i <= k; i++) value = (value * (n - k + i)) / i
   return value
-}
-
-/** With 0^0 = 1, as the binomial law has it. */
-function power(base: number, exponent: number): number {
-  return exponent === 0 ? 1 : math.pow(base, exponent)
 }

@@ -7,6 +7,7 @@ import {
   topologies,
   type Topology,
   TopologyBuilder,
+  type Waitable,
 } from '../../../engine/index.ts'
 import { pathOf } from './networks.ts'
 import type { Communication } from './parameters.ts'
@@ -60,10 +61,10 @@ export function startCalls(sim: Simulation, p: Communication) {
     return p.sizes === 'constant' || mean === 0 ? mean : stream.exponential(mean)
   }
 
-  function* send(from: number, to: number, bytes: number): ProcessBody {
+  function send(from: number, to: number, bytes: number): Waitable<void> {
     const arrival = sim.once<void>('message')
     network.send(from, to, bytes, () => arrival.succeed())
-    yield* arrival
+    return arrival
   }
 
   for (let client = 1; client <= p.clients; client++) sim.spawn(calling(client), `client ${client}`)

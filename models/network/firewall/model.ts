@@ -1,6 +1,6 @@
 import { arrivals, math, type ProcessBody, type Simulation } from '../../../engine/index.ts'
 import { defineModel } from '../../definition.ts'
-import { dependsOn, parameters, type Settings } from './parameters.ts'
+import { parameters, type Settings } from './parameters.ts'
 import { formulas } from './theory.ts'
 
 export default defineModel({
@@ -8,7 +8,7 @@ export default defineModel({
   title: 'A firewall: what its rules cost, and its refusals',
   source: 'RFC 2979 (2000), Behavior of and requirements for Internet firewalls',
   parameters,
-  dependsOn,
+  dependsOn: { repeats: { action: 'drop' } },
   metrics: {
     addedDelay: { unit: 's', doc: 'Mean time of a packet in the filter; no value where the filter is overloaded.' },
     largestRate: { unit: '1/s', doc: 'Packets that the filter can do per second.' },

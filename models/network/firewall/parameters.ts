@@ -18,8 +18,3 @@ export const parameters = {
 }
 
 export type Settings = Resolved<typeof parameters>
-
-/** Which of them have an effect only with others. */
-export const dependsOn = {
-  repeats: { action: 'drop' },
-}

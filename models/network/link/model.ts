@@ -38,7 +38,7 @@ export default defineModel({
         meanWait: first!.meanWait,
         meanQueueLength: first!.meanQueueLength,
         utilisation: first!.utilisation,
-        meanDelay: chain.delay.mean,
+        meanDelay: chain.delay,
         p99Delay: chain.delays,
         queueDrops: share(drops),
         wireLoss: share(lost),

@@ -1,5 +1,5 @@
 import { defineModel } from '../../definition.ts'
-import { dependsOn, parameters } from './parameters.ts'
+import { parameters } from './parameters.ts'
 import { portsOf } from './ports.ts'
 import { formulas, queues } from './theory.ts'
 
@@ -9,7 +9,7 @@ export default defineModel({
   source:
     'Karol, Hluchyj and Morgan, "Input versus output queueing on a space-division packet switch", IEEE Transactions on Communications 35(12), 1987',
   parameters,
-  dependsOn,
+  dependsOn: { queues: { medium: 'switched' } },
   metrics: {
     throughput: { unit: '1', doc: 'Share of the slots in which a port gets a frame.' },
     carried: { unit: 'bit/s', doc: 'Bits of frames that all ports together get.' },

@@ -2,7 +2,7 @@ import { arrivals, ProcessorSharing, Resource, type Simulation, type TimeWeighte
 import { defineModel } from '../../definition.ts'
 import { meanIfRegular } from '../../contract/durations.ts'
 import { oneAtATime } from './one-at-a-time.ts'
-import { dependsOn, parameters, type Sharing } from './parameters.ts'
+import { parameters, type Sharing } from './parameters.ts'
 import { formulas, load } from './theory.ts'
 
 export default defineModel({
@@ -11,7 +11,7 @@ export default defineModel({
   source:
     'Kleinrock, Queueing Systems vol. 2 (1976), ch. 4; Kelly, Reversibility and Stochastic Networks (1979), ch. 3',
   parameters,
-  dependsOn,
+  dependsOn: { quantum: { discipline: 'round-robin' } },
   metrics: {
     meanTimeInSystem: { unit: 's', doc: 'Mean time from arrival to the end of the work, T.' },
     p99TimeInSystem: { unit: 's', doc: '99th percentile of that time.', quantile: 0.99 },

@@ -18,8 +18,3 @@ export const parameters = {
 
 /** The parameters as the model receives them. */
 export type Sharing = Resolved<typeof parameters>
-
-/** Which of them have an effect only with others. */
-export const dependsOn = {
-  quantum: { discipline: 'round-robin' },
-}

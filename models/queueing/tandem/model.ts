@@ -1,36 +1,7 @@
-import { arrivals, type ProcessBody, Resource, type Simulation } from '../../../engine/index.ts'
-import { count, defineModel, rate, type Resolved, share, times } from '../../definition.ts'
-import { correlation, emptyProbability, flow, load, meanAt, meanCustomers, type Tandem } from './theory.ts'
-import { largest } from '../../contract/extremes.ts'
-
-const names = ['first', 'second', 'third'] as const
-
-const service = (place: string, mean: string) =>
-  times(`exponential(${mean})`, `Law of the service time at the ${place} station.`)
-const servers = (place: string) => count(1, 'servers', `Servers of the ${place} station.`, { max: 150 })
-
-const parameters = {
-  arrivalRate: rate(5, 'Poisson arrival rate from outside, lambda.'),
-  firstService: service('first', '100ms'),
-  secondService: service('second', '150ms'),
-  thirdService: service('third', '50ms'),
-  firstServers: servers('first'),
-  secondServers: servers('second'),
-  thirdServers: servers('third'),
-  feedback: share(0, 'Probability that a customer starts over at the first station after the last.', { below: 1 }),
-}
-
-type Given = Resolved<typeof parameters>
-
-const tandemOf = (p: Given): Tandem => ({
-  arrivalRate: p.arrivalRate,
-  feedback: p.feedback,
-  stations: [
-    { service: p.firstService, servers: p.firstServers },
-    { service: p.secondService, servers: p.secondServers },
-    { service: p.thirdService, servers: p.thirdServers },
-  ],
-})
+import { arrivals, type ProcessBody, Resource, type Simulation, type TimeWeighted } from '../../../engine/index.ts'
+import { defineModel } from '../../definition.ts'
+import { names, parameters, stationsOf } from './parameters.ts'
+import { formulas, highestLoad, loads } from './theory.ts'
 
 export default defineModel({
   name: 'queueing/tandem',
@@ -51,34 +22,24 @@ export default defineModel({
       doc: 'Time-average fraction of busy servers at the station that is offered the highest load.',
     },
   },
-  theory: {
-    meanCustomers: (p) => meanCustomers(tandemOf(p)),
-    firstCustomers: (p) => meanAt(tandemOf(p), 0),
-    secondCustomers: (p) => meanAt(tandemOf(p), 1),
-    thirdCustomers: (p) => meanAt(tandemOf(p), 2),
-    meanTimeInSystem: (p) => meanCustomers(tandemOf(p)) / p.arrivalRate,
-    throughput: (p) => (loads(p).every((each) => each < 1) ? p.arrivalRate : NaN),
-    emptyProbability: (p) => emptyProbability(tandemOf(p)),
-    correlation: (p) => correlation(tandemOf(p)),
-    bottleneckUtilisation: (p) => (loads(p).every((each) => each < 1) ? largest(loads(p)) : NaN),
-  },
+  theory: formulas,
   laws: {
-    load: (p) => largest(loads(p)),
-    queues: (p) => tandemOf(p).stations.map((station) => ({ rate: flow(tandemOf(p)), ...station })),
+    load: highestLoad,
+    queues: stationsOf,
     little: [{ number: 'meanCustomers', rate: 'throughput', time: 'meanTimeInSystem' }],
     flow: [{ arrivals: (p) => p.arrivalRate, departures: 'throughput' }],
   },
   run: { warmUp: 50, horizon: 1050, replications: 10 },
   build(sim, p) {
-    const tandem = tandemOf(p)
-    const busiest = loads(p).indexOf(largest(loads(p)))
+    const tandem = stationsOf(p)
+    const busiest = loads(p).indexOf(highestLoad(p))
     const interarrival = sim.stream('interarrival')
     const again = sim.stream('feedback')
     const services = names.map((name) => sim.stream(`${name} service`))
-    const stations = tandem.stations.map(
+    const stations = tandem.map(
       (station, i) => new Resource(sim, { name: `${names[i]!} station`, capacity: station.servers }),
     )
-    const census = censusOf(sim)
+    const census = new Census(sim)
     const timeInSystem = sim.tally('time in system')
     const departures = sim.counter('departures')
 
@@ -87,7 +48,7 @@ export default defineModel({
       do {
         for (let i = 0; i < stations.length; i++) {
           census.move(i, 1)
-          yield* stations[i]!.serve(tandem.stations[i]!.service.sample(services[i]!))
+          yield* stations[i]!.serve(tandem[i]!.service.sample(services[i]!))
           census.move(i, -1)
         }
       } while (p.feedback > 0 && again.bernoulli(p.feedback))
@@ -104,40 +65,42 @@ export default defineModel({
       meanTimeInSystem: timeInSystem,
       throughput: departures,
       emptyProbability: census.empty,
-      correlation: census.measuredCorrelation(),
+      correlation: census.correlation(),
       // The largest of several means would be above all of their expectations.
-      bottleneckUtilisation: stations[busiest]!.busy.mean / tandem.stations[busiest]!.servers,
+      bottleneckUtilisation: stations[busiest]!.busy.mean / tandem[busiest]!.servers,
     })
   },
 })
 
-function loads(p: Given): number[] {
-  return names.map((_, i) => load(tandemOf(p), i))
-}
-
 /** How many are where, and how the numbers at the first two stations go together. */
-function censusOf(sim: Simulation) {
-  const at = names.map((name) => sim.timeWeighted(`at ${name} station`))
-  const squares = names.map((name) => sim.timeWeighted(`square at ${name} station`))
-  const product = sim.timeWeighted('product of first and second')
+class Census {
+  readonly at: readonly TimeWeighted[]
   /** 1 while nobody is in the network. */
-  const empty = sim.timeWeighted('empty', 1)
+  readonly empty: TimeWeighted
+  private readonly squares: readonly TimeWeighted[]
+  private readonly product: TimeWeighted
+
+  constructor(sim: Simulation) {
+    this.at = names.map((name) => sim.timeWeighted(`at ${name} station`))
+    this.squares = names.map((name) => sim.timeWeighted(`square at ${name} station`))
+    this.product = sim.timeWeighted('product of first and second')
+    this.empty = sim.timeWeighted('empty', 1)
+  }
 
   /** Somebody comes to a station (1) or leaves it (-1). */
-  function move(station: number, change: 1 | -1): void {
+  move(station: number, change: 1 | -1): void {
+    const { at, squares } = this
     at[station]!.add(change)
     squares[station]!.set(at[station]!.level * at[station]!.level)
-    product.set(at[0]!.level * at[1]!.level)
-    empty.set(at.every(({ level }) => level === 0) ? 1 : 0)
+    this.product.set(at[0]!.level * at[1]!.level)
+    this.empty.set(at.every(({ level }) => level === 0) ? 1 : 0)
   }
 
   /** Correlation over time of the numbers at the first two stations; undefined where one of them does not vary. */
-  function measuredCorrelation(): number | undefined {
-    const [first, second] = at.map(({ mean }) => mean) as [number, number]
-    const [firstSquare, secondSquare] = squares.map(({ mean }) => mean) as [number, number]
+  correlation(): number | undefined {
+    const [first, second] = this.at.map(({ mean }) => mean) as [number, number]
+    const [firstSquare, secondSquare] = this.squares.map(({ mean }) => mean) as [number, number]
     const variances = (firstSquare - first * first) * (secondSquare - second * second)
-    return variances > 0 ? (product.mean - first * second) / Math.sqrt(variances) : undefined
+    return variances > 0 ? (this.product.mean - first * second) / Math.sqrt(variances) : undefined
   }
-
-  return { at, empty, move, measuredCorrelation }
 }

@@ -1,31 +1,29 @@
-import type { Law } from '../../../engine/index.ts'
 import { isExponential } from '../../contract/durations.ts'
 import { queueWait } from '../../shared/formulas/queue-wait.ts'
+import { largest } from '../../contract/extremes.ts'
+import { names, stationsOf, type Tandem } from './parameters.ts'
 
-/** A station on the way: its law of service, s, and its servers, an integer >= 1. */
-export interface Station {
-  readonly service: Law
-  readonly servers: number
+/** The closed forms of the metrics, each NaN where none is known. */
+export const formulas = {
+  meanCustomers,
+  firstCustomers: (p: Tandem) => meanAt(p, 0),
+  secondCustomers: (p: Tandem) => meanAt(p, 1),
+  thirdCustomers: (p: Tandem) => meanAt(p, 2),
+  meanTimeInSystem: (p: Tandem) => meanCustomers(p) / p.arrivalRate,
+  throughput: (p: Tandem) => (highestLoad(p) < 1 ? p.arrivalRate : NaN),
+  emptyProbability,
+  /** @source Jackson, Operations Research 5(4), 1957: the numbers at one instant are independent. */
+  correlation: (p: Tandem) => (isJackson(p) ? 0 : NaN),
+  bottleneckUtilisation: (p: Tandem) => (highestLoad(p) < 1 ? highestLoad(p) : NaN),
 }
 
-/** An open network in a row. */
-export interface Tandem {
-  /** Rate of the Poisson arrivals from outside, 1/s, > 0. */
-  readonly arrivalRate: number
-  /** Probability that a customer starts over after the last station, >= 0 and < 1. */
-  readonly feedback: number
-  readonly stations: readonly Station[]
+/** Fraction of busy servers that the flow would need at each station. */
+export function loads(p: Tandem): number[] {
+  return stationsOf(p).map(({ rate, service, servers }) => (rate * service.mean) / servers)
 }
 
-/** Customers that pass each station per second, lambda / (1 - feedback). */
-export function flow({ arrivalRate, feedback }: Tandem): number {
-  return arrivalRate / (1 - feedback)
-}
-
-/** Fraction of busy servers that the flow would need at a station. */
-export function load(t: Tandem, station: number): number {
-  const { service, servers } = t.stations[station]!
-  return (flow(t) * service.mean) / servers
+export function highestLoad(p: Tandem): number {
+  return largest(loads(p))
 }
 
 /**
@@ -33,48 +31,36 @@ export function load(t: Tandem, station: number): number {
  * all are exponential, and M/G/1 if what comes to it is a Poisson stream.
  * @source Jackson, Operations Research 5(4), 1957; the output of M/M/c is Poisson: Burke, Operations Research 4(6), 1956.
  */
-export function meanAt(t: Tandem, station: number): number {
-  const { service, servers } = t.stations[station]!
-  const exponential = t.stations.map((each) => isExponential(each.service))
-  const poissonInput = t.feedback === 0 ? exponential.slice(0, station).every(Boolean) : exponential.every(Boolean)
-  const upstream = t.feedback === 0 ? t.stations.slice(0, station) : t.stations
-  if (!poissonInput || upstream.some((_, i) => load(t, i) >= 1)) return NaN
-  const rate = flow(t)
+function meanAt(p: Tandem, station: number): number {
+  const { rate, service, servers } = stationsOf(p)[station]!
+  if (!isJackson(p, p.feedback === 0 ? station : names.length)) return NaN
   return rate * ((queueWait(rate, service, servers) ?? NaN) + service.mean)
 }
 
 /** Mean number of customers in the network; NaN where one of its parts is. */
-export function meanCustomers(t: Tandem): number {
-  return t.stations.reduce((sum, _, i) => sum + meanAt(t, i), 0)
+function meanCustomers(p: Tandem): number {
+  return names.reduce((sum, _, i) => sum + meanAt(p, i), 0)
 }
 
-/** Whether the network has a product form and a steady state. */
-function isJackson(t: Tandem): boolean {
-  return t.stations.every((station, i) => isExponential(station.service) && load(t, i) < 1)
+/** Whether the network, or its first so many stations, has a product form and a steady state. */
+function isJackson(p: Tandem, stations: number = names.length): boolean {
+  return stationsOf(p).every(({ service }, i) => i >= stations || (isExponential(service) && loads(p)[i]! < 1))
 }
 
 /**
  * Probability that the whole network is empty: the product over its stations, though they pass on the same customers.
  * @source Jackson, Operations Research 5(4), 1957; for M/M/c 1 / p0 = sum of a^k / k! for k < c, and a^c / c! / (1 - rho).
  */
-export function emptyProbability(t: Tandem): number {
-  if (!isJackson(t)) return NaN
-  return t.stations.reduce((product, { service, servers }, i) => {
-    const offered = flow(t) * service.mean
+function emptyProbability(p: Tandem): number {
+  if (!isJackson(p)) return NaN
+  return stationsOf(p).reduce((product, { rate, service, servers }) => {
+    const offered = rate * service.mean
     let term = 1
     let sum = 0
     for (let k = 0; k < servers; k++) {
       sum += term
       term *= offered / (k + 1)
     }
-    return product / (sum + term / (1 - load(t, i)))
+    return product / (sum + term / (1 - offered / servers))
   }, 1)
-}
-
-/**
- * Correlation of the numbers at two stations at one instant: 0 in a product-form network.
- * @source Jackson, Operations Research 5(4), 1957: the numbers at one instant are independent.
- */
-export function correlation(t: Tandem): number {
-  return isJackson(t) ? 0 : NaN
 }

@@ -1,5 +1,4 @@
-import { bandwidth, boolean, bytes, choice, count, duration, durations, rate, type Resolved } from '../../definition.ts'
-import { durationProblem } from '../../contract/durations.ts'
+import { bandwidth, boolean, bytes, choice, count, duration, rate, type Resolved, times } from '../../definition.ts'
 
 const order = (machine: string) =>
   choice(['little', 'big'], `Which byte of a word the ${machine} keeps first in memory.`)
@@ -10,7 +9,7 @@ export const parameters = {
     'synchronous: the caller waits for the reply; asynchronous: it goes on as soon as its message is taken care of; future: it makes calls, computes (the think time), then waits for all their results.',
   ),
   callers: count(1, 'callers', 'Threads of the client that make calls.', { max: 10_000 }),
-  thinkTime: durations('0s', 'Time that a caller computes between calls (or rounds of calls), Z.'),
+  thinkTime: times('0s', 'Time that a caller computes between calls (or rounds of calls), Z.'),
   slots: count(
     1,
     'slots',
@@ -38,11 +37,11 @@ export const parameters = {
   clientOrder: order('client'),
   serverOrder: order('server'),
   swapTime: duration('0.5us', 'CPU time to reverse the bytes of a word.'),
-  clientStub: durations('50us', 'CPU time of stub and runtime before the request is sent.'),
-  clientReturn: durations('50us', 'CPU time of stub and runtime after the reply has come.'),
-  serverStub: durations('100us', 'CPU time of stub and runtime of the server per call.'),
-  procedure: durations('exponential(1ms)', 'CPU time of the procedure itself, S.'),
-  serialWork: durations(
+  clientStub: times('50us', 'CPU time of stub and runtime before the request is sent.'),
+  clientReturn: times('50us', 'CPU time of stub and runtime after the reply has come.'),
+  serverStub: times('100us', 'CPU time of stub and runtime of the server per call.'),
+  procedure: times('exponential(1ms)', 'CPU time of the procedure itself, S.'),
+  serialWork: times(
     '0s',
     'CPU time of a call on the client machine that one thread at a time can spend: under a global lock, or on the one processor that serves the network interface.',
   ),
@@ -75,8 +74,6 @@ export type Settings = Resolved<typeof parameters>
 /** A sentence saying what is wrong with a combination of parameters, or undefined when it is sound. */
 export function parameterProblem(p: Settings): string | undefined {
   const { thinkTime, clientStub, clientReturn, serverStub, procedure, serialWork } = p
-  const negative = durationProblem({ thinkTime, clientStub, clientReturn, serverStub, procedure, serialWork })
-  if (negative !== undefined) return negative
   if (p.serverMoves > 0 && p.binding === 'static')
     return 'serverMoves is above 0 with static binding: the client would never find the server again; use the portmapper.'
   const still = [thinkTime, clientStub, clientReturn, serverStub, procedure, serialWork].every(({ mean }) => mean === 0)

@@ -4,7 +4,7 @@ import { failures } from '../../contract/slow-times.ts'
 import { FanOut, Hedge, type Job, OpenClients, type Outcome, Retry, type Service } from '../../parts/index.ts'
 import { crashingReplicas } from '../../shared/replicas/replicas.ts'
 import { bind } from './binding.ts'
-import { answersNeeded, parameterProblem, dependsOn, parameters, type Settings } from './parameters.ts'
+import { answersNeeded, parameterProblem, parameters, type Settings } from './parameters.ts'
 import { formulas } from './theory.ts'
 
 export default defineModel({
@@ -13,7 +13,7 @@ export default defineModel({
   source:
     'Tanenbaum and van Steen, Distributed Systems (2007), section 3.3: client-side software for distribution transparency',
   parameters,
-  dependsOn,
+  dependsOn: { rebinding: { calling: 'one' }, meanDown: { meanUp: { not: 'unlimited' } } },
   metrics: {
     meanCall: { unit: 's', doc: 'Mean time from call to fresh answer.' },
     p99Call: { unit: 's', doc: '99th percentile of the same.', quantile: 0.99 },

@@ -1,5 +1,4 @@
-import { choice, count, duration, durations, rate, type Resolved } from '../../definition.ts'
-import { durationProblem } from '../../contract/durations.ts'
+import { choice, count, duration, rate, type Resolved, times } from '../../definition.ts'
 
 export const parameters = {
   replicas: count(3, 'replicas', 'Servers with a copy of the service, n.', { max: 10_000 }),
@@ -12,7 +11,7 @@ export const parameters = {
     'all: the stub calls all replicas at once; one: it calls one, and the next when that does not answer in time (first only).',
   ),
   callRate: rate(20, 'Calls per second, a Poisson process, lambda.'),
-  serviceTime: durations('exponential(10ms)', 'Time of one replica to serve one call.'),
+  serviceTime: times('exponential(10ms)', 'Time of one replica to serve one call.'),
   queueing: choice(['none', 'fifo'], 'Whether calls wait for one another at a replica (fifo) or are served at once.'),
   latency: duration(0, 'Propagation delay, one way.'),
   timeout: duration(
@@ -47,11 +46,5 @@ export function answersNeeded({ pass, replicas }: Pick<Settings, 'pass' | 'repli
 export function parameterProblem(p: Settings): string | undefined {
   if (p.calling === 'one' && p.pass !== 'first')
     return 'a stub that calls one replica at a time passes the first answer: set pass to first, or calling to all.'
-  return durationProblem({ serviceTime: p.serviceTime })
-}
-
-/** Which of them have an effect only with others. */
-export const dependsOn = {
-  rebinding: { calling: 'one' },
-  meanDown: { meanUp: { not: 'unlimited' } },
+  return undefined
 }

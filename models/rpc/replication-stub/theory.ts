@@ -2,41 +2,36 @@ import { math } from '../../../engine/index.ts'
 import { isExponential } from '../../contract/durations.ts'
 import { atLeast } from '../../shared/formulas/binomial.ts'
 import { orderStatistic } from '../../shared/formulas/harmonic.ts'
+import { shareUp } from '../../shared/formulas/availability.ts'
+import { whereKnown } from '../../shared/formulas/where-known.ts'
 import { type Settings, answersNeeded } from './parameters.ts'
 
 /** The closed forms of the metrics, each undefined where no exact one is known. */
-export const formulas = {
+export const formulas = whereKnown({
   meanCall,
-  success: (p: Settings) => (p.cacheTime === 0 ? fresh(p) : undefined),
+  success: (p: Settings) => (p.cacheTime === 0 ? fresh(p) : NaN),
   fresh,
   messages: (p: Settings) => {
-    if (p.moveRate > 0) return undefined
+    if (p.moveRate > 0) return NaN
     if (p.calling === 'all') return p.replicas
-    return p.meanUp === Infinity && tooLate(p) === 0 ? 1 : undefined
+    return p.meanUp === Infinity && tooLate(p) === 0 ? 1 : NaN
   },
   rebindings: (p: Settings) => (p.moveRate === 0 ? 0 : rebindings(p)),
-}
+})
 
-/** Long-run fraction of time that a replica is up. */
-export function availability({ meanUp, meanDown }: Pick<Settings, 'meanUp' | 'meanDown'>): number {
-  return meanUp === Infinity ? 1 : meanUp / (meanUp + meanDown)
-}
+const availability = (p: Settings): number => shareUp({ up: p.meanUp, down: p.meanDown })
+const tooLate = (p: Settings): number => laterThan(p.timeout, p)
 
-/** Probability that a replica that works takes longer than the time-out; undefined where it is not known. */
-function tooLate(p: Settings): number | undefined {
-  return laterThan(p.timeout, p)
-}
-
-/** Probability that the answer of a replica that works is not there after some time; undefined where it is not known. */
-function laterThan(patience: number, { serviceTime, latency, queueing }: Settings): number | undefined {
-  if (queueing === 'fifo') return undefined
+/** Probability that the answer of a replica that works is not there after some time; NaN where it is not known. */
+function laterThan(patience: number, { serviceTime, latency, queueing }: Settings): number {
+  if (queueing === 'fifo') return NaN
   const rest = patience - 2 * latency
   if (serviceTime.variance === 0) {
     // Which comes first at one instant, answer or time-out, rounding decides.
-    if (Math.abs(rest - serviceTime.mean) <= 1e-9 * rest) return undefined
+    if (Math.abs(rest - serviceTime.mean) <= 1e-9 * rest) return NaN
     return serviceTime.mean < rest ? 0 : 1
   }
-  if (!isExponential(serviceTime)) return undefined
+  if (!isExponential(serviceTime)) return NaN
   const late = rest > 0 ? math.exp(-rest / serviceTime.mean) : 1
   return late < 1e-9 ? 0 : late
 }
@@ -48,36 +43,32 @@ function livesLong({ meanUp, meanDown, serviceTime, latency, timeout, calling, r
   return exposed < 0.001 * Math.min(meanUp, meanDown)
 }
 
-function fresh(p: Settings): number | undefined {
+function fresh(p: Settings): number {
   const late = tooLate(p)
-  if (late === undefined || !livesLong(p) || (p.moveRate > 0 && late > 0)) return undefined
+  if (Number.isNaN(late) || !livesLong(p) || (p.moveRate > 0 && late > 0)) return NaN
   if (p.calling === 'all') return atLeast(p.replicas, answersNeeded(p), availability(p) * (1 - late))
   // A sticky stub gives the longest time to the replica that most probably is up.
-  if (p.rebinding === 'sticky' && late > 0 && availability(p) < 1) return undefined
+  if (p.rebinding === 'sticky' && late > 0 && availability(p) < 1) return NaN
   // Each replica has its own time-out and those of all that are tried after it.
   let nobody = 1
-  for (let left = 1; left <= p.replicas; left++) {
-    const never = laterThan(left * p.timeout, p)
-    if (never === undefined) return undefined
-    nobody *= 1 - availability(p) * (1 - never)
-  }
+  for (let left = 1; left <= p.replicas; left++) nobody *= 1 - availability(p) * (1 - laterThan(left * p.timeout, p))
   return 1 - nobody
 }
 
-function meanCall(p: Settings): number | undefined {
+function meanCall(p: Settings): number {
   const trip = 2 * p.latency
-  if (p.moveRate > 0 || p.queueing === 'fifo') return undefined
-  if (tooLate(p) !== 0 || !livesLong(p)) return undefined
+  if (p.moveRate > 0 || p.queueing === 'fifo') return NaN
+  if (tooLate(p) !== 0 || !livesLong(p)) return NaN
   const up = availability(p)
   if (p.calling === 'one') {
     if (up === 1) return trip + p.serviceTime.mean
     // A sticky stub begins at a replica that was up a moment ago.
-    if (p.rebinding === 'sticky') return undefined
+    if (p.rebinding === 'sticky') return NaN
     return trip + p.serviceTime.mean + p.timeout * meanFailures(p.replicas, 1 - up)
   }
   const needed = answersNeeded(p)
   if (p.serviceTime.variance === 0) return trip + p.serviceTime.mean
-  if (!isExponential(p.serviceTime)) return undefined
+  if (!isExponential(p.serviceTime)) return NaN
   let sum = 0
   let weights = 0
   for (let working = needed; working <= p.replicas; working++) {
@@ -85,7 +76,7 @@ function meanCall(p: Settings): number | undefined {
     sum += weight * orderStatistic(working, needed)
     weights += weight
   }
-  return weights === 0 ? undefined : trip + (p.serviceTime.mean * sum) / weights
+  return weights === 0 ? NaN : trip + (p.serviceTime.mean * sum) / weights
 }
 
 /** Mean number of failures before the first success among n trials, given that there is one. */
@@ -105,8 +96,8 @@ function meanFailures(n: number, failure: number): number {
  * Times per call that a stub learns of a move, when calls are short: a replica has moved since the last call of a Poisson
  * process with probability m / (lambda + m).
  */
-function rebindings(p: Settings): number | undefined {
+function rebindings(p: Settings): number {
   const short = (4 * p.latency + 1e-12) * (p.callRate + p.moveRate) < 0.005
-  if (!short || p.meanUp < Infinity || tooLate(p) !== 0 || p.timeout < 10 * p.latency) return undefined
+  if (!short || p.meanUp < Infinity || tooLate(p) !== 0 || p.timeout < 10 * p.latency) return NaN
   return ((p.calling === 'all' ? p.replicas : 1) * p.moveRate) / (p.callRate + p.moveRate)
 }

@@ -1,10 +1,11 @@
 import { Resource, type Simulation } from '../../../engine/index.ts'
 import { type Settings, oneWay, serverTerm } from './parameters.ts'
 
-/** A write at the server: by whom, what to do when it is done, and how many approvals are still missing. */
+/** A write at the server: by whom, since when, what to do when it is done, and how many approvals are still missing. */
 interface Write {
   readonly client: number
-  readonly flushed: () => void
+  readonly arrivedAt: number
+  readonly flushed: (waited: number) => void
   missing: number
 }
 
@@ -72,8 +73,7 @@ export function makeServer(sim: Simulation, p: Settings, clients: CopyHolders) {
   function write(client: number, flushed: (waited: number) => void): void {
     work(p.serverTime, () => {
       const file = fileOf(client)
-      const arrivedAt = sim.now
-      const write: Write = { client, missing: 1, flushed: () => flushed(sim.now - arrivedAt) }
+      const write: Write = { client, arrivedAt: sim.now, flushed, missing: 1 }
       waiting[file]!++
       if (asks && p.sharing > 1) askOthers(file, write)
       // After a crash nobody knows who holds a lease: the longest one is waited out.
@@ -139,12 +139,11 @@ export function makeServer(sim: Simulation, p: Settings, clients: CopyHolders) {
   }
 
   function approved(file: number, write: Write): void {
-    write.missing--
-    if (write.missing > 0) return
+    if (--write.missing > 0) return
     waiting[file]!--
     seen.versions[file]!++
     clients.wrote(write.client, seen.versions[file]!)
-    write.flushed()
+    write.flushed(sim.now - write.arrivedAt)
   }
 
   return Object.assign(seen, { processor, work, read, write, crash })

@@ -1,10 +1,9 @@
-import { bandwidth, choice, count, duration, durations, rate, real, type Resolved } from '../../definition.ts'
+import { amount, bandwidth, choice, count, duration, durations, rate, type Resolved } from '../../definition.ts'
 
-const roundTrips = (standard: number, doc: string) =>
-  real({ default: standard, unit: 'round trips', min: 0, max: 1_000_000, doc })
-const bytes = (standard: string, doc: string) => real({ default: standard, unit: 'B', min: 0, doc })
+const roundTrips = (standard: number, doc: string) => amount(standard, 'round trips', doc, { max: 1_000_000 })
+const bytes = (standard: string, doc: string) => amount(standard, 'B', doc)
 const work = (standard: string, who: string) => durations(standard, `Time that the ${who} works on one call.`)
-const calls = (standard: number, doc: string) => real({ default: standard, unit: 'calls', min: 0, max: 10_000, doc })
+const calls = (standard: number, doc: string) => amount(standard, 'calls', doc, { max: 10_000 })
 
 export const parameters = {
   protocol: choice(

@@ -1,7 +1,7 @@
 import { arrivals } from '../../../engine/index.ts'
 import { defineModel } from '../../definition.ts'
 import { closedForms } from '../../shared/formulas/closed-forms.ts'
-import { dependsOn, parameters, type ThreadPool } from './parameters.ts'
+import { parameters, type ThreadPool } from './parameters.ts'
 import { Pool, Request } from './pool.ts'
 import { offeredLoad, openQueues, steadyState } from './theory.ts'
 
@@ -11,7 +11,7 @@ export default defineModel({
   source:
     'Gunther, Analyzing Computer System Performance with Perl::PDQ, 2nd ed. (2011); Kleinrock, Queueing Systems (1975, 1976)',
   parameters,
-  dependsOn,
+  dependsOn: { clients: { load: 'closed' }, think: { load: 'closed' }, arrivalRate: { load: 'open' } },
   metrics: {
     throughput: { unit: '1/s', doc: 'Requests answered per second, X.', best: 'largest' },
     meanResponse: {

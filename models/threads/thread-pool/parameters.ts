@@ -49,10 +49,3 @@ export const parameters = {
 }
 
 export type ThreadPool = Resolved<typeof parameters>
-
-/** Which of them have an effect only with others. */
-export const dependsOn = {
-  clients: { load: 'closed' },
-  think: { load: 'closed' },
-  arrivalRate: { load: 'open' },
-}

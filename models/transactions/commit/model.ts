@@ -1,6 +1,6 @@
 import type { ProcessBody } from '../../../engine/index.ts'
 import { defineModel } from '../../definition.ts'
-import { dependsOn, parameters } from './parameters.ts'
+import { parameters } from './parameters.ts'
 import { formulas } from './theory.ts'
 import { type Counts, transactionsOf } from './transaction.ts'
 
@@ -9,7 +9,7 @@ export default defineModel({
   title: 'Transactions as the way to recover everything',
   source: 'Haskin, Malachi, Sawdon and Chan, "Recovery management in QuickSilver", ACM TOCS 6(1), 1988',
   parameters,
-  dependsOn,
+  dependsOn: { revolution: { log: 'disk' }, logBlock: { log: 'disk' } },
   metrics: {
     time: { unit: 's', doc: 'Mean time of a transaction, from its begin until its client knows the outcome.' },
     localCalls: { unit: 'calls', doc: 'Calls within a computer that begin and end a transaction, beside operations.' },

@@ -17,9 +17,3 @@ export const parameters = {
 }
 
 export type Settings = Resolved<typeof parameters>
-
-/** Which of them have an effect only with others. */
-export const dependsOn = {
-  revolution: { log: 'disk' },
-  logBlock: { log: 'disk' },
-}

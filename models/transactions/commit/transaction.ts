@@ -1,4 +1,4 @@
-import type { ProcessBody, Simulation } from '../../../engine/index.ts'
+import type { ProcessBody, Simulation, Waitable } from '../../../engine/index.ts'
 import { LogDisk } from '../../shared/log/log-disk.ts'
 import { costs, disk, perByte, record } from './costs.ts'
 import type { Settings } from './parameters.ts'
@@ -80,9 +80,9 @@ export function transactionsOf(sim: Simulation, p: Settings): (counts: Counts) =
     for (let i = 0; i < p.servers; i++) yield* call(counts, costs.server)
   }
 
-  function* call(counts: Counts, work: number): ProcessBody {
+  function call(counts: Counts, work: number): Waitable<void> {
     counts.localCalls++
-    yield* sim.delay(p.localIpc + work)
+    return sim.delay(p.localIpc + work)
   }
 
   return run

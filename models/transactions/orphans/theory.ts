@@ -1,27 +1,18 @@
 import { math } from '../../../engine/index.ts'
 import { isExponential } from '../../contract/durations.ts'
+import { closedForms } from '../../shared/formulas/closed-forms.ts'
 import { losesManager, type Settings } from './parameters.ts'
 
 /** Closed forms for clients that die while they work with all their servers. */
-export const formulas = {
-  delay: (p: Settings) => {
-    const first = untilFirst(p)
-    return first === undefined ? undefined : first + calls(p) * p.call
-  },
-  /** Little's law: handles that are left behind per second, times how long each of them stays. */
-  orphans: (p: Settings) => {
-    const first = untilFirst(p)
-    if (first === undefined) return undefined
-    const each = first + (calls(p) === 0 ? 0 : ((p.servers + 1) / 2) * p.call)
-    return p.rate * p.servers * each
-  },
-}
-
-/** Calls, one after the other, that free the handles of a client. */
-function calls(p: Settings): number {
+export const formulas = closedForms(['delay', 'orphans'], (p: Settings) => {
+  const first = untilFirst(p)
+  if (first === undefined) return undefined
+  // Where servers are told, one call after the other frees the handles of a client.
   const areTold = p.cleanup === 'breadcrumbs' || (p.cleanup === 'transactions' && !losesManager(p))
-  return areTold ? p.servers : 0
-}
+  const each = first + (areTold ? ((p.servers + 1) / 2) * p.call : 0)
+  // Little's law: handles that are left behind per second, times how long each of them stays.
+  return { delay: first + (areTold ? p.servers * p.call : 0), orphans: p.rate * p.servers * each }
+})
 
 /** Mean time from the death of a client until somebody begins to clean up, s. */
 function untilFirst(p: Settings): number | undefined {
