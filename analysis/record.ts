@@ -50,7 +50,7 @@ export interface RunRecord {
   readonly model: string
   /** Short hash of the parameters: the identity of the design point. */
   readonly point: string
-  /** Replication number, an integer counted from 1 or 0 as the plan does. */
+  /** Replication number, an integer counted from 0. */
   readonly replication: number
   /** Root seed, the same text in every run of a study. */
   readonly seed: string

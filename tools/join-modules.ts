@@ -4,7 +4,7 @@ import { build, type Plugin } from 'esbuild'
 import { compiledRoot } from '../experiments/package-root.ts'
 import { joinedFrom } from '../models/contract/joined-modules.ts'
 import { licences } from './bundle-stdlib.ts'
-import { apart, ModuleGroups, setApart, settings, specifier } from './module-groups.ts'
+import { apart, joinGroups, setApart, settings, specifier } from './module-groups.ts'
 
 /**
  * Joins in a few files what commands, workers and pages load together: a file takes a sixth of the time of its 180 modules. What the
@@ -20,7 +20,7 @@ export async function joinModules(root = compiledRoot): Promise<void> {
   // Who installs us gets this package in the file alone.
   writeFileSync(`${layout}.LICENSE`, licences(['dagre', 'graphlib'].map((name) => `node_modules/@dagrejs/${name}`)))
   const alone = [engine, ...packages, join(root, 'models', 'contract', 'joined-modules.js')]
-  await new ModuleGroups(root, alone).join()
+  await joinGroups(root, alone)
 }
 
 /** @param folder of the modules that only this file imports; without it packages alone are put in */

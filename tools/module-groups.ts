@@ -60,96 +60,84 @@ export const pageEntries = [
 ]
 
 /**
- * Modules that many others import, each group in one file, and in the place of each module the names that it exports. A group is whole
+ * Joins modules that many others import, each group in one file, and puts in the place of each module the names that it exports. A group is whole
  * with those before it: none of its modules imports one of a later group, so that all begin in the same order as apart.
+ * Code splitting by esbuild cannot do this: models import any module by its path, and an entry point for each makes more files, not fewer.
+ * @param alone files, and folders, that are in no group
  */
-export class ModuleGroups {
-  private readonly root: string
-  private readonly alone: readonly string[]
-  /** Files of modules that are joined, and where their exports are, with the names that these have there. */
-  private readonly placed = new Map<string, { readonly group: string; readonly exports: ReadonlyMap<string, string> }>()
-
-  /** @param alone files, and folders, that are in no group */
-  constructor(root: string, alone: readonly string[]) {
-    this.root = root
-    this.alone = alone
+export async function joinGroups(root: string, alone: readonly string[]): Promise<void> {
+  const needs = (entries: readonly string[]): string[] => [
+    ...new Set(entries.flatMap((entry) => importClosure(join(root, entry)).files)),
+  ]
+  const pages = new Set(needs(pageEntries))
+  const placed = new Map<string, Place>()
+  const isLeft = (file: string): boolean => !placed.has(file) && !alone.some((each) => file.startsWith(each))
+  for (const [name, entries] of Object.entries(loadedTogether)) {
+    const files = needs(entries).filter(isLeft)
+    // What pages need too is apart from what only Node has.
+    const onPage = files.filter((file) => pages.has(file))
+    await joinGroup(root, `${name}.js`, onPage, placed)
+    await joinGroup(root, `${name}-in-node.js`, files.filter(isLeft), placed)
   }
+}
 
-  async join(): Promise<void> {
-    const pages = this.needs(...pageEntries)
-    for (const [name, entries] of Object.entries(loadedTogether)) {
-      const files = this.needs(...entries)
-      // What pages need too is apart from what only Node has.
-      await this.joinGroup(`${name}.js`, new Set([...files].filter((file) => pages.has(file))))
-      await this.joinGroup(`${name}-in-node.js`, files)
-    }
+/** The file that a module was joined into, and the names that its exports have there. */
+interface Place {
+  readonly group: string
+  readonly exports: ReadonlyMap<string, string>
+}
+
+/** @param placed the modules of earlier groups, by file; the members are added */
+async function joinGroup(root: string, name: string, members: string[], placed: Map<string, Place>): Promise<void> {
+  if (members.length === 0) return
+  const group = join(root, 'joined', name)
+  members.forEach(setApart)
+  const exported = await exportsOf(members.map(apart))
+  for (const [i, file] of members.entries())
+    placed.set(file, { group, exports: new Map(exported[i]!.map((each) => [each, `${each}$${i}`])) })
+  const contents = members.map((file) => passOn(placed.get(file)!, apart(file), 'out')).join('')
+  await build({
+    ...settings,
+    stdin: { contents, resolveDir: root },
+    outfile: group,
+    plugins: [resolver(group, placed)],
+  })
+  for (const file of members) {
+    const text = passOn(placed.get(file)!, specifier(dirname(file), group), 'in')
+    writeFileSync(file, `${joinedFrom(`./${basename(apart(file))}`)}\n${text}`)
   }
+}
 
-  private needs(...entries: readonly string[]): Set<string> {
-    return new Set(entries.flatMap((entry) => importClosure(join(this.root, entry)).files))
-  }
+/** Exports what a module does from another file, out of the group with the names that it has there, or back in with its own. */
+function passOn({ exports }: Place, from: string, way: 'in' | 'out'): string {
+  const names = [...exports].map(([own, there]) => (way === 'out' ? `${own} as ${there}` : `${there} as ${own}`))
+  return `export { ${names.join(', ')} } from ${JSON.stringify(from)}\n`
+}
 
-  /** Joins those that are not in a file with others yet. */
-  private async joinGroup(name: string, files: ReadonlySet<string>): Promise<void> {
-    const group = join(this.root, 'joined', name)
-    const members = [...files].filter(
-      (file) => !this.placed.has(file) && !this.alone.some((each) => file.startsWith(each)),
-    )
-    if (members.length === 0) return
-    members.forEach(setApart)
-    const exported = await exportsOf(members.map(apart))
-    for (const [i, file] of members.entries())
-      this.placed.set(file, { group, exports: new Map(exported[i]!.map((each) => [each, `${each}$${i}`])) })
-    await build({
-      ...settings,
-      stdin: {
-        contents: members.map((file) => this.passOn(file, apart(file), 'out')).join(''),
-        resolveDir: this.root,
-      },
-      outfile: group,
-      plugins: [this.resolver(group)],
-    })
-    for (const file of members) {
-      const text = this.passOn(file, specifier(dirname(file), group), 'in')
-      writeFileSync(file, `${joinedFrom(`./${basename(apart(file))}`)}\n${text}`)
-    }
-  }
-
-  /** Exports what a module does from another file, out of the group with the names that it has there, or back in with its own. */
-  private passOn(file: string, from: string, way: 'in' | 'out'): string {
-    const names = [...this.placed.get(file)!.exports].map(([own, there]) =>
-      way === 'out' ? `${own} as ${there}` : `${there} as ${own}`,
-    )
-    return `export { ${names.join(', ')} } from ${JSON.stringify(from)}\n`
-  }
-
-  private resolver(group: string): Plugin {
-    const { placed } = this
-    const folder = dirname(group)
-    return {
-      name: 'groups',
-      setup: ({ onResolve, onLoad }) => {
-        onResolve({ filter: /^[^./]/ }, () => ({ external: true }))
-        onResolve({ filter: /^[./]/ }, ({ path, importer, kind }) => {
-          const target = resolve(dirname(importer), path)
-          const place = placed.get(target)
-          if (importer === '<stdin>') return { path }
-          if (place === undefined || kind === 'dynamic-import')
-            return { path: specifier(folder, target), external: true }
-          return place.group === group ? { path: apart(target) } : { path: target, namespace: 'earlier' }
-        })
-        onLoad({ filter: /./, namespace: 'earlier' }, ({ path }) => ({
-          contents: this.passOn(path, placed.get(path)!.group, 'in'),
-        }))
-        onLoad({ filter: /\.modules\.js$/ }, ({ path }) => ({
-          // A module that asks where it is means its own place. In quotes it is somebody else's.
-          contents: readFileSync(path, 'utf8').replace(
-            /(?<!['"`])\bimport\.meta\.url\b/g,
-            `new URL(${JSON.stringify(specifier(folder, path.replace('.modules.js', '.js')))}, import.meta.url).href`,
-          ),
-        }))
-      },
-    }
+function resolver(group: string, placed: ReadonlyMap<string, Place>): Plugin {
+  const folder = dirname(group)
+  return {
+    name: 'groups',
+    setup: ({ onResolve, onLoad }) => {
+      onResolve({ filter: /^[^./]/ }, () => ({ external: true }))
+      onResolve({ filter: /^[./]/ }, ({ path, importer, kind }) => {
+        const target = resolve(dirname(importer), path)
+        const place = placed.get(target)
+        if (importer === '<stdin>') return { path }
+        if (place === undefined || kind === 'dynamic-import') return { path: specifier(folder, target), external: true }
+        return place.group === group ? { path: apart(target) } : { path: target, namespace: 'earlier' }
+      })
+      onLoad({ filter: /./, namespace: 'earlier' }, ({ path }) => ({
+        contents: passOn(placed.get(path)!, placed.get(path)!.group, 'in'),
+      }))
+      onLoad({ filter: /\.modules\.js$/ }, ({ path }) => ({
+        // A module that asks where it is means its own place. In quotes it is somebody else's.
+        contents: readFileSync(path, 'utf8').replace(
+          /(?<!['"`])\bimport\.meta\.url\b/g,
+          `new URL(${JSON.stringify(specifier(folder, path.replace('.modules.js', '.js')))}, import.meta.url).href`,
+        ),
+      }))
+    },
   }
 }
 

@@ -56,16 +56,10 @@ export function checkClaims(
 }
 
 function designPoints({ factors }: StudyDescription, runs: readonly RunRecord[]): Point[] {
-  const points = new Map<string, { levels: Levels; runs: Map<string, RunRecord> }>()
-  for (const run of runs) {
-    let point = points.get(run.point)
-    if (point === undefined) {
-      const levels = Object.fromEntries(factors.map(({ name }) => [name, run.parameters[name]!]))
-      points.set(run.point, (point = { levels, runs: new Map() }))
-    }
-    point.runs.set(`${run.seed}/${run.replication}`, run)
-  }
-  return [...points.values()]
+  return Array.from(groupBy(runs, ({ point }) => point).values(), (ofPoint) => ({
+    levels: Object.fromEntries(factors.map(({ name }) => [name, ofPoint[0]!.parameters[name]!])),
+    runs: new Map(ofPoint.map((run) => [`${run.seed}/${run.replication}`, run])),
+  }))
 }
 
 function checkClaim(
@@ -135,10 +129,7 @@ function checkPlace(
   const pointsLeft = meant.slice(0, left.terms.length)
   const pointsRight = meant.slice(left.terms.length)
   const all = [...meant[0]!.runs.keys()]
-  const failed = meant.reduce(
-    (sum, { runs }) => sum + [...runs.values()].filter(({ stop }) => stop === 'error').length,
-    0,
-  )
+  const failed = meant.flatMap(({ runs }) => [...runs.values()]).filter(({ stop }) => stop === 'error').length
   const values = all
     .map((key) => [valueOf(left, factors, pointsLeft, key), valueOf(right, factors, pointsRight, key)] as const)
     .filter((pair) => pair.every(Number.isFinite))

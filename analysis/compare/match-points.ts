@@ -1,4 +1,5 @@
 import { AnalysisError } from '../errors.ts'
+import { groupBy } from '../group-by.ts'
 import type { PlainValue, RunRecord, StudyDescription } from '../record.ts'
 
 /** One side of a comparison. */
@@ -65,17 +66,13 @@ function common(a: Side, b: Side, ignore: readonly string[]): string[] {
 }
 
 function group({ name, runs }: Side, names: readonly string[]): Map<string, RunRecord[]> {
-  const points = new Map<string, RunRecord[]>()
-  for (const run of runs) {
-    const key = JSON.stringify(names.map((parameter) => run.parameters[parameter]))
-    const found = points.get(key)
-    if (found === undefined) points.set(key, [run])
-    else if (found[0]!.point === run.point) found.push(run)
-    else {
+  const points = groupBy(runs, (run) => JSON.stringify(names.map((parameter) => run.parameters[parameter])))
+  for (const [first, ...others] of points.values()) {
+    const other = others.find(({ point }) => point !== first!.point)
+    if (other !== undefined)
       throw new AnalysisError(
-        `${name}: points ${found[0]!.point} and ${run.point} differ in ignored parameters only, so it is not clear which of them to compare. Ignore parameters that this side does not vary.`,
+        `${name}: points ${first!.point} and ${other.point} differ in ignored parameters only, so it is not clear which of them to compare. Ignore parameters that this side does not vary.`,
       )
-    }
   }
   return points
 }

@@ -1,5 +1,6 @@
 import { join } from 'node:path'
 import { readSummary } from '../csv/files/read-tables.ts'
+import { groupBy } from '../group-by.ts'
 import { type Manifest, type Results, resultsOf } from '../manifest.ts'
 import type { StudyDescription } from '../record.ts'
 import type { SummaryMethod, SummaryRow } from '../summary.ts'
@@ -8,8 +9,7 @@ import { cut, list, many, percent, quoted } from './words.ts'
 import { largest, smallest } from '../extremes.ts'
 
 /** How `describeMethods` writes: plain sentences, or the same for LaTeX. */
-export const methodsFormats = ['text', 'latex'] as const
-export type MethodsFormat = (typeof methodsFormats)[number]
+export type MethodsFormat = 'text' | 'latex'
 
 /**
  * A paragraph for the methods section of a paper: model and versions, design, replications and seeds, warm-up rule,
@@ -185,11 +185,8 @@ function singular(words: string): string {
 /** What went wrong or is weak, so that no reader has to find it out. */
 function exceptions({ design: { failed, runs } }: Manifest, summary: readonly SummaryRow[]): string[] {
   const simulated = summary.filter((row) => row.method !== 'theory')
-  const counts = new Map<string, number>()
-  for (const name of simulated.flatMap((row) => row.flags.map((flag) => cut(flag, '=')))) {
-    counts.set(name, (counts.get(name) ?? 0) + 1)
-  }
-  const weak = [...counts].flatMap(([name, n]) => {
+  const flags = simulated.flatMap((row) => row.flags)
+  const weak = [...groupBy(flags, (flag) => cut(flag, '='))].flatMap(([name, { length: n }]) => {
     const words = flagWords[name]
     return words === undefined ? [] : [`${n} ${n === 1 ? singular(words) : words}`]
   })

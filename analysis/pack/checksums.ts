@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto'
+import { strFromU8 } from 'fflate'
 import { AnalysisError } from '../errors.ts'
-import { type Files, textOf } from './zip.ts'
+import type { Files } from './zip.ts'
 
 /** File that lists the SHA-256 of all others, as `sha256sum -c` reads it. */
 export const checksumsFile = 'SHA256SUMS'
@@ -15,7 +16,7 @@ export function checksumsOf(files: Files): string {
 
 /** The sums of a `SHA256SUMS` by path. */
 export function listedFiles(sums: Uint8Array): Map<string, string> {
-  const lines = textOf(sums).split('\n')
+  const lines = strFromU8(sums).split('\n')
   return new Map(lines.flatMap((line) => (line === '' ? [] : [[line.slice(66), line.slice(0, 64)] as const])))
 }
 

@@ -1,22 +1,21 @@
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { existsSync, mkdirSync, readdirSync, statSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
+import { strFromU8 } from 'fflate'
 import { AnalysisError } from '../errors.ts'
 import { fromJson } from '../json.ts'
+import { scratchFolder } from '../scratch-folder.ts'
 import { checkSums, checksumsFile, listedFiles, sha256 } from './checksums.ts'
 import { packFile, packSchema } from './make-pack.ts'
-import { bytesOf, type Files, refuseLeaving, textOf, unzipFiles } from './zip.ts'
+import { bytesOf, type Files, refuseLeaving, unzipFiles } from './zip.ts'
 
-/** A pack whose files are what was packed. */
-export interface OpenPack {
+/** A pack whose files are what was packed. `using` removes the copy that was opened; nothing of the user's. */
+export interface OpenPack extends Disposable {
   /** Folder of its results. */
   readonly results: string
   /** Number of files held against their checksum. */
   readonly checked: number
   /** Paths in the pack. */
   readonly paths: readonly string[]
-  /** Removes the copy that was opened; nothing of the user's. */
-  close(): void
 }
 
 /** What systems and programs leave in folders and archives that they have opened. */
@@ -41,14 +40,13 @@ export function openPack(path: string): OpenPack {
   const isFolder = statSync(path, { throwIfNoEntry: false })?.isDirectory() ?? false
   const files = isFolder ? packedFiles(path) : withoutTopFolder(unzipFiles(bytesOf(path), path), path)
   const checked = checkPack(files, path)
-  const folder = mkdtempSync(join(tmpdir(), 'meanwhile-pack-'))
+  const { path: folder, ...disposal } = scratchFolder('pack')
   for (const [name, bytes] of files) {
     const file = join(folder, name)
     mkdirSync(dirname(file), { recursive: true })
     writeFileSync(file, bytes)
   }
-  const close = (): void => rmSync(folder, { recursive: true, force: true })
-  return { results: join(folder, 'results'), checked, paths: [...files.keys()], close }
+  return { results: join(folder, 'results'), checked, paths: [...files.keys()], ...disposal }
 }
 
 function withoutTopFolder(files: Files, name: string): Map<string, Uint8Array> {
@@ -62,7 +60,7 @@ function withoutTopFolder(files: Files, name: string): Map<string, Uint8Array> {
 
 function checkPack(files: Files, name: string): number {
   const checked = checkSums(files, name)
-  const { schema } = fromJson(textOf(files.get(packFile)!)) as { schema?: unknown }
+  const { schema } = fromJson(strFromU8(files.get(packFile)!)) as { schema?: unknown }
   if (schema === packSchema) return checked
   throw new AnalysisError(`${name}: ${packFile} has schema ${JSON.stringify(schema)}; expected "${packSchema}".`)
 }

@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
-import { strToU8 } from 'fflate'
+import { strFromU8, strToU8 } from 'fflate'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { writeWholeFile } from '../atomic-file.ts'
 import { runsText } from '../csv/runs-text.ts'
@@ -11,7 +11,7 @@ import { sampleRuns, sampleStudy } from '../sample-study.ts'
 import { summarise } from '../summary.ts'
 import { makePack } from './make-pack.ts'
 import { openPack, packFolderIn } from './open-pack.ts'
-import { textOf, unzipFiles, zipFiles } from './zip.ts'
+import { unzipFiles, zipFiles } from './zip.ts'
 
 const study = {
   ...sampleStudy,
@@ -67,7 +67,7 @@ describe('a pack', () => {
   })
 
   it('has a README that maps each figure to its command and minutes', () => {
-    const readme = textOf(unzipFiles(pack(), 'a.zip').get('queueing-mmc-pack/README.md')!)
+    const readme = strFromU8(unzipFiles(pack(), 'a.zip').get('queueing-mmc-pack/README.md')!)
     expect(readme).toContain(
       '| Wait \\| load | `results/charts/wait.svg`<br>`results/charts/wait.txt` | `meanwhile sweep study.yaml --out again` | about 13 |',
     )
@@ -78,7 +78,7 @@ describe('a pack', () => {
   it('tells with which settings its study was run', () => {
     const changed = { ...study, set: { servers: '3', arrivalRate: 'exponential(1 s)' } }
     writeManifest(folder, buildManifest({ command: 'test', version: '1.2', study: changed, records: sampleRuns() }))
-    const readme = textOf(unzipFiles(pack(), 'a.zip').get('queueing-mmc-pack/README.md')!)
+    const readme = strFromU8(unzipFiles(pack(), 'a.zip').get('queueing-mmc-pack/README.md')!)
     const settings = "--set 'arrivalRate=exponential(1 s)' servers=3"
     expect(readme).toContain(`\`meanwhile sweep study.yaml ${settings} --out again\``)
     expect(readme).toContain(`charts; run with \`${settings}\` |`)
@@ -95,7 +95,7 @@ describe('a pack', () => {
     expect(results).toEqual(
       ['allocation.json', 'manifest.json', 'runs.csv', 'summary.csv', 'theory.csv'].map((name) => `results/${name}`),
     )
-    expect(textOf(files.get('queueing-mmc-pack/README.md')!)).toContain(
+    expect(strFromU8(files.get('queueing-mmc-pack/README.md')!)).toContain(
       '`meanwhile sweep study.yaml --allocation results/allocation.json --out again`',
     )
   })
@@ -109,9 +109,9 @@ describe('a pack', () => {
     expect(readdirSync(opened.results).sort()).toEqual(['charts', 'manifest.json', 'runs.csv', 'summary.csv'])
     const again = openPack(dirname(opened.results))
     expect(again.checked).toBe(10)
-    again.close()
+    again[Symbol.dispose]()
     expect(readdirSync(opened.results)).toHaveLength(4)
-    opened.close()
+    opened[Symbol.dispose]()
   })
 
   it('opens from a folder in which others have worked, and that another program has unpacked', () => {
@@ -141,7 +141,7 @@ describe('a pack', () => {
         'summary.csv',
       ])
       expect(readdirSync(join(opened.results, 'inputs'))).toEqual(['März.csv-x@0123456789abcdef'])
-      opened.close()
+      opened[Symbol.dispose]()
     } finally {
       process.chdir(here)
     }
@@ -153,7 +153,7 @@ describe('a pack', () => {
     files.set('__MACOSX/queueing-mmc-pack/._README.md', strToU8('')).set('queueing-mmc-pack/.DS_Store', strToU8(''))
     const opened = openPack(saved(zipFiles(files)))
     expect(opened.checked).toBe(10)
-    opened.close()
+    opened[Symbol.dispose]()
   })
 
   it.each<[string, (files: Map<string, Uint8Array>) => void, string]>([

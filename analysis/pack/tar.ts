@@ -13,7 +13,7 @@ export function tarGzip(files: Files, isProgram: (path: string) => boolean): Uin
   const parts = [...files]
     .sort(([a], [b]) => (a < b ? -1 : 1))
     .flatMap(([path, bytes]) => [header(path, bytes.length, isProgram(path) ? 0o755 : 0o644), bytes, padding(bytes)])
-  return gzipSync(joined([...parts, new Uint8Array(2 * block)]), { level: 6, mtime: new Date(1980, 0, 1) })
+  return gzipSync(Buffer.concat([...parts, new Uint8Array(2 * block)]), { level: 6, mtime: new Date(1980, 0, 1) })
 }
 
 function header(path: string, size: number, mode: number): Uint8Array {
@@ -39,13 +39,3 @@ function header(path: string, size: number, mode: number): Uint8Array {
 }
 
 const padding = ({ length }: Uint8Array): Uint8Array => new Uint8Array((block - (length % block)) % block)
-
-function joined(parts: readonly Uint8Array[]): Uint8Array {
-  const all = new Uint8Array(parts.reduce((total, { length }) => total + length, 0))
-  let at = 0
-  for (const part of parts) {
-    all.set(part, at)
-    at += part.length
-  }
-  return all
-}

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs'
-import { strFromU8, unzipSync, zipSync, type Zippable } from 'fflate'
+import { unzipSync, zipSync, type Zippable } from 'fflate'
 import { AnalysisError, fileError } from '../errors.ts'
 
 /** Files by path, with forward slashes. */
@@ -41,11 +41,6 @@ export function refuseLeaving(paths: Iterable<string>, name: string): void {
   for (const path of paths)
     if (/^([/\\]|[a-z]:)/i.test(path) || path.split(/[/\\]/).includes('..'))
       throw new AnalysisError(`${name} has the path "${path}", which leads out of it.`)
-}
-
-/** The text of a file. */
-export function textOf(bytes: Uint8Array): string {
-  return strFromU8(bytes)
 }
 
 /** The bytes of a file on disk. @throws AnalysisError when it can not be read */

@@ -26,16 +26,10 @@ export async function withDuckDb<T>(
     )
   }
   const database = await duckdb.DuckDBInstance.create(':memory:')
-  try {
-    const connection = await database.connect()
-    try {
-      return await task(connection)
-    } finally {
-      connection.closeSync()
-    }
-  } finally {
-    database.closeSync()
-  }
+  using _database = { [Symbol.dispose]: () => database.closeSync() }
+  const connection = await database.connect()
+  using _connection = { [Symbol.dispose]: () => connection.closeSync() }
+  return await task(connection)
 }
 
 /** Kinds of statements that write files, or hide another that may, by their number in DuckDB. */

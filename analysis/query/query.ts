@@ -23,8 +23,8 @@ export async function queryResults(
   folders: readonly (string | Results)[],
   loadDuckDb?: LoadDuckDb,
 ): Promise<QueryResult> {
-  return await withTables(folders, sql, loadDuckDb, async (connection, copies) => {
-    const result = await explained(copies, sql, folders, () => readWith(connection, sql))
+  return await withTables(folders, sql, loadDuckDb, async (connection) => {
+    const result = await readWith(connection, sql)
     return { columns: result?.columnNames() ?? [], rows: result?.getRowsJS().map((row) => row.map(plain)) ?? [] }
   })
 }
@@ -39,59 +39,43 @@ export async function writeParquet(
   folders: readonly (string | Results)[],
   loadDuckDb?: LoadDuckDb,
 ): Promise<void> {
-  await withTables(folders, sql, loadDuckDb, async (connection, copies) => {
-    const query = withoutComments(sql).trim().replace(/;+$/, '')
-    await explained(copies, sql, folders, () =>
-      connection.run(`COPY (${query}) TO ${sqlText(path)} (FORMAT parquet, COMPRESSION zstd)`),
-    )
-  })
+  const query = withoutComments(sql).trim().replace(/;+$/, '')
+  const copy = `COPY (${query}) TO ${sqlText(path)} (FORMAT parquet, COMPRESSION zstd)`
+  await withTables(folders, sql, loadDuckDb, (connection) => connection.run(copy))
 }
 
 async function withTables<T>(
   folders: readonly (string | Results)[],
   sql: string,
   loadDuckDb: LoadDuckDb | undefined,
-  task: (connection: DuckDBConnection, copies: Copies) => Promise<T>,
+  task: (connection: DuckDBConnection) => Promise<T>,
 ): Promise<T> {
   using scratch = scratchFolder('sql')
   const copies: Copies = { folder: scratch.path, originals: new Map() }
   const statements = tableStatements(folders, sql, copies)
   return await withDuckDb(async (connection) => {
-    for (const statement of statements) {
-      try {
-        await connection.run(statement)
-      } catch (cause) {
-        throw csvProblem(cause, copies)
-      }
-    }
-    return await task(connection, copies)
+    for (const statement of statements)
+      await connection.run(statement).catch((cause: unknown) => Promise.reject(csvProblem(cause, copies)))
+    return await task(connection).catch((cause: unknown) => Promise.reject(queryProblem(cause, copies, sql, folders)))
   }, loadDuckDb)
 }
 
-async function explained<T>(
+function queryProblem(
+  cause: unknown,
   copies: Copies,
   sql: string,
   folders: readonly (string | Results)[],
-  task: () => Promise<T>,
-): Promise<T> {
-  try {
-    return await task()
-  } catch (cause) {
-    if (cause instanceof AnalysisError) throw cause
-    const message = messageOf(cause)
-    if (/CSV Error|^Conversion Error: CSV/m.test(message)) throw csvProblem(cause, copies)
-    const dotted = dottedNameIn(sql, folders)
-    if (dotted !== undefined)
-      throw new AnalysisError(
-        `The query can not be run: the column of ${dotted} is ${columnOf(dotted)}, for SQL takes a dot for something else.`,
-        { cause },
-      )
-    const tables = Object.entries(tableDocs).map(([name, doc]) => `  ${name}: ${doc}`)
-    throw new AnalysisError(
-      `The query can not be run. DuckDB says: ${message}\nTables:\n${tables.join('\n')}\nTheir columns: meanwhile sql "describe runs" <results>`,
-      { cause },
-    )
-  }
+): AnalysisError {
+  if (cause instanceof AnalysisError) return cause
+  const message = messageOf(cause)
+  if (/CSV Error|^Conversion Error: CSV/m.test(message)) return csvProblem(cause, copies)
+  const dotted = dottedNameIn(sql, folders)
+  const tables = Object.entries(tableDocs).map(([name, doc]) => `  ${name}: ${doc}`)
+  const text =
+    dotted === undefined
+      ? `The query can not be run. DuckDB says: ${message}\nTables:\n${tables.join('\n')}\nTheir columns: meanwhile sql "describe runs" <results>`
+      : `The query can not be run: the column of ${dotted} is ${columnOf(dotted)}, for SQL takes a dot for something else.`
+  return new AnalysisError(text, { cause })
 }
 
 /** DuckDB's own text goes on with a page of advice about options that a user of ours can not set. */

@@ -1,6 +1,6 @@
-import { readFileSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
-import { dirname, join } from 'node:path'
+import { join } from 'node:path'
 import { Html } from './html.ts'
 
 /** The chart libraries in the order in which they need each other. */
@@ -26,20 +26,10 @@ export function libraryScripts(): Html[] {
 
 /** Folder of an installed package: the packages do not export their package.json. */
 function packageFolder(name: string): string {
-  const require = createRequire(import.meta.url)
-  let folder = dirname(require.resolve(name))
-  while (readPackageName(folder) !== name) {
-    const above = dirname(folder)
-    if (above === folder) throw new Error(`The package ${name} has no package.json; install the dependencies again.`)
-    folder = above
-  }
-  return folder
-}
-
-function readPackageName(folder: string): string | undefined {
-  try {
-    return (JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')) as { name?: string }).name
-  } catch {
-    return undefined
-  }
+  const folders = createRequire(import.meta.url)
+    .resolve.paths(name)!
+    .map((modules) => join(modules, name))
+  const found = folders.find((folder) => existsSync(join(folder, 'package.json')))
+  if (found !== undefined) return found
+  throw new Error(`The package ${name} has no package.json; install the dependencies again.`)
 }

@@ -31,11 +31,32 @@ const chordProtocol = {
 const isNear = (value: number | null | undefined, expected: number, relative: number): boolean =>
   value !== null && value !== undefined && Math.abs(value - expected) <= relative * expected
 
-/** 1/(2 sqrt e) a cycle. */
-const averages: Bar['sound'] = ({ convergenceFactor, sizeEstimate }) =>
-  isNear(convergenceFactor, 0.3033, 0.03) && isNear(sizeEstimate, 1, 1e-4)
+/** What runs, whatever its limits. */
+type Run = Omit<Bar, 'name' | 'seconds' | 'bytes'>
+
+const spaced = (count: number): string => count.toLocaleString('en').replaceAll(',', ' ')
 
 const fewAreWrong: Bar['sound'] = ({ wrongShare }) => typeof wrongShare === 'number' && wrongShare < 0.05
+
+/** Push-pull averaging among so many nodes. */
+const averaging = (nodes: number): Run => ({
+  work: `Push-pull averaging, ${spaced(nodes)} nodes, 30 cycles`,
+  model: 'p2p/aggregation',
+  parameters: { nodes, cycles: 30 },
+  horizon: null,
+  // 1/(2 sqrt e) a cycle.
+  sound: ({ convergenceFactor, sizeEstimate }) =>
+    isNear(convergenceFactor, 0.3033, 0.03) && isNear(sizeEstimate, 1, 1e-4),
+})
+
+const flashCrowd = (leechers: number): Run => ({
+  work: `BitTorrent, ${spaced(leechers)} leechers, 400 pieces, flash crowd to the last completion`,
+  model: 'p2p/bittorrent',
+  parameters: { leechers },
+  horizon: 1_000_000,
+  sound: ({ completed, makespan, lowerBound }) =>
+    completed === leechers && typeof makespan === 'number' && makespan >= lowerBound!,
+})
 
 export const bars: readonly Bar[] = [
   {
@@ -91,27 +112,8 @@ export const bars: readonly Bar[] = [
     // More even than a random graph, whose in-degrees spread by 5.5.
     sound: ({ inDegreeSd }) => typeof inDegreeSd === 'number' && inDegreeSd < 3,
   },
-  {
-    name: 'aggregation',
-    work: 'Push-pull averaging, 1 000 000 nodes, 30 cycles',
-    model: 'p2p/aggregation',
-    parameters: { nodes: 1_000_000, cycles: 30 },
-    horizon: null,
-    seconds: 15,
-    bytes: Infinity,
-    sound: averages,
-  },
-  {
-    name: 'bittorrent',
-    work: 'BitTorrent, 10 000 leechers, 400 pieces, flash crowd to the last completion',
-    model: 'p2p/bittorrent',
-    parameters: { leechers: 10_000 },
-    horizon: 1_000_000,
-    seconds: 600,
-    bytes: 4 * gibibyte,
-    sound: ({ completed, makespan, lowerBound }) =>
-      completed === 10_000 && typeof makespan === 'number' && makespan >= lowerBound!,
-  },
+  { name: 'aggregation', ...averaging(1_000_000), seconds: 15, bytes: Infinity },
+  { name: 'bittorrent', ...flashCrowd(10_000), seconds: 600, bytes: 4 * gibibyte },
 ]
 
 const anHour = { seconds: 3600, bytes: 16 * gibibyte }
@@ -127,15 +129,7 @@ export const largest: readonly Bar[] = [
     ...anHour,
     sound: fewAreWrong,
   },
-  {
-    name: 'aggregation/10000000',
-    work: 'Push-pull averaging, 10 000 000 nodes, 30 cycles',
-    model: 'p2p/aggregation',
-    parameters: { nodes: 10_000_000, cycles: 30 },
-    horizon: null,
-    ...anHour,
-    sound: averages,
-  },
+  { name: 'aggregation/10000000', ...averaging(10_000_000), ...anHour },
   {
     name: 'epidemic/10000000',
     work: 'A rumour among 10 000 000 nodes',
@@ -146,14 +140,5 @@ export const largest: readonly Bar[] = [
     // Demers et al., PODC 1987, table 1, k = 1.
     sound: ({ residue, traffic }) => isNear(residue, 0.18, 0.05) && isNear(traffic, 1.7, 0.05),
   },
-  {
-    name: 'bittorrent/100000',
-    work: 'BitTorrent, 100 000 leechers, 400 pieces, flash crowd to the last completion',
-    model: 'p2p/bittorrent',
-    parameters: { leechers: 100_000 },
-    horizon: 1_000_000,
-    ...anHour,
-    sound: ({ completed, makespan, lowerBound }) =>
-      completed === 100_000 && typeof makespan === 'number' && makespan >= lowerBound!,
-  },
+  { name: 'bittorrent/100000', ...flashCrowd(100_000), ...anHour },
 ]

@@ -1,4 +1,4 @@
-import { segmented, type ChartData } from '../../analysis/chart/chart-data.ts'
+import { type ChartData, nothingDrawn, segmented } from '../../analysis/chart/chart-data.ts'
 import { renderSvg } from '../../analysis/chart/render.ts'
 import { type CostLine, mostGrowth } from './growth-table.ts'
 
@@ -23,6 +23,7 @@ export function growthChart(panels: readonly Panel[]): Promise<string> {
   })
   const data: ChartData = {
     panels: panels.map(({ title, lines }) => ({
+      ...nothingDrawn,
       title,
       yTitle: 'Relative cost of an event',
       unit: '1',
@@ -33,10 +34,6 @@ export function growthChart(panels: readonly Panel[]): Promise<string> {
         ),
         ...segmented(sizes.map((nodes) => at(nodes, mostGrowth, bar))),
       ],
-      theory: [],
-      arrows: [],
-      boxes: [],
-      cells: [],
     })),
     series,
     seriesTitle: 'overlay',
@@ -45,17 +42,9 @@ export function growthChart(panels: readonly Panel[]): Promise<string> {
     rows: [],
     warnings: [],
   }
+  const chart = { id: 'overlay-growth', kind: 'line', x: 'nodes', y: 'cost', by: 'overlay' } as const
   return renderSvg(
-    {
-      id: 'overlay-growth',
-      kind: 'line',
-      x: 'nodes',
-      y: 'cost',
-      by: 'overlay',
-      xScale: 'log',
-      size: 'acm-wide',
-      theme: 'light',
-    },
+    { ...chart, xScale: 'log', size: 'acm-wide', theme: 'light' },
     data,
     'Cost of an event by the number of nodes',
     `User CPU time of a run over its events, as a multiple of that at the smallest size; it may be ${mostGrowth} at most.`,

@@ -72,8 +72,8 @@ export function started(child: ChildProcess): Started {
   return { child, said: () => text, ended: new Promise((resolve) => child.on('close', resolve)) }
 }
 
-export async function until(holds: () => boolean): Promise<void> {
+export async function until(holds: () => boolean, what = 'it holds'): Promise<void> {
   for (const deadline = Date.now() + 40_000; !holds(); await setTimeout(20)) {
-    if (Date.now() > deadline) throw new Error('Waited 40 s in vain.')
+    if (Date.now() > deadline) throw new Error(`Waited 40 s in vain until ${what}.`)
   }
 }

@@ -1,9 +1,10 @@
-import { spawn, spawnSync, type ChildProcess } from 'node:child_process'
+import { type ChildProcess, spawn, spawnSync, type SpawnSyncReturns } from 'node:child_process'
+import { once } from 'node:events'
 import { appendFileSync, existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { createServer } from 'node:net'
+import { type AddressInfo, createServer } from 'node:net'
 import { hostname, tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { setTimeout } from 'node:timers/promises'
+import { until } from './fleet.ts'
 
 export interface Server {
   /** What its clients need in their environment. */
@@ -44,7 +45,7 @@ export async function startRedis(...more: string[]): Promise<RedisServer> {
   let server: ChildProcess
   const start = async (): Promise<void> => {
     server = spawn('redis-server', [...words, '--maxmemory-policy', 'noeviction'], { stdio: 'ignore' })
-    await until('Redis answers', () => ask('ping') === 'PONG')
+    await until(() => ask('ping') === 'PONG', 'Redis answers')
   }
   await start()
   return { url, env: { MEANWHILE_REDIS: url }, ask, start, stop: () => end(server) }
@@ -69,20 +70,19 @@ export async function startSlurm(): Promise<SlurmServer> {
   const control = (): ChildProcess => daemon('slurmctld', ['-D', '-f', config], env, folder)
   let head = control()
   const worker = daemon('slurmd', ['-D', '-f', config, '-N', hostname().split('.')[0]!], env, folder)
-  const state = (): string =>
-    spawnSync('sinfo', ['--noheader', '--format', '%T'], { env: { ...process.env, ...env } })
-      .stdout.toString()
-      .trim()
-  await until('Slurm has an idle node', () => state() === 'idle')
+  const ask = (command: string, ...words: string[]): SpawnSyncReturns<string> =>
+    spawnSync(command, words, { env: { ...process.env, ...env }, encoding: 'utf8' })
+  const state = (): string => ask('sinfo', '--noheader', '--format', '%T').stdout.trim()
+  await until(() => state() === 'idle', 'Slurm has an idle node')
   const restart = async (): Promise<void> => {
     head = control()
-    await until('Slurm answers', () => spawnSync('squeue', { env: { ...process.env, ...env } }).status === 0)
+    await until(() => ask('squeue').status === 0, 'Slurm answers')
   }
   const stop = async (): Promise<void> => {
-    spawnSync('scancel', ['--user', 'root'], { env: { ...process.env, ...env } })
+    ask('scancel', '--user', 'root')
     // What watches over a task outlives it when there is nobody to tell.
     // After the death of a controller a node may refuse a job whose number it knows, and is then out of use.
-    await until('Slurm has ended its jobs', () => /^(idle|drained|down)/.test(state()))
+    await until(() => /^(idle|drained|down)/.test(state()), 'Slurm has ended its jobs')
     await Promise.all([head, worker].map(end))
     await munge?.()
     rmSync(folder, { recursive: true, force: true })
@@ -99,14 +99,9 @@ async function startMunge(): Promise<(() => Promise<void>) | undefined> {
     spawnSync('chown', ['munge:munge', folder])
   }
   if (!existsSync('/etc/munge/munge.key')) spawnSync('mungekey', ['--create'])
-  const server = spawn(
-    'setpriv',
-    ['--reuid=munge', '--regid=munge', '--clear-groups', '/usr/sbin/munged', '--foreground'],
-    {
-      stdio: 'ignore',
-    },
-  )
-  await until('munge answers', works)
+  const asMunge = ['--reuid=munge', '--regid=munge', '--clear-groups']
+  const server = spawn('setpriv', [...asMunge, '/usr/sbin/munged', '--foreground'], { stdio: 'ignore' })
+  await until(works, 'munge answers')
   return () => end(server)
 }
 
@@ -147,26 +142,17 @@ NodeName=${host} NodeAddr=127.0.0.1 CPUs=2 Boards=1 SocketsPerBoard=1 CoresPerSo
 PartitionName=sim Nodes=${host} Default=YES MaxTime=INFINITE State=UP
 `
 
-function freePort(): Promise<number> {
-  return new Promise((resolve, reject) => {
-    const server = createServer()
-    server.once('error', reject)
-    server.listen(0, '127.0.0.1', () => {
-      const { port } = server.address() as { port: number }
-      server.close(() => resolve(port))
-    })
-  })
-}
-
-async function until(what: string, holds: () => boolean): Promise<void> {
-  for (const deadline = Date.now() + 30_000; !holds(); await setTimeout(100)) {
-    if (Date.now() > deadline) throw new Error(`Waited 30 s in vain until ${what}.`)
-  }
+async function freePort(): Promise<number> {
+  const server = createServer().listen(0, '127.0.0.1')
+  await once(server, 'listening')
+  const { port } = server.address() as AddressInfo
+  await once(server.close(), 'close')
+  return port
 }
 
 async function end(child: ChildProcess): Promise<void> {
   if (child.exitCode !== null || child.signalCode !== null) return
-  const ended = new Promise((resolve) => child.once('exit', resolve))
+  const ended = once(child, 'exit')
   child.kill('SIGKILL')
   await ended
 }

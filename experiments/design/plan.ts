@@ -1,30 +1,24 @@
-import { type StudyDescription, windowOf } from '../../analysis/record.ts'
+import { type RunRecord, type StudyDescription, windowOf } from '../../analysis/record.ts'
 import { twinOf } from '../../analysis/reduction.ts'
 import type { PlainValue } from '../../models/contract/parameter.ts'
 import { filesOfRun } from '../../models/contract/programs.ts'
 import { pointId, runId } from './run-id.ts'
 
+/** What a run is asked to be, which its record says again. */
+type Asked =
+  | 'id'
+  | 'study'
+  | 'model'
+  | 'point'
+  | 'replication'
+  | 'twinOf'
+  | 'seed'
+  | 'warmUp'
+  | 'horizon'
+  | 'parameters'
+
 /** One run to be done: plain data, so that it can travel to a worker. */
-export interface RunSpec {
-  /** Hash of the inputs; never of the code, nor of a position in the design. */
-  readonly id: string
-  /** Name of the study that asks for it. */
-  readonly study: string
-  readonly model: string
-  /** Short hash of the parameters. */
-  readonly point: string
-  /** Counted from 0. */
-  readonly replication: number
-  /** Present where the run mirrors the random numbers of that replication. */
-  readonly twinOf?: number
-  /** Root seed. */
-  readonly seed: string
-  /** In simulated seconds. */
-  readonly warmUp: number
-  /** In simulated seconds; may be `Infinity`. */
-  readonly horizon: number
-  /** Every parameter of the model. */
-  readonly parameters: Readonly<Record<string, PlainValue>>
+export interface RunSpec extends Pick<RunRecord, Asked> {
   /** See `Model.program`; absent for a model of the package. */
   readonly program?: string | undefined
   /** Texts of the files that parameters stand for, and of a model from outside, by value; absent when there are none. */
@@ -44,23 +38,13 @@ export interface DesignPoint {
 }
 
 /** What makes up a plan, apart from the design points. */
-export interface PlanSettings {
+export interface PlanSettings extends Pick<
+  StudyDescription,
+  'model' | 'data' | 'added' | 'seed' | 'replications' | 'warmUp' | 'horizon' | 'windows' | 'pairs'
+> {
   readonly study: string
-  readonly model: string
   /** See `Model.program`. */
   readonly program?: string | undefined
-  /** Hash of each data file in the model's folder, by its name; absent when there are none. */
-  readonly data?: Readonly<Record<string, string>>
-  /** See `StudyDescription.added`. */
-  readonly added?: StudyDescription['added']
-  readonly seed: string
-  readonly replications: number
-  readonly warmUp: number
-  readonly horizon: number
-  /** See `StudyDescription.windows`. */
-  readonly windows?: StudyDescription['windows']
-  /** See `StudyDescription.pairs`. */
-  readonly pairs?: StudyDescription['pairs']
 }
 
 /** A study, as far as its runs are concerned. */

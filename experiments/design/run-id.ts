@@ -1,3 +1,4 @@
+import type { RunRecord } from '../../analysis/record.ts'
 import { shortHash } from '../../models/contract/hash.ts'
 import type { PlainValue } from '../../models/contract/parameter.ts'
 import { canonicalJson } from './canonical.ts'
@@ -17,19 +18,14 @@ function named(parameters: Values, added?: Values): Values {
 }
 
 /** All that the result of a run depends on, but for the code. */
-export interface RunInputs {
-  readonly model: string
+export interface RunInputs extends Pick<
+  RunRecord,
+  'model' | 'parameters' | 'seed' | 'replication' | 'twinOf' | 'warmUp' | 'horizon'
+> {
   /** Hash of each data file in the model's folder, by its name; absent when there are none. */
   readonly data?: Readonly<Record<string, string>>
-  readonly parameters: Values
   /** See `StudyDescription.added`. */
   readonly added?: Values | undefined
-  readonly seed: string
-  readonly replication: number
-  /** Replication whose random numbers it mirrors; absent for most. */
-  readonly twinOf?: number
-  readonly warmUp: number
-  readonly horizon: number
   /** Of a pilot run: it is another run than that without a time series. */
   readonly intervals?: number
 }

@@ -1,4 +1,5 @@
 import { percent } from '../../analysis/methods/words.ts'
+import { average } from '../../analysis/statistics/moments.ts'
 import type { Metrics } from '../../models/contract/metric.ts'
 import { formatQuantity, roundedQuantity } from '../../models/contract/quantity.ts'
 import type { Sign, Signs } from '../../models/contract/sign.ts'
@@ -42,7 +43,7 @@ function tellOf(metric: string, unit: string, sign: Sign, { series, horizon, dis
   const subject = metric.includes('.') ? `${metric.slice(0, metric.lastIndexOf('.'))}: ` : ''
   const name = metric.slice(metric.lastIndexOf('.') + 1)
   return spansOf(values, holds).map(([from, to]) => {
-    const inSpan = mean(values.slice(from, to))
+    const inSpan = average(values.slice(from, to).filter((value) => value !== null))
     const figures = `${name} ${written(inSpan, unit)}${Number.isNaN(usual) ? '' : `, usually ${written(usual, unit)}`}`
     const end =
       to === values.length ? 'to the end' : `until ${formatQuantity(Number((to * length).toPrecision(3)), 's')}`
@@ -77,11 +78,6 @@ function spansOf(values: readonly (number | null)[], holds: (value: number) => b
 
 const written = (value: number, unit: string): string =>
   unit === '1' ? percent(value, 3) : roundedQuantity(value, unit)
-
-function mean(values: readonly (number | null)[]): number {
-  const there = values.filter((value) => value !== null)
-  return there.reduce((sum, value) => sum + value, 0) / there.length
-}
 
 function median(values: readonly (number | null)[]): number {
   const there = values.filter((value) => value !== null).toSorted((a, b) => a - b)

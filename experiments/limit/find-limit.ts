@@ -9,7 +9,7 @@ import type { Executor } from '../executor/executor.ts'
 import type { SingleRunStudy } from '../study/single-run.ts'
 import { runStudy } from '../sweep/run-study.ts'
 import { changesNothing, otherLimits } from './other-limits.ts'
-import { Search } from './search.ts'
+import { search } from './search.ts'
 
 /** What is asked: how far a parameter can go while an objective holds. */
 export interface LimitQuestion {
@@ -49,37 +49,34 @@ export async function findLimit(study: SingleRunStudy, question: LimitQuestion, 
   const given = study.values[question.vary]!
   const valueAt = (factor: number): PlainValue => (typeof given === 'string' ? timesPattern(factor, given) : factor)
   const settings = planSettings(study)
-  const searches = Array.from(
-    { length: settings.replications },
-    () => new Search(parameter, typeof given === 'string' ? 1 : Number(given), question, valueAt),
+  const searches = Array.from({ length: settings.replications }, () =>
+    search(parameter, typeof given === 'string' ? 1 : Number(given), question, valueAt),
   )
-  const last = new Map<Search, RunRecord>()
-  /** Searches whose run is under way, by its id. */
-  const asked = new Map<string, Search>()
+  // By replication: the value that is tried or how the search has ended, and the latest run.
+  const steps = searches.map((one) => one.next())
+  const last: RunRecord[] = []
+  let read = 0
   const more = (records: readonly RunRecord[]): RunSpec[] => {
-    for (const record of records) {
-      const search = asked.get(record.id)
-      if (search === undefined) continue
-      asked.delete(record.id)
-      const before = last.get(search)
-      last.set(search, record)
+    for (const record of records.slice(read)) {
+      const { replication } = record
+      const before = last[replication]
+      last[replication] = record
       const isInVain = before !== undefined && changesNothing(study.model, question.until.names, before, record)
-      search.learn(holds(record, question.until), isInVain)
+      steps[replication] = searches[replication]!.next({ holds: holds(record, question.until), isInVain })
     }
-    return searches.flatMap((search, replication) => {
-      if (search.next === undefined) return []
-      const parameters = { ...study.values, [question.vary]: valueAt(search.next) }
-      const spec = specOf(settings, { id: pointId(parameters, settings.added), parameters }, replication)
-      asked.set(spec.id, search)
-      return [spec]
+    read = records.length
+    return steps.flatMap((step, replication) => {
+      if (step.done === true) return []
+      const parameters = { ...study.values, [question.vary]: valueAt(step.value) }
+      return specOf(settings, { id: pointId(parameters, settings.added), parameters }, replication)
     })
   }
   const { total: runs } = await runStudy(study, { executor, sampler: { more } })
-  const each = searches.map(({ limit }) => limit)
+  const each = steps.map(({ value }) => (typeof value === 'number' ? value : undefined))
   const found = each.filter((limit) => limit !== undefined)
   const { mean, halfWidth } = meanInterval(found.length < each.length ? [] : found, study.description.confidence)
-  const inVain = searches.find(({ wasInVain }) => wasInVain)
-  const limitedBy = inVain && { limitedBy: otherLimits(study, last.get(inVain)!) }
+  const inVain = last[steps.findIndex(({ value }) => value === 'no effect')]
+  const limitedBy = inVain && { limitedBy: otherLimits(study, inVain) }
   return { mean, halfWidth, each, runs, ...limitedBy }
 }
 

@@ -22,13 +22,10 @@ export function changesNothing(model: Model, metrics: readonly string[], before:
   return loads(model, before) === loads(model, after)
 }
 
-const loads = (model: Model, { parameters }: RunRecord): string =>
-  JSON.stringify(
-    model.overloads!(resolveParameters(model, parameters).resolved).map(({ part, comes, does }) => [
-      part,
-      comes / does,
-    ]),
-  )
+function loads(model: Model, { parameters }: RunRecord): string {
+  const overloads = model.overloads!(resolveParameters(model, parameters).resolved)
+  return JSON.stringify(overloads.map(({ part, comes, does }) => [part, comes / does]))
+}
 
 /** Share of its calls from which on it is told that a part refuses them. */
 const many = 0.01

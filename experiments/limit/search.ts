@@ -12,79 +12,52 @@ const farthest = 40
 /** So many of them in a row that change nothing of an objective that fails: more of them will not either. */
 const mostInVain = 3
 
-/** The bisection of one replication. */
-export class Search {
-  /** The value to try next; undefined when the search has ended. */
-  next: number | undefined
+/** What a run has shown at the value that was tried. */
+interface Outcome {
+  readonly holds: boolean
+  /** Whether this value has changed nothing against the one before. */
+  readonly isInVain: boolean
+}
+
+/** A search yields each value to try, and is told its outcome. It ends with the limit, or with the reason why it has found none. */
+export type Search = Generator<number, number | 'no effect' | 'out of range', Outcome>
+
+/** The bisection of one replication. @param valueAt the value of the parameter that a number stands for */
+export function* search(
+  parameter: Parameter,
+  start: number,
+  { smallest, precision }: SearchOptions,
+  valueAt: (next: number) => PlainValue,
+): Search {
+  const isWhole = parameter.kind === 'integer'
+  const rounded = (value: number): number => (isWhole ? Math.floor(value) : value)
   /** The largest value that holds and the smallest that does not, or the other way round for a smallest one. */
-  private good: number | undefined = undefined
-  private bad: number | undefined = undefined
-  private steps = 0
-  private inVain = 0
-  private readonly parameter: Parameter
-  private readonly smallest: boolean
-  private readonly precision: number
-  private readonly valueAt: (next: number) => PlainValue
-
-  constructor(
-    parameter: Parameter,
-    start: number,
-    { smallest, precision }: SearchOptions,
-    valueAt: (next: number) => PlainValue,
-  ) {
-    this.parameter = parameter
-    this.valueAt = valueAt
-    this.smallest = smallest
-    this.precision = precision
-    this.next = start
-  }
-
-  get limit(): number | undefined {
-    const { good, bad } = this
-    if (good === undefined || bad === undefined) return undefined
-    // Of whole numbers the last one that holds is meant; else the truth lies anywhere between.
-    return this.parameter.kind === 'integer' ? good : (good + bad) / 2
-  }
-
-  /** Whether it ended because the value had no effect. */
-  get wasInVain(): boolean {
-    return this.good === undefined && this.inVain >= mostInVain
-  }
-
-  /** @param isInVain whether this value has changed nothing against the one before */
-  learn(holds: boolean, isInVain: boolean): void {
-    if (holds) this.good = this.next
-    else this.bad = this.next
-    this.steps++
-    this.inVain = isInVain ? this.inVain + 1 : 0
-    this.next = this.choose()
-  }
-
-  private choose(): number | undefined {
-    const { good, bad } = this
+  let good: number | undefined, bad: number | undefined
+  for (let value = start, steps = 1, inVain = 0; ; steps++) {
+    const { holds, isInVain } = yield value
+    if (holds) good = value
+    else bad = value
+    inVain = isInVain ? inVain + 1 : 0
     if (good !== undefined && bad !== undefined) {
-      const middle = this.rounded((good + bad) / 2)
-      const isClose = Math.abs(bad - good) <= this.precision * Math.abs(good + bad) * 0.5
-      return isClose || middle === good || middle === bad ? undefined : middle
+      value = rounded((good + bad) / 2)
+      const isClose = Math.abs(bad - good) <= precision * Math.abs(good + bad) * 0.5
+      // Of whole numbers the last one that holds is meant; else the truth lies anywhere between.
+      if (isClose || value === good || value === bad) return isWhole ? good : value
+    } else {
+      if (!holds && inVain >= mostInVain) return 'no effect'
+      const further = rounded(holds === smallest ? value / 2 : value * 2)
+      if (steps > farthest || further === value || !accepts(parameter, () => valueAt(further))) return 'out of range'
+      value = further
     }
-    if (this.steps > farthest || this.wasInVain) return undefined
-    const last = (good ?? bad)!
-    const isUp = (good !== undefined) !== this.smallest
-    const further = this.rounded(isUp ? last * 2 : last / 2)
-    return further === last || !this.accepts(further) ? undefined : further
   }
+}
 
-  private rounded(value: number): number {
-    return this.parameter.kind === 'integer' ? Math.floor(value) : value
-  }
-
-  private accepts(value: number): boolean {
-    try {
-      this.parameter.parse(this.valueAt(value))
-      return true
-    } catch (problem) {
-      if (problem instanceof ValueProblem) return false
-      throw problem
-    }
+function accepts(parameter: Parameter, value: () => PlainValue): boolean {
+  try {
+    parameter.parse(value())
+    return true
+  } catch (problem) {
+    if (problem instanceof ValueProblem) return false
+    throw problem
   }
 }

@@ -1,75 +1,64 @@
-import type { ChartSpec, Factor } from '../../analysis/record.ts'
+import type { ChartSpec, PlainValue } from '../../analysis/record.ts'
 import { keepsLevel, yMetrics } from '../../analysis/chart/check-chart.ts'
-import type { LintRule } from './rule.ts'
+import type { Study } from '../study/study.ts'
+import type { LintRule, Report } from './rule.ts'
 
 /** Curves that a reader can tell apart. */
 const mostCurves = 6
+
+/** Looks at each chart of a study by itself; the path of a finding begins within the chart. */
+export function inEachChart(look: (chart: ChartSpec, report: Report, study: Study) => void): LintRule['find'] {
+  return ({ study }, report) => {
+    for (const [i, chart] of study.description.charts.entries())
+      look(chart, (path, text) => report(['charts', i, ...path], text), study)
+  }
+}
 
 export const chartRules: readonly LintRule[] = [
   {
     code: 'many-curves',
     severity: 'warning',
     why: 'Readers can not follow more than six curves, nor tell their colours and dashes apart.',
-    find: ({ study }) =>
-      study.description.charts.flatMap((chart, i) => {
-        const by = keptLevels(study.description.factors, chart, chart.by)
-        // Several metrics with "by" have a panel each.
-        const curves = chart.by === undefined ? yMetrics(chart).length : by
-        return curves > mostCurves
-          ? {
-              path: ['charts', i],
-              text: `Chart "${chart.id}" has ${curves} curves; use "where" or "facet" to show ${mostCurves} at most.`,
-            }
-          : []
-      }),
+    find: inEachChart((chart, report, study) => {
+      // Several metrics with "by" have a panel each.
+      const { length: curves } = chart.by === undefined ? yMetrics(chart) : keptLevels(study, chart, chart.by)
+      if (curves > mostCurves)
+        report([], `Chart "${chart.id}" has ${curves} curves; use "where" or "facet" to show ${mostCurves} at most.`)
+    }),
   },
   {
     code: 'bar-without-zero',
     severity: 'error',
     why: 'The length of a bar is read as its value; without a zero to grow from it shows any ratio one likes.',
-    find: ({ study }) =>
-      study.description.charts.flatMap((chart, i) =>
-        chart.kind === 'bar' && chart.yScale === 'log'
-          ? {
-              path: ['charts', i, 'yScale'],
-              text: `Chart "${chart.id}" draws bars on a logarithmic axis, which has no zero; use kind line or a linear axis.`,
-            }
-          : [],
-      ),
+    find: inEachChart(({ id, kind, yScale }, report) => {
+      const text = `Chart "${id}" draws bars on a logarithmic axis, which has no zero; use kind line or a linear axis.`
+      if (kind === 'bar' && yScale === 'log') report(['yScale'], text)
+    }),
   },
   {
     code: 'hidden-interval',
     severity: 'warning',
     why: 'A curve without its interval does not show which differences are chance.',
-    find: ({ study }) =>
-      study.description.charts.flatMap((chart, i) =>
-        chart.band === 'none'
-          ? { path: ['charts', i, 'band'], text: `Chart "${chart.id}" hides the intervals; leave out "band: none".` }
-          : [],
-      ),
+    find: inEachChart(({ id, band }, report) => {
+      if (band === 'none') report(['band'], `Chart "${id}" hides the intervals; leave out "band: none".`)
+    }),
   },
   {
     code: 'uneven-bars',
     severity: 'warning',
     why: 'Bars stand at equal distances; values that do not look as if they did.',
-    find: ({ study }) =>
-      study.description.charts.flatMap((chart, i) => {
-        const factor = study.description.factors.find(({ name }) => name === chart.x)
-        const levels = (factor?.levels ?? []).filter((level) => keepsLevel(chart, chart.x, level))
-        if (chart.kind !== 'bar' || levels.length < 3 || !levels.every((level) => typeof level === 'number')) return []
-        const steps = levels.slice(1).map((level, k) => level - levels[k]!)
-        const even = steps.every((step) => Math.abs(step - steps[0]!) <= 1e-9 * Math.abs(steps[0]!))
-        return even
-          ? []
-          : {
-              path: ['charts', i, 'x'],
-              text: `The levels of "${chart.x}" are not evenly spaced, and the bars of chart "${chart.id}" would be; use kind line.`,
-            }
-      }),
+    find: inEachChart((chart, report, study) => {
+      const levels = keptLevels(study, chart, chart.x)
+      if (chart.kind !== 'bar' || levels.length < 3 || !levels.every((level) => typeof level === 'number')) return
+      const steps = levels.slice(1).map((level, k) => level - levels[k]!)
+      const even = steps.every((step) => Math.abs(step - steps[0]!) <= 1e-9 * Math.abs(steps[0]!))
+      const text = `The levels of "${chart.x}" are not evenly spaced, and the bars of chart "${chart.id}" would be; use kind line.`
+      if (!even) report(['x'], text)
+    }),
   },
 ]
 
-function keptLevels(factors: readonly Factor[], chart: ChartSpec, name: string | undefined): number {
-  const levels = factors.find((factor) => factor.name === name)?.levels ?? []
-  return levels.filter((level) => keepsLevel(chart, name!, level)).length
+function keptLevels({ description }: Study, chart: ChartSpec, name: string): PlainValue[] {
+  const levels = description.factors.find((factor) => factor.name === name)?.levels ?? []
+  return levels.filter((level) => keepsLevel(chart, name, level))
 }

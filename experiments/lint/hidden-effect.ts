@@ -27,26 +27,26 @@ export const hiddenEffect: LintRule = {
   code: 'hidden-effect',
   severity: 'warning',
   why: 'Intervals wider than what a factor changes leave open whether it changes anything.',
-  find({ study, results }) {
-    if (results === undefined) return []
+  find({ study, results }, report) {
+    if (results === undefined) return
     // What more replications would narrow there is an interval around a wrong value.
     const missed = missedTheory(results.summary).map(({ metric }) => metric)
     const metrics = new Set(askedFor(study).filter((metric) => !missed.includes(metric)))
     const rows = results.summary.filter(({ metric, low, high }) => metrics.has(metric) && high >= low)
-    return study.description.factors.flatMap(({ name, follows }) => {
-      if (follows !== undefined) return []
+    for (const { name, follows } of study.description.factors) {
+      if (follows !== undefined) continue
       const hidden = [...groupBy(along(study, name, rows), ({ metric }) => metric).values()].filter((all) =>
         all.every(({ halfWidth, range }) => halfWidth > range && range > 0),
       )
       const worst = hidden.flat().filter(({ needed }) => needed > 0)
-      if (worst.length === 0) return []
+      if (worst.length === 0) continue
       const { metric, unit, halfWidth, range, needed } = worst.reduce((a, b) => (b.needed > a.needed ? b : a))
       const written = (value: number): string => roundedQuantity(value, unit, 2)
       const others = new Set(worst.map((one) => one.metric)).size - 1
       const and = others === 0 ? '' : `, and so for ${others} other ${others === 1 ? 'metric' : 'metrics'}`
       const text = `What "${name}" does to ${metric} is hidden by chance: the intervals are ± ${written(halfWidth)}, the means ${written(range)} apart${and}. It takes about ${Number(needed.toPrecision(2))} replications, or runs that are longer in proportion. "meanwhile contrast ${results.folder} --factor ${name}" may show it already: it compares runs with the same random numbers.`
-      return { path: ['vary', name], text }
-    })
+      report(['vary', name], text)
+    }
   },
 }
 

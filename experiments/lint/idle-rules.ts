@@ -6,10 +6,12 @@ import type { LintRule } from './rule.ts'
 
 const codeOf = ({ trait }: Idle): string => (trait === 'key' ? 'one-key' : 'no-effect')
 
-const found = (study: Study, code: string) =>
-  idleSettings(study.model, study.points)
-    .filter((idle) => codeOf(idle) === code)
-    .map(({ name, text }) => ({ path: pathOf(study, name), text }))
+const found =
+  (code: string): LintRule['find'] =>
+  ({ study }, report) => {
+    for (const idle of idleSettings(study.model, study.points))
+      if (codeOf(idle) === code) report(pathOf(study, idle.name), idle.text)
+  }
 
 /** What a run sets in vain, but for what its study accepts. */
 export function idleInRun({ model, values, accepted = [] }: SingleRunStudy): string[] {
@@ -22,13 +24,13 @@ export const idleRules: readonly LintRule[] = [
     code: 'one-key',
     severity: 'warning',
     why: 'How much a cache saves, and how work is spread by key, depends on how many things are asked for, and how often each.',
-    find: ({ study }) => found(study, 'one-key'),
+    find: found('one-key'),
   },
   {
     code: 'no-effect',
     severity: 'warning',
     why: 'Whoever reads a setting takes it for a part of what was simulated.',
-    find: ({ study }) => found(study, 'no-effect'),
+    find: found('no-effect'),
   },
 ]
 

@@ -7,6 +7,7 @@ import type { Study } from '../study/study.ts'
 import { overloadedParts } from '../sweep/overloaded-parts.ts'
 import { lintRules, lintStudy, lintSummary, openFindings } from './lint.ts'
 import { resultRules } from './result-rules.ts'
+import type { LintSubject } from './rule.ts'
 
 const nowhere = 'no/results/here'
 const head = 'model: queueing/mmc\ntitle: Wait\n'
@@ -113,7 +114,11 @@ describe('lint', () => {
 })
 
 describe('lint of results', () => {
-  const rule = (code: string) => resultRules.find((each) => each.code === code)!
+  const textsOf = (code: string, of: LintSubject): string[] => {
+    const texts: string[] = []
+    resultRules.find((each) => each.code === code)!.find(of, (_, text) => texts.push(text))
+    return texts
+  }
   const row = (servers: number, estimate: number, flags: string[] = []): SummaryRow => ({
     study: 'wait',
     point: `p${servers}`,
@@ -154,7 +159,7 @@ describe('lint of results', () => {
     ['short-run', [row(10, 1, ['SHORT']), row(11, 1)], runs([]), 1],
     ['wide-intervals', [row(10, 1, ['WIDE'])], runs([]), 1],
   ] as const)('%s looks at what came out', async (code, summary, rows, count) => {
-    expect([rule(code).find(subject(await study, [...summary], rows))].flat()).toHaveLength(count)
+    expect(textsOf(code, subject(await study, [...summary], rows))).toHaveLength(count)
   })
   it('names parts that can not bear their load, from what is known beforehand and from runs', async () => {
     const shop = await parseStudy(
@@ -220,14 +225,11 @@ run: { warmUp: 10s, horizon: 60s, replications: 5 }
   it('warns of a latency that only few requests have', async () => {
     const of = (metric: string, estimate: number) => ({ ...row(10, estimate), metric })
     const found = async (success: number) =>
-      [
-        rule('latency-of-few').find(
-          subject(await study, [of('a.success', success), of('a.p99Latency', 1), of('b.p99Latency', 1)]),
-        ),
-      ].flat()
-    expect((await found(0.98)).map(({ text }) => text)).toEqual([
-      expect.stringContaining('and a.p99Latency is of these'),
-    ])
+      textsOf(
+        'latency-of-few',
+        subject(await study, [of('a.success', success), of('a.p99Latency', 1), of('b.p99Latency', 1)]),
+      )
+    expect(await found(0.98)).toEqual([expect.stringContaining('and a.p99Latency is of these')])
     expect(await found(0.995)).toEqual([])
   })
 

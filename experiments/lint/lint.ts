@@ -61,9 +61,7 @@ export function lintStudy(study: Study, resultsFolder: string): Finding[] {
     if (codes.includes(code)) continue
     const text = `"accept" names the rule "${code}", which there is not.${didYouMean(code, codes)} Rules: ${codes.join(', ')}.`
     const why = 'A reason that silences nothing misleads its reader.'
-    findings.push(
-      finding(study, { code: 'unknown-rule', severity: 'error', why }, ['accept', code], text, undefined, 'key'),
-    )
+    findings.push(finding(study, { code: 'unknown-rule', severity: 'error', why }, ['accept', code], text))
   }
   return findings.sort((a, b) => a.line - b.line || a.column - b.column)
 }
@@ -79,24 +77,26 @@ export function lintSummary(
   overloaded: readonly OverloadedPart[] = [],
 ): Finding[] {
   const results = { folder, description: study.description, summary, runs: [], overloaded }
-  return openFindings(
-    findingsBy(
-      [overloadedPart, loadLength, ...idleRules, factorWithoutEffect, latencyOfFew, missedTheoryRule, hiddenEffect],
-      {
-        study,
-        results,
-      },
-    ),
-  )
+  const rules = [
+    overloadedPart,
+    loadLength,
+    ...idleRules,
+    factorWithoutEffect,
+    latencyOfFew,
+    missedTheoryRule,
+    hiddenEffect,
+  ]
+  return openFindings(findingsBy(rules, { study, results }))
 }
 
 function findingsBy(rules: readonly LintRule[], subject: LintSubject): Finding[] {
   const { study } = subject
-  return rules.flatMap((rule) =>
-    [rule.find(subject)]
-      .flat()
-      .map(({ path, text }) => finding(study, rule, path, text, study.content.accept?.[rule.code])),
-  )
+  const findings: Finding[] = []
+  for (const rule of rules)
+    rule.find(subject, (path, text) =>
+      findings.push(finding(study, rule, path, text, study.content.accept?.[rule.code])),
+    )
+  return findings
 }
 
 /** What is left of findings when accepted ones are set aside. */
@@ -109,14 +109,13 @@ function finding(
   { code, severity, why }: Pick<LintRule, 'code' | 'severity' | 'why'>,
   path: readonly (string | number)[],
   text: string,
-  accepted: string | undefined,
-  at: 'key' | 'value' = 'key',
+  accepted?: string,
 ): Finding {
   // A remark on what the file does not say stands at the nearest thing that it does say.
   let place: { line: number; column: number } | undefined
   for (let length = path.length; length > 0 && place === undefined; length--) {
     const key = path.slice(0, length)
-    place = study.source.place(key, typeof key.at(-1) === 'string' ? at : 'value')
+    place = study.source.place(key, typeof key.at(-1) === 'string' ? 'key' : 'value')
   }
   return { code, severity, text, why, file: study.file, ...(place ?? { line: 1, column: 1 }), accepted }
 }

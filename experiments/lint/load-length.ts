@@ -1,3 +1,4 @@
+import { groupBy } from '../../analysis/group-by.ts'
 import type { ArrivalPattern } from '../../models/definition.ts'
 import type { PlainValue } from '../../models/contract/parameter.ts'
 import { roundedQuantity } from '../../models/contract/quantity.ts'
@@ -50,9 +51,8 @@ export const loadLength: LintRule = {
   code,
   severity: 'warning',
   why: 'Results are those of the load within the run, whatever else its file or its study says.',
-  find({ study }) {
+  find({ study }, report) {
     const all = study.points.flatMap((point) => found(study.model, point, study.description.horizon))
-    const names = [...new Set(all.map(({ name }) => name))]
-    return names.map((name) => ({ path: pathOf(study, name), text: all.find((one) => one.name === name)!.text }))
+    for (const [name, [first]] of groupBy(all, (one) => one.name)) report(pathOf(study, name), first!.text)
   },
 }

@@ -29,12 +29,12 @@ export const missedTheoryRule: LintRule = {
   code: 'missed-theory',
   severity: 'warning',
   why: 'A run that is too short ends before the system has settled: its mean is off, and more replications only narrow the interval around it.',
-  find({ study, results }) {
+  find({ study, results }, report) {
     const rows = missedTheory(results?.summary ?? [])
     const points = new Set(rows.map(({ point }) => point)).size
     const metrics = fewOf([...new Set(rows.map(({ metric }) => metric))])
     const where = points === 1 ? '1 point' : `${points} points`
     const text = `The closed form lies outside the interval at ${where}: the runs are too short for ${metrics}. Make the horizon longer, unless the form is an approximation.`
-    return points === 0 ? [] : { path: runPath(study, 'horizon'), text }
+    if (points > 0) report(runPath(study, 'horizon'), text)
   },
 }

@@ -1,3 +1,4 @@
+import { groupBy } from '../../analysis/group-by.ts'
 import { gainsOf, type SummaryRow } from '../../analysis/summary.ts'
 import { missedTheory } from './missed-theory.ts'
 import { fewOf, type LintRule } from './rule.ts'
@@ -6,16 +7,12 @@ export const factorWithoutEffect: LintRule = {
   code: 'factor-without-effect',
   severity: 'warning',
   why: 'A factor that changes no metric at all is most likely not read by the model, or not under these settings.',
-  find({ study, results }) {
-    if (results === undefined) return []
-    const rows = results.summary.filter(({ method, estimate }) => method !== 'theory' && !Number.isNaN(estimate))
-    return study.description.factors.flatMap(({ name, levels }) => {
-      if (levels.length < 2 || !hasNoEffect(name, rows)) return []
-      return {
-        path: ['vary', name],
-        text: `All estimates are the same to the last digit at every level of "${name}"; fix it, or see what else is the limit.`,
-      }
-    })
+  find({ study, results }, report) {
+    const rows = results?.summary.filter(({ method, estimate }) => method !== 'theory' && !Number.isNaN(estimate)) ?? []
+    for (const { name, levels } of study.description.factors) {
+      const text = `All estimates are the same to the last digit at every level of "${name}"; fix it, or see what else is the limit.`
+      if (levels.length > 1 && hasNoEffect(name, rows)) report(['vary', name], text)
+    }
   },
 }
 
@@ -26,7 +23,7 @@ export const latencyOfFew: LintRule = {
   code: 'latency-of-few',
   severity: 'warning',
   why: 'The latency of clients is that of requests that succeed: where many fail it can fall while all gets worse.',
-  find({ results }) {
+  find({ results }, report) {
     const rows = results?.summary.filter(({ method }) => method !== 'theory') ?? []
     const few = new Set(
       rows
@@ -37,13 +34,11 @@ export const latencyOfFew: LintRule = {
       ({ metric, point }) =>
         metric.endsWith('Latency') && few.has(`${metric.slice(0, metric.lastIndexOf('.'))} ${point}`),
     )
-    const metrics = [...new Set(misleading.map(({ metric }) => metric))]
-    return metrics.map((metric) => {
-      const points = misleading.filter((row) => row.metric === metric).length
+    for (const [metric, { length: points }] of groupBy(misleading, (row) => row.metric)) {
       const client = metric.slice(0, metric.lastIndexOf('.'))
       const text = `At ${points} design points fewer than 99 % of the requests succeed, and ${metric} is of these alone; show ${client}.success beside it.`
-      return { path: ['measure'], text }
-    })
+      report(['measure'], text)
+    }
   },
 }
 
@@ -54,13 +49,13 @@ export const harmfulReduction: LintRule = {
   code: 'harmful-reduction',
   severity: 'warning',
   why: 'Antithetic pairs help where a metric rises or falls with what is drawn, control variates where it follows them; elsewhere they widen the intervals.',
-  find({ study, results }) {
+  find({ study, results }, report) {
     const { pairs, control } = study.description
-    if (results === undefined || (pairs ?? control) === undefined) return []
+    if (results === undefined || (pairs ?? control) === undefined) return
     const key = pairs === undefined ? 'control' : 'pairs'
     const worse = [...gainsOf(results.summary)].filter(([, gain]) => gain < harmful).map(([metric]) => metric)
     const text = `"${key}" widens the intervals of ${fewOf(worse)}; leave it out if they matter.`
-    return worse.length === 0 ? [] : { path: ['run', key], text }
+    if (worse.length > 0) report(['run', key], text)
   },
 }
 
@@ -70,30 +65,26 @@ export const resultRules: readonly LintRule[] = [
     code: 'failed-runs',
     severity: 'error',
     why: 'Points whose runs failed are estimated from the runs that did not, which are not a fair sample.',
-    find({ results }) {
+    find({ results }, report) {
       const failed = results?.runs.filter(({ stop }) => stop === 'error') ?? []
       const text = `${failed.length} of ${results?.runs.length} runs failed (${results?.folder}/manifest.json says why); sweep again.`
-      return failed.length === 0 ? [] : { path: [], text }
+      if (failed.length > 0) report([], text)
     },
   },
   {
     code: 'equal-replications',
     severity: 'error',
     why: 'Replications with one trajectory are one run counted twice: the seed is not used, and the interval is too narrow.',
-    find({ results }) {
+    find({ results }, report) {
       const seen = new Map<string, number>()
       for (const { point, fingerprint, replication } of results?.runs ?? []) {
         if (fingerprint === '') continue
         const key = `${point} ${fingerprint}`
         const first = seen.get(key)
-        if (first === undefined) seen.set(key, replication)
-        else
-          return {
-            path: [],
-            text: `Replications ${first} and ${replication} of point ${point} ran alike; does the model draw from sim.stream?`,
-          }
+        const text = `Replications ${first} and ${replication} of point ${point} ran alike; does the model draw from sim.stream?`
+        if (first !== undefined) return report([], text)
+        seen.set(key, replication)
       }
-      return []
     },
   },
   factorWithoutEffect,
@@ -103,22 +94,18 @@ export const resultRules: readonly LintRule[] = [
     code: 'short-run',
     severity: 'warning',
     why: 'The warm-up reached the end of the part it may cut: the run is too short to tell where the start is over.',
-    find({ study, results }) {
+    find({ study, results }, report) {
       const points = new Set(results?.summary.filter(({ flags }) => flags.includes('SHORT')).map(({ point }) => point))
       const path = study.content.run?.horizon === undefined ? [] : ['run', 'horizon']
-      return points.size === 0
-        ? []
-        : {
-            path,
-            text: `At ${points.size} design points the warm-up did not end in time (SHORT): ${fewOf([...points])}. Make the horizon longer.`,
-          }
+      const text = `At ${points.size} design points the warm-up did not end in time (SHORT): ${fewOf([...points])}. Make the horizon longer.`
+      if (points.size > 0) report(path, text)
     },
   },
   {
     code: 'wide-intervals',
     severity: 'warning',
     why: 'An interval wider than a tenth of its mean decides little.',
-    find({ results }) {
+    find({ results }, report) {
       // Replications make no run longer.
       const isLong = ({ flags }: SummaryRow): boolean => !flags.includes('SHORT')
       const missed = new Set(missedTheory(results?.summary ?? []))
@@ -127,22 +114,18 @@ export const resultRules: readonly LintRule[] = [
       )
       const metrics = [...new Set(rows.map(({ metric }) => metric))]
       const text = `${rows.length} estimates have a half-width above 10 % (${fewOf(metrics)}); add replications, or stop by precision.`
-      return rows.length === 0 ? [] : { path: [], text }
+      if (rows.length > 0) report([], text)
     },
   },
 ]
 
 /** Whether rows that differ in one factor only have equal estimates throughout, and there are such rows. */
 function hasNoEffect(factor: string, rows: readonly SummaryRow[]): boolean {
-  const groups = new Map<string, number>()
-  let compared = false
-  for (const { factors, metric, estimate } of rows) {
-    const others = Object.entries(factors).filter(([name]) => name !== factor)
-    const key = JSON.stringify([metric, others])
-    const first = groups.get(key)
-    if (first === undefined) groups.set(key, estimate)
-    else if (first !== estimate) return false
-    else compared = true
-  }
-  return compared
+  const lines = groupBy(rows, ({ factors, metric }) =>
+    JSON.stringify([metric, Object.entries(factors).filter(([name]) => name !== factor)]),
+  )
+  return (
+    lines.size < rows.length &&
+    [...lines.values()].every((line) => line.every(({ estimate }) => estimate === line[0]!.estimate))
+  )
 }

@@ -26,11 +26,8 @@ export interface LintSubject {
   readonly results: StudyResults | undefined
 }
 
-/** One thing found: where it stands in the study file, and a sentence with its figures and what to do. */
-export interface Remark {
-  readonly path: readonly (string | number)[]
-  readonly text: string
-}
+/** Reports one thing found: where it stands in the study file, and a sentence with its figures and what to do. */
+export type Report = (path: readonly (string | number)[], text: string) => void
 
 /** A mistake that studies make. */
 export interface LintRule {
@@ -39,7 +36,7 @@ export interface LintRule {
   readonly severity: Severity
   /** Why it matters, in one sentence. */
   readonly why: string
-  find(subject: LintSubject): Remark | readonly Remark[]
+  find(subject: LintSubject, report: Report): void
 }
 
 /** Place of a key of `run`; of the whole file when the study does not say it. */

@@ -1,6 +1,8 @@
+import { smallest } from '../../analysis/extremes.ts'
 import { percent } from '../../analysis/methods/words.ts'
 import { fewestForInterval } from '../../analysis/statistics/mean-interval.ts'
 import { formatQuantity } from '../../models/contract/quantity.ts'
+import { inEachChart } from './chart-rules.ts'
 import { expectedCustomers, fewOf, measuredTime, pointText, resolvedPoint, runPath, type LintRule } from './rule.ts'
 
 /** Below this many replications the interval itself is mostly chance: with 3, its half-width is off by a factor of 2. */
@@ -19,114 +21,103 @@ export const runRules: readonly LintRule[] = [
     code: 'single-replication',
     severity: 'error',
     why: 'One seed is one sample: nothing tells how far the next would be from it.',
-    find: ({ study }) =>
-      study.rules.replications.max === 1
-        ? { path: runPath(study, 'replications'), text: 'There is one replication, hence no interval; take 5 or more.' }
-        : [],
+    find({ study }, report) {
+      if (study.rules.replications.max === 1)
+        report(runPath(study, 'replications'), 'There is one replication, hence no interval; take 5 or more.')
+    },
   },
   {
     code: 'few-replications',
     severity: 'warning',
     why: 'An interval from so few replications is itself mostly chance.',
-    find({ study }) {
+    find({ study }, report) {
       const { max, min, until } = study.rules.replications
-      if (max === 1) return []
+      if (max === 1) return
       const path = runPath(study, 'replications')
-      if (Object.keys(until).length > 0)
-        return min < 10
-          ? {
-              path,
-              text: `Precision may stop the runs after ${min} replications; a spread estimated from fewer than 10 stops too early.`,
-            }
-          : []
-      return min < fewest ? { path, text: `There are ${min} replications; take ${fewest} or more, 10 by habit.` } : []
+      if (Object.keys(until).length > 0) {
+        const text = `Precision may stop the runs after ${min} replications; a spread estimated from fewer than 10 stops too early.`
+        if (min < 10) report(path, text)
+      } else if (min < fewest) report(path, `There are ${min} replications; take ${fewest} or more, 10 by habit.`)
     },
   },
   {
     code: 'chart-without-interval',
     severity: 'error',
     why: 'A curve without intervals does not show which differences are chance.',
-    find: ({ study }) =>
-      study.rules.replications.max < fewestForInterval && study.rules.replications.max > 1
-        ? study.description.charts.map(({ id }, i) => ({
-            path: ['charts', i],
-            text: `Chart "${id}" can show no interval with ${study.rules.replications.max} replications; take ${fewestForInterval} at the very least.`,
-          }))
-        : [],
+    find: inEachChart(({ id }, report, { rules }) => {
+      const { max } = rules.replications
+      const text = `Chart "${id}" can show no interval with ${max} replications; take ${fewestForInterval} at the very least.`
+      if (max > 1 && max < fewestForInterval) report([], text)
+    }),
   },
   {
     code: 'long-warm-up',
     severity: 'warning',
     why: 'A long warm-up is paid in every replication and leaves little to measure.',
-    find({ study }) {
+    find({ study }, report) {
       const { warmUp, horizon } = study.description
       const { warmUp: rule } = study.rules
       const share = rule.rule === 'mser-5' ? rule.atMost : warmUp / horizon
-      if (!(share > longestWarmUp)) return []
+      if (!(share > longestWarmUp)) return
       const text =
         rule.rule === 'mser-5'
           ? `MSER-5 may cut ${percent(share, 3)} of the horizon; beyond ${percent(longestWarmUp, 3)} the run is too short.`
           : `The warm-up of ${time(warmUp)} is ${percent(share, 3)} of the horizon; make the horizon ${time(Math.ceil(warmUp / longestWarmUp))} or longer.`
-      return { path: runPath(study, 'warmUp'), text }
+      report(runPath(study, 'warmUp'), text)
     },
   },
   {
     code: 'no-warm-up',
     severity: 'warning',
     why: 'A run that begins empty is measured while it still fills up: means come out too low.',
-    find({ study }) {
+    find({ study }, report) {
       const { warmUp, horizon } = study.description
       const usual = study.model.run.warmUp ?? 0
-      if (warmUp > 0 || usual === 0 || horizon === Infinity || study.rules.warmUp.rule !== 'fixed') return []
-      return {
-        path: runPath(study, 'warmUp'),
-        text: `The warm-up is 0; the model's own is ${time(usual)}. Give one, or "mser-5".`,
-      }
+      if (warmUp > 0 || usual === 0 || horizon === Infinity || study.rules.warmUp.rule !== 'fixed') return
+      report(runPath(study, 'warmUp'), `The warm-up is 0; the model's own is ${time(usual)}. Give one, or "mser-5".`)
     },
   },
   {
     code: 'short-horizon',
     severity: 'warning',
     why: 'A few customers are a small and strongly dependent sample.',
-    find({ study }) {
+    find({ study }, report) {
       const counted = study.points.map((point) => ({ point, count: expectedCustomers(study, point) ?? Infinity }))
       const short = counted.filter(({ count }) => count < fewestCustomers)
-      if (short.length === 0) return []
+      if (short.length === 0) return
       const least = short.reduce((a, b) => (b.count < a.count ? b : a))
       const window = Number.isFinite(measuredTime(study)) ? ` in ${time(measuredTime(study))}` : ''
       const text = `A run measures about ${Math.round(least.count)} customers${window} at ${pointText(study, least.point)}; make it ${fewestCustomers} or more.`
-      return { path: runPath(study, 'horizon'), text }
+      report(runPath(study, 'horizon'), text)
     },
   },
   {
     code: 'few-tail-samples',
     severity: 'error',
     why: 'A quantile needs observations beyond it: p99 from 500 customers is the fifth-largest of them, p99.9 is a guess.',
-    find({ study }) {
+    find({ study }, report) {
       const counts = study.points.map((point) => expectedCustomers(study, point)).filter((count) => count !== undefined)
-      if (counts.length === 0) return []
-      const inRun = counts.reduce((least, count) => Math.min(least, count))
+      if (counts.length === 0) return
+      const inRun = smallest(counts)
       const runs = study.rules.replications.min
-      return study.description.metrics.flatMap(({ name, quantile: pooled }) => {
+      for (const { name, quantile: pooled } of study.description.metrics) {
         const quantile = pooled ?? quantileNamed(name)
         const needed = quantile === undefined ? 0 : Math.round(beyondQuantile / Math.min(quantile, 1 - quantile))
         // A declared quantile is taken of all runs together, any other of each run alone.
         const count = pooled === undefined ? inRun : inRun * runs
-        if (count >= needed) return []
+        if (count >= needed) continue
         const at = study.content.measure?.indexOf(name) ?? -1
         const where = pooled === undefined ? 'a run' : `in ${runs} runs`
-        return {
-          path: at >= 0 ? ['measure', at] : runPath(study, 'horizon'),
-          text: `"${name}" rests on about ${Math.round(count)} customers ${where}; to have ${beyondQuantile} beyond the quantile takes ${needed}, and more where neighbours are alike. Make the horizon longer.`,
-        }
-      })
+        const text = `"${name}" rests on about ${Math.round(count)} customers ${where}; to have ${beyondQuantile} beyond the quantile takes ${needed}, and more where neighbours are alike. Make the horizon longer.`
+        report(at >= 0 ? ['measure', at] : runPath(study, 'horizon'), text)
+      }
     },
   },
   {
     code: 'unstable-point',
     severity: 'error',
     why: 'Where more work arrives than can be done, a steady-state mean does not exist: the number only tells how long the run was.',
-    find({ study, results }) {
+    find({ study, results }, report) {
       const flagged = new Set(
         results?.summary.filter(({ flags }) => flags.includes('UNSTABLE')).map(({ point }) => point),
       )
@@ -143,25 +134,21 @@ export const runRules: readonly LintRule[] = [
           : []
       })
       const found = byTheory.length > 0 ? byTheory : byResults
-      if (found.length === 0) return []
+      if (found.length === 0) return
       const verb = found.length === 1 ? 'point is' : 'points are'
-      return {
-        path: study.content.vary === undefined ? [] : ['vary'],
-        text: `${found.length} design ${verb} unstable: ${fewOf(found)}. Leave them out with "where".`,
-      }
+      const text = `${found.length} design ${verb} unstable: ${fewOf(found)}. Leave them out with "where".`
+      report(study.content.vary === undefined ? [] : ['vary'], text)
     },
   },
   {
     code: 'low-confidence',
     severity: 'warning',
     why: 'Readers take an interval for one of 95 %; a narrower one looks more precise than it is.',
-    find: ({ study }) =>
-      study.description.confidence < 0.9
-        ? {
-            path: runPath(study, 'confidence'),
-            text: `Intervals are at ${percent(study.description.confidence, 3)}; 95 % is the custom.`,
-          }
-        : [],
+    find({ study }, report) {
+      const { confidence } = study.description
+      if (confidence < 0.9)
+        report(runPath(study, 'confidence'), `Intervals are at ${percent(confidence, 3)}; 95 % is the custom.`)
+    },
   },
 ]
 

@@ -1,3 +1,4 @@
+import { groupBy } from '../../analysis/group-by.ts'
 import type { Overload } from '../../models/contract/parts/load.ts'
 import { resolveParameters } from '../../models/contract/resolve.ts'
 import { tellOverload } from '../../models/contract/parts/tell-overload.ts'
@@ -12,42 +13,28 @@ export const overloadedPart: LintRule = {
   code: 'overloaded-part',
   severity: 'warning',
   why: 'Where more comes than can be done a queue grows for as long as that lasts, and the times tell how long that was.',
-  find({ study, results }) {
+  find({ study, results }, report) {
     const { horizon } = study.description
     const found = study.points.flatMap((point) =>
       (study.model.overloads?.(resolvedPoint(study, point), horizon) ?? []).map((one): Found => ({ point, ...one })),
     )
-    const known = new Set(found.map(({ part }) => part))
-    const beforehand = [...known].map((part) => {
-      const points = found.filter((one) => one.part === part)
+    const known = groupBy(found, ({ part }) => part)
+    for (const [part, points] of known) {
       const worst = points.reduce((a, b) => (b.enough > a.enough ? b : a))
       const where = {
         points: ` at ${points.length} of ${study.points.length} design points`,
         worst: ` at ${pointText(study, worst.point)}`,
       }
-      return {
-        path: pathOf(study, part),
-        text: tellOverload(worst, worst.point, study.points.length === 1 ? undefined : where),
-      }
-    })
-    const seen = (results?.overloaded ?? []).filter(({ causes }) => !causes.every((part) => known.has(part)))
-    return [
-      ...beforehand,
-      ...seen.map(({ part, points, text }) => ({
-        path: pathOf(study, part),
-        text: `${text} (So at ${points} of ${study.points.length} design points.)`,
-      })),
-    ]
+      report(pathOf(study, part), tellOverload(worst, worst.point, study.points.length === 1 ? undefined : where))
+    }
+    for (const { part, points, text, causes } of results?.overloaded ?? [])
+      if (!causes.every((cause) => known.has(cause)))
+        report(pathOf(study, part), `${text} (So at ${points} of ${study.points.length} design points.)`)
   },
 }
 
 /** What is known beforehand of the parts that are overloaded in a run, but for what its study accepts. */
-export function overloadsInRun({
-  model,
-  values,
-  description,
-  accepted = [],
-}: Pick<SingleRunStudy, 'model' | 'values' | 'description' | 'accepted'>): string[] {
+export function overloadsInRun({ model, values, description, accepted = [] }: SingleRunStudy): string[] {
   if (model.overloads === undefined || accepted.includes(overloadedPart.code)) return []
   const { resolved } = resolveParameters(model, values)
   return model.overloads(resolved, description.horizon).map((one) => tellOverload(one, values))

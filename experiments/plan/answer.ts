@@ -1,5 +1,4 @@
 import type { Tried } from './enough.ts'
-import type { Margin } from './margin.ts'
 import type { PlanAnswer, SizesAnswer } from './plan-answer.ts'
 import type { Plan } from './plan.ts'
 
@@ -16,7 +15,7 @@ export function answerOf(plan: Plan): PlanAnswer {
     enough: enough.map(triedAnswer),
     ...(tooFew && { tooFew: triedAnswer(tooFew) }),
     ...(ample && { ample: triedAnswer(ample) }),
-    ...(margin && { margin: marginAnswer(margin) }),
+    ...(margin && { margin: { ...margin, failsAt: margin.failsAt < Infinity ? margin.failsAt : 'none' } }),
     retries: retries.map(({ set, recovers, isWorkedOut }) => ({
       set,
       recovers: recovers < Infinity ? recovers : 'never',
@@ -25,11 +24,6 @@ export function answerOf(plan: Plan): PlanAnswer {
     runs,
   }
 }
-
-const marginAnswer = ({ holdsAt, failsAt }: Margin): NonNullable<PlanAnswer['margin']> => ({
-  holdsAt,
-  failsAt: failsAt < Infinity ? failsAt : 'none',
-})
 
 function triedAnswer({ sizes, cost, verdict, window }: Tried): SizesAnswer {
   const metrics = Object.fromEntries(verdict.figures.map(({ metric, ...figure }) => [metric, figure]))

@@ -16,17 +16,10 @@ export function readLoad(text: string): AskedLoad {
   const isFactor = /[x×*]/i.test(text)
   if (times !== undefined && !isFactor)
     throw new ValueProblem(text, expected, `can be a factor (${text.trim()}x) or a rate (${text.trim()}rps)`)
-  const by =
-    times !== undefined
-      ? Number(times)
-      : percent === undefined
-        ? undefined
-        : sign === ''
-          ? Number(percent) / 100
-          : 1 + Number(`${sign}${percent}`) / 100
-  const load = by === undefined ? { rate: rateOf(text) } : { by }
+  const ofPercent = (): number => (sign === '' ? Number(percent) / 100 : 1 + Number(`${sign}${percent}`) / 100)
+  const by = times === undefined ? (percent === undefined ? undefined : ofPercent()) : Number(times)
   const value = by ?? rateOf(text)
-  if (value > 0 && value < Infinity) return load
+  if (value > 0 && value < Infinity) return by === undefined ? { rate: value } : { by }
   throw new ValueProblem(text, expected)
 }
 

@@ -41,13 +41,8 @@ export function loadOfFaults(faults: readonly PartFault[], given: Given): Load {
       throw new Error(`--for says how long a load lasts, and the study has ${there.length} of them: give --load too.`)
     const [one] = there as [PartFault]
     const at = one.at ?? 0
-    return {
-      faults: [...others, { ...one, for: lasts } as PartFault],
-      at,
-      until: at + lasts,
-      by: peakOf(there),
-      ends: true,
-    }
+    const lasting = [...others, { ...one, for: lasts } as PartFault]
+    return { faults: lasting, at, until: at + lasts, by: peakOf(there), ends: true }
   }
   if ('rate' in load && usualRate === undefined)
     throw new Error('--load: clients who wait for answers have no rate of their own: give a factor, such as 3x.')

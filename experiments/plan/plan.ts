@@ -1,29 +1,21 @@
-import type { Settings } from '../../analysis/command-line.ts'
 import type { Expression } from '../design/expression.ts'
 import { ampleSizes, findEnough, fullParts, type Question, type Tried, tryOut } from './enough.ts'
 import { limitsOf } from './limits.ts'
-import type { AskedLoad } from './load-option.ts'
 import { type Margin, marginOf } from './margin.ts'
 import { readObjective } from './objective.ts'
 import { costOf, placesOf, type Size, sizesOf, waysTo } from './places.ts'
-import type { PartLimit, Sizes, Window } from './plan-answer.ts'
+import type { PlanAnswer, Sizes, Window } from './plan-answer.ts'
 import { compareRetries, type RetryOutcome } from './retries.ts'
-import { rateOf, type Scenario, scenarioOf } from './scenario.ts'
+import { rateOf, type Scenario, scenarioOf, type ScenarioOptions } from './scenario.ts'
 import { drawStory } from './story.ts'
 import { meansOf, NoSeries, type TrialOptions, Trials } from './trials.ts'
 
 /** What a plan is asked for. */
-export interface PlanOptions extends TrialOptions {
+export interface PlanOptions extends TrialOptions, ScenarioOptions {
   /** A condition on the metrics of the system, which is to hold over the time of the load. */
   readonly until: string
-  readonly load?: AskedLoad | undefined
-  /** How long the load lasts, s. */
-  readonly lasts?: number | undefined
   /** What one more of a size costs, by parameter; default: the places that it adds. */
   readonly prices?: Sizes
-  readonly set?: Settings
-  readonly seed?: string | undefined
-  readonly replications?: number | undefined
   /** Whether the chart of success over time is drawn. */
   readonly draws?: boolean
   /** Told of what is done next. */
@@ -31,16 +23,12 @@ export interface PlanOptions extends TrialOptions {
 }
 
 /** What breaks first, and what would be enough. */
-export interface Plan {
+export interface Plan extends Pick<PlanAnswer, 'limits' | 'full' | 'runs'> {
   readonly scenario: Scenario
   readonly objective: Expression
   readonly sizes: readonly Size[]
-  /** The parts in the order in which a growing load fills them, as far as the traffic equations tell. */
-  readonly limits: readonly PartLimit[]
   /** The system as it is. */
   readonly now: Tried
-  /** Parts that keep it from meeting the objective; empty where it does. */
-  readonly full: readonly string[]
   /** Present where it does not: what comes of sizes with which nobody waits. */
   readonly ample?: Tried
   /** Share of its calls that each part still refuses then, by its name. */
@@ -61,7 +49,6 @@ export interface Plan {
   readonly chart?: string
   /** Why it could not be drawn. */
   readonly noChart?: string
-  readonly runs: number
 }
 
 /** Requests of one run in the beginning of a load: of so many a hundred are slower than the 99.9th percentile. */

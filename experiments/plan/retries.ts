@@ -1,4 +1,5 @@
 import { smallest } from '../../analysis/extremes.ts'
+import { average } from '../../analysis/statistics/moments.ts'
 import type { PlainValue } from '../../models/contract/parameter.ts'
 import type { RunRecord } from '../../analysis/record.ts'
 import type { Scenario, Values } from './scenario.ts'
@@ -88,7 +89,8 @@ export function recoveryOf(
   const count = Object.values(series)[0]!.length
   const length = horizon / count
   const [first, last] = [Math.ceil(from / length), Math.floor(end / length)]
-  const over = (name: string, begin: number, until: number): number => meanOf(series[name]!.slice(begin, until))
+  const over = (name: string, begin: number, until: number): number =>
+    average(series[name]!.slice(begin, until).filter((value) => value !== null))
   const usual = clients.map((name) => ({
     name,
     success: over(`${name}.success`, Math.floor(first / 2), first),
@@ -115,9 +117,4 @@ export function recoveryOf(
   // What goes down by less than a hundredth in half of the time after the load does not go down.
   const isDrained = drained * (count - middle) * length > 0.01 * waiting(middle)
   return { success, recovers: isDrained ? longest / drained : Infinity, isWorkedOut: true }
-}
-
-function meanOf(values: readonly (number | null)[]): number {
-  const there = values.filter((value) => value !== null)
-  return there.reduce((sum, value) => sum + value, 0) / there.length
 }

@@ -72,20 +72,10 @@ export async function scenarioOf(file: string, options: ScenarioOptions): Promis
   const study = await readStudy(given.name, withSettings(changed(given.source, plain), set), library)
   const usual = study.points[0]!
   const faults = resolveParameters(study.model, usual).resolved['faults'] as readonly PartFault[]
-  const load = loadOfFaults(faults, {
-    ...options,
-    clients,
-    window: study.description,
-    usualRate: rateOf(study, kinds, usual),
-  })
-  return {
-    study,
-    kinds,
-    clients,
-    load,
-    files: [...read].sort(),
-    values: { ...usual, faults: study.model.parameters['faults']!.parse(load.faults) },
-  }
+  const usualRate = rateOf(study, kinds, usual)
+  const load = loadOfFaults(faults, { ...options, clients, window: study.description, usualRate })
+  const values = { ...usual, faults: study.model.parameters['faults']!.parse(load.faults) }
+  return { study, kinds, clients, load, values, files: [...read].sort() }
 }
 
 /** The same file with other content: what is wrong is still shown at its place. */

@@ -1,4 +1,5 @@
 import type { RunRecord } from '../../analysis/record.ts'
+import { average } from '../../analysis/statistics/moments.ts'
 import { planSettings, specOf } from '../design/plan.ts'
 import { pointId } from '../design/run-id.ts'
 import { type Executor, recordsOf } from '../executor/executor.ts'
@@ -79,7 +80,7 @@ export function meansOf(runs: readonly RunRecord[]): Record<string, number> {
   return Object.fromEntries(
     Object.keys(runs[0]!.responses).map((name) => {
       const values = runs.map(({ responses }) => responses[name] ?? NaN).filter(Number.isFinite)
-      return [name, values.length === 0 ? 0 : values.reduce((sum, value) => sum + value, 0) / values.length]
+      return [name, values.length === 0 ? 0 : average(values)]
     }),
   )
 }

@@ -2,9 +2,8 @@ import type { PointNote } from '../../analysis/summary.ts'
 import { anyTarget, distanceToTargets } from './certainty.ts'
 import type { Allocation, Sampling } from './sampling.ts'
 import { smallest } from '../../analysis/extremes.ts'
+import { increment } from './until-precise.ts'
 
-/** Replications that a round adds to the design points that it picks. */
-const increment = 5
 /** Share of the design points that get more in one round. */
 const share = 0.1
 
@@ -16,27 +15,24 @@ const share = 0.1
  * were quick, which are not a fair sample. It ends early when all points are good enough or have all they may.
  */
 export function whileThereIsTime(
-  { replications: { min, max, until }, metrics, confidence, reductions, closedForms, points }: Sampling,
+  sampling: Sampling,
   notesNow: () => readonly PointNote[],
   timeIsOver: () => boolean,
 ): Allocation {
+  const { min, max, until } = sampling.replications
   return (counts, recordsOf) => {
     const fewest = smallest(counts)
     // One replication of each there must be, whatever the time.
     if (fewest > 0 && timeIsOver()) return [...counts]
     if (fewest < min) return counts.map((count) => Math.max(count, fewest + 1))
     const hasTargets = Object.keys(until).length > 0
-    const targets = hasTargets ? until : anyTarget(metrics)
+    const targets = hasTargets ? until : anyTarget(sampling.metrics)
     // A fixed number is the fewest here: time decides about the rest.
     const most = hasTargets ? max : Infinity
     const notes = notesNow()
     const candidates = counts
       .map((count, point) => {
-        const { id } = points[point]!
-        const mine = notes.filter((note) => note.point === id)
-        const closedForm = (metric: string): number | undefined => closedForms?.get(`${id} ${metric}`)
-        const asked = { metrics, targets, confidence, reduction: reductions?.get(id), closedForm }
-        const distance = distanceToTargets(recordsOf(point, count), asked, mine)
+        const distance = distanceToTargets(sampling, targets, point, recordsOf(point, count), notes)
         return { point, count, distance: count >= most ? 0 : distance }
       })
       .filter(({ distance }) => distance > 1)

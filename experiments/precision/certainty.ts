@@ -1,44 +1,38 @@
 import { estimateMetric } from '../../analysis/estimate.ts'
 import { fewEventsOf } from '../../analysis/few-events.ts'
 import type { MetricDescription, PrecisionTarget, RunRecord } from '../../analysis/record.ts'
-import type { Reduction } from '../../analysis/reduction.ts'
 import type { PointNote } from '../../analysis/summary.ts'
 import { largest } from '../../analysis/extremes.ts'
+import type { Sampling } from './sampling.ts'
 
 /** What is asked of each metric by name. */
 type Targets = Readonly<Record<string, PrecisionTarget>>
-
-/** What is asked of a design point. */
-export interface Asked {
-  readonly metrics: readonly MetricDescription[]
-  readonly targets: Targets
-  readonly confidence: number
-  readonly reduction?: Reduction | undefined
-  /** Value of the closed form of a metric at the point; undefined where there is none. */
-  readonly closedForm: (metric: string) => number | undefined
-}
 
 /**
  * How far a design point is from what is asked of it: the largest half-width of a metric over the one that is asked for,
  * so that at most 1 is enough. `Infinity` where a metric has no interval yet. 0 where more runs would not help: nothing
  * settles there, or no run has finished.
  * @param records of the replications that the point has
- * @param notes what the search for the warm-up found out about the point
+ * @param notes what the search for the warm-up found out
  */
 export function distanceToTargets(
+  { points, metrics, confidence, reductions, closedForms }: Sampling,
+  targets: Targets,
+  point: number,
   records: readonly RunRecord[],
-  { metrics, targets, confidence, reduction, closedForm }: Asked,
   notes: readonly PointNote[],
 ): number {
+  const { id } = points[point]!
   const finished = records.filter(({ stop }) => stop !== 'error')
   if (finished.length === 0) return 0
   if (finished.some(({ remarks = [] }) => remarks.some(({ kind }) => kind === 'unstable'))) return 0
   const distances = metrics
     .filter(({ name }) => Object.hasOwn(targets, name))
-    .filter(({ name }) => !notes.some((note) => note.flag === 'UNSTABLE' && note.metric === name))
+    .filter(({ name }) => !notes.some((note) => note.flag === 'UNSTABLE' && note.point === id && note.metric === name))
     .map((metric) => {
-      const found = estimateMetric(metric, finished, confidence, reduction)
-      const few = fewEventsOf(metric, finished, found, { confidence, closedForm: closedForm(metric.name) })
+      const found = estimateMetric(metric, finished, confidence, reductions?.get(id))
+      const closedForm = closedForms?.get(`${id} ${metric.name}`)
+      const few = fewEventsOf(metric, finished, found, { confidence, closedForm })
       const halfWidth = (found.high - found.low) / 2
       const target = targets[metric.name]!
       if (few.unseen === 0 || target === any) return distance({ mean: found.estimate, halfWidth }, target)

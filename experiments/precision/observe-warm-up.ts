@@ -96,10 +96,8 @@ export async function observeLongRun(
 
 async function longRun(study: SingleRunStudy, executor: Executor, horizon: number): Promise<LongRunEstimate[]> {
   const { warmUp, confidence, metrics } = study.description
-  const [spec] = pilotSpecs({ ...planSettings(study), horizon }, pointsOf(study), {
-    replications: 1,
-    intervals,
-  })
+  const settings = { ...planSettings(study), horizon }
+  const [spec] = pilotSpecs(settings, pointsOf(study), { replications: 1, intervals })
   const [record] = await execute(executor, [{ ...spec!, warmUp }])
   return metrics.map(({ name: metric, unit, quantile }) => {
     const values = record!.series?.[metric] ?? []

@@ -91,12 +91,9 @@ function judge(
     const noMean = reasons[i]
     return { ...standing, mean: sign * standing.mean, point: points[i]!.point, ...(noMean && { noMean }) }
   })
-  const chosen = standings
+  const [chosen] = standings
     .filter(({ isOut, behind }) => !isOut && behind <= zone)
-    .reduce<PointStanding | undefined>(
-      (best, one) => (best === undefined || sign * one.mean < sign * best.mean ? one : best),
-      undefined,
-    )
+    .toSorted((a, b) => sign * (a.mean - b.mean))
   return { zone, standings, best: chosen }
 }
 

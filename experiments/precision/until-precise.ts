@@ -14,20 +14,14 @@ export const increment = 5
  * @param notesNow what the search for the warm-up found out, known when the first replications are
  * @source Law, Simulation Modeling and Analysis, section 9.4.1 (sequential procedure, at least 10 replications).
  */
-export function untilPrecise(
-  { metrics, confidence, reductions, closedForms, points, replications: { min, max, until: targets } }: Sampling,
-  notesNow: () => readonly PointNote[],
-): Allocation {
+export function untilPrecise(sampling: Sampling, notesNow: () => readonly PointNote[]): Allocation {
+  const { min, max, until: targets } = sampling.replications
   return (counts, recordsOf) => {
     const notes = notesNow()
     return counts.map((count, point) => {
       if (count === 0) return min
       if (count >= max) return count
-      const { id } = points[point]!
-      const mine = notes.filter((note) => note.point === id)
-      const closedForm = (metric: string): number | undefined => closedForms?.get(`${id} ${metric}`)
-      const asked = { metrics, targets, confidence, reduction: reductions?.get(id), closedForm }
-      const distance = distanceToTargets(recordsOf(point, count), asked, mine)
+      const distance = distanceToTargets(sampling, targets, point, recordsOf(point, count), notes)
       return distance <= 1 ? count : Math.min(max, count + increment)
     })
   }

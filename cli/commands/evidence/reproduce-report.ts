@@ -29,16 +29,12 @@ export async function reproduceAndReport(target: string, options: ReproduceComma
   const sample = parseSample(options.sample)
   const studies = parseSample(options.studies, '--studies')
   const packed = statSync(target).isFile() ? target : packFolderIn(target)
-  const pack = packed === undefined ? undefined : openPack(packed)
-  try {
-    const all = pack === undefined ? ((await savedTables(target)) ? [target] : resultsFolders(target)) : [pack.results]
-    const folders = sampleOf(all, studies, options.salt).map((position) => all[position]!)
-    const outcomes = await interruptible((signal) => reproduceAll(folders, { ...options, sample }, signal))
-    if (outcomes === undefined) stop('Stopped. Nothing was changed.')
-    else report(outcomes, pack, options)
-  } finally {
-    pack?.close()
-  }
+  using pack = packed === undefined ? undefined : openPack(packed)
+  const all = pack === undefined ? ((await savedTables(target)) ? [target] : resultsFolders(target)) : [pack.results]
+  const folders = sampleOf(all, studies, options.salt).map((position) => all[position]!)
+  const outcomes = await interruptible((signal) => reproduceAll(folders, { ...options, sample }, signal))
+  if (outcomes === undefined) stop('Stopped. Nothing was changed.')
+  else report(outcomes, pack, options)
 }
 
 interface Outcomes {

@@ -1,7 +1,8 @@
 import { spawn } from 'node:child_process'
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { delimiter, dirname, join } from 'node:path'
-import { type CommandLine, commandsOf, type Sample } from './pages.ts'
+import { started } from '../fleet.ts'
+import { commandsOf, type Sample } from './pages.ts'
 
 /**
  * Does what a page says, from top to bottom: writes the files that it shows, runs its commands.
@@ -20,21 +21,13 @@ export async function follow(samples: readonly Sample[], folder: string, main: s
       writeFileSync(join(folder, sample.file), sample.text)
     }
     if (sample.language !== 'sh' || sample.notRun !== undefined) continue
-    for (const command of commandsOf(sample)) {
-      const problem = await run(command, folder, env)
-      if (problem !== undefined) return problem
+    for (const { page, line, text } of commandsOf(sample)) {
+      const { said, ended } = started(
+        spawn('sh', ['-c', text], { cwd: folder, env, stdio: ['ignore', 'pipe', 'pipe'] }),
+      )
+      const code = await ended
+      if (code !== 0) return `${page}:${line}: ${text}\nended with code ${code}:\n${said().slice(-2000)}`
     }
   }
   return undefined
-}
-
-function run({ page, line, text }: CommandLine, cwd: string, env: NodeJS.ProcessEnv): Promise<string | undefined> {
-  return new Promise((resolve) => {
-    const shell = spawn('sh', ['-c', text], { cwd, env, stdio: ['ignore', 'pipe', 'pipe'] })
-    let said = ''
-    for (const stream of [shell.stdout, shell.stderr]) stream.on('data', (part) => (said += String(part)))
-    shell.on('close', (code) =>
-      resolve(code === 0 ? undefined : `${page}:${line}: ${text}\nended with code ${code}:\n${said.slice(-2000)}`),
-    )
-  })
 }

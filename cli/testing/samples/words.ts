@@ -73,13 +73,7 @@ function wrongNpm([verb = '', ...words]: string[]): string | undefined {
   if (!options.some((word) => word.startsWith('--') && word !== '--')) return undefined
   const program = /\bnode .*?([\w/.-]+\.js)$/.exec(scripts[script])?.[1]
   if (program === undefined) return undefined
-  const { status, stderr } = spawnSync(
-    process.execPath,
-    [program, ...options.filter((word) => word !== '--'), '--help'],
-    {
-      cwd: packageRoot,
-      encoding: 'utf8',
-    },
-  )
+  const call = [program, ...options.filter((word) => word !== '--'), '--help']
+  const { status, stderr } = spawnSync(process.execPath, call, { cwd: packageRoot, encoding: 'utf8' })
   return status === 0 ? undefined : stderr
 }
