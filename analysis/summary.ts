@@ -82,22 +82,20 @@ export function summarise(
   })
 }
 
+/** What is known of a metric at a design point beside its runs. */
+interface AtPoint {
+  closedForm: number | undefined
+  notes: readonly PointNote[]
+  confidence: number
+  reduction: Reduction
+}
+
 /** @param runs At least one, all of one design point. */
 function estimate(
   study: StudyDescription,
   metric: MetricDescription,
   runs: readonly RunRecord[],
-  {
-    closedForm,
-    notes,
-    confidence,
-    reduction,
-  }: {
-    closedForm: number | undefined
-    notes: readonly PointNote[]
-    confidence: number
-    reduction: Reduction
-  },
+  { closedForm, notes, confidence, reduction }: AtPoint,
 ): SummaryRow {
   const finished = runs.filter((run) => run.stop !== 'error')
   const { point = '', parameters = {} } = runs[0] ?? {}
@@ -179,14 +177,6 @@ function count(flags: string[], flag: string, n: number): void {
 }
 
 function theoryRow(simulated: SummaryRow, value: number): SummaryRow {
-  return {
-    ...simulated,
-    estimate: value,
-    low: NaN,
-    high: NaN,
-    confidence: NaN,
-    method: 'theory',
-    replications: NaN,
-    flags: [],
-  }
+  const noInterval = { low: NaN, high: NaN, confidence: NaN }
+  return { ...simulated, estimate: value, ...noInterval, method: 'theory', replications: NaN, flags: [] }
 }

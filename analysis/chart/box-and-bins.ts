@@ -11,11 +11,7 @@ import { step } from './scales.ts'
 export function boxOf(values: readonly number[]): Omit<ChartBox, 'x' | 'series'> | undefined {
   if (values.length === 0) return undefined
   const sorted = values.toSorted((a, b) => a - b)
-  const [lowQuartile, median, highQuartile] = [0.25, 0.5, 0.75].map((p) => sampleQuantile(sorted, p)) as [
-    number,
-    number,
-    number,
-  ]
+  const [lowQuartile = NaN, median = NaN, highQuartile = NaN] = [0.25, 0.5, 0.75].map((p) => sampleQuantile(sorted, p))
   const reach = 1.5 * (highQuartile - lowQuartile)
   const inside = sorted.filter((value) => value >= lowQuartile - reach && value <= highQuartile + reach)
   return {

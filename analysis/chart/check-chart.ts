@@ -102,11 +102,8 @@ function nameProblem(study: ChartableStudy, chart: ChartSpec): string | undefine
     const problem = columnProblem(chart, key, name, kind, { factors, metrics })
     if (problem !== undefined) return problem
   }
-  const groupings: [string, string | undefined][] = [
-    ['by', chart.by],
-    ['facet', chart.facet],
-  ]
-  for (const name of Object.keys(chart.where ?? {})) groupings.push(['where', name])
+  const kept = Object.keys(chart.where ?? {}).map((name) => ['where', name] as const)
+  const groupings = [['by', chart.by], ['facet', chart.facet], ...kept] as const
   for (const [key, name] of groupings) {
     if (name !== undefined && !factors.includes(name)) return unknown(key, name, 'a factor', factors)
   }

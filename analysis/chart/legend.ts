@@ -134,19 +134,8 @@ function keyMarks(entry: Entry, y: number, size: number): object[] {
       : { fill: entry.color, stroke: 'white', strokeWidth: 0.3 }
     marks.push(fixed('symbol', { x: middle, y, size, shape: entry.shape, ...paint }))
   }
-  if (entry.swatch) {
-    marks.push(
-      fixed('rect', {
-        x: middle - 6,
-        width: 12,
-        y: y - 3.5,
-        height: 7,
-        fill: entry.color,
-        stroke: ink,
-        strokeWidth: 0.4,
-      }),
-    )
-  }
+  const box = { x: middle - 6, width: 12, y: y - 3.5, height: 7 }
+  if (entry.swatch) marks.push(fixed('rect', { ...box, fill: entry.color, stroke: ink, strokeWidth: 0.4 }))
   return marks
 }
 

@@ -1,5 +1,6 @@
 import { intervalsOf, type SeriesRow } from '../csv/series.ts'
 import { AnalysisError } from '../errors.ts'
+import { groupBy } from '../group-by.ts'
 import type { StudyDescription } from '../record.ts'
 import { meanInterval } from '../statistics/mean-interval.ts'
 import { type ChartData, type ChartPoint, segmented } from './chart-data.ts'
@@ -41,17 +42,12 @@ export function readTimeSeries(study: StudyDescription, chart: ChartSpec, sample
     const mine = here.filter((row) => row.series === selection.metric && columns.isInSeries(row, selection))
     const count = new Set(mine.map(({ point, replication }) => `${point} ${replication}`)).size
     runs.push(count)
-    const byTime = new Map<number, number[]>()
-    for (const { point, time, value } of mine) {
-      const at = time - intervals.get(point)! / 2
-      const values = byTime.get(at) ?? []
-      byTime.set(at, values)
-      if (Number.isFinite(value)) values.push(value)
-    }
+    const byTime = groupBy(mine, (row) => row.time - intervals.get(row.point)! / 2)
     return segmented(
       [...byTime]
         .toSorted(([a], [b]) => a - b)
-        .map(([at, values]) => {
+        .map(([at, samples]) => {
+          const values = samples.map(({ value }) => value).filter(Number.isFinite)
           if (values.length < count) thinned++
           const { mean, halfWidth } = meanInterval(values, study.confidence)
           const x = at * time.factor

@@ -44,12 +44,9 @@ export function niceRange(range: AxisRange, tickCount: number): AxisRange {
 /** The 1, 2 or 5 times a power of ten that is nearest to a distance of ticks, where the chart library would change. */
 function niceStep(raw: number): { step: number; power: number } {
   const power = Number(`1e${Math.floor(Math.log10(raw))}`)
-  const step = [10, 5, 2].find((candidate) => raw / power >= Math.sqrt(candidate * stepBefore(candidate))) ?? 1
+  const steps = [10, 5, 2, 1]
+  const step = steps.find((candidate, i) => raw / power >= Math.sqrt(candidate * (steps[i + 1] ?? 0))) ?? 1
   return { step, power }
-}
-
-function stepBefore(step: number): number {
-  return step === 10 ? 5 : step === 5 ? 2 : 1
 }
 
 /** Where a value lies on an axis, as a share of its length: 0 at the low end, 1 at the high end. */

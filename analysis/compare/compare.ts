@@ -124,16 +124,12 @@ function worst(comparisons: readonly Comparison[], incomplete: boolean): Compare
 }
 
 function fingerprints(points: readonly MatchedPoint[]): { pairs: number; equalFingerprints: number } {
-  let pairs = 0
-  let equalFingerprints = 0
-  for (const { a, b } of points) {
+  const equal = points.flatMap(({ a, b }) => {
     const ofB = new Map(b.map((run) => [`${run.replication} ${run.seed}`, run.fingerprint]))
-    for (const { replication, seed, fingerprint } of a) {
+    return a.flatMap(({ replication, seed, fingerprint }) => {
       const other = ofB.get(`${replication} ${seed}`)
-      if (other === undefined) continue
-      pairs++
-      if (other === fingerprint) equalFingerprints++
-    }
-  }
-  return { pairs, equalFingerprints }
+      return other === undefined ? [] : other === fingerprint
+    })
+  })
+  return { pairs: equal.length, equalFingerprints: equal.filter(Boolean).length }
 }

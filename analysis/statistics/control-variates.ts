@@ -44,12 +44,8 @@ export function controlledMean(
     return control.values.map((value) => value - mean)
   })
   const products = deviations.map((one) => deviations.map((other) => dot(one, other)))
-  const withValues = deviations.map((one) =>
-    dot(
-      one,
-      values.map((value) => value - y.mean),
-    ),
-  )
+  const centred = values.map((value) => value - y.mean)
+  const withValues = deviations.map((one) => dot(one, centred))
   const weights = solve(products, withValues)
   const misses = controls.map((control) => moments(control.values).mean - control.expected)
   const mean = y.mean - dot(weights, misses)

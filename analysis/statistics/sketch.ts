@@ -2,13 +2,10 @@ import { meanInterval } from './mean-interval.ts'
 import { fewestForQuantile } from './sample-quantile.ts'
 import { average, moments } from './moments.ts'
 
-/** Buckets of an octave [2^k, 2^(k+1)) in a sketch: a quantile is off by at most 1/128 of its value, one bucket. */
-export const bucketsPerOctave = 128
-
 /** The number of the bucket of exact zeros: above those of numbers below 0, which count down from -1. */
 const zeroBucket = -0.5
 
-/** Observations that were counted in buckets. */
+/** Observations that were counted in buckets, 128 of an octave [2^k, 2^(k+1)): a quantile is off by at most 1/128 of its value. */
 export interface Sketch {
   readonly count: number
   /** Counts by bucket number, ascending. */
@@ -219,16 +216,7 @@ class Pool {
   }
 
   /** The bucket of a quantile: its ends, the observations before it and in it, and the rank that is wanted. */
-  #at(
-    p: number,
-    without?: Sketch,
-  ): {
-    readonly low: number
-    readonly end: number
-    readonly before: number
-    readonly inside: number
-    readonly wanted: number
-  } {
+  #at(p: number, without?: Sketch): Readonly<Record<'low' | 'end' | 'before' | 'inside' | 'wanted', number>> {
     const total = this.#total - (without?.count ?? 0)
     const none = { low: NaN, end: NaN, before: 0, inside: 0, wanted: 0 }
     if (total === 0) return none

@@ -76,12 +76,8 @@ export function bestGenerators(factors: number, fraction: number): Generator[] |
       search(i + 1, [...masks, candidates[i]!], [...words, ...added], next)
     }
   }
-  search(
-    0,
-    [],
-    [0],
-    Array.from({ length: factors + 1 }, () => 0),
-  )
+  const noWords = Array.from({ length: factors + 1 }, () => 0)
+  search(0, [], [0], noWords)
   return best?.masks.map((mask, i) => ({ factor: base + i, product: membersOf(mask) }))
 }
 

@@ -33,8 +33,10 @@ export const overloadedPart: LintRule = {
   },
 }
 
+type Setting = Pick<SingleRunStudy, 'model' | 'values' | 'description' | 'accepted'>
+
 /** What is known beforehand of the parts that are overloaded in a run, but for what its study accepts. */
-export function overloadsInRun({ model, values, description, accepted = [] }: SingleRunStudy): string[] {
+export function overloadsInRun({ model, values, description, accepted = [] }: Setting): string[] {
   if (model.overloads === undefined || accepted.includes(overloadedPart.code)) return []
   const { resolved } = resolveParameters(model, values)
   return model.overloads(resolved, description.horizon).map((one) => tellOverload(one, values))

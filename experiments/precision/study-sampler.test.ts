@@ -103,7 +103,7 @@ describe('extending results', () => {
 
   it('adds replications and leaves those that are there as they are', async () => {
     const before = lines('extended')
-    const { reused, total } = await go(await extendedStudy(of, join(root, 'extended'), 2), 'extended')
+    const { reused, total } = await go(extendedStudy(of, join(root, 'extended'), 2), 'extended')
     expect({ reused, total }).toEqual({ reused: 6, total: 10 })
     const after = lines('extended')
     expect(after).toHaveLength(10)
@@ -112,13 +112,9 @@ describe('extending results', () => {
 
   it('is refused where the study is not the one that was run', async () => {
     const longer = await study('warmUp: 60, replications: 3')
-    await expect(extendedStudy(longer, join(root, 'extended'), 2)).rejects.toThrow(
-      'are not runs that this study makes now',
-    )
+    expect(() => extendedStudy(longer, join(root, 'extended'), 2)).toThrow('are not runs that this study makes now')
     const wider = await study('warmUp: 50, replications: 3', '[0.3, 0.5, 0.9]')
-    await expect(extendedStudy(wider, join(root, 'extended'), 2)).rejects.toThrow(
-      'have 2 design points, the study has 3',
-    )
+    expect(() => extendedStudy(wider, join(root, 'extended'), 2)).toThrow('have 2 design points, the study has 3')
   })
 })
 

@@ -96,12 +96,10 @@ async function redoPoints(
   options: ReproduceOptions,
 ): Promise<Redone | undefined> {
   const points = recordedPoints(results, manifest)
-  const size = 'share' in options.sample ? Math.max(1, Math.ceil(options.sample.share * points.length)) : undefined
-  const chosen = sampleOf(
-    points.map(({ id }) => id),
-    size === undefined ? options.sample : { runs: size },
-    options.salt,
-  ).map((position) => points[position]!)
+  const { sample, salt } = options
+  const size = 'share' in sample ? { runs: Math.max(1, Math.ceil(sample.share * points.length)) } : sample
+  const ids = points.map(({ id }) => id)
+  const chosen = sampleOf(ids, size, salt).map((position) => points[position]!)
   const specs = recordedRuns(model, manifest, chosen)
   const again = await recordsOf(options.executor, specs, options.signal)
   if (again.length < specs.length) return undefined

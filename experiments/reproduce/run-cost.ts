@@ -36,11 +36,8 @@ export async function runMinutes(results: string): Promise<number> {
     records,
     join(results, 'runs.csv'),
   )
-  const chosen = sampleOf(
-    specs.map(({ id }) => id),
-    { runs: measured },
-    'cost',
-  )
+  const ids = specs.map(({ id }) => id)
+  const chosen = sampleOf(ids, { runs: measured }, 'cost')
   let events = 0
   let seconds = 0
   for (const position of chosen) {

@@ -1,4 +1,5 @@
 import { spawn } from 'node:child_process'
+import { once } from 'node:events'
 import { join } from 'node:path'
 
 /**
@@ -13,10 +14,7 @@ export async function runStudyIn(folder: string, study: string, out: string, job
   const main = join(folder, 'dist', 'cli', 'main.js')
   const words = [main, 'sweep', study, '--out', out, '--jobs', String(jobs)]
   const child = spawn(process.execPath, words, { stdio: ['ignore', 'ignore', 'inherit'] })
-  const code = await new Promise<number | null>((resolve, reject) => {
-    child.on('error', reject)
-    child.on('exit', resolve)
-  })
+  const [code] = (await once(child, 'exit')) as [number | null]
   // 2: some runs failed, which the comparison will tell.
   if (code === 0 || code === 2) return
   throw new Error(`The study could not be run there (exit code ${code}): ${words.slice(1).join(' ')} in ${folder}`)

@@ -1,4 +1,5 @@
-import type { RunRecord, RunRemark } from '../../../analysis/record.ts'
+import { groupBy } from '../../../analysis/group-by.ts'
+import type { RunRecord } from '../../../analysis/record.ts'
 import type { SingleRunStudy } from '../../../experiments/study/single-run.ts'
 import { loadLengthInRun } from '../../../experiments/lint/load-length.ts'
 import { overloadsInRun } from '../../../experiments/lint/system-rules.ts'
@@ -20,37 +21,24 @@ export function tellIdle(study: SingleRunStudy): void {
   for (const text of [...idleInRun(study), ...loadLengthInRun(study)]) warn(text)
 }
 
-/** What is remarked on in some runs: one thing, or several that differ by a number in their names. */
-interface Remarked {
-  readonly remark: RunRemark
-  /** The first run that shows it. */
-  readonly replication: number
-  readonly subjects: Set<string>
-  readonly runs: Set<RunRecord>
-}
-
 /**
  * One line for each thing remarked on, in the words of the first run that shows it; `server-1` to `server-90` share theirs, and so do parts
  * that wait for the same one.
  */
 export function remarkLines(records: readonly RunRecord[]): string[] {
-  const found = new Map<string, Remarked>()
-  for (const record of records) {
-    for (const remark of record.remarks ?? []) {
-      const { kind, subject, causes } = remark
-      const key = causes === undefined ? `${kind} ${subject.replaceAll(/\d+/g, '#')}` : `overloaded ${causes.join(' ')}`
-      const { replication } = record
-      const here = found.get(key) ?? { remark, replication, subjects: new Set(), runs: new Set() }
-      found.set(key, here)
-      here.subjects.add(remark.subject)
-      here.runs.add(record)
-    }
-  }
-  return [...found.values()].map(({ remark, replication, subjects, runs }) => {
+  const all = records.flatMap((record) => (record.remarks ?? []).map((remark) => ({ ...remark, record })))
+  const alike = groupBy(all, ({ kind, subject, causes }) =>
+    causes === undefined ? `${kind} ${subject.replaceAll(/\d+/g, '#')}` : `overloaded ${causes.join(' ')}`,
+  )
+  return [...alike.values()].map((group) => {
+    const { text, record: first } = group[0]!
+    const subjects = new Set(group.map(({ subject }) => subject))
+    const runs = new Set(group.map(({ record }) => record))
     const [, next] = subjects
     const others = subjects.size - 1
     const like = others === 0 ? '' : ` The same holds for ${others === 1 ? next : `${others} others, such as ${next}`}.`
-    const where = records.length === 1 ? '' : ` (Replication ${replication}; so in ${runs.size} of ${records.length}.)`
-    return `${remark.text}${like}${where}`
+    const where =
+      records.length === 1 ? '' : ` (Replication ${first.replication}; so in ${runs.size} of ${records.length}.)`
+    return `${text}${like}${where}`
   })
 }

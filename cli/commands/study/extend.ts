@@ -25,6 +25,6 @@ async function extend(name: string, options: ExtendOptions): Promise<void> {
   const { extendedStudy } = await import('../../../experiments/precision/files/extend.ts')
   const { runSweep, reportSweep } = await import('./sweep-report.ts')
   const { study, out } = await studyOfFolder(name, options.out)
-  const extended = await extendedStudy(study, out, options.by, options.sameCode)
+  const extended = extendedStudy(study, out, options.by, options.sameCode)
   reportSweep(await runSweep(extended, out, options), extended)
 }

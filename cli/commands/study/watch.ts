@@ -1,4 +1,5 @@
 import { spawn } from 'node:child_process'
+import { once } from 'node:events'
 import { existsSync, watch, type FSWatcher } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
@@ -27,15 +28,12 @@ export async function repeatOnChange(study: string, words: readonly string[]): P
       [dirname(file), (name) => name === basename(file)],
       ...(existsSync(models) ? [[models, (name: string) => /\.[cm]?[jt]s$/.test(name)] as const] : []),
     ])
-    await new Promise((ended) => {
-      spawn(process.execPath, [process.argv[1]!, ...words], { stdio: 'inherit' }).on('close', ended)
-    })
+    await once(spawn(process.execPath, [process.argv[1]!, ...words], { stdio: 'inherit' }), 'close')
     if (left) return change.forget()
     note(`Waits for a change of ${study} or of a model; ^C to leave.`)
-    const forget = (): void => change.forget()
-    process.once('SIGINT', forget)
+    process.once('SIGINT', change.forget)
     await change.came
-    process.off('SIGINT', forget)
+    process.off('SIGINT', change.forget)
     if (left) return
     await setTimeout(settling)
   }
@@ -44,7 +42,7 @@ export async function repeatOnChange(study: string, words: readonly string[]): P
 /** The next change of a file in some folders, from now on. */
 function nextChange(places: readonly (readonly [folder: string, matters: (name: string) => boolean])[]): {
   readonly came: Promise<void>
-  forget(): void
+  readonly forget: () => void
 } {
   let tell = (): void => {}
   const came = new Promise<void>((resolve) => (tell = resolve))
