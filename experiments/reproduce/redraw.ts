@@ -13,9 +13,9 @@ export interface Redrawn {
 }
 
 /** Draws the charts of a results folder again, elsewhere, and compares every file. The folder is only read. */
-export async function redraw(results: string, { study }: Manifest): Promise<Redrawn[]> {
+export async function redraw(results: string, manifest: Manifest): Promise<Redrawn[]> {
   // Charts of single runs need their rows, which published results do not have.
-  const charts = study.charts.filter((chart) => existsSync(join(results, chartSource(chart))))
+  const charts = manifest.study.charts.filter((chart) => existsSync(join(results, chartSource(chart))))
   // Tables that were saved from the explorer have no charts beside them.
   if (charts.length === 0 || !existsSync(join(results, 'charts'))) return []
   const { chartFormats, drawCharts } = await import('../../analysis/chart/files/draw-charts.ts')
@@ -27,7 +27,7 @@ export async function redraw(results: string, { study }: Manifest): Promise<Redr
   const ids = charts.map(({ id }) => id)
   const there = readdirSync(join(results, 'charts'))
   const formats = chartFormats.filter((format) => there.includes(basename(chartFiles(ids[0]!)[format])))
-  await drawCharts(scratch.path, { ids, formats })
+  await drawCharts({ folder: scratch.path, manifest }, { ids, formats })
   return ids.map((id) => compareFiles(id, ids, join(results, 'charts'), join(scratch.path, 'charts')))
 }
 

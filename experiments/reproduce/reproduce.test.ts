@@ -111,6 +111,12 @@ describe('reproducing', () => {
     expect(readdirSync(results).sort()).toEqual(['runs.csv', 'study.yaml', 'summary.csv'])
   })
 
+  it('draws the charts again that lie beside a study and its tables', async () => {
+    rmSync(join(results, 'manifest.json'))
+    writeFileSync(join(results, 'study.yaml'), text)
+    expect(await again()).toMatchObject({ reproduced: true, charts: [{ different: [] }] })
+  })
+
   it('refuses a folder without a manifest', async () => {
     rmSync(join(results, 'manifest.json'))
     await expect(again()).rejects.toThrow(`is ${results} a folder of results?`)
