@@ -40,9 +40,11 @@ export interface DesignPoint {
 /** What makes up a plan, apart from the design points. */
 export interface PlanSettings extends Pick<
   StudyDescription,
-  'model' | 'data' | 'added' | 'seed' | 'replications' | 'warmUp' | 'horizon' | 'windows' | 'pairs'
+  'model' | 'data' | 'seed' | 'replications' | 'warmUp' | 'horizon' | 'windows' | 'pairs'
 > {
   readonly study: string
+  /** See `StudyDescription.added`. */
+  readonly added?: StudyDescription['added']
   /** See `Model.program`. */
   readonly program?: string | undefined
 }
