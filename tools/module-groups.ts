@@ -38,7 +38,12 @@ const loadedTogether = {
     'experiments/study/files/editor-schema.js',
   ],
   models: ['models/definition.js', 'models/simulate.js'],
-  runs: ['experiments/study/files/named-model.js', 'experiments/executor/run-spec.js'],
+  // Estimates need the moments too: with the studies, they would make every run load the schema and zod.
+  runs: [
+    'experiments/study/files/named-model.js',
+    'experiments/executor/run-spec.js',
+    'analysis/statistics/moments.js',
+  ],
   parts: ['models/parts/index.js'],
   studies: [
     'experiments/study/files/load-study.js',
