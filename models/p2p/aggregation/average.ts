@@ -1,5 +1,4 @@
 import type { RandomStream } from '../../../engine/index.ts'
-import { swapNodes } from '../../shared/gossip/draws.ts'
 import type { Aggregation } from './parameters.ts'
 
 export interface AveragingStreams {
@@ -117,6 +116,11 @@ export class Averaging {
   }
 
   private shuffle(nodes: Int32Array, count: number): void {
-    for (let i = count - 1; i > 0; i--) swapNodes(nodes, i, this.streams.partners.integer(0, i))
+    for (let i = count - 1; i > 0; i--) {
+      const j = this.streams.partners.integer(0, i)
+      const node = nodes[i]!
+      nodes[i] = nodes[j]!
+      nodes[j] = node
+    }
   }
 }

@@ -1,6 +1,6 @@
 import { arrivals, math } from '../../../engine/index.ts'
 import { defineModel } from '../../definition.ts'
-import { pathMetrics, watchPaths } from '../../shared/anonymity/paths.ts'
+import { pathMetrics, Paths } from '../../shared/anonymity/paths.ts'
 import { sender } from '../../shared/anonymity/pursuit.ts'
 import { parameters } from './parameters.ts'
 import { formulas, trustInLogs } from './theory.ts'
@@ -22,7 +22,7 @@ export default defineModel({
       : `corrupt = ${corrupt} of ${members} members: expected fewer, for the sender is not corrupt`,
   build(sim, p) {
     const { members, corrupt } = p
-    const paths = watchPaths(sim, p, p.rounds)
+    const paths = new Paths(sim, p, p.rounds)
     const choices = sim.stream('choices')
     const misled = sim.tally('paths that point at others')
     const transfer = (8 * p.page) / p.bandwidth
@@ -51,6 +51,6 @@ export default defineModel({
     }
     arrivals(sim, { rate: p.rate, stream: sim.stream('messages') }, send)
 
-    return () => ({ ...paths.responses(), otherExposed: misled.mean / others })
+    return () => ({ ...paths.responses, otherExposed: misled.mean / others })
   },
 })

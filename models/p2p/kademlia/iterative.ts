@@ -8,6 +8,15 @@ import type { Tables } from './tables.ts'
 /** Nodes that a lookup can keep in mind: far more than it ever hears of. */
 const ROOM = 16_384
 
+interface Lookup {
+  readonly origin: number
+  readonly startedAt: number
+  readonly done: Parameters<LookUp>[2]
+  messages: number
+  timeouts: number
+  waiting: number
+}
+
 /** Lookups by which the origin asks closer and closer nodes itself, several at a time. One at a time is under way. */
 export function iterativeLookups(
   sim: Simulation,
@@ -18,6 +27,8 @@ export function iterativeLookups(
 ): LookUp {
   /** Nodes heard of. */
   const list = new Shortlist(Math.min(dead.length, ROOM))
+  /** The lookup under way. Replies to an earlier one, which is over, are not listened to. */
+  let current: Lookup | undefined
 
   /** Learns the k contacts of a node that are closest to the key, so many hops from the origin. */
   function hear(from: number, hops: number): void {
@@ -25,44 +36,41 @@ export function iterativeLookups(
     for (let i = 0; i < known; i++) list.add(tables.found[i]!, tables.ids[tables.found[i]!]!, hops)
   }
 
+  /** Asks the closest of those not asked yet, as many at a time as allowed, or ends. */
+  function proceed(lookup: Lookup): void {
+    const found = list.result(p)
+    if (found >= 0) {
+      current = undefined
+      const { startedAt, messages, timeouts, done } = lookup
+      const latency = sim.now - startedAt
+      return done({ end: list.nodes[found]!, hops: list.hops[found]!, latency, messages, timeouts }, 0)
+    }
+    for (; lookup.waiting < p.parallel; lookup.waiting++) {
+      const place = list.next(p.bucketSize)
+      if (place < 0) break
+      list.states[place] = ASKED
+      ask(lookup, list.nodes[place]!)
+    }
+  }
+
+  function ask(lookup: Lookup, node: number): void {
+    const isDead = dead[node] !== 0
+    // Who lives will reply: the message is paid for even if it comes too late.
+    lookup.messages += isDead ? 1 : 2
+    sim.schedule(isDead ? p.timeout : between(lookup.origin, node) + between(node, lookup.origin), () => {
+      if (lookup !== current) return
+      if (isDead) lookup.timeouts++
+      else hear(node, list.hops[list.placeOf(node)]! + 1)
+      list.states[list.placeOf(node)] = isDead ? DEAD : ANSWERED
+      lookup.waiting--
+      proceed(lookup)
+    })
+  }
+
   return (origin, key, done) => {
-    const startedAt = sim.now
-    let [messages, timeouts, waiting] = [0, 0, 0]
-    /** Replies to a lookup that is over are not listened to. */
-    let isOver = false
-
-    /** Asks the closest of those not asked yet, as many at a time as allowed, or ends. */
-    function proceed(): void {
-      const found = list.result(p)
-      if (found >= 0) {
-        isOver = true
-        const latency = sim.now - startedAt
-        return done({ end: list.nodes[found]!, hops: list.hops[found]!, latency, messages, timeouts }, 0)
-      }
-      for (; waiting < p.parallel; waiting++) {
-        const place = list.next(p.bucketSize)
-        if (place < 0) break
-        list.states[place] = ASKED
-        ask(list.nodes[place]!)
-      }
-    }
-
-    function ask(node: number): void {
-      const isDead = dead[node] !== 0
-      // Who lives will reply: the message is paid for even if it comes too late.
-      messages += isDead ? 1 : 2
-      sim.schedule(isDead ? p.timeout : between(origin, node) + between(node, origin), () => {
-        if (isOver) return
-        if (isDead) timeouts++
-        else hear(node, list.hops[list.placeOf(node)]! + 1)
-        list.states[list.placeOf(node)] = isDead ? DEAD : ANSWERED
-        waiting--
-        proceed()
-      })
-    }
-
+    current = { origin, startedAt: sim.now, done, messages: 0, timeouts: 0, waiting: 0 }
     list.begin(key, origin, tables.ids[origin]!)
     hear(origin, 1)
-    proceed()
+    proceed(current)
   }
 }

@@ -1,6 +1,6 @@
 import { arrivals, math } from '../../../engine/index.ts'
 import { defineModel } from '../../definition.ts'
-import { pathMetrics, watchPaths } from '../../shared/anonymity/paths.ts'
+import { pathMetrics, Paths } from '../../shared/anonymity/paths.ts'
 import { sender } from '../../shared/anonymity/pursuit.ts'
 import { parameterProblem, parameters, transferTime } from './parameters.ts'
 import { formulas } from './theory.ts'
@@ -16,7 +16,7 @@ export default defineModel({
   check: parameterProblem,
   build(sim, p) {
     const { hops, relays, corrupt } = p
-    const paths = watchPaths(sim, p, p.circuits)
+    const paths = new Paths(sim, p, p.circuits)
     const choices = sim.stream('choices')
     const setUp = sim.tally('set-up')
     const transfer = transferTime(p)
@@ -40,7 +40,7 @@ export default defineModel({
     /** The sender builds a new circuit and asks over it. Relays of the observer have the lowest numbers. */
     function send(): void {
       const { pursuit } = paths
-      if (pursuit.paths() === 0) guards = choices.sampleIndices(relays, p.guards)
+      if (pursuit.paths === 0) guards = choices.sampleIndices(relays, p.guards)
       const circuit = choose()
       const isCorrupt = (relay: number | undefined): boolean => relay !== undefined && relay < corrupt
       // Whoever sees both ends matches the times at which cells pass. Without relays everybody sees who asks whom.
@@ -49,12 +49,12 @@ export default defineModel({
       setUp.record(build())
       paths.ask(hops + 1, transfer)
       // Senders with a corrupt guard are followed for longer: what they do then would count too much.
-      if (guards.length === 0 || pursuit.paths() < p.circuits)
+      if (guards.length === 0 || pursuit.paths < p.circuits)
         paths.observe(isLost || circuit.some(isCorrupt), isLost, isLost ? 0 : math.log2(p.members))
       pursuit.follow(isLost ? sender : undefined, isSafe)
     }
     arrivals(sim, { rate: p.rate, stream: sim.stream('messages') }, send)
 
-    return () => ({ ...paths.responses(), setUpTime: setUp })
+    return () => ({ ...paths.responses, setUpTime: setUp.mean })
   },
 })

@@ -132,7 +132,8 @@ export class RoutingState {
   /** Members of the leaf set. */
   leafCount(node: number): number {
     let count = 0
-    this.inspectLeaves(node, () => count++)
+    const start = this.leafStart(node, false)
+    for (let i = start; i < start + 2 * this.side; i++) if (this.leaves[i]! >= 0) count++
     return count
   }
 

@@ -1,5 +1,5 @@
 import type { RandomStream } from '../../../engine/index.ts'
-import { copy, type Entries, entries, oldest, put, swap } from '../../shared/gossip/entries.ts'
+import { copy, type Entries, entries, oldest, put } from '../../shared/gossip/entries.ts'
 import type { Views } from '../../shared/gossip/views.ts'
 
 /**
@@ -44,22 +44,27 @@ export class Cyclon {
     const { views, stream } = this
     const count = views.count[node]!--
     const from = node * views.stride
-    const at = oldest(views, from, from + count, from + ((stream.uniform01() * count) | 0))
+    const at = oldest(views.entries, from, from + count, from + ((stream.uniform01() * count) | 0))
     const peer = views.peer[at]!
-    copy(views, from + count - 1, views, at, 1)
+    copy(views.entries, from + count - 1, views.entries, at, 1)
     return peer
   }
 
   /** Copies random entries and moves them to the end of the view, where those that come may take their places. */
-  private pick(node: number, wanted: number, message: Entries): number {
+  private pick(node: number, wanted: number, { peer: peers, freshness }: Entries): number {
     const { views, stream } = this
     const from = node * views.stride
     const count = views.count[node]!
     const length = Math.min(wanted, count)
     for (let i = 0; i < length; i++) {
       const last = from + count - 1 - i
-      swap(views, from + ((stream.uniform01() * (count - i)) | 0), last)
-      put(message, i, views.peer[last]!, views.freshness[last]!)
+      const chosen = from + ((stream.uniform01() * (count - i)) | 0)
+      const peer = views.peer[chosen]!
+      const age = views.freshness[chosen]!
+      views.peer[chosen] = views.peer[last]!
+      views.freshness[chosen] = views.freshness[last]!
+      views.peer[last] = peers[i] = peer
+      views.freshness[last] = freshness[i] = age
     }
     return length
   }
@@ -74,7 +79,7 @@ export class Cyclon {
     for (let i = 0; i < length; i++) {
       if (peer[i] === node || views.has(node, peer[i]!)) continue
       if (views.count[node]! < views.size) views.add(node, peer[i]!, freshness[i]!)
-      else put(views, replaceable++, peer[i]!, freshness[i]!)
+      else put(views.entries, replaceable++, peer[i]!, freshness[i]!)
     }
   }
 }

@@ -55,12 +55,12 @@ export class HalfViews {
     const { views, stream, half } = this
     const from = node * views.stride
     const count = views.count[node]!
-    for (let i = count - 1; i > 0; i--) swap(views, from + i, from + ((stream.uniform01() * (i + 1)) | 0))
+    for (let i = count - 1; i > 0; i--) swap(views.entries, from + i, from + ((stream.uniform01() * (i + 1)) | 0))
     for (let i = 0, last = from + count - 1; i < Math.min(this.rules.healer, count); i++, last--)
-      swap(views, oldest(views, from, last, last), last)
+      swap(views.entries, oldest(views.entries, from, last, last), last)
     const copied = Math.min(half - 1, count)
     put(message, 0, node, 0)
-    copy(views, from, message, 1, copied)
+    copy(views.entries, from, message, 1, copied)
     return copied + 1
   }
 
@@ -70,10 +70,12 @@ export class HalfViews {
     const { healer, swapper } = this.rules
     const { size } = views
     let length = views.count[node]!
-    copy(views, node * views.stride, merged, 0, length)
     known.clear()
     known.add(node)
-    for (let i = 0; i < length; i++) known.add(merged.peer[i]!)
+    for (let i = 0, from = node * views.stride; i < length; i++) {
+      known.add((merged.peer[i] = views.peer[from + i]!))
+      merged.freshness[i] = views.freshness[from + i]!
+    }
     for (let i = 0; i < sent; i++) {
       if (peer[i] === node) continue
       if (!known.add(peer[i]!)) {

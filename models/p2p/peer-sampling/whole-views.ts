@@ -1,6 +1,6 @@
 import type { RandomStream } from '../../../engine/index.ts'
 import { Coins } from '../../shared/gossip/coins.ts'
-import { type Entries, entries, put } from '../../shared/gossip/entries.ts'
+import { type Entries, entries } from '../../shared/gossip/entries.ts'
 import { PeerSet } from '../../shared/gossip/peer-set.ts'
 import type { Views } from '../../shared/gossip/views.ts'
 import type { PeerSampling } from './parameters.ts'
@@ -50,7 +50,7 @@ export class WholeViews {
    * freshest descriptor.
    * @returns how many there are
    */
-  private pool(node: number, sender: number, cycle: number, known: Entries): number {
+  private pool(node: number, sender: number, cycle: number, { peer: peers, freshness: fresh }: Entries): number {
     const { views, taken, coins } = this
     const { stride, peer, freshness } = views
     const hop = this.rules.freshness === 'hops' ? 1 : 0
@@ -71,13 +71,15 @@ export class WholeViews {
       const candidate = ownIsNext ? peer[i]! : j < senderFrom ? sender : peer[j]!
       if (ownIsNext) i++
       else j++
-      if (taken.add(candidate)) put(known, length++, candidate, ownIsNext ? ours : theirs)
+      if (!taken.add(candidate)) continue
+      peers[length] = candidate
+      fresh[length++] = ownIsNext ? ours : theirs
     }
     return length
   }
 
   /** Puts into a view what it has room for, in the same order. */
-  private keep(node: number, known: Entries, length: number): void {
+  private keep(node: number, { peer, freshness }: Entries, length: number): void {
     const { views, stream } = this
     const { size, stride } = views
     const { viewSelection } = this.rules
@@ -88,7 +90,8 @@ export class WholeViews {
     for (let i = 0; i < kept; at++) {
       // At random: each with the chance that makes all subsets equally likely.
       if (viewSelection === 'rand' && stream.uniform01() * (length - at) >= kept - i) continue
-      put(views, to + i++, known.peer[at]!, known.freshness[at]!)
+      views.peer[to + i] = peer[at]!
+      views.freshness[to + i++] = freshness[at]!
     }
   }
 }

@@ -1,6 +1,6 @@
-import { math, type Simulation } from '../../../engine/index.ts'
+import { math, type Quantiles, type RandomStream, type Simulation, type Tally } from '../../../engine/index.ts'
 import { bandwidth, bytes, count, duration, durations, rate, type Resolved } from '../../definition.ts'
-import { pursue } from './pursuit.ts'
+import { Pursuit } from './pursuit.ts'
 
 /** Parameters of systems that send requests over paths of other nodes, alike in name, meaning and default. */
 export const pathParameters = {
@@ -29,37 +29,53 @@ export const pathMetrics = {
   roundsToLead: { unit: 'paths', doc: 'The same until more of them have pointed at the sender than at anybody else.' },
 } as const
 
-/**
- * Paths over other nodes: what they cost their senders, and what an observer learns who has some of the nodes.
- * @param rounds paths of one sender after which the observer names somebody
- */
-export function watchPaths(sim: Simulation, p: Resolved<typeof pathParameters>, rounds: number) {
-  const pursuit = pursue(sim, rounds, p.sightings)
-  const waits = sim.stream('queueing')
-  const delays = sim.quantiles('delay')
-  const seen = { delay: sim.tally('delay'), links: sim.tally('links'), entropy: sim.tally('missing bits') }
-  const watched = sim.tally('watched paths')
-  const exposed = sim.tally('exposed paths')
+/** Paths over other nodes: what they cost their senders, and what an observer learns who has some of the nodes. */
+export class Paths {
+  readonly pursuit: Pursuit
+  private readonly sim: Simulation
+  private readonly p: Resolved<typeof pathParameters>
+  private readonly waits: RandomStream
+  private readonly delay: Tally
+  private readonly delays: Quantiles
+  private readonly links: Tally
+  private readonly missing: Tally
+  private readonly watched: Tally
+  private readonly exposed: Tally
+
+  /** @param rounds paths of one sender after which the observer names somebody */
+  constructor(sim: Simulation, p: Resolved<typeof pathParameters>, rounds: number) {
+    this.sim = sim
+    this.p = p
+    this.pursuit = new Pursuit(sim, rounds, p.sightings)
+    this.waits = sim.stream('queueing')
+    this.delay = sim.tally('delay')
+    this.delays = sim.quantiles('delay')
+    this.links = sim.tally('links')
+    this.missing = sim.tally('missing bits')
+    this.watched = sim.tally('watched paths')
+    this.exposed = sim.tally('exposed paths')
+  }
 
   /**
    * A request goes to the server and its reply comes back.
    * @param links from the sender to the server
    * @param transfer time that the bits of the reply take, s
    */
-  function ask(links: number, transfer: number): void {
-    seen.links.record(links)
+  ask(links: number, transfer: number): void {
+    this.links.record(links)
     // Every link is connected first, and then asked.
-    const delay = 2 * links * p.linkRtt + waitsAt(links - 1) + transfer
-    sim.schedule(delay, () => {
-      seen.delay.record(delay)
-      delays.record(delay)
+    const delay = 2 * links * this.p.linkRtt + this.waitsAt(links - 1) + transfer
+    this.sim.schedule(delay, () => {
+      this.delay.record(delay)
+      this.delays.record(delay)
     })
   }
 
   /** Time spent inside so many nodes, s. */
-  function waitsAt(nodes: number): number {
+  waitsAt(nodes: number): number {
+    const { queueing } = this.p
     let time = 0
-    if (p.queueing.mean > 0) for (let i = 0; i < nodes; i++) time += p.queueing.sample(waits)
+    if (queueing.mean > 0) for (let i = 0; i < nodes; i++) time += queueing.sample(this.waits)
     return time
   }
 
@@ -69,22 +85,28 @@ export function watchPaths(sim: Simulation, p: Resolved<typeof pathParameters>, 
    * @param isExposed whether it points at its sender
    * @param bits minus the binary logarithm of the probability that he gives to the true sender
    */
-  function observe(isWatched: boolean, isExposed: boolean, bits: number): void {
-    watched.record(isWatched ? 1 : 0)
-    exposed.record(isExposed ? 1 : 0)
-    seen.entropy.record(bits)
+  observe(isWatched: boolean, isExposed: boolean, bits: number): void {
+    this.watched.record(isWatched ? 1 : 0)
+    this.exposed.record(isExposed ? 1 : 0)
+    this.missing.record(bits)
   }
 
   /** The responses of `pathMetrics`. */
-  const responses = () => ({
-    ...seen,
-    ...pursuit.seen,
-    medianDelay: delays,
-    p90Delay: delays,
-    effectiveSet: math.pow(2, seen.entropy.mean),
-    watched: watched.sum / watched.count,
-    exposed: exposed.sum / exposed.count,
-    exposedIfWatched: exposed.sum / watched.sum,
-  })
-  return { pursuit, ask, waitsAt, observe, responses }
+  get responses(): Record<keyof typeof pathMetrics, number | Quantiles> {
+    const { pursuit, watched, exposed, missing } = this
+    return {
+      delay: this.delay.mean,
+      medianDelay: this.delays,
+      p90Delay: this.delays,
+      entropy: missing.mean,
+      effectiveSet: math.pow(2, missing.mean),
+      links: this.links.mean,
+      watched: watched.sum / watched.count,
+      exposed: exposed.sum / exposed.count,
+      exposedIfWatched: exposed.sum / watched.sum,
+      found: pursuit.found.mean,
+      roundsToExpose: pursuit.untilExposed.mean,
+      roundsToLead: pursuit.untilAhead.mean,
+    }
+  }
 }

@@ -1,46 +1,69 @@
-import type { Simulation } from '../../../engine/index.ts'
+import type { Simulation, Tally } from '../../../engine/index.ts'
 
 /** The sender among those whom the observer may suspect. */
 export const sender = 0
 
-/**
- * The observer follows one sender after another over many paths, and counts whom each path points at.
- * @param rounds paths after which the observer names somebody
- * @param sightings paths that have to point at the sender until he counts as exposed
- */
-export function pursue(sim: Simulation, rounds: number, sightings: number) {
-  const seen = {
-    /** 1 when the sender is ahead of all others after so many paths, else 0. */
-    found: sim.tally('found'),
-    roundsToExpose: sim.tally('paths until exposed'),
-    roundsToLead: sim.tally('paths until ahead'),
+/** The observer follows one sender after another over many paths, and counts whom each path points at. */
+export class Pursuit {
+  /** 1 when the sender is ahead of all others after so many paths, else 0. */
+  readonly found: Tally
+  readonly untilExposed: Tally
+  readonly untilAhead: Tally
+  /** Paths of this sender so far. */
+  paths = 0
+  private readonly rounds: number
+  private readonly sightings: number
+  private readonly counts = new Map<number, number>()
+  private most = 0
+  private isAhead = false
+
+  /**
+   * @param rounds paths after which the observer names somebody
+   * @param sightings paths that have to point at the sender until he counts as exposed
+   */
+  constructor(sim: Simulation, rounds: number, sightings: number) {
+    this.found = sim.tally('found')
+    this.untilExposed = sim.tally('paths until exposed')
+    this.untilAhead = sim.tally('paths until ahead')
+    this.rounds = rounds
+    this.sightings = sightings
   }
-  const counts = new Map<number, number>()
-  /** Paths of this sender so far, and the most that have pointed at somebody else. */
-  let [paths, most] = [0, 0]
-  let hasLed = false
 
   /**
    * One more path of the sender, and whom it points at, if at anybody.
    * @param isSafe whether no path can ever point at this sender: there is nothing to wait for
    */
-  function follow(suspect: number | undefined, isSafe: boolean): void {
-    paths++
-    if (suspect !== undefined) {
-      const count = (counts.get(suspect) ?? 0) + 1
-      counts.set(suspect, count)
-      if (suspect !== sender) most = Math.max(most, count)
-      else if (count === sightings) seen.roundsToExpose.record(paths)
-    }
-    const own = counts.get(sender) ?? 0
-    if (own > most && !hasLed) seen.roundsToLead.record(paths)
-    hasLed ||= own > most
-    if (paths === rounds) seen.found.record(own > most ? 1 : 0)
-    if (paths < rounds || !(isSafe || (hasLed && own >= sightings))) return
-    // The next sender.
-    paths = most = 0
-    counts.clear()
-    hasLed = false
+  follow(suspect: number | undefined, isSafe: boolean): void {
+    this.paths++
+    if (suspect !== undefined) this.count(suspect)
+    if (this.paths === this.rounds) this.found.record(this.leads ? 1 : 0)
+    const isExposed = (this.counts.get(sender) ?? 0) >= this.sightings
+    if (this.paths >= this.rounds && (isSafe || (this.isAhead && isExposed))) this.begin()
   }
-  return { seen, follow, paths: (): number => paths }
+
+  private count(suspect: number): void {
+    const count = (this.counts.get(suspect) ?? 0) + 1
+    this.counts.set(suspect, count)
+    if (suspect !== sender) {
+      this.most = Math.max(this.most, count)
+      return
+    }
+    if (count === this.sightings) this.untilExposed.record(this.paths)
+    if (this.isAhead || !this.leads) return
+    this.isAhead = true
+    this.untilAhead.record(this.paths)
+  }
+
+  /** Whether more paths have pointed at the sender than at anybody else. */
+  private get leads(): boolean {
+    return (this.counts.get(sender) ?? 0) > this.most
+  }
+
+  /** The next sender. */
+  private begin(): void {
+    this.paths = 0
+    this.counts.clear()
+    this.most = 0
+    this.isAhead = false
+  }
 }

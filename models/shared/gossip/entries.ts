@@ -17,15 +17,20 @@ export function put(into: Entries, at: number, peer: number, freshness: number):
 
 /** Copies so many entries, the first one first: they may move towards the front of the same arrays. */
 export function copy({ peer, freshness }: Entries, from: number, into: Entries, at: number, length: number): void {
-  for (let i = 0; i < length; i++) put(into, at + i, peer[from + i]!, freshness[from + i]!)
+  const { peer: intoPeer, freshness: intoFreshness } = into
+  for (let i = 0; i < length; i++) {
+    intoPeer[at + i] = peer[from + i]!
+    intoFreshness[at + i] = freshness[from + i]!
+  }
 }
 
 /** Has two entries change places. */
-export function swap(among: Entries, a: number, b: number): void {
-  const peer = among.peer[a]!
-  const freshness = among.freshness[a]!
-  put(among, a, among.peer[b]!, among.freshness[b]!)
-  put(among, b, peer, freshness)
+export function swap({ peer, freshness }: Entries, a: number, b: number): void {
+  const [peerA, freshA] = [peer[a]!, freshness[a]!]
+  peer[a] = peer[b]!
+  freshness[a] = freshness[b]!
+  peer[b] = peerA
+  freshness[b] = freshA
 }
 
 /** Place of the oldest descriptor in [from, end); of equally old ones that in `preferred`, else the first. */

@@ -5,7 +5,7 @@ import { copy, type Entries, put } from './entries.ts'
  * The partial views of all nodes: for each node up to `size` entries, an entry being a peer and how fresh its descriptor is.
  * Typed arrays, no object for a node or an entry.
  */
-export class Views implements Entries {
+export class Views {
   readonly nodes: number
   readonly size: number
   /** Places from the first entry of a node to that of the next. */
@@ -17,6 +17,8 @@ export class Views implements Entries {
    * negative.
    */
   readonly freshness: Int32Array
+  /** Both, in the shape of a message: functions that see one shape only are faster. */
+  readonly entries: Entries
   readonly count: Int32Array
   /** 1 for a node that lives, 0 for one that has not joined or has crashed. */
   readonly alive: Uint8Array
@@ -30,18 +32,19 @@ export class Views implements Entries {
     const memory = new ArrayBuffer(4 * nodes * this.stride)
     this.peer = new Int32Array(memory)
     this.freshness = new Int32Array(memory, 4 * size)
+    this.entries = { peer: this.peer, freshness: this.freshness }
     this.count = new Int32Array(nodes)
     this.alive = new Uint8Array(nodes)
   }
 
   /** Appends an entry to a view that has room for it. */
   add(node: number, peer: number, freshness: number): void {
-    put(this, node * this.stride + this.count[node]!++, peer, freshness)
+    put(this.entries, node * this.stride + this.count[node]!++, peer, freshness)
   }
 
   /** Makes the view of a node so many entries, those from a place on. */
   replace(node: number, entries: Entries, from: number, length: number): void {
-    copy(entries, from, this, node * this.stride, length)
+    copy(entries, from, this.entries, node * this.stride, length)
     this.count[node] = length
   }
 

@@ -93,7 +93,10 @@ export class Roster {
 
   /** Tells `count` of each node that a stretch of a table names whether it is alive; entries of -1 are empty. */
   inspect(table: Int32Array, start: number, length: number, count: EntryCount): void {
-    for (let place = start; place < start + length; place++) if (table[place]! >= 0) count(this.isAlive(table[place]!))
+    for (let place = start, end = start + length; place < end; place++) {
+      const entry = table[place]!
+      if (entry >= 0) count(this.isAlive(entry))
+    }
   }
 
   /** Where the tables of a living node are, 0 to slots - 1. */

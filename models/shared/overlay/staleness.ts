@@ -12,16 +12,16 @@ const nodesEach = 10
  */
 export function watchEntries(sim: Simulation, roster: Roster, tables: (node: number, count: EntryCount) => void) {
   const chosen = sim.stream('table samples')
-  let [dead, entries] = [0, 0]
+  const seen = { dead: 0, entries: 0 }
   const count: EntryCount = (alive) => {
-    entries++
-    if (!alive) dead++
+    seen.entries++
+    if (!alive) seen.dead++
   }
   const look = (): void => {
     for (let i = 0; i < nodesEach; i++) tables(roster.anyone(chosen), count)
     sim.schedule(period, look)
   }
   sim.schedule(period, look)
-  sim.onWarmUpEnd(() => (dead = entries = 0))
-  return (): number => dead / entries
+  sim.onWarmUpEnd(() => (seen.dead = seen.entries = 0))
+  return (): number => seen.dead / seen.entries
 }
