@@ -28,6 +28,22 @@ export function requireNotNegative(owner: string, option: string, value: number,
   throw new SimulationError(`${owner}, ${option} = ${shown(value)}: expected a finite ${noun} >= 0.`)
 }
 
+/** Refuses what is no safe integer, or is below `least`. */
+export function requireCount(owner: string, option: string, value: number, least = 1): void {
+  requireNumber(Number.isSafeInteger(value) && value >= least, owner, option, value, `an integer >= ${least}`)
+}
+
+/** Refuses what is neither Infinity nor a safe integer >= 1. */
+export function requireLimit(owner: string, option: string, value: number): void {
+  const valid = value === Infinity || (Number.isSafeInteger(value) && value >= 1)
+  requireNumber(valid, owner, option, value, 'an integer >= 1, or Infinity')
+}
+
+/** Refuses what is not from 0 to 1. */
+export function requireProbability(owner: string, option: string, value: number): void {
+  requireNumber(value >= 0 && value <= 1, owner, option, value, 'a probability from 0 to 1')
+}
+
 /** What was given, for a message: text is in quotes, which tell it from a number, and so are lists and objects by their content. */
 export function shown(value: unknown): string {
   if (typeof value === 'string') return `${JSON.stringify(value)} (text)`

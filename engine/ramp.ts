@@ -1,5 +1,5 @@
 import { requireNumber, SimulationError } from './errors.ts'
-import { checkOptions, type OptionNames } from './options.ts'
+import { checkOptions } from './options.ts'
 import { type Change, Schedule } from './resource/schedule.ts'
 
 /** Options of a ramp. */
@@ -7,8 +7,6 @@ export interface RampOptions {
   /** Begins again after so many seconds, at least the time of the last point. Default: never, and the last rate lasts. */
   period?: number
 }
-
-const known: OptionNames<RampOptions> = { period: true }
 
 /** A stretch of time in which a rate stays the same or changes in a straight line. */
 export interface Line {
@@ -39,7 +37,7 @@ export class Ramp {
 
   /** @throws SimulationError unless the times begin with 0 and do not fall, and the rates are finite numbers >= 0 */
   constructor(points: readonly Change[], given: RampOptions = {}) {
-    const { period = Infinity } = checkOptions('Ramp', given, known)
+    const { period = Infinity } = checkOptions('Ramp', given, { period: true })
     checkPoints(points)
     const last = points.at(-1)!
     requireNumber(period > 0 && period >= last[0], 'Ramp', 'period', period, `more than 0 s, and at least ${last[0]} s`)

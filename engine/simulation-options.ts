@@ -49,6 +49,3 @@ export interface RunOptions {
   /** Run events due exactly at `until` as well; default false, so that consecutive runs share no instant. */
   inclusive?: boolean
 }
-
-/** Their names. */
-export const runOptions: OptionNames<RunOptions> = { inclusive: true }

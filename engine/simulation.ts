@@ -22,19 +22,12 @@ import { Scope } from './process/scope.ts'
 import { Signal } from './process/signal.ts'
 import { Wait, type ProcessBody, type ValueOf, type Waitable } from './process/waitable.ts'
 import { RandomStream } from './random/stream.ts'
-import { Streams } from './random/streams.ts'
 import type { ClosingReport, Inspected } from './resource/closing-report.ts'
 import { perform, type Action, type EventHandle, type KeepingEventList } from './time/event-list.ts'
 import { KEY_STRIDE, Order } from './time/order.ts'
 import { ClockWatch } from './time/clock-watch.ts'
 import { Scheduler } from './time/scheduler.ts'
-import {
-  runOptions,
-  simulationOptions,
-  type RunOptions,
-  type SimulationOptions,
-  type StopReason,
-} from './simulation-options.ts'
+import { simulationOptions, type RunOptions, type SimulationOptions, type StopReason } from './simulation-options.ts'
 import { nextDown } from './time/next-down.ts'
 
 /** Statistics that are listed, those aside that were made before the run. */
@@ -80,7 +73,10 @@ export class Simulation {
   private readonly events: KeepingEventList
   private readonly sleep: Sleep
   private readonly observation: Observation
-  private readonly streams: Streams
+  /** By name, each made when it is first asked for. */
+  private readonly streams = new Map<string, RandomStream>()
+  /** Whether all streams are mirrored, or which. */
+  private readonly antithetic: boolean | readonly string[]
   /**
    * What was made by `tally`, `timeWeighted`, `counter` and `quantiles`, resources' own included: for who looks on. Once there are 10 000, those that are
    * made while a run goes on are left out, so that they do not outlive what they are of.
@@ -109,15 +105,8 @@ export class Simulation {
     if (options === undefined) {
       throw new SimulationError("new Simulation(): expected a seed, any text, as in new Simulation({ seed: 'first' }).")
     }
-    const {
-      seed,
-      startTime = 0,
-      eventList = 'ladder',
-      trace,
-      antithetic = false,
-      fingerprint = false,
-      shuffleTies,
-    } = checkOptions('Simulation', options, simulationOptions)
+    const { seed, startTime = 0, eventList = 'ladder' } = checkOptions('Simulation', options, simulationOptions)
+    const { trace, antithetic = false, fingerprint = false, shuffleTies } = options
     requireNumber(true, 'Simulation', 'startTime', startTime, 'a number of seconds')
     if (!(Math.abs(startTime) <= LATEST_START)) {
       throw new SimulationError(
@@ -132,7 +121,7 @@ export class Simulation {
     this.sleep = new Sleep(this.scheduler)
     this.clockWatch = new ClockWatch(this.scheduler)
     this.observation = new Observation(this.scheduler, trace, fingerprint)
-    this.streams = new Streams(seed, antithetic, this.observation.onDraw)
+    this.antithetic = antithetic
   }
 
   /** Simulated time, seconds. */
@@ -367,7 +356,13 @@ export class Simulation {
 
   /** The random stream of that name. It depends on the seed and the name alone, not on when it is asked for. */
   stream(name: string): RandomStream {
-    return this.streams.named(name)
+    const known = this.streams.get(name)
+    if (known !== undefined) return known
+    const { onDraw } = this.observation
+    const antithetic = typeof this.antithetic === 'boolean' ? this.antithetic : this.antithetic.includes(name)
+    const stream = new RandomStream(this.seed, name, { antithetic, ...(onDraw && { onDraw }) })
+    this.streams.set(name, stream)
+    return stream
   }
 
   /** Statistics over observations, reset at the end of warm-up. */
@@ -404,7 +399,7 @@ export class Simulation {
    */
   run(until = Infinity, options: RunOptions = {}): StopReason {
     const { scheduler } = this
-    const { inclusive = false } = checkOptions('run', options, runOptions)
+    const { inclusive = false } = checkOptions('run', options, { inclusive: true })
     requireNumber(true, 'run', 'until', until, 'a number of seconds, as in run(20)')
     if (!(until > scheduler.now)) {
       throw new SimulationError(

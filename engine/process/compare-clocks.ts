@@ -1,4 +1,4 @@
-import { requireNumber } from '../errors.ts'
+import { requireCount } from '../errors.ts'
 import { checkOptions, type OptionNames } from '../options.ts'
 import type { Simulation } from '../simulation.ts'
 import type { LocalClock } from './local-clock.ts'
@@ -57,8 +57,7 @@ export function* compareClocks(
   exchange: ClockExchange,
 ): ProcessBody<ClockReading> {
   const { samples = 1 } = checkOptions('compareClocks', exchange, known)
-  const isCount = Number.isSafeInteger(samples) && samples >= 1
-  requireNumber(isCount, 'compareClocks', 'samples', samples, 'an integer >= 1')
+  requireCount('compareClocks', 'samples', samples)
   let best = yield* askOnce(sim, own, other, exchange)
   for (let i = 1; i < samples; i++) {
     const reading = yield* askOnce(sim, own, other, exchange)

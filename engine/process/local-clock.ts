@@ -1,8 +1,9 @@
 import { requireNumber } from '../errors.ts'
-import { checkOptions, type OptionNames } from '../options.ts'
+import { checkOptions } from '../options.ts'
 import type { Simulation } from '../simulation.ts'
 import type { EventHandle } from '../time/event-list.ts'
-import { checkWorld, Wait, type Waitable, type Waiter } from './waitable.ts'
+import { CallbackWait } from './callback-wait.ts'
+import { checkWorld, type Waitable } from './waitable.ts'
 
 /** Options of a local clock. */
 export interface LocalClockOptions {
@@ -11,8 +12,6 @@ export interface LocalClockOptions {
   /** Seconds that it gains in a second, > -1; below 0: that it loses. Default 0. */
   drift?: number
 }
-
-const known: OptionNames<LocalClockOptions> = { ahead: true, drift: true }
 
 /**
  * What a machine takes for the time: ahead or behind, and a little too fast or too slow.
@@ -27,10 +26,11 @@ export class LocalClock {
   /** How far it was ahead when it was last adjusted, and when that was, seconds. */
   private aheadThen: number
   private adjustedAt: number
-  private readonly waits = new Set<ClockWait>()
+  /** For each who waits, what moves its event to the time that holds after an adjustment. */
+  private readonly waits = new Set<() => void>()
 
   constructor(sim: Simulation, given: LocalClockOptions = {}) {
-    const { ahead = 0, drift = 0 } = checkOptions('LocalClock', given, known)
+    const { ahead = 0, drift = 0 } = checkOptions('LocalClock', given, { ahead: true, drift: true })
     requireNumber(Number.isFinite(ahead), 'LocalClock', 'ahead', ahead, 'a finite number of seconds')
     const runs = drift > -1 && drift < Infinity
     requireNumber(runs, 'LocalClock', 'drift', drift, 'the seconds that it gains in a second, a finite number > -1')
@@ -55,13 +55,32 @@ export class LocalClock {
     requireNumber(Number.isFinite(by), 'LocalClock.adjust', 'by', by, 'a finite number of seconds')
     this.aheadThen = this.ahead + by
     this.adjustedAt = this.sim.now
-    for (const wait of this.waits) wait.replan()
+    for (const replan of this.waits) replan()
   }
 
   /** Waits until it shows a time, or a later one: `yield* clock.until(lease.end)`. */
   until(time: number): Waitable<void> {
     requireNumber(Number.isFinite(time), 'LocalClock.until', 'time', time, 'a finite number of seconds')
-    return new ClockWait(this.sim, this.waits, time, () => this.whenItShows(time))
+    const { sim, waits } = this
+    const what = `a local clock to show ${time} s`
+    return new CallbackWait(what, (waiter) => {
+      checkWorld(waiter, sim.scheduler, what)
+      const plan = (): EventHandle =>
+        sim.scheduleAt(this.whenItShows(time), () => {
+          waits.delete(replan)
+          waiter.wake(undefined)
+        })
+      let event = plan()
+      const replan = (): void => {
+        sim.cancel(event)
+        event = plan()
+      }
+      waits.add(replan)
+      return () => {
+        sim.cancel(event)
+        waits.delete(replan)
+      }
+    })
   }
 
   private aheadAt(instant: number): number {
@@ -81,52 +100,5 @@ export class LocalClock {
     for (let left = time - this.shownAt(instant); left > 0; left = time - this.shownAt(instant))
       instant += Math.max(left, Math.abs(instant) * Number.EPSILON)
     return instant
-  }
-}
-
-/** One wait until a local clock shows a time. */
-class ClockWait extends Wait<void> {
-  private readonly sim: Simulation
-  private readonly waits: Set<ClockWait>
-  private readonly time: number
-  private readonly due: () => number
-  private waiter: Waiter | undefined = undefined
-  private event: EventHandle | undefined = undefined
-
-  /** @param due when the clock shows the time, as things stand */
-  constructor(sim: Simulation, waits: Set<ClockWait>, time: number, due: () => number) {
-    super()
-    this.sim = sim
-    this.waits = waits
-    this.time = time
-    this.due = due
-  }
-
-  attach(waiter: Waiter): void {
-    checkWorld(waiter, this.sim.scheduler, this.describe())
-    this.waiter = waiter
-    this.waits.add(this)
-    this.plan()
-  }
-
-  detach(): void {
-    this.sim.cancel(this.event!)
-    this.waits.delete(this)
-  }
-
-  replan(): void {
-    this.sim.cancel(this.event!)
-    this.plan()
-  }
-
-  describe(): string {
-    return `a local clock to show ${this.time} s`
-  }
-
-  private plan(): void {
-    this.event = this.sim.scheduleAt(this.due(), () => {
-      this.waits.delete(this)
-      this.waiter!.wake(undefined)
-    })
   }
 }

@@ -1,5 +1,5 @@
 import { requireNumber, SimulationError, shown } from '../errors.ts'
-import { checkOptions, type OptionNames } from '../options.ts'
+import { checkOptions } from '../options.ts'
 import { Once } from '../process/once.ts'
 import { Wait, type Waitable, type Waiter } from '../process/waitable.ts'
 import type { Tally } from '../monitor/tally.ts'
@@ -20,8 +20,6 @@ export interface BatchOptions {
    */
   timeout?: number | (() => number)
 }
-
-const known: OptionNames<BatchOptions> = { name: true, size: true, timeout: true }
 
 /** What the members of one batch share. */
 export interface Batched<T> {
@@ -90,14 +88,9 @@ export class Batch<T = void> {
   private deadline: EventHandle | undefined = undefined
 
   constructor(sim: Simulation, given: BatchOptions) {
-    const { name, size, timeout = Infinity } = checkOptions('Batch', given, known)
-    requireNumber(
-      (Number.isInteger(size) || (size === Infinity && timeout !== Infinity)) && size >= 1,
-      `Batch "${name}"`,
-      'size',
-      size,
-      'an integer >= 1, or Infinity with a time-out',
-    )
+    const { name, size, timeout = Infinity } = checkOptions('Batch', given, { name: true, size: true, timeout: true })
+    const isSize = (Number.isInteger(size) || (size === Infinity && timeout !== Infinity)) && size >= 1
+    requireNumber(isSize, `Batch "${name}"`, 'size', size, 'an integer >= 1, or Infinity with a time-out')
     if (typeof timeout !== 'function')
       requireNumber(timeout >= 0, `Batch "${name}"`, 'timeout', timeout, 'a number of seconds >= 0')
     this.sim = sim

@@ -1,42 +1,20 @@
 import { requireNumber } from '../errors.ts'
 import type { TimeWeighted } from '../monitor/time-weighted.ts'
+import { CallbackWait } from '../process/callback-wait.ts'
 import { settled } from '../process/wait-list.ts'
-import { checkWorld, Wait, type Waitable, type Waiter } from '../process/waitable.ts'
+import { checkWorld, type Waitable, type Waiter } from '../process/waitable.ts'
 import type { Simulation } from '../simulation.ts'
 
 /** One wait for a level. */
-class LevelWait extends Wait<void> {
-  waiter: Waiter | undefined = undefined
+interface LevelWait {
+  /** Undefined once it has given up. */
+  waiter: Waiter | undefined
   readonly isReached: () => boolean
-  private readonly waits: LevelWaits
-  private readonly what: string
-
-  constructor(waits: LevelWaits, what: string, isReached: () => boolean) {
-    super()
-    this.waits = waits
-    this.what = what
-    this.isReached = isReached
-  }
-
-  attach(waiter: Waiter): void {
-    checkWorld(waiter, this.waits.sim.scheduler, this.what)
-    this.waiter = waiter
-    this.waits.add(this)
-  }
-
-  detach(): void {
-    this.waiter = undefined
-    this.waits.remove(this)
-  }
-
-  describe(): string {
-    return this.what
-  }
 }
 
 /** Those who wait until something holds so much, or so little, and take nothing of it: nobody is held up by them. */
 export class LevelWaits {
-  readonly sim: Simulation
+  private readonly sim: Simulation
   private readonly what: string
   private readonly statistic: TimeWeighted
   private readonly most: number
@@ -62,26 +40,25 @@ export class LevelWaits {
     return this.until('fall to', level, () => this.statistic.level <= level + slackOf(level))
   }
 
-  add(wait: LevelWait): void {
-    this.waiting.add(wait)
-    if (this.isWatching) return
-    this.isWatching = true
-    this.statistic.watch(() => this.changed())
-  }
-
-  remove(wait: LevelWait): void {
-    this.waiting.delete(wait)
-  }
-
   private until(verb: string, level: number, isReached: () => boolean): Waitable<void> {
     const { what, most } = this
     requireNumber(level >= 0 && level <= most, what, `the level to ${verb}`, level, `a number from 0 to ${most}`)
-    return {
-      [Symbol.iterator]: () =>
-        isReached()
-          ? settled(false, undefined)
-          : new LevelWait(this, `${what} to ${verb} ${level}`, isReached)[Symbol.iterator](),
-    }
+    const wait = (): Waitable<void> => this.wait(`${what} to ${verb} ${level}`, isReached)
+    return { [Symbol.iterator]: () => (isReached() ? settled(false, undefined) : wait()[Symbol.iterator]()) }
+  }
+
+  private wait(what: string, isReached: () => boolean): Waitable<void> {
+    return new CallbackWait(what, (waiter) => {
+      checkWorld(waiter, this.sim.scheduler, what)
+      const wait: LevelWait = { waiter, isReached }
+      this.waiting.add(wait)
+      if (!this.isWatching) this.statistic.watch(() => this.changed())
+      this.isWatching = true
+      return () => {
+        wait.waiter = undefined
+        this.waiting.delete(wait)
+      }
+    })
   }
 
   private changed(): void {

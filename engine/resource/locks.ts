@@ -22,8 +22,6 @@ export interface LocksOptions<O = unknown> {
   victim?: (circle: readonly O[]) => O
 }
 
-const known: OptionNames<LocksOptions> = { name: true, victim: true }
-
 /** Options of `acquire`. */
 export interface LockOptions {
   /** Others may have the lock at the same time if they share it too: to read, not to write. Default false. */
@@ -125,7 +123,7 @@ export class Locks<O = unknown, K = unknown> {
   isListed = true
 
   constructor(sim: Simulation, given: LocksOptions<O>) {
-    const { name, victim } = checkOptions('Locks', given, known)
+    const { name, victim } = checkOptions('Locks', given, { name: true, victim: true })
     this.sim = sim
     this.name = name
     this.victim = victim ?? ((circle) => [...this.leases.keys()].findLast((owner) => circle.includes(owner))!)

@@ -86,14 +86,9 @@ export class ProcessorSharing {
 
   constructor(sim: Simulation, given: ProcessorSharingOptions) {
     const { name, cores, limit = Infinity } = checkOptions('Processor sharing', given, known)
-    requireNumber(
-      Number.isInteger(cores) && cores >= 1,
-      `Processor sharing "${name}"`,
-      'cores',
-      cores,
-      'an integer >= 1',
-    )
-    requireNumber(limit >= 1, `Processor sharing "${name}"`, 'limit', limit, 'a number >= 1')
+    const owner = `Processor sharing "${name}"`
+    requireNumber(Number.isInteger(cores) && cores >= 1, owner, 'cores', cores, 'an integer >= 1')
+    requireNumber(limit >= 1, owner, 'limit', limit, 'a number >= 1')
     this.sim = sim
     this.name = name
     this.cores = cores

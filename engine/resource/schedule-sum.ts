@@ -1,5 +1,5 @@
 import { SimulationError } from '../errors.ts'
-import { checkOptions, type OptionNames } from '../options.ts'
+import { checkOptions } from '../options.ts'
 import { Schedule, type Change } from './schedule.ts'
 
 /** Most changes of one period of a sum; periods whose common multiple needs more were hardly meant. */
@@ -15,14 +15,12 @@ export interface SumOptions {
   beforeFirst?: 'carried' | 'zero'
 }
 
-const known: OptionNames<SumOptions> = { beforeFirst: true }
-
 /**
  * The sum of two schedules at every instant: a permanent crew and a helper who comes for the evening. Both repeat or
  * neither; the period of the sum is the least common multiple of theirs.
  */
 export function sumSchedules(a: Schedule, b: Schedule, given: SumOptions = {}): Schedule {
-  const { beforeFirst = 'carried' } = checkOptions('sumSchedules', given, known)
+  const { beforeFirst = 'carried' } = checkOptions('sumSchedules', given, { beforeFirst: true })
   if (a.period < Infinity !== b.period < Infinity) {
     throw new SimulationError(`Cannot add schedules with periods ${a.period} and ${b.period}: both repeat, or neither.`)
   }

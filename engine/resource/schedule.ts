@@ -1,5 +1,5 @@
-import { requireNumber, SimulationError } from '../errors.ts'
-import { checkOptions, type OptionNames } from '../options.ts'
+import { requireNotNegative, requireNumber, SimulationError } from '../errors.ts'
+import { checkOptions } from '../options.ts'
 import { later, times } from '../time/later.ts'
 
 /** One step of a schedule: the time, seconds, and the value from then on. */
@@ -12,8 +12,6 @@ export interface ScheduleOptions {
   /** Shifts every change, seconds, >= 0; default 0. */
   offset?: number
 }
-
-const known: OptionNames<ScheduleOptions> = { period: true, offset: true }
 
 /**
  * A value that changes at known times: the number of clerks over the day, a server that fails, the sizes of service
@@ -33,17 +31,12 @@ export class Schedule {
 
   /** @throws SimulationError unless the times ascend from 0 up, fit in the period, and the values are numbers >= 0 */
   constructor(changes: readonly Change[], given: ScheduleOptions = {}) {
-    const { period = Infinity, offset = 0 } = checkOptions('Schedule', given, known)
+    const { period = Infinity, offset = 0 } = checkOptions('Schedule', given, { period: true, offset: true })
     checkChanges(changes)
     const [first, last] = [changes[0]![0], changes.at(-1)![0]]
-    requireNumber(
-      period >= last && period > last - first,
-      'Schedule',
-      'period',
-      period,
-      `at least ${last} s, and more than the ${last - first} s between its first and last change`,
-    )
-    requireNumber(offset >= 0 && offset < Infinity, 'Schedule', 'offset', offset, 'a finite number of seconds >= 0')
+    const expected = `at least ${last} s, and more than the ${last - first} s between its first and last change`
+    requireNumber(period >= last && period > last - first, 'Schedule', 'period', period, expected)
+    requireNotNegative('Schedule', 'offset', offset, 'number of seconds')
     this.changes = changes
     this.period = period
     this.offset = offset

@@ -28,53 +28,39 @@ type Found = Pick<FaultProblem, 'field' | 'given' | 'expected'>
 
 function checkEntry(fault: Fault, world: FaultWorld): Found | undefined {
   if (typeof fault !== 'object' || fault === null)
-    return { field: '', given: show(fault), expected: 'a fault, such as { kind: "crash", hosts: [3], at: 10 }' }
-  const kinds: readonly string[] = faultKinds
-  if (!kinds.includes(fault.kind))
-    return {
-      field: 'kind',
-      given: `"${fault.kind}"`,
-      expected: `one of ${faultKinds.join(', ')}${hint(fault.kind, faultKinds)}`,
-    }
-  const unknown = Object.keys(fault).find((key) => key !== 'kind' && !faultFields[fault.kind].includes(key))
-  if (unknown !== undefined) {
-    const known = faultFields[fault.kind]
-    return {
-      field: unknown,
-      given: show((fault as never)[unknown]),
-      expected: `no such field${hint(unknown, known)}: ${fault.kind} has ${known.join(', ')}`,
-    }
+    return problem('', fault, 'a fault, such as { kind: "crash", hosts: [3], at: 10 }')
+  const { kind } = fault
+  if (!faultKinds.includes(kind))
+    return { field: 'kind', given: `"${kind}"`, expected: `one of ${faultKinds.join(', ')}${hint(kind, faultKinds)}` }
+  const known = faultFields[kind]
+  for (const [field, given] of Object.entries(fault)) {
+    if (field === 'kind' || known.includes(field)) continue
+    return problem(field, given, `no such field${hint(field, known)}: ${kind} has ${known.join(', ')}`)
   }
+  return fault.kind === 'trace' ? traceOf(fault.outages, world) : (effectOf(fault, world) ?? whenOf(fault))
+}
+
+/** What is wrong with the fields that say what happens. */
+function effectOf(fault: Exclude<Fault, { kind: 'trace' }>, world: FaultWorld): Found | undefined {
   switch (fault.kind) {
     case 'crash':
-      return hostsOf(fault.hosts, 'hosts', world) ?? pickOf(fault.pick, fault.hosts, world.hosts) ?? whenOf(fault)
+      return hostsOf(fault.hosts, 'hosts', world) ?? pickOf(fault.pick, fault.hosts, world.hosts)
     case 'link':
-      return linksOf(fault.links, world) ?? pickOf(fault.pick, fault.links, world.links) ?? whenOf(fault)
+      return linksOf(fault.links, world) ?? pickOf(fault.pick, fault.links, world.links)
     case 'churn':
       return (
         hostsOf(fault.hosts, 'hosts', world) ??
         durationOf(fault.up, 'up') ??
         unless(fault.up !== Infinity, 'up', fault.up, 'a finite time') ??
-        durationOf(fault.down, 'down') ??
-        whenOf({ at: fault.at, for: fault.for })
+        durationOf(fault.down, 'down')
       )
-    case 'trace':
-      return traceOf(fault.outages, world)
     case 'partition':
-      return groupsOf(fault.groups, fault.oneWay ?? false, world) ?? whenOf(fault)
+      return groupsOf(fault.groups, fault.oneWay ?? false, world)
     case 'loss':
-      return (
-        unless(
-          fault.probability >= 0 && fault.probability <= 1,
-          'probability',
-          fault.probability,
-          'a number from 0 to 1',
-        ) ??
-        trafficOf(fault, world) ??
-        whenOf(fault)
-      )
+      if (fault.probability >= 0 && fault.probability <= 1) return trafficOf(fault, world)
+      return problem('probability', fault.probability, 'a number from 0 to 1')
     case 'delay':
-      return durationOf(fault.by, 'by', true) ?? trafficOf(fault, world) ?? whenOf(fault)
+      return durationOf(fault.by, 'by', true) ?? trafficOf(fault, world)
   }
 }
 
@@ -83,17 +69,15 @@ function hint(given: string, known: readonly string[]): string {
   return meant === undefined ? '' : ` (did you mean "${meant}"?)`
 }
 
+const problem = (field: string, given: unknown, expected: string): Found => ({ field, given: show(given), expected })
+
 function unless(sound: boolean, field: string, given: unknown, expected: string): Found | undefined {
-  return sound ? undefined : { field, given: show(given), expected }
+  return sound ? undefined : problem(field, given, expected)
 }
 
 function show(value: unknown): string {
-  if (
-    typeof value === 'number' ||
-    value === undefined ||
-    (typeof value === 'object' && value !== null && 'sample' in value)
-  )
-    return String(value)
+  const hasText = typeof value === 'object' && value !== null && 'sample' in value
+  if (typeof value === 'number' || value === undefined || hasText) return String(value)
   const text = JSON.stringify(value, (_, inner: unknown) => (inner === Infinity ? 'Infinity' : inner))
   return text.length > 80 ? `${text.slice(0, 77)}...` : text
 }
@@ -108,38 +92,27 @@ function durationOf(given: unknown, field: string, zero = false): Found | undefi
 }
 
 function whenOf({ at = 0, for: length, every }: { at?: unknown; for?: unknown; every?: unknown }): Found | undefined {
-  const time = unless(typeof at === 'number' && at >= 0 && at < Infinity, 'at', at, 'a time >= 0, in seconds')
-  if (time !== undefined) return time
-  if (every !== undefined) {
-    const finite = 'a finite time, because the fault comes again: give both "every" and "for"'
-    return (
-      durationOf(every, 'every') ??
-      unless(every !== Infinity, 'every', every, 'a finite time, or no fault at all') ??
-      unless(length !== undefined && length !== Infinity, 'for', length, finite) ??
-      durationOf(length, 'for')
-    )
-  }
-  return length === undefined ? undefined : durationOf(length, 'for')
+  if (!(typeof at === 'number' && at >= 0 && at < Infinity)) return problem('at', at, 'a time >= 0, in seconds')
+  if (every === undefined) return length === undefined ? undefined : durationOf(length, 'for')
+  const finite = 'a finite time, because the fault comes again: give both "every" and "for"'
+  return (
+    durationOf(every, 'every') ??
+    unless(every !== Infinity, 'every', every, 'a finite time, or no fault at all') ??
+    unless(length !== undefined && length !== Infinity, 'for', length, finite) ??
+    durationOf(length, 'for')
+  )
 }
 
 function idsOf(given: unknown, field: string, count: number | undefined, noun: string): Found | undefined {
   if (given === 'all') return undefined
-  if (!Array.isArray(given) || given.length === 0)
-    return { field, given: show(given), expected: `"all" or a list of ${noun}s` }
-  const seen = new Set<unknown>()
-  for (const id of given as unknown[]) {
-    const known = Number.isSafeInteger(id) && (id as number) >= 0 && (id as number) < (count ?? Infinity)
-    if (!known) {
-      const range =
-        count === undefined
-          ? `numbers of ${noun}s, integers >= 0`
-          : count === 0
-            ? `no ${noun}: there is none`
-            : `${noun}s from 0 to ${count - 1}`
-      return { field, given: show(given), expected: `${range}; there is no ${noun} ${show(id)}` }
-    }
-    if (seen.has(id))
-      return { field, given: show(given), expected: `each ${noun} once; ${noun} ${show(id)} is there twice` }
+  if (!Array.isArray(given) || given.length === 0) return problem(field, given, `"all" or a list of ${noun}s`)
+  const among = count === 0 ? `no ${noun}: there is none` : `${noun}s from 0 to ${count! - 1}`
+  const range = count === undefined ? `numbers of ${noun}s, integers >= 0` : among
+  const seen = new Set<number>()
+  for (const id of given as number[]) {
+    const known = Number.isSafeInteger(id) && id >= 0 && id < (count ?? Infinity)
+    if (!known) return problem(field, given, `${range}; there is no ${noun} ${show(id)}`)
+    if (seen.has(id)) return problem(field, given, `each ${noun} once; ${noun} ${show(id)} is there twice`)
     seen.add(id)
   }
   return undefined
@@ -151,11 +124,7 @@ function hostsOf(given: unknown, field: string, world: FaultWorld): Found | unde
 
 function linksOf(given: Targets, { links }: FaultWorld): Found | undefined {
   if (links !== 0) return idsOf(given, 'links', links, 'link')
-  return {
-    field: 'links',
-    given: show(given),
-    expected: 'a network whose links can be switched; between hosts, use a partition',
-  }
+  return problem('links', given, 'a network whose links can be switched; between hosts, use a partition')
 }
 
 function pickOf(pick: unknown, targets: Targets, count: number | undefined): Found | undefined {
@@ -174,17 +143,15 @@ function trafficOf(fault: { hosts?: Targets; from?: Targets; to?: Targets }, wor
 }
 
 function traceOf(outages: unknown, world: FaultWorld): Found | undefined {
-  if (!Array.isArray(outages)) return { field: 'outages', given: show(outages), expected: 'a list of [host, down, up]' }
-  for (let i = 0; i < outages.length; i++) {
-    const outage: unknown = outages[i]
+  if (!Array.isArray(outages)) return problem('outages', outages, 'a list of [host, down, up]')
+  for (const [i, outage] of (outages as unknown[]).entries()) {
     const field = `outages[${i}]`
-    if (!Array.isArray(outage) || outage.length !== 3)
-      return { field, given: show(outage), expected: '[host, down, up]' }
+    if (!Array.isArray(outage) || outage.length !== 3) return problem(field, outage, '[host, down, up]')
     const [host, down, up] = outage as [unknown, number, number]
     const found = hostsOf([host], field, world)
     if (found !== undefined) return { ...found, given: show(outage) }
     const ordered = typeof down === 'number' && typeof up === 'number' && down >= 0 && down < up
-    if (!ordered) return { field, given: show(outage), expected: '[host, down, up] with 0 <= down < up, in seconds' }
+    if (!ordered) return problem(field, outage, '[host, down, up] with 0 <= down < up, in seconds')
   }
   return undefined
 }
@@ -203,11 +170,7 @@ function groupsOf(groups: unknown, oneWay: unknown, world: FaultWorld): Found | 
   }
   const twice = hostsOf(named.flat(), field, world)
   if (twice !== undefined) return { ...twice, given }
-  if (typeof oneWay !== 'boolean') return { field: 'oneWay', given: show(oneWay), expected: 'true or false' }
-  return unless(
-    !oneWay || groups.length === 2,
-    'oneWay',
-    oneWay,
-    'two groups, from the first of which nothing reaches the second',
-  )
+  if (typeof oneWay !== 'boolean') return problem('oneWay', oneWay, 'true or false')
+  if (!oneWay || groups.length === 2) return undefined
+  return problem('oneWay', oneWay, 'two groups, from the first of which nothing reaches the second')
 }

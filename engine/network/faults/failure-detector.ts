@@ -1,4 +1,4 @@
-import { requireNumber } from '../../errors.ts'
+import { requireCount, requireNumber } from '../../errors.ts'
 import { checkOptions, type OptionNames } from '../../options.ts'
 import { math } from '../../random/math.ts'
 
@@ -48,7 +48,7 @@ export class FailureDetector {
   /** Until when it is trusted without another heartbeat, seconds; at first no node has been heard of. */
   deadline = 0
   /** What it knows of the gaps between heartbeats; undefined where it counts those that are missed. */
-  private readonly gaps: Gaps | undefined
+  private readonly gaps: ReturnType<typeof normalGaps> | undefined
   private readonly fixed: number
 
   constructor(options: MissedHeartbeats | PhiAccrual) {
@@ -56,7 +56,7 @@ export class FailureDetector {
     requireNumber(interval > 0 && interval < Infinity, 'FailureDetector', 'interval', interval, 'a finite time > 0')
     const misses = 'phi' in options ? 1 : options.misses
     requireNumber(misses > 0, 'FailureDetector', 'misses', misses, 'a number of intervals > 0')
-    this.gaps = 'phi' in options ? new Gaps(options) : undefined
+    this.gaps = 'phi' in options ? normalGaps(options) : undefined
     this.fixed = misses * interval
   }
 
@@ -81,52 +81,35 @@ export class FailureDetector {
  * The latest gaps between heartbeats, which are taken for normal.
  * @source Hayashibara, Défago, Yared and Katayama, The phi accrual failure detector, SRDS 2004
  */
-class Gaps {
-  private readonly usual: number
-  private readonly leastDeviation: number
+function normalGaps({ interval: usual, phi, samples = 200, minDeviation = usual / 10 }: PhiAccrual) {
+  requireNumber(phi >= 0 && phi <= 300, 'FailureDetector', 'phi', phi, 'a suspicion from 0 to 300')
+  requireCount('FailureDetector', 'samples', samples, 2)
+  requireNumber(minDeviation >= 0, 'FailureDetector', 'minDeviation', minDeviation, 'a time >= 0')
   /** Standard deviations after the mean at which the suspicion is reached. */
-  private readonly deviations: number
+  const deviations = Math.SQRT2 * math.erfcinv(2 * math.exp(-phi * math.ln(10)))
   /** Gaps less the usual one, so that sums of squares keep their digits. */
-  private readonly latest: Float64Array
-  private learned = 0
-  private sum = 0
-  private squares = 0
-  private last = NaN
-
-  constructor({ interval, phi, samples = 200, minDeviation = interval / 10 }: PhiAccrual) {
-    requireNumber(phi >= 0 && phi <= 300, 'FailureDetector', 'phi', phi, 'a suspicion from 0 to 300')
-    const isCount = Number.isSafeInteger(samples) && samples >= 2
-    requireNumber(isCount, 'FailureDetector', 'samples', samples, 'an integer >= 2')
-    requireNumber(minDeviation >= 0, 'FailureDetector', 'minDeviation', minDeviation, 'a time >= 0')
-    this.usual = interval
-    this.leastDeviation = minDeviation
-    this.deviations = Math.SQRT2 * math.erfcinv(2 * math.exp(-phi * math.ln(10)))
-    this.latest = new Float64Array(samples)
-  }
-
-  interrupt(): void {
-    this.last = NaN
-  }
-
-  /** @returns how long the next gap may be, seconds */
-  expect(now: number): number {
-    if (now > this.last) this.learn(now - this.last - this.usual)
-    this.last = now
-    const { sum, squares, usual, deviations, leastDeviation } = this
-    const known = Math.min(this.learned, this.latest.length)
-    // Who knows nothing yet assumes regular heartbeats with a deviation of a quarter.
-    if (known < 2) return usual + deviations * Math.max(usual / 4, leastDeviation)
-    const variance = (squares - (sum * sum) / known) / (known - 1)
-    const deviation = Math.max(Math.sqrt(Math.max(0, variance)), leastDeviation)
-    return Math.max(0, usual + sum / known + deviations * deviation)
-  }
-
-  private learn(gap: number): void {
-    const { latest } = this
-    const place = this.learned++ % latest.length
+  const latest = new Float64Array(samples)
+  const seen = { gaps: 0, sum: 0, squares: 0, lastAt: NaN }
+  const learn = (gap: number): void => {
+    const place = seen.gaps++ % samples
     const oldest = latest[place]!
     latest[place] = gap
-    this.sum += gap - oldest
-    this.squares += gap * gap - oldest * oldest
+    seen.sum += gap - oldest
+    seen.squares += gap * gap - oldest * oldest
+  }
+  return {
+    interrupt: (): void => void (seen.lastAt = NaN),
+    /** @returns how long the next gap may be, seconds */
+    expect(now: number): number {
+      if (now > seen.lastAt) learn(now - seen.lastAt - usual)
+      seen.lastAt = now
+      const { sum, squares } = seen
+      const known = Math.min(seen.gaps, samples)
+      // Who knows nothing yet assumes regular heartbeats with a deviation of a quarter.
+      if (known < 2) return usual + deviations * Math.max(usual / 4, minDeviation)
+      const variance = (squares - (sum * sum) / known) / (known - 1)
+      const deviation = Math.max(Math.sqrt(Math.max(0, variance)), minDeviation)
+      return Math.max(0, usual + sum / known + deviations * deviation)
+    },
   }
 }

@@ -1,13 +1,13 @@
 import { SimulationError, shown } from '../../errors.ts'
-import { checkOptions, type OptionNames } from '../../options.ts'
+import { checkOptions } from '../../options.ts'
 import type { Counter } from '../../monitor/counter.ts'
 import type { Simulation } from '../../simulation.ts'
 import { perform, type Action, type Arrival } from '../../time/event-list.ts'
-import type { Carrier, DropReason } from '../carrier.ts'
+import type { Carrier, DropReason, OnDropped } from '../carrier.ts'
 import { describeFaultProblem, findFaultProblem } from './check-faults.ts'
 import type { Duration, Fault, PartitionFault, TrafficOptions } from './fault.ts'
 import { installFaults } from './install-faults.ts'
-import { Links, type Switchable, type SwitchableLinks } from './links.ts'
+import { switchedLinks, type Links, type Switchable, type SwitchableLinks } from './links.ts'
 import { Machines } from './machines.ts'
 import { TrafficFaults } from './traffic.ts'
 
@@ -19,8 +19,6 @@ export interface FaultLayerOptions {
   readonly name?: string
 }
 
-const known: OptionNames<FaultLayerOptions> = { links: true, name: true }
-
 /** Options of `install`. */
 export interface InstallOptions {
   /**
@@ -30,8 +28,6 @@ export interface InstallOptions {
    */
   readonly intensity?: number
 }
-
-const knownOfInstall: OptionNames<InstallOptions> = { intensity: true }
 
 /**
  * Any network, with faults: a carrier around a carrier. While nothing is wrong it changes nothing and adds no event.
@@ -67,21 +63,21 @@ export class FaultLayer implements Carrier {
   readonly idle: Message[] = []
 
   constructor(carrier: Carrier, given: FaultLayerOptions = {}) {
-    const { links = [], name = 'faults' } = checkOptions('Fault layer', given, known)
+    const { links = [], name = 'faults' } = checkOptions('Fault layer', given, { links: true, name: true })
     const { sim, hosts } = carrier
     this.sim = sim
     this.hosts = hosts
     this.name = name
     this.carrier = carrier
     this.machines = new Machines(sim, hosts, name)
-    this.links = new Links(sim, links)
+    this.links = switchedLinks(sim, links)
     this.traffic = new TrafficFaults(sim, hosts, name)
     this.sent = sim.counter(`${name}.sent`)
     this.delivered = sim.counter(`${name}.delivered`)
     this.dropped = sim.counter(`${name}.dropped`)
   }
 
-  send(from: number, to: number, bytes: number, onDelivered: Action, onDropped?: (reason: DropReason) => void): void {
+  send(from: number, to: number, bytes: number, onDelivered: Action, onDropped?: OnDropped): void {
     if (!(bytes >= 0 && Number.isFinite(bytes)))
       throw new SimulationError(`A message of ${shown(bytes)} bytes: expected a finite number >= 0.`)
     const { machines, traffic } = this
@@ -155,7 +151,7 @@ export class FaultLayer implements Carrier {
    *   contradicts another
    */
   install(faults: readonly Fault[], given: InstallOptions = {}): void {
-    const { intensity = 1 } = checkOptions('install', given, knownOfInstall)
+    const { intensity = 1 } = checkOptions('install', given, { intensity: true })
     if (!Array.isArray(faults as unknown)) {
       throw new SimulationError(
         `Faults = ${JSON.stringify(faults)}: expected a list, such as [{ kind: "crash", hosts: [3], at: 10 }].`,
@@ -163,7 +159,7 @@ export class FaultLayer implements Carrier {
     }
     this.check(...faults)
     for (const fault of faults)
-      if (fault.kind === 'link' && fault.links !== 'all') fault.links.forEach((id) => this.links.require(id))
+      if (fault.kind === 'link' && fault.links !== 'all') fault.links.forEach((id) => this.links.check(id))
     if (!(intensity >= 0 && intensity < Infinity))
       throw new SimulationError(`Faults of intensity ${intensity}: expected a finite number >= 0.`)
     const { name, machines, links, traffic } = this
@@ -186,7 +182,7 @@ export class FaultLayer implements Carrier {
   }
 
   /** Kernel side: the message does not arrive. */
-  drop(bytes: number, reason: DropReason, onDropped: ((reason: DropReason) => void) | undefined): void {
+  drop(bytes: number, reason: DropReason, onDropped: OnDropped | undefined): void {
     this.dropped.increment()
     this.bytes.dropped += bytes
     this.bytes.inFlight -= bytes
@@ -212,9 +208,9 @@ class Message implements Arrival {
   /** Delay to be added after the network, seconds. */
   extra = 0
   onDelivered: Action = nothing
-  onDropped: ((reason: DropReason) => void) | undefined = undefined
+  onDropped: OnDropped | undefined = undefined
   /** What the network is given to tell of a drop: made once for all messages that this object serves. */
-  readonly dropped: (reason: DropReason) => void
+  readonly dropped: OnDropped
   private readonly layer: FaultLayer
 
   constructor(layer: FaultLayer) {

@@ -16,55 +16,41 @@ export interface SwitchableLinks {
   setUp(link: number, up: boolean): void
 }
 
+export type Links = ReturnType<typeof switchedLinks>
+
 /** The links that faults may switch: each link an object, such as `packetNetwork.links`, or a `FluidNetwork` as it is. */
-export class Links {
-  /** Number of links, those that are not there included. */
-  readonly count: number
-  /** Numbers of the links that are there. */
-  readonly ids: readonly number[]
-  private readonly sim: Simulation
-  private readonly network: SwitchableLinks
+export function switchedLinks(sim: Simulation, given: readonly (Switchable | undefined)[] | SwitchableLinks) {
+  const network = 'setUp' in given ? given : asNetwork(given)
+  const count = network.links
   /** How many causes hold each link down. */
-  private readonly causes: Int32Array
-
-  constructor(sim: Simulation, given: readonly (Switchable | undefined)[] | SwitchableLinks) {
-    this.sim = sim
-    this.network =
-      'setUp' in given
-        ? given
-        : {
-            links: given.length,
-            has: (link) => given[link] !== undefined,
-            setUp: (link, up) => given[link]!.setUp(up),
-          }
-    this.count = this.network.links
-    this.ids = Array.from({ length: this.count }, (_, id) => id).filter((id) => this.isThere(id))
-    this.causes = new Int32Array(this.count)
-  }
-
+  const causes = new Int32Array(count)
+  const isThere = (link: number): boolean => network.has?.(link) !== false
   /** @throws SimulationError when there is no link of that number */
-  require(link: number): void {
-    if (this.causes[link] !== undefined && this.isThere(link)) return
-    const expected =
-      this.count === 0 ? 'a layer made with { links }' : `a link of the network, from 0 to ${this.count - 1}`
+  const check = (link: number): void => {
+    if (causes[link] !== undefined && isThere(link)) return
+    const expected = count === 0 ? 'a layer made with { links }' : `a link of the network, from 0 to ${count - 1}`
     throw new SimulationError(`There is no link ${link} that faults can switch: expected ${expected}.`)
   }
-
-  /** Takes a link down; it is up again when each call has been answered by `up`. */
-  down(link: number): void {
-    this.require(link)
-    if (this.causes[link]!++ === 0) this.network.setUp(link, false)
+  return {
+    /** Number of links, those that are not there included. */
+    count,
+    /** Numbers of the links that are there. */
+    ids: [...causes.keys()].filter(isThere),
+    check,
+    /** Takes a link down; it is up again when each call has been answered by `up`. */
+    down(link: number): void {
+      check(link)
+      if (causes[link]!++ === 0) network.setUp(link, false)
+    },
+    /** Takes back one `down`. @throws SimulationError when the link is up */
+    up(link: number): void {
+      check(link)
+      if (causes[link] === 0) throw new SimulationError(`Cannot take up link ${link} at t=${sim.now} s: it is up.`)
+      if (--causes[link]! === 0) network.setUp(link, true)
+    },
   }
+}
 
-  /** Takes back one `down`. @throws SimulationError when the link is up */
-  up(link: number): void {
-    this.require(link)
-    if (this.causes[link] === 0)
-      throw new SimulationError(`Cannot take up link ${link} at t=${this.sim.now} s: it is up.`)
-    if (--this.causes[link]! === 0) this.network.setUp(link, true)
-  }
-
-  private isThere(link: number): boolean {
-    return this.network.has?.(link) !== false
-  }
+function asNetwork(links: readonly (Switchable | undefined)[]): SwitchableLinks {
+  return { links: links.length, has: (link) => links[link] !== undefined, setUp: (link, up) => links[link]!.setUp(up) }
 }

@@ -13,13 +13,8 @@ export function findOverlap(faults: readonly Fault[]): FaultProblem | undefined 
     for (let earlier = 0; earlier < entry; earlier++) {
       const clash = contradiction(faults[earlier]!, fault)
       if (clash === undefined) continue
-      return {
-        entry,
-        kind: fault.kind,
-        field: '',
-        given: clash,
-        expected: `faults that do not contradict faults[${earlier}]`,
-      }
+      const expected = `faults that do not contradict faults[${earlier}]`
+      return { entry, kind: fault.kind, field: '', given: clash, expected }
     }
   }
   return undefined

@@ -3,7 +3,7 @@ import { checkOptions, type OptionNames } from '../../options.ts'
 import type { Waitable } from '../../process/waitable.ts'
 import type { Simulation } from '../../simulation.ts'
 import type { Action } from '../../time/event-list.ts'
-import type { Carrier, DropReason } from '../carrier.ts'
+import type { Carrier, OnDropped } from '../carrier.ts'
 import { enlarged } from '../enlarged.ts'
 import { activityWait, type ActivityId, type FluidRecord } from './activity.ts'
 import { findPreset, flowOptions, type FlowOptions, type FluidPreset, type FluidPresetName } from './flow-rules.ts'
@@ -181,7 +181,7 @@ export class FluidNetwork implements Carrier {
    * when a link is down as it is sent.
    * @throws SimulationError when there is no such host, no way, or no way back that the preset needs
    */
-  send(from: number, to: number, bytes: number, onDelivered: Action, onDropped?: (reason: DropReason) => void): void {
+  send(from: number, to: number, bytes: number, onDelivered: Action, onDropped?: OnDropped): void {
     const { route, reverse } = this.between(from, to)
     if (!(bytes >= 0 && Number.isFinite(bytes))) throw badSize(bytes, this.routes!.ends(from, to), '>= 0')
     if (bytes === 0 || from === to) {

@@ -1,5 +1,5 @@
 import { requirePositive, SimulationError } from '../../errors.ts'
-import { checkOptions, type OptionNames } from '../../options.ts'
+import { checkOptions } from '../../options.ts'
 import type { Simulation } from '../../simulation.ts'
 import type { Action, EventHandle } from '../../time/event-list.ts'
 import { Order } from '../../time/order.ts'
@@ -37,8 +37,6 @@ export interface FluidOptions {
    */
   check?: boolean
 }
-
-const known: OptionNames<FluidOptions> = { solver: true, check: true }
 
 /**
  * Amounts of work that progress at shared rates: flows over links, computations on cores, transfers of a disk. Rates
@@ -89,7 +87,7 @@ export class Fluid {
   }
 
   constructor(sim: Simulation, given: FluidOptions = {}) {
-    const { solver = new MaxMin(), check = false } = checkOptions('Fluid', given, known)
+    const { solver = new MaxMin(), check = false } = checkOptions('Fluid', given, { solver: true, check: true })
     this.sim = sim
     this.solver = solver
     this.progress = new Progress(sim, this.shares)

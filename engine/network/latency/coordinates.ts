@@ -2,7 +2,7 @@ import { requireNumber, SimulationError } from '../../errors.ts'
 import { checkOptions, type OptionNames } from '../../options.ts'
 import type { RandomStream } from '../../random/stream.ts'
 import type { Coordinates } from '../topology/topology.ts'
-import { requireCount, requireSeconds, type LatencyModel } from './latency-model.ts'
+import { requireHosts, requireSeconds, type LatencyModel } from './latency-model.ts'
 
 /** Where hosts lie in a plane. */
 export type Places = Coordinates
@@ -58,7 +58,7 @@ export function coordinates({ x, y }: Places, given: CoordinatesOptions): Latenc
 
 /** Places hosts uniformly in a square from (0, 0) to (side, side). */
 export function placesInSquare(hosts: number, side: number, stream: RandomStream): Places {
-  requireCount('coordinates', 'hosts', hosts)
+  requireHosts('Latency model "coordinates"', 'hosts', hosts)
   requireNumber(side > 0 && side < Infinity, 'placesInSquare', 'side', side, 'a finite number > 0')
   const x = new Float64Array(hosts)
   const y = new Float64Array(hosts)

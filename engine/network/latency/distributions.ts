@@ -1,7 +1,6 @@
 import { requireNumber, SimulationError } from '../../errors.ts'
 import type { Law } from '../../random/law.ts'
-import { math } from '../../random/math.ts'
-import { normalQuantile } from '../../random/normal-quantile.ts'
+import { lognormalAt, sigmaOf } from '../../random/lognormal.ts'
 import type { RandomStream } from '../../random/stream.ts'
 import { requireSeconds, type LatencyModel } from './latency-model.ts'
 import { PairDraws, type PairDrawsOptions } from './pair-draws.ts'
@@ -43,11 +42,8 @@ export function lognormal(mean: number, cv: number, stream: RandomStream, option
     )
   }
   const pairs = new PairDraws(stream, options)
-  const sigma = Math.sqrt(math.log1p(cv * cv))
-  return {
-    hosts: Infinity,
-    latency: (from, to) => mean * math.exp(sigma * (normalQuantile(pairs.uniform01(from, to)) - sigma / 2)),
-  }
+  const sigma = sigmaOf(cv)
+  return { hosts: Infinity, latency: (from, to) => lognormalAt(mean, sigma, pairs.uniform01(from, to)) }
 }
 
 /**

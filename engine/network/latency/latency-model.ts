@@ -19,8 +19,7 @@ export function requireSeconds(model: string, name: string, value: number): void
   requireNotNegative(`Latency model "${model}"`, name, value, 'number of seconds')
 }
 
-/** @throws SimulationError unless the value is an integer >= 1 */
-export function requireCount(model: string, name: string, value: number): void {
-  const valid = Number.isInteger(value) && value >= 1 && value <= 0x7fffffff
-  requireNumber(valid, `Latency model "${model}"`, name, value, 'an integer >= 1')
+/** @throws SimulationError unless the value is an integer >= 1 that 32 bits hold, as they do the ids of hosts */
+export function requireHosts(owner: string, name: string, value: number): void {
+  requireNumber(Number.isInteger(value) && value >= 1 && value <= 0x7fffffff, owner, name, value, 'an integer >= 1')
 }

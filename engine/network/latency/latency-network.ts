@@ -1,11 +1,11 @@
-import { requireNumber, SimulationError, shown } from '../../errors.ts'
+import { SimulationError, shown } from '../../errors.ts'
 import { checkOptions, type OptionNames } from '../../options.ts'
 import type { Simulation } from '../../simulation.ts'
 import { perform, type Action, type Arrival } from '../../time/event-list.ts'
 import type { Carrier } from '../carrier.ts'
 import type { MessageObserver } from '../message-observer.ts'
 import { AccessLinks, type AccessBandwidth } from './access-links.ts'
-import type { LatencyModel } from './latency-model.ts'
+import { requireHosts, type LatencyModel } from './latency-model.ts'
 
 /** Options of a latency network. */
 export interface LatencyNetworkOptions {
@@ -59,20 +59,9 @@ export class LatencyNetwork implements Carrier {
   private deliveredBefore: MessageTraffic = { messages: 0, bytes: 0 }
 
   constructor(sim: Simulation, given: LatencyNetworkOptions) {
-    const {
-      hosts,
-      latency,
-      upload = Infinity,
-      download = Infinity,
-      observe = false,
-    } = checkOptions('LatencyNetwork', given, known)
-    requireNumber(
-      Number.isInteger(hosts) && hosts >= 1 && hosts <= 0x7fffffff,
-      'LatencyNetwork',
-      'hosts',
-      hosts,
-      'an integer >= 1',
-    )
+    const { hosts, latency } = checkOptions('LatencyNetwork', given, known)
+    const { upload = Infinity, download = Infinity, observe = false } = given
+    requireHosts('LatencyNetwork', 'hosts', hosts)
     if (hosts > latency.hosts) {
       throw new SimulationError(
         `LatencyNetwork with ${hosts} hosts and a latency model that knows ${latency.hosts}: expected no more hosts than that.`,

@@ -1,6 +1,6 @@
 import { requireNumber, SimulationError, shown } from '../../errors.ts'
-import { checkOptions, type OptionNames } from '../../options.ts'
-import { requireCount, type LatencyModel } from './latency-model.ts'
+import { checkOptions } from '../../options.ts'
+import { requireHosts, type LatencyModel } from './latency-model.ts'
 
 /** Options of `matrix`. */
 export interface MatrixOptions {
@@ -13,17 +13,15 @@ export interface MatrixOptions {
   rowOf?: ArrayLike<number>
 }
 
-const known: OptionNames<MatrixOptions> = { names: true, rowOf: true }
-
 /**
  * Measured latencies: `rows[i][j]` is the latency from i to j, seconds, >= 0. Both directions may differ. A missing entry
  * is undefined or NaN; none may be missing but on the diagonal.
  * @throws SimulationError naming row and column of an entry that is missing or makes no sense
  */
 export function matrix(rows: readonly ArrayLike<number | undefined>[], given: MatrixOptions = {}): LatencyModel {
-  const { names, rowOf } = checkOptions('latencies.matrix', given, known)
+  const { names, rowOf } = checkOptions('latencies.matrix', given, { names: true, rowOf: true })
   const size = rows.length
-  requireCount('matrix', 'rows.length', size)
+  requireHosts('Latency model "matrix"', 'rows.length', size)
   const name = (i: number): string => `"${names?.[i] ?? i}"`
   if (names !== undefined && names.length !== size)
     throw new SimulationError(
@@ -52,16 +50,9 @@ export function matrix(rows: readonly ArrayLike<number | undefined>[], given: Ma
     }
   }
   if (rowOf === undefined) return { hosts: size, latency: (from, to) => values[from * size + to]! }
-  for (let host = 0; host < rowOf.length; host++) {
-    const row = rowOf[host]!
-    requireNumber(
-      Number.isInteger(row) && row >= 0 && row < size,
-      'Latency matrix',
-      `rowOf[${host}]`,
-      row,
-      `an integer from 0 to ${size - 1}`,
-    )
-  }
+  const expected = `an integer from 0 to ${size - 1}`
+  for (const [host, row] of Array.from(rowOf).entries())
+    requireNumber(Number.isInteger(row) && row >= 0 && row < size, 'Latency matrix', `rowOf[${host}]`, row, expected)
   const row = Int32Array.from(rowOf)
   return { hosts: row.length, latency: (from, to) => values[row[from]! * size + row[to]!]! }
 }

@@ -1,13 +1,11 @@
 import type { RandomStream } from '../../random/stream.ts'
-import { checkOptions, type OptionNames } from '../../options.ts'
+import { checkOptions } from '../../options.ts'
 
 /** Options of `PairDraws`. */
 export interface PairDrawsOptions {
   /** One number for both directions of a pair. Default true. */
   symmetric?: boolean
 }
-
-const known: OptionNames<PairDrawsOptions> = { symmetric: true }
 
 /**
  * One uniform number for each pair of hosts, which is computed when asked for and stored nowhere: a hash of the pair
@@ -20,7 +18,7 @@ export class PairDraws {
 
   /** @param stream two numbers are drawn from it for the seed, so that pairs hang on its name */
   constructor(stream: RandomStream, given: PairDrawsOptions = {}) {
-    const { symmetric = true } = checkOptions('Latencies between pairs', given, known)
+    const { symmetric = true } = checkOptions('Latencies between pairs', given, { symmetric: true })
     this.low = stream.integer(0, 0xffffffff) | 0
     this.high = stream.integer(0, 0xffffffff) | 0
     this.symmetric = symmetric

@@ -1,6 +1,6 @@
 import { SimulationError } from '../../errors.ts'
 import { checkOptions, type OptionNames } from '../../options.ts'
-import { requireCount, requireSeconds, type LatencyModel } from './latency-model.ts'
+import { requireHosts, requireSeconds, type LatencyModel } from './latency-model.ts'
 
 /** Options of `transitStubClasses`. */
 export interface TransitStubClassesOptions {
@@ -34,14 +34,15 @@ const known: OptionNames<TransitStubClassesOptions> = {
 export function transitStubClasses(options: TransitStubClassesOptions): LatencyModel {
   const { sameStub, sameTransit, otherTransit, domains } = checkOptions('transitStubClasses', options, known)
   const model = 'transit-stub classes'
+  const owner = `Latency model "${model}"`
   requireSeconds(model, 'sameStub', sameStub)
   requireSeconds(model, 'sameTransit', sameTransit)
   requireSeconds(model, 'otherTransit', otherTransit)
   if ('hosts' in domains) {
     const { hosts, hostsPerStub, stubsPerTransit } = domains
-    requireCount(model, 'hosts', hosts)
-    requireCount(model, 'hostsPerStub', hostsPerStub)
-    requireCount(model, 'stubsPerTransit', stubsPerTransit)
+    requireHosts(owner, 'hosts', hosts)
+    requireHosts(owner, 'hostsPerStub', hostsPerStub)
+    requireHosts(owner, 'stubsPerTransit', stubsPerTransit)
     return {
       hosts,
       latency(from, to) {
@@ -54,12 +55,12 @@ export function transitStubClasses(options: TransitStubClassesOptions): LatencyM
   }
   const transitOf = Int32Array.from(domains.transitOf)
   const stubOf = Int32Array.from(domains.stubOf)
-  requireCount(model, 'stubOf.length', stubOf.length)
+  requireHosts(owner, 'stubOf.length', stubOf.length)
   for (let host = 0; host < stubOf.length; host++) {
     const stub = domains.stubOf[host]!
     if (Number.isInteger(stub) && stub >= 0 && stub < transitOf.length) continue
     throw new SimulationError(
-      `Latency model "${model}", stubOf[${host}] = ${stub}: expected a stub with a transit domain, ` +
+      `${owner}, stubOf[${host}] = ${stub}: expected a stub with a transit domain, ` +
         `an integer from 0 to ${transitOf.length - 1}.`,
     )
   }

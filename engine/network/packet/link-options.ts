@@ -1,4 +1,4 @@
-import { requireNumber } from '../../errors.ts'
+import { requireNotNegative, requireNumber } from '../../errors.ts'
 import { checkOptions, type OptionNames } from '../../options.ts'
 import type { Law } from '../../random/law.ts'
 import type { RandomStream } from '../../random/stream.ts'
@@ -79,29 +79,16 @@ const known: OptionNames<LinkOptions> = {
 
 /** @returns the options @throws SimulationError when a value makes no sense */
 export function checkLinkOptions(options: LinkOptions): LinkOptions {
-  const {
-    name,
-    latency,
-    bandwidth,
-    queueLimit = Infinity,
-    headerBytes = 0,
-    mtu = Infinity,
-    timing = 'seconds',
-  } = checkOptions('Link', options, known)
-  const check = (valid: boolean, option: keyof LinkOptions, value: number, expected: string): void =>
-    requireNumber(valid, `Link "${name}"`, option, value, expected)
-  if (typeof latency !== 'object')
-    check(latency >= 0 && latency < Infinity, 'latency', latency, 'a finite number of seconds >= 0')
-  check(bandwidth > 0, 'bandwidth', bandwidth, 'a number of bits per second > 0')
-  check(queueLimit >= 0, 'queueLimit', queueLimit, 'a number of packets >= 0')
-  check(headerBytes >= 0 && headerBytes < Infinity, 'headerBytes', headerBytes, 'a finite number >= 0')
-  check(mtu > 0, 'mtu', mtu, 'a number of bytes > 0')
-  requireOption(timing === 'seconds' || timing === 'ns-3', `Link "${name}"`, 'timing', timing, 'seconds or ns-3')
-  check(
-    options.queueLimit === undefined || options.queue === undefined,
-    'queueLimit',
-    queueLimit,
-    'either queueLimit or queue, not both',
-  )
+  const { name, latency, bandwidth, queue, queueLimit = Infinity } = checkOptions('Link', options, known)
+  const { headerBytes = 0, mtu = Infinity, timing = 'seconds' } = options
+  const owner = `Link "${name}"`
+  if (typeof latency !== 'object') requireNotNegative(owner, 'latency', latency, 'number of seconds')
+  requireNumber(bandwidth > 0, owner, 'bandwidth', bandwidth, 'a number of bits per second > 0')
+  requireNumber(queueLimit >= 0, owner, 'queueLimit', queueLimit, 'a number of packets >= 0')
+  requireNotNegative(owner, 'headerBytes', headerBytes)
+  requireNumber(mtu > 0, owner, 'mtu', mtu, 'a number of bytes > 0')
+  requireOption(timing === 'seconds' || timing === 'ns-3', owner, 'timing', timing, 'seconds or ns-3')
+  const hasOneQueue = options.queueLimit === undefined || queue === undefined
+  requireNumber(hasOneQueue, owner, 'queueLimit', queueLimit, 'either queueLimit or queue, not both')
   return options
 }

@@ -2,7 +2,7 @@ import { requireNumber, shown, SimulationError } from '../../errors.ts'
 import type { Simulation } from '../../simulation.ts'
 import type { Action } from '../../time/event-list.ts'
 import { later } from '../../time/later.ts'
-import type { DropReason } from '../carrier.ts'
+import type { DropReason, OnDropped } from '../carrier.ts'
 import { Backlog, ROUNDINGS } from './backlog.ts'
 import { Flight } from './flight.ts'
 import { checkLinkOptions, type LinkOptions } from './link-options.ts'
@@ -75,16 +75,7 @@ export class Link extends Flight implements LinkOnMedium {
    */
   constructor(sim: Simulation, options: LinkOptions, network?: LinkOfNetwork) {
     super(sim, checkLinkOptions(options).name)
-    const {
-      name,
-      bandwidth,
-      headerBytes = 0,
-      mtu = Infinity,
-      queueLimit,
-      loss = 0,
-      timing = 'seconds',
-      check = false,
-    } = options
+    const { name, bandwidth, headerBytes = 0, mtu = Infinity, loss = 0, timing = 'seconds', check = false } = options
     const owner = `Link "${name}"`
     this.bandwidth = bandwidth
     this.headerBytes = headerBytes
@@ -97,7 +88,7 @@ export class Link extends Flight implements LinkOnMedium {
     this.propagation = new Propagation(sim, options)
     this.latency = this.propagation.latency
     this.loss = lossProcess(loss, owner, () => options.lossStream ?? sim.stream(`${name}.loss`))
-    const discipline = options.queue ?? { kind: 'drop-tail', packets: queueLimit ?? Infinity }
+    const discipline = options.queue ?? { kind: 'drop-tail', packets: options.queueLimit ?? Infinity }
     const evented = this.rounds || typeof discipline === 'function' || discipline.kind !== 'drop-tail'
     this.backlog = new Backlog(checkedLimits(evented ? {} : discipline, owner))
     this.queue = evented
@@ -144,7 +135,7 @@ export class Link extends Flight implements LinkOnMedium {
    * @param options what a queue discipline of one's own is to know of it
    * @throws SimulationError when the size is negative, NaN or infinite
    */
-  send(bytes: number, onDelivered: Action, onDropped?: (reason: DropReason) => void, options?: SendOptions): void {
+  send(bytes: number, onDelivered: Action, onDropped?: OnDropped, options?: SendOptions): void {
     // One comparison each way rejects NaN, negative numbers and what needs several packets.
     if (!(bytes >= 0 && bytes <= this.mtu && typeof bytes === 'number'))
       return this.sendLong(bytes, onDelivered, onDropped, options)
@@ -171,13 +162,8 @@ export class Link extends Flight implements LinkOnMedium {
    */
   setBandwidth(bandwidth: number): void {
     const owner = `Link "${this.name}"`
-    requireNumber(
-      bandwidth > 0,
-      owner,
-      'bandwidth',
-      bandwidth,
-      'a number of bits per second > 0. To stop it, take it down: setUp(false)',
-    )
+    const expected = 'a number of bits per second > 0. To stop it, take it down: setUp(false)'
+    requireNumber(bandwidth > 0, owner, 'bandwidth', bandwidth, expected)
     if (this.cutsThrough)
       throw new SimulationError(`${owner}: its network cuts packets through, where a bandwidth can not change.`)
     this.medium.changeRate(this.sim.now, () => ((this as { bandwidth: number }).bandwidth = bandwidth))
@@ -237,12 +223,7 @@ export class Link extends Flight implements LinkOnMedium {
     return this.rounds ? transmissionNanoseconds(bytes, this.bandwidth) / 1e9 : (bytes * 8) / this.bandwidth
   }
 
-  private sendLong(
-    bytes: number,
-    onDelivered: Action,
-    onDropped?: (reason: DropReason) => void,
-    options?: SendOptions,
-  ): void {
+  private sendLong(bytes: number, onDelivered: Action, onDropped?: OnDropped, options?: SendOptions): void {
     const { mtu, messages } = this
     if (!(bytes > mtu && Number.isFinite(bytes))) {
       throw new SimulationError(

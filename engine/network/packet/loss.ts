@@ -1,4 +1,4 @@
-import { requireNumber } from '../../errors.ts'
+import { requireProbability } from '../../errors.ts'
 import { checkOptions } from '../../options.ts'
 import type { RandomStream } from '../../random/stream.ts'
 
@@ -45,17 +45,14 @@ export function lossProcess(
   owner: string,
   stream: () => RandomStream,
 ): LossProcess | undefined {
-  const check = (option: string, value: number): void => {
-    requireNumber(value >= 0 && value <= 1, owner, option, value, 'a probability from 0 to 1')
-  }
   if (typeof loss !== 'object') {
-    check('loss', loss)
+    requireProbability(owner, 'loss', loss)
     if (loss === 0) return undefined
     const draws = stream()
     return () => draws.bernoulli(loss)
   }
   const names = { goodToBad: true, badToGood: true, lossGood: true, lossBad: true } as const
   const channel = { lossGood: 0, lossBad: 1, ...checkOptions(`${owner}, loss`, loss, names) }
-  for (const [option, value] of Object.entries(channel)) check(`loss.${option}`, value)
+  for (const [option, value] of Object.entries(channel)) requireProbability(owner, `loss.${option}`, value)
   return bursts(channel, stream())
 }

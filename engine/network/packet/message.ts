@@ -1,14 +1,14 @@
 import { perform, type Action, type Arrival } from '../../time/event-list.ts'
-import type { DropReason } from '../carrier.ts'
+import type { OnDropped } from '../carrier.ts'
 
 /** A message in several packets: delivered when the last of them is in, lost when any of them is. */
 export class Message implements Arrival {
   /** Told of each packet that is dropped; made once, as messages are used again. */
-  readonly onFragmentDropped: (reason: DropReason) => void
+  readonly onFragmentDropped: OnDropped
   private left = 0
   private failed = false
   private onDelivered: Action | undefined = undefined
-  private onDropped: ((reason: DropReason) => void) | undefined = undefined
+  private onDropped: OnDropped | undefined = undefined
   private readonly free: Message[]
 
   constructor(free: Message[]) {
@@ -23,7 +23,7 @@ export class Message implements Arrival {
   }
 
   /** Makes it stand for another message of so many packets. */
-  begin(packets: number, onDelivered: Action, onDropped: ((reason: DropReason) => void) | undefined): void {
+  begin(packets: number, onDelivered: Action, onDropped: OnDropped | undefined): void {
     this.left = packets
     this.failed = false
     this.onDelivered = onDelivered
@@ -57,8 +57,8 @@ export function sendInPackets(
   bytes: number,
   mtu: number,
   onDelivered: Action,
-  onDropped: ((reason: DropReason) => void) | undefined,
-  send: (bytes: number, onDelivered: Action, onDropped: (reason: DropReason) => void) => void,
+  onDropped: OnDropped | undefined,
+  send: (bytes: number, onDelivered: Action, onDropped: OnDropped) => void,
 ): void {
   const packets = Math.ceil(bytes / mtu)
   const message = free.pop() ?? new Message(free)

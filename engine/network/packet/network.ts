@@ -1,7 +1,7 @@
 import { Heap } from 'heap-js'
 import { SimulationError } from '../../errors.ts'
 import type { Simulation } from '../../simulation.ts'
-import type { DropReason } from '../carrier.ts'
+import type { OnDropped } from '../carrier.ts'
 import type { LinkOptions } from './link-options.ts'
 import { Link } from './link.ts'
 
@@ -68,7 +68,7 @@ export class Network {
    * @param onDropped called when a queue on the way was full or a link lost it
    * @throws SimulationError when no path leads there
    */
-  send(from: Host, to: Host, bytes: number, onDelivered: () => void, onDropped?: (reason: DropReason) => void): void {
+  send(from: Host, to: Host, bytes: number, onDelivered: () => void, onDropped?: OnDropped): void {
     if (!this.routed) this.route()
     const target = this.known(to)
     const forward = (at: Node): void => {

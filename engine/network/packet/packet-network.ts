@@ -2,7 +2,7 @@ import { requireNotNegative, requireNumber, shown, SimulationError } from '../..
 import { checkOptions, type OptionNames } from '../../options.ts'
 import type { Simulation } from '../../simulation.ts'
 import type { Action } from '../../time/event-list.ts'
-import type { Carrier, DropReason } from '../carrier.ts'
+import type { Carrier, OnDropped } from '../carrier.ts'
 import { checkedRouting } from '../topology/checked-routing.ts'
 import { routingOf } from '../topology/closed-form.ts'
 import type { NextLink } from '../topology/shapes.ts'
@@ -135,7 +135,7 @@ export class PacketNetwork implements Carrier, Relay {
    * @param onDropped called once, when the first of its packets is dropped
    * @throws SimulationError when there is no such host, or the size makes no sense
    */
-  send(from: number, to: number, bytes: number, onDelivered: Action, onDropped?: (reason: DropReason) => void): void {
+  send(from: number, to: number, bytes: number, onDelivered: Action, onDropped?: OnDropped): void {
     // An unsigned shift makes another number of whatever is not the id of a host.
     if (from >>> 0 !== from || to >>> 0 !== to || from >= this.hosts || to >= this.hosts) this.rejectHosts(from, to)
     if (!(bytes >= 0 && bytes <= this.mtu && typeof bytes === 'number'))
@@ -231,18 +231,12 @@ export class PacketNetwork implements Carrier, Relay {
     this.pool.drop(packet, 'no route')
   }
 
-  private refuse(bytes: number, onDropped: ((reason: DropReason) => void) | undefined): void {
+  private refuse(bytes: number, onDropped: OnDropped | undefined): void {
     for (const kind of [sent, refused]) this.ledger.count(kind, bytes + this.headerBytes)
     onDropped?.('no route')
   }
 
-  private sendLong(
-    from: number,
-    to: number,
-    bytes: number,
-    onDelivered: Action,
-    onDropped?: (reason: DropReason) => void,
-  ): void {
+  private sendLong(from: number, to: number, bytes: number, onDelivered: Action, onDropped?: OnDropped): void {
     const { mtu, messages } = this
     if (!(bytes > mtu && Number.isFinite(bytes))) {
       throw new SimulationError(

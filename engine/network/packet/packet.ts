@@ -1,7 +1,7 @@
 import { perform, type Action, type Arrival } from '../../time/event-list.ts'
 import type { Linked } from '../../resource/disciplines/fifo.ts'
 import type { Queued } from '../../resource/queue-discipline.ts'
-import type { DropReason } from '../carrier.ts'
+import type { DropReason, OnDropped } from '../carrier.ts'
 
 /** What a sender may say of a message, for the queue disciplines of the links on its way. */
 export interface SendOptions {
@@ -66,7 +66,7 @@ export class Packet implements Arrival, Queued, Linked {
   /** Links it has crossed, for a relay. */
   crossed = 0
   onDelivered: Action = idle
-  onDropped: ((reason: DropReason) => void) | undefined = undefined
+  onDropped: OnDropped | undefined = undefined
   options: SendOptions | undefined = undefined
 
   constructor(link: Receiver) {

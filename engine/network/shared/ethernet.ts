@@ -1,102 +1,78 @@
 import type { EventHandle } from '../../time/event-list.ts'
 import { Order } from '../../time/order.ts'
-import type { Access } from './access.ts'
-import { Backoff } from './backoff.ts'
-import type { Frame } from './frame.ts'
+import { backoffOf } from './backoff.ts'
+import type { Access, Frame } from './frame.ts'
 import type { MediumRecord } from './medium-record.ts'
 import type { CsmaCdOptions } from './shared-medium-options.ts'
 
 /** Carrier sensing with collision detection: who hears another one waits for the end of it, and collisions are broken off. */
-export class Ethernet implements Access {
-  readonly latency: number
-  readonly shortest: number
-  readonly longest = Number.MAX_VALUE
-  private readonly medium: MediumRecord
-  private readonly backoff: Backoff
+export function ethernet(medium: MediumRecord, options: CsmaCdOptions): Access {
+  const { sim } = medium
+  const { latency = 256 / medium.bandwidth } = options
+  const backoff = backoffOf(sim, options)
   /** Whether each station knows how many others have a frame. */
-  private readonly isKnown: boolean
+  const isKnown = options.backoff === 'known'
   /** Who has begun to send while nobody was heard. */
-  private senders: Frame[] = []
-  private isBusy = false
+  let senders: Frame[] = []
+  let isBusy = false
   /** What is sent when the medium is free. */
-  private waiting: Frame[] = []
+  let waiting: Frame[] = []
   /** When those who wait try again, if nobody sends before. */
-  private slotEnd: EventHandle | undefined = undefined
+  let slotEnd: EventHandle | undefined
   /** Collisions so far of frames that first met with none before; 0 where it is not counted. */
-  private collisions = 0
+  let collisions = 0
 
-  constructor(medium: MediumRecord, options: CsmaCdOptions) {
-    const { latency = 256 / medium.bandwidth } = options
-    this.medium = medium
-    this.backoff = new Backoff(medium.sim, options)
-    this.latency = latency
-    this.shortest = 2 * latency
-    this.isKnown = options.backoff === 'known'
-  }
-
-  offer(frame: Frame): void {
+  function offer(frame: Frame): void {
     if (frame.isGone) return
-    const { medium, backoff, latency, senders } = this
-    const { sim, contenders } = medium
-    if (this.isBusy) {
-      this.waiting.push(frame)
-      return
-    }
-    if (this.isKnown && contenders > 1 && !backoff.draws.bernoulli(1 / contenders)) {
-      this.waiting.push(frame)
-      this.slotEnd ??= sim.schedule(2 * latency, () => this.offerAll())
-      return
-    }
-    if (senders.push(frame) === 1) sim.schedule(latency, () => this.heard())
+    const { contenders } = medium
+    if (isBusy) waiting.push(frame)
+    else if (isKnown && contenders > 1 && !backoff.stream.bernoulli(1 / contenders)) {
+      waiting.push(frame)
+      slotEnd ??= sim.schedule(2 * latency, () => offerAll())
+    } else if (senders.push(frame) === 1) sim.schedule(latency, () => heard(senders))
   }
 
-  private offerAll(): void {
-    this.slotEnd = undefined
-    const all = this.waiting
-    this.waiting = []
-    for (const frame of all) this.offer(frame)
+  /** The medium is free, or a slot has passed in which nobody sent. */
+  function offerAll(): void {
+    isBusy = false
+    slotEnd = undefined
+    const all = waiting
+    waiting = []
+    for (const frame of all) offer(frame)
   }
 
-  private heard(): void {
-    const { medium, latency, senders } = this
-    const { sim } = medium
-    this.isBusy = true
-    if (this.slotEnd !== undefined) sim.cancel(this.slotEnd)
-    const [first] = senders
-    if (senders.length > 1) sim.schedule(latency, () => this.collided(senders), Order.before)
-    else sim.schedule(first!.time - latency, () => this.sent(first!), Order.before)
+  function heard(frames: readonly Frame[]): void {
+    isBusy = true
+    if (slotEnd !== undefined) sim.cancel(slotEnd)
+    const first = frames[0]!
+    if (frames.length > 1) sim.schedule(latency, () => collided(frames), Order.before)
+    else sim.schedule(first.time - latency, () => sent(first), Order.before)
   }
 
-  private sent(frame: Frame): void {
-    if (this.collisions > 0) this.medium.contention.record(this.collisions)
-    this.collisions = 0
-    this.release()
+  function sent(frame: Frame): void {
+    if (collisions > 0) medium.contention.record(collisions)
+    collisions = 0
+    release()
     if (!frame.isGone) frame.arrive()
   }
 
-  private collided(frames: readonly Frame[]): void {
-    const { medium, backoff, latency } = this
-    if (this.collisions > 0 || frames.every(({ tries }) => tries === 0)) this.collisions++
-    this.release()
+  function collided(frames: readonly Frame[]): void {
+    if (collisions > 0 || frames.every(({ tries }) => tries === 0)) collisions++
+    release()
     for (const frame of frames) {
       medium.collided.increment()
       if (frame.isGone || !frame.sender!.fail(backoff.attemptLimit)) continue
-      const pause = this.isKnown ? 0 : backoff.pause(frame.tries, 2 * latency, false)
-      if (pause === 0) this.waiting.push(frame)
-      else medium.sim.schedule(pause, () => this.offer(frame))
+      const pause = isKnown ? 0 : backoff.pause(frame.tries, 2 * latency, false)
+      if (pause === 0) waiting.push(frame)
+      else sim.schedule(pause, () => offer(frame))
     }
   }
 
   /** The medium is free once those who have sent know whether they have another frame. */
-  private release(): void {
-    this.senders = []
-    this.medium.sim.schedule(
-      0,
-      () => {
-        this.isBusy = false
-        this.offerAll()
-      },
-      Order.late,
-    )
+  function release(): void {
+    senders = []
+    sim.schedule(0, () => offerAll(), Order.late)
   }
+
+  return { latency, shortest: 2 * latency, offer }
 }

@@ -4,11 +4,16 @@ import { checkWorld, Wait, type Waitable, type Waiter } from '../../process/wait
 import type { Linked } from '../../resource/disciplines/fifo.ts'
 import type { MediumRecord } from './medium-record.ts'
 
-/** How long frames last on a medium, seconds. */
-export interface FrameTimes {
-  /** At least: a shorter frame is filled up. */
-  readonly shortest: number
-  readonly longest: number
+/** A rule of who may send when. */
+export interface Access {
+  /** Time until others hear what happens, seconds. */
+  readonly latency: number
+  /** How long frames last at least, seconds: a shorter one is filled up. Default 0. */
+  readonly shortest?: number
+  /** How long they may last, seconds. Default: any finite time. */
+  readonly longest?: number
+  /** A station has a frame to send, and had none before or has just done with it. */
+  offer(frame: Frame): void
 }
 
 /** A station, as its frames see it. */
@@ -45,18 +50,12 @@ export class Frame extends Wait<boolean> implements Linked {
   private outcome: boolean | undefined = undefined
 
   /** @throws SimulationError when it has no size, or does not fit */
-  constructor(
-    medium: MediumRecord,
-    times: FrameTimes,
-    bytes: number,
-    sender?: Sender,
-    onEnd?: (isSent: boolean) => void,
-  ) {
+  constructor(medium: MediumRecord, access: Access, bytes: number, sender?: Sender, onEnd?: (isSent: boolean) => void) {
     super()
     this.medium = medium
     this.sender = sender
     this.bytes = bytes
-    this.time = frameTime(medium, times, bytes)
+    this.time = frameTime(medium, access, bytes)
     this.since = medium.sim.now
     this.onEnd = onEnd
   }
@@ -99,7 +98,8 @@ export class Frame extends Wait<boolean> implements Linked {
   }
 }
 
-function frameTime({ name, bandwidth }: MediumRecord, { shortest, longest }: FrameTimes, bytes: number): number {
+function frameTime({ name, bandwidth }: MediumRecord, access: Access, bytes: number): number {
+  const { shortest = 0, longest = Number.MAX_VALUE } = access
   const time = (8 * bytes) / bandwidth
   if (time >= 0 && time <= longest && typeof bytes === 'number') return Math.max(time, shortest)
   const expected = time > longest && time < Infinity ? `no more than fit into ${longest} s` : 'a finite number >= 0'

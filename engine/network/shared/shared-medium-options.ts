@@ -1,4 +1,4 @@
-import { requireNumber } from '../../errors.ts'
+import { requireLimit, requireNumber } from '../../errors.ts'
 import { checkOptions, type OptionNames } from '../../options.ts'
 import type { RandomStream } from '../../random/stream.ts'
 import { requireOption } from '../packet/require.ts'
@@ -103,11 +103,7 @@ export function checkSharedMediumOptions(options: SharedMediumOptions): void {
   requireOption(Object.hasOwn(taken, access), owner, 'access', access, `one of ${Object.keys(taken).join(', ')}`)
   checkOptions(`${owner}, access = ${access}`, options, taken[access] as OptionNames<SharedMediumOptions>)
   requireNumber(bandwidth > 0 && bandwidth < Infinity, owner, 'bandwidth', bandwidth, 'a number of bits per second > 0')
-  for (const option of ['attemptLimit', 'framesPerToken']) {
-    const value = given[option] ?? 1
-    const isCount = value === Infinity || (Number.isSafeInteger(value) && (value as number) >= 1)
-    requireNumber(isCount, owner, option, value, 'an integer >= 1, or Infinity')
-  }
+  for (const option of ['attemptLimit', 'framesPerToken']) requireLimit(owner, option, (given[option] ?? 1) as number)
   for (const [option, known] of Object.entries(words)) {
     const value = given[option] ?? known[0]
     requireOption(known.includes(value as string), owner, option, value, known.join(' or '))

@@ -2,15 +2,14 @@ import { SimulationError, shown } from '../../errors.ts'
 import { reportWaits, type ClosingReport } from '../../resource/closing-report.ts'
 import type { Simulation } from '../../simulation.ts'
 import type { Action } from '../../time/event-list.ts'
-import type { Carrier, DropReason } from '../carrier.ts'
-import type { Access } from './access.ts'
-import { Channel } from './channel.ts'
-import { Ethernet } from './ethernet.ts'
-import { Frame } from './frame.ts'
+import type { Carrier, OnDropped } from '../carrier.ts'
+import { channel } from './channel.ts'
+import { ethernet } from './ethernet.ts'
+import { Frame, type Access } from './frame.ts'
 import { MediumRecord } from './medium-record.ts'
 import { checkSharedMediumOptions, type SharedMediumOptions } from './shared-medium-options.ts'
 import { MediumStation, type Stations } from './station.ts'
-import { TokenRing } from './token-ring.ts'
+import { tokenRing } from './token-ring.ts'
 
 /**
  * A cable or a radio channel that many stations share: who sends while another one does destroys both frames, and has to try again. `access`
@@ -22,6 +21,7 @@ import { TokenRing } from './token-ring.ts'
  * const isSent = yield* station.send(1500)
  */
 export class SharedMedium extends MediumRecord implements Carrier {
+  private readonly rule: SharedMediumOptions['access']
   private readonly access: Access
   /** Those that have not left. */
   private readonly stations: Stations = new Map()
@@ -31,6 +31,7 @@ export class SharedMedium extends MediumRecord implements Carrier {
   constructor(sim: Simulation, options: SharedMediumOptions) {
     checkSharedMediumOptions(options)
     super(sim, options.name, options.bandwidth)
+    this.rule = options.access
     this.access = accessTo(this, this.stations, options)
     sim.inspected(this)
   }
@@ -50,7 +51,7 @@ export class SharedMedium extends MediumRecord implements Carrier {
    * `lost` if it is given up, `host down` if a station has left.
    * @throws SimulationError when a host is unknown or the size makes no sense
    */
-  send(from: number, to: number, bytes: number, onDelivered: Action, onDropped?: (reason: DropReason) => void): void {
+  send(from: number, to: number, bytes: number, onDelivered: Action, onDropped?: OnDropped): void {
     for (const host of [from, to]) {
       if (Number.isInteger(host) && host >= 0 && host < this.joined) continue
       throw new SimulationError(
@@ -71,7 +72,7 @@ export class SharedMedium extends MediumRecord implements Carrier {
    * repeated ones included.
    */
   attempt(bytes: number): void {
-    if (!(this.access instanceof Channel))
+    if (this.rule !== 'aloha' && this.rule !== 'csma')
       throw new SimulationError(
         `Shared medium "${this.name}", attempt(${shown(bytes)}): expected access = aloha or csma.`,
       )
@@ -86,6 +87,6 @@ export class SharedMedium extends MediumRecord implements Carrier {
 }
 
 function accessTo(medium: MediumRecord, stations: Stations, options: SharedMediumOptions): Access {
-  if (options.access === 'token-ring') return new TokenRing(medium.sim, stations, options)
-  return options.access === 'csma-cd' ? new Ethernet(medium, options) : new Channel(medium, options)
+  if (options.access === 'token-ring') return tokenRing(medium.sim, stations, options)
+  return options.access === 'csma-cd' ? ethernet(medium, options) : channel(medium, options)
 }

@@ -1,8 +1,7 @@
 import { SimulationError } from '../../errors.ts'
 import type { Waitable } from '../../process/waitable.ts'
 import { Fifo } from '../../resource/disciplines/fifo.ts'
-import type { Access } from './access.ts'
-import { Frame, type Sender } from './frame.ts'
+import { Frame, type Access, type Sender } from './frame.ts'
 import type { MediumRecord } from './medium-record.ts'
 
 /** Those on a medium, by number. */

@@ -1,22 +1,14 @@
 import type { ProcessBody } from '../../process/waitable.ts'
 import type { Simulation } from '../../simulation.ts'
-import type { Access } from './access.ts'
+import type { Access } from './frame.ts'
 import type { TokenRingOptions } from './shared-medium-options.ts'
 import type { Stations } from './station.ts'
 
 /** A token visits the stations in turn, and who has it may send. */
-export class TokenRing implements Access {
-  readonly latency: number
-  readonly shortest = 0
-  readonly longest = Number.MAX_VALUE
-
-  constructor(sim: Simulation, stations: Stations, options: TokenRingOptions) {
-    this.latency = options.latency
-    sim.spawn(token(sim, stations, options), `token of "${options.name}"`)
-  }
-
-  /** The token finds it. */
-  offer(): void {}
+export function tokenRing(sim: Simulation, stations: Stations, options: TokenRingOptions): Access {
+  sim.spawn(token(sim, stations, options), `token of "${options.name}"`)
+  // The token finds what is offered.
+  return { latency: options.latency, offer() {} }
 }
 
 function* token(sim: Simulation, stations: Stations, options: TokenRingOptions): ProcessBody {

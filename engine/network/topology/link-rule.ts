@@ -61,8 +61,3 @@ export function requireInteger(generator: string, name: string, value: number, m
   const valid = Number.isInteger(value) && value >= min && value <= max
   requireNumber(valid, generator, name, value, `an integer from ${min} to ${max}`)
 }
-
-/** @throws SimulationError unless the value is from 0 to 1 */
-export function requireProbability(generator: string, name: string, value: number): void {
-  requireNumber(value >= 0 && value <= 1, generator, name, value, 'a probability from 0 to 1')
-}

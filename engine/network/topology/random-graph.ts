@@ -1,9 +1,9 @@
-import { requireNumber, SimulationError } from '../../errors.ts'
+import { requireNumber, requireProbability, SimulationError } from '../../errors.ts'
 import { checkOptions, type OptionNames } from '../../options.ts'
 import { math } from '../../random/math.ts'
 import type { RandomStream } from '../../random/stream.ts'
 import { builderOf, type TopologyBuilder } from './builder.ts'
-import { connectBy, requireInteger, requireProbability, type LinkRule } from './link-rule.ts'
+import { connectBy, requireInteger, type LinkRule } from './link-rule.ts'
 import { PairSet } from './pair-set.ts'
 import { grouped, type Topology } from './topology.ts'
 

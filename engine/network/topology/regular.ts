@@ -1,5 +1,5 @@
 import { SimulationError } from '../../errors.ts'
-import { checkOptions, type OptionNames } from '../../options.ts'
+import { checkOptions } from '../../options.ts'
 import { builderOf, type LinkParameters } from './builder.ts'
 import { connectBy, parametersOf, requireInteger, type LinkRule } from './link-rule.ts'
 import { TorusForm } from './shapes.ts'
@@ -24,14 +24,12 @@ export interface BusOptions {
   tap?: LinkParameters
 }
 
-const known: OptionNames<BusOptions> = { tap: true }
-
 /**
  * Hosts on one shared medium: whatever is sent, from whomever to whomever, takes the one link of the medium, which is
  * link 0. It leads from host `hosts` (where all feed in) to host `hosts + 1` (where all listen).
  */
 export function bus(hosts: number, links: LinkRule, given: BusOptions = {}): Topology {
-  const { tap = { latency: 0, bandwidth: Infinity } } = checkOptions('bus', given, known)
+  const { tap = { latency: 0, bandwidth: Infinity } } = checkOptions('bus', given, { tap: true })
   requireInteger('bus', 'hosts', hosts, 1)
   const builder = builderOf(hosts)
   const [start, end] = [builder.addHost('bus-in'), builder.addHost('bus-out')]

@@ -1,7 +1,8 @@
+import { requireProbability } from '../../errors.ts'
 import type { RandomStream } from '../../random/stream.ts'
 import { checkOptions, type OptionNames } from '../../options.ts'
 import { builderOf } from './builder.ts'
-import { connectBy, requireInteger, requireProbability, type LinkRule } from './link-rule.ts'
+import { connectBy, requireInteger, type LinkRule } from './link-rule.ts'
 import type { Topology } from './topology.ts'
 
 /** What the links of a transit-stub topology are like, by what they join. */
@@ -58,13 +59,10 @@ const known: OptionNames<TransitStubOptions> = {
 export function transitStub(options: TransitStubOptions, links: TransitStubLinks, stream: RandomStream): Topology {
   const { transitDomains, transitHosts, stubsPerTransitHost, stubHosts } = checkOptions('transitStub', options, known)
   const { backboneProbability = 0.5, transitProbability = 0.6, stubProbability = 0.4 } = options
-  requireInteger('transitStub', 'transitDomains', transitDomains, 1)
-  requireInteger('transitStub', 'transitHosts', transitHosts, 1)
-  requireInteger('transitStub', 'stubsPerTransitHost', stubsPerTransitHost, 1)
-  requireInteger('transitStub', 'stubHosts', stubHosts, 1)
-  requireProbability('transitStub', 'backboneProbability', backboneProbability)
-  requireProbability('transitStub', 'transitProbability', transitProbability)
-  requireProbability('transitStub', 'stubProbability', stubProbability)
+  for (const [option, size] of Object.entries({ transitDomains, transitHosts, stubsPerTransitHost, stubHosts }))
+    requireInteger('transitStub', option, size, 1)
+  for (const [option, chance] of Object.entries({ backboneProbability, transitProbability, stubProbability }))
+    requireProbability('transitStub', option, chance)
   const transits = transitDomains * transitHosts
   const stubs = transits * stubsPerTransitHost
   requireInteger('transitStub', 'hosts', transits + stubs * stubHosts, 1, 0x3ffffff)

@@ -1,5 +1,5 @@
 import { requireNotNegative, SimulationError } from '../../errors.ts'
-import { checkOptions, type OptionNames } from '../../options.ts'
+import { checkOptions } from '../../options.ts'
 import type { Counter } from '../../monitor/counter.ts'
 import type { Carrier } from '../carrier.ts'
 
@@ -13,8 +13,6 @@ export interface DatagramOptions {
   /** For reports. Default `datagrams`. */
   readonly name?: string
 }
-
-const known: OptionNames<DatagramOptions> = { headerBytes: true, name: true }
 
 /**
  * Messages that may get lost, overtake each other and say nothing of it: UDP. A port is a small integer; who has bound
@@ -36,7 +34,7 @@ export class Datagrams<T = undefined> {
   private readonly handlers: (DatagramHandler<T> | undefined)[][] = []
 
   constructor(carrier: Carrier, given: DatagramOptions = {}) {
-    const { headerBytes = 0, name = 'datagrams' } = checkOptions('Datagrams', given, known)
+    const { headerBytes = 0, name = 'datagrams' } = checkOptions('Datagrams', given, { headerBytes: true, name: true })
     requireNotNegative(`Datagrams "${name}"`, 'headerBytes', headerBytes)
     const { sim } = carrier
     this.carrier = carrier

@@ -1,6 +1,8 @@
-import { requireNumber, SimulationError } from '../../errors.ts'
+import { requireCount, requireLimit, requireNotNegative, requireNumber, requirePositive } from '../../errors.ts'
 import { checkOptions, type OptionNames } from '../../options.ts'
-import { tcpSettings, type TcpPath } from './slow-start.ts'
+import { requireHost } from '../carrier.ts'
+import { requireOption } from '../packet/require.ts'
+import { pathOptions, tcpSettings, type TcpPath } from './slow-start.ts'
 
 /**
  * What a sender does about a loss that duplicate acknowledgements tell it of.
@@ -45,13 +47,7 @@ const names: OptionNames<PacketTcpOptions & TcpPath> = {
   tlsRoundTrips: true,
   minTimeout: true,
   maxAttempts: true,
-  mss: true,
-  initialWindow: true,
-  receiveWindow: true,
-  segmentsPerAck: true,
-  ackDelay: true,
-  rtt: true,
-  bandwidth: true,
+  ...pathOptions,
 }
 
 /** The options with their defaults filled in. */
@@ -63,29 +59,19 @@ export type PacketTcpSettings = Required<PacketTcpOptions>
  * @throws SimulationError for an option that makes no sense, or a host that is not there
  */
 export function packetTcpSettings(options: PacketTcpOptions, hosts: number): PacketTcpSettings {
-  const {
-    client,
-    server,
-    headerBytes = 0,
-    tlsRoundTrips = 0,
-  } = checkOptions<PacketTcpOptions>('PacketTcp', options, names)
+  checkOptions<PacketTcpOptions>('PacketTcp', options, names)
+  const { client, server, headerBytes = 0, tlsRoundTrips = 0 } = options
   const { minTimeout = 1, maxAttempts = 10, slowStartThreshold = Infinity, congestion = 'tahoe' } = options
-  const check = (sound: boolean, option: string, given: number, expected: string): void =>
-    requireNumber(sound, 'TCP connection', option, given, expected)
-  const known = (host: number): boolean => Number.isSafeInteger(host) && host >= 0 && host < hosts
-  const attempts = maxAttempts >= 1 && (Number.isSafeInteger(maxAttempts) || maxAttempts === Infinity)
-  const roundTrips = Number.isSafeInteger(tlsRoundTrips) && tlsRoundTrips >= 0
-  check(known(client), 'client', client, `a host from 0 to ${hosts - 1}`)
-  check(known(server), 'server', server, `a host from 0 to ${hosts - 1}`)
-  check(headerBytes >= 0 && headerBytes < Infinity, 'headerBytes', headerBytes, 'a finite number >= 0')
-  check(roundTrips, 'tlsRoundTrips', tlsRoundTrips, 'an integer >= 0')
-  check(minTimeout > 0 && minTimeout < Infinity, 'minTimeout', minTimeout, 'a finite number of seconds > 0')
-  check(attempts, 'maxAttempts', maxAttempts, 'an integer >= 1, or Infinity')
-  if (!tcpCongestions.includes(congestion))
-    throw new SimulationError(
-      `TCP connection, congestion = ${String(congestion)}: expected one of ${tcpCongestions.join(', ')}.`,
-    )
-  check(slowStartThreshold >= 1, 'slowStartThreshold', slowStartThreshold, 'a number of segments >= 1')
+  const owner = 'TCP connection'
+  requireHost(owner, 'client', client, hosts)
+  requireHost(owner, 'server', server, hosts)
+  requireNotNegative(owner, 'headerBytes', headerBytes)
+  requireCount(owner, 'tlsRoundTrips', tlsRoundTrips, 0)
+  requirePositive(owner, 'minTimeout', minTimeout, 'number of seconds')
+  requireLimit(owner, 'maxAttempts', maxAttempts)
+  const kinds = `one of ${tcpCongestions.join(', ')}`
+  requireOption(tcpCongestions.includes(congestion), owner, 'congestion', congestion, kinds)
+  requireNumber(slowStartThreshold >= 1, owner, 'slowStartThreshold', slowStartThreshold, 'a number of segments >= 1')
   const own = { client, server, headerBytes, tlsRoundTrips, minTimeout, maxAttempts, slowStartThreshold, congestion }
   return { ...tcpSettings({ ...options, rtt: 0, bandwidth: Infinity }), ...own }
 }

@@ -1,6 +1,6 @@
-import { requireNumber } from '../../errors.ts'
+import { requireLimit, requireNotNegative, requireNumber, requirePositive } from '../../errors.ts'
 import type { OptionNames } from '../../options.ts'
-import type { Carrier } from '../carrier.ts'
+import { requireHost } from '../carrier.ts'
 
 /** Options of a reliable channel. */
 export interface ReliableOptions<T> {
@@ -52,26 +52,19 @@ export const reliableOptions: OptionNames<ReliableOptions<unknown>> = {
 /** The options with their defaults filled in. */
 export type ReliableSettings<T> = Required<Omit<ReliableOptions<T>, 'from' | 'to' | 'onFailed' | 'name'>>
 
-/** @throws SimulationError for an option that makes no sense, or a host that is not there */
-export function checkReliable<T>(
-  { hosts }: Carrier,
-  from: number,
-  to: number,
-  name: string,
-  { timeout, backoff, maxTimeout, maxAttempts, window, headerBytes, ackBytes }: ReliableSettings<T>,
-): void {
-  const check = (sound: boolean, option: string, given: number, expected: string): void =>
-    requireNumber(sound, `Channel "${name}"`, option, given, expected)
-  const known = (host: number): boolean => Number.isSafeInteger(host) && host >= 0 && host < hosts
-  const count = (x: number): boolean => x >= 1 && (Number.isSafeInteger(x) || x === Infinity)
-  const size = (x: number): boolean => x >= 0 && x < Infinity
-  check(known(from), 'from', from, `a host from 0 to ${hosts - 1}`)
-  check(known(to), 'to', to, `a host from 0 to ${hosts - 1}`)
-  check(timeout > 0 && timeout < Infinity, 'timeout', timeout, 'a finite number of seconds > 0')
-  check(backoff >= 1 && backoff < Infinity, 'backoff', backoff, 'a finite factor >= 1')
-  check(maxTimeout >= timeout, 'maxTimeout', maxTimeout, `at least the timeout of ${timeout} s`)
-  check(count(maxAttempts), 'maxAttempts', maxAttempts, 'an integer >= 1, or Infinity')
-  check(count(window), 'window', window, 'an integer >= 1, or Infinity')
-  check(size(headerBytes), 'headerBytes', headerBytes, 'a finite number >= 0')
-  check(size(ackBytes), 'ackBytes', ackBytes, 'a finite number >= 0')
+/** Fills in the defaults. @throws SimulationError for an option that makes no sense, or a host that is not there */
+export function reliableSettings<T>(options: ReliableOptions<T>, name: string, hosts: number): ReliableSettings<T> {
+  const { from, to, timeout, backoff = 2, maxTimeout = Infinity, maxAttempts = 10 } = options
+  const { window = 16, inOrder = true, headerBytes = 0, ackBytes = 0, onReceived } = options
+  const owner = `Channel "${name}"`
+  requireHost(owner, 'from', from, hosts)
+  requireHost(owner, 'to', to, hosts)
+  requirePositive(owner, 'timeout', timeout, 'number of seconds')
+  requireNumber(backoff >= 1 && backoff < Infinity, owner, 'backoff', backoff, 'a finite factor >= 1')
+  requireNumber(maxTimeout >= timeout, owner, 'maxTimeout', maxTimeout, `at least the timeout of ${timeout} s`)
+  requireLimit(owner, 'maxAttempts', maxAttempts)
+  requireLimit(owner, 'window', window)
+  requireNotNegative(owner, 'headerBytes', headerBytes)
+  requireNotNegative(owner, 'ackBytes', ackBytes)
+  return { timeout, backoff, maxTimeout, maxAttempts, window, inOrder, headerBytes, ackBytes, onReceived }
 }

@@ -6,7 +6,7 @@ import type { Simulation } from '../../simulation.ts'
 import type { EventHandle } from '../../time/event-list.ts'
 import type { Carrier } from '../carrier.ts'
 import { checkOptions } from '../../options.ts'
-import { checkReliable, reliableOptions, type ReliableOptions, type ReliableSettings } from './reliable-options.ts'
+import { reliableOptions, reliableSettings, type ReliableOptions, type ReliableSettings } from './reliable-options.ts'
 
 /** Thrown where a process waits for the acknowledgement of a message that is given up. */
 export class DeliveryFailed extends Outcome {
@@ -66,22 +66,12 @@ export class ReliableChannel<T = undefined> {
   private readonly early = new Map<number, { payload: T; bytes: number } | undefined>()
 
   constructor(carrier: Carrier, options: ReliableOptions<T>) {
-    const { from, to, name = `${from}->${to}`, onFailed, ...rest } = checkOptions('Channel', options, reliableOptions)
-    this.options = {
-      backoff: 2,
-      maxTimeout: Infinity,
-      maxAttempts: 10,
-      window: 16,
-      inOrder: true,
-      headerBytes: 0,
-      ackBytes: 0,
-      ...rest,
-    }
+    const { from, to, name = `${from}->${to}`, onFailed } = checkOptions('Channel', options, reliableOptions)
+    this.options = reliableSettings(options, name, carrier.hosts)
     this.from = from
     this.to = to
     this.name = name
     this.carrier = carrier
-    checkReliable(carrier, from, to, name, this.options)
     const { sim } = carrier
     this.onFailed = onFailed
     this.transmissions = sim.counter(`${name}.transmissions`)

@@ -17,8 +17,6 @@ export interface RequestReplyOptions {
   readonly name?: string
 }
 
-const known: OptionNames<RequestReplyOptions> = { headerBytes: true, name: true }
-
 /** What a host does with a request. It replies, now or later, with `request.reply(...)`, or never. */
 export type RequestHandler<Q, A> = (request: IncomingRequest<Q, A>) => void
 
@@ -126,7 +124,7 @@ export class RequestReply<Q = undefined, A = undefined> {
   private readonly handlers: (RequestHandler<Q, A> | undefined)[][] = []
 
   constructor(carrier: Carrier, given: RequestReplyOptions = {}) {
-    const { headerBytes = 0, name = 'calls' } = checkOptions('Calls', given, known)
+    const { headerBytes = 0, name = 'calls' } = checkOptions('Calls', given, { headerBytes: true, name: true })
     requireNotNegative(`Calls "${name}"`, 'headerBytes', headerBytes)
     this.carrier = carrier
     this.headerBytes = headerBytes

@@ -1,4 +1,12 @@
-import { requireNumber, SimulationError, shown } from '../../errors.ts'
+import {
+  requireCount,
+  requireNotNegative,
+  requireNumber,
+  requirePositive,
+  SimulationError,
+  shown,
+} from '../../errors.ts'
+import type { OptionNames } from '../../options.ts'
 
 /** A path and how TCP uses it. No loss, no other traffic; headers and acknowledgements take no time on the wire. */
 export interface TcpPath {
@@ -22,6 +30,17 @@ export interface TcpPath {
   readonly ackDelay?: number
 }
 
+/** Their names. */
+export const pathOptions: OptionNames<TcpPath> = {
+  rtt: true,
+  bandwidth: true,
+  mss: true,
+  initialWindow: true,
+  receiveWindow: true,
+  segmentsPerAck: true,
+  ackDelay: true,
+}
+
 /** A path with its defaults filled in. */
 export type TcpSettings = Required<TcpPath>
 
@@ -29,20 +48,16 @@ export type TcpSettings = Required<TcpPath>
 export function tcpSettings(path: TcpPath): TcpSettings {
   const { rtt, bandwidth, mss = 1460, initialWindow = 10, receiveWindow = Infinity } = path
   const { segmentsPerAck = 1, ackDelay = 0.2 } = path
-  const check = (sound: boolean, option: string, given: number, expected: string): void =>
-    requireNumber(sound, 'TCP path', option, given, expected)
-  check(rtt >= 0 && rtt < Infinity, 'rtt', rtt, 'a finite number of seconds >= 0')
-  check(bandwidth > 0, 'bandwidth', bandwidth, 'a number of bits per second > 0')
-  check(mss > 0 && mss < Infinity, 'mss', mss, 'a finite number of bytes > 0')
-  check(Number.isSafeInteger(initialWindow) && initialWindow >= 1, 'initialWindow', initialWindow, 'an integer >= 1')
-  check(
-    receiveWindow >= initialWindow && (Number.isSafeInteger(receiveWindow) || receiveWindow === Infinity),
-    'receiveWindow',
-    receiveWindow,
-    `an integer >= the initial window of ${initialWindow}, or Infinity`,
-  )
-  check(segmentsPerAck === 1 || segmentsPerAck === 2, 'segmentsPerAck', segmentsPerAck, '1 or 2')
-  check(ackDelay >= 0 && ackDelay < Infinity, 'ackDelay', ackDelay, 'a finite number of seconds >= 0')
+  const owner = 'TCP path'
+  requireNotNegative(owner, 'rtt', rtt, 'number of seconds')
+  requireNumber(bandwidth > 0, owner, 'bandwidth', bandwidth, 'a number of bits per second > 0')
+  requirePositive(owner, 'mss', mss, 'number of bytes')
+  requireCount(owner, 'initialWindow', initialWindow)
+  const fits = receiveWindow >= initialWindow && (Number.isSafeInteger(receiveWindow) || receiveWindow === Infinity)
+  const expected = `an integer >= the initial window of ${initialWindow}, or Infinity`
+  requireNumber(fits, owner, 'receiveWindow', receiveWindow, expected)
+  requireNumber(segmentsPerAck === 1 || segmentsPerAck === 2, owner, 'segmentsPerAck', segmentsPerAck, '1 or 2')
+  requireNotNegative(owner, 'ackDelay', ackDelay, 'number of seconds')
   return { rtt, bandwidth, mss, initialWindow, receiveWindow, segmentsPerAck, ackDelay }
 }
 

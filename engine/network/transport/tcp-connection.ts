@@ -1,8 +1,8 @@
-import { requireNumber, SimulationError } from '../../errors.ts'
+import { requireCount, requireNumber, SimulationError } from '../../errors.ts'
 import { checkOptions, type OptionNames } from '../../options.ts'
 import type { Waitable } from '../../process/waitable.ts'
 import type { Simulation } from '../../simulation.ts'
-import { checkBytes, segmentsOf, stallTime, tcpSettings, type TcpPath, type TcpSettings } from './slow-start.ts'
+import { checkBytes, pathOptions, segmentsOf, stallTime, tcpSettings, type TcpPath } from './slow-start.ts'
 
 /** Options of a connection. */
 export interface TcpOptions extends TcpPath {
@@ -15,17 +15,7 @@ export interface TcpOptions extends TcpPath {
   readonly idleReset?: number
 }
 
-const known: OptionNames<TcpOptions> = {
-  tlsRoundTrips: true,
-  idleReset: true,
-  rtt: true,
-  bandwidth: true,
-  mss: true,
-  initialWindow: true,
-  receiveWindow: true,
-  segmentsPerAck: true,
-  ackDelay: true,
-}
+const known: OptionNames<TcpOptions> = { tlsRoundTrips: true, idleReset: true, ...pathOptions }
 
 /** The window of one direction. */
 interface Direction {
@@ -51,7 +41,7 @@ interface Direction {
  */
 export class TcpConnection {
   readonly sim: Simulation
-  private readonly path: TcpSettings
+  private readonly path: Required<TcpPath>
   private readonly tlsRoundTrips: number
   private readonly idleReset: number
   private readonly up: Direction
@@ -60,13 +50,7 @@ export class TcpConnection {
 
   constructor(sim: Simulation, given: TcpOptions) {
     const { tlsRoundTrips = 0, idleReset = Infinity, ...path } = checkOptions('TcpConnection', given, known)
-    requireNumber(
-      Number.isSafeInteger(tlsRoundTrips) && tlsRoundTrips >= 0,
-      'TCP connection',
-      'tlsRoundTrips',
-      tlsRoundTrips,
-      'an integer >= 0',
-    )
+    requireCount('TCP connection', 'tlsRoundTrips', tlsRoundTrips, 0)
     requireNumber(idleReset > 0, 'TCP connection', 'idleReset', idleReset, 'seconds > 0, or Infinity')
     this.sim = sim
     this.path = tcpSettings(path)
