@@ -58,14 +58,17 @@ export class Fingerprint {
   /** The fingerprint so far as 16 hexadecimal digits. */
   hex(): string {
     const [a, b] = this.lanes as unknown as [number, number]
-    const high = mixed(a ^ Math.imul(b, 0x27d4eb2f))
-    const low = mixed(b ^ Math.imul(high, 0x165667b1))
+    const high = mixBits(a ^ Math.imul(b, 0x27d4eb2f))
+    const low = mixBits(b ^ Math.imul(high, 0x165667b1))
     return (high >>> 0).toString(16).padStart(8, '0') + (low >>> 0).toString(16).padStart(8, '0')
   }
 }
 
-/** Bijective mixing of 32 bits: every input bit reaches every output bit. */
-function mixed(h: number): number {
+/**
+ * Bijective mixing of 32 bits: every input bit reaches every output bit.
+ * @source Appleby, MurmurHash3_x86_32: fmix32.
+ */
+export function mixBits(h: number): number {
   let x = Math.imul(h ^ (h >>> 16), 0x85ebca6b)
   x = Math.imul(x ^ (x >>> 13), 0xc2b2ae35)
   return x ^ (x >>> 16)

@@ -54,7 +54,7 @@ export class Histogram {
     if (x < (edges[0] as number)) this.underflow += weight
     else if (x >= (edges[edges.length - 1] as number)) this.overflow += weight
     else if (x === x) {
-      const bin = this.binsPerUnit > 0 ? this.equalBin(x) : this.searchBin(x)
+      const bin = this.binsPerUnit > 0 ? this.equalBin(x) : firstAbove(edges, x) - 1
       this.inBins[bin] = (this.inBins[bin] as number) + weight
     } else throw new RangeError(`Histogram "${this.name}": record(NaN): expected a number.`)
   }
@@ -93,17 +93,18 @@ export class Histogram {
     if (x < (edges[bin] as number)) return bin - 1
     return x >= (edges[bin + 1] as number) ? bin + 1 : bin
   }
+}
 
-  private searchBin(x: number): number {
-    let low = 0
-    let high = this.inBins.length
-    while (high - low > 1) {
-      const middle = (low + high) >> 1
-      if (x < (this.bounds[middle] as number)) high = middle
-      else low = middle
-    }
-    return low
+/** Index of the first of some ascending bounds that is above x, or the last index. */
+export function firstAbove(bounds: Float64Array, x: number): number {
+  let low = 0
+  let high = bounds.length - 1
+  while (low < high) {
+    const middle = (low + high) >> 1
+    if (x < (bounds[middle] as number)) high = middle
+    else low = middle + 1
   }
+  return low
 }
 
 function equalEdges(name: string, low: number, high: number, bins: number): number[] {

@@ -1,3 +1,4 @@
+import { firstAbove } from '../monitor/histogram.ts'
 import { frozenLaw, type Law } from './law.ts'
 
 /**
@@ -30,16 +31,4 @@ export function empirical(values: readonly number[], weights: readonly number[] 
   const text = (): string[] => entries.map(([value, weight]) => `${value} ${weight}`)
   const sample: Law['sample'] = (stream) => support[firstAbove(bounds, stream.uniform01() * total)] as number
   return frozenLaw('empirical', text, { mean, variance, sample })
-}
-
-/** Index of the first bound above x, or the last index. */
-function firstAbove(bounds: Float64Array, x: number): number {
-  let low = 0
-  let high = bounds.length - 1
-  while (low < high) {
-    const middle = (low + high) >> 1
-    if (x < (bounds[middle] as number)) high = middle
-    else low = middle + 1
-  }
-  return low
 }

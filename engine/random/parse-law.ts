@@ -9,44 +9,38 @@ interface Argument {
   readonly kind: 'quantity' | 'number'
 }
 
-interface Form {
-  readonly name: string
-  readonly alias?: string
-  readonly arguments: readonly Argument[]
-  readonly make: (a: number, b: number, c: number, d: number) => Law
-}
+type Form = Exclude<keyof typeof laws, 'empirical' | 'trace'>
 
 const quantity = (name: string): Argument => ({ name, kind: 'quantity' })
 const number = (name: string): Argument => ({ name, kind: 'number' })
 
-const FORMS: readonly Form[] = [
-  {
-    name: 'beta',
-    arguments: [number('a'), number('b'), quantity('low'), quantity('high')],
-    make: laws.beta,
-  },
-  { name: 'deterministic', alias: 'constant', arguments: [quantity('value')], make: laws.deterministic },
-  { name: 'erlang', arguments: [number('k'), quantity('mean')], make: laws.erlang },
-  { name: 'exponential', alias: 'exp', arguments: [quantity('mean')], make: laws.exponential },
-  { name: 'gamma', arguments: [number('shape'), quantity('scale')], make: laws.gamma },
-  { name: 'geometric', arguments: [number('p')], make: laws.geometric },
-  { name: 'hyperexponential', arguments: [quantity('mean'), number('cv')], make: laws.hyperexponential },
-  { name: 'lognormal', arguments: [quantity('mean'), number('cv')], make: laws.lognormal },
-  { name: 'normal', arguments: [quantity('mean'), quantity('sd')], make: laws.normal },
-  { name: 'pareto', arguments: [number('shape'), quantity('minimum')], make: laws.pareto },
-  { name: 'poisson', arguments: [number('mean')], make: laws.poisson },
-  { name: 'triangular', arguments: [quantity('low'), quantity('mode'), quantity('high')], make: laws.triangular },
-  { name: 'uniform', arguments: [quantity('low'), quantity('high')], make: laws.uniform },
-  { name: 'weibull', arguments: [number('shape'), quantity('scale')], make: laws.weibull },
-  { name: 'zipf', arguments: [number('n'), number('exponent')], make: laws.zipf },
-]
+/** The arguments of each law that takes a fixed number of them. */
+const FORMS: Readonly<Record<Form, readonly Argument[]>> = {
+  beta: [number('a'), number('b'), quantity('low'), quantity('high')],
+  deterministic: [quantity('value')],
+  erlang: [number('k'), quantity('mean')],
+  exponential: [quantity('mean')],
+  gamma: [number('shape'), quantity('scale')],
+  geometric: [number('p')],
+  hyperexponential: [quantity('mean'), number('cv')],
+  lognormal: [quantity('mean'), number('cv')],
+  normal: [quantity('mean'), quantity('sd')],
+  pareto: [number('shape'), quantity('minimum')],
+  poisson: [number('mean')],
+  triangular: [quantity('low'), quantity('mode'), quantity('high')],
+  uniform: [quantity('low'), quantity('high')],
+  weibull: [number('shape'), quantity('scale')],
+  zipf: [number('n'), number('exponent')],
+}
+const forms = Object.keys(FORMS) as Form[]
+const ALIASES: Readonly<Partial<Record<Form, string>>> = { deterministic: 'constant', exponential: 'exp' }
 
-const signature = (form: Form): string => `${form.name}(${form.arguments.map((argument) => argument.name).join(', ')})`
+const signature = (form: Form): string => `${form}(${FORMS[form].map(({ name }) => name).join(', ')})`
 const EMPIRICAL_SIGNATURE = 'empirical(value weight, value weight, ...)'
 const TRACE_SIGNATURE = 'trace(value, value, ...)'
 
 /** How each law is written, such as `exponential(mean)`; for help texts. */
-export const lawForms: readonly string[] = [...FORMS.map(signature), EMPIRICAL_SIGNATURE, TRACE_SIGNATURE].toSorted()
+export const lawForms: readonly string[] = [...forms.map(signature), EMPIRICAL_SIGNATURE, TRACE_SIGNATURE].toSorted()
 
 /**
  * Reads a law written as text: `exponential(10ms)`, `erlang(4, 10ms)`, `empirical(1ms 0.2, 5ms 0.8)`. `exp` and
@@ -73,19 +67,18 @@ export function parseLaw(text: string, parseQuantity: (text: string) => number):
   if (name === 'empirical') return parseEmpirical(text, given, parseQuantity)
   if (name === 'trace') return laws.trace(given.map((part) => readQuantity(text, 'value', part, parseQuantity)))
 
-  const form = FORMS.find((candidate) => candidate.name === name || candidate.alias === name)
+  const form = forms.find((candidate) => candidate === name || ALIASES[candidate] === name)
   if (form === undefined) throw unknown(text, `: there is no law "${name}"${suggestion(name)}`)
-  if (given.length !== form.arguments.length) {
+  if (given.length !== FORMS[form].length) {
     const counted = given.length === 1 ? '1 argument' : `${given.length} arguments`
-    throw new RangeError(`Law "${text}" has ${counted}: expected ${form.arguments.length}, as in ${signature(form)}.`)
+    throw new RangeError(`Law "${text}" has ${counted}: expected ${FORMS[form].length}, as in ${signature(form)}.`)
   }
-  const values = form.arguments.map((argument, i) => {
+  const values = FORMS[form].map((argument, i) => {
     const part = given[i] as string
     const name = `${argument.name} in ${signature(form)}`
     return argument.kind === 'number' ? readNumber(text, name, part) : readQuantity(text, name, part, parseQuantity)
   })
-  const [a, b, c, d] = values as [number, number, number, number]
-  return form.make(a, b, c, d)
+  return (laws[form] as (...values: number[]) => Law)(...values)
 }
 
 function parseEmpirical(text: string, given: readonly string[], parseQuantity: (text: string) => number): Law {
@@ -122,11 +115,7 @@ function readQuantity(text: string, name: string, part: string, parse: (text: st
 }
 
 function suggestion(name: string): string {
-  const known = [
-    'empirical',
-    'trace',
-    ...FORMS.flatMap((form) => (form.alias === undefined ? [form.name] : [form.name, form.alias])),
-  ]
+  const known = ['empirical', 'trace', ...forms.flatMap((form) => [form, ALIASES[form] ?? []].flat())]
   const found = nearest((/^\w*/.exec(name) as RegExpExecArray)[0].toLowerCase(), known)
   return found === undefined ? '' : `. Did you mean "${found}"?`
 }

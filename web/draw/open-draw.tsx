@@ -1,5 +1,5 @@
-import { useEffect, useState } from 'preact/hooks'
 import { textInLink } from '../../experiments/study/study-link.ts'
+import { useAwaited } from '../use-awaited.ts'
 
 /** Whoever begins with nothing has clients and whom they ask. */
 const beginning = `title: A system of mine
@@ -9,17 +9,10 @@ system:
 run: { warmUp: 10s, horizon: 110s, replications: 10 }
 `
 
-type Draw = typeof import('./draw.tsx').Draw
-
 /** The drawing that an address holds; what it takes is loaded by who wants to draw. */
 export function OpenDraw({ hash }: { readonly hash: string }) {
-  const [open, setOpen] = useState<{ readonly Draw: Draw } | undefined>()
-  useEffect(() => void import('./draw.tsx').then(setOpen), [])
+  const Draw = useAwaited(() => import('./draw.tsx'), [])?.Draw
   const text = textInLink(hash, 'drawing')
   if (text === undefined && hash !== '#draw') return <p role="alert">A part of this address is missing.</p>
-  return open === undefined ? (
-    <p role="status">It is on its way.</p>
-  ) : (
-    <open.Draw key={hash} given={text ?? beginning} />
-  )
+  return Draw ? <Draw key={hash} given={text ?? beginning} /> : <p role="status">It is on its way.</p>
 }

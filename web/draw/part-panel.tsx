@@ -3,7 +3,9 @@ import type { Parameter, PlainValue } from '../../models/contract/parameter.ts'
 import { callsOf } from '../../models/contract/parts/description.ts'
 import type { PartKind } from '../../models/contract/parts/part.ts'
 import { boolean, integer } from '../../models/definition.ts'
-import { Controls } from '../views/controls.tsx'
+import { Controls, TextField } from '../views/controls.tsx'
+import { Select } from '../views/select.tsx'
+import { parsed } from '../views/slider-range.ts'
 import type { Parts } from './add-part.ts'
 
 const copies = integer({
@@ -39,7 +41,7 @@ export function PartPanel({ name, parts, fix, kinds, onName, onCall, onValue, on
     ...kind.parameters,
   }
   const fixed = Object.keys(parameters).map((key) => [key, fix[`${name}.${key}`] ?? part[key]] as const)
-  const given = fixed.filter(([key, value]) => accepts(parameters[key], value)) as [string, PlainValue][]
+  const given = fixed.filter(([key, value]) => value !== undefined && parsed(parameters[key]!, value) !== undefined)
   return (
     <section class="panel" aria-label={`Part ${name}`}>
       <h2>{name}</h2>
@@ -60,23 +62,21 @@ export function PartPanel({ name, parts, fix, kinds, onName, onCall, onValue, on
       {Object.entries(kind.refersTo ?? {}).map(([word, { doc }]) => (
         <div key={word} class="field">
           <label for={`part-${word}`}>{word}</label>
-          <select
+          <Select
             id={`part-${word}`}
             value={String(part[word] ?? '')}
-            onChange={({ currentTarget }) => onValue(word, currentTarget.value)}
+            among={others}
+            onChoose={(to) => onValue(word, to)}
           >
             <option value="">nobody yet</option>
-            {others.map((other) => (
-              <option key={other}>{other}</option>
-            ))}
-          </select>
+          </Select>
           <small>The name of {doc}.</small>
         </div>
       ))}
       <Controls
         key={name}
         model={{ parameters }}
-        fix={Object.fromEntries(given)}
+        fix={Object.fromEntries(given) as PanelProps['fix']}
         first={given.map(([key]) => key)}
         onChange={onValue}
       />
@@ -87,24 +87,8 @@ export function PartPanel({ name, parts, fix, kinds, onName, onCall, onValue, on
   )
 }
 
-function accepts(parameter: Parameter | undefined, value: unknown): boolean {
-  try {
-    return value !== undefined && parameter?.parse(value) !== undefined
-  } catch {
-    return false
-  }
-}
-
 /** A name, which counts once it is whole: every letter of it would be another part. */
-function NameField({
-  name,
-  taken,
-  onName,
-}: {
-  name: string
-  taken: readonly string[]
-  onName: (name: string) => void
-}) {
+function NameField({ name, taken, onName }: Pick<PanelProps, 'name' | 'onName'> & { taken: readonly string[] }) {
   const [draft, setDraft] = useState<string | undefined>()
   const shown = draft ?? name
   const problem = !/^[a-z][a-zA-Z0-9]*$/.test(shown)
@@ -112,28 +96,14 @@ function NameField({
     : taken.includes(shown)
       ? `There is a part ${shown}.`
       : undefined
+  const finish = (): void => {
+    if (problem === undefined && shown !== name) onName(shown)
+    setDraft(undefined)
+  }
   return (
     <div class="field">
       <label for="part-name">Name</label>
-      <input
-        id="part-name"
-        type="text"
-        spellcheck={false}
-        autocomplete="off"
-        value={shown}
-        aria-invalid={problem !== undefined}
-        aria-describedby={problem && 'part-name-problem'}
-        onInput={({ currentTarget }) => setDraft(currentTarget.value)}
-        onChange={() => {
-          if (problem === undefined && shown !== name) onName(shown)
-          setDraft(undefined)
-        }}
-      />
-      {problem && (
-        <em id="part-name-problem" role="alert">
-          {problem}
-        </em>
-      )}
+      <TextField id="part-name" value={shown} problem={problem} onWrite={setDraft} onChange={finish} />
     </div>
   )
 }

@@ -1,10 +1,10 @@
-import { useEffect, useState } from 'preact/hooks'
 import { drawnParts } from '../../experiments/study/drawn-parts.ts'
 import { StudyText } from '../../experiments/study/text.ts'
 import type { DrawnPart } from '../../analysis/record.ts'
 import type { PartOf } from '../../models/contract/parts/description.ts'
 import type { Content } from '../catalogue.ts'
 import { studyOfText } from '../runs/library.ts'
+import { useAwaited } from '../use-awaited.ts'
 import type { Parts } from './add-part.ts'
 
 /** What a study file is called in messages, and when it is saved. */
@@ -37,17 +37,6 @@ export function readText(text: string): Read {
 
 /** What is wrong with a text, in the words of the command line; undefined while nothing is known to be. */
 export function useProblem(text: string): string | undefined {
-  const [found, setFound] = useState<{ readonly text: string; readonly problem: string | undefined }>()
-  useEffect(() => {
-    let isCurrent = true
-    const tell = (problem?: string): void => void (isCurrent && setFound({ text, problem }))
-    studyOfText(fileName, text).then(
-      () => tell(),
-      (error: unknown) => tell((error as Error).message),
-    )
-    return () => {
-      isCurrent = false
-    }
-  }, [text])
-  return found?.problem
+  const look = async (): Promise<string | undefined> => void (await studyOfText(fileName, text))
+  return useAwaited(() => look().catch((error: unknown) => (error as Error).message), [text])
 }

@@ -1,6 +1,8 @@
+import type { InputHTMLAttributes } from 'preact'
 import { useState } from 'preact/hooks'
 import type { Parameter, PlainValue } from '../../models/contract/parameter.ts'
 import type { Model } from '../../models/definition.ts'
+import { Select } from './select.tsx'
 import { sliderRange } from './slider-range.ts'
 
 interface ControlsProps {
@@ -57,13 +59,9 @@ function Field({ name, parameter, given, onChange }: FieldProps) {
           onChange={({ currentTarget }) => onChange(name, currentTarget.checked)}
         />
       ) : parameter.kind === 'choice' ? (
-        <select id={id} value={String(value)} onChange={({ currentTarget }) => onChange(name, currentTarget.value)}>
-          {parameter.choices.map((choice) => (
-            <option key={choice}>{choice}</option>
-          ))}
-        </select>
+        <Select id={id} value={String(value)} among={parameter.choices} onChoose={(one) => onChange(name, one)} />
       ) : (
-        <Written id={id} name={name} parameter={parameter} value={value} onChange={onChange} />
+        <Written id={id} name={name} parameter={parameter} given={given} onChange={onChange} />
       )}
       <small>{parameter.doc}</small>
     </div>
@@ -71,16 +69,10 @@ function Field({ name, parameter, given, onChange }: FieldProps) {
 }
 
 /** A value that can be typed as in a study file, and where it is a number also moved. */
-function Written({
-  id,
-  name,
-  parameter,
-  value,
-  onChange,
-}: Omit<FieldProps, 'given'> & { id: string; value: PlainValue }) {
+function Written({ name, parameter, given, onChange, id }: FieldProps & { readonly id: string }) {
   const [draft, setDraft] = useState<string | undefined>()
   const [problem, setProblem] = useState<string | undefined>()
-  const plain = parameter.parse(value)
+  const plain = parameter.parse(given ?? parameter.default)
   const range = sliderRange(parameter)
   const take = (text: string): void => {
     setDraft(text)
@@ -92,6 +84,7 @@ function Written({
       setProblem((error as Error).message)
     }
   }
+  const onBlur = () => problem === undefined && setDraft(undefined)
   return (
     <>
       {range !== undefined && typeof plain === 'number' && (
@@ -111,19 +104,33 @@ function Written({
           }}
         />
       )}
+      <TextField {...{ id, problem, onBlur }} value={draft ?? parameter.format(plain)} onWrite={take} />
+    </>
+  )
+}
+
+interface TextFieldProps extends Pick<InputHTMLAttributes, 'onBlur' | 'onChange'> {
+  readonly id: string
+  readonly value: string
+  readonly problem: string | undefined
+  readonly onWrite: (text: string) => void
+}
+
+/** A line of text, and what is wrong with it. */
+export function TextField({ problem, onWrite, ...rest }: TextFieldProps) {
+  return (
+    <>
       <input
-        id={id}
+        {...rest}
         type="text"
         spellcheck={false}
         autocomplete="off"
-        value={draft ?? parameter.format(plain)}
         aria-invalid={problem !== undefined}
-        aria-describedby={problem && `${id}-problem`}
-        onInput={({ currentTarget }) => take(currentTarget.value)}
-        onBlur={() => problem === undefined && setDraft(undefined)}
+        aria-describedby={problem && `${rest.id}-problem`}
+        onInput={({ currentTarget }) => onWrite(currentTarget.value)}
       />
       {problem !== undefined && (
-        <em id={`${id}-problem`} role="alert">
+        <em id={`${rest.id}-problem`} role="alert">
           {problem}
         </em>
       )}

@@ -70,9 +70,9 @@ export function Glance({ results, first }: Pick<EstimatesProps, 'results' | 'fir
   )
 }
 
-type TableProps = Omit<EstimatesProps, 'first'> & { readonly metrics: readonly MetricDescription[] }
+type Compared = Pick<EstimatesProps, 'results' | 'kept'>
 
-function Table({ metrics, results, kept }: TableProps) {
+function Table({ metrics, results, kept }: Compared & { readonly metrics: readonly MetricDescription[] }) {
   const hasTheory = results.summary.some(({ method }) => method === 'theory')
   return (
     <div class="estimates">
@@ -96,12 +96,7 @@ function Table({ metrics, results, kept }: TableProps) {
   )
 }
 
-function Row({
-  metric,
-  results,
-  kept,
-  hasTheory,
-}: Omit<EstimatesProps, 'first'> & { metric: MetricDescription; hasTheory: boolean }) {
+function Row({ metric, results, kept, hasTheory }: Compared & { metric: MetricDescription; hasTheory: boolean }) {
   const { name, doc, unit } = metric
   const found = rowOf(results, name, false)
   const theory = rowOf(results, name, true)

@@ -20,13 +20,8 @@ interface OutcomeProps {
 }
 
 /** What the runs of one setting say, beside those of another where one was kept. */
-export function Outcome({
-  setting,
-  explored: { study, progress, report, problem },
-  first,
-  kept,
-  onKeep,
-}: OutcomeProps) {
+export function Outcome({ setting, explored, first, kept, onKeep }: OutcomeProps) {
+  const { study, progress, report, problem } = explored
   const isDone = progress !== undefined && progress.done === progress.total
   return (
     <section aria-labelledby="estimates">

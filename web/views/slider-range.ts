@@ -11,21 +11,23 @@ export interface SliderRange {
 /** How many times more and less than the default a slider offers. */
 const reach = 10
 
-function accepts(parameter: Parameter, value: number): boolean {
+/** A value as a parameter reads it; undefined where it refuses it. */
+export function parsed(parameter: Parameter, value: unknown): unknown {
   try {
-    return typeof parameter.parse(value) === 'number'
+    return parameter.parse(value)
   } catch {
-    return false
+    return undefined
   }
 }
 
 /** The accepted value nearest to `limit`, from one that is accepted. */
 function accepted(parameter: Parameter, from: number, limit: number): number {
-  if (accepts(parameter, limit)) return limit
+  const accepts = (value: number): boolean => typeof parsed(parameter, value) === 'number'
+  if (accepts(limit)) return limit
   let [good, bad] = [from, limit]
   for (let i = 0; i < 40; i++) {
     const middle = parameter.kind === 'integer' ? Math.round((good + bad) / 2) : (good + bad) / 2
-    if (accepts(parameter, middle)) good = middle
+    if (accepts(middle)) good = middle
     else bad = middle
   }
   return good

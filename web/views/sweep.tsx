@@ -6,6 +6,7 @@ import type { Content } from '../catalogue.ts'
 import type { Progress } from '../runs/explore.ts'
 import { useExplored } from '../runs/use-explored.ts'
 import { asWritten, sweepOf, timeOf } from '../settings.ts'
+import { Select } from './select.tsx'
 import { TakeAlong } from './take-along.tsx'
 import { UnderWay } from './under-way.tsx'
 import { usualLevels } from './usual-levels.ts'
@@ -44,7 +45,8 @@ export function Sweep({ study, content }: SweepProps) {
   const { progress } = explored
   const isDone = progress !== undefined && progress.done === progress.total
   const isRunning = asked !== undefined && !isStopped && !isDone && explored.problem === undefined
-  const begin = (): void => {
+  const begin = (event: Event): void => {
+    event.preventDefault()
     setIsStopped(false)
     const second = by === '' ? undefined : { factor: by, levels: levelsOf(curves) }
     if (factor === '') setAsked(asWritten(content))
@@ -64,21 +66,13 @@ export function Sweep({ study, content }: SweepProps) {
   return (
     <section aria-labelledby="sweep" class="sweep">
       <h2 id="sweep">Over a range</h2>
-      <form
-        onSubmit={(event) => {
-          event.preventDefault()
-          begin()
-        }}
-      >
+      <form onSubmit={begin}>
         <label>
           Vary
-          <select value={factor} onChange={({ currentTarget }) => chooseFactor(currentTarget.value)}>
+          <Select value={factor} among={names} onChoose={chooseFactor}>
             {hasOwn && <option value="">as the study says</option>}
             {Number.isFinite(study.description.horizon) && <option value={time}>nothing: over time</option>}
-            {names.map((name) => (
-              <option key={name}>{name}</option>
-            ))}
-          </select>
+          </Select>
         </label>
         {factor !== '' && (
           <>
@@ -90,14 +84,9 @@ export function Sweep({ study, content }: SweepProps) {
             )}
             <label>
               A curve for each
-              <select value={by} onChange={({ currentTarget }) => chooseCurves(currentTarget.value)}>
+              <Select value={by} among={names.filter((name) => name !== factor)} onChoose={chooseCurves}>
                 <option value="">one curve</option>
-                {names
-                  .filter((name) => name !== factor)
-                  .map((name) => (
-                    <option key={name}>{name}</option>
-                  ))}
-              </select>
+              </Select>
             </label>
             {by !== '' && (
               <label class="levels">
@@ -107,13 +96,13 @@ export function Sweep({ study, content }: SweepProps) {
             )}
             <label>
               Show
-              <select value={metric} onChange={({ currentTarget }) => setMetric(currentTarget.value)}>
+              <Select value={metric} onChoose={setMetric}>
                 {metrics.map((name) => (
                   <option key={name} value={name}>
                     {inWords(name)}
                   </option>
                 ))}
-              </select>
+              </Select>
             </label>
           </>
         )}
@@ -133,9 +122,7 @@ export function Sweep({ study, content }: SweepProps) {
 
 /** The charts of a sweep, as `meanwhile sweep` draws them, from the runs that are there. */
 function Charts({ progress, content }: { readonly progress: Progress; readonly content: Content }) {
-  const [drawn, setDrawn] = useState<
-    readonly { readonly id: string; readonly svg: string; readonly caption: string }[]
-  >([])
+  const [drawn, setDrawn] = useState<readonly { id: string; svg: string; caption: string }[]>([])
   const [problem, setProblem] = useState<string | undefined>()
   const { results, done, total } = progress
   const isDone = done === total
@@ -143,7 +130,7 @@ function Charts({ progress, content }: { readonly progress: Progress; readonly c
     let isCurrent = true
     const draw = async (): Promise<void> => {
       const charts = []
-      for (const { id } of results.description.charts) charts.push({ id, ...pick(await results.chart(id)) })
+      for (const { id } of results.description.charts) charts.push({ ...(await results.chart(id)), id })
       if (!isCurrent) return
       setDrawn(charts)
       setProblem(undefined)
@@ -173,5 +160,3 @@ function Charts({ progress, content }: { readonly progress: Progress; readonly c
     </>
   )
 }
-
-const pick = ({ svg, caption }: { readonly svg: string; readonly caption: string }) => ({ svg, caption })

@@ -1,9 +1,9 @@
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks'
 
+const names = ['ink', 'soft', 'line', 'accent', 'alarm', 'ground', 'raised', 'waits', 'idle'] as const
+
 /** Colours of the page, which differ between a dark and a light scheme. */
-export type Colours = Readonly<
-  Record<'ink' | 'soft' | 'line' | 'accent' | 'alarm' | 'ground' | 'raised' | 'waits' | 'idle', string>
->
+export type Colours = Readonly<Record<(typeof names)[number], string>>
 
 /** What a picture is drawn on. */
 export interface Paper {
@@ -29,8 +29,6 @@ interface CanvasProps {
 
 /** Share of its size to which a picture with words may shrink. */
 const smallest = 0.9
-
-const names = ['ink', 'soft', 'line', 'accent', 'alarm', 'ground', 'raised', 'waits', 'idle'] as const
 
 /** What the page's own properties say, which hold both schemes: the browser chooses when a property uses them. */
 function coloursOf(canvas: HTMLCanvasElement): Colours {

@@ -1,12 +1,9 @@
 import { useState } from 'preact/hooks'
 import type { Study } from '../../experiments/study/study.ts'
-import type { WatchProps } from './watch.tsx'
-
-type Watch = (props: WatchProps) => preact.JSX.Element
 
 /** Offers to watch one run; what it takes is loaded by who wants to. */
 export function OpenWatch({ study }: { readonly study: Study }) {
-  const [open, setOpen] = useState<{ readonly Watch: Watch } | undefined>()
+  const [open, setOpen] = useState<typeof import('./watch.tsx') | undefined>()
   const load = (): void => void import('./watch.tsx').then(setOpen)
   return (
     <section aria-labelledby="watch">

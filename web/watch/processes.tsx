@@ -1,4 +1,5 @@
-import type { Frame, ProcessShown } from './protocol.ts'
+import { Select } from '../views/select.tsx'
+import type { Frame } from './protocol.ts'
 import type { TimeWindow } from './time-window.ts'
 import { Timeline } from './timeline.tsx'
 
@@ -8,18 +9,19 @@ const most = 12
 interface ProcessesProps {
   readonly frame: Frame
   readonly window: TimeWindow
-  /** Of which more is known. */
-  readonly asked: string | undefined
+  /** Of which more is known; empty for none. */
+  readonly asked: string
   readonly onAsk: (name: string) => void
   readonly isOpen: boolean
 }
 
 /** The processes of the engine over time, and what one of them waits for. */
-export function Processes({ frame: { processes, processRows }, window, asked, onAsk, isOpen }: ProcessesProps) {
+export function Processes({ frame, window, asked, onAsk, isOpen }: ProcessesProps) {
+  const { processRows } = frame
   return (
     <details open={isOpen}>
       <summary>Processes, and what each waits for</summary>
-      <Waits {...{ processes, asked, onAsk }} />
+      <Waits {...{ frame, asked, onAsk }} />
       {processRows && (
         <Timeline group={processRows} window={window} onPick={({ what }) => onAsk(what.split(': ')[0]!)} />
       )}
@@ -27,29 +29,20 @@ export function Processes({ frame: { processes, processRows }, window, asked, on
   )
 }
 
-interface WaitsProps {
-  readonly processes: readonly ProcessShown[]
-  readonly asked: string | undefined
-  readonly onAsk: (name: string) => void
-}
-
 /** What one process waits for, and who is in its way. */
-function Waits({ processes, asked, onAsk }: WaitsProps) {
+function Waits({ frame: { processes }, asked, onAsk }: Pick<ProcessesProps, 'frame' | 'asked' | 'onAsk'>) {
   const one = processes.find(({ name }) => name === asked)
   const others = one?.heldUpBy ?? []
   return (
     <div class="waits">
       <label>
         What does it wait for?{' '}
-        <select value={asked ?? ''} onChange={({ currentTarget }) => onAsk(currentTarget.value)}>
+        <Select value={asked} among={processes.map(({ name }) => name)} onChoose={onAsk}>
           <option value="">choose or click a process</option>
-          {asked !== undefined && asked !== '' && one === undefined && <option>{asked}</option>}
-          {processes.map(({ name }) => (
-            <option key={name}>{name}</option>
-          ))}
-        </select>
+          {asked !== '' && one === undefined && <option>{asked}</option>}
+        </Select>
       </label>
-      {asked !== undefined && asked !== '' && (
+      {asked !== '' && (
         <p>
           {one === undefined ? (
             `${asked} is not there now.`

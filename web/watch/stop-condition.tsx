@@ -1,5 +1,6 @@
 import { useState } from 'preact/hooks'
 import { parseExpression } from '../../experiments/design/expression.ts'
+import { Select } from '../views/select.tsx'
 import type { Condition, Monitored } from './protocol.ts'
 
 interface StopConditionProps {
@@ -19,14 +20,12 @@ function numberIn(text: string): number {
 
 /** Where a run that plays is to stop: `servers.queue > 20`. */
 export function StopCondition({ monitors, onChange }: StopConditionProps) {
-  const [monitor, setMonitor] = useState('')
-  const [is, setIs] = useState<Condition['is']>('>')
-  const [text, setText] = useState('')
-  const change = (next: { monitor?: string; is?: Condition['is']; text?: string }): void => {
-    const all = { monitor, is, text, ...next }
-    setMonitor(all.monitor)
-    setIs(all.is)
-    setText(all.text)
+  const [written, setWritten] = useState({ monitor: '', is: '>' as Condition['is'], text: '' })
+  const { monitor, is, text } = written
+  const names = monitors.map(({ name }) => name)
+  const change = (next: Partial<typeof written>): void => {
+    const all = { ...written, ...next }
+    setWritten(all)
     const value = numberIn(all.text)
     const isWhole = all.monitor !== '' && !Number.isNaN(value)
     onChange(isWhole ? { monitor: all.monitor, is: all.is, value } : undefined)
@@ -34,25 +33,14 @@ export function StopCondition({ monitors, onChange }: StopConditionProps) {
   return (
     <fieldset class="stop-condition">
       <legend>Stop when</legend>
-      <select
-        aria-label="Monitor"
-        value={monitor}
-        onChange={({ currentTarget }) => change({ monitor: currentTarget.value })}
-      >
+      <Select aria-label="Monitor" value={monitor} among={names} onChoose={(name) => change({ monitor: name })}>
         <option value="">nothing: play on</option>
-        {monitors.map(({ name }) => (
-          <option key={name}>{name}</option>
-        ))}
-      </select>
-      <select
-        aria-label="Comparison"
-        value={is}
-        onChange={({ currentTarget }) => change({ is: currentTarget.value as Condition['is'] })}
-      >
+      </Select>
+      <Select aria-label="Comparison" value={is} onChoose={(sign) => change({ is: sign as Condition['is'] })}>
         <option value=">">is more than</option>
         <option value="<">is less than</option>
         <option value="=">is</option>
-      </select>
+      </Select>
       <input
         type="text"
         size={6}

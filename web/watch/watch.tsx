@@ -1,5 +1,6 @@
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
 import type { StudyDescription } from '../../analysis/record.ts'
+import { Select } from '../views/select.tsx'
 import { ChosenCurves, Curves, usualCurves } from './curves.tsx'
 import { Messages, travels } from './messages.tsx'
 import { Outcome } from './outcome.tsx'
@@ -14,7 +15,7 @@ import { TimeControls } from './time-controls.tsx'
 import { Timeline } from './timeline.tsx'
 import './watch.css'
 
-export interface WatchProps {
+interface WatchProps {
   /** The study of one setting, as text. */
   readonly study: string
   readonly description: StudyDescription
@@ -27,7 +28,7 @@ export function Watch({ study, description }: WatchProps) {
   const [player, setPlayer] = useState<Player | undefined>()
   const [chosen, setChosen] = useState<readonly string[] | undefined>()
   const [until, setUntil] = useState<Condition | undefined>()
-  const [asked, setAsked] = useState<string | undefined>()
+  const [asked, setAsked] = useState('')
   const furthest = useRef(0)
   useEffect(() => {
     const one = new Player({ study, replication }, setWatched)
@@ -50,6 +51,7 @@ export function Watch({ study, description }: WatchProps) {
   const to = Math.max(time - back, speed * seen)
   const window = { from: to - speed * seen, to, now: time }
   const hasProcesses = (frame.processRows?.rows.length ?? 0) > 0
+  const replications = Array.from({ length: description.replications }, (_, i) => String(i))
   const isSystem = frame.parts !== undefined
   const onPick = ({ what }: Span): void => ask(what)
   const servers = frame.rows.map((group) => (
@@ -62,11 +64,7 @@ export function Watch({ study, description }: WatchProps) {
         <StopCondition monitors={monitors} onChange={setUntil} />
         <label>
           Replication{' '}
-          <select value={replication} onChange={({ currentTarget }) => setReplication(Number(currentTarget.value))}>
-            {Array.from({ length: description.replications }, (_, i) => (
-              <option key={i}>{i}</option>
-            ))}
-          </select>
+          <Select value={String(replication)} among={replications} onChoose={(one) => setReplication(Number(one))} />
         </label>
       </div>
       <Latest {...watched} />

@@ -9,16 +9,10 @@ import { WatchedRun } from './run/watched-run.ts'
 const shortest = 25
 const longest = 250
 
-interface Known {
-  readonly study: string
-  readonly model: Model
-  readonly specs: readonly RunSpec[]
-}
-
-let known: Known | undefined
+let known: { readonly study: string; readonly model: Model; readonly specs: readonly RunSpec[] } | undefined
 let watched: { readonly study: string; readonly replication: number; readonly run: WatchedRun } | undefined
 
-async function know(study: string): Promise<Known> {
+async function know(study: string): Promise<NonNullable<typeof known>> {
   if (known?.study === study) return known
   const content = await studyOf(JSON.parse(study) as Content)
   known = { study, model: content.model, specs: planOf(content).specs }

@@ -1,16 +1,7 @@
 import { Place, REMARKS } from './place.ts'
 
 /** A case of `flows/*.json`, as far as it matters here. */
-export interface FlowCase {
-  /** Bandwidth in bytes per second, latency in seconds. */
-  readonly links: readonly { id: string; bandwidth: number; latency: number; policy: 'shared' | 'fatpipe' }[]
-  /** One way each. */
-  readonly routes: readonly { src: string; dst: string; links: readonly string[] }[]
-  /** Bytes, seconds, bytes per second. */
-  readonly flows: readonly { id: string; src: string; dst: string; size: number; start: number; limit: number }[]
-  /** By column: finishing times by flow, seconds. */
-  readonly results: Readonly<Partial<Record<FlowColumn, readonly number[]>>>
-}
+export type FlowCase = ReturnType<typeof readFlowCase>
 
 /** Columns of results that are known. */
 export const flowColumns = ['exact', 'simgrid_pure', 'simgrid_lv08'] as const
@@ -23,7 +14,7 @@ const { MIN_VALUE } = Number
  * @param text the file
  * @throws Error that says where the file is not as it should be
  */
-export function readFlowCase(text: string): FlowCase {
+export function readFlowCase(text: string) {
   const root = Place.ofJson(text)
   root.onlyBesideRemarks(...REMARKS, 'simgrid', 'links', 'hosts', 'routes', 'flows', 'results')
   const links = unique(root.get('links'), 'link', link, ({ id }) => id)
@@ -33,16 +24,12 @@ export function readFlowCase(text: string): FlowCase {
   const readRoute = (place: Place) => route(place, ids, known)
   const routes = unique(root.get('routes'), 'route', readRoute, ({ src, dst }) => `${src} ${dst}`)
   const pairs = new Set(routes.map(({ src, dst }) => `${src} ${dst}`))
-  const flows = unique(
-    root.get('flows'),
-    'flow',
-    (place) => flow(place, pairs),
-    ({ id }) => id,
-  )
+  const readFlow = (place: Place) => flow(place, pairs)
+  const flows = unique(root.get('flows'), 'flow', readFlow, ({ id }) => id)
   return { links, routes, flows, results: results(root.get('results'), flows.length) }
 }
 
-function link(place: Place): FlowCase['links'][number] {
+function link(place: Place) {
   place.only('id', 'bandwidth', 'latency', 'policy')
   return {
     id: place.get('id').text(),
@@ -52,6 +39,7 @@ function link(place: Place): FlowCase['links'][number] {
   }
 }
 
+/** A route leads one way. */
 function route(place: Place, ids: ReadonlySet<string>, hosts: ReadonlySet<string> | undefined) {
   place.only('src', 'dst', 'links')
   const end = (field: string): string => {
@@ -64,7 +52,7 @@ function route(place: Place, ids: ReadonlySet<string>, hosts: ReadonlySet<string
   return { src: end('src'), dst: end('dst'), links }
 }
 
-function flow(place: Place, routes: ReadonlySet<string>): FlowCase['flows'][number] {
+function flow(place: Place, routes: ReadonlySet<string>) {
   place.only('id', 'src', 'dst', 'size', 'start', 'rate_limit')
   const [src, dst] = [place.get('src').text(), place.get('dst').text()]
   if (!routes.has(`${src} ${dst}`)) place.get('dst').refuse(`a host to which a route leads from ${src}`)
@@ -79,7 +67,8 @@ function flow(place: Place, routes: ReadonlySet<string>): FlowCase['flows'][numb
   }
 }
 
-function results(place: Place, flows: number): FlowCase['results'] {
+/** By column: finishing times by flow, seconds. */
+function results(place: Place, flows: number): Partial<Record<FlowColumn, readonly number[]>> {
   place.only(...flowColumns, 'exact_rational')
   const columns = flowColumns.filter((column) => !place.get(column).isMissing)
   if (columns.length === 0) place.refuse(`at least one of the columns ${flowColumns.join(', ')}`)

@@ -1,51 +1,26 @@
 import { Place, REMARKS } from './place.ts'
 
-/** One direction-less connection of a case. */
-export interface CaseLink {
-  readonly a: string
-  readonly b: string
-  /** Bit/s. */
-  readonly bandwidth: number
-  readonly delayNs: number
-  /** Limit of each direction's queue, in one unit or the other. */
-  readonly queue: { packets: number } | { bytes: number }
-}
-
-/** One packet to be sent. */
-export interface CaseSend {
-  readonly id: string
-  readonly timeNs: number
-  readonly bytes: number
-  /** Nodes in order. */
-  readonly path: readonly string[]
-}
-
 /** What became of a packet: received, or dropped at a node; `towards` is empty where the source did not tell. */
 export type CaseResult =
   | { readonly id: string; readonly receivedNs: number }
   | { readonly id: string; readonly node: string; readonly towards: string; readonly droppedNs: number }
 
 /** A case of `packets/*.json`, as far as it matters here. */
-export interface PacketCase {
-  readonly links: readonly CaseLink[]
-  readonly sends: readonly CaseSend[]
-  /** Added to the bytes of each packet on every wire and in every queue. */
-  readonly headerBytes: number
-  readonly results: readonly CaseResult[]
-}
+export type PacketCase = ReturnType<typeof readPacketCase>
 
 /**
  * Reads a case.
  * @param text the file
  * @throws Error that says where the file is not as it should be
  */
-export function readPacketCase(text: string): PacketCase {
+export function readPacketCase(text: string) {
   const root = Place.ofJson(text)
   root.onlyBesideRemarks(...REMARKS, 'ns3', 'kind', 'links', 'sends', 'header_bytes_on_wire', 'results', 'tx_begin')
   root.get('kind').oneOf('send', 'udp')
   const scenario = {
     links: root.get('links').list(link),
     sends: root.get('sends').list(send),
+    /** Added to the bytes of each packet on every wire and in every queue. */
     headerBytes: root.get('header_bytes_on_wire').whole(),
     results: root.get('results').list(result),
   }
@@ -57,7 +32,8 @@ export function readPacketCase(text: string): PacketCase {
   return scenario
 }
 
-function link(place: Place): CaseLink {
+/** A connection both ways, each with a queue of that limit. */
+function link(place: Place) {
   place.only('a', 'b', 'rate_bps', 'delay_ns', 'queue')
   if (place.get('a').text() === place.get('b').text()) place.get('b').refuse('another node than "a"')
   const bandwidth = place.get('rate_bps').number('a number of bits per second > 0', Number.MIN_VALUE)
@@ -72,17 +48,13 @@ function link(place: Place): CaseLink {
   }
 }
 
-function send(place: Place): CaseSend {
+/** One packet to be sent along a path of nodes. */
+function send(place: Place) {
   place.only('id', 'time_ns', 'bytes', 'path')
   const path = place.get('path').list((node) => node.text())
   if (path.length < 2) place.get('path').refuse('two nodes or more')
   if (new Set(path).size < path.length) place.get('path').refuse('each node once, for a path has no loop')
-  return {
-    id: place.get('id').name(),
-    timeNs: place.get('time_ns').whole(),
-    bytes: place.get('bytes').whole(),
-    path,
-  }
+  return { id: place.get('id').name(), timeNs: place.get('time_ns').whole(), bytes: place.get('bytes').whole(), path }
 }
 
 function result(place: Place): CaseResult {

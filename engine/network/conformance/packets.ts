@@ -38,16 +38,11 @@ function run({ links, sends, headerBytes }: PacketCase, timing: 'ns-3' | 'second
   const sim = new Simulation({ seed: 'conformance' })
   const wires = new Map<string, Link>()
   const key = (from: string, to: string): string => JSON.stringify([from, to])
-  for (const { a, b, bandwidth, delayNs, queue } of links) {
-    for (const [from, to] of [
-      [a, b],
-      [b, a],
-    ] as const) {
-      if (wires.has(key(from, to))) throw new Error(`links has two from ${from} to ${to}: a path would not tell which.`)
-      const name = `${from}->${to}`
-      const options = { name, latency: delayNs / 1e9, bandwidth, headerBytes, timing, check: sends.length < 100 }
-      wires.set(key(from, to), new Link(sim, { ...options, queue: { kind: 'drop-tail', ...queue } }))
-    }
+  const bothWays = links.flatMap((link) => [link, { ...link, a: link.b, b: link.a }])
+  for (const { a, b, bandwidth, delayNs, queue } of bothWays) {
+    if (wires.has(key(a, b))) throw new Error(`links has two from ${a} to ${b}: a path would not tell which.`)
+    const options = { latency: delayNs / 1e9, bandwidth, headerBytes, timing, check: sends.length < 100 }
+    wires.set(key(a, b), new Link(sim, { ...options, name: `${a}->${b}`, queue: { kind: 'drop-tail', ...queue } }))
   }
   const results = new Map<string, CaseResult>()
   const nanoseconds = (): number => Math.round(sim.now * 1e9)

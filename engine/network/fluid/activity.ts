@@ -1,4 +1,4 @@
-import { Outcome, requireNotNegative, requirePositive, shown, SimulationError } from '../../errors.ts'
+import { Outcome, requireNotNegative, requireNumber, requirePositive, SimulationError } from '../../errors.ts'
 import { CallbackWait } from '../../process/callback-wait.ts'
 import type { Waitable } from '../../process/waitable.ts'
 import type { Simulation } from '../../simulation.ts'
@@ -77,8 +77,7 @@ export function checkActivity(activity: Activity, known: (constraint: number) =>
 
 /** @throws SimulationError unless the value is > 0, perhaps Infinity */
 export function requireBound(bound: number): void {
-  if (bound > 0 && typeof bound === 'number') return
-  throw new SimulationError(`A fluid activity, bound = ${shown(bound)}: expected a number > 0 or Infinity.`)
+  requireNumber(bound > 0, 'A fluid activity', 'bound', bound, 'a number > 0 or Infinity')
 }
 
 /** Where activities run. */

@@ -1,4 +1,4 @@
-import { SimulationError } from '../../errors.ts'
+import { requireNotNegative, requireNumber, SimulationError } from '../../errors.ts'
 import type { OptionNames } from '../../options.ts'
 
 /** By what rules flows share links; results name it. */
@@ -42,16 +42,7 @@ const simgrid = {
 /** The rules that have a name. */
 export const fluidPresets = {
   /** Weighted max-min sharing and nothing else: the default. */
-  'max-min': {
-    name: 'max-min',
-    latencyFactor: 1,
-    bandwidthFactor: 1,
-    crossTraffic: 0,
-    window: Infinity,
-    sharing: 'equal',
-    weightS: 0,
-    fatPipe: 'each',
-  },
+  'max-min': { ...simgrid, name: 'max-min', crossTraffic: 0, window: Infinity, sharing: 'equal', fatPipe: 'each' },
   /** Max-min sharing with weights of 1 / latency: SimGrid's CM02 without its TCP factors. */
   'round-trip': { ...simgrid, name: 'round-trip', crossTraffic: 0, window: Infinity },
   /** SimGrid's CM02: shares as 1 / latency, a TCP window, cross-traffic. */
@@ -72,15 +63,13 @@ export function findPreset(preset: FluidPresetName | FluidPreset): FluidPreset {
     throw new SimulationError(`There is no fluid preset "${String(preset)}": expected one of ${known}, or its rules.`)
   }
   const { latencyFactor, bandwidthFactor, crossTraffic, window, weightS } = preset
-  const require = (option: string, value: number, holds: boolean, expected: string): void => {
-    if (holds) return
-    throw new SimulationError(`Fluid preset "${preset.name}", ${option} = ${value}: expected ${expected}.`)
-  }
-  require('latencyFactor', latencyFactor, latencyFactor >= 0 && latencyFactor < Infinity, 'a finite number >= 0')
-  require('bandwidthFactor', bandwidthFactor, bandwidthFactor > 0 && bandwidthFactor <= 1, 'a number in (0, 1]')
-  require('crossTraffic', crossTraffic, crossTraffic >= 0 && crossTraffic < 1, 'a number in [0, 1)')
-  require('window', window, window > 0, 'a number of bytes > 0, or Infinity')
-  require('weightS', weightS, weightS >= 0 && weightS < Infinity, 'a finite number of bytes >= 0')
+  const owner = `Fluid preset "${preset.name}"`
+  requireNotNegative(owner, 'latencyFactor', latencyFactor)
+  const isShare = bandwidthFactor > 0 && bandwidthFactor <= 1
+  requireNumber(isShare, owner, 'bandwidthFactor', bandwidthFactor, 'a number in (0, 1]')
+  requireNumber(crossTraffic >= 0 && crossTraffic < 1, owner, 'crossTraffic', crossTraffic, 'a number in [0, 1)')
+  requireNumber(window > 0, owner, 'window', window, 'a number of bytes > 0, or Infinity')
+  requireNotNegative(owner, 'weightS', weightS, 'number of bytes')
   return preset
 }
 

@@ -5,10 +5,10 @@ import type { Simulation } from '../../simulation.ts'
 import type { Action } from '../../time/event-list.ts'
 import type { Carrier, OnDropped } from '../carrier.ts'
 import { enlarged } from '../enlarged.ts'
-import { activityWait, type ActivityId, type FluidRecord } from './activity.ts'
+import { activityWait, type ActivityId, type FluidRecord, type OnFailed } from './activity.ts'
 import { findPreset, flowOptions, type FlowOptions, type FluidPreset, type FluidPresetName } from './flow-rules.ts'
 import { Fluid } from './fluid.ts'
-import { findUses, HostRoutes, type FlowRouting, type FlowUses, type TopologyLinks } from './routes.ts'
+import { findUses, hostRoutes, type FlowRouting, type FlowUses, type HostRoutes, type TopologyLinks } from './routes.ts'
 import { EACH, LARGEST, SHARED, type Degradation } from './shares.ts'
 
 /** In place of a constraint: there is no such link. */
@@ -100,7 +100,7 @@ export class FluidNetwork implements Carrier {
   static of(sim: Simulation, topology: TopologyLinks, options: OfTopologyOptions): FluidNetwork {
     const { duplex = 'full' } = options
     requireOneOf('A fluid network', 'duplex', duplex, ['full', 'half'])
-    const network = new FluidNetwork(sim, options, new HostRoutes(topology, options.routing))
+    const network = new FluidNetwork(sim, options, hostRoutes(topology, options.routing))
     for (let link = 0; link < topology.links; link++) {
       if (topology.has?.(link) === false) network.constraints.push(ABSENT)
       else if (duplex === 'half' && link % 2 === 1) network.constraints.push(network.constraintOf(link - 1))
@@ -130,12 +130,8 @@ export class FluidNetwork implements Carrier {
    * @throws SimulationError when a number is out of its range
    */
   addLink(given: FluidLinkOptions): number {
-    const {
-      bandwidth,
-      latency = 0,
-      policy = 'shared',
-      degradation,
-    } = checkOptions('Link of a fluid network', given, knownOfLink)
+    checkOptions('Link of a fluid network', given, knownOfLink)
+    const { bandwidth, latency = 0, policy = 'shared', degradation } = given
     const where = `Link ${this.links}`
     requireNumber(bandwidth > 0, where, 'bandwidth', bandwidth, 'a number of bits per second > 0')
     requireOneOf(where, 'policy', policy, ['shared', 'fatpipe'])
@@ -173,7 +169,7 @@ export class FluidNetwork implements Carrier {
     onFailed?: (reason: 'link down') => void,
     options: FlowOptions = {},
   ): ActivityId {
-    return this.begin(route, bytes, options, onCompleted, onFailed as ((reason: string) => void) | undefined)
+    return this.begin(route, bytes, options, onCompleted, onFailed as OnFailed | undefined)
   }
 
   /**
@@ -190,7 +186,7 @@ export class FluidNetwork implements Carrier {
       else this.sim.schedule(0, () => onDropped?.('link down'))
       return
     }
-    this.begin(route, bytes, { reverse }, onDelivered, onDropped as ((reason: string) => void) | undefined)
+    this.begin(route, bytes, { reverse }, onDelivered, onDropped as OnFailed | undefined)
   }
 
   /** Waits for a transfer from host to host. */
@@ -315,7 +311,7 @@ export class FluidNetwork implements Carrier {
     bytes: number,
     options: FlowOptions,
     onCompleted: Action | undefined,
-    onFailed: ((reason: string, left: number) => void) | undefined,
+    onFailed: OnFailed | undefined,
   ): ActivityId {
     if (!(bytes > 0 && Number.isFinite(bytes))) throw badSize(bytes, ` over links ${Array.from(route).join(', ')}`)
     const { rateLimit = Infinity, weight = 1 } = checkOptions('Flow', options, flowOptions)
@@ -443,6 +439,5 @@ function badSize(bytes: number, where: string, range = '> 0'): SimulationError {
 }
 
 function checkLimit(rateLimit: number): void {
-  if (rateLimit > 0 && typeof rateLimit === 'number') return
-  throw new SimulationError(`A flow, rateLimit = ${shown(rateLimit)}: expected a number of bits per second > 0.`)
+  requireNumber(rateLimit > 0, 'A flow', 'rateLimit', rateLimit, 'a number of bits per second > 0')
 }

@@ -6,7 +6,7 @@ import { Order } from '../../time/order.ts'
 import { enlarged } from '../enlarged.ts'
 import { Callbacks, checkActivity, requireBound, type Activity, type ActivityId, type OnFailed } from './activity.ts'
 import { Crowds } from './crowds.ts'
-import { Invariants } from './invariants.ts'
+import { invariantsOf, type Invariants } from './invariants.ts'
 import { MaxMin } from './max-min.ts'
 import { Meter } from './meter.ts'
 import { Progress } from './progress.ts'
@@ -93,7 +93,7 @@ export class Fluid {
     this.progress = new Progress(sim, this.shares)
     this.crowds = solver instanceof MaxMin ? new Crowds(sim, this.shares, this.progress) : undefined
     this.meter = new Meter(sim, this.shares, (v) => this.doneBy(v))
-    this.invariants = check ? new Invariants(sim, this.shares, this.meter, solver) : undefined
+    this.invariants = check ? invariantsOf(sim, this.shares, this.meter, solver) : undefined
     this.callbacks = new Callbacks(sim, (v) => this.shares.removeVariable(v))
   }
 

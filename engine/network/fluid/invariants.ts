@@ -1,6 +1,5 @@
 import { SimulationError } from '../../errors.ts'
 import type { Simulation } from '../../simulation.ts'
-import { enlarged } from '../enlarged.ts'
 import type { Meter } from './meter.ts'
 import { EACH, SHARED, type Shares, type Solver } from './shares.ts'
 
@@ -9,76 +8,56 @@ const TOLERANCE = 1e-9
 /** And the latter relative to all that was to be done: what is done is known by what is left, which is rounded. */
 const ROUNDING = 1e-12
 
+export type Invariants = ReturnType<typeof invariantsOf>
+
 /**
  * Checks each solution of a fluid model: that no capacity or bound is exceeded, that it is fair by the rule of its
  * solver, and that what constraints carried is the integral of the rates.
  */
-export class Invariants {
-  private readonly sim: Simulation
-  private readonly shares: Shares
-  private readonly meter: Meter
-  private readonly checkFairness: (shares: Shares) => void
-  /** By constraint: units of all activities that have used it. */
-  private asked: Float64Array = new Float64Array(16)
-  private integral: Float64Array = new Float64Array(16)
-  private integratedAt: number
-  /** By constraint: sum of the rates since the last solution, kept because the lists of who uses what change before the next. */
-  private rates: Float64Array = new Float64Array(16)
-
-  constructor(sim: Simulation, shares: Shares, meter: Meter, solver: Solver) {
-    this.sim = sim
-    this.shares = shares
-    this.meter = meter
-    this.checkFairness = solver.name === 'max-min' ? checkMaxMin : checkBottleneckFair
-    this.integratedAt = sim.now
-  }
-
-  /** To be told when an activity starts. */
-  activityStarts(v: number, amount: number): void {
-    this.reserve()
-    const { firstUse, useCount, useOf, weight } = this.shares
-    const end = firstUse[v]! + useCount[v]!
-    for (let e = firstUse[v]!; e < end; e++) this.asked[useOf[e]!]! += weight[e]! * amount
-  }
-
-  /** To be called before each solution: the rates of the last one held until now. */
-  integrate(): void {
-    this.reserve()
-    const span = this.sim.now - this.integratedAt
-    this.integratedAt = this.sim.now
-    if (span === 0) return
-    for (let c = 0; c < this.shares.constraints; c++) this.integral[c]! += span * this.rates[c]!
-  }
-
+export function invariantsOf(sim: Simulation, shares: Shares, meter: Meter, solver: Solver) {
+  const checkFairness = solver.name === 'max-min' ? checkMaxMin : checkBottleneckFair
   /**
-   * To be called after each solution.
-   * @throws SimulationError naming the constraint or variable that is not as it should be
+   * By constraint: units of all activities that have used it; the sum of the rates since the last solution, kept because the
+   * lists of who uses what change before the next; and the integral of that.
    */
-  check(): void {
-    const { shares, integral } = this
-    this.checkFairness(shares)
-    for (let c = 0; c < shares.constraints; c++) {
-      // Endless rates, which last no time, have no integral.
-      if (shares.capacity[c] === Infinity) continue
-      const carried = this.meter.carried(c)
-      const tolerance = TOLERANCE * Math.max(carried, integral[c]!) + ROUNDING * this.asked[c]!
-      if (Math.abs(carried - integral[c]!) > tolerance) {
-        throw new SimulationError(
-          `Constraint ${c} of a fluid model carried ${carried} by t=${this.sim.now} s, but its rates add up to ${integral[c]}.`,
-        )
-      }
-      let sum = 0
+  const accounts: { asked: number; rate: number; integral: number }[] = []
+  const accountOf = (c: number) => (accounts[c] ??= { asked: 0, rate: 0, integral: 0 })
+  let integratedAt = sim.now
+  return {
+    /** To be told when an activity starts. */
+    activityStarts(v: number, amount: number): void {
+      const { firstUse, useCount, useOf, weight } = shares
+      const end = firstUse[v]! + useCount[v]!
+      for (let e = firstUse[v]!; e < end; e++) accountOf(useOf[e]!).asked += weight[e]! * amount
+    },
+    /** To be called before each solution: the rates of the last one held until now. */
+    integrate(): void {
+      const span = sim.now - integratedAt
+      integratedAt = sim.now
+      if (span > 0) accounts.forEach((account) => (account.integral += span * account.rate))
+    },
+    /**
+     * To be called after each solution.
+     * @throws SimulationError naming the constraint or variable that is not as it should be
+     */
+    check(): void {
+      checkFairness(shares)
       const { active, next, weight, rate, useBy } = shares
-      for (let e = active[c]!; e >= 0; e = next[e]!) sum += weight[e]! * rate[useBy[e]!]!
-      this.rates[c] = sum
-    }
-  }
-
-  private reserve(): void {
-    const { constraints } = this.shares
-    this.asked = enlarged(this.asked, constraints)
-    this.integral = enlarged(this.integral, constraints)
-    this.rates = enlarged(this.rates, constraints)
+      for (let c = 0; c < shares.constraints; c++) {
+        // Endless rates, which last no time, have no integral.
+        if (shares.capacity[c] === Infinity) continue
+        const account = accountOf(c)
+        const { asked, integral } = account
+        const carried = meter.carried(c)
+        if (Math.abs(carried - integral) > TOLERANCE * Math.max(carried, integral) + ROUNDING * asked) {
+          throw new SimulationError(
+            `Constraint ${c} of a fluid model carried ${carried} by t=${sim.now} s, but its rates add up to ${integral}.`,
+          )
+        }
+        account.rate = 0
+        for (let e = active[c]!; e >= 0; e = next[e]!) account.rate += weight[e]! * rate[useBy[e]!]!
+      }
+    },
   }
 }
 

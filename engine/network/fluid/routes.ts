@@ -86,72 +86,56 @@ function twice(what: 'route' | 'way back', link: number): SimulationError {
   )
 }
 
+export type HostRoutes = ReturnType<typeof hostRoutes>
+
 /** Which way flows between the hosts of a topology go, and errors that name both hosts. */
-export class HostRoutes {
-  readonly hosts: number
-  private readonly topology: TopologyLinks
-  private readonly routing: FlowRouting
-
-  constructor(topology: TopologyLinks, routing: FlowRouting) {
-    if (typeof routing?.path !== 'function')
-      throw new SimulationError(
-        'A fluid network over a topology, routing = nothing with a path(): give routingOf(topology).',
-      )
-    if (topology instanceof Topology && routing instanceof ShortestPaths) warnOfParallelLinks(topology)
-    this.hosts = topology.hosts
-    this.topology = topology
-    this.routing = routing
+export function hostRoutes(topology: TopologyLinks, routing: FlowRouting) {
+  if (typeof routing?.path !== 'function')
+    throw new SimulationError(
+      'A fluid network over a topology, routing = nothing with a path(): give routingOf(topology).',
+    )
+  if (topology instanceof Topology && routing instanceof ShortestPaths) warnOfParallelLinks(topology)
+  const { hosts } = topology
+  const has = (host: number): boolean => Number.isInteger(host) && host >= 0 && host < hosts
+  const name = (host: number): string => topology.name?.(host) ?? String(host)
+  /** For messages: ` from host "a" to host "b"`. */
+  const ends = (from: number, to: number): string => ` from host "${name(from)}" to host "${name(to)}"`
+  const path = (from: number, to: number): ArrayLike<number> => {
+    const links = routing.path(from, to)
+    if (topology instanceof Topology && links.length > 0) checkRoute(topology, from, to, links)
+    return links
   }
-
   /**
    * Ids of links; none from a host to itself.
    * @throws SimulationError when there is no such host, or no way
    */
-  route(from: number, to: number): ArrayLike<number> {
-    if (!(this.has(from) && this.has(to))) {
+  const route = (from: number, to: number): ArrayLike<number> => {
+    if (!(has(from) && has(to))) {
       throw new SimulationError(
-        `A flow from host ${from} to host ${to}: expected ids of hosts, integers from 0 to ${this.hosts - 1}.`,
+        `A flow from host ${from} to host ${to}: expected ids of hosts, integers from 0 to ${hosts - 1}.`,
       )
     }
-    const route = this.path(from, to)
-    if (route.length > 0 || from === to) return route
-    throw new SimulationError(
-      `A flow${this.ends(from, to)}: the routing gives a route without links, expected one or more.`,
-    )
+    const links = path(from, to)
+    if (links.length > 0 || from === to) return links
+    throw new SimulationError(`A flow${ends(from, to)}: the routing gives a route without links, expected one or more.`)
   }
-
   /**
    * The way that acknowledgements of a flow take.
    * @param preset whose rules ask for them
    * @throws SimulationError when there is none
    */
-  reverse(from: number, to: number, preset: string): ArrayLike<number> {
+  const reverse = (from: number, to: number, preset: string): ArrayLike<number> => {
     try {
-      return this.path(to, from)
+      return path(to, from)
     } catch (cause) {
       throw new SimulationError(
-        `A flow${this.ends(from, to)}: under preset "${preset}" acknowledgements need a way back. ` +
+        `A flow${ends(from, to)}: under preset "${preset}" acknowledgements need a way back. ` +
           `${(cause as Error).message} Or take a preset without cross-traffic, such as "max-min".`,
         { cause },
       )
     }
   }
-
-  /** For messages: ` from host "a" to host "b"`. */
-  ends(from: number, to: number): string {
-    const name = (host: number): string => this.topology.name?.(host) ?? String(host)
-    return ` from host "${name(from)}" to host "${name(to)}"`
-  }
-
-  private path(from: number, to: number): ArrayLike<number> {
-    const route = this.routing.path(from, to)
-    if (this.topology instanceof Topology && route.length > 0) checkRoute(this.topology, from, to, route)
-    return route
-  }
-
-  private has(host: number): boolean {
-    return Number.isInteger(host) && host >= 0 && host < this.hosts
-  }
+  return { hosts, ends, route, reverse }
 }
 
 /** Shortest paths take one of several links between two hosts: the others carry nothing. */

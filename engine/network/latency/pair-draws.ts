@@ -1,3 +1,4 @@
+import { mixBits } from '../../monitor/fingerprint.ts'
 import type { RandomStream } from '../../random/stream.ts'
 import { checkOptions } from '../../options.ts'
 
@@ -30,8 +31,8 @@ export class PairDraws {
     const a = swap ? to : from
     const b = swap ? from : to
     // Murmur3 over the two ids, twice with different seeds: 32 and 21 bits.
-    const first = finalised(absorbed(absorbed(this.low, a), b))
-    const second = finalised(absorbed(absorbed(this.high, b), a))
+    const first = mixBits(absorbed(absorbed(this.low, a), b))
+    const second = mixBits(absorbed(absorbed(this.high, b), a))
     return ((first >>> 0) * 0x200000 + (second >>> 11) + 0.5) * 1.1102230246251565e-16
   }
 }
@@ -42,12 +43,4 @@ function absorbed(hash: number, word: number): number {
   k = Math.imul((k << 15) | (k >>> 17), 0x1b873593)
   const mixed = hash ^ k
   return (Math.imul((mixed << 13) | (mixed >>> 19), 5) + 0xe6546b64) | 0
-}
-
-/** @source Appleby, MurmurHash3_x86_32: fmix32. */
-function finalised(hash: number): number {
-  let h = hash
-  h = Math.imul(h ^ (h >>> 16), 0x85ebca6b)
-  h = Math.imul(h ^ (h >>> 13), 0xc2b2ae35)
-  return h ^ (h >>> 16)
 }

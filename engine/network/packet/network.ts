@@ -11,14 +11,9 @@ export interface Host {
 }
 
 /** A host with its outgoing links and, for each destination known, the link to take. */
-class Node implements Host {
-  readonly name: string
-  readonly links = new Map<Node, Link>()
-  next = new Map<Node, Node>()
-
-  constructor(name: string) {
-    this.name = name
-  }
+interface Node extends Host {
+  readonly links: Map<Node, Link>
+  next: Map<Node, Node>
 }
 
 /**
@@ -38,7 +33,7 @@ export class Network {
   host(name: string): Host {
     let node = this.nodes.get(name)
     if (node === undefined) {
-      node = new Node(name)
+      node = { name, links: new Map(), next: new Map() }
       this.nodes.set(name, node)
       this.routed = false
     }

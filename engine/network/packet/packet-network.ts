@@ -11,7 +11,7 @@ import type { LinkOptions } from './link-options.ts'
 import { Link } from './link.ts'
 import { Medium } from './medium.ts'
 import { sendInPackets, type Message } from './message.ts'
-import { parallelLinks, type ParallelLinks } from './parallel-links.ts'
+import { parallelLinks, soonest, type ParallelLinks } from './parallel-links.ts'
 import { PacketPool, type Packet, type Relay } from './packet.ts'
 import { requireOption } from './require.ts'
 import { Ledger, Sum, type Account, type Traffic } from './traffic.ts'
@@ -218,7 +218,8 @@ export class PacketNetwork implements Carrier, Relay {
   }
 
   private dispatch(packet: Packet, id: number): void {
-    const link = this.parallel?.[id]?.next(packet.bytes) ?? this.links[id]!
+    const equal = this.parallel?.[id]
+    const link = equal === undefined ? this.links[id]! : soonest(equal, packet.bytes)
     const { end: at } = link
     packet.at = at
     // In a network without cut-through it is always infinite.

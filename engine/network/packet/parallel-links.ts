@@ -5,27 +5,20 @@ import type { Link } from './link.ts'
  * Equal links between the same two hosts, as one: a packet takes the link that can transmit it first. Packets then wait as in
  * one queue in front of all of them.
  */
-export class ParallelLinks {
-  private readonly links: readonly Link[]
+export type ParallelLinks = readonly Link[]
 
-  constructor(links: readonly Link[]) {
-    this.links = links
+/** The link that a packet of that size takes if it is sent now; one that is down only where all are. */
+export function soonest(links: ParallelLinks, bytes: number): Link {
+  let best = links[0]!
+  let least = Infinity
+  const { now } = best.sim
+  for (const link of links) {
+    const end = link.isUp ? link.medium.idleFrom(now) + link.transmissionTime(bytes) : Infinity
+    if (end >= least) continue
+    best = link
+    least = end
   }
-
-  /** The link that a packet of that size takes if it is sent now; one that is down only where all are. */
-  next(bytes: number): Link {
-    const first = this.links[0]!
-    const { now } = first.sim
-    let best = first
-    let least = Infinity
-    for (const link of this.links) {
-      const end = link.isUp ? link.medium.idleFrom(now) + link.transmissionTime(bytes) : Infinity
-      if (end >= least) continue
-      best = link
-      least = end
-    }
-    return best
-  }
+  return best
 }
 
 /**
@@ -41,7 +34,7 @@ export function parallelLinks(links: readonly Link[], { from, hosts }: Topology)
       const { latency, bandwidth } = links[id]!
       const equal = ids.filter((other) => links[other]!.latency === latency && links[other]!.bandwidth === bandwidth)
       if (equal.length === 1) continue
-      const together = new ParallelLinks(equal.map((other) => links[other]!))
+      const together = equal.map((other) => links[other]!)
       for (const other of equal) found[other] = together
     }
   }

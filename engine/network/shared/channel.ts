@@ -1,8 +1,8 @@
 import { Order } from '../../time/order.ts'
 import { backoffOf } from './backoff.ts'
-import type { Access, Frame, Sender } from './frame.ts'
 import type { MediumRecord } from './medium-record.ts'
 import type { AlohaOptions, CsmaOptions } from './shared-medium-options.ts'
+import type { Access, Frame, MediumStation } from './station.ts'
 
 /** Part of a frame time by which two times may differ that are meant to be the same. */
 const rounding = 1e-9
@@ -10,7 +10,7 @@ const rounding = 1e-9
 /** A transmission, which is heard as long as it takes, and a latency later. */
 interface Signal {
   /** Undefined: one of very many who are not simulated. */
-  readonly sender: Sender | undefined
+  readonly sender: MediumStation | undefined
   /** When it begins and ends at the sender, seconds. */
   readonly start: number
   readonly end: number

@@ -5,10 +5,9 @@ import type { Action } from '../../time/event-list.ts'
 import type { Carrier, OnDropped } from '../carrier.ts'
 import { channel } from './channel.ts'
 import { ethernet } from './ethernet.ts'
-import { Frame, type Access } from './frame.ts'
 import { MediumRecord } from './medium-record.ts'
 import { checkSharedMediumOptions, type SharedMediumOptions } from './shared-medium-options.ts'
-import { MediumStation, type Stations } from './station.ts'
+import { Frame, MediumStation, type Access, type Stations } from './station.ts'
 import { tokenRing } from './token-ring.ts'
 
 /**

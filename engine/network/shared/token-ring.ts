@@ -1,8 +1,7 @@
 import type { ProcessBody } from '../../process/waitable.ts'
 import type { Simulation } from '../../simulation.ts'
-import type { Access } from './frame.ts'
 import type { TokenRingOptions } from './shared-medium-options.ts'
-import type { Stations } from './station.ts'
+import type { Access, Stations } from './station.ts'
 
 /** A token visits the stations in turn, and who has it may send. */
 export function tokenRing(sim: Simulation, stations: Stations, options: TokenRingOptions): Access {

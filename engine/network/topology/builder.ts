@@ -215,19 +215,15 @@ export class TopologyBuilder {
   }
 
   private check(a: number, b: number, link: LinkParameters): void {
-    const fail = (what: string, expected: string): never => {
-      throw new SimulationError(`Link "${this.nameOf(a)}->${this.nameOf(b)}"${what}: expected ${expected}.`)
-    }
-    if (typeof link !== 'object' || link === null) {
-      return fail(` = ${String(link)}`, 'what it is like, { latency, bandwidth }')
-    }
-    const { latency, bandwidth } = link
     // Each of a million links comes here: names are for messages only.
+    const owner = (): string => `Link "${this.nameOf(a)}->${this.nameOf(b)}"`
+    if (typeof link !== 'object' || link === null)
+      throw new SimulationError(`${owner()} = ${String(link)}: expected what it is like, { latency, bandwidth }.`)
+    const { latency, bandwidth } = link
     const slow = latency >= 0 && latency < Infinity && typeof latency === 'number'
-    if (slow && bandwidth > 0 && typeof bandwidth === 'number') return undefined
-    const owner = `Link "${this.nameOf(a)}->${this.nameOf(b)}"`
-    requireNumber(slow, owner, 'latency', latency, 'a finite number of seconds >= 0')
-    requireNumber(bandwidth > 0, owner, 'bandwidth', bandwidth, 'a number of bits per second > 0')
+    if (slow && bandwidth > 0 && typeof bandwidth === 'number') return
+    requireNumber(slow, owner(), 'latency', latency, 'a finite number of seconds >= 0')
+    requireNumber(bandwidth > 0, owner(), 'bandwidth', bandwidth, 'a number of bits per second > 0')
   }
 }
 

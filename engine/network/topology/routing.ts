@@ -64,8 +64,6 @@ export function latencyOf(topology: Topology, path: Iterable<number>): number {
 export class LinkStates {
   private readonly topology: Topology
   private down: Uint8Array | undefined = undefined
-  /** Links that are down. */
-  count = 0
 
   constructor(topology: Topology) {
     this.topology = topology
@@ -84,7 +82,6 @@ export class LinkStates {
     if (this.isUp(link) === up) return false
     this.down ??= new Uint8Array(this.topology.links)
     this.down[link] = up ? 0 : 1
-    this.count += up ? -1 : 1
     return true
   }
 }

@@ -1,6 +1,7 @@
 import { requireNumber, SimulationError } from '../../errors.ts'
+import { mixBits } from '../../monitor/fingerprint.ts'
 import { checkOptions, type OptionNames } from '../../options.ts'
-import { HostHeap } from './host-heap.ts'
+import { IndexedHeap } from '../heaps.ts'
 import { follow, LinkStates, type Routing } from './routing.ts'
 import type { Groups, Topology } from './topology.ts'
 
@@ -55,7 +56,8 @@ export class ShortestPaths implements Routing {
   private readonly used: number[] = []
   private calls = 0
   /** Room for searches, made when first needed. */
-  private heap: HostHeap | undefined = undefined
+  private readonly heap = new IndexedHeap()
+  private distance: Float64Array | undefined = undefined
   private hops: Int32Array | undefined = undefined
   private queue: Int32Array | undefined = undefined
 
@@ -179,16 +181,18 @@ export class ShortestPaths implements Routing {
 
   /** Dijkstra, from the destination against the links. */
   private searchByLatency(to: number, tree: Int32Array): void {
-    const { states } = this
+    const { states, heap } = this
     const { items: links, starts } = this.incoming
     const { from, latency, hosts } = this.topology
-    const heap = (this.heap ??= new HostHeap(hosts))
-    const { distance, hops } = heap
+    const distance = (this.distance ??= new Float64Array(hosts))
+    const hops = (this.hops ??= new Int32Array(hosts))
+    heap.reserve(hosts)
     distance[to] = 0
     hops[to] = 0
-    heap.raise(to)
+    heap.set(to, 0)
     while (heap.size > 0) {
-      const host = heap.take()
+      const host = heap.first
+      heap.remove(host)
       const further = hops[host]! + 1
       for (let i = starts[host]!; i < starts[host + 1]!; i++) {
         const link = links[i]!
@@ -202,7 +206,8 @@ export class ShortestPaths implements Routing {
           tree[other] = link
           distance[other] = away
           hops[other] = further
-          heap.raise(other)
+          // Hops break ties as a fraction of a picosecond. Where rounding loses it, a host is at worst searched from again.
+          heap.set(other, away + further / hosts)
         } else if (away === distance[other] && further === hops[other] && this.preferred(link, known, to))
           tree[other] = link
       }
@@ -218,10 +223,7 @@ export class ShortestPaths implements Routing {
 
 const PICOSECONDS = 1e12
 
-/** A number of 32 bits that looks random, of a link and a destination (the finaliser of MurmurHash3). */
+/** A number of 32 bits that looks random, of a link and a destination. */
 function hashOf(link: number, to: number): number {
-  let hash = (Math.imul(link, 0x9e3779b1) ^ Math.imul(to + 1, 0x85ebca6b)) | 0
-  hash = Math.imul(hash ^ (hash >>> 16), 0x85ebca6b)
-  hash = Math.imul(hash ^ (hash >>> 13), 0xc2b2ae35)
-  return (hash ^ (hash >>> 16)) >>> 0
+  return mixBits(Math.imul(link, 0x9e3779b1) ^ Math.imul(to + 1, 0x85ebca6b)) >>> 0
 }

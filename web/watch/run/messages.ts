@@ -41,18 +41,9 @@ export class Messages implements MessageObserver {
     const { carriers } = this.sim
     for (; this.followed < carriers.length; this.followed++) {
       const one = carriers[this.followed]!
-      if (one instanceof Link)
-        this.ends.set(
-          one,
-          endsOf(one.name, carriers).map((name) => this.lane(name)),
-        )
-      else if (one instanceof LatencyNetwork) {
-        const first = this.lanes.length
-        this.ends.set(
-          one,
-          Array.from({ length: one.hosts }, (_, host) => this.lane(`host ${first + host}`)),
-        )
-      }
+      const names = one instanceof Link ? endsOf(one.name, carriers) : hostsOf(one, this.lanes.length)
+      const lanes = names.map((name) => this.lane(name))
+      this.ends.set(one, lanes)
     }
   }
 
@@ -79,6 +70,10 @@ export class Messages implements MessageObserver {
     return { lanes: nodes === undefined ? this.lanes : [], messages: found.slice(0, length) }
   }
 }
+
+/** The hosts of a network, numbered from `first` on. */
+const hostsOf = (carrier: object, first: number): string[] =>
+  Array.from({ length: carrier instanceof LatencyNetwork ? carrier.hosts : 0 }, (_, host) => `host ${first + host}`)
 
 /** From where to where a link goes, by its name: `a->b`, or `to server` where another one goes `to clients`. */
 function endsOf(name: string, carriers: readonly object[]): readonly [from: string, to: string] {

@@ -62,38 +62,29 @@ class Seats {
 }
 
 /** Who has the servers of a resource. */
-class Servers {
-  readonly name: string
-  readonly seats = new Seats()
-  private readonly resource: Resource
+function serversOf(resource: Resource, monitors: readonly Monitor[]) {
+  const { name } = resource
+  const seats = new Seats()
   /** Counts the grants; undefined where the resource does not observe itself. */
-  private readonly wait: Monitor | undefined
-  private inUse = 0
-  private grants = 0
-
-  constructor(resource: Resource, monitors: readonly Monitor[]) {
-    this.resource = resource
-    this.name = resource.name
-    this.wait = monitors.find((one) => one instanceof Tally && one.name === `${resource.name}.wait`)
-  }
-
-  look(time: number): void {
-    const { resource, wait } = this
-    const grants = wait instanceof Tally ? wait.count : NaN
-    if (resource.inUse === this.inUse && grants === this.grants) return
-    this.inUse = resource.inUse
-    this.grants = grants
-    if (resource.inUse > 4 * mostRows) return
+  const wait = monitors.find((one): one is Tally => one instanceof Tally && one.name === `${name}.wait`)
+  let [inUse, grants] = [0, 0]
+  const look = (time: number): void => {
+    const granted = wait?.count ?? NaN
+    if (resource.inUse === inUse && granted === grants) return
+    inUse = resource.inUse
+    grants = granted
+    if (inUse > 4 * mostRows) return
     const held = resource.holders().map(({ process, since }) => ({ process, id: `${process} ${since}` }))
-    this.seats.keep(time, new Set(held.map(({ id }) => id)))
-    for (const { process, id } of held) this.seats.rowOf(id)?.begin(time, process, id)
+    seats.keep(time, new Set(held.map(({ id }) => id)))
+    for (const { process, id } of held) seats.rowOf(id)?.begin(time, process, id)
   }
+  return { name, seats, look }
 }
 
 /** What servers, threads and processes do, one thing after the other. */
 export class Timeline {
   private readonly sim: Simulation
-  private readonly servers: Servers[] = []
+  private readonly servers: ReturnType<typeof serversOf>[] = []
   private readonly workers: { readonly who: Workers; readonly rows: readonly Row[] }[] = []
   private readonly processes = new Seats()
   private known = 0
@@ -113,7 +104,7 @@ export class Timeline {
     for (; this.known < inspectable.length; this.known++) {
       const one = inspectable[this.known]!
       if (one instanceof Resource && this.servers.length < 2 * mostRows)
-        this.servers.push(new Servers(one, this.sim.monitors))
+        this.servers.push(serversOf(one, this.sim.monitors))
     }
     for (const one of this.servers) one.look(time)
     for (const { who, rows } of this.workers) for (const [i, row] of rows.entries()) row.begin(time, who.doing(i))

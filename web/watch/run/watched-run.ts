@@ -9,7 +9,7 @@ import { eventInWords } from './event-in-words.ts'
 import { Messages } from './messages.ts'
 import { Monitors } from './monitors.ts'
 import { nodesShown } from './overlay.ts'
-import { Requests } from './requests.ts'
+import { followRequests } from './requests.ts'
 import { Timeline } from './timeline.ts'
 import { processesShown } from './waits.ts'
 
@@ -27,7 +27,7 @@ export class WatchedRun {
   private monitors!: Monitors
   private messages!: Messages
   private timeline!: Timeline
-  private requests: Requests | undefined
+  private requests: ReturnType<typeof followRequests> | undefined
   private latest: TracedEvent | undefined
   private isSlow = true
   /** From when on somebody will look, s: what was done before need not be known. */
@@ -49,7 +49,7 @@ export class WatchedRun {
         this.messages = new Messages(sim)
         this.timeline = new Timeline(sim)
         showTo(sim, {
-          parts: (parts) => (this.requests = new Requests(sim)).follow(parts),
+          parts: (parts) => (this.requests = followRequests(sim, parts)),
           nodes: (nodes) => (this.messages.nodes = nodes),
           message: (from, to, sentAt, arrivesAt) => this.messages.note(from, to, sentAt, arrivesAt),
           workers: (workers) => this.timeline.follow(workers),
@@ -152,7 +152,7 @@ export class WatchedRun {
       processes: this.isSlow && problem === undefined ? processesShown(sim, process) : [],
       ...(messages?.isEmpty === false && { messages: messages.shown(from) }),
       ...(messages?.nodes && { nodes: nodesShown(messages.nodes) }),
-      ...(this.requests && { parts: this.requests.shown(movingFrom) }),
+      ...(this.requests && { parts: this.requests(movingFrom) }),
     }
   }
 }
