@@ -2,7 +2,7 @@ import type { InputHTMLAttributes } from 'preact'
 import { useState } from 'preact/hooks'
 import type { Parameter, PlainValue } from '../../models/contract/parameter.ts'
 import type { Model } from '../../models/definition.ts'
-import { Select } from './select.tsx'
+import { Select } from '../select.tsx'
 import { sliderRange } from './slider-range.ts'
 
 interface ControlsProps {

@@ -95,3 +95,17 @@ export function Canvas({ label, height: most, width: fixed, isSquare = false, dr
     />
   )
 }
+
+export type Point = readonly [x: number, y: number]
+
+/** Adds a straight line to a path. */
+export function line(path: CanvasPath, from: Point, to: Point): void {
+  path.moveTo(...from)
+  path.lineTo(...to)
+}
+
+/** The place after a share of the way between two. */
+export const between = ([x0, y0]: Point, [x1, y1]: Point, share: number): Point => [
+  x0 + (x1 - x0) * share,
+  y0 + (y1 - y0) * share,
+]

@@ -1,4 +1,4 @@
-import { Canvas, type Paper } from './canvas.tsx'
+import { Canvas, line, type Paper } from './canvas.tsx'
 import { short } from '../numbers.ts'
 import type { Frame, Monitored } from './protocol.ts'
 import { recordSize } from './run/curve.ts'
@@ -96,8 +96,7 @@ function drawCurve(
   pen.fillText(short(highest), 2, 11)
   pen.strokeStyle = colours.line
   pen.beginPath()
-  pen.moveTo(0, y(0))
-  pen.lineTo(width, y(0))
+  line(pen, [0, y(0)], [width, y(0)])
   pen.stroke()
   pen.strokeStyle = pen.fillStyle = colours.accent
   pen.lineWidth = 1.5

@@ -1,5 +1,5 @@
-import { Canvas, type Paper } from './canvas.tsx'
-import { messageSize, type MessagesShown, type NodesShown, nodeSize } from './protocol.ts'
+import { between, Canvas, line, type Paper, type Point } from './canvas.tsx'
+import { messageSize, type MessagesShown, type NodesShown, nodeSize, recordsOf } from './protocol.ts'
 import { across, type TimeWindow } from './time-window.ts'
 
 /** CSS pixels between two lines, of the whole where nodes have places of their own, and at the edges. */
@@ -26,16 +26,12 @@ interface MessagesProps {
 }
 
 /** Messages as lines in time from who sends to who receives: a space-time diagram. */
-export function Messages({ shown: { lanes, messages }, nodes, window }: MessagesProps) {
+export function Messages({ shown, nodes, window }: MessagesProps) {
+  const { lanes, messages } = shown
   const height =
     lanes.length > 0 ? Math.min(2 * ofMany, Math.max(fewest, 2 * edge + lanes.length * laneHeight)) : ofMany
-  const places = new Map<number, number>()
-  if (nodes !== undefined) {
-    const isRing = nodes.shape === 'ring'
-    const count = nodes.nodes.length / nodeSize
-    for (let i = 0; i < count; i++)
-      places.set(nodes.nodes[i * nodeSize]!, isRing ? nodes.nodes[i * nodeSize + 1]! : i / count)
-  }
+  const all = nodes === undefined ? [] : [...recordsOf(nodes.nodes, nodeSize)]
+  const places = new Map(all.map(([node, x], i) => [node, nodes?.shape === 'ring' ? x : i / all.length]))
   const y = (node: number): number =>
     edge + (nodes === undefined ? (node + 0.5) / lanes.length : (places.get(node) ?? 0)) * (height - 2 * edge)
   const where = nodes === undefined ? `between ${lanes.join(', ')}` : 'between nodes, by their places'
@@ -45,49 +41,35 @@ export function Messages({ shown: { lanes, messages }, nodes, window }: Messages
       <Canvas
         label={`${messages.length / messageSize} messages ${where}, over time`}
         height={height}
-        draw={(paper) => drawMessages(paper, lanes, messages, window, y)}
+        draw={(paper) => drawMessages(paper, shown, window, y)}
       />
     </figure>
   )
 }
 
-function drawMessages(
-  { pen, width, height, colours }: Paper,
-  lanes: readonly string[],
-  messages: Float64Array,
-  window: TimeWindow,
-  y: (node: number) => number,
-): void {
+function drawMessages(paper: Paper, shown: MessagesShown, window: TimeWindow, y: (node: number) => number): void {
+  const { pen, width, height, colours } = paper
+  const { lanes, messages } = shown
   const x = across(window, width)
   pen.strokeStyle = colours.line
   pen.lineWidth = 1
   pen.beginPath()
-  for (const lane of lanes.keys()) {
-    pen.moveTo(0, y(lane))
-    pen.lineTo(width, y(lane))
-  }
+  for (const lane of lanes.keys()) line(pen, [0, y(lane)], [width, y(lane)])
   pen.stroke()
   // One path for all of a kind: ten thousand lines then take no longer than a picture may.
   const [come, gone] = [new Path2D(), new Path2D()]
-  for (let i = 0; i < messages.length; i += messageSize) {
-    const [sentAt, arrivesAt, from, to, what] = messages.subarray(i, i + messageSize) as unknown as number[]
-    if (sentAt! > window.to || arrivesAt! < window.from) continue
+  for (const [sentAt, arrivesAt, from, to, what] of recordsOf(messages, messageSize)) {
+    if (sentAt > window.to || arrivesAt < window.from) continue
     const path = what === arrives ? come : gone
-    const [left, start, end] = [x(sentAt!), y(from!), y(to!)]
-    if (what === arrives || what === isLost) {
-      // Who is on the way has come so far; who gets lost comes half the way.
-      const whole = arrivesAt! - sentAt!
-      const most = what === isLost ? 0.5 : 1
-      const share = whole === 0 ? 1 : Math.min(most, (window.now - sentAt!) / whole)
-      path.moveTo(left, start)
-      path.lineTo(left + (x(arrivesAt!) - left) * share, start + (end - start) * share)
-    }
+    const start: Point = [x(sentAt), y(from)]
+    const end: Point = [x(arrivesAt), y(to)]
+    // Who is on the way has come so far; who gets lost comes half the way.
+    const most = what === isLost ? 0.5 : 1
+    const share = arrivesAt === sentAt ? 1 : Math.min(most, (window.now - sentAt) / (arrivesAt - sentAt))
+    if (what === arrives || what === isLost) line(path, start, between(start, end, share))
     if (what === arrives) continue
-    const [cx, cy] = what === isLost ? [(left + x(arrivesAt!)) / 2, (start + end) / 2] : [left, start]
-    path.moveTo(cx - 4, cy - 4)
-    path.lineTo(cx + 4, cy + 4)
-    path.moveTo(cx - 4, cy + 4)
-    path.lineTo(cx + 4, cy - 4)
+    const [cx, cy] = what === isLost ? between(start, end, most) : start
+    for (const arm of [-4, 4]) line(path, [cx - 4, cy + arm], [cx + 4, cy - arm])
   }
   pen.strokeStyle = colours.accent
   pen.stroke(come)

@@ -1,5 +1,5 @@
-import { Canvas, type Colours, type Paper } from './canvas.tsx'
-import { messageSize, type MessagesShown, type NodesShown, nodeSize } from './protocol.ts'
+import { between, Canvas, type Colours, line, type Paper, type Point } from './canvas.tsx'
+import { messageSize, type MessagesShown, type NodesShown, nodeSize, recordsOf } from './protocol.ts'
 
 /** CSS pixels at most, and at the edges. */
 const largest = 460
@@ -17,22 +17,14 @@ interface OverlayProps {
 const coloursOf = ({ accent, waits, idle }: Colours): readonly string[] => [accent, waits, idle]
 
 /** The nodes of an overlay where they stand, and messages on their way between them. */
-export function Overlay({ shown, messages, now, underWay }: OverlayProps) {
-  const { nodes, states, step } = shown
-  const count = (state: number): number => {
-    let sum = 0
-    for (let i = 3; i < nodes.length; i += nodeSize) if (nodes[i] === state) sum++
-    return sum
-  }
-  const words = states.map((state, i) => `${count(i)} ${state}`)
+export function Overlay(props: OverlayProps) {
+  const { nodes, states, step } = props.shown
+  const inState = states.map(() => 0)
+  for (let i = 3; i < nodes.length; i += nodeSize) inState[nodes[i]!]!++
+  const words = states.map((state, i) => `${inState[i]} ${state}`)
   return (
     <figure class="overlay">
-      <Canvas
-        label={words.join(', ')}
-        height={largest}
-        isSquare
-        draw={(paper) => draw(paper, shown, messages?.messages ?? new Float64Array(), now, underWay)}
-      />
+      <Canvas label={words.join(', ')} height={largest} isSquare draw={(paper) => draw(paper, props, inState)} />
       <figcaption class="legend">
         {step > 1 && `One in ${step}: `}
         {words.map((word, i) => (
@@ -45,35 +37,28 @@ export function Overlay({ shown, messages, now, underWay }: OverlayProps) {
   )
 }
 
-function draw(
-  { pen, width, height, colours }: Paper,
-  { shape, nodes, zones, links }: NodesShown,
-  messages: Float64Array,
-  now: number,
-  underWay: number,
-): void {
+/** @param inState how many nodes are in each state */
+function draw(paper: Paper, { shown, messages, now, underWay }: OverlayProps, inState: readonly number[]): void {
+  const { pen, width, height, colours } = paper
+  const { shape, nodes, zones, links } = shown
   const size = Math.min(width, height) - 2 * edge
   const [left, top] = [(width - size) / 2, (height - size) / 2]
-  const point = (x: number, y: number): readonly [x: number, y: number] => {
+  const point = (x: number, y: number): Point => {
     if (shape === 'square') return [left + x * size, top + (1 - y) * size]
     const angle = 2 * Math.PI * x - Math.PI / 2
     return [left + (size / 2) * (1 + Math.cos(angle)), top + (size / 2) * (1 + Math.sin(angle))]
   }
   const kinds = coloursOf(colours)
-  const places = new Map<number, readonly [x: number, y: number]>()
+  const places = new Map<number, Point>()
   pen.strokeStyle = colours.line
-  for (let i = 0; i < zones.length; i += 4) {
-    const [x0, x1, y0, y1] = zones.subarray(i, i + 4) as unknown as [number, number, number, number]
+  for (const [x0, x1, y0, y1] of recordsOf(zones, 4)) {
     const [x, y] = point(x0, y1)
     pen.strokeRect(x, y, (x1 - x0) * size, (y1 - y0) * size)
   }
   const count = nodes.length / nodeSize
   // So that there is some room between two, as long as they can be seen.
   const radius = Math.max(1.2, Math.min(5, shape === 'ring' ? size / count : size / Math.sqrt(count) / 5))
-  const inState: number[] = []
-  for (let i = 3; i < nodes.length; i += nodeSize) inState[nodes[i]!] = (inState[nodes[i]!] ?? 0) + 1
-  for (let i = 0; i < nodes.length; i += nodeSize) {
-    const [node, x, y, state] = nodes.subarray(i, i + nodeSize) as unknown as [number, number, number, number]
+  for (const [node, x, y, state] of recordsOf(nodes, nodeSize)) {
     const place = point(x, y)
     places.set(node, place)
     pen.fillStyle = kinds[state % kinds.length]!
@@ -92,15 +77,12 @@ function draw(
   pen.beginPath()
   for (let i = 0; i < links.length; i += 2) {
     const [start, end] = [places.get(links[i]!), places.get(links[i + 1]!)]
-    if (start === undefined || end === undefined) continue
-    pen.moveTo(...start)
-    pen.lineTo(...end)
+    if (start !== undefined && end !== undefined) line(pen, start, end)
   }
   pen.stroke()
   pen.globalAlpha = 1
   pen.strokeStyle = pen.fillStyle = colours.ink
-  for (let i = 0; i < messages.length; i += messageSize) {
-    const [sentAt, arrivesAt, from, to] = messages.subarray(i, i + 4) as unknown as [number, number, number, number]
+  for (const [sentAt, arrivesAt, from, to] of messages ? recordsOf(messages.messages, messageSize) : []) {
     const [start, end] = [places.get(from), places.get(to)]
     const age = now - arrivesAt
     if (start === undefined || end === undefined || sentAt > now || age > underWay) continue
@@ -108,8 +90,7 @@ function draw(
     pen.globalAlpha = age > 0 ? 1 - age / underWay : 1
     pen.lineWidth = 1
     pen.beginPath()
-    pen.moveTo(...start)
-    pen.lineTo(start[0] + (end[0] - start[0]) * share, start[1] + (end[1] - start[1]) * share)
+    line(pen, start, between(start, end, share))
     pen.stroke()
   }
   pen.globalAlpha = 1

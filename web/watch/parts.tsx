@@ -3,8 +3,8 @@ import type { DrawnPart } from '../../analysis/record.ts'
 import { type Direction, type Layout, layOut } from '../../analysis/report/graph-layout.ts'
 import { arrowsOf, kindOf, widthOf } from '../../analysis/report/system-drawing.ts'
 import { useNarrow } from '../use-narrow.ts'
-import { Canvas, type Paper } from './canvas.tsx'
-import { type Inside, moveSize, type PartsShown } from './protocol.ts'
+import { between, Canvas, type Paper, type Point } from './canvas.tsx'
+import { type Inside, moveSize, type PartsShown, recordsOf } from './protocol.ts'
 
 /** CSS pixels: of the words in a box, of a row of requests, and of a request. */
 const head = 40
@@ -22,7 +22,7 @@ const rowsOf = ({ copies }: DrawnPart): number => (copies > 1 && copies <= 8 ? c
 interface Arranged extends Layout {
   readonly sizes: ReadonlyMap<string, { readonly width: number; readonly height: number }>
   /** Corners from one part to the next, by both names. */
-  readonly ways: ReadonlyMap<string, readonly (readonly [x: number, y: number])[]>
+  readonly ways: ReadonlyMap<string, readonly Point[]>
 }
 
 function arrange(parts: readonly DrawnPart[], goes: Direction): Arranged {
@@ -62,7 +62,8 @@ interface PartsProps {
 }
 
 /** A system as its graph: requests that travel, queues that grow. */
-export function Parts({ parts, shown, now, underWay }: PartsProps) {
+export function Parts(props: PartsProps) {
+  const { parts, shown } = props
   const goes = useNarrow() ? 'down' : 'right'
   const arranged = useMemo(() => arrange(parts, goes), [JSON.stringify(parts), goes])
   const total = (name: string): string =>
@@ -78,7 +79,7 @@ export function Parts({ parts, shown, now, underWay }: PartsProps) {
           draw={(paper) => {
             drawBoxes(paper, parts, arranged)
             for (const part of parts) drawInside(paper, part, arranged, shown)
-            drawMoves(paper, parts, arranged, shown, now, underWay)
+            drawMoves(paper, arranged, props)
           }}
         />
       </div>
@@ -176,19 +177,12 @@ function drawDots(
   pen.textAlign = 'left'
 }
 
-function drawMoves(
-  { pen, colours }: Paper,
-  parts: readonly DrawnPart[],
-  { ways }: Arranged,
-  { names, moves }: PartsShown,
-  now: number,
-  underWay: number,
-): void {
+function drawMoves({ pen, colours }: Paper, { ways }: Arranged, { parts, shown, now, underWay }: PartsProps): void {
+  const { names, moves } = shown
   // Clients are not called, so that no call of theirs has a caller.
   const clients = (called: string): string | undefined =>
     parts.find((part) => !isCalled(part, parts) && part.calls.includes(called))?.name
-  for (let i = 0; i < moves.length; i += moveSize) {
-    const [time, from, to, what] = moves.subarray(i, i + moveSize) as unknown as [number, number, number, number]
+  for (const [time, from, to, what] of recordsOf(moves, moveSize)) {
     const [caller, called] = what === 0 ? [from, to] : [to, from]
     const callee = names[called]!
     const way = ways.get(`${names[caller] ?? clients(callee)}>${callee}`)
@@ -203,15 +197,11 @@ function drawMoves(
 }
 
 /** The place after a share of a way. */
-function along(way: readonly (readonly [x: number, y: number])[], share: number): readonly [x: number, y: number] {
+function along(way: readonly Point[], share: number): Point {
   const lengths = way.slice(1).map(([x, y], i) => Math.hypot(x - way[i]![0], y - way[i]![1]))
   let left = share * lengths.reduce((sum, length) => sum + length, 0)
   for (const [i, length] of lengths.entries()) {
-    if (left <= length || i === lengths.length - 1) {
-      const part = length === 0 ? 0 : left / length
-      const [[x0, y0], [x1, y1]] = [way[i]!, way[i + 1]!]
-      return [x0 + (x1 - x0) * part, y0 + (y1 - y0) * part]
-    }
+    if (left <= length || i === lengths.length - 1) return between(way[i]!, way[i + 1]!, length && left / length)
     left -= length
   }
   return way[0]!

@@ -1,4 +1,4 @@
-import { Select } from '../views/select.tsx'
+import { Select } from '../select.tsx'
 import type { Frame } from './protocol.ts'
 import type { TimeWindow } from './time-window.ts'
 import { Timeline } from './timeline.tsx'

@@ -75,6 +75,11 @@ export interface Inside {
   forNobody: number
 }
 
+/** The records of an array that holds one after the other, each of so many numbers. */
+export function* recordsOf(numbers: Float64Array, size: number): Generator<[number, number, number, number, number]> {
+  for (let i = 0; i < numbers.length; i += size) yield numbers.subarray(i, i + size) as never
+}
+
 /** Numbers of a move. */
 export const moveSize = 4
 

@@ -1,6 +1,6 @@
 import { useState } from 'preact/hooks'
 import { parseExpression } from '../../experiments/design/expression.ts'
-import { Select } from '../views/select.tsx'
+import { Select } from '../select.tsx'
 import type { Condition, Monitored } from './protocol.ts'
 
 interface StopConditionProps {

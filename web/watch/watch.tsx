@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
 import type { StudyDescription } from '../../analysis/record.ts'
-import { Select } from '../views/select.tsx'
+import { Select } from '../select.tsx'
 import { ChosenCurves, Curves, usualCurves } from './curves.tsx'
 import { Messages, travels } from './messages.tsx'
 import { Outcome } from './outcome.tsx'

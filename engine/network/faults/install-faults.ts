@@ -35,7 +35,11 @@ export function installFaults(target: FaultTarget, faults: readonly Fault[], int
     }
     if (fault.kind === 'churn') return installChurn(machines, fault, at, intensity, label)
     const pickStream = (): RandomStream => sim.stream(`${label}.pick`)
-    openWindows(sim, effectOf(target, fault, pickStream), fault, { at, intensity, stream: sim.stream(label) })
+    openWindows(sim, reversible(beginOf(target, fault, pickStream)), fault, {
+      at,
+      intensity,
+      stream: sim.stream(label),
+    })
   })
 }
 
@@ -54,7 +58,10 @@ export function streamLabels(faults: readonly { readonly kind: string; readonly 
 
 type Windowed = Exclude<Fault, { kind: 'churn' | 'trace' }>
 
-function effectOf({ machines, links, traffic }: FaultTarget, fault: Windowed, pickStream: () => RandomStream): Effect {
+/** Begins a window of a fault, and returns how to end it. */
+type Begin = () => () => void
+
+function beginOf({ machines, links, traffic }: FaultTarget, fault: Windowed, pickStream: () => RandomStream): Begin {
   switch (fault.kind) {
     case 'crash': {
       const hosts = fault.hosts === 'all' ? Array.from({ length: machines.count }, (_, host) => host) : fault.hosts
@@ -65,16 +72,15 @@ function effectOf({ machines, links, traffic }: FaultTarget, fault: Windowed, pi
       return outage(fault, ids, pickStream, (link, up) => (up ? links.up(link) : links.down(link)))
     }
     case 'partition':
-      return reversible(() => traffic.partition(fault.groups, fault.oneWay ?? false))
+      return () => traffic.partition(fault.groups, fault.oneWay ?? false)
     case 'loss':
-      return reversible(() => traffic.lose(fault.probability, fault))
+      return () => traffic.lose(fault.probability, fault)
     case 'delay':
-      return reversible(() => traffic.slowDown(fault.by, fault))
+      return () => traffic.slowDown(fault.by, fault)
   }
 }
 
-/** Something that returns how to take it back. */
-function reversible(begin: () => () => void): Effect {
+function reversible(begin: Begin): Effect {
   let takeBack = (): void => {}
   return { begin: () => void (takeBack = begin()), end: () => takeBack() }
 }
@@ -84,16 +90,11 @@ function outage(
   ids: readonly number[],
   pickStream: () => RandomStream,
   set: (id: number, up: boolean) => void,
-): Effect {
+): Begin {
   const stream = pick === undefined ? undefined : pickStream()
-  let chosen = ids
-  return {
-    begin() {
-      if (stream !== undefined) chosen = stream.sampleIndices(ids.length, pick!).map((i) => ids[i]!)
-      for (const id of chosen) set(id, false)
-    },
-    end() {
-      for (const id of chosen) set(id, true)
-    },
+  return () => {
+    const chosen = stream?.sampleIndices(ids.length, pick!).map((i) => ids[i]!) ?? ids
+    for (const id of chosen) set(id, false)
+    return () => chosen.forEach((id) => set(id, true))
   }
 }

@@ -3,7 +3,7 @@ import { checkOptions, type OptionNames } from '../../options.ts'
 import type { Waitable } from '../../process/waitable.ts'
 import type { Simulation } from '../../simulation.ts'
 import type { Action } from '../../time/event-list.ts'
-import { activityWait, type ActivityId, type FluidRecord, type OnFailed } from './activity.ts'
+import { activityWait, type Activity, type ActivityId, type FluidRecord, type OnFailed } from './activity.ts'
 import { Fluid } from './fluid.ts'
 
 /** Options of a disk. */
@@ -88,22 +88,24 @@ export class Disk {
    * @throws FluidFailed in the process when the disk goes down
    */
   read(bytes: number, options: DiskTransferOptions = {}): Waitable<FluidRecord> {
-    return this.wait(this.reads, bytes, `read of ${bytes} bytes from`, options)
+    const what = `read of ${bytes} bytes from disk "${this.name}"`
+    return activityWait(this.fluid, bytes, what, (...ends) => this.startRead(bytes, ...ends, options))
   }
 
   /** Waits for a write, as `read` does. */
   write(bytes: number, options: DiskTransferOptions = {}): Waitable<FluidRecord> {
-    return this.wait(this.writes, bytes, `write of ${bytes} bytes to`, options)
+    const what = `write of ${bytes} bytes to disk "${this.name}"`
+    return activityWait(this.fluid, bytes, what, (...ends) => this.startWrite(bytes, ...ends, options))
   }
 
   /** A read in callback style; its id is for `disk.fluid`. */
   startRead(bytes: number, onCompleted?: Action, onFailed?: OnFailed, options: DiskTransferOptions = {}): ActivityId {
-    return this.start(this.reads, bytes, onCompleted, onFailed, options)
+    return this.fluid.start(this.activity(this.reads, bytes, options), onCompleted, onFailed)
   }
 
   /** A write in callback style. */
   startWrite(bytes: number, onCompleted?: Action, onFailed?: OnFailed, options: DiskTransferOptions = {}): ActivityId {
-    return this.start(this.writes, bytes, onCompleted, onFailed, options)
+    return this.fluid.start(this.activity(this.writes, bytes, options), onCompleted, onFailed)
   }
 
   /** Takes the disk down: its transfers fail now. */
@@ -116,26 +118,8 @@ export class Disk {
     this.fluid.repair(this.all)
   }
 
-  private wait(
-    uses: readonly number[],
-    bytes: number,
-    what: string,
-    options: DiskTransferOptions,
-  ): Waitable<FluidRecord> {
-    return activityWait(this.fluid, bytes, `${what} disk "${this.name}"`, (onCompleted, onFailed) =>
-      this.start(uses, bytes, onCompleted, onFailed, options),
-    )
-  }
-
-  private start(
-    constraints: readonly number[],
-    amount: number,
-    onCompleted: Action | undefined,
-    onFailed: OnFailed | undefined,
-    options: DiskTransferOptions,
-  ): ActivityId {
+  private activity(constraints: readonly number[], amount: number, options: DiskTransferOptions): Activity {
     const { weight, rateLimit } = checkOptions('Transfer of a disk', options, knownOfTransfer)
-    const { latency } = this
-    return this.fluid.start({ constraints, amount, share: weight, bound: rateLimit, latency }, onCompleted, onFailed)
+    return { constraints, amount, share: weight, bound: rateLimit, latency: this.latency }
   }
 }

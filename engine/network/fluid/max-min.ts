@@ -1,6 +1,6 @@
 import { enlarged } from '../enlarged.ts'
-import { IndexedHeap } from '../heaps.ts'
 import { fullLevel } from './full-level.ts'
+import { IndexedHeap } from './heaps.ts'
 import { EACH, LARGEST, type Shares, type Solver } from './shares.ts'
 
 /** Levels this close, relative, are one: what rounding makes of a level sets nothing in motion. */

@@ -16,48 +16,76 @@ interface Signal {
   readonly end: number
 }
 
-/** ALOHA and carrier sensing: nobody notices a collision before the end of the frame. */
-export function channel(medium: MediumRecord, options: AlohaOptions | CsmaOptions): Access {
-  const { sim, collided } = medium
-  const csma = options.access === 'csma' ? options : undefined
-  const slotTime = options.access === 'aloha' ? options.slotTime : undefined
-  const { latency = 0, persistence, sensing = 'unslotted' } = csma ?? {}
-  const backoff = backoffOf(sim, options)
-  /** Length of the slots with which all begin, seconds; undefined: they begin at any time. */
-  const slot = sensing === 'unslotted' ? slotTime : latency
-  /** In what stations count their waits, seconds: the longest frame so far, and a slot at least. */
-  let unit = slotTime ?? latency
-  /** Who has begun to send last. */
-  let last: Frame | undefined
-  /** When all that is on the medium will have ended, seconds. */
-  let endsAt = -Infinity
-  /** What somebody still hears, or will, in the order in which it began. */
-  let signals: Signal[] = []
-  /** What is sent as soon as those who have it hear nothing any more, by that time in seconds. */
-  const turns = new Map<number, Frame[]>()
+/** What is sent at one moment by those who have waited for it. */
+interface Turn {
+  /** Seconds. */
+  readonly time: number
+  readonly frames: Frame[]
+}
 
-  function offer(frame: Frame): void {
-    if (frame.isGone || (sensing === 'when-ready' && holdsBack(frame))) return
-    const start = nextStart(sim.now)
-    if (start > sim.now) sim.scheduleAt(start, () => begin(frame))
-    else begin(frame)
+/** ALOHA and carrier sensing: nobody notices a collision before the end of the frame. */
+export class Channel implements Access {
+  readonly latency: number
+  readonly longest: number
+  private readonly medium: MediumRecord
+  private readonly backoff: ReturnType<typeof backoffOf>
+  private readonly listens: boolean
+  private readonly listensWhenReady: boolean
+  private readonly isPersistent: boolean
+  /** Length of the slots with which all begin, seconds; undefined: they begin at any time. */
+  private readonly slot: number | undefined
+  /** In what stations count their waits, seconds: the longest frame so far, and a slot at least. */
+  private unit: number
+  /** Who has begun to send last. */
+  private last: Frame | undefined = undefined
+  /** When all that is on the medium will have ended, seconds. */
+  private endsAt = -Infinity
+  /** What somebody still hears, or will, in the order in which it began. */
+  private signals: Signal[] = []
+  /** What is sent as soon as those who have it hear nothing any more. */
+  private turns: Turn[] = []
+
+  constructor(medium: MediumRecord, options: AlohaOptions | CsmaOptions) {
+    const csma = options.access === 'csma' ? options : undefined
+    const slotTime = options.access === 'aloha' ? options.slotTime : undefined
+    const { latency = 0, persistence, sensing = 'unslotted' } = csma ?? {}
+    this.medium = medium
+    this.backoff = backoffOf(medium.sim, options)
+    this.listens = csma !== undefined
+    this.listensWhenReady = sensing === 'when-ready'
+    this.isPersistent = persistence !== 'non-persistent'
+    this.latency = latency
+    this.unit = slotTime ?? latency
+    this.slot = sensing === 'unslotted' ? slotTime : latency
+    this.longest = slotTime === undefined ? Number.MAX_VALUE : slotTime * (1 + rounding)
+  }
+
+  offer(frame: Frame): void {
+    if (frame.isGone) return
+    const { sim } = this.medium
+    if (this.listensWhenReady && this.holdsBack(frame)) return
+    const start = this.nextStart(sim.now)
+    if (start > sim.now) sim.scheduleAt(start, () => this.begin(frame))
+    else this.begin(frame)
   }
 
   /** When somebody may begin to send who is ready at a time, seconds. */
-  function nextStart(time: number): number {
+  private nextStart(time: number): number {
+    const { slot } = this
     return slot === undefined ? time : Math.ceil(time / slot - rounding) * slot
   }
 
-  function begin(frame: Frame): void {
-    if (csma === undefined || !holdsBack(frame)) send(frame)
+  private begin(frame: Frame): void {
+    if (!this.listens || !this.holdsBack(frame)) this.send(frame)
   }
 
   /**
    * Until when somebody who is about to send hears others without a break, seconds; now when nobody is heard. Who has sent itself waits until the
    * others have heard the end of that, however short it was.
    */
-  function heardUntil({ time, sender }: Frame): number {
-    const { now } = sim
+  private heardUntil({ time, sender }: Frame): number {
+    const { medium, latency, signals } = this
+    const { now } = medium.sim
     const tiny = rounding * time
     const lasting = signals.filter(({ end }) => now < end + latency - tiny)
     let until = now
@@ -68,58 +96,60 @@ export function channel(medium: MediumRecord, options: AlohaOptions | CsmaOption
   }
 
   /** Has a frame wait if its station hears somebody. */
-  function holdsBack(frame: Frame): boolean {
-    const until = heardUntil(frame)
-    if (until === sim.now) return false
-    if (persistence !== 'non-persistent') sendAt(nextStart(until), frame)
+  private holdsBack(frame: Frame): boolean {
+    const until = this.heardUntil(frame)
+    if (until === this.medium.sim.now) return false
+    if (this.isPersistent) this.sendAt(this.nextStart(until), frame)
     // This slot is gone for it.
-    else tryAgain(frame, slot ?? 0)
+    else this.tryAgain(frame, this.slot ?? 0)
     return true
   }
 
-  function sendAt(time: number, frame: Frame): void {
-    const others = turns.get(time)
-    if (others !== undefined) return void others.push(frame)
-    const frames = [frame]
-    turns.set(time, frames)
-    sim.scheduleAt(time, () => {
-      turns.delete(time)
-      for (const each of frames) send(each)
+  private sendAt(time: number, frame: Frame): void {
+    const others = this.turns.find((turn) => turn.time === time)
+    if (others !== undefined) return void others.frames.push(frame)
+    const turn = { time, frames: [frame] }
+    this.turns.push(turn)
+    this.medium.sim.scheduleAt(time, () => {
+      this.turns.splice(this.turns.indexOf(turn), 1)
+      for (const each of turn.frames) this.send(each)
     })
   }
 
-  function send(frame: Frame): void {
+  private send(frame: Frame): void {
     if (frame.isGone) return
+    const { medium, latency, last, endsAt } = this
+    const { sim, collided } = medium
+    const before = endsAt - rounding * frame.time
     // Of those on the medium only the last may not have met with another one yet.
-    frame.isHit = sim.now < endsAt - rounding * frame.time
+    frame.isHit = sim.now < before
     if (frame.isHit && last !== frame) last!.isHit = true
-    if (csma !== undefined) {
-      signals = signals.filter(({ end }) => end + latency > sim.now)
-      signals.push({ sender: frame.sender, start: sim.now, end: sim.now + frame.time })
+    if (this.listens) {
+      this.signals = this.signals.filter(({ end }) => end + latency > sim.now)
+      this.signals.push({ sender: frame.sender, start: sim.now, end: sim.now + frame.time })
     }
-    last = frame
-    endsAt = Math.max(endsAt, sim.now + frame.time)
-    unit = Math.max(unit, frame.time)
+    this.last = frame
+    this.endsAt = Math.max(endsAt, sim.now + frame.time)
+    this.unit = Math.max(this.unit, frame.time)
     // Nobody waits for the end of what is lost already, and of nobody in particular.
     if (frame.isHit && frame.sender === undefined) collided.increment()
     // Ahead of what begins in the next slot.
-    else sim.schedule(frame.time, () => finish(frame), Order.before)
+    else sim.schedule(frame.time, () => this.end(frame), Order.before)
   }
 
-  function finish(frame: Frame): void {
+  private end(frame: Frame): void {
     if (frame.isGone) return
     if (!frame.isHit) return frame.arrive()
-    collided.increment()
-    tryAgain(frame, 0)
+    this.medium.collided.increment()
+    this.tryAgain(frame, 0)
   }
 
   /** @param missed how long it has to wait in any case, seconds */
-  function tryAgain(frame: Frame, missed: number): void {
+  private tryAgain(frame: Frame, missed: number): void {
+    const { medium, backoff, unit } = this
     if (frame.sender === undefined || !frame.sender.fail(backoff.attemptLimit)) return
     const pause = backoff.pause(frame.tries, unit, true)
     // A station may leave for having failed.
-    if (!frame.isGone) sim.schedule(missed + pause, () => offer(frame))
+    if (!frame.isGone) medium.sim.schedule(missed + pause, () => this.offer(frame))
   }
-
-  return { latency, longest: slotTime === undefined ? Number.MAX_VALUE : slotTime * (1 + rounding), offer }
 }

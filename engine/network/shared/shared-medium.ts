@@ -3,7 +3,7 @@ import { reportWaits, type ClosingReport } from '../../resource/closing-report.t
 import type { Simulation } from '../../simulation.ts'
 import type { Action } from '../../time/event-list.ts'
 import type { Carrier, OnDropped } from '../carrier.ts'
-import { channel } from './channel.ts'
+import { Channel } from './channel.ts'
 import { ethernet } from './ethernet.ts'
 import { MediumRecord } from './medium-record.ts'
 import { checkSharedMediumOptions, type SharedMediumOptions } from './shared-medium-options.ts'
@@ -20,7 +20,6 @@ import { tokenRing } from './token-ring.ts'
  * const isSent = yield* station.send(1500)
  */
 export class SharedMedium extends MediumRecord implements Carrier {
-  private readonly rule: SharedMediumOptions['access']
   private readonly access: Access
   /** Those that have not left. */
   private readonly stations: Stations = new Map()
@@ -30,7 +29,6 @@ export class SharedMedium extends MediumRecord implements Carrier {
   constructor(sim: Simulation, options: SharedMediumOptions) {
     checkSharedMediumOptions(options)
     super(sim, options.name, options.bandwidth)
-    this.rule = options.access
     this.access = accessTo(this, this.stations, options)
     sim.inspected(this)
   }
@@ -71,7 +69,7 @@ export class SharedMedium extends MediumRecord implements Carrier {
    * repeated ones included.
    */
   attempt(bytes: number): void {
-    if (this.rule !== 'aloha' && this.rule !== 'csma')
+    if (!(this.access instanceof Channel))
       throw new SimulationError(
         `Shared medium "${this.name}", attempt(${shown(bytes)}): expected access = aloha or csma.`,
       )
@@ -87,5 +85,5 @@ export class SharedMedium extends MediumRecord implements Carrier {
 
 function accessTo(medium: MediumRecord, stations: Stations, options: SharedMediumOptions): Access {
   if (options.access === 'token-ring') return tokenRing(medium.sim, stations, options)
-  return options.access === 'csma-cd' ? ethernet(medium, options) : channel(medium, options)
+  return options.access === 'csma-cd' ? ethernet(medium, options) : new Channel(medium, options)
 }

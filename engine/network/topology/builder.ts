@@ -25,8 +25,10 @@ export class TopologyBuilder {
   private readonly names = new Map<number, string>()
   private readonly taken = new Map<string, number>()
   private readonly prefix: string
+  /** By link: the host at which it begins, and what it is like. */
   private ends = new Int32Array(32)
-  private values = new Float64Array(64)
+  private latency = new Float64Array(32)
+  private bandwidth = new Float64Array(32)
   private connections = 0
   private readonly oneWay: number[] = []
   private x = new Float64Array(0)
@@ -119,16 +121,17 @@ export class TopologyBuilder {
       throw new SimulationError(`Cannot connect host "${this.nameOf(a)}" to itself: messages to oneself need no link.`)
     this.check(a, b, forth)
     if (back !== forth) this.check(b, a, back)
-    const k = this.connections++
-    this.ends = enlarged(this.ends, 2 * k + 2)
-    this.values = enlarged(this.values, 4 * k + 4)
-    this.ends[2 * k] = a
-    this.ends[2 * k + 1] = b
-    this.values[4 * k] = forth.latency
-    this.values[4 * k + 1] = forth.bandwidth
-    this.values[4 * k + 2] = back.latency
-    this.values[4 * k + 3] = back.bandwidth
-    return 2 * k
+    const id = 2 * this.connections++
+    this.ends = enlarged(this.ends, id + 2)
+    this.latency = enlarged(this.latency, id + 2)
+    this.bandwidth = enlarged(this.bandwidth, id + 2)
+    this.ends[id] = a
+    this.ends[id + 1] = b
+    this.latency[id] = forth.latency
+    this.latency[id + 1] = back.latency
+    this.bandwidth[id] = forth.bandwidth
+    this.bandwidth[id + 1] = back.bandwidth
+    return id
   }
 
   /**
@@ -162,28 +165,17 @@ export class TopologyBuilder {
     }
     this.refuseNameOfAnother()
     const links = 2 * connections
-    const from = new Int32Array(links)
     const to = new Int32Array(links)
-    const latency = new Float64Array(links)
-    const bandwidth = new Float64Array(links)
-    for (let link = 0; link < links; link++) {
-      from[link] = this.ends[link]!
-      to[link] = this.ends[link ^ 1]!
-      latency[link] = this.values[2 * link]!
-      bandwidth[link] = this.values[2 * link + 1]!
-    }
-    let absent: Uint8Array | undefined
-    if (this.oneWay.length > 0) {
-      absent = new Uint8Array(links)
-      for (const link of this.oneWay) absent[link + 1] = 1
-    }
+    for (let link = 0; link < links; link++) to[link] = this.ends[link ^ 1]!
+    const absent = this.oneWay.length > 0 ? new Uint8Array(links) : undefined
+    for (const link of this.oneWay) absent![link + 1] = 1
     const names = new Map(this.names)
     return new Topology({
       hosts,
-      from,
+      from: this.ends.slice(0, links),
       to,
-      latency,
-      bandwidth,
+      latency: this.latency.slice(0, links),
+      bandwidth: this.bandwidth.slice(0, links),
       absent,
       nameOf: (host) => names.get(host) ?? `${prefix}${host}`,
       coordinates: this.placed > 0 ? { x: this.x.slice(0, hosts), y: this.y.slice(0, hosts) } : undefined,

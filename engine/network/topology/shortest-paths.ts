@@ -1,7 +1,7 @@
 import { requireNumber, SimulationError } from '../../errors.ts'
 import { mixBits } from '../../monitor/fingerprint.ts'
 import { checkOptions, type OptionNames } from '../../options.ts'
-import { IndexedHeap } from '../heaps.ts'
+import { HostHeap } from './host-heap.ts'
 import { follow, LinkStates, type Routing } from './routing.ts'
 import type { Groups, Topology } from './topology.ts'
 
@@ -56,8 +56,7 @@ export class ShortestPaths implements Routing {
   private readonly used: number[] = []
   private calls = 0
   /** Room for searches, made when first needed. */
-  private readonly heap = new IndexedHeap()
-  private distance: Float64Array | undefined = undefined
+  private heap: HostHeap | undefined = undefined
   private hops: Int32Array | undefined = undefined
   private queue: Int32Array | undefined = undefined
 
@@ -181,18 +180,16 @@ export class ShortestPaths implements Routing {
 
   /** Dijkstra, from the destination against the links. */
   private searchByLatency(to: number, tree: Int32Array): void {
-    const { states, heap } = this
+    const { states } = this
     const { items: links, starts } = this.incoming
     const { from, latency, hosts } = this.topology
-    const distance = (this.distance ??= new Float64Array(hosts))
-    const hops = (this.hops ??= new Int32Array(hosts))
-    heap.reserve(hosts)
+    const heap = (this.heap ??= new HostHeap(hosts))
+    const { distance, hops } = heap
     distance[to] = 0
     hops[to] = 0
-    heap.set(to, 0)
+    heap.raise(to)
     while (heap.size > 0) {
-      const host = heap.first
-      heap.remove(host)
+      const host = heap.take()
       const further = hops[host]! + 1
       for (let i = starts[host]!; i < starts[host + 1]!; i++) {
         const link = links[i]!
@@ -206,8 +203,7 @@ export class ShortestPaths implements Routing {
           tree[other] = link
           distance[other] = away
           hops[other] = further
-          // Hops break ties as a fraction of a picosecond. Where rounding loses it, a host is at worst searched from again.
-          heap.set(other, away + further / hosts)
+          heap.raise(other)
         } else if (away === distance[other] && further === hops[other] && this.preferred(link, known, to))
           tree[other] = link
       }
