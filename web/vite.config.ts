@@ -1,10 +1,16 @@
 import { join } from 'node:path'
-import { defineConfig } from 'vite'
+import { defineConfig, normalizePath } from 'vite'
 import { catalogueModule } from './build/catalogue-module.ts'
 import { studyModules } from './build/study-modules.ts'
 import { vegaForCharts } from './build/vega-for-charts.ts'
 
 const root = import.meta.dirname
+
+/** Finds files of the engine by their whole path: a folder above the project may have the same name. */
+function inEngine(rest = ''): RegExp {
+  const folder = normalizePath(join(root, '..', 'engine')).replaceAll(/[$()*+.?[\\\]^{|}]/g, '\\$&')
+  return new RegExp(`${folder}/${rest}`.replaceAll('/', '[\\\\/]'))
+}
 
 /** The page as static files in dist/web, which any web server can offer, from any folder. */
 export default defineConfig({
@@ -30,13 +36,13 @@ export default defineConfig({
       },
       preserveEntrySignatures: 'allow-extension',
       // Whoever takes one thing from the engine does not load the rest of it.
-      treeshake: { moduleSideEffects: [{ test: /[\\/]engine[\\/]/, sideEffects: false }] },
+      treeshake: { moduleSideEffects: [{ test: inEngine(), sideEffects: false }] },
       output: {
         entryFileNames: '[name].js',
         codeSplitting: {
           groups: [
-            { name: 'core', test: /[\\/]engine[\\/](?!network[\\/](?!faults)|index)/, priority: 1 },
-            { name: 'network', test: /[\\/]engine[\\/]network[\\/]/ },
+            { name: 'core', test: inEngine('(?!network/(?!faults)|index)'), priority: 1 },
+            { name: 'network', test: inEngine('network/') },
             // Those of an area together: a file for each would hold hardly anything.
             { name: (id) => `studies-${/(\w+)[\\/][^\\/]+$/.exec(id)![1]}`, test: /\.yaml$/ },
           ],
