@@ -78,7 +78,7 @@ describe('what the model says without a run', () => {
   })
 
   it('knows no delay where it knows no response', () => {
-    expect(said('meanSyncDelay', { branches: 3 })).toBeNaN()
+    expect(said('meanSyncDelay', { branches: 3 })).toBeUndefined()
   })
 
   it('offers its servers the work of the tasks, and at a barrier nothing that could grow', () => {

@@ -2,10 +2,11 @@ import type { Law } from '../../../engine/index.ts'
 import { isExponential } from '../../contract/durations.ts'
 import { harmonic } from '../../shared/formulas/harmonic.ts'
 import { pollaczekKhinchine } from '../../shared/formulas/pollaczek-khinchine.ts'
+import { whereKnown } from '../../shared/formulas/where-known.ts'
 import type { ForkJoin } from './parameters.ts'
 
-/** The closed forms of the metrics, each NaN where none is known. */
-export const formulas = {
+/** The closed forms of the metrics, each undefined where none is known. */
+export const formulas = whereKnown({
   meanResponse,
   meanTaskTime,
   meanSyncDelay: (p: ForkJoin) => meanResponse(p) - meanTaskTime(p),
@@ -13,7 +14,7 @@ export const formulas = {
   utilisation: (p: ForkJoin) =>
     p.load === 'open' ? Math.min(1, p.arrivalRate * p.task.mean) : p.task.mean / meanResponse(p),
   throughput: (p: ForkJoin) => (p.load === 'open' ? Math.min(p.arrivalRate, 1 / p.task.mean) : 1 / meanResponse(p)),
-}
+})
 
 /** Mean time of one task from fork to its own end, s: that of M/G/1 when open. */
 function meanTaskTime({ load, arrivalRate, task }: ForkJoin): number {

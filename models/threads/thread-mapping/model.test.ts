@@ -149,9 +149,9 @@ describe('the theory of mappings', () => {
   })
 
   it('is silent where costs and queues mix', () => {
-    expect(throughput(resolved({ kernelSwitch: '1us', cores: 2 }))).toBeNaN()
-    expect(throughput(resolved({ mapping: 'scheduler-activations', upcall: '1us' }))).toBeNaN()
-    expect(meanCycle(resolved({ workload: 'barrier', cores: 2 }))).toBeNaN()
-    expect(wastedCores(resolved(manyToMany))).toBeNaN()
+    expect(throughput(resolved({ kernelSwitch: '1us', cores: 2 }))).toBeUndefined()
+    expect(throughput(resolved({ mapping: 'scheduler-activations', upcall: '1us' }))).toBeUndefined()
+    expect(meanCycle(resolved({ workload: 'barrier', cores: 2 }))).toBeUndefined()
+    expect(wastedCores(resolved(manyToMany))).toBeUndefined()
   })
 })

@@ -3,6 +3,7 @@ import { harmonic } from '../../shared/formulas/harmonic.ts'
 import { terminalThroughput } from '../../shared/formulas/terminals.ts'
 import { exponentialSlices } from '../../shared/cores/slices.ts'
 import { switchingEquilibrium } from '../../shared/formulas/switching-chain.ts'
+import { whereKnown } from '../../shared/formulas/where-known.ts'
 import type { Mapping } from './parameters.ts'
 
 /** Number of user threads, the master of a fork-join included. */
@@ -26,8 +27,8 @@ export function costsOf(p: Mapping): { sync: number; creation: number } {
   return { sync: kernel ? p.kernelSync : p.userSync, creation: kernel ? p.kernelCreation : p.userCreation }
 }
 
-/** The closed forms of the metrics, each NaN where none is known. */
-export const formulas = {
+/** The closed forms of the metrics, each undefined where none is known. */
+export const formulas = whereKnown({
   meanCycle,
   throughput: (p: Mapping) => p.threads / meanCycle(p),
   efficiency(p: Mapping): number {
@@ -35,7 +36,7 @@ export const formulas = {
     return ((p.threads + extra) * p.cpu.mean) / (p.cores * meanCycle(p))
   },
   wastedCores,
-}
+})
 
 /** Mean time of a cycle, s: of a thread from request to request, or of all from barrier to barrier or fork to join. */
 function meanCycle(p: Mapping): number {

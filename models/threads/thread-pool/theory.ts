@@ -24,7 +24,8 @@ export function steadyState(p: ThreadPool): SteadyState {
   if (p.creation > 0 && p.keepAlive < Infinity) return {}
   if (paysForSwitches(p) || slowsDown(p)) return withKnee(p, saturatedSwitching(p))
   const known = memoryless(p) ?? neverQueues(p) ?? alwaysQueues(p) ?? singleServer(p) ?? stableOnly(p)
-  return withKnee(p, { ...known, coreUtilisation: ((known.throughput ?? NaN) * cpuDemand(p)) / p.cores })
+  if (known.throughput === undefined) return known
+  return withKnee(p, { ...known, coreUtilisation: (known.throughput * cpuDemand(p)) / p.cores })
 }
 
 /**
@@ -51,10 +52,9 @@ export function openQueues(p: ThreadPool): OpenQueue[] {
  * @source Saturation point: Denning and Buzen, Computing Surveys 10(3), 1978; demands by Little's law.
  */
 function withKnee(p: ThreadPool, known: SteadyState): SteadyState {
-  const { throughput = NaN, coreUtilisation = NaN } = known
-  return coreUtilisation === 0
-    ? known
-    : { ...known, knee: p.cores + (throughput * blockingDemand(p)) / coreUtilisation }
+  const { throughput, coreUtilisation = 0 } = known
+  if (throughput === undefined || coreUtilisation === 0) return known
+  return { ...known, knee: p.cores + (throughput * blockingDemand(p)) / coreUtilisation }
 }
 
 const cpuDemand = (p: ThreadPool): number => p.stages * p.cpu.mean
