@@ -12,7 +12,7 @@ import { forwardedLookups } from './recursive.ts'
 import { Running } from './running.ts'
 import { Searches } from './searching.ts'
 import { Tables } from './tables.ts'
-import { lookupBandwidth, meanHops, meanLatency, messages } from './theory.ts'
+import * as theory from './theory.ts'
 
 /** Contacts that the buckets of a running network may hold: some 30 times as many places are kept. */
 const mostContacts = 8_000_000
@@ -35,13 +35,13 @@ export default defineModel({
     ...runningMetrics,
   },
   theory: {
-    meanHops,
-    meanLatency,
-    messages,
+    meanHops: theory.meanHops,
+    meanLatency: theory.meanLatency,
+    messages: theory.messages,
     timeouts: noneIfAllLive,
     wrongShare: noneIfAllLive,
     failedShare: noneIfAllLive,
-    lookupBandwidth,
+    lookupBandwidth: theory.lookupBandwidth,
     livingNodes,
   },
   run: { horizon: Infinity, replications: 10 },
