@@ -8,7 +8,7 @@ export const formulas = whereKnown({
   throughput: (p: Settings) => (p.control === 'locking' && p.accounts === 1 ? p.rate / Math.max(1, overlap(p)) : NaN),
   response: lockedResponse,
   committed,
-  surviving: (p: Settings) => (p.control === 'none' ? overlap(p) && 1 / (1 + overlap(p)) : 1),
+  surviving: (p: Settings) => (p.control === 'none' ? 1 / (1 + overlap(p)) : 1),
   overwritten: (p: Settings) => (p.control === 'none' ? 1 - math.exp(-overlap(p)) : 0),
   wrongTotals,
 })

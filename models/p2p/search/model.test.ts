@@ -198,3 +198,9 @@ function ringOf(nodes: number): Graph {
   )
   return { nodes, start: Int32Array.from({ length: nodes + 1 }, (_, i) => 2 * i), neighbour }
 }
+
+it('ends with a message where every node holds the object', () => {
+  const parameters = { allocation: 'path', strategy: 'probes', objects: 1, nodes: 100 }
+  const everywhere = { parameters, seed: '1', replication: 0, warmUp: 0, horizon: Infinity }
+  expect(() => simulate(model, everywhere)).toThrow('every node holds the object')
+})

@@ -65,12 +65,23 @@ export default defineModel({
     const total = { found: 0, messages: 0, visited: 0, duplicates: 0, checks: 0, hops: 0 }
     let asked = 0
 
+    const mayAsk = (node: number): boolean => !objects.holds(node) && origins?.[node] !== 0
+
+    function drawOrigin(): number {
+      for (let draws = 1; ; draws++) {
+        const node = (queries.uniform01() * p.nodes) | 0
+        if (mayAsk(node)) return node
+        if (draws === p.nodes && !Array.from({ length: p.nodes }, (_, each) => each).some(mayAsk))
+          throw new RangeError(
+            'every node holds the object, so none searches for it: choose more objects or fewer copies.',
+          )
+      }
+    }
+
     function search(): void {
       if (asked === p.settle) searches.load.clear()
       objects.ask(queries)
-      let origin: number
-      do origin = (queries.uniform01() * p.nodes) | 0
-      while (objects.holds(origin) || origins?.[origin] === 0)
+      const origin = drawOrigin()
       if (p.strategy === 'flooding') searches.flood(origin, p.ttl)
       else if (p.strategy === 'expanding ring') searches.expand(origin, p.firstRing, p.ringStep, p.ttl)
       else if (p.strategy === 'walkers') searches.walk(origin, p.walkers, p.steps, p.check, p.memory, hops)
