@@ -36,6 +36,16 @@ import { addWhy } from './commands/evidence/why.ts'
 import { addWorker } from './commands/study/worker.ts'
 import { warn } from './terminal/terminal.ts'
 
+/** The commands as the help lists them: first the five that a newcomer needs. */
+const groups = {
+  'Start here': [addList, addDescribe, addRun, addSweep, addExplore],
+  Run: [addLimit, addPlan, addExplain, addWarmUp, addLongRun, addQuickstart],
+  Study: [addLint, addBest, addExtend, addWorker, addMerge],
+  Results: [addChart, addReport, addMethods, addContrast, addSql, addExport],
+  Evidence: [addValidate, addCheck, addCompare, addWhy, addRerun, addPack, addReproduce],
+  Project: [addInit, addNew, addFit, addCompletion],
+}
+
 /** The command with all its subcommands. Each loads what it needs when it is called, so that `list` stays quick. */
 export function makeProgram(): Command {
   const program = new Command('meanwhile')
@@ -58,13 +68,11 @@ export function makeProgram(): Command {
         '130 interrupted (finished runs are saved).\n' +
         'MEANWHILE_DEBUG=1 shows where an error happened. NO_COLOR=1 switches colours off.',
     )
-  const first = [addList, addDescribe, addRun, addSweep, addLint, addValidate]
-  const papers = [addChart, addReport, addMethods]
-  const own = [addFit, addNew, addInit]
-  const scale = [addExplore, addQuickstart, addMerge, addWhy, addRerun, addWorker, addCompletion]
-  const evidence = [addCompare, addCheck, addSql, addExport, addPack, addReproduce]
-  const precision = [addBest, addExtend, addContrast, addWarmUp, addLongRun, addLimit, addPlan, addExplain]
-  for (const add of [first, papers, own, scale, evidence, precision].flat()) add(program)
+  for (const [group, commands] of Object.entries(groups)) {
+    program.commandsGroup(`${group}:`)
+    for (const add of commands) add(program)
+  }
+  program.helpCommand('help [command]', 'show the options and examples of a command')
   return tellingOfFiles(program).hook('postAction', keepSchemaFresh)
 }
 

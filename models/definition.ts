@@ -65,7 +65,7 @@ export const reservedColumns: ReadonlySet<string> = new Set(
   ),
 )
 
-function* nameProblems({ name, title, source }: Model): Generator<string> {
+function* nameProblems({ name, title = '', source = '' }: Model): Generator<string> {
   if (!/^[a-z0-9]+(-[a-z0-9]+)*\/[a-z0-9]+(-[a-z0-9]+)*$/.test(name))
     yield `name ${show(name)}: expected area/name in lower case with hyphens, such as "queueing/mmc".`
   if (title.trim() === '') yield 'title is empty: say what readers call the system.'

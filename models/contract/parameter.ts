@@ -1,6 +1,7 @@
 import { checkOptions, type Law } from '../../engine/index.ts'
 import { lawOf, withColumn } from './data-law.ts'
 import { describeQuantity, formatQuantity, parseQuantity, quantitiesOfOneKind } from './quantity.ts'
+import { ourNameFor } from './synonyms.ts'
 import { caught, expecting, readOrRefuse, ValueProblem } from './value-problem.ts'
 
 /** A parameter value as it stands in files and on the command line. A law, or a list of faults, is its text. */
@@ -108,7 +109,8 @@ export function choice<const C extends readonly string[]>(
     // YAML and CSV read the name 4 as a number, and true as a switch.
     const name = typeof input === 'number' || typeof input === 'boolean' ? String(input) : input
     if (typeof name === 'string' && choices.includes(name)) return name
-    throw new ValueProblem(input, expects)
+    const ours = ourNameFor(String(name), choices)
+    throw new ValueProblem(input, expects, ours && `is called "${ours}" here`)
   }
   return {
     ...define('choice', { doc, default: usual, unit: '' }, expects, parse, (value) => value as C[number], String),

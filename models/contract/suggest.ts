@@ -1,4 +1,5 @@
 import { smallest } from './extremes.ts'
+import { ourNameFor } from './synonyms.ts'
 
 /**
  * The candidate most like a mistyped name, or undefined when none is close enough to be worth proposing.
@@ -24,7 +25,7 @@ export function suggest(given: string, candidates: readonly string[]): string | 
 }
 
 /** More names than these are not all listed. */
-const [mostListed, nearest] = [8, 5]
+const [mostListed, nearest] = [8, 3]
 
 /** The names that there are, for a message: of many those that are most like the given one, the nearest first. */
 export function namesLike(given: string, candidates: readonly string[]): string {
@@ -48,8 +49,10 @@ function nearestNames(given: string, candidates: readonly string[]): string[] {
     .map(({ candidate }) => candidate)
 }
 
-/** ` Did you mean "servers"?` with its leading space, or nothing: ready to be put behind a message. */
+/** ` Did you mean "servers"?` with its leading space, our name for another product's word, or nothing: ready to be put behind a message. */
 export function didYouMean(given: string, candidates: readonly string[]): string {
+  const ours = ourNameFor(given, candidates)
+  if (ours !== undefined) return ` "${given}" is called "${ours}" here.`
   const best = suggest(given, candidates)
   return best === undefined ? '' : ` Did you mean "${best}"?`
 }
