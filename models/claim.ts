@@ -69,8 +69,11 @@ export interface ClaimDraft {
   from(source: string): ClaimDraft
   /** Sets parameters, beside those that are shared. */
   with(parameters: Setting): ClaimDraft
+  /** Replaces the length of the runs. */
   run(run: RunLength): ClaimDraft
+  /** Replaces the relative precision that the interval must reach. */
   precision(precision: number | undefined): ClaimDraft
+  /** Replaces the tolerance of the expected values. */
   tolerance(tolerance: Tolerance | undefined): ClaimDraft
   /** Completes the claim by the expected mean of each metric. */
   gives(expected: Claim['expected']): Claim

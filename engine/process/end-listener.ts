@@ -1,6 +1,6 @@
 /** Is told what a process returned, by a call: quicker than a process that joins it. */
 export interface EndListener<T> {
-  /** @param value undefined when it was cancelled */
+  /** Called when it has ended. @param value undefined when it was cancelled */
   ended(value: T | undefined): void
 }
 

@@ -27,6 +27,7 @@ export class Gate implements Waitable<void> {
     return this.waits.size
   }
 
+  /** Lets `yield*` wait until the gate is open. */
   [Symbol.iterator](): Generator<Waitable<unknown>, void, unknown> {
     if (this.opened) return settled(false, undefined)
     return new ListedWait<void>(this.scheduler, this.waits, `gate "${this.name}"`)[Symbol.iterator]()

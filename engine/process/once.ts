@@ -47,6 +47,7 @@ export class Once<T = void> implements Waitable<T> {
     return this.waits.size > 0
   }
 
+  /** Lets `yield*` wait until it has happened. */
   [Symbol.iterator](): Generator<Waitable<unknown>, T, unknown> {
     if (this.state === PROCESSED) return settled(this.failed, this.result as T)
     return new ListedWait<T>(this.scheduler, this.waits, this.name, this.endOf)[Symbol.iterator]()

@@ -43,6 +43,7 @@ export class Patience implements Disposable {
     this.handle = undefined
   }
 
+  /** Lifts the limit, at the end of a `using` block. */
   [Symbol.dispose](): void {
     this.end()
   }

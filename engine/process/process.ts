@@ -119,6 +119,7 @@ export class Process<T = unknown> implements Waitable<T>, Waiter {
     return this.givenName ?? `process-${this.number}`
   }
 
+  /** Lets `yield*` wait for the process to end. */
   [Symbol.iterator](): Generator<Waitable<unknown>, T, unknown> {
     return this.joined()[Symbol.iterator]()
   }

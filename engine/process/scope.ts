@@ -62,6 +62,7 @@ export class Scope implements Disposable, Waitable<void> {
     for (const child of children.toReversed()) child.cancel()
   }
 
+  /** Cancels its processes, at the end of a `using` block. */
   [Symbol.dispose](): void {
     this.cancel()
   }

@@ -18,6 +18,7 @@ export class Signal<T = void> implements Waitable<T> {
     return this.waits.size
   }
 
+  /** Lets `yield*` wait until the signal is fired next. */
   [Symbol.iterator](): Generator<Waitable<unknown>, T, unknown> {
     return new ListedWait<T>(this.scheduler, this.waits, `signal "${this.name}"`)[Symbol.iterator]()
   }

@@ -8,6 +8,7 @@ import type { Begun, EndListener } from './end-listener.ts'
  * resources and stores, and combinations of them are all waitables.
  */
 export interface Waitable<T> {
+  /** Lets `yield*` wait for it. */
   [Symbol.iterator](): Generator<Waitable<unknown>, T, unknown>
 }
 
@@ -71,6 +72,7 @@ export abstract class Wait<T = unknown> {
   value: unknown = this
   protected begun = false
 
+  /** Iterator protocol: the first call begins the wait, the second ends it. */
   next(value: unknown): this {
     if (this.begun) {
       this.done = true
@@ -81,6 +83,7 @@ export abstract class Wait<T = unknown> {
     return this
   }
 
+  /** Lets `yield*` wait for it. */
   [Symbol.iterator](): Generator<Waitable<unknown>, T, unknown> {
     if (this.begun)
       throw new TypeError(`This ${this.constructor.name} was waited for before: ask for a new one each time`)
@@ -93,10 +96,12 @@ export abstract class Wait<T = unknown> {
     return undefined
   }
 
+  /** Iterator protocol: passes an error on to the process. */
   throw(error: unknown): never {
     throw error
   }
 
+  /** Iterator protocol: ends the wait of a cancelled process. */
   return(value: unknown): { done: true; value: unknown } {
     return { done: true, value }
   }

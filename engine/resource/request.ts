@@ -248,6 +248,7 @@ export class Request extends Wait<ServerRequest> implements ServerRequest, Queue
     owner?.throwInside(new Preempted(this.resource.name, this.since, by && by.holder))
   }
 
+  /** Releases the servers, at the end of a `using` block. */
   [Symbol.dispose](): void {
     this.release()
   }

@@ -66,6 +66,7 @@ export abstract class Stint<T> extends Request implements Arrival, Waiter, Begun
     this.waiter!.wake(this.finish())
   }
 
+  /** Gives the visit up, in the queue or in service. */
   override detach(waiter: Waiter): void {
     const { slot, told } = this
     if (told || slot < 0) {
@@ -88,6 +89,7 @@ export abstract class Stint<T> extends Request implements Arrival, Waiter, Begun
     )
   }
 
+  /** What it waits for, for reports. */
   override describe(): string {
     return this.slot < 0 ? super.describe() : `work at resource "${this.resource.name}"`
   }

@@ -37,6 +37,7 @@ export abstract class SlotPool {
     return slot
   }
 
+  /** A slot for all events of an action. */
   keepSlot(action: Action): number {
     let slot = this.firstFree
     if (slot < 0) slot = this.extend()
@@ -45,14 +46,17 @@ export abstract class SlotPool {
     return slot
   }
 
+  /** The action in a slot; undefined where there is none. */
   keeper(slot: number): Action | undefined {
     return this.actions[slot >> 1]
   }
 
+  /** All actions that keep a slot. */
   kept(): Action[] {
     return this.actions.filter((action, i) => action !== undefined && this.link[2 * i + 1]! < 0) as Action[]
   }
 
+  /** The handle of the event in a slot. */
   handle(slot: number): EventHandle {
     return this.link[slot + 1]! * HANDLE_STRIDE + slot
   }
@@ -75,6 +79,7 @@ export abstract class SlotPool {
     if (this.link[slot + 1]! >= 0) this.free(slot)
   }
 
+  /** Makes a slot available for reuse. */
   free(slot: number): void {
     this.actions[slot >> 1] = undefined
     this.link[slot] = this.firstFree

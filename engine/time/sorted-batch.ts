@@ -22,18 +22,22 @@ export abstract class SortedBatch extends SlotPool {
     return this.tail - this.head
   }
 
+  /** Time of the earliest entry, seconds. */
   firstTime(): number {
     return this.times[this.head]!
   }
 
+  /** Time of the latest entry, seconds. */
   lastTime(): number {
     return this.times[this.tail - 1]!
   }
 
+  /** Key of the earliest entry. */
   firstKey(): number {
     return this.keys[this.head]!
   }
 
+  /** Slot of the earliest entry. */
   firstSlot(): number {
     return this.slots[this.head]!
   }

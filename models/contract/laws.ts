@@ -30,6 +30,7 @@ export interface Laws<P, Name extends string> extends Pace<P> {
     readonly rate?: Name
     /** Mean service time, s, of a law whose standard deviation is at most its mean. */
     serviceTime(p: P): number
+    /** Number of servers. */
     servers(p: P): number
   }[]
   /** Flow balance: as many leave as arrive. */

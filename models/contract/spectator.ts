@@ -20,6 +20,7 @@ export interface Nodes {
   readonly shape: 'ring' | 'square'
   /** Numbers of those that are there now. */
   present(): Iterable<number>
+  /** Where a node is drawn. */
   place(node: number): readonly [x: number, y: number]
   /** What they can be, each in a word or two: `present`, `failed`. */
   readonly states: readonly string[]

@@ -72,6 +72,7 @@ export class FailureDetector {
     this.hear(now)
   }
 
+  /** Whether the peer is suspected of having failed at that time, in seconds. */
   suspects(now: number): boolean {
     return now - this.deadline > ROUNDING * this.patience
   }

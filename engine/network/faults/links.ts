@@ -13,6 +13,7 @@ export interface SwitchableLinks {
   readonly links: number
   /** False for a number that is none of a link. Default: all are there. */
   has?(link: number): boolean
+  /** Brings a link up, or takes it down. */
   setUp(link: number, up: boolean): void
 }
 

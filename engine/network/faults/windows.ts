@@ -21,7 +21,9 @@ export function drawDuration(duration: Duration, stream: RandomStream): number {
 
 /** What holds during the windows of a fault. */
 export interface Effect {
+  /** Called when a window of the fault opens. */
   begin(): void
+  /** Called when that window closes. */
   end(): void
 }
 

@@ -48,6 +48,7 @@ export class ClosedForm implements Routing {
     this.down += up ? -1 : 1
   }
 
+  /** Whether a link is up. */
   isUp(link: number): boolean {
     return this.search === undefined || this.search.isUp(link)
   }

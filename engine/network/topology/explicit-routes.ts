@@ -108,6 +108,7 @@ export class ExplicitRoutes implements Routing {
     this.otherwise?.setUp(link, up)
   }
 
+  /** Whether a link is up. */
   isUp(link: number): boolean {
     return this.states.isUp(link)
   }

@@ -21,6 +21,7 @@ export interface Routing {
    * @throws SimulationError when there is no such link
    */
   setUp(link: number, up: boolean): void
+  /** Whether a link is up. */
   isUp(link: number): boolean
 }
 
@@ -69,6 +70,7 @@ export class LinkStates {
     this.topology = topology
   }
 
+  /** Whether a link is up. */
   isUp(link: number): boolean {
     return this.down === undefined || this.down[link] === 0
   }

@@ -110,6 +110,7 @@ export class ShortestPaths implements Routing {
       if (this.destinationOf[slot]! >= 0 && (up || this.trees[slot]![from] === link)) this.forget(slot)
   }
 
+  /** Whether a link is up. */
   isUp(link: number): boolean {
     return this.states.isUp(link)
   }

@@ -14,7 +14,9 @@ export interface Shelf<Item> extends Iterable<Item> {
   keep(item: Item): boolean
   /** Takes one in that is in the line already, and nobody waits for any more. @returns false when more is needed of it */
   put(item: Item): boolean
+  /** Removes the earliest item and makes it again. */
   takeFirst(): Item
+  /** The same for the latest item. */
   takeLast(): Item
 }
 

@@ -63,10 +63,12 @@ export class Retry extends Occupied implements Service {
   readonly sim: Simulation
   readonly next: Service
   readonly p: Resolved<typeof parameters>
+  /** Draws the next back-off, s. */
   readonly pause: (who: BackingOff) => number
   /** What a caller has instead of an answer that comes too late. */
   readonly late: Failure
   readonly cancels: Cancels
+  /** Counts work that succeeds after its caller has timed out. */
   readonly onLate: () => void
   readonly budget: RetryBudget
 

@@ -61,6 +61,7 @@ export class Mix<T> {
     if (this.p.kind === 'timed') this.flushLater()
   }
 
+  /** Takes a message in; it leaves when the mix flushes it. */
   add(message: T): void {
     const { kind, batch, pool, meanDelay } = this.p
     const held = { message, doubt: this.doubt }

@@ -19,6 +19,7 @@ export interface Participant {
   end(commits: boolean): ProcessBody
 }
 
+/** Options of `twoPhaseCommit`. */
 export interface CommitOptions {
   readonly participants: readonly Participant[]
   /** That of the coordinator. */

@@ -15,6 +15,7 @@ const parameters = {
   way: duration('50ms', 'Time from one cache to another and back.'),
 }
 
+/** Options of a `CacheIndex`. */
 export type CacheIndexOptions = PartOptions<typeof parameters> & {
   readonly name: string
   /** Who has what no cache has. */

@@ -17,6 +17,7 @@ const parameters = {
   ),
 }
 
+/** Options of a `LogDisk`. */
 export type LogDiskOptions = PartOptions<typeof parameters> & { readonly name: string }
 
 /**

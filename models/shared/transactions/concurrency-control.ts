@@ -13,6 +13,7 @@ import { choice } from '../../contract/parameter.ts'
  * control.end(transaction)
  */
 export interface ConcurrencyControl<T extends object, K> {
+  /** Starts a transaction, or restarts it. */
   begin(transaction: T): void
   /** Before it reads an object. @param toWrite whether it will write it too */
   read(transaction: T, object: K, toWrite: boolean): ProcessBody<boolean>
@@ -26,6 +27,7 @@ export interface ConcurrencyControl<T extends object, K> {
   readonly waiting: number
 }
 
+/** The protocols of `concurrencyControl`. */
 export type ControlKind = 'none' | 'locking' | 'optimistic' | 'timestamp'
 
 /** The parameter that says what keeps transactions apart. */
@@ -35,6 +37,7 @@ export const controlKind = choice(['none', 'locking', 'optimistic', 'timestamp']
 })
 
 /**
+ * Makes the concurrency control for transactions of type T on objects with keys of type K.
  * @param kind see `controlKind`
  * @param locksLate locking: whether a transaction keeps others from reading what it will write only when it writes, not from when it reads
  */
