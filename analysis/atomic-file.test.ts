@@ -10,7 +10,7 @@ const file = join(folder, 'runs.csv')
 const mount = (): boolean => spawnSync('mount', ['--bind', file, file]).status === 0
 
 writeFileSync(file, 'old')
-/** A file that something is mounted on can not be replaced, as on Windows one that a program has open. */
+/** A file that something is mounted on cannot be replaced, as on Windows one that a program has open. */
 const mayMount = mount()
 if (mayMount) spawnSync('umount', [file])
 

@@ -78,7 +78,7 @@ export interface Manifest {
   readonly charts: readonly ChartFiles[]
 }
 
-/** What `buildManifest` can not find out by itself, and what a test may want to fix. */
+/** What `buildManifest` cannot find out by itself, and what a test may want to fix. */
 export interface ManifestInput {
   readonly command: string
   readonly version: string

@@ -12,7 +12,7 @@ const declaration = /^<\?xml[^>]*\sencoding\s*=\s*["']([\w.:-]+)["']/
 
 /**
  * The text of a file of a user's, from its bytes: UTF-8 or UTF-16, with or without a mark, or XML in the encoding that it
- * declares. Other encodings can not be told from each other, so they are refused rather than guessed.
+ * declares. Other encodings cannot be told from each other, so they are refused rather than guessed.
  */
 export function textOfFile(bytes: Uint8Array, fail: Fail): string {
   const encoding = utf16.find(([, begins]) => bytes.length > 1 && begins(bytes))?.[0]

@@ -34,7 +34,7 @@ describe('wrong use', () => {
       /Cannot write the results folder "package.json\/results": a part of the path is a file/,
     ],
     [['chart', '.'], 'is . a folder of results?'],
-    [['new', 'model', 'Foo'], 'error: The name "Foo" can not be used: expected area/name'],
+    [['new', 'model', 'Foo'], 'error: The name "Foo" cannot be used: expected area/name'],
   ])('ends with code 1 and one clear message: %j', async (words, message) => {
     const { code, out, err } = await runHere(...words)
     expect(err).toMatch(message)

@@ -97,6 +97,6 @@ async function keepSchemaFresh(): Promise<void> {
   try {
     if (isSchemaStale(project)) await writeSchema(project)
   } catch {
-    // What the command was to do is done; a project that can not be written to keeps its old schema.
+    // What the command was to do is done; a project that cannot be written to keeps its old schema.
   }
 }

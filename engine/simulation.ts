@@ -110,7 +110,7 @@ export class Simulation {
     requireNumber(true, 'Simulation', 'startTime', startTime, 'a number of seconds')
     if (!(Math.abs(startTime) <= LATEST_START)) {
       throw new SimulationError(
-        `startTime = ${startTime}: expected at most ${LATEST_START} s (104 days) from 0, beyond which a clock can not tell nanoseconds apart. Start at 0, and add a date where times are written.`,
+        `startTime = ${startTime}: expected at most ${LATEST_START} s (104 days) from 0, beyond which a clock cannot tell nanoseconds apart. Start at 0, and add a date where times are written.`,
       )
     }
     this.seed = seed

@@ -100,7 +100,7 @@ function* metricProblems({ metrics, parameters, theory = {}, controls = [], laws
     if (Object.hasOwn(parameters, name)) yield `${where}: a parameter has this name too; both are CSV columns.`
     yield* estimateProblems(where, metric, metrics)
   }
-  if (Object.keys(metrics).length === 0) yield 'metrics are empty: a model without output can not be studied.'
+  if (Object.keys(metrics).length === 0) yield 'metrics are empty: a model without output cannot be studied.'
   for (const name of Object.keys(theory))
     if (!Object.hasOwn(metrics, name)) yield `theory "${name}": there is no metric of this name.`
   for (const name of controls)

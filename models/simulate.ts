@@ -20,7 +20,7 @@ import { isNone, looksOf } from './contract/looks.ts'
 export interface Run {
   /** Those that differ from the defaults of the model; text with units is accepted. */
   readonly parameters: Readonly<Record<string, PlainValue>>
-  /** Root of all random numbers of a study. */
+  /** Random seed of a study. */
   readonly seed: string
   /** Which independent repetition, counted from 0. */
   readonly replication: number

@@ -39,7 +39,7 @@ export function verdictOf(judged: {
   const spread = halfWidth / scale
   const accepted = Math.max(tolerance?.relative ?? 0, rounding)
   if (spread <= rounding) return distance <= accepted ? 'agrees' : 'disagrees'
-  // An unknown spread (NaN) can not contradict a claim, nor confirm it.
+  // An unknown spread (NaN) cannot contradict a claim, nor confirm it.
   if (Number.isNaN(spread)) return 'undecided'
   const close = distance <= Math.max(spread, accepted, expected === 0 ? 0 : negligible)
   if (!close) return 'disagrees'

@@ -97,7 +97,7 @@ describe('a results folder that is broken', () => {
   })
 })
 
-describe('a value that can not be drawn', () => {
+describe('a value that cannot be drawn', () => {
   const change = (point: string, meanWait: number | null): RunRecord[] =>
     galleryRuns().map((run) => (run.point === point ? { ...run, responses: { ...run.responses, meanWait } } : run))
 

@@ -22,7 +22,7 @@ const fewestBehindInterval = 5
 
 /**
  * Draws a chart from the results of its study. The same results give the same bytes, in Node and in a browser.
- * @throws AnalysisError when the chart can not be drawn
+ * @throws AnalysisError when the chart cannot be drawn
  */
 export async function drawChart(
   study: StudyDescription,

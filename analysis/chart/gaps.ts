@@ -2,7 +2,7 @@ import type { ChartSpec } from './chart-spec.ts'
 
 const notAboveZero = 'are not above 0, as a log axis needs'
 
-/** Counts the values that a chart leaves out because they can not be drawn. */
+/** Counts the values that a chart leaves out because they cannot be drawn. */
 export class Gaps {
   readonly #chart: ChartSpec
   readonly #found = new Map<string, number>()
@@ -11,14 +11,14 @@ export class Gaps {
     this.#chart = chart
   }
 
-  /** Whether a value can be drawn; when it can not, that is counted. */
+  /** Whether a value can be drawn; when it cannot, that is counted. */
   canDraw(metric: string, x: number | string, y: number): boolean {
     const reason = this.reason(x, y, metric)
     if (reason !== undefined) this.#found.set(reason, (this.#found.get(reason) ?? 0) + 1)
     return reason === undefined
   }
 
-  /** Why a value can not be drawn; nothing when it can. */
+  /** Why a value cannot be drawn; nothing when it can. */
   reason(x: number | string, y: number, metric = ''): string | undefined {
     const { kind, xScale, yScale } = this.#chart
     return (

@@ -77,7 +77,7 @@ function needed<T>(chart: ChartSpec, source: T | undefined, file: string): T {
   )
 }
 
-/** Two estimates of one metric at one point can not both be right: which one would be drawn is chance. */
+/** Two estimates of one metric at one point cannot both be right: which one would be drawn is chance. */
 function checkTwice(summary: readonly SummaryRow[]): void {
   const seen = new Set<string>()
   for (const { point, metric, method } of summary) {

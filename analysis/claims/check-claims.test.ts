@@ -141,7 +141,7 @@ describe('a claim', () => {
   })
 })
 
-describe('a claim that can not be used', () => {
+describe('a claim that cannot be used', () => {
   it.each<[string, object, string]>([
     ['meanWait', {}, '"meanWait" is no comparison; expected <, <=, >, >= or =='],
     ['meanWait < 1 or meanWait > 2', {}, 'character 14: "or" is no comparison'],

@@ -35,7 +35,7 @@ interface Point {
  * replication by replication: points of a study share their random numbers.
  * @param where File of the claims, for messages.
  * @param read Reads their expressions.
- * @throws AnalysisError for a claim that can not be read, or that no design point is about.
+ * @throws AnalysisError for a claim that cannot be read, or that no design point is about.
  */
 export function checkClaims(
   study: StudyDescription,

@@ -40,6 +40,6 @@ export interface ReadClaim {
 
 /**
  * Reads the expressions of a claim.
- * @throws AnalysisError when one can not be read, or names what the study does not have
+ * @throws AnalysisError when one cannot be read, or names what the study does not have
  */
 export type ClaimReader = (claim: StudyClaim, study: Pick<StudyDescription, 'metrics' | 'factors'>) => ReadClaim

@@ -58,7 +58,7 @@ describe('readRecords', () => {
     [{ seed: 'Root' }, 'line 2: seed is "Root"; the manifest says "root"'],
     [{ stop: 'tired' as never }, 'line 2: stop is "tired"; expected one of horizon, empty, stopped, error'],
     [{ model: 'queueing/mm1' }, 'a run of study "queueing/mmc" with model "queueing/mm1"; the manifest says'],
-  ])('names the line and the column of a cell that can not be: %j', (change, message) => {
+  ])('names the line and the column of a cell that cannot be: %j', (change, message) => {
     writeWholeFile(path, runsText(sampleStudy, [sampleRun(1, 0.9, 0, change)]))
     expect(() => readRecords(path, sampleStudy)).toThrow(message)
   })

@@ -43,7 +43,7 @@ export function refuseLeaving(paths: Iterable<string>, name: string): void {
       throw new AnalysisError(`${name} has the path "${path}", which leads out of it.`)
 }
 
-/** The bytes of a file on disk. @throws AnalysisError when it can not be read */
+/** The bytes of a file on disk. @throws AnalysisError when it cannot be read */
 export function bytesOf(path: string): Uint8Array {
   try {
     // A plain array: a Buffer may be a window into a larger one.

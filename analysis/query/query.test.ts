@@ -140,13 +140,13 @@ describe.skipIf(!hasDuckDb)('a query', () => {
     expect(rows).toEqual([[24]])
   })
 
-  it('names the file and the line that can not be read', async () => {
+  it('names the file and the line that cannot be read', async () => {
     const folder = results('broken')
     const file = join(folder, 'runs.csv')
     const lines = readFileSync(file, 'utf8').split('\n')
     writeFileSync(file, [...lines.slice(0, 3), lines[3]!.replace(/,[^,]*,horizon/, ',many,horizon'), ''].join('\n'))
     await expect(queryResults('select sum(events) from runs', [folder])).rejects.toThrow(
-      /runs\.csv, line 4: the file can not be read/,
+      /runs\.csv, line 4: the file cannot be read/,
     )
     writeFileSync(file, lines.join('\n').slice(0, -5))
     await expect(queryResults('select * from runs', [folder])).rejects.toThrow(

@@ -16,7 +16,7 @@ export interface QueryResult {
  * Asks results folders a question in SQL (the dialect of DuckDB). The tables are those of `tableDocs`. Nothing is
  * changed: the database lives in memory and only reads the files.
  * @param folders Results folders of one study or several.
- * @throws AnalysisError when DuckDB is not installed, a folder has no sound results, or the SQL can not be run.
+ * @throws AnalysisError when DuckDB is not installed, a folder has no sound results, or the SQL cannot be run.
  */
 export async function queryResults(
   sql: string,
@@ -31,7 +31,7 @@ export async function queryResults(
 
 /**
  * Writes the answer to a query as a Parquet file (zstd). `select * from runs` gives all runs.
- * @throws AnalysisError as `queryResults` does, and when the file can not be written.
+ * @throws AnalysisError as `queryResults` does, and when the file cannot be written.
  */
 export async function writeParquet(
   path: string,
@@ -73,12 +73,12 @@ function queryProblem(
   const tables = Object.entries(tableDocs).map(([name, doc]) => `  ${name}: ${doc}`)
   const text =
     dotted === undefined
-      ? `The query can not be run. DuckDB says: ${message}\nTables:\n${tables.join('\n')}\nTheir columns: meanwhile sql "describe runs" <results>`
-      : `The query can not be run: the column of ${dotted} is ${columnOf(dotted)}, for SQL takes a dot for something else.`
+      ? `The query cannot be run. DuckDB says: ${message}\nTables:\n${tables.join('\n')}\nTheir columns: meanwhile sql "describe runs" <results>`
+      : `The query cannot be run: the column of ${dotted} is ${columnOf(dotted)}, for SQL takes a dot for something else.`
   return new AnalysisError(text, { cause })
 }
 
-/** DuckDB's own text goes on with a page of advice about options that a user of ours can not set. */
+/** DuckDB's own text goes on with a page of advice about options that a user of ours cannot set. */
 function csvProblem(cause: unknown, { originals }: Copies): AnalysisError {
   const message = messageOf(cause)
   const [first = '', second = '', third = ''] = message.split('\n')
@@ -89,10 +89,9 @@ function csvProblem(cause: unknown, { originals }: Copies): AnalysisError {
       ? ''
       : `${originals.get(file.trim()) ?? file.trim()}${line === undefined ? '' : `, line ${line}`}: `
   const said = [first, second, third].filter((text) => text !== '' && !text.startsWith('Possible')).join(' ')
-  return new AnalysisError(
-    `${where}the file can not be read. DuckDB says: ${said} Run the study again to rewrite it.`,
-    { cause },
-  )
+  return new AnalysisError(`${where}the file cannot be read. DuckDB says: ${said} Run the study again to rewrite it.`, {
+    cause,
+  })
 }
 
 function messageOf(cause: unknown): string {

@@ -1,4 +1,4 @@
-/** A piece of HTML. A class of its own, so that plain text can not be taken for it and go unescaped. */
+/** A piece of HTML. A class of its own, so that plain text cannot be taken for it and go unescaped. */
 export class Html {
   readonly text: string
 

@@ -28,7 +28,7 @@ export interface WrittenReport {
   readonly bytes: number
   /** What could not be shown. */
   readonly warnings: readonly string[]
-  /** Charts that are left out because they can not be drawn. */
+  /** Charts that are left out because they cannot be drawn. */
   readonly missing: number
 }
 
@@ -43,7 +43,7 @@ const largestSpecs = 1_200_000
 /**
  * Writes `report.html` into a folder of results: its charts, which can be hovered, the paragraph for the methods section,
  * all estimates, and how they came about, in one file that needs no network. The same results give the same bytes. A
- * chart that can not be drawn is left out, with a warning in its place.
+ * chart that cannot be drawn is left out, with a warning in its place.
  * @param results Folder of the results of one study.
  * @param out Default `<results>/report.html`.
  * @param readQuantity For tables that others have made, in units of their own.

@@ -11,7 +11,7 @@ export interface Standing {
   readonly mean: number
   /** The best is better by at most this, >= 0; `Infinity` where too little is known. */
   readonly behind: number
-  /** Another one is better: it can not be the best. */
+  /** Another one is better: it cannot be the best. */
   readonly isOut: boolean
 }
 

@@ -59,7 +59,7 @@ function compareOne(trees: Trees, name: string, pairs: number): Comparison | und
   try {
     sample(trees.base)
   } catch (error) {
-    console.log(`${name.padEnd(32)} skipped, the base can not run it: ${(error as Error).message}`)
+    console.log(`${name.padEnd(32)} skipped, the base cannot run it: ${(error as Error).message}`)
     return undefined
   }
   const measurePairs = (): Pair[] =>

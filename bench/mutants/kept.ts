@@ -15,7 +15,7 @@ export class Kept {
   private readonly file: string | undefined
   private readonly outcomes: Record<string, Outcome>
 
-  /** @throws when the file holds something else, or can not be written */
+  /** @throws when the file holds something else, or cannot be written */
   constructor(file: string | undefined) {
     this.file = file
     this.outcomes = file !== undefined && existsSync(file) ? read(file) : {}

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { outdatedOf } from './outdated.ts'
 
-it('tells which changes can not be made any more, as their line or file is gone', () => {
+it('tells which changes cannot be made any more, as their line or file is gone', () => {
   const file = 'bench/mutants/trial-limit.ts'
   const gone = { 'a > b  ->  a >= b': 'It was equal.' }
   expect(outdatedOf({ [file]: gone, 'models/no/such/model.ts': gone })).toEqual([

@@ -4,7 +4,7 @@ import { packageRoot } from '../../experiments/package-root.ts'
 import { describeMutation, mutationsOf } from './mutations.ts'
 import type { Equivalent } from './report.ts'
 
-/** Changes that are listed as making no difference, and can not be made any more: their line reads otherwise, or is gone. */
+/** Changes that are listed as making no difference, and cannot be made any more: their line reads otherwise, or is gone. */
 export function outdatedOf(equivalent: Equivalent): string[] {
   return Object.entries(equivalent).flatMap(([file, reasons]) => {
     const path = join(packageRoot, file)

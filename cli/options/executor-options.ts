@@ -10,7 +10,7 @@ import { note } from '../terminal/terminal.ts'
 
 const executors = ['threads', 'serial', 'bullmq', 'slurm'] as const
 
-/** Who does the runs of a sweep, as given on the command line. */
+/** Where the runs of a sweep execute, as given on the command line. */
 export interface ExecutorChoice extends ThreadOptions {
   out?: string
   fresh?: boolean
@@ -25,11 +25,11 @@ export interface ExecutorChoice extends ThreadOptions {
   timeLimit?: number
 }
 
-/** Adds the options that say who does the runs and what one run may use. */
+/** Adds the options that say where runs execute and what one run may use. */
 export function addExecutorOptions(command: Command): Command {
   return command
     .addOption(
-      new Option('--executor <name>', 'who does the runs')
+      new Option('--executor <name>', 'where runs execute')
         .choices(executors)
         .default('threads', 'threads of this machine'),
     )
@@ -108,7 +108,7 @@ function contradiction(choice: ExecutorChoice): string | undefined {
   if (executor !== 'slurm' && sbatch !== undefined)
     return `--sbatch: only --executor slurm submits to Slurm; this is ${executor}.`
   if (executor === 'serial' && timeLimit !== undefined)
-    return '--time-limit: --executor serial can not break off a run; use --jobs 1 instead.'
+    return '--time-limit: --executor serial cannot break off a run; use --jobs 1 instead.'
   if (shard !== undefined && (executor === 'bullmq' || executor === 'slurm'))
     return `--shard: --executor ${executor} shares out the runs itself; leave one of the two out.`
   if (shard !== undefined && fresh === true)

@@ -11,8 +11,8 @@ const eventLists: readonly EventListKind[] = ['heap', 'ladder']
 /** Options that mean the same to every command that takes them. */
 export const sharedOptions = {
   set: () => new Option('--set <name=value...>', 'parameters that differ from their defaults').default([]),
-  seed: () => new Option('--seed <text>', 'root of all random numbers'),
-  warmUp: () => new Option('--warm-up <duration>', 'start that is not measured, such as 500 or 10min'),
+  seed: () => new Option('--seed <text>', 'random seed'),
+  warmUp: () => new Option('--warm-up <duration>', 'warm-up, excluded from the statistics, such as 500 or 10min'),
   horizon: () => new Option('--horizon <duration>', 'end of the simulated time, such as 5500 or 2h'),
   json: () => new Option('--json', 'print one JSON object'),
   out: () => new Option('--out <folder>', 'results folder (default: results/<study>)'),

@@ -16,7 +16,7 @@ export interface Progress {
   readonly round: number
 }
 
-/** Share below which the time that is left can not be told: it holds the start of the workers. */
+/** Share below which the time that is left cannot be told: it holds the start of the workers. */
 const early = 0.01
 
 /** One line on a terminal, written anew at each call of `show`. To be hidden before anything else is written. */

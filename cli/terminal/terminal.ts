@@ -2,7 +2,7 @@ import pc from 'picocolors'
 
 export const exitCodes = {
   ok: 0,
-  /** Wrong use, or a study, model or file that can not be used. */
+  /** Wrong use, or a study, model or file that cannot be used. */
   usage: 1,
   /** Some runs failed, or a claim could not be decided. */
   incomplete: 2,

@@ -119,7 +119,7 @@ describe('a stint', () => {
     expect(whole).toEqual({ ...steps, events: steps.events - 50 })
   })
 
-  it('says that it can not be preempted', () => {
+  it('says that it cannot be preempted', () => {
     const { sim, listener } = world()
     const servers = new Resource(sim, { name: 'servers', capacity: 1, discipline: 'preemptive' })
     sim.begin(new Work(servers, 5).wait, listener)

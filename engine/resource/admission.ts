@@ -293,7 +293,7 @@ export abstract class Admission implements Servers {
     next.grant()
   }
 
-  /** Serves who is next where there is more to it than a free server; false when it can not be served. */
+  /** Serves who is next where there is more to it than a free server; false when it cannot be served. */
   private giveByRules(next: Request): boolean {
     if (next.group !== undefined) return next.group.take() || this.takeNextGroup()
     if (!this.preemptive || !this.canPreempt(next)) return false
@@ -422,7 +422,7 @@ export abstract class Admission implements Servers {
     return this.limit - this.used + this.users.unitsWorseThan(request.priority) >= request.units
   }
 
-  /** Takes servers from users of worse priority for a request that would be next; false when it can not. */
+  /** Takes servers from users of worse priority for a request that would be next; false when it cannot. */
   private takesByForce(request: Request): boolean {
     if (!this.wouldBeNext(request) || !this.canPreempt(request)) return false
     this.makeRoom(request)

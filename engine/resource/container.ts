@@ -17,7 +17,7 @@ export interface ContainerOptions {
   capacity?: number
   /** What it holds at the start; default 0. */
   initial?: number
-  /** A request that can not be served holds back those behind it, so that it does not starve; default true. */
+  /** A request that cannot be served holds back those behind it, so that it does not starve; default true. */
   strict?: boolean
 }
 
@@ -90,7 +90,7 @@ class Move extends Wait<void> implements Ranked {
 }
 
 /**
- * Divisible matter: puts wait for room, gets wait for enough, each by priority and in order of arrival. A container observes itself: what
+ * A store of a continuous quantity: puts wait for room, gets wait for enough, each by priority and in order of arrival. A container observes itself: what
  * it holds and how many wait, over time, and how long each had to wait (0 when it was served at once).
  */
 export class Container {

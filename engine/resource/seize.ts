@@ -134,7 +134,7 @@ class Seizure extends Wait<Lease> implements Lease, Group {
 
 /**
  * Seizes several resources at one instant or not at all: `using tools = yield* seize(crane.acquire(), crew.acquire({
- * units: 3 }))`. No server is held while others are waited for, so such requests alone can not deadlock. In every queue
+ * units: 3 }))`. No server is held while others are waited for, so such requests alone cannot deadlock. In every queue
  * the request keeps its place: who comes later does not overtake it, even when a server idles meanwhile. It leaves all
  * queues when the shortest patience of its members ends, when one of them baulks, or where one queue is full.
  * @param requests made by `acquire`, each of another resource; they take no server from a worse priority

@@ -8,7 +8,7 @@ import { ORDINARY, Request, type AcquireOptions, type Servers } from './request.
 
 /**
  * A visit to a resource, as a class to extend: it queues, has a server and works, in one object, one wait and one event. Models that are
- * made of millions of visits are built on it; everybody else asks the resource to `serve`. It can not be preempted.
+ * made of millions of visits are built on it; everybody else asks the resource to `serve`. It cannot be preempted.
  *
  * One that `sim.begin` has begun waits for itself.
  */

@@ -39,7 +39,7 @@ const piece =
 /**
  * Takes an expression apart.
  * @param names of the scope: one that is called like a unit or a word of the language is that name
- * @throws {ExpressionProblem} for a number that can not be used, and a text without its end
+ * @throws {ExpressionProblem} for a number that cannot be used, and a text without its end
  */
 export function readTokens(text: string, names: readonly string[]): Token[] {
   return [...new Scanner(text, names).tokens()]
@@ -155,7 +155,7 @@ function hundredth(digits: string): number {
 
 const bases = ['s', 'B', 'bit/s', '1/s']
 
-/** A quantity in the base unit of whatever dimension it has, or why it can not be used. */
+/** A quantity in the base unit of whatever dimension it has, or why it cannot be used. */
 export function readQuantity(text: string): number | string {
   const found = new Set<number>()
   let doubt: string | undefined

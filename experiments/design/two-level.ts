@@ -1,4 +1,4 @@
-/** A two-level design: which sign each factor has in each run, and what can not be told apart. */
+/** A two-level design: which sign each factor has in each run, and what cannot be told apart. */
 export interface TwoLevelDesign {
   /** Number of factors, k. */
   readonly factors: number

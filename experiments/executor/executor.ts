@@ -8,7 +8,7 @@ export interface Executor {
    * record with `stop: 'error'`; it never ends the others.
    * @param signal when aborted, no further run begins, those under way end, and the iteration ends with what was finished
    * @param unfinished is told what the runs had found out that the signal has ended, as far as they can say
-   * @throws when the runs can not be done at all; what was finished has been handed over before
+   * @throws when the runs cannot be done at all; what was finished has been handed over before
    */
   execute(
     specs: Iterable<RunSpec>,

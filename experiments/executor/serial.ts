@@ -15,7 +15,7 @@ export interface SerialOptions {
 
 /**
  * Does the runs one after the other in this process: no start-up cost, but a model that exits takes the command along, and one that loops within
- * an event can not be stopped.
+ * an event cannot be stopped.
  */
 export function serialExecutor({ eventList, onlooker }: SerialOptions = {}): Executor {
   // A run may keep three quarters of what this process may have.

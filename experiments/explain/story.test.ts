@@ -44,7 +44,7 @@ describe('the story of a run', () => {
     const story = storyOf(storm.metrics, storm.signs!, { series: series!, horizon: 100, disturbed: 20 })
     expect(story.map(({ text }) => text.replace(/ \(.*\)/, ''))).toEqual([
       'database: all servers are busy, to the end',
-      'retry: more is asked again, to the end',
+      'retry: retries increase, to the end',
       'clients: requests fail, to the end',
     ])
   })

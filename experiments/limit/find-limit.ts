@@ -42,7 +42,7 @@ export interface Limit {
  * Searches the largest (or smallest) value of a parameter at which an objective holds: in each replication by bisection, on the
  * same random numbers at every value, so that the limits of the replications are independent and give an interval. A run that
  * has no steady state, or ends with many waits unfinished, does not meet any objective.
- * @throws when the objective can not be computed
+ * @throws when the objective cannot be computed
  */
 export async function findLimit(study: SingleRunStudy, question: LimitQuestion, executor: Executor): Promise<Limit> {
   const parameter = study.model.parameters[question.vary]!

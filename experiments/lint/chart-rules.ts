@@ -18,7 +18,7 @@ export const chartRules: readonly LintRule[] = [
   {
     code: 'many-curves',
     severity: 'warning',
-    why: 'Readers can not follow more than six curves, nor tell their colours and dashes apart.',
+    why: 'Readers cannot follow more than six curves, nor tell their colours and dashes apart.',
     find: inEachChart((chart, report, study) => {
       // Several metrics with "by" have a panel each.
       const { length: curves } = chart.by === undefined ? yMetrics(chart) : keptLevels(study, chart, chart.by)

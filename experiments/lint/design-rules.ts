@@ -41,7 +41,7 @@ export const designRules: readonly LintRule[] = [
   {
     code: 'one-at-a-time-interaction',
     severity: 'warning',
-    why: 'Varying one factor at a time can not show interactions: whatever two factors do together is taken for granted to be nothing.',
+    why: 'Varying one factor at a time cannot show interactions: whatever two factors do together is taken for granted to be nothing.',
     find: inEachChart(({ id, by, facet }, report, { design }) => {
       if (design.kind === 'one-at-a-time' && design.axes.length > 1 && (by ?? facet) !== undefined)
         report([], `Chart "${id}" crosses factors that the design never varied together; use "full" or "2k".`)

@@ -161,7 +161,7 @@ describe('lint of results', () => {
   ] as const)('%s looks at what came out', async (code, summary, rows, count) => {
     expect(textsOf(code, subject(await study, [...summary], rows))).toHaveLength(count)
   })
-  it('names parts that can not bear their load, from what is known beforehand and from runs', async () => {
+  it('names parts that cannot bear their load, from what is known beforehand and from runs', async () => {
     const shop = await parseStudy(
       { name: 'shop', file: 'shop.yaml' },
       `title: Shop
@@ -186,13 +186,13 @@ run: { warmUp: 10s, horizon: 60s, replications: 5 }
       ],
       [8, 'one-key', expect.stringContaining('in visitors and clients.')],
     ])
-    const remark = { kind: 'censored', subject: 'mails', text: 'mails can not.' } as const
+    const remark = { kind: 'censored', subject: 'mails', text: 'mails cannot.' } as const
     const ran = (replication: number, remarks: readonly (typeof remark)[]) =>
       ({ point: 'a', replication, remarks }) as unknown as RunRecord
     const told = (records: RunRecord[]) =>
       lintSummary(shop, 'r', [], overloadedParts(records)).flatMap(({ text }) => (text.startsWith('mails') ? text : []))
     expect(told([ran(0, [remark]), ran(1, [remark]), ran(2, [])])).toEqual([
-      'mails can not. (So at 1 of 2 design points.)',
+      'mails cannot. (So at 1 of 2 design points.)',
     ])
     expect(told([ran(0, [remark]), ran(1, []), ran(2, [])])).toEqual([])
     // Of what it waits for is told already.

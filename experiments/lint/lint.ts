@@ -51,7 +51,7 @@ export interface Finding {
  * Looks for mistakes that studies make.
  * @param resultsFolder where an earlier sweep may have left its results
  * @returns what was found, from the top of the file down; accepted findings are among them
- * @throws {AnalysisError} when there are results that can not be read
+ * @throws {AnalysisError} when there are results that cannot be read
  */
 export function lintStudy(study: Study, resultsFolder: string): Finding[] {
   const { accept = {} } = study.content

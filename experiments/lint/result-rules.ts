@@ -1,3 +1,4 @@
+import { many } from '../../analysis/methods/words.ts'
 import { groupBy } from '../../analysis/group-by.ts'
 import { gainsOf, type SummaryRow } from '../../analysis/summary.ts'
 import { missedTheory } from './missed-theory.ts'
@@ -36,7 +37,7 @@ export const latencyOfFew: LintRule = {
     )
     for (const [metric, { length: points }] of groupBy(misleading, (row) => row.metric)) {
       const client = metric.slice(0, metric.lastIndexOf('.'))
-      const text = `At ${points} design points fewer than 99 % of the requests succeed, and ${metric} is of these alone; show ${client}.success beside it.`
+      const text = `At ${many(points, 'design point')} fewer than 99 % of the requests succeed, and ${metric} is of these alone; show ${client}.success beside it.`
       report(['measure'], text)
     }
   },
@@ -97,14 +98,14 @@ export const resultRules: readonly LintRule[] = [
     find({ study, results }, report) {
       const points = new Set(results?.summary.filter(({ flags }) => flags.includes('SHORT')).map(({ point }) => point))
       const path = study.content.run?.horizon === undefined ? [] : ['run', 'horizon']
-      const text = `At ${points.size} design points the warm-up did not end in time (SHORT): ${fewOf([...points])}. Make the horizon longer.`
+      const text = `At ${many(points.size, 'design point')} the warm-up did not end in time (SHORT): ${fewOf([...points])}. Make the horizon longer.`
       if (points.size > 0) report(path, text)
     },
   },
   {
     code: 'wide-intervals',
     severity: 'warning',
-    why: 'An interval wider than a tenth of its mean decides little.',
+    why: 'The confidence interval is wider than 10 % of the mean: run more replications.',
     find({ results }, report) {
       // Replications make no run longer.
       const isLong = ({ flags }: SummaryRow): boolean => !flags.includes('SHORT')

@@ -12,7 +12,7 @@ type Found = Overload & { readonly point: Readonly<Record<string, PlainValue>> }
 export const overloadedPart: LintRule = {
   code: 'overloaded-part',
   severity: 'warning',
-  why: 'Where more comes than can be done a queue grows for as long as that lasts, and the times tell how long that was.',
+  why: 'Above capacity the queue never settles, so results depend on the length of the run.',
   find({ study, results }, report) {
     const { horizon } = study.description
     const found = study.points.flatMap((point) =>

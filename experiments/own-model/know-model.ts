@@ -102,7 +102,7 @@ export async function importModule(shown: string, text: string): Promise<Readonl
     const hint = readsFiles
       ? '. A model has no place on disk, for it travels: import its files (.json, .csv, .txt)'
       : ''
-    throw new Error(`${shown} can not be loaded: ${(error as Error).message}${hint}`, { cause: error })
+    throw new Error(`${shown} cannot be loaded: ${(error as Error).message}${hint}`, { cause: error })
   }
 }
 

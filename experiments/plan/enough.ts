@@ -87,7 +87,7 @@ export async function findEnough(question: Question): Promise<Tried | undefined>
   return confirmed && (await shrink(question, confirmed, found.sizes, question.whole))
 }
 
-/** Parts that can not bear the load that is planned for, by the traffic equations. */
+/** Parts that cannot bear the load that is planned for, by the traffic equations. */
 function overloadsOf({ scenario: { study, values, load } }: Question): readonly Overload[] {
   return study.model.overloads!(resolveParameters(study.model, values).resolved, load.until)
 }

@@ -29,7 +29,7 @@ export function readObjective(text: string, model: Pick<Model, 'metrics'>): Expr
     if (!(problem instanceof ExpressionProblem)) throw problem
     const share = names.find((name) => name.endsWith('.success'))
     const example = share === undefined ? `${names[0]} < 1` : `${share} >= 99.9%`
-    throw new Error(`The objective can not be used: ${problem.in(text)}; expected a condition such as ${example}.`, {
+    throw new Error(`The objective cannot be used: ${problem.in(text)}; expected a condition such as ${example}.`, {
       cause: problem,
     })
   }

@@ -58,7 +58,7 @@ const requestsToRetry = 60_000
 /**
  * Says what of a system is full first under a load, and which sizes and retries are enough for it.
  * @param file path of a study with a system, or name of a bundled one
- * @throws when the study, the load or the objective can not be used
+ * @throws when the study, the load or the objective cannot be used
  */
 export async function plan(file: string, options: PlanOptions): Promise<Plan> {
   const scenario = await scenarioOf(file, options)

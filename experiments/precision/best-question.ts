@@ -20,7 +20,7 @@ export interface BestWords {
 
 /**
  * The search for the best design point of a study.
- * @throws in one sentence, for what can not be asked of it
+ * @throws in one sentence, for what cannot be asked of it
  */
 export function bestSearch(study: Study, { metric: name, within, extreme, confidence, atMost }: BestWords): BestSearch {
   const { description, model, points } = study

@@ -86,7 +86,7 @@ describe('a budget', () => {
   it('is told from a file that is something else', async () => {
     const of = await study('warmUp: 50, replications: 4')
     const file = join(root, 'other.json')
-    expect(() => withSpending(of, { allocation: file })).toThrow('can not be read')
+    expect(() => withSpending(of, { allocation: file })).toThrow('cannot be read')
     writeFileSync(file, '{"a": "many"}')
     expect(() => withSpending(of, { allocation: file })).toThrow(
       'is no allocation: expected the number of replications',

@@ -83,7 +83,7 @@ export function stopped(signal: AbortSignal | undefined): unknown {
 
 /**
  * @throws {SimulationError} for an option that `sweep` does not have
- * @throws {RangeError} when there can not be so many threads
+ * @throws {RangeError} when there cannot be so many threads
  */
 export function checkSweep(given: Options, isObject: boolean): void {
   checkOptions('sweep', given, options)

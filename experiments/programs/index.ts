@@ -49,7 +49,7 @@ export async function loadModel(nameOrPath: string): Promise<Model> {
  * @example
  * const results = await sweep({ model, vary: { servers: [1, 2, 4] } })
  * results.estimate('meanWait', { servers: 4 }) // { estimate, low, high, ... }
- * @throws when the study can not be used, or the signal stopped it
+ * @throws when the study cannot be used, or the signal stopped it
  */
 export async function sweep<P extends Parameters, M extends Metrics>(
   given: string | StudyObject<P, M>,
@@ -67,7 +67,7 @@ export async function sweep<P extends Parameters, M extends Metrics>(
  * @example
  * const results = await replicate(model, { parameters: { servers: 3 }, replications: 20 })
  * results.estimate('meanWait').high
- * @throws when a setting can not be used, or the signal stopped it
+ * @throws when a setting cannot be used, or the signal stopped it
  */
 export async function replicate<P extends Parameters, M extends Metrics>(
   model: string | Model<P, M>,

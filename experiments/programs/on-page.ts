@@ -23,7 +23,7 @@ export { Chart, Results } from './results.ts'
 
 /**
  * Runs a study whose model is an object.
- * @throws when the study can not be used, or the signal stopped it
+ * @throws when the study cannot be used, or the signal stopped it
  */
 export async function sweep<P extends Parameters, M extends Metrics>(
   given: string | StudyObject<P, M>,
@@ -48,7 +48,7 @@ export async function sweep<P extends Parameters, M extends Metrics>(
 
 /**
  * Replications of one setting of a model.
- * @throws when a setting can not be used, or the signal stopped it
+ * @throws when a setting cannot be used, or the signal stopped it
  */
 export async function replicate<P extends Parameters, M extends Metrics>(
   model: Model<P, M>,

@@ -44,7 +44,7 @@ const names: OptionNames<PlanQuestion> = {
  * @example
  * const { enough } = await plan('shop.yaml', { load: '3x', for: '10min', until: 'clients.success >= 99.9%' })
  * enough[0]?.sizes // { 'database.servers': 6 }
- * @throws when the study or an option can not be used, or the signal stopped it
+ * @throws when the study or an option cannot be used, or the signal stopped it
  */
 export async function plan(study: string, options: PlanQuestion): Promise<PlanAnswer> {
   checkOptions('plan', options, names)

@@ -103,7 +103,7 @@ export class Results<Metric extends string = string> extends Shown {
   /**
    * Draws a chart.
    * @param chart the `id` of one of the study, or one as a study would have it; default: the first of the study
-   * @throws when there is none, or it can not be drawn
+   * @throws when there is none, or it cannot be drawn
    */
   async chart(chart?: string | (Omit<ChartSpec, 'id'> & { readonly id?: string })): Promise<Chart> {
     if (typeof chart === 'object') checkOptions('chart', chart as ChartSpec, chartOptions)

@@ -158,7 +158,7 @@ describe('a sample', () => {
     expect(sampleOf(names, parseSample('1000'), 'a')).toHaveLength(100)
   })
 
-  it.each(['0', '0%', '101%', 'some', '2.5', '-1'])('can not be %s', (given) => {
+  it.each(['0', '0%', '101%', 'some', '2.5', '-1'])('cannot be %s', (given) => {
     expect(() => parseSample(given)).toThrow(`--sample ${given}: expected a share such as 5%, or a number such as 20.`)
   })
 })

@@ -27,7 +27,7 @@ export function resolveRevision(root: string, name: string): string {
  * Checks a revision out into a folder of its own and compiles it. The working tree is left alone.
  * @param root a checkout with its packages installed
  * @param folder where to; must not exist
- * @throws Error when git knows no such revision, its packages can not be had or it does not compile
+ * @throws Error when git knows no such revision, its packages cannot be had or it does not compile
  */
 export function checkOut(root: string, name: string, folder: string): Checkout {
   const revision = resolveRevision(root, name)

@@ -37,7 +37,7 @@ describe('the words of a code', () => {
     ['a getter and a field', 'class A { get\nx() {} }', 'class A { get x() {} }'],
   ])('change with %s', (_what, a, b) => differ(a, b))
 
-  it('are the text itself where a slash can not be told for certain, so that no change is overlooked', () => {
+  it('are the text itself where a slash cannot be told for certain, so that no change is overlooked', () => {
     const uncertain = 'function f() {}\n/a//b/.test(c) // why'
     expect(codeTokens(uncertain)).toBe(uncertain)
     expect(codeTokens('f(`')).toBe('f(`')

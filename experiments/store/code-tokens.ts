@@ -1,7 +1,7 @@
 /**
  * The words of a JavaScript text, one a line, without comments and formatting: texts that differ only in white space,
  * comments, kind of quotes or trailing commas give the same words; any other two differ.
- * A text in which a slash can not be told for certain (a regular expression or a division) is given back as it is.
+ * A text in which a slash cannot be told for certain (a regular expression or a division) is given back as it is.
  */
 export function codeTokens(text: string): string {
   try {

@@ -74,7 +74,7 @@ export class JournalFile {
     this.#fd = fd
   }
 
-  /** Opens a file, made when there is none, for reading and writing: one for appending can not be cut on Windows. */
+  /** Opens a file, made when there is none, for reading and writing: one for appending cannot be cut on Windows. */
   static write(path: string, rule?: IdRule): JournalFile {
     return new JournalFile(path, rule, openSync(path, constants.O_RDWR | constants.O_CREAT))
   }

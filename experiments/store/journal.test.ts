@@ -184,7 +184,7 @@ describe('a journal', () => {
     expect([...Journal.savedIds(folder, now)]).toEqual([id])
   })
 
-  it('says when its folder can not be made', () => {
+  it('says when its folder cannot be made', () => {
     writeFileSync(join(folder, 'file'), '')
     expect(() => Journal.open(join(folder, 'file', 'results'), identity)).toThrow(
       /a part of the path is a file, not a folder/,

@@ -90,7 +90,7 @@ export class Journal {
 
   /**
    * Opens the journal of a results folder, creating both when needed. Without a shard it locks the folder.
-   * @throws when the folder can not be written, is in use, or holds another study
+   * @throws when the folder cannot be written, is in use, or holds another study
    */
   static open(folder: string, identity: JournalIdentity, options: JournalOptions = {}): Journal {
     const journal = new Journal(folder, identity, options)
@@ -306,7 +306,7 @@ function deleteResults(folder: string): void {
   for (const file of journals) rmSync(file, { force: true })
 }
 
-/** Why a study can not go on in a results folder: it holds those of another, or with other settings; undefined where it can. */
+/** Why a study cannot go on in a results folder: it holds those of another, or with other settings; undefined where it can. */
 export function otherResults(folder: string, wanted: JournalIdentity): string | undefined {
   const path = join(folder, Journal.fileName)
   if (!existsSync(path)) return undefined

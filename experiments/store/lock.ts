@@ -109,7 +109,7 @@ function read(file: string): Holder | undefined {
     return JSON.parse(readFileSync(file, 'utf8')) as Holder
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'ENOENT') return undefined
-    // Unreadable text can not come from a living sweep, which links a complete file into place.
+    // Unreadable text cannot come from a living sweep, which links a complete file into place.
     if (error instanceof SyntaxError) return { pid: 0, host: hostname(), started: null }
     throw error
   }

@@ -40,7 +40,7 @@ export function recordedPoints(folder: string, { study, design }: Manifest): Rec
 
 /**
  * The runs of some recorded design points.
- * @throws when the model can not take their parameters, or they are those of another point
+ * @throws when the model cannot take their parameters, or they are those of another point
  */
 export function recordedRuns(model: Model, { study }: Manifest, points: readonly RecordedPoint[]): RunSpec[] {
   const added = addedSince(model, study)

@@ -11,7 +11,7 @@ import { withTableIds } from './stored-ids.ts'
  * The results in a folder that holds a study and its `runs.csv` and no manifest, as they are saved from the explorer. Nothing is
  * written.
  * @returns undefined for any other folder
- * @throws when the study can not be read, or the runs are not those of it
+ * @throws when the study cannot be read, or the runs are not those of it
  */
 export async function savedTables(folder: string): Promise<Results | undefined> {
   const runs = join(folder, 'runs.csv')

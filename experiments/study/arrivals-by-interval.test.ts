@@ -48,7 +48,7 @@ describe('requests of each interval in a table', () => {
     expect(() => ratesOf('t,requests\n0,600\n1,1200\n')).toThrow(`${problem}, as the column "t" has no unit`)
   })
 
-  it('have times that can not be read only where their length is given, which is told', () => {
+  it('have times that cannot be read only where their length is given, which is told', () => {
     const days = 'time,requests\n46084.375,600\n46084.375694,1200\n46084.376389,1200\n'
     expect(() => ratesOf(days)).toThrow('"46084.375694" can be a date in days')
     expect(ratesOf(days, 'profile(load.csv requests, 1min)')).toEqual([10, 20, 20])

@@ -8,7 +8,7 @@ import type { Place } from './place.ts'
 /**
  * Checks that the charts of a study name columns which the study has. Levels under `where` are replaced by what the
  * parameter reads (`10ms` by 0.01).
- * @throws {StudyError} for the first chart that can not be drawn
+ * @throws {StudyError} for the first chart that cannot be drawn
  */
 export function checkCharts(list: Place, study: StudyDescription, model: Model): void {
   const { charts, factors, design = 'full' } = study

@@ -18,7 +18,7 @@ export interface PointFilter {
 /**
  * Compiles `derive` and `where`.
  * @param fixed the parameters with one value
- * @throws {StudyError} for an expression that can not be read; its functions throw it for one that fails at a row
+ * @throws {StudyError} for an expression that cannot be read; its functions throw it for one that fails at a row
  */
 export function pointFilter(study: Place, content: StudyContent, model: Model, fixed: Assignment): PointFilter {
   const { derive = {}, where, vary = {} } = content
@@ -68,7 +68,7 @@ function checkName(place: Place, model: Model): void {
   const name = place.key
   if (Object.hasOwn(model.parameters, name) || /^[a-z]\w*$/i.test(name)) return
   if (!name.includes('.'))
-    throw place.keyError(`derive: "${name}" can not be used in an expression; expected a name of letters and digits`)
+    throw place.keyError(`derive: "${name}" cannot be used in an expression; expected a name of letters and digits`)
   const meant = didYouMean(name, Object.keys(model.parameters))
   throw place.keyError(
     `derive: model "${model.name}" has no parameter "${name}".${meant} A name of your own has no dot`,

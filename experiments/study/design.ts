@@ -59,7 +59,7 @@ export function readDesign(place: Place, { design = 'full' }: StudyContent): Des
   return result.data
 }
 
-/** Checks what the schema can not say. */
+/** Checks what the schema cannot say. */
 function checkMap(place: Place, design: DesignContent): DesignContent {
   if (design.kind === 'morris' && (design.levels ?? 4) % 2 === 1)
     throw place.at('levels').wrong('expected an even number of grid levels, such as 4', design.levels)

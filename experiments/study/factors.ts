@@ -78,7 +78,7 @@ function expanded(place: Place, parameter: Parameter, given: Record<string, unkn
       .at(unknown)
       .keyError(`unknown key "${unknown}" in "${place.name}".${choices(unknown, allowed, 'Keys:')}`)
   if (parameter.kind !== 'real' && parameter.kind !== 'integer')
-    throw place.error(`${place.name} can not be a range; it takes ${parameter.expects}: give a list`)
+    throw place.error(`${place.name} cannot be a range; it takes ${parameter.expects}: give a list`)
   const levelsOf = (texts: () => string[]): PlainValue[] =>
     explaining(texts, ({ given: value, expected, found }) => {
       const key = keys.find((name) => given[name] === value)

@@ -28,7 +28,7 @@ describe('the faults of a system in a study', () => {
     expect(points.map((point) => point['intensity'])).toEqual([1, 2])
   })
 
-  it('are explained with their place where they can not happen', async () => {
+  it('are explained with their place where they cannot happen', async () => {
     const wrong = `faults:\n  - ${fault}\n  - ${fault.replace('database', 'databse')}\n`
     await expect(read(parts + wrong)).rejects.toThrow(
       '7:25: faults[1].part is "databse"; expected a part of the system (did you mean "database"?)',

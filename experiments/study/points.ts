@@ -196,7 +196,7 @@ function resolved(study: Place, content: StudyContent, model: Model, values: Ass
     const where = point.length === 0 ? 'these parameters' : `the design point ${point.join(', ')}`
     const { message } = error as Error
     const place = placeOfProblem(content, message)
-    throw study.source.error(place, `${where} can not be run. ${message}`, place.length === 1 ? 'key' : 'value')
+    throw study.source.error(place, `${where} cannot be run. ${message}`, place.length === 1 ? 'key' : 'value')
   }
 }
 

@@ -22,8 +22,8 @@ export class ClaimProblem extends AnalysisError {
 
 /**
  * Reads the expressions of a claim. Both sides of what it expects are sums of metrics times numbers: their means can be judged, those
- * of products and quotients can not. A number may be computed of factors: `meanWait[policy == 'fifo'] == 1 / (servers - load)`.
- * @throws {ClaimProblem} when one can not be read; its functions throw it for one that can not be computed
+ * of products and quotients cannot. A number may be computed of factors: `meanWait[policy == 'fifo'] == 1 / (servers - load)`.
+ * @throws {ClaimProblem} when one cannot be read; its functions throw it for one that cannot be computed
  */
 export const readClaim: ClaimReader = (claim, { metrics, factors }) => {
   const names = metrics.map(({ name }) => name)

@@ -72,7 +72,7 @@ describe('a study with control variates', () => {
   })
 })
 
-describe('what can not be done for narrower intervals', () => {
+describe('what cannot be done for narrower intervals', () => {
   it.each([
     ['pairs: antithetic, replications: 5', 'run.replications is 5; expected an even number, since runs come in pairs'],
     ['pairs: antithetic, control: utilisation', 'run.control and run.pairs: expected one of them'],

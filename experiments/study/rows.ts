@@ -130,7 +130,7 @@ function generatorsOf(design: Place, { p, generators }: Of<'2k-p'>, names: reado
     const best = p! < k ? bestGenerators(k, p!) : undefined
     if (best !== undefined) return best
     const runs = `${p! < k ? 2 ** (k - p!) : 1} runs (2^(${k}-${p}))`
-    throw design.error(`${k} factors in ${runs} can not be told apart; expected a smaller p or more factors`)
+    throw design.error(`${k} factors in ${runs} cannot be told apart; expected a smaller p or more factors`)
   }
   const generated = Object.keys(generators)
   if (p !== undefined && p !== generated.length)

@@ -52,7 +52,7 @@ export const run = keys('a map with horizon, replications, ...', {
     'Independent repetitions of each design point, or a rule that stops when the intervals are narrow enough.',
     either('an integer >= 1', count, replications),
   ),
-  seed: optional('Root of all random numbers.', either(seed, text(seed), z.number())),
+  seed: optional('Random seed.', either(seed, text(seed), z.number())),
   confidence: optional('Confidence of the intervals; 0.95 unless given.', confidence),
   intervals: optional(
     'Whether each interval holds by itself, or all of a metric together; each unless given.',

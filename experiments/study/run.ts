@@ -19,13 +19,13 @@ const mostWarmUp = 0.2
 
 /**
  * Reads what stands under `run` into the keys of a description, and the rule of time series; what is missing comes from the model.
- * @throws {StudyError} for a value that can not be used
+ * @throws {StudyError} for a value that cannot be used
  */
 export function readRun(place: Place, run: Run, model: Model, metrics: readonly string[]) {
   const given = readWarmUp(place.at('warmUp'), run.warmUp)
   const warmUp = given?.rule === 'fixed' ? given.time : (model.run.warmUp ?? 0)
   const horizon = run.horizon === undefined ? model.run.horizon : read(place.at('horizon'), parseTime)
-  // A warm-up that is still to be found can not be longer than the horizon.
+  // A warm-up that is still to be found cannot be longer than the horizon.
   const problem = windowProblem(given?.rule === 'mser-5' ? 0 : warmUp, horizon)
   if (problem !== undefined) {
     const advice = given ? '' : ' The warm-up is the default of the model; "warmUp" under "run" changes it.'

@@ -37,7 +37,7 @@ export interface SingleRunStudy extends PlannedStudy {
 
 /**
  * Prepares the replications of one setting of a model.
- * @throws when a parameter or the run length can not be used
+ * @throws when a parameter or the run length cannot be used
  */
 export function studyOfRun(found: FoundModel, options: SingleRunOptions): SingleRunStudy {
   const { model } = found

@@ -1,7 +1,7 @@
 import { ValueProblem } from '../../models/contract/value-problem.ts'
 
 /**
- * Something in a study file that can not be used. The message begins with `file:line:column` and ends with the line
+ * Something in a study file that cannot be used. The message begins with `file:line:column` and ends with the line
  * in question and a caret under the place.
  */
 export class StudyError extends Error {

@@ -120,7 +120,7 @@ async function findSystem(
     const kinds = Object.keys(system).map((part) => place.at(part, 'part'))
     throw kinds.find(({ value }) => value === own[0])!.error((problem as Error).message)
   })
-  if (systems === undefined) throw place.keyError('a system can not be read here; expected a model')
+  if (systems === undefined) throw place.keyError('a system cannot be read here; expected a model')
   const parts = withFiles(inputReader(library.readText), () => readParts(place, system, systems.kinds))
   if (faults === undefined) return systems.find({ name, title, parts })
   const read = root.at('faults').readAs(faultsOf(partsOf({ parts }, systems.kinds)))

@@ -30,7 +30,7 @@ export function readParts(place: Place, system: Given, kinds: Kinds): System['pa
 function readPart(place: Place, system: Given, kinds: Kinds): PartOf {
   const { key: name, value: given } = place
   if (!/^[a-z][a-zA-Z0-9]*$/.test(name))
-    throw place.keyError(`"${name}" can not be the name of a part; expected letters and digits, such as webServer`)
+    throw place.keyError(`"${name}" cannot be the name of a part; expected letters and digits, such as webServer`)
   if (!isMap(given)) throw wrong(place, 'a map such as { part: station }')
   const kind = kindOf(place, given['part'], kinds)
   const { parameters, refersTo = {} } = kind

@@ -9,7 +9,7 @@ const nobody: Executor = {
 /**
  * Writes the tables and charts of a study from the runs that its parts have saved. No run is done: the result is not
  * complete when some are missing.
- * @throws when two parts contradict each other, or the folder can not be used
+ * @throws when two parts contradict each other, or the folder cannot be used
  */
 export async function mergeParts(
   study: Study,

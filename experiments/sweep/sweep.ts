@@ -57,14 +57,14 @@ export interface SweepResult extends Omit<StudyRuns, 'allocation' | 'findings'> 
   readonly summary: readonly SummaryRow[]
   /** Of a system; empty when the sweep was stopped. */
   readonly overloaded: readonly OverloadedPart[]
-  /** What makes results that can not be made again, and charts hard to read or easy to misread. */
+  /** What makes results that cannot be made again, and charts hard to read or easy to misread. */
   readonly warnings: readonly string[]
 }
 
 /**
  * Does the runs of a study that its results folder does not hold yet, saving each as soon as it is finished; then
  * writes runs.csv, summary.csv, manifest.json and the charts.
- * @throws when the folder can not be used
+ * @throws when the folder cannot be used
  */
 export async function sweep(asked: AllocatedStudy, options: SweepOptions): Promise<SweepResult> {
   const { out, fresh = false, shard, reuse = [], merging = false } = options

@@ -31,7 +31,7 @@ export interface PlannedClaim {
 
 interface Options {
   readonly executor: Executor
-  /** Root of all random numbers in place of what the claims say: a claim that is true does not depend on it. */
+  /** Random seed in place of what the claims say: a claim that is true does not depend on it. */
   readonly seed?: string | undefined
   /** The words of a claim: the others are left out. */
   readonly only?: string

@@ -10,7 +10,7 @@ const farFromZero = 6
 export function durationProblem(durations: Readonly<Record<string, Law>>): string | undefined {
   for (const [name, { mean, variance, name: family }] of Object.entries(durations)) {
     if (mean < 0 || (family === 'normal' && mean < farFromZero * Math.sqrt(variance)))
-      return `${name} can be negative, and a duration can not: use lognormal or gamma, for instance.`
+      return `${name} can be negative, and a duration cannot: use lognormal or gamma, for instance.`
     if (mean === Infinity) return `${name} has no finite mean: there is no long run to observe.`
   }
   return undefined

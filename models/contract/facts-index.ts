@@ -19,7 +19,7 @@ export function notedFacts(): ReadonlyMap<string, ModelFacts> {
   return new Map(JSON.parse(readFileSync(indexFile(), 'utf8')) as [string, ModelFacts][])
 }
 
-/** What the index is to hold; a model that can not be loaded is left out, and tells why when it is asked for. */
+/** What the index is to hold; a model that cannot be loaded is left out, and tells why when it is asked for. */
 export async function factsOfAll(): Promise<Map<string, ModelFacts>> {
   const { factsOf } = await import('./facts.ts')
   const facts = new Map<string, ModelFacts>()

@@ -7,7 +7,7 @@ function inColumns(text: string, path: string, columns: readonly string[] | unde
   if (columns === undefined) return text
   const table = caught(RangeError, () => textOfColumns(text, path, columns))
   if (typeof table === 'string') return table
-  throw new ValueProblem(path, `a table with the columns ${columns.join(' and ')}`, `can not be read: ${table.message}`)
+  throw new ValueProblem(path, `a table with the columns ${columns.join(' and ')}`, `cannot be read: ${table.message}`)
 }
 
 /**

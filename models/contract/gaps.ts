@@ -76,7 +76,7 @@ function identities(model: Model, claims: Claims): string[] {
   })
 }
 
-/** Metrics of which all claims expect the same 0 or 1: most are conserved, or count what can not happen there. */
+/** Metrics of which all claims expect the same 0 or 1: most are conserved, or count what cannot happen there. */
 function constants({ metrics }: Model, claims: Claims): string[] {
   return Object.keys(metrics).filter((name) => {
     const values = new Set(claims.filter((claim) => name in expectedOf(claim)).map((claim) => expectedOf(claim)[name]))

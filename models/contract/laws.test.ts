@@ -42,7 +42,7 @@ describe('the laws of a model', () => {
     expect(subjects).toEqual(['flow balance rate = arrivals'])
   })
 
-  it('can not be broken by a handful of customers, nor by a response that is missing', () => {
+  it('cannot be broken by a handful of customers, nor by a response that is missing', () => {
     expect(remarks({ number: 9 }, 0.5, 5)).toEqual([])
     expect(remarks({ number: null })).toEqual([])
   })

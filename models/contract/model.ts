@@ -52,7 +52,7 @@ export interface Model<P extends Parameters = Parameters, M extends Metrics = Me
   readonly run: RunLength
   /** Closed forms by metric: the long-run mean, or undefined where the formula does not apply. Charts draw them. */
   readonly theory?: Theory<P, M>
-  /** Shares that are 0, or 1, in every run with these parameters: what can not happen, or not fail to, needs no bound. */
+  /** Shares that are 0, or 1, in every run with these parameters: what cannot happen, or not fail to, needs no bound. */
   always?(p: Resolved<P>): { readonly [K in keyof M]?: 0 | 1 }
   /**
    * Metrics with a closed form that follows from what comes in alone, such as the utilisation of an open queue, so that it holds for runs of any

@@ -51,7 +51,7 @@ export function settingText({ parameters }: Model, setting: Setting): string {
   return given.join(', ')
 }
 
-/** @throws when a claim names a metric that the model does not have, or an order that can not be read. */
+/** @throws when a claim names a metric that the model does not have, or an order that cannot be read. */
 export function checkClaim(model: Model, claim: Claim | OrderClaim): void {
   const problem = claimProblem(model, claim)
   if (problem !== undefined) throw new Error(`Model "${model.name}", claim "${claim.claim}": ${problem}.`)

@@ -55,7 +55,7 @@ test('times are those of a law that is never negative and has a mean', () => {
   const resolve = (given: object) => (): unknown =>
     resolveParameters({ ...model, build: () => () => ({}) }, given as Record<string, unknown>)
   expect(resolve({ work: 'exponential(2s)' })).not.toThrow()
-  expect(resolve({ work: 'normal(1s, 1s)' })).toThrow('"a/b": work can be negative, and a duration can not')
+  expect(resolve({ work: 'normal(1s, 1s)' })).toThrow('"a/b": work can be negative, and a duration cannot')
   expect(resolve({ pause: 'pareto(1, 1s)' })).toThrow('pause has no finite mean')
   expect(resolve({ work: 0 })).toThrow('work is 0: expected some time.')
 })

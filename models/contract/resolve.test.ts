@@ -12,7 +12,7 @@ const model = defineModel({
   },
   metrics: { wait: { unit: 's', doc: 'Wait.' } },
   run: { horizon: 1, replications: 1 },
-  check: (p) => (p.spares > p.servers ? 'There can not be more spares than servers.' : undefined),
+  check: (p) => (p.spares > p.servers ? 'There cannot be more spares than servers.' : undefined),
   build: () => () => ({ wait: 0 }),
 })
 
@@ -40,7 +40,7 @@ describe('resolveParameters', () => {
     ],
     [
       { spares: 4 },
-      'Model "test/queue": There can not be more spares than servers. Given: delay=10ms, servers=3, spares=4.',
+      'Model "test/queue": There cannot be more spares than servers. Given: delay=10ms, servers=3, spares=4.',
     ],
   ])('rejects %j with a message that helps', (given, message) => {
     expect(() => resolveParameters(model, given)).toThrow(new ParameterError(message))

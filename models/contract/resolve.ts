@@ -4,7 +4,7 @@ import type { Parameters, PlainValue } from './parameter.ts'
 import { whatItHas } from './suggest.ts'
 import { ValueProblem, caught, placeText, show } from './value-problem.ts'
 
-/** Parameters that a model does not have or can not take. */
+/** Parameters that a model does not have or cannot take. */
 export class ParameterError extends Error {
   override readonly name = 'ParameterError'
 }
@@ -34,7 +34,7 @@ export function resolveParameters<P extends Parameters, M extends Metrics>(
     values[name] = value
     resolved[name] = parameter.resolve(value)
   }
-  // The mapped type can not be built up name by name; every name of P was just set by the parameter that types it.
+  // The mapped type cannot be built up name by name; every name of P was just set by the parameter that types it.
   const complete = resolved as Resolved<P>
   const ofOne = names.map((name) => model.parameters[name]!.problem?.(resolved[name], name))
   const problem = ofOne.find((one) => one !== undefined) ?? model.check?.(complete)

@@ -24,7 +24,7 @@ const since1970 = 946_684_800
  * Looks for the times of a column's rows in the columns beside it.
  * @param condition by which its rows were chosen, ` where host = a`, or empty
  * @returns undefined where no column says them
- * @throws RangeError for times that can not be read
+ * @throws RangeError for times that cannot be read
  */
 export function rowTimes(path: string, { header, name }: Column, condition: string): RowTimes | undefined {
   for (const [i, cell] of header.entries()) {

@@ -6,7 +6,7 @@ export interface RunLength {
   readonly horizon: number
   /** Independent repetitions, >= 1. */
   readonly replications: number
-  /** Root of all random numbers; a default is chosen by whoever runs the model. */
+  /** Random seed; a default is chosen by whoever runs the model. */
   readonly seed?: string
   /** Confidence of the reported intervals, in (0, 1); 0.95 unless given. */
   readonly confidence?: number

@@ -19,7 +19,7 @@ interface Module {
 }
 
 const models = dirname(dirname(fileURLToPath(import.meta.url)))
-/** What every model builds on: a claim can not do without it either. Formulas can be wrong on both sides. */
+/** What every model builds on: a claim cannot do without it either. Formulas can be wrong on both sides. */
 const ground = [join(dirname(models), 'engine'), join(models, 'contract')].map((folder) => join(folder, '/'))
 const formulas = join(models, 'contract', 'formulas', '/')
 

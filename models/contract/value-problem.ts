@@ -1,5 +1,5 @@
 /**
- * A value that a parameter can not take. It knows the value and the expectation, but not the parameter or the model:
+ * A value that a parameter cannot take. It knows the value and the expectation, but not the parameter or the model:
  * whoever does (`resolveParameters`, a study reader) catches it and adds the place.
  */
 export class ValueProblem extends Error {
@@ -38,7 +38,7 @@ export function caught<T, E extends Error>(kind: new (...given: never[]) => E, w
 export function readOrRefuse<T>(given: unknown, expected: string, read: () => T): T {
   const value = caught(RangeError, read)
   if (value instanceof RangeError)
-    throw new ValueProblem(given, expected, `can not be read: ${value.message.replace(/\.$/, '')}`)
+    throw new ValueProblem(given, expected, `cannot be read: ${value.message.replace(/\.$/, '')}`)
   return value as T
 }
 

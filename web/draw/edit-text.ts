@@ -31,7 +31,7 @@ function written(value: Node, column: number): string {
 
 /**
  * The text after a change within the value at a path. All that stands around this value is left as it was written, letter by letter.
- * @throws when there is no value, or one that can not be changed, such as an alias
+ * @throws when there is no value, or one that cannot be changed, such as an alias
  */
 export function changed(text: string, path: Path, change: (document: Document) => void): string {
   const document = parseDocument(text)

@@ -11,7 +11,7 @@ export interface Explored {
   readonly progress?: Progress
   /** What there is to tell of runs that take their time; absent once all are done. */
   readonly report?: Report
-  /** Why it can not be run, or has failed. */
+  /** Why it cannot be run, or has failed. */
   readonly problem?: string
 }
 

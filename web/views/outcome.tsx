@@ -47,7 +47,7 @@ export function Outcome({ setting, explored, first, kept, onKeep }: OutcomeProps
   )
 }
 
-/** Parts that can not do all that comes to them, and what would be enough, in the words of `meanwhile run`. */
+/** Parts that cannot do all that comes to them, and what would be enough, in the words of `meanwhile run`. */
 function Overloads({ study: { model, points, description, content } }: { readonly study: Study }) {
   const accepted = Object.keys(content.accept ?? {})
   return overloadsInRun({ model, values: points[0]!, description, accepted }).map((text) => (

@@ -151,7 +151,7 @@ export class Player {
     }
     const { isPlaying } = this.watched
     const isOver = frame.result !== undefined || frame.problem !== undefined
-    // Between events time goes on; who can not keep up is where his latest event is.
+    // Between events time goes on; who cannot keep up is where his latest event is.
     // Otherwise it would go on as soon as somebody wants to see more.
     if (frame.isStopped) this.goal = { event: frame.events }
     const isTime = 'time' in this.goal && frame.isThere && !frame.isStopped && !isOver

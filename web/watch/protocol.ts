@@ -30,7 +30,7 @@ export interface Order {
 
 /** What there is to draw of a run. */
 export interface Frame {
-  /** The goal is reached, or the run can not go there. */
+  /** The goal is reached, or the run cannot go there. */
   readonly isThere: boolean
   /** When the latest event was, or where the run has ended, s. */
   readonly time: number
@@ -43,7 +43,7 @@ export interface Frame {
   readonly isStopped: boolean
   /** What has come out, once the run is over. */
   readonly result?: Readonly<Record<string, number | null>>
-  /** Why the run can not begin, or has broken off. */
+  /** Why the run cannot begin, or has broken off. */
   readonly problem?: string
   readonly monitors: readonly Monitored[]
   /** Records of `Curve`, by name. */

@@ -49,7 +49,7 @@ export interface DrawOptions {
  * `manifest.json` (what to draw) and the CSV files (the numbers) are read, so the charts can be drawn again at any time,
  * with the same bytes.
  * @param results Folder of the results of one study.
- * @throws AnalysisError when the folder has no results, an id is not declared, or a chart can not be drawn.
+ * @throws AnalysisError when the folder has no results, an id is not declared, or a chart cannot be drawn.
  */
 export async function drawCharts(results: string | Results, options: DrawOptions = {}): Promise<DrawnChart[]> {
   const { readQuantity } = options

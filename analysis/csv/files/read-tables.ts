@@ -12,7 +12,7 @@ import { parseSummary } from '../summary-text.ts'
 import type { TableRow } from '../table.ts'
 import { parseTheory, type TheoryRow } from '../theory.ts'
 
-// Each throws an AnalysisError when the file can not be read, and whatever the parser of its text throws.
+// Each throws an AnalysisError when the file cannot be read, and whatever the parser of its text throws.
 
 /** The lines of a CSV file, the header first. */
 export function readLines(path: string): TableRow[] {

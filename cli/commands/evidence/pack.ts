@@ -7,7 +7,7 @@ export function addPack(program: Command): void {
     .argument('<results>', 'a results folder, as sweep writes it')
     .description('put results, study and versions into one zip that anybody can check with meanwhile reproduce')
     .option('-o, --out <file>', 'the zip (default: <study>-pack.zip)')
-    .option('--study <file>', 'the study file, where it can not be found by its name')
+    .option('--study <file>', 'the study file, where it cannot be found by its name')
     .addHelpText(
       'after',
       '\nIn the zip: README.md (which command makes which figure, in how many minutes), study.yaml, results with charts, the\n' +

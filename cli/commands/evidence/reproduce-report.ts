@@ -58,7 +58,7 @@ async function reproduceAll(
       if (result === undefined) return undefined
       done.push(result)
     } catch (error) {
-      // One that can not be judged must not hide the verdicts on the others.
+      // One that cannot be judged must not hide the verdicts on the others.
       if (folders.length === 1) throw error
       broken.push({ folder, problem: error instanceof Error ? error.message : String(error) })
     }
@@ -73,7 +73,7 @@ function report({ done, broken }: Outcomes, pack: OpenPack | undefined, { json }
     const tables = done.length === 0 ? [] : [studyTable(done), differences(done), badgeTable(done, broken.length, pack)]
     print(tables.join('\n'))
   }
-  for (const { folder, problem } of broken) warn(`${folder} can not be done again. ${problem}`)
+  for (const { folder, problem } of broken) warn(`${folder} cannot be done again. ${problem}`)
   if (broken.length > 0 || done.some(({ reproduced }) => !reproduced)) process.exitCode = exitCodes.disagrees
 }
 

@@ -51,7 +51,7 @@ function readPackage(file: string): Package {
   try {
     return JSON.parse(readFileSync(file, 'utf8')) as Package
   } catch (cause) {
-    throw new Error(`${file} can not be read: ${(cause as Error).message}. Mend it first.`, { cause })
+    throw new Error(`${file} cannot be read: ${(cause as Error).message}. Mend it first.`, { cause })
   }
 }
 

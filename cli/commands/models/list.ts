@@ -47,6 +47,6 @@ async function titleOf(load: () => Promise<{ readonly title: string }>): Promise
   } catch (error) {
     // One broken model must not hide the others.
     process.exitCode = exitCodes.usage
-    return `can not be loaded: ${error instanceof Error ? error.message : String(error)}`
+    return `cannot be loaded: ${error instanceof Error ? error.message : String(error)}`
   }
 }

@@ -50,11 +50,11 @@ async function newModel(name: string): Promise<void> {
   )
 }
 
-/** @throws when a model can not have this name */
+/** @throws when a model cannot have this name */
 export function checkName(name: string): void {
   if (/^[a-z0-9]+(-[a-z0-9]+)*\/[a-z0-9]+(-[a-z0-9]+)*$/.test(name)) return
   throw new Error(
-    `The name "${name}" can not be used: expected area/name in lower case with hyphens, such as queueing/md1.`,
+    `The name "${name}" cannot be used: expected area/name in lower case with hyphens, such as queueing/md1.`,
   )
 }
 

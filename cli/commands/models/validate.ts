@@ -10,7 +10,7 @@ export function addValidate(program: Command): void {
     .command('validate')
     .argument('[models...]', 'names of models, or of areas such as parts (default: all)')
     .description('compare models with closed forms and published figures')
-    .option('--seed <text>', 'root of all random numbers, in place of that of the claims')
+    .option('--seed <text>', 'random seed, in place of that of the claims')
     .option('--sample <size>', 'only some of the claims, drawn at random: a share such as 5%, or a number')
     .option('--salt <text>', 'another text draws other claims', 'validate')
     .option('--gaps', 'simulate nothing: tell what no claim exercises, and the reason that the README gives')

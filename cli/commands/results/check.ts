@@ -23,7 +23,7 @@ export function addCheck(program: Command): void {
         '      within: 5%\n' +
         'A claim holds at every combination of the factors that it does not name. It passes when it is shown there with the\n' +
         'confidence of the study, fails when its opposite is, and is undecided otherwise. Numbers without a unit are in s, B or bit/s.\n' +
-        '\nExit codes: 0 all pass, 2 some undecided, 3 some fail, 1 a claim or the results can not be used.',
+        '\nExit codes: 0 all pass, 2 some undecided, 3 some fail, 1 a claim or the results cannot be used.',
     )
     .examples([
       ['meanwhile check results/queueing/mmc', 'the claims in its manifest'],

@@ -28,7 +28,7 @@ export interface SidesOptions {
 /**
  * The results of two sides. One that is no folder of results is a revision ("." is the working tree): it is built in a
  * folder of its own and runs the study, whose results are kept for the next time.
- * @throws when a side is neither, or can not be built or run
+ * @throws when a side is neither, or cannot be built or run
  */
 export async function findSides(a: string, b: string, options: SidesOptions): Promise<[FoundSide, FoundSide]> {
   const given = [a, b]

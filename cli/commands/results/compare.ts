@@ -29,7 +29,7 @@ export function addCompare(program: Command): void {
         'those of the observations of all replications, as in summary.csv; these stand in journal.ndjson. Without it, means of\n' +
         'the percentiles of single runs are compared, and the output says so.\n' +
         '\nExit codes: 0 all identical or equivalent, 3 something changed, 4 inconclusive (or points, parameters or metrics\n' +
-        'that only one side has), 1 the two can not be compared.',
+        'that only one side has), 1 the two cannot be compared.',
     )
     .examples([
       ['meanwhile compare results/old results/new', 'two results folders'],

@@ -247,14 +247,14 @@ describe('pack and reproduce', () => {
 })
 
 describe('several results folders', () => {
-  it('are judged each for itself, also when one of them can not be', async () => {
+  it('are judged each for itself, also when one of them cannot be', async () => {
     rmSync(at('group'), { recursive: true, force: true })
     for (const name of ['a', 'b']) cpSync(at('small'), at('group', name), { recursive: true })
     writeFileSync(at('group', 'b', 'runs.csv'), 'id')
     const { code, out, err } = await run('reproduce', at('group'), '--jobs', '1')
     expect(out).toMatch(/^small +3 of 8 .* REPRODUCED$/m)
     expect(err).toContain(
-      `${at('group', 'b')} can not be done again. ${at('group', 'b', 'runs.csv')}, line 1: the file is cut off`,
+      `${at('group', 'b')} cannot be done again. ${at('group', 'b', 'runs.csv')}, line 1: the file is cut off`,
     )
     expect(code).toBe(3)
   })

@@ -17,7 +17,7 @@ export function addExplain(program: Command): void {
   program
     .command('explain')
     .argument('<model>', 'study with a system, or name of a model that declares signs')
-    .description('tell the story of one run: what was full first, who failed, and whether it recovered')
+    .description('show how one run became overloaded, what failed, and whether it recovered')
     .takes('set', 'seed', 'horizon')
     .option('--intervals <n>', 'equal stretches of time that are looked at', positiveInteger, 100)
     .takes('memory')

@@ -19,7 +19,7 @@ export function addLimit(program: Command): void {
   program
     .command('limit')
     .argument('<model>', 'name of a model, or path of a study with a system')
-    .description('find the largest load, or the fewest servers, at which an objective still holds')
+    .description('find the highest load that a system sustains, or the fewest servers that it needs')
     .requiredOption(
       '--vary <parameter>',
       'what is made larger and smaller: a number, or arrivals such as bursts(...), of which a factor is told',

@@ -11,12 +11,12 @@ export interface TraceFile {
   close(time: number): void
 }
 
-/** The file can not be written. */
+/** The file cannot be written. */
 export class TraceFileError extends Error {}
 
 /**
  * Opens a file for the trace of one run; the extension says in which form.
- * @throws when the extension is another than .json or .log, or the file can not be written
+ * @throws when the extension is another than .json or .log, or the file cannot be written
  */
 export function openTraceFile(path: string, title: string): TraceFile {
   const extension = extname(path)

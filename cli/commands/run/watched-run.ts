@@ -36,7 +36,7 @@ export interface Watched {
 /**
  * Does a run in this process under observation. The trace of a run that breaks off holds everything
  * up to there.
- * @throws when the trace can not be written, or the run not begun
+ * @throws when the trace cannot be written, or the run not begun
  */
 export async function watchRun(
   spec: RunSpec,

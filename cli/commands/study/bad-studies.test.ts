@@ -83,7 +83,7 @@ const bad: readonly (readonly [study: string | { study: string; csv: string }, s
   ],
   [
     `${two}derive: { 2x: servers }\n`,
-    '4:11: derive: "2x" can not be used in an expression; expected a name of letters and digits',
+    '4:11: derive: "2x" cannot be used in an expression; expected a name of letters and digits',
   ],
   [`${two}where: servers\n`, '4:8: where is 9 at servers=9, arrivalRate=7; expected true or false, such as load < 1'],
   [
@@ -131,7 +131,7 @@ const bad: readonly (readonly [study: string | { study: string; csv: string }, s
   ],
   [
     `${two}design: 2k-p(1)\n`,
-    '4:9: 2 factors in 2 runs (2^(2-1)) can not be told apart; expected a smaller p or more factors',
+    '4:9: 2 factors in 2 runs (2^(2-1)) cannot be told apart; expected a smaller p or more factors',
   ],
   [
     `${ranges}design: { kind: 2k-p, generators: { serviceRate: servers*arrivalRate } }\n`,

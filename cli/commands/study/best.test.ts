@@ -63,7 +63,7 @@ describe('best', () => {
     [['servers.yaml', '--metric', 'throughput', '--within', '5%'], 'add --smallest or --largest'],
     [['servers.yaml', '--metric', 'meanWait', '--within', '5%', '--at-most', '5'], '--at-most 5: expected at least 10'],
     [['servers.yaml', '--metric', 'meanWait', '--within', '5%', '--shard', '1/2'], '--shard: which runs are next'],
-  ])('explains what it can not do: %j', async ([study, ...words], message) => {
+  ])('explains what it cannot do: %j', async ([study, ...words], message) => {
     expect((await best(study!, ...words)).err).toContain(message)
   })
 })

@@ -23,7 +23,7 @@ describe('lint', () => {
     expect([code, out.trim().split('\n').at(-1)]).toEqual([0, '0 errors, 1 warning; 1 accepted'])
   })
 
-  it('ends with code 1 on an error, and looks at the other studies when one can not be read', async () => {
+  it('ends with code 1 on an error, and looks at the other studies when one cannot be read', async () => {
     const bad = write('single.yaml', queue)
     const { code, out, err } = await runHere('lint', write('broken.yaml', 'model: queueing/mmc\n'), bad, '--json')
     expect(err).toContain('broken.yaml:1:1: "title" is missing')
@@ -31,7 +31,7 @@ describe('lint', () => {
     expect(code).toBe(1)
   })
 
-  it('counts a study that can not be read as an error', async () => {
+  it('counts a study that cannot be read as an error', async () => {
     const { code, out } = await runHere('lint', write('untitled.yaml', 'model: queueing/mmc\n'))
     expect([code, out]).toEqual([1, '1 error, 0 warnings\n'])
   })
@@ -54,7 +54,7 @@ describe('a plan', () => {
     copy.write('saved.yaml', single)
     copy.run('sweep', 'saved.yaml', '--executor', 'serial')
     const { out } = copy.run('sweep', 'saved.yaml', '--plan')
-    expect(out).toContain('1 design points x 1 replications = 1; 1 saved, 0 to do')
+    expect(out).toContain('1 design point x 1 replication = 1; 1 saved, 0 to do')
     expect(out).not.toContain('Pilot')
   })
 })

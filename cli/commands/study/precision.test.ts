@@ -29,7 +29,7 @@ describe('contrast', () => {
     [['--factor', 'load'], 'The study does not vary "load"; it varies servers.'],
     [['--baseline', '11'], '"servers" has no level 11; it has 9, 10.'],
     [['--metric', 'wait'], '--metric wait: the study has no such metric. It has: meanWait.'],
-  ])('explains what it can not compare: %j', async (words, message) => {
+  ])('explains what it cannot compare: %j', async (words, message) => {
     expect((await runHere('contrast', folder, ...words)).err).toContain(message)
   })
 })
@@ -53,7 +53,7 @@ describe('warm-up', () => {
     expect(code).toBe(2)
   })
 
-  it('refuses a share that can not be deleted', async () => {
+  it('refuses a share that cannot be deleted', async () => {
     const { err } = await runHere('warm-up', 'queueing/mmc', '--at-most', '80%')
     expect(err).toContain('at most one half')
   })

@@ -30,8 +30,8 @@ describe.skipIf(redisProblem !== undefined)(`a Redis in trouble${skipped}`, () =
     ['half:x', /refuses: NOPERM .+ Its user needs the rights \+@all -@dangerous \+info \+client, the keys/],
     ['elsewhere:x', /refuses: NOPERM .+ keys?\b.* Its user needs the rights/],
     ['half:y', /refuses: WRONGPASS .+ Give its password/],
-    [':p#ss', /the address can not be read.* In a password, write % as %25, # as %23/],
-    [':p%ss', /the address can not be read.* In a password, write % as %25, # as %23/],
+    [':p#ss', /the address cannot be read.* In a password, write % as %25, # as %23/],
+    [':p%ss', /the address cannot be read.* In a password, write % as %25, # as %23/],
   ])('tells a worker that comes as %s why it can do nothing', async (user, message) => {
     const { code, err } = await runHere('worker', '--jobs', '1', '--redis', redis.url.replace('//', `//${user}@`))
     expect(err).toMatch(message)
@@ -42,7 +42,7 @@ describe.skipIf(redisProblem !== undefined)(`a Redis in trouble${skipped}`, () =
     const folder = mkdtempSync(join(tmpdir(), 'meanwhile-redis-'))
     const cluster = await startRedis('--cluster-enabled', 'yes', '--dir', folder)
     const { code, err } = await runHere('worker', '--jobs', '1', '--redis', cluster.url)
-    expect(err).toMatch(/^error: Redis at \S+ can not be used: it is in cluster mode, which is not supported\./m)
+    expect(err).toMatch(/^error: Redis at \S+ cannot be used: it is in cluster mode, which is not supported\./m)
     expect(code).toBe(1)
     await cluster.stop()
     rmSync(folder, { recursive: true })

@@ -35,7 +35,7 @@ describe('a plan', () => {
       'run: { warmUp: mser-5, replications: { max: 50, until: { meanWait: 5%, throughput: { relative: 1%, absolute: 0.1 } } }, limits: { time: 60s }, budget: 10min }\n',
     )
     expect(text).toContain(
-      'Runs: 1 design points x 10 replications = 10; 0 saved, 10 to do\n' +
+      'Runs: 1 design point x 10 replications = 10; 0 saved, 10 to do\n' +
         '      then more where needed, up to 50 replications (50 runs), until meanWait ± 5 %, throughput ± 1 % or 0.1\n' +
         'Each run: warm-up by MSER-5, at most 20 % of the horizon, ',
     )

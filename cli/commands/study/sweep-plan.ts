@@ -58,7 +58,7 @@ export async function describePlan(asked: Study, out: string, options: PlanOptio
     ...designLines(study),
     '',
     ...pointLines(study),
-    `Runs: ${points.length} design points x ${description.replications} replications = ${runs}; ${runs - left} saved, ${left} to do`,
+    `Runs: ${many(points.length, 'design point')} x ${many(description.replications, 'replication')} = ${runs}; ${runs - left} saved, ${left} to do`,
     ...precisionLines(study, points.length),
     `Each run: warm-up ${cut}, horizon ${until}; seed ${seed}; intervals at ${percent(confidence)}`,
     ...limitLines(study),

@@ -1,3 +1,4 @@
+import { many } from '../../../analysis/methods/words.ts'
 import { gainsOf } from '../../../analysis/summary.ts'
 import { lintSummary } from '../../../experiments/lint/lint.ts'
 import { sweep, type SweepResult } from '../../../experiments/sweep/sweep.ts'
@@ -46,12 +47,12 @@ function tellResult(result: SweepResult): void {
   if (!complete) return stop(`${saved} of ${total} runs saved in ${out}; run the same command to go on.`)
   const earlier = reused === 0 ? '' : ` (${reused} were there already)`
   const { replications, warmUp, warmUpRule } = description
-  const made = points * replications === total ? `design points x ${replications} replications =` : 'design points,'
-  print(`${description.name}: ${points} ${made} ${total} runs${earlier}`)
+  const made = points * replications === total ? ` x ${many(replications, 'replication')} =` : ','
+  print(`${description.name}: ${many(points, 'design point')}${made} ${many(total, 'run')}${earlier}`)
   if (warmUpRule?.rule === 'mser-5')
     print(`Warm-up: ${warmUp} s, found by MSER-5 in ${points * pilotReplications} pilot runs`)
   const gains = [...gainsOf(result.summary)].map(([metric, gain]) => `${metric} ${gain}`)
-  if (gains.length > 0) print(`Worth so many times the runs (median of the design points): ${gains.join(', ')}`)
+  if (gains.length > 0) print(`Variance reduction factor (median of the design points): ${gains.join(', ')}`)
   print(`Results: ${out}/{runs.csv,summary.csv,manifest.json}`)
   for (const { id } of description.charts) print(`Chart:   ${out}/charts/${id}.{svg,pdf,png,vl.json,csv,txt}`)
   result.warnings.forEach(warn)

@@ -64,7 +64,7 @@ describe('a sweep with --set', () => {
   it.each([
     ['sever=3', '--set sever=3: model "queueing/mmc" has no parameter "sever". Did you mean "servers"?'],
     ['servers=2.5', '--set servers=2.5: servers is "2.5"; expected an integer >= 1'],
-    ['arrivalRate=3/s', 'bank.yaml:4:9: "arrivalRate" stands under "vary" here, so that --set arrivalRate=3/s can not'],
+    ['arrivalRate=3/s', 'bank.yaml:4:9: "arrivalRate" stands under "vary" here, so that --set arrivalRate=3/s cannot'],
     ['serviceRate=3/s', 'bank.yaml:5:11: "serviceRate" stands under "derive" here, so that --set serviceRate=3/s can'],
   ])('refuses %s', async (setting, message) => {
     const { code, err } = await sweep('bank.yaml', 'refused', '--set', setting)

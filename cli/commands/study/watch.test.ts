@@ -16,7 +16,7 @@ it('sweeps again when the study has changed, also after a mistake in it, until i
   const { child, said, ended } = started(copy.start('sweep', 'moods.yaml', '--watch', '--jobs', '1'))
   const waits = (times: number) => () => said().split('Waits for a change of moods.yaml').length > times
   await until(waits(1))
-  expect(said()).toContain('1 design points x 3 replications')
+  expect(said()).toContain('1 design point x 3 replications')
   copy.write('moods.yaml', study('oh no'))
   await until(waits(2))
   expect(said()).toContain('error: moods.yaml:3:')

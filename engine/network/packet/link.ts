@@ -165,7 +165,7 @@ export class Link extends Flight implements LinkOnMedium {
     const expected = 'a number of bits per second > 0. To stop it, take it down: setUp(false)'
     requireNumber(bandwidth > 0, owner, 'bandwidth', bandwidth, expected)
     if (this.cutsThrough)
-      throw new SimulationError(`${owner}: its network cuts packets through, where a bandwidth can not change.`)
+      throw new SimulationError(`${owner}: its network cuts packets through, where a bandwidth cannot change.`)
     this.medium.changeRate(this.sim.now, () => ((this as { bandwidth: number }).bandwidth = bandwidth))
   }
 
@@ -256,7 +256,7 @@ export class Link extends Flight implements LinkOnMedium {
         return this.refuse(packet, 'queue full', dropped)
       }
       const time = (bytes * 8) / this.bandwidth
-      // The end of a packet that is cut through can not leave before it has come: the wire is held until then.
+      // The end of a packet that is cut through cannot leave before it has come: the wire is held until then.
       const start = packet.tail > free + time ? packet.tail - time : free
       medium.freeAt = start + time
       sums[waited]! += free - now

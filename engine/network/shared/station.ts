@@ -49,7 +49,7 @@ export class MediumStation {
    */
   send(bytes: number, onEnd?: OnEnd): Waitable<boolean> {
     const { medium, access, frames } = this
-    if (this.hasLeft) throw new SimulationError(`Station ${this.number} can not send: it has left "${medium.name}".`)
+    if (this.hasLeft) throw new SimulationError(`Station ${this.number} cannot send: it has left "${medium.name}".`)
     const frame = new Frame(medium, access, bytes, this, onEnd)
     frames.join(frame)
     if (frames.length === 1) {

@@ -10,7 +10,7 @@ const answerTime = 700
  * Connects to Redis. Once connected, a lost connection is made again for as long as it takes.
  * @param notice told, once, when the connection is lost
  * @param signal when aborted, a lost connection stays lost: what Redis was asked for fails instead of waiting
- * @throws when there is no Redis at the address, or it can not be used
+ * @throws when there is no Redis at the address, or it cannot be used
  */
 export async function connect(url: string, notice: (text: string) => void, signal?: AbortSignal): Promise<Redis> {
   let connected = false
@@ -35,7 +35,7 @@ export async function connect(url: string, notice: (text: string) => void, signa
   try {
     await redis.connect()
     const problem = serverProblem(await redis.info())
-    if (problem !== undefined) throw new Error(`Redis at ${publicUrl(url)} can not be used: ${problem}`)
+    if (problem !== undefined) throw new Error(`Redis at ${publicUrl(url)} cannot be used: ${problem}`)
     await redis.client('LIST')
   } catch (error) {
     redis.disconnect()
@@ -45,7 +45,7 @@ export async function connect(url: string, notice: (text: string) => void, signa
   return redis
 }
 
-/** @throws when the address can not be read */
+/** @throws when the address cannot be read */
 function parsed(url: string, options: RedisOptions): Redis {
   const shown = publicUrl(url)
   if (!/^rediss?:\/\//.test(url))
@@ -53,11 +53,11 @@ function parsed(url: string, options: RedisOptions): Redis {
   const encode = 'In a password, write % as %25, # as %23, / as %2F and ? as %3F.'
   // An @ behind what ends the host belongs to a password that was cut there.
   if (/^\w+:\/\/[^@/?#]*[/?#][^=]*@/.test(url))
-    throw new Error(`--redis ${shown}: the address can not be read. ${encode}`)
+    throw new Error(`--redis ${shown}: the address cannot be read. ${encode}`)
   try {
     return new Redis(url, options)
   } catch (cause) {
-    throw new Error(`--redis ${shown}: the address can not be read (${(cause as Error).message}). ${encode}`, { cause })
+    throw new Error(`--redis ${shown}: the address cannot be read (${(cause as Error).message}). ${encode}`, { cause })
   }
 }
 
@@ -74,7 +74,7 @@ function connectionProblem(url: string, error: unknown, event: Error | undefined
   return new Error(text, { cause: error })
 }
 
-/** Settles as soon as Redis does not answer: for those who want to leave, and can not wait until it is there again. */
+/** Settles as soon as Redis does not answer: for those who want to leave, and cannot wait until it is there again. */
 export async function absence(redis: Redis): Promise<void> {
   for (;;) {
     const answer = redis.ping().then(

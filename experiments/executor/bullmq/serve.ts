@@ -106,7 +106,7 @@ export async function serve(options: ServeOptions): Promise<void> {
   if (refused !== undefined) throw refused
 }
 
-/** For a queue that can not be paused: BullMQ waits for ever for the end of a connection that is just being made again. */
+/** For a queue that cannot be paused: BullMQ waits for ever for the end of a connection that is just being made again. */
 async function allDone(underWay: ReadonlySet<Promise<JobResult>>): Promise<void> {
   do {
     await Promise.allSettled(underWay)

@@ -1,6 +1,6 @@
 import { execFile } from 'node:child_process'
 
-/** Whether a job still has tasks that run or wait; `unknown` when Slurm can not be asked. */
+/** Whether a job still has tasks that run or wait; `unknown` when Slurm cannot be asked. */
 export type JobState = 'alive' | 'gone' | 'unknown'
 
 interface Said {

@@ -8,7 +8,7 @@ import { openTaskResults, readOrder, taskResults } from './task-files.ts'
 /**
  * Does one part of the runs of an order, those left out that are done already. This is what each task of a job array does.
  * @returns number of runs done
- * @throws when the order can not be read, or was given by other code
+ * @throws when the order cannot be read, or was given by other code
  */
 export async function doTask(file: string, shard: Shard, jobs: number, signal: AbortSignal): Promise<number> {
   const { specs, code, version, limits } = readOrder(file)

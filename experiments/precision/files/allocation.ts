@@ -29,7 +29,7 @@ export interface Spending {
 
 /**
  * The study with another budget, or with the numbers of replications that an earlier sweep with a budget arrived at.
- * @throws when the allocation can not be read
+ * @throws when the allocation cannot be read
  */
 export function withSpending(study: Study, { budget, allocation }: Spending): AllocatedStudy {
   if (allocation !== undefined) {
@@ -46,7 +46,7 @@ function readAllocation(file: string): Record<string, number> {
   try {
     content = fromJson(readFileSync(file, 'utf8'))
   } catch (error) {
-    throw new Error(`The allocation "${file}" can not be read: ${(error as Error).message}`, { cause: error })
+    throw new Error(`The allocation "${file}" cannot be read: ${(error as Error).message}`, { cause: error })
   }
   const counts = typeof content === 'object' && content !== null ? Object.values(content) : []
   if (counts.length > 0 && counts.every((count) => Number.isSafeInteger(count) && count >= 0)) {

@@ -20,6 +20,6 @@ charts:
     band: ci
     caption: Yield is the share of the queries that are answered, harvest the share of the data that an answer comes from.
 claims:
-  - claim: Replicas lose answers, and only where the others can not do all the work; partitions lose data from the first dead node on.
+  - claim: Replicas lose answers, and only where the others cannot do all the work; partitions lose data from the first dead node on.
     expect: yield[layout == 'replicated'] < 0.9 * yield[layout == 'partitioned']
     at: dead > 4

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: parts/faults
 title: How long a server works off what an outage has left
-question: Requests wait while a server can not be reached. For how long is it late after that, and what does its load do to it?
+question: Requests wait while a server cannot be reached. For how long is it late after that, and what does its load do to it?
 fix: { faults: [{ kind: partition, part: web, at: 1min, for: 10s }], web.work: exponential(10ms) }
 vary:
   clients.rate: [20/s, 40/s, 60/s, 70/s, 80/s, 85/s, 90/s]

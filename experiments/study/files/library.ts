@@ -62,7 +62,7 @@ export function textOf(file: string, what: string, shown = file): string {
     if (problem !== undefined) throw new Error(`it ${problem}`)
     bytes = readFileSync(file)
   } catch (error) {
-    throw new StudyError(`The ${what}file "${shown}" can not be read: ${(error as Error).message}`, shown)
+    throw new StudyError(`The ${what}file "${shown}" cannot be read: ${(error as Error).message}`, shown)
   }
   return textOfFile(bytes, (line, problem) => new StudyError(`${shown}:${line}:1: ${problem}`, shown, line, 1))
 }

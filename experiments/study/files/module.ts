@@ -49,7 +49,7 @@ export function isModule(file: string): boolean {
 /**
  * Imports a study that is written as a module.
  * @param text of the file, for the places of problems
- * @throws {StudyError} when it can not be imported or has no default export
+ * @throws {StudyError} when it cannot be imported or has no default export
  */
 export async function readModule(file: string, text: string, read?: FilesRead): Promise<StudySource> {
   let content: unknown
@@ -57,7 +57,7 @@ export async function readModule(file: string, text: string, read?: FilesRead): 
     content = (await importModule(file, read)).default
   } catch (error) {
     if (error instanceof ModuleFileError) throw new StudyError(error.message, file)
-    throw new StudyError(`${file}: the study can not be imported: ${(error as Error).message}`, file)
+    throw new StudyError(`${file}: the study cannot be imported: ${(error as Error).message}`, file)
   }
   const place: StudySource['place'] = (path) => placeIn(text, path)
   const error: StudySource['error'] = (path, message) => {

@@ -41,7 +41,7 @@ async function loadSystem(file: string): Promise<Study> {
 /**
  * Prepares the replications of one setting of a model.
  * @param given the model, or a study with a system: then a run is as long as the study says
- * @throws when the model, a parameter or the run length can not be used
+ * @throws when the model, a parameter or the run length cannot be used
  */
 export async function singleRun(given: string, options: SingleRunOptions): Promise<SingleRunStudy> {
   const system = await studyWithSystem(given)

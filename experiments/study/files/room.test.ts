@@ -18,7 +18,7 @@ function log(megabytes: number): string {
 
 it('refuses at once a log for which there is no room, and says how much of it there is room for', () => {
   expect(() => textOf(log(900), '')).toThrow(
-    /^The file ".*900\.csv" can not be read: it has 900 MB; expected at most \d+ MB of such rows\. .* head -n 1000000 /,
+    /^The file ".*900\.csv" cannot be read: it has 900 MB; expected at most \d+ MB of such rows\. .* head -n 1000000 /,
   )
 })
 

@@ -14,7 +14,7 @@ export default defineModel({
   dependsOn,
   metrics: {
     meanTime: { unit: 's', doc: 'Mean time from a request to its answer.' },
-    p99Time: { unit: 's', doc: '99th percentile of that time.', quantile: 0.99 },
+    p99Time: { unit: 's', doc: '99th percentile of the response time.', quantile: 0.99 },
     throughput: { unit: '1/s', doc: 'Requests that are answered per second.' },
     utilisation: { unit: '1', doc: 'Time-average share of the servers that are busy.' },
     busiest: { unit: '1', doc: 'Share of the time for which the busiest server is.' },

@@ -28,7 +28,7 @@ describe('a root', () => {
     expect(run({ needed: 50 })['meanTime']).toBeCloseTo(0.005, 12)
   })
 
-  it('can not wait for more leaves than there are', () => {
+  it('cannot wait for more leaves than there are', () => {
     expect(() => run({ leaves: 3, needed: 4 })).toThrow(/needed is 4 and leaves 3/)
   })
 })

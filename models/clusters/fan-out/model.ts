@@ -12,9 +12,9 @@ export default defineModel({
   parameters,
   metrics: {
     meanTime: { unit: 's', doc: 'Mean time from the query of a user to the answer of the root.' },
-    p50Time: { unit: 's', doc: 'Median of that time.', quantile: 0.5 },
-    p99Time: { unit: 's', doc: '99th percentile of that time.', quantile: 0.99 },
-    p999Time: { unit: 's', doc: '99.9th percentile of that time.', quantile: 0.999 },
+    p50Time: { unit: 's', doc: 'Median response time.', quantile: 0.5 },
+    p99Time: { unit: 's', doc: '99th percentile of the response time.', quantile: 0.99 },
+    p999Time: { unit: 's', doc: '99.9th percentile of the response time.', quantile: 0.999 },
     slow: { unit: '1', doc: 'Share of the queries that take longer than users call fast.' },
     extraRequests: { unit: '1', doc: 'Second requests to a leaf over first ones.' },
     harvest: { unit: '1', doc: 'Share of the leaves whose data is in the answer.' },

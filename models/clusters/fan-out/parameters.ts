@@ -19,6 +19,6 @@ export function answersNeeded({ needed, leaves }: Pick<Settings, 'needed' | 'lea
 /** A sentence saying what is wrong with a combination of parameters, or undefined when it is sound. */
 export function parameterProblem({ leaves, needed }: Settings): string | undefined {
   return needed < Infinity && needed > leaves
-    ? `needed is ${needed} and leaves ${leaves}: a root can not wait for more leaves than it asks.`
+    ? `needed is ${needed} and leaves ${leaves}: a root cannot wait for more leaves than it asks.`
     : undefined
 }

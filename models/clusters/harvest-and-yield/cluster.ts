@@ -5,7 +5,7 @@ import type { Settings } from './parameters.ts'
 
 const refused = failure('cluster', 'refused')
 
-/** Nodes that answer queries, and what is done when they can not answer all of them. */
+/** Nodes that answer queries, and what is done when they cannot answer all of them. */
 export function clusterOf(sim: Simulation, p: Settings) {
   const isReplicated = p.layout === 'replicated'
   const seen = {

@@ -8,7 +8,7 @@ const claim = claimsWith({ run: { warmUp: 0, horizon: 3600, replications: 3 } })
 
 const upgrade = (plan: string, lost: number, text: string): Claim =>
   claim(`${text}; the work that is not done is that of ten minutes of the cluster, as under any plan.`)
-    .from(`${brewer}, equation 5 and figure 5: n u DQ / n; beyond 70 % load what the nodes that are left can not do`)
+    .from(`${brewer}, equation 5 and figure 5: n u DQ / n; beyond 70 % load what the nodes that are left cannot do`)
     .with({ ...sound, upgrade: plan })
     .gives({ dqLost: 600, queriesLost: lost, uptime: 5 / 6 })
 

@@ -10,7 +10,7 @@ export const parameters = {
   fetchTime: times('177s', 'Time in which a reduce task fetches what the maps have left for it.'),
   reduceTime: times('100s', 'Time for which a reduce task works on that, when all maps are done.'),
   slowFraction: share(0.01, 'Share of the tasks that are slow, drawn anew for a copy.'),
-  slowFactor: amount(5, '1', 'How many times as long these take.', { min: 1 }),
+  slowFactor: amount(5, '1', 'Factor by which a slow task takes longer.', { min: 1 }),
   backup: boolean({ default: true, doc: 'Whether idle workers run copies of tasks that still run, when none waits.' }),
   workerMtbf: duration('23h', 'Mean life of a worker; another takes its place at once.', { above: 0, unlimited: true }),
   killed: count(0, 'workers', 'Workers that are killed all at once, besides.'),

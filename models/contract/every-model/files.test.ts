@@ -29,6 +29,13 @@ describe.each([...loaded])('the model %s', (name, { model, claims }) => {
     expect(missing, `Add to models/${name}/README.md the sections (## ...): ${missing.join(', ')}`).toEqual([])
   })
 
+  it('describes each parameter and metric without leaning on the one above', () => {
+    const docs = [...Object.values(model.parameters), ...Object.values(model.metrics)].map(({ doc }) => doc)
+    expect(
+      docs.filter((doc) => /^(The same|What these)\b|^\S+ (percentile )?of that time|these take\.$/.test(doc)),
+    ).toEqual([])
+  })
+
   it('has fresh tables in its README', () => {
     const text = readReadme(name)
     expect(text, 'Run: npm run docs:tables').toBe(freshReadme(text, model, claims))

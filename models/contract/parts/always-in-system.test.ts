@@ -21,7 +21,7 @@ async function flagsOf(study: object): Promise<Record<string, readonly string[]>
 }
 
 describe('a share that no run has seen', () => {
-  it('has no bound where it can not be', async () => {
+  it('has no bound where it cannot be', async () => {
     const flags = await flagsOf({})
     expect([flags['net.lost'], flags['net.utilisation']]).toEqual([[], []])
     expect(flags['web.failed']).toEqual([expect.stringMatching(/^AT-MOST/)])

@@ -6,7 +6,7 @@ import type { Outcome } from './service.ts'
 /** The metrics of clients of any kind. */
 export const clientMetrics = {
   meanLatency: { unit: 's', doc: 'Mean time from a request to its answer, of those that succeed.' },
-  p99Latency: { unit: 's', doc: '99th percentile of that time.', quantile: 0.99 },
+  p99Latency: { unit: 's', doc: '99th percentile of the latency of requests that succeed.', quantile: 0.99 },
   success: { unit: '1', doc: 'Share of the requests that ended which succeeded.', best: 'largest' },
   throughput: { unit: '1/s', doc: 'Requests that succeed per second.', best: 'largest' },
   unfinished: { unit: 'requests', doc: 'Requests that are still inside at the end.' },
@@ -15,7 +15,7 @@ export const clientMetrics = {
 /** What tells of trouble, of clients of any kind. */
 export const clientSigns = {
   success: { below: 0.95, says: 'requests fail' },
-  meanLatency: { timesUsual: 3, says: 'answers come late' },
+  meanLatency: { timesUsual: 3, says: 'latency is high' },
 } as const
 
 /** What clients have seen of their requests, each counted when it ends. */

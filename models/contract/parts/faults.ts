@@ -51,7 +51,7 @@ export class Faults {
    * Has faults happen.
    * @param faults a list, or the same as text on one line
    * @param options.intensity faults by law come so many times as often, faults by schedule last so many times as long; 0: none
-   * @throws RangeError that says which of them can not happen, and why
+   * @throws RangeError that says which of them cannot happen, and why
    */
   install(faults: FaultList, { intensity = 1 }: { readonly intensity?: number } = {}): void {
     if (!(intensity >= 0 && intensity < Infinity))

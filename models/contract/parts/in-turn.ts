@@ -13,7 +13,7 @@ export interface Branch {
   readonly optional?: boolean
 }
 
-/** Calls one service after the other, until one fails that the job can not do without. */
+/** Calls one service after the other, until one fails that the job cannot do without. */
 export class InTurn extends Procedure<Outcome> implements EndListener<Outcome> {
   private readonly sim: Simulation
   private readonly job: Job

@@ -28,7 +28,7 @@ const mostLost = 0.01
 export const longestWait = 2
 
 /**
- * Parts that can not bear what comes to them, all the time or while the load is highest. Such a time counts when more jobs are left over at
+ * Parts that cannot bear what comes to them, all the time or while the load is highest. Such a time counts when more jobs are left over at
  * its end than the part has places.
  * @param horizon end of the run, s
  */

@@ -24,7 +24,7 @@ import { wire } from './wiring.ts'
  * Makes a model of a system: its parameters are `web.servers`, `web.copies` and so on, its metrics `web.utilisation`. Where faults
  * happen, `faults` and their `intensity` are parameters too, and each part measures its `recovery`.
  * @param kinds by name
- * @throws when a part can not be made as it is described
+ * @throws when a part cannot be made as it is described
  */
 export function modelOfSystem(system: System, kinds: ReadonlyMap<string, PartKind>): Model {
   const { name, title, faults, run } = system

@@ -13,9 +13,9 @@ export default defineModel({
   dependsOn,
   metrics: {
     error: { unit: 's', doc: 'Mean distance of a clock just set from the server, or without one from the mean clock.' },
-    p95Error: { unit: 's', doc: '95th percentile of the same.', quantile: 0.95 },
+    p95Error: { unit: 's', doc: '95th percentile of the error of a clock just set.', quantile: 0.95 },
     bound: { unit: 's', doc: 'Mean of what a machine knows of it: at most half the round trip less the least delay.' },
-    worstShare: { unit: '1', doc: 'Largest distance as a share of that.' },
+    worstShare: { unit: '1', doc: 'Largest distance as a share of its known bound.' },
     maxSkew: { unit: 's', doc: 'Largest difference between two clocks.' },
     meanSkew: { unit: 's', doc: 'Mean over the rounds of the largest difference between two clocks just before.' },
     ahead: { unit: 's', doc: 'How far the mean of all clocks is ahead of true time at the end.' },

@@ -14,7 +14,7 @@ it.each([1, 3])('transactions are held up by the two disks of each of %i units',
   expect(throughput).toBeGreaterThan(4.25 * units)
 })
 
-it('two transactions that have both read what both will write can not both go on', () => {
+it('two transactions that have both read what both will write cannot both go on', () => {
   const alike = { objects: 1, reads: 1, spread: 0, writes: 1, cpu: 0, disk: '100ms', units: 'unlimited' }
   const { committed, throughput, utilisation } = run({ ...alike, writeLocks: 'at-write', terminals: 2, think: 0 }, 50)
   // One of them reads and writes in 200 ms; the other one begins again.

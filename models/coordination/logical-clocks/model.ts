@@ -10,7 +10,7 @@ export default defineModel({
   parameters,
   metrics: {
     early: { unit: '1', doc: 'Share of the messages that were received before they were sent, as the stamps have it.' },
-    concurrent: { unit: '1', doc: 'Share of the pairs of events that can not have influenced each other.' },
+    concurrent: { unit: '1', doc: 'Share of the pairs of events that cannot have influenced each other.' },
     wrongOrder: { unit: '1', doc: 'Share of the other pairs of which the stamps do not say which came first.' },
     falseOrder: { unit: '1', doc: 'Share of the pairs without influence of which the stamps put one first.' },
   },

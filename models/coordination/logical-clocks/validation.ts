@@ -16,7 +16,7 @@ export default [
     .with({ machines: 10, sending: 0 })
     .run({ warmUp: 0, horizon: 500, replications: 10 })
     .gives({ concurrent: 0.9 }),
-  claim('The more messages machines send, the fewer events can not have influenced one another.').order({
+  claim('The more messages machines send, the fewer events cannot have influenced one another.').order({
     concurrent: { falls: [{ sending: 0.1 }, { sending: 0.5 }, { sending: 1 }] },
   }),
   claim('The sooner events follow one another, the more often clocks have an effect before its cause.')

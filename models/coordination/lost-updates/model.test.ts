@@ -46,7 +46,7 @@ describe('transactions', () => {
     }
   })
 
-  it('can not change more accounts than there are', () => {
+  it('cannot change more accounts than there are', () => {
     expect(() => run({ changes: 11 })).toThrow('changes = 11: expected at most accounts = 10.')
   })
 })

@@ -44,7 +44,7 @@ export default [
     .from('M/D/1: Kleinrock, Queueing Systems vol. 1 (1975), ch. 5')
     .with({ ...updates, compute: '500ms' })
     .gives({ surviving: 1, response: 0.75, waiting: 0.25 }),
-  claim('An account that each transaction locks for 0.8 s can not be changed more than 1.25 times a second.')
+  claim('An account that each transaction locks for 0.8 s cannot be changed more than 1.25 times a second.')
     .from('M/D/1: min(lambda, 1 / tau)')
     .with({ ...updates, rate: 2, compute: '800ms' })
     .run({ warmUp: 10, horizon: 1010, replications: 3 })

@@ -14,7 +14,7 @@ export default defineModel({
   dependsOn,
   metrics: {
     throughput: { unit: 'jobs', doc: 'Jobs that all processors do in a unit of time, that of the measurements.' },
-    speedUp: { unit: '1', doc: 'The same over what a processor alone does.' },
+    speedUp: { unit: '1', doc: 'Throughput relative to that of a single processor.' },
     measured: { unit: 'jobs', doc: 'Throughput in the measurements, where they have this number of processors.' },
     fittedRate: { unit: 'jobs', doc: 'Jobs that a processor alone does under the law that holds, gamma.' },
     fittedContention: { unit: '1', doc: 'Contention under this law, sigma.' },

@@ -24,7 +24,7 @@ describe('a read after a write', () => {
     expect(run({ reads: 1, delays: 'wan' })['p999ReadTime']).toBeLessThan(0.02)
   })
 
-  it('can not wait for more answers than there are replicas', () => {
+  it('cannot wait for more answers than there are replicas', () => {
     expect(() => run({ reads: 4 })).toThrow('reads = 4: expected at most replicas = 3.')
   })
 })

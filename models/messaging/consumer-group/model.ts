@@ -17,7 +17,7 @@ export default defineModel({
     throughput: { unit: '1/s', doc: 'Messages that the group processes per second, those again left out.' },
     largestShare: { unit: '1', doc: 'Share of the messages that the busiest member processes.' },
     lag: { unit: 'messages', doc: 'Messages of a partition that nobody has processed, on average.' },
-    largestLag: { unit: 'messages', doc: 'The same at the end, for the member that is farthest behind.' },
+    largestLag: { unit: 'messages', doc: 'Lag at the end of the run of the member that is farthest behind.' },
     catchUp: { unit: 's', doc: 'Time from the beginning until all that is written is processed.' },
     repeated: { unit: 'messages', doc: 'Messages that are processed again when a member has died, on average.' },
     mostRepeated: { unit: 'messages', doc: 'The most of them.' },

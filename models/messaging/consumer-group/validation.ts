@@ -59,7 +59,7 @@ export default [
     .run({ warmUp: 0, horizon: 1, replications: 3 })
     .tolerance({ relative: 0.001, reason: 'a run has whole requests' })
     .gives({ written: 50_000 }),
-  claim('Five members can not keep up with 5400 messages per second: those with three partitions fall behind.')
+  claim('Five members cannot keep up with 5400 messages per second: those with three partitions fall behind.')
     .from(`${pigeons}; fluid: two members get 1350 per second and process 1000`)
     .with({ rate: 5400, batch: 20 })
     .run({ warmUp: 0, horizon: 400, replications: 10 })

@@ -15,7 +15,7 @@ export default defineModel({
     staleness: { unit: 's', doc: 'Mean time from an event until a subscriber knows of it.' },
     untilAll: { unit: 's', doc: 'Mean time from an event until all whom it is meant for or sent to have it.' },
     messageRate: { unit: '1/s', doc: 'Messages per second, questions of subscribers included.' },
-    messagesPerEvent: { unit: 'messages', doc: 'The same per event.' },
+    messagesPerEvent: { unit: 'messages', doc: 'Messages per event, polls of subscribers included.' },
     useless: { unit: '1', doc: 'Share of the messages to nodes that bring nothing that the node wants.' },
   },
   theory: formulas,

@@ -5,7 +5,7 @@ import type { Settings } from './parameters.ts'
 /** Nodes that an event is sent to. */
 const receivers = (p: Settings): number => (p.style === 'broadcast' ? p.nodes : p.subscribers)
 
-/** Share of the time in which the sender of messages is busy; from 1 on it can not keep up. */
+/** Share of the time in which the sender of messages is busy; from 1 on it cannot keep up. */
 export function load(p: Settings): number {
   return p.sendTime * (p.style === 'polling' ? p.subscribers / p.pollInterval : p.eventRate * receivers(p))
 }

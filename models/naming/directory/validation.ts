@@ -40,7 +40,7 @@ export default [
     // Queues at a load of 99 % forget so slowly that eight million look-ups tell no more.
     precision: 0.4,
   },
-  claim('One directory can not serve more than 9901 nodes.')
+  claim('One directory cannot serve more than 9901 nodes.')
     .from('Its load N (q + u) / mu is 1 there')
     .with({ nodes: 9901 })
     .run({ warmUp: 0, horizon: 60, replications: 10 })

@@ -14,7 +14,7 @@ export default defineModel({
   dependsOn,
   metrics: {
     meanLookup: { unit: 's', doc: 'Mean time from question to answer of the object.' },
-    directLookup: { unit: 's', doc: 'The same, if the caller knew where the object is.' },
+    directLookup: { unit: 's', doc: 'Mean lookup time if the caller knew where the object is.' },
     asked: {
       unit: 'places',
       doc: 'Mean number of places and directories that a look-up asks on its way to the object.',

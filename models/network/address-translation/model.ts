@@ -29,7 +29,7 @@ export default defineModel({
 
     /** When the last packet comes that finds its flow known, from the first one on, s. */
     function lastPacket(flowTime: number): number {
-      // Where the whole flow is shorter than that it can not be forgotten.
+      // Where the whole flow is shorter than that it cannot be forgotten.
       if (flowTime <= p.idleTimeout) return flowTime
       for (let at = 0; ;) {
         const next = Math.min(flowTime, at + p.gap.sample(gaps))

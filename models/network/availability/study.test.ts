@@ -36,7 +36,7 @@ it('has the faults that a study file lists happen, and more of them with the int
   ])
 })
 
-it('is told the place of a fault in a study file that can not be', async () => {
+it('is told the place of a fault in a study file that cannot be', async () => {
   await expect(read('    - { kind: crash, hosts: [0], at: -10s }')).rejects.toThrow(
     /outage\.yaml:7:\d+: fix\.faults\[0\]\.at/,
   )

@@ -92,7 +92,7 @@ describe('a link', () => {
     expect(Math.abs(wireLoss! - 0.2)).toBeLessThan(0.02)
   })
 
-  it('refuses what can not be', () => {
+  it('refuses what cannot be', () => {
     expect(() => run({ queue: 'red', redMin: 5, redMax: 5 })).toThrow(/redMax is 5: expected more than redMin = 5/)
     expect(() => run({ loss: 0.9, lossBurst: 2 })).toThrow(/bursts of at least/)
     expect(() => run({ size: 'normal(1kB, 100B)' })).toThrow(/expected a law of sizes >= 0/)

@@ -15,7 +15,7 @@ export default defineModel({
     meanQueueLength: { unit: 'packets', doc: 'Time-average number of packets that wait at the first link, Lq.' },
     utilisation: { unit: '1', doc: 'Fraction of time that the first link transmits, rho.' },
     meanDelay: { unit: 's', doc: 'Mean time from sending to the last bit at the far end, of packets that arrive.' },
-    p99Delay: { unit: 's', doc: '99th percentile of that time.', quantile: 0.99 },
+    p99Delay: { unit: 's', doc: '99th percentile of the delay of a packet.', quantile: 0.99 },
     queueDrops: { unit: '1', doc: 'Fraction of the packets sent that a queue drops.' },
     wireLoss: { unit: '1', doc: 'Fraction of the packets sent that a wire loses.' },
     lossRatio: { unit: '1', doc: 'Fraction of the packets sent that do not arrive, for whatever reason.' },

@@ -2,8 +2,8 @@ import type { Metrics } from '../../definition.ts'
 
 export const metrics = {
   meanDownload: { unit: 's', doc: 'Mean time from joining to the last piece, over those who completed.' },
-  medianDownload: { unit: 's', doc: 'Median of that time.' },
-  p95Download: { unit: 's', doc: '95th percentile of that time.' },
+  medianDownload: { unit: 's', doc: 'Median download time.' },
+  p95Download: { unit: 's', doc: '95th percentile of the download time.' },
   lastDownload: { unit: 's', doc: 'Longest such time.' },
   makespan: { unit: 's', doc: 'Time from the start until no leecher is left; none while there are leechers.' },
   lowerBound: {

@@ -77,7 +77,7 @@ describe('a downlink between a slow and a fast sender', () => {
     ['max-min', 2.5],
     ['uplink-share', 2.5],
     ['equal-share', 4],
-  ])('lets the fast one have what the slow one can not use unless it is split equally: %s', (sharing, fast) => {
+  ])('lets the fast one have what the slow one cannot use unless it is split equally: %s', (sharing, fast) => {
     const found = ends(sharing, links, [
       [0, 2],
       [1, 2],

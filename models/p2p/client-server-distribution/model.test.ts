@@ -14,7 +14,7 @@ const run = (parameters: Record<string, PlainValue>, horizon = Infinity) =>
 /** A file of 1 Mbit. */
 const unit = { arrivals: 'flash-crowd', fileSize: '125kB', serverUpload: '1Mbps', download: '1Mbps' }
 
-it('gives fast clients what slow ones can not use', () => {
+it('gives fast clients what slow ones cannot use', () => {
   // All downlinks of 250 kbit/s, or none of them: 4 clients fill the uplink in 4 s either way.
   expect(run({ ...unit, clients: 4, download: '250kbps' })['makespan']).toBeCloseTo(4, 9)
   expect(run({ ...unit, clients: 2, download: '250kbps' })).toMatchObject({ makespan: 4, uploadUse: 0.5 })

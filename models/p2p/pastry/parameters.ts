@@ -24,7 +24,10 @@ export const parameters = {
     'constant(30s)',
     'Time between two rounds in which a node asks its leaf set who is alive, and fills gaps, while the protocol runs.',
   ),
-  tablePeriod: durations('constant(20min)', 'The same for the entries of its routing table.'),
+  tablePeriod: durations(
+    'constant(20min)',
+    'Time between two rounds in which a node checks and repairs its routing table.',
+  ),
   ...runningParameters,
   countedHops: count(3, 'hops', 'Number of hops that shareAtHops counts; changes nothing else.', { min: 0, max: 255 }),
 }

@@ -34,7 +34,7 @@ const observe = observations(
 
 type Options = PartOptions<typeof parameters> & { readonly name: string; readonly scales: Copies<Scaled> }
 
-/** Adds and removes copies of a station, so that they are as busy as they are meant to be. */
+/** Adds and removes copies of a station to hold a target utilisation. */
 export class Autoscaler {
   readonly name: string
   readonly seen: ReturnType<typeof observe>
@@ -121,7 +121,7 @@ export class Autoscaler {
 
 export default definePart({
   name: 'autoscaler',
-  title: 'Adds and removes copies of a station, so that they are as busy as they are meant to be',
+  title: 'Adds and removes copies of a station to hold a target utilisation',
   parameters,
   metrics,
   looksAt: () => ({}),

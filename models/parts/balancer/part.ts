@@ -127,7 +127,7 @@ function sharesOf(policy: (typeof policyNames)[number], weights: readonly number
 
 export default definePart({
   name: 'balancer',
-  title: 'Passes each job on to one of several services',
+  title: 'Load balancer: passes each job to one of several services',
   parameters,
   metrics,
   dependsOn: { weights: { policy: 'weighted' }, points: { policy: 'hash' } },

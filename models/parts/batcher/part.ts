@@ -27,7 +27,7 @@ const observe = observations(
   { meanWait: ({ wait }) => wait.mean, meanSize: ({ sizes }) => sizes.mean, batches: ({ sent }) => sent.rate },
 )
 
-/** Collects jobs and sends them on as one. */
+/** Collects jobs and sends them on as one batch. */
 export class Batcher extends CalledPart<typeof parameters> implements Service {
   readonly seen: ReturnType<typeof observe>
   private readonly next: Service
@@ -79,7 +79,7 @@ export class Batcher extends CalledPart<typeof parameters> implements Service {
 
 export default definePart({
   name: 'batcher',
-  title: 'Collects jobs and sends them on as one',
+  title: 'Collects jobs and sends them on as one batch',
   parameters,
   metrics,
   looksAt: () => ({}),

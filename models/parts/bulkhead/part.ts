@@ -43,7 +43,7 @@ const observe = observations(
   },
 )
 
-/** Lets only so many calls out at a time: what a slow service holds of its caller has an end. */
+/** Limits the number of concurrent calls, so that a slow service cannot tie up all of its caller. */
 export class Bulkhead extends CalledPart<typeof parameters> implements Service {
   readonly seen: ReturnType<typeof observe>
   readonly pool: Resource
@@ -117,7 +117,7 @@ export class Bulkhead extends CalledPart<typeof parameters> implements Service {
 
 export default definePart({
   name: 'bulkhead',
-  title: 'Lets only so many calls out at a time',
+  title: 'Limits the number of concurrent calls',
   parameters,
   metrics,
   dependsOn: { keeps: { setUp: { not: 'deterministic(0)' } } },

@@ -1,7 +1,7 @@
 import type { RandomStream } from '../../../engine/index.ts'
 import type { Job } from '../../contract/parts/job.ts'
 
-/** Who makes room for another key: who was asked for longest ago, who came first, anybody, or who is asked for least often. */
+/** Eviction policies: LRU, FIFO, random and LFU. */
 export const policies = ['lru', 'fifo', 'random', 'lfu'] as const
 
 /** A key that a cache has. */

@@ -19,7 +19,7 @@ const parameters = {
   }),
   policy: choice(policies, {
     default: 'lru',
-    doc: 'Who makes room: who was asked for longest ago, who came first, anybody, or who is asked for least often.',
+    doc: 'Eviction policy: LRU, FIFO, random or LFU.',
   }),
   timeToLive: duration('unlimited', 'How long a key may be used after it was fetched or written.', { above: 0 }),
   renews: boolean('Whether the time to live begins again when a key is asked for.'),
@@ -63,7 +63,7 @@ const observe = observations(
   },
 )
 
-/** Answers what was asked before, and asks the next service for the rest. */
+/** Serves hits itself, and fetches misses from the next service. */
 export class Cache extends CalledPart<typeof parameters> implements Service {
   readonly seen: ReturnType<typeof observe>
   readonly contents: Contents
@@ -153,7 +153,7 @@ export class Cache extends CalledPart<typeof parameters> implements Service {
 
 export default definePart({
   name: 'cache',
-  title: 'Answers what was asked before, and asks the next service for the rest',
+  title: 'Serves hits itself, and fetches misses from the next service',
   parameters,
   metrics,
   slow: ({ timeToLive }) => [keptFor('the time for which keys are kept', timeToLive)],
@@ -170,7 +170,7 @@ export default definePart({
     write: writes === 'back' ? 'has no writes to keep back' : true,
   }),
   always: ({ hitRatio }) => (hitRatio === 0 || hitRatio === 1 ? { hits: hitRatio } : {}),
-  signs: { hits: { below: 0.02, says: 'hardly anything is found' } },
+  signs: { hits: { below: 0.02, says: 'the hit ratio is near zero' } },
   flow: ({ size, hitRatio = size === 0 ? 0 : 1 }) => ({ passes: 1 - hitRatio }),
   calls: 'required',
   check,

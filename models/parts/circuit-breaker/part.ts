@@ -52,7 +52,7 @@ const observe = observations(
   },
 )
 
-/** Lets no call pass for a while when too many have failed. */
+/** Rejects all calls for a while after too many have failed. */
 export class CircuitBreaker extends Occupied implements Service {
   readonly name: string
   readonly seen: ReturnType<typeof observe>
@@ -108,7 +108,7 @@ export class CircuitBreaker extends Occupied implements Service {
 
 export default definePart({
   name: 'circuit-breaker',
-  title: 'Lets no call pass for a while when too many have failed',
+  title: 'Rejects all calls for a while after too many have failed',
   parameters,
   metrics,
   dependsOn: {

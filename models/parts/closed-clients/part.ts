@@ -15,7 +15,7 @@ const parameters = {
   ),
 }
 
-/** So many clients who wait for an answer, think, and ask again: a slow system has fewer requests. */
+/** Closed-loop clients with think time: a slow system has fewer requests. */
 export class ClosedClients {
   readonly name: string
   readonly seen: ClientsSeen
@@ -43,7 +43,7 @@ export class ClosedClients {
 
 export default definePart({
   name: 'closed-clients',
-  title: 'So many clients who wait for an answer, think, and ask again',
+  title: 'Closed-loop clients with think time',
   parameters,
   added: { priority: 0 },
   metrics: clientMetrics,

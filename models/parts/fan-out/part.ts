@@ -25,7 +25,7 @@ const metrics = {
   calls: { unit: '1/s', doc: 'Jobs that leave it per second, well or not.' },
   failed: { unit: '1', doc: 'Share of these that too few services answered well.' },
   meanTime: { unit: 's', doc: 'Mean time until enough have answered, or too many have failed.' },
-  wasted: { unit: '1/s', doc: 'Answers per second that come when their job has gone on: work for nobody.' },
+  wasted: { unit: '1/s', doc: 'Answers per second that arrive after their job had enough replies (wasted work).' },
 }
 
 const observe = observations(
@@ -103,7 +103,7 @@ export class FanOut extends CalledPart<typeof parameters> implements Service {
 
 export default definePart({
   name: 'fan-out',
-  title: 'Sends each job to several services at once, and goes on when enough have answered',
+  title: 'Sends each job to several services in parallel, and waits for enough replies',
   parameters,
   metrics,
   dependsOn: { picks: { width: { not: 'unlimited' } }, points: { width: { not: 'unlimited' }, picks: 'hash' } },

@@ -214,7 +214,7 @@ describe('a fault', () => {
       { kind: 'link', links: 'all' },
       'faults[0].kind is "link": expected one of crash, churn, partition, loss, delay, slow, load, fail',
     ],
-  ])('that can not happen is told of: %j', (fault, message) => {
+  ])('that cannot happen is told of: %j', (fault, message) => {
     expect(() =>
       callsAt((sim) => {
         const web = new Station(sim, { name: 'web' })

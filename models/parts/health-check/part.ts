@@ -120,7 +120,7 @@ export class HealthCheck {
 
 export default definePart({
   name: 'health-check',
-  title: 'Asks services whether they answer, and has a balancer avoid those that do not',
+  title: 'Probes services, and takes those that fail out of a balancer',
   parameters,
   metrics,
   looksAt: () => ({}),

@@ -29,7 +29,7 @@ const parameters = {
 const metrics = {
   calls: { unit: '1/s', doc: 'Jobs that come per second.' },
   hedged: { unit: '1', doc: 'Share of the jobs for which it asks a second time.' },
-  wasted: { unit: '1/s', doc: 'Calls per second that end well after another one: work for nobody.' },
+  wasted: { unit: '1/s', doc: 'Calls per second that succeed after another call of the same job did (wasted work).' },
 }
 
 const observe = observations(
@@ -112,7 +112,7 @@ export class Hedge extends CalledPart<typeof parameters> implements Service {
 
 export default definePart({
   name: 'hedge',
-  title: 'Asks another server when the first one takes long',
+  title: 'Sends a second request when the first is slow',
   parameters,
   metrics,
   dependsOn: { more: { after: { not: 'unlimited' } }, cancels: { after: { not: 'unlimited' } } },

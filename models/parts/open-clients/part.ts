@@ -13,7 +13,7 @@ const parameters = {
   ...askingParameters,
 }
 
-/** Clients who ask whether or not others are served: as many as there are, whatever the system does. */
+/** Open-loop clients: requests arrive at a given rate, however the system responds. */
 export class OpenClients {
   readonly name: string
   readonly seen: ClientsSeen
@@ -45,7 +45,7 @@ export class OpenClients {
 
 export default definePart({
   name: 'open-clients',
-  title: 'Clients who ask whether or not others are served',
+  title: 'Open-loop clients: requests arrive at a given rate',
   parameters,
   added: { priority: 0, pace: 1 },
   metrics: clientMetrics,

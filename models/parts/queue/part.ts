@@ -44,7 +44,7 @@ interface Told {
   readonly ends?: (job: Job, isDone: boolean) => void
 }
 
-/** Accepts jobs at once, and gives them to consumers when these have time. */
+/** Message queue: accepts jobs at once, and delivers them to free consumers. */
 export class Queue extends CalledPart<typeof parameters> implements Service {
   readonly seen: QueueSeen
   readonly hearsFailures: boolean
@@ -169,7 +169,7 @@ export class Queue extends CalledPart<typeof parameters> implements Service {
 
 export default definePart({
   name: 'queue',
-  title: 'Accepts jobs at once, and gives them to consumers when these have time',
+  title: 'Message queue: accepts jobs at once, and delivers them to free consumers',
   parameters,
   metrics,
   dependsOn: { late: { visibility: { not: 'unlimited' } } },

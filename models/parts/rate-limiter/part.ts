@@ -48,7 +48,7 @@ const observe = observations(
   },
 )
 
-/** Refuses what is more than the next service should have to do. */
+/** Rejects calls above a given rate. */
 export class RateLimiter implements Service {
   readonly name: string
   readonly seen: ReturnType<typeof observe>
@@ -134,7 +134,7 @@ export class RateLimiter implements Service {
 
 export default definePart({
   name: 'rate-limiter',
-  title: 'Refuses what is more than the next service should have to do',
+  title: 'Rejects calls above a given rate',
   parameters,
   metrics,
   dependsOn: {

@@ -42,7 +42,7 @@ const observe = observations(
   },
 )
 
-/** A network between a caller and whom it calls. */
+/** A network with latency, bandwidth and loss between two parts. */
 export class Remote extends CalledPart<typeof parameters> implements Service {
   readonly seen: ReturnType<typeof observe>
   readonly there: Way
@@ -99,7 +99,7 @@ export class Remote extends CalledPart<typeof parameters> implements Service {
 
 export default definePart({
   name: 'remote',
-  title: 'A network between a caller and whom it calls',
+  title: 'A network with latency, bandwidth and loss between two parts',
   parameters,
   metrics,
   dependsOn: { replySize: { bandwidth: { not: 'unlimited' } } },

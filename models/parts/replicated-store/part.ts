@@ -30,7 +30,7 @@ const parameters = {
   points: count(100, 'points', 'Points of each node on the ring of hashes.'),
 }
 
-/** Keeps each key on several nodes, and asks as many of them as make a quorum. */
+/** Replicates each key on several nodes, with read and write quorums. */
 export class ReplicatedStore extends CalledPart<typeof parameters> implements Service {
   readonly seen: StoreSeen
   private readonly among: Among
@@ -135,7 +135,7 @@ export class ReplicatedStore extends CalledPart<typeof parameters> implements Se
 
 export default definePart({
   name: 'replicated-store',
-  title: 'Keeps each key on several nodes, and asks as many of them as make a quorum',
+  title: 'Replicates each key on several nodes, with read and write quorums',
   parameters,
   metrics,
   looksAt: () => ({ key: true, write: true }),

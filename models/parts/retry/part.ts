@@ -29,7 +29,7 @@ const metrics = {
   calls: { unit: '1/s', doc: 'Jobs that leave it per second, served or not.' },
   tries: { unit: 'attempts', doc: 'Mean number of attempts for a job.' },
   timedOut: { unit: '1', doc: 'Share of the attempts whose caller did not wait for the answer.' },
-  wasted: { unit: '1/s', doc: 'Attempts per second that end well when their caller has left: work for nobody.' },
+  wasted: { unit: '1/s', doc: 'Attempts per second that succeed after the caller timed out (wasted work).' },
   gaveUp: { unit: '1', doc: 'Share of the jobs that no attempt served.' },
 }
 
@@ -56,7 +56,7 @@ const observe = observations(
   },
 )
 
-/** Calls again what did not answer well, or in time. */
+/** Retries calls that fail or time out. */
 export class Retry extends Occupied implements Service {
   readonly name: string
   readonly seen: ReturnType<typeof observe>
@@ -94,7 +94,7 @@ export class Retry extends Occupied implements Service {
 
 export default definePart({
   name: 'retry',
-  title: 'Calls again what did not answer well, or in time',
+  title: 'Retries calls that fail or time out',
   parameters,
   metrics,
   dependsOn: {
@@ -105,7 +105,7 @@ export default definePart({
   },
   looksAt: () => ({}),
   always: ({ timeout, deadline }) => (timeout === Infinity && deadline === Infinity ? { timedOut: 0 } : {}),
-  signs: { tries: { timesUsual: 1.3, says: 'more is asked again' } },
+  signs: { tries: { timesUsual: 1.3, says: 'retries increase' } },
   // Work that is cancelled is not done.
   flow: ({ timeout, cancels }) => ({ patience: timeout, isLimited: timeout < Infinity && cancels !== 'nothing' }),
   calls: 'required',

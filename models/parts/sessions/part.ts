@@ -86,7 +86,7 @@ class SessionsSeen extends ClientsSeen implements Responses<typeof metrics> {
 
 export default definePart({
   name: 'sessions',
-  title: 'Clients who come, ask some things one after the other, and leave',
+  title: 'User sessions: clients arrive, send a series of requests, and leave',
   parameters,
   added: { priority: 0, pace: 1 },
   metrics,

@@ -132,7 +132,7 @@ describe('a station', () => {
     expect(wait({ 'station.work': '10ms', 'station.servers': 2 })).toBeUndefined()
   })
 
-  it('says which option can not be used', () => {
+  it('says which option cannot be used', () => {
     const sim = new Simulation({ seed: '1' })
     expect(() => new Station(sim, { name: 'web', servers: 0 })).toThrow(
       'web.servers is 0: expected an integer >= 1 (unit servers).',

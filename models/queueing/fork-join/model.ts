@@ -11,7 +11,7 @@ export default defineModel({
   parameters,
   metrics: {
     meanResponse: { unit: 's', doc: 'Mean time from fork to join, R.' },
-    p99Response: { unit: 's', doc: '99th percentile of that time.', quantile: 0.99 },
+    p99Response: { unit: 's', doc: '99th percentile of the response time.', quantile: 0.99 },
     meanTaskTime: { unit: 's', doc: 'Mean time from fork to the end of one task.' },
     meanSyncDelay: { unit: 's', doc: 'Mean time that an ended task waits for the others of its job.' },
     utilisation: { unit: '1', doc: 'Time-average fraction of busy servers; at a barrier the parallel efficiency.' },

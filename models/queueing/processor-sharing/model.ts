@@ -14,13 +14,13 @@ export default defineModel({
   dependsOn: { quantum: { discipline: 'round-robin' } },
   metrics: {
     meanTimeInSystem: { unit: 's', doc: 'Mean time from arrival to the end of the work, T.' },
-    p99TimeInSystem: { unit: 's', doc: '99th percentile of that time.', quantile: 0.99 },
+    p99TimeInSystem: { unit: 's', doc: '99th percentile of the time in system.', quantile: 0.99 },
     meanSlowdown: { unit: '1', doc: 'Mean of T / S, over jobs that have work.' },
     shortSlowdown: {
       unit: '1',
       doc: 'Time in system over work, of all jobs together that have at most the mean work.',
     },
-    longSlowdown: { unit: '1', doc: 'The same of the jobs that have more.' },
+    longSlowdown: { unit: '1', doc: 'Time in system over work, of all jobs with more than the mean work.' },
     meanJobs: { unit: 'jobs', doc: 'Time-average number of jobs inside.' },
     utilisation: { unit: '1', doc: 'Time-average fraction of busy processors.' },
     throughput: { unit: '1/s', doc: 'Jobs done per second.' },

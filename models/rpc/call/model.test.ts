@@ -134,7 +134,7 @@ describe('its parameters', () => {
     expect(() => resolveParameters(model, { ...instant, ...word })).not.toThrow()
   })
 
-  it('do not let a server move from a client that can not ask', () => {
+  it('do not let a server move from a client that cannot ask', () => {
     expect(() => resolveParameters(model, { serverMoves: 1 })).toThrow(/use the portmapper/)
   })
 })

@@ -66,7 +66,7 @@ export class Call {
   /** The same for the layers above the lowest; there only as far as they were needed. */
   readonly above: { backoff: number }[] = []
 
-  /** What cancels its executions, waiting ones too; empty where that can not happen. */
+  /** What cancels its executions, waiting ones too; empty where that cannot happen. */
   readonly cancels: (() => void)[] = []
 
   /** State of the record in the server's duplicate table. */

@@ -14,7 +14,7 @@ import {
 } from '../../definition.ts'
 import { backoffDependencies, backoffParameters } from '../../shared/retry/backoff.ts'
 
-/** What the model takes. Wherever 0 can not be meant, it stands for "no limit". */
+/** What the model takes. Wherever 0 cannot be meant, it stands for "no limit". */
 export const parameters = {
   semantics: choice(['maybe', 'at-least-once', 'at-most-once', 'exactly-once'], {
     default: 'at-least-once',

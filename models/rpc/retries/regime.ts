@@ -60,7 +60,7 @@ function slowestAnswer(p: Settings): number {
   return roundTrip(p) + packets * transmissionTime(p, up + p.replySize) + longestExecution(p.executionTime)
 }
 
-/** Time that an execution exceeds with a probability below `rareExecution`, s; Infinity where that can not be told. */
+/** Time that an execution exceeds with a probability below `rareExecution`, s; Infinity where that cannot be told. */
 function longestExecution({ name, mean, variance }: Law): number {
   if (variance === 0) return mean
   // A uniform law on [m - h, m + h] has variance h^2 / 3.

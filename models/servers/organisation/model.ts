@@ -16,7 +16,7 @@ export default defineModel({
   metrics: {
     throughput: { unit: '1/s', doc: 'Requests answered per second, X.' },
     meanResponse: { unit: 's', doc: 'Mean time from arrival to answer, R; refused connections do not count.' },
-    p99Response: { unit: 's', doc: '99th percentile of that time.', quantile: 0.99 },
+    p99Response: { unit: 's', doc: '99th percentile of the response time.', quantile: 0.99 },
     meanWait: { unit: 's', doc: 'Mean time in the backlog, from arrival to acceptance.' },
     rejection: { unit: '1', doc: 'Fraction of the connections that were refused.' },
     synDrops: { unit: 'tries', doc: 'Mean number of connection attempts per connection that found the backlog full.' },

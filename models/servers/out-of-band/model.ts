@@ -74,13 +74,13 @@ export default defineModel({
   dependsOn: { wirePriority: { channel: 'separate-port' } },
   metrics: {
     urgentDelay: { unit: 's', doc: 'Mean time from sending an urgent message until the server is done with it.' },
-    bulkDelay: { unit: 's', doc: 'The same of other messages.' },
+    bulkDelay: { unit: 's', doc: 'Mean time from sending a bulk message until the server is done with it.' },
     p99UrgentDelay: { unit: 's', doc: '99th percentile of the delay of urgent messages.', quantile: 0.99 },
     urgentWait: { unit: 's', doc: 'Mean time that an urgent message is at the server and not worked on.' },
-    bulkWait: { unit: 's', doc: 'The same of other messages.' },
+    bulkWait: { unit: 's', doc: 'Mean time that a bulk message is at the server and not worked on.' },
     weightedWait: { unit: 's', doc: 'Mean of both, weighted by load: no order without interruption can change it.' },
     urgentWireWait: { unit: 's', doc: 'Mean time that an urgent message waits for the wire.' },
-    bulkWireWait: { unit: 's', doc: 'The same of other messages.' },
+    bulkWireWait: { unit: 's', doc: 'Mean time that a bulk message waits for the wire.' },
     utilisation: { unit: '1', doc: 'Time-average fraction of time that the server works.' },
   },
   laws: {

@@ -110,7 +110,7 @@ describe('recovery', () => {
     expect(lastRecovered).toBeLessThan(10.1)
   })
 
-  it('does not happen while files can not be opened yet', () => {
+  it('does not happen while files cannot be opened yet', () => {
     expect(run(storm, 3.3)['lastRecovered']).toBeNull()
   })
 })

@@ -20,7 +20,7 @@ export default defineModel({
     consistencyLoad: { unit: '1/s', doc: 'Messages per second at the server that keep caches consistent.' },
     relativeLoad: {
       unit: '1',
-      doc: 'The same relative to two messages per read, which asking at each read would take.',
+      doc: 'Message load relative to two messages per read, which asking at each read would take.',
     },
     relativeTotal: { unit: '1', doc: 'All messages at the server, relative to asking at each read.' },
     aboveUnlimited: {

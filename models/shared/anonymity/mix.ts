@@ -30,7 +30,7 @@ interface Held<T> {
 }
 
 /**
- * Holds messages back and lets them go in another order, so that whoever sees all that come and go can not tell which is which.
+ * Holds messages back and lets them go in another order, so that whoever sees all that come and go cannot tell which is which.
  * @source Serjantov, Danezis, Towards an information theoretic metric for anonymity, Privacy Enhancing Technologies 2002.
  *
  * @example

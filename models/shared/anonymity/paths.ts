@@ -23,10 +23,17 @@ export const pathMetrics = {
   links: { unit: 'links', doc: 'Mean length of a path, from the sender to the server.' },
   watched: { unit: '1', doc: 'Share of the paths that have a node of the observer.' },
   exposed: { unit: '1', doc: 'Share of the paths that point at their sender.' },
-  exposedIfWatched: { unit: '1', doc: 'The same as a share of the watched paths.', ratio: ['exposed', 'watched'] },
+  exposedIfWatched: {
+    unit: '1',
+    doc: 'Share of the watched paths that point at their sender.',
+    ratio: ['exposed', 'watched'],
+  },
   found: { unit: '1', doc: 'Share of the senders at whom, in the end, more paths point than at anybody else.' },
   roundsToExpose: { unit: 'paths', doc: 'Mean number of paths until `sightings` of them have pointed at the sender.' },
-  roundsToLead: { unit: 'paths', doc: 'The same until more of them have pointed at the sender than at anybody else.' },
+  roundsToLead: {
+    unit: 'paths',
+    doc: 'Mean number of paths until more have pointed at the sender than at anybody else.',
+  },
 } as const
 
 /** Paths over other nodes: what they cost their senders, and what an observer learns who has some of the nodes. */

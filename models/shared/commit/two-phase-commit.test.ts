@@ -63,7 +63,7 @@ describe('two-phase commit', () => {
     ])
   })
 
-  it('aborts when one of them can not commit, or the coordinator will not, and tells those who are ready', () => {
+  it('aborts when one of them cannot commit, or the coordinator will not, and tells those who are ready', () => {
     expect(commit(['ready', 'abort'])).toEqual(['11: p0 has logged', '12: aborted', '13: p0 aborts', '13: p0 notes'])
     expect(commit(['ready'], { commits: false })).toContain('13: p0 aborts')
   })

@@ -13,7 +13,7 @@ export interface Participant {
   readonly log: CommitLog
   /** A message is on its way to him, or from him. */
   send(): ProcessBody
-  /** He gets ready for either outcome. @returns read-only: he has changed nothing, and need not hear more; abort: he can not commit */
+  /** He gets ready for either outcome. @returns read-only: he has changed nothing, and need not hear more; abort: he cannot commit */
   prepare(): ProcessBody<'ready' | 'read-only' | 'abort'>
   /** He has heard how it has ended. */
   end(commits: boolean): ProcessBody

@@ -176,7 +176,7 @@ describe('the longest of n exponential times', () => {
 })
 
 describe('a law of a duration', () => {
-  it('can not be negative or without a mean', () => {
+  it('cannot be negative or without a mean', () => {
     const sound = laws.exponential(1)
     expect(durationProblem({ service: sound })).toBeUndefined()
     expect(durationProblem({ service: sound, think: laws.normal(5, 1) })).toMatch('think can be negative')

@@ -10,7 +10,7 @@ const perStretch = 8
 
 /**
  * Who is in an overlay that nodes enter and leave: what an observer sees, and no node. Every node that ever enters has a
- * number of its own, never given again, so that an old table entry can not be taken for somebody else; a living node also
+ * number of its own, never given again, so that an old table entry cannot be taken for somebody else; a living node also
  * has a slot, which is given again, so that tables are needed for the living only. 12 bytes a number.
  */
 export class Roster {

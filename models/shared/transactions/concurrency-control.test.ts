@@ -61,7 +61,7 @@ describe('two transactions that change what both have read', () => {
     expect(allowed('locking', both, true)).toEqual([true, true, undefined, false])
   })
 
-  it('can not both commit by optimism, nor in the order of their beginning', () => {
+  it('cannot both commit by optimism, nor in the order of their beginning', () => {
     expect(allowed('optimistic', lostUpdate)).toEqual([true, true, true, true, true, false])
     // The later one has read what the earlier one writes only now.
     expect(allowed('timestamp', lostUpdate)).toEqual([true, true, true, false, true, true])

@@ -13,7 +13,7 @@ export interface VoteOptions {
   readonly replace?: (failed: Service) => Service | undefined
 }
 
-/** Services that are asked at once: it is decided when enough have answered well, or so many have failed that this can not be any more. */
+/** Services that are asked at once: it is decided when enough have answered well, or so many have failed that this cannot be any more. */
 export class Vote {
   private readonly sim: Simulation
   private readonly options: VoteOptions

@@ -120,7 +120,7 @@ describe('threads', () => {
   it.each([
     [{ cpu: '0s', blocking: '0s' }, 'must take some time'],
     [{ blocking: 'normal(1s, 1s)' }, 'blocking can be negative'],
-  ])('can not be %j', (parameters, message) => {
+  ])('cannot be %j', (parameters, message) => {
     expect(() => run(parameters)).toThrow(message)
   })
 })

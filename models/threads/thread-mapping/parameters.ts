@@ -27,7 +27,7 @@ export const parameters = {
     'Under scheduler-activations: cost of telling the user level that a thread blocks, and is back; 2.4 ms in the untuned prototype.',
   ),
   userSync: duration('37us', 'Signal and wait of user threads, by each at each barrier.'),
-  kernelSync: duration('441us', 'The same of kernel threads, under one-to-one.'),
+  kernelSync: duration('441us', 'Time to signal and wait for kernel threads, under one-to-one.'),
   userCreation: duration('34us', 'Creation of a user thread, under fork-join.'),
   kernelCreation: duration('948us', 'Creation of a kernel thread, under fork-join and one-to-one.'),
 }

@@ -18,7 +18,7 @@ export default defineModel({
       unit: 's',
       doc: 'Mean time from sending a request to its answer, R; refused requests do not count.',
     },
-    p99Response: { unit: 's', doc: '99th percentile of that time.', quantile: 0.99 },
+    p99Response: { unit: 's', doc: '99th percentile of the response time.', quantile: 0.99 },
     meanThreadWait: { unit: 's', doc: 'Mean time from sending a request to a thread taking it.' },
     waitProbability: { unit: '1', doc: 'Fraction of the requests taken that had to wait for a thread.' },
     rejection: { unit: '1', doc: 'Fraction of the requests sent that were refused.' },

@@ -58,7 +58,7 @@ export default [
   // Of its 11 steps 6 come when some servers have voted and not all have heard.
   atomic('computer', { delay: (6 * 120) / 11 }),
   claim('A manager that dies before it has logged its decision leaves all servers that have voted waiting for it.')
-    .from(`${paper}: who has voted can not decide`)
+    .from(`${paper}: who has voted cannot decide`)
     .with({ fails: 'computer', dies: 'at-step', step: 7, repair: '30s' })
     .gives({ delay: 30 + 3 * 0.00066, halfDone: 0 }),
   claim('A manager on another computer leaves nobody waiting: it goes on, as when the client alone has died.')

@@ -36,7 +36,7 @@ describe('the closed form', () => {
     expect(hitRatio(settings(ten))).toBe(hitRatio(settings({ capacity: 100 })))
   })
 
-  it('says nothing of a limit of time and of room together, nor of an origin that can not keep up', () => {
+  it('says nothing of a limit of time and of room together, nor of an origin that cannot keep up', () => {
     expect(hitRatio(settings({ timeToLive: '1min' }))).toBeUndefined()
     expect(meanResponse(settings({ requestRate: 200 }))).toBeUndefined()
   })

@@ -15,7 +15,7 @@ export default defineModel({
     originRate: { unit: '1/s', doc: 'Requests that the origin gets per second.' },
     originUtilisation: { unit: '1', doc: 'Time-average fraction of busy servers at the origin.' },
     meanResponse: { unit: 's', doc: 'Mean time from a request to its answer.' },
-    p95Response: { unit: 's', doc: '95th percentile of that time.', quantile: 0.95 },
+    p95Response: { unit: 's', doc: '95th percentile of the response time.', quantile: 0.95 },
   },
   theory: {
     hitRatio,

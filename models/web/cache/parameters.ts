@@ -10,10 +10,7 @@ export const parameters = {
     'separate: a request comes to any proxy; hashed: each object has a proxy of its own, which gets all requests for it.',
   ),
   capacity: count(1000, 'objects', 'Objects that each proxy has room for, C.', { min: 0, unlimited: true }),
-  policy: choice(
-    ['lru', 'fifo', 'random', 'lfu'],
-    'Who makes room: what was asked for longest ago, what came first, anything, or what is asked for least often.',
-  ),
+  policy: choice(['lru', 'fifo', 'random', 'lfu'], 'Eviction policy: LRU, FIFO, random or LFU.'),
   timeToLive: duration('unlimited', 'How long an object may be served after it was fetched.', { above: 0 }),
   starts: choice(
     ['empty', 'full'],

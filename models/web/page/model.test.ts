@@ -57,7 +57,7 @@ describe('a page', () => {
     expect(simulate(model, run).stop).toBe('stopped')
   })
 
-  it('can not come faster than its bits, however many connections there are', () => {
+  it('cannot come faster than its bits, however many connections there are', () => {
     for (const mode of modes) expect(run({ mode, connections: 50, rtt: '1ms' })['pageTime']).toBeGreaterThan(1.328)
   })
 })

@@ -16,7 +16,7 @@ export default defineModel({
   },
   metrics: {
     meanDelay: { unit: 's', doc: 'Mean time from a message to a copy of it, over all members.' },
-    p99Delay: { unit: 's', doc: '99th percentile of that time.', quantile: 0.99 },
+    p99Delay: { unit: 's', doc: '99th percentile of the delay of a message.', quantile: 0.99 },
     lastDelay: { unit: 's', doc: 'Mean time until the last member has a message.' },
     copies: { unit: '1/s', doc: 'Copies that the server sends per second.' },
     utilisation: { unit: '1', doc: 'Share of the time in which the uplink sends.' },

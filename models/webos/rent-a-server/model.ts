@@ -18,7 +18,7 @@ export default defineModel({
     meanWait: { unit: 's', doc: 'Mean time that a request waits.' },
     orders: { unit: 'servers', doc: 'Servers ordered per day.' },
     serverHours: { unit: 'hours', doc: 'Hours of all servers together, from their order on.' },
-    cost: { unit: 'dollars', doc: 'What these cost.' },
+    cost: { unit: 'dollars', doc: 'Cost of all server hours.' },
   },
   theory: formulas,
   run: { horizon: 120, replications: 5 },

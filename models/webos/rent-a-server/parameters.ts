@@ -10,7 +10,7 @@ export const parameters = {
   maxServers: count(10, 'servers', 'Servers at most.'),
   threshold: amount(0.8, '1', 'Load over running capacity at which another server is ordered, u.', { above: 0 }),
   startDelay: duration('60s', 'Time from an order until the server takes requests, D.'),
-  lowThreshold: amount(0.3, '1', 'The same ratio below which a server is given back.'),
+  lowThreshold: amount(0.3, '1', 'Load over running capacity below which a server is given back.'),
   price: amount(0.1, 'dollars', 'Price of a server for an hour, from its order on.'),
 }
 

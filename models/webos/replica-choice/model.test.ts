@@ -17,7 +17,7 @@ describe('which replica is picked', () => {
     expect(Math.abs(run(eight, 3000, 200)['serverTime']! / time - 1)).toBeLessThan(0.15)
   })
 
-  it('is shared by capacity where a split can not do what comes', () => {
+  it('is shared by capacity where a split cannot do what comes', () => {
     const { busiestShare } = run({ choice: 'optimal-split', replicas: 2, capacity: '100:20', callRate: '200/s' }, 200)
     // The first does 100 of 120 that are done, and gets five of six.
     expect(busiestShare).toBeCloseTo(5 / 6, 1)

@@ -13,7 +13,7 @@ export default [
     .from(`${single}: both are loaded alike`)
     .with({ ...sites, choice: 'by-capacity' })
     .gives({ serverTime: 1 / 30, busiestShare: 5 / 6 }),
-  claim('If each gets half the small one can not keep up: it does 20 of its 30 requests per second.')
+  claim('If each gets half the small one cannot keep up: it does 20 of its 30 requests per second.')
     .from('Arithmetic: 30 + 20')
     .with({ ...sites, choice: 'random' })
     .run({ warmUp: 20, horizon: 220, replications: 10 })

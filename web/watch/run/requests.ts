@@ -5,7 +5,7 @@ import type { Made } from '../../../models/contract/parts/part.ts'
 import type { Outcome, Service } from '../../../models/contract/parts/service.ts'
 import { type Inside, moveSize, type PartsShown } from '../protocol.ts'
 
-/** Moves that are remembered: more can not be told apart. */
+/** Moves that are remembered: more cannot be told apart. */
 const most = 512
 
 /** A call that lasts. */
