@@ -1,8 +1,10 @@
+import type { Simulation } from '../engine/index.ts'
 import { dependencyProblems } from './contract/dependencies.ts'
 import { unknownKeys } from './contract/known-keys.ts'
 import { lawProblems } from './contract/laws.ts'
 import type { Metric, Metrics } from './contract/metric.ts'
-import type { Model } from './contract/model.ts'
+import type { Model, ModelDeclaration, Resolved } from './contract/model.ts'
+import { responsesOf } from './contract/responses.ts'
 import type { Parameters } from './contract/parameter.ts'
 import { baseUnitInsteadOf } from './contract/quantity.ts'
 import { runLengthProblem } from './contract/run-length.ts'
@@ -16,7 +18,7 @@ export { file } from './contract/file.ts'
 export { fileValue, type InputFile } from './contract/input-texts.ts'
 export type { Laws } from './contract/laws.ts'
 export type { Metric, Metrics } from './contract/metric.ts'
-export type { Model, Resolved, Responses, Theory } from './contract/model.ts'
+export type { Model, ModelDeclaration, Resolved, Responses, Theory } from './contract/model.ts'
 export {
   type Parameter,
   type Parameters,
@@ -35,7 +37,11 @@ export type { Verdict } from './verdict.ts'
  * Declares a model and checks the declaration, so that mistakes show when the file is loaded and not in a study.
  * @throws {DefinitionError} listing everything that is wrong.
  */
-export function defineModel<const P extends Parameters, const M extends Metrics>(model: Model<P, M>): Model<P, M> {
+export function defineModel<const P extends Parameters, const M extends Metrics>(
+  declared: ModelDeclaration<P, M>,
+): Model<P, M> {
+  const { build } = declared
+  const model = declared as Model<P, M>
   const problems = [
     ...unknownKeys(model),
     ...nameProblems(model),
@@ -44,9 +50,15 @@ export function defineModel<const P extends Parameters, const M extends Metrics>
     ...dependencyProblems(model),
     ...metricProblems(model),
   ]
+  if (typeof build !== 'function') problems.push('build is missing: expected a function that sets the model up.')
   const wrongRun = runLengthProblem(model.run)
   if (wrongRun !== undefined) problems.push(`run: ${wrongRun}`)
   if (problems.length > 0) throw new DefinitionError(model.name, problems)
+  // Whoever calls `build` gets responses, whatever they are read from.
+  Reflect.set(model, 'build', (sim: Simulation, p: Resolved<P>) => {
+    const read = build.call(model, sim, p)
+    return () => responsesOf(read())
+  })
   return model
 }
 

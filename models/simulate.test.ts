@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { Resource, type Simulation, Stalled, type ProcessBody } from '../engine/index.ts'
+import { Resource, Simulation, Stalled, type ProcessBody } from '../engine/index.ts'
 import { type Model, ParameterError, defineModel, real } from './definition.ts'
 import { type Run, RunFailed, simulate, simulateInStretches } from './simulate.ts'
 
@@ -139,11 +139,19 @@ describe('simulate', () => {
   })
 
   it('takes a tally and a level for their mean, and a counter for its rate', () => {
-    const model = withBuild((sim) => {
-      const [ticks, noise, nothing] = [sim.counter('ticks'), sim.tally('noise'), sim.timeWeighted('level', 3)]
-      for (const time of [1, 2, 4]) sim.schedule(time, () => (ticks.increment(), noise.record(time)))
-      return () => ({ ticks, noise, nothing })
+    const model = defineModel({
+      ...clock,
+      build(sim) {
+        const [ticks, noise, nothing] = [sim.counter('ticks'), sim.tally('noise'), sim.timeWeighted('level', 3)]
+        for (const time of [1, 2, 4]) sim.schedule(time, () => (ticks.increment(), noise.record(time)))
+        return () => ({ ticks, noise, nothing })
+      },
     })
+    // Who calls `build` gets numbers too.
+    const sim = new Simulation({ seed: 's' })
+    const read = model.build(sim, { period: 1 })
+    sim.run(10)
+    expect(read()).toEqual({ ticks: 0.3, noise: 7 / 3, nothing: 3 })
     expect(simulate(model, run).responses).toEqual({ ticks: 0.3, noise: 7 / 3, nothing: 3 })
     expect(() => simulate(responding({ ticks: {} as never, noise: 1, nothing: 1 }), run)).toThrow(
       'expected a finite number',

@@ -16,18 +16,19 @@ export type Resolved<P extends Parameters> = { readonly [K in keyof P]: P[K] ext
 export type AddedParameters<P extends Parameters> = { readonly [K in keyof P]?: PlainValue }
 
 /**
- * The response of one run for a metric: a number, undefined or NaN where the run has none (nobody arrived), or what it was observed
- * with. A tally and a level over time stand for their mean, a counter for its rate, and the `Quantiles` for that of the metric.
+ * The responses of one run by metric; undefined or NaN where the run has none (nobody arrived). That of a metric with a
+ * `quantile` is the `Quantiles` that its observations were recorded in.
  */
-export type Response =
-  | number
-  | undefined
-  | Quantiles
-  | { readonly mean: number }
-  | { readonly rate: number | undefined }
+export type Responses<M extends Metrics> = { readonly [K in keyof M]: number | Quantiles | undefined }
 
-/** The responses of one run by metric. */
-export type Responses<M extends Metrics> = { readonly [K in keyof M]: Response }
+/** A response, or the statistic that it is read from: a tally and a level over time stand for their mean, a counter for its rate. */
+export type Observed = Responses<Metrics>[string] | { readonly mean: number } | { readonly rate: number | undefined }
+
+/** What `defineModel` takes: a model whose `build` may return statistics in place of responses. */
+export type ModelDeclaration<P extends Parameters, M extends Metrics> = Omit<Model<P, M>, 'build'> & {
+  /** See `Model.build`. */
+  build(sim: Simulation, p: Resolved<P>): () => { readonly [K in keyof M]: Observed }
+}
 
 /** A system as it is declared: what goes in, what comes out, and how it is wired. */
 export interface Model<P extends Parameters = Parameters, M extends Metrics = Metrics> {

@@ -1,10 +1,11 @@
 import { Quantiles } from '../../engine/index.ts'
-import type { Model, Response } from './model.ts'
+import type { Metrics } from './metric.ts'
+import type { Model, Observed, Responses } from './model.ts'
 import { sketchText } from './sketch.ts'
 import { didYouMean } from './suggest.ts'
 
 /** What a model returns at the end of a run. */
-export type Given = Readonly<Record<string, Response>>
+export type Given = Responses<Metrics>
 
 /**
  * The numbers of a run by metric, and the observations of those metrics that are quantiles.
@@ -38,21 +39,24 @@ export function checkResponses(
 }
 
 /** The number that a response stands for. */
-function valueOf(name: string, quantile: number | undefined, given: Response): number | undefined {
+function valueOf(name: string, quantile: number | undefined, given: Given[string]): number | undefined {
   if (given instanceof Quantiles) {
     if (quantile !== undefined) return given.quantile(quantile)
     throw new Error(`response "${name}" is a Quantiles, but the metric declares no quantile; expected a number.`)
   }
-  if (quantile !== undefined && given !== undefined)
-    throw new Error(
-      `response "${name}" is ${typeof given === 'object' ? 'no Quantiles' : given}; expected the Quantiles of its observations, because the metric declares a quantile.`,
-    )
-  // Programs without types return anything: what is neither of these is refused as no number.
-  if (typeof given === 'object' && given !== null) {
-    if ('mean' in given) return given.mean
-    if ('rate' in given) return given.rate
+  if (quantile === undefined || given === undefined) return given
+  throw new Error(
+    `response "${name}" is ${given}; expected the Quantiles of its observations, because the metric declares a quantile.`,
+  )
+}
+
+/** The responses that some statistics stand for. What is none of them is left for `checkResponses` to refuse. */
+export function responsesOf(observed: Readonly<Record<string, Observed>>): Given {
+  const read = (one: Observed): Given[string] => {
+    if (typeof one !== 'object' || one === null || one instanceof Quantiles) return one
+    return 'mean' in one ? one.mean : 'rate' in one ? one.rate : one
   }
-  return given
+  return Object.fromEntries(Object.entries(observed).map(([name, one]) => [name, read(one)]))
 }
 
 function checkValue(name: string, value: number | undefined): number | null {

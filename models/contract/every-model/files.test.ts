@@ -32,7 +32,9 @@ describe.each([...loaded])('the model %s', (name, { model, claims }) => {
   it('describes each parameter and metric without leaning on the one above', () => {
     const docs = [...Object.values(model.parameters), ...Object.values(model.metrics)].map(({ doc }) => doc)
     expect(
-      docs.filter((doc) => /^(The same|What these)\b|^\S+ (percentile )?of that time|these take\.$/.test(doc)),
+      docs.filter((doc) =>
+        /^(The same|What these)\b|^\S+ (percentile )?of (that time|the same)|these take\.$/.test(doc),
+      ),
     ).toEqual([])
   })
 

@@ -1,6 +1,6 @@
 import { defineModel, type Model } from '../../definition.ts'
 import type { Metric } from '../metric.ts'
-import type { Response } from '../model.ts'
+import type { Observed } from '../model.ts'
 import { integer, type Parameter, type PlainValue } from '../parameter.ts'
 import type { Sign } from '../sign.ts'
 import { spectatorOf } from '../spectator.ts'
@@ -75,7 +75,7 @@ export function modelOfSystem(system: System, kinds: ReadonlyMap<string, PartKin
       const recoveries = ofFaults?.begin(sim, [...made.values()], p)
       spectatorOf(sim)?.parts?.([...made.values()])
       return () => {
-        const responses: Record<string, Response> = {}
+        const responses: Record<string, Observed> = {}
         for (const [i, { name: called, kind }] of parts.entries())
           for (const key of Object.keys(kind.metrics)) responses[`${called}.${key}`] = observers[i]!.seen[key]
         return { ...responses, ...recoveries?.() }

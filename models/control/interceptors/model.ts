@@ -14,7 +14,7 @@ export default defineModel({
   dependsOn,
   metrics: {
     meanCall: { unit: 's', doc: 'Mean time of a call, R.' },
-    p99Call: { unit: 's', doc: '99th percentile of the same.', quantile: 0.99 },
+    p99Call: { unit: 's', doc: '99th percentile of the duration of a call.', quantile: 0.99 },
     throughput: { unit: '1/s', doc: 'Calls that are answered per second.' },
     utilisation: { unit: '1', doc: 'Share of the time in which a thread is busy.' },
     success: { unit: '1', doc: 'Share of the calls that are not refused.' },

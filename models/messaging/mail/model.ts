@@ -16,7 +16,7 @@ export default defineModel({
   dependsOn,
   metrics: {
     meanDelay: { unit: 's', doc: 'Mean time from writing a message to its receipt.' },
-    p99Delay: { unit: 's', doc: '99th percentile of the same.', quantile: 0.99 },
+    p99Delay: { unit: 's', doc: '99th percentile of the delivery delay.', quantile: 0.99 },
     delivered: { unit: '1', doc: 'Share of the messages that are received before they are too old.' },
     throughput: { unit: '1/s', doc: 'Messages that are received per second.' },
     canSend: { unit: '1', doc: 'Share of the time in which the sender can hand a message on at once.' },

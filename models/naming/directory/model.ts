@@ -15,7 +15,7 @@ export default defineModel({
   dependsOn,
   metrics: {
     meanLookup: { unit: 's', doc: 'Mean time from question to answer, W.' },
-    p99Lookup: { unit: 's', doc: '99th percentile of the same.', quantile: 0.99 },
+    p99Lookup: { unit: 's', doc: '99th percentile of the lookup time.', quantile: 0.99 },
     messages: { unit: 'messages', doc: 'Mean number of messages for a look-up, its answer included.' },
     lookupTraffic: { unit: '1/s', doc: 'Messages for look-ups per second and node.' },
     updateTraffic: { unit: '1/s', doc: 'Messages for changes per second, of all nodes together.' },

@@ -14,7 +14,7 @@ export default defineModel({
   dependsOn,
   metrics: {
     meanLookup: { unit: 's', doc: 'Mean time of a look-up.' },
-    p95Lookup: { unit: 's', doc: '95th percentile of the same.', quantile: 0.95 },
+    p95Lookup: { unit: 's', doc: '95th percentile of the lookup time.', quantile: 0.95 },
     hits: { unit: '1', doc: 'Share of the look-ups for which a resolver asks nobody.' },
     rootQueries: { unit: '1/s', doc: 'Questions to the root per second.' },
     topQueries: { unit: '1/s', doc: 'Questions to the servers of top-level domains per second.' },

@@ -16,7 +16,7 @@ export default defineModel({
   dependsOn: { rebinding: { calling: 'one' }, meanDown: { meanUp: { not: 'unlimited' } } },
   metrics: {
     meanCall: { unit: 's', doc: 'Mean time from call to fresh answer.' },
-    p99Call: { unit: 's', doc: '99th percentile of the same.', quantile: 0.99 },
+    p99Call: { unit: 's', doc: '99th percentile of the duration of a call.', quantile: 0.99 },
     success: { unit: '1', doc: 'Fraction of calls that end with an answer, kept ones included.' },
     fresh: { unit: '1', doc: 'Fraction of calls that end with an answer of the replicas.' },
     cacheAge: { unit: 's', doc: 'Mean age of the kept answers that were passed on.' },

@@ -39,7 +39,7 @@ export default defineModel({
       doc: '99th percentile of the time from call to reply, of the calls that succeed.',
       quantile: 0.99,
     },
-    p999Latency: { unit: 's', doc: '99.9th percentile of the same.', quantile: 0.999 },
+    p999Latency: { unit: 's', doc: '99.9th percentile of the latency of a call.', quantile: 0.999 },
     hedges: { unit: 'requests', doc: 'Mean number of requests per call that go to the second server.' },
     wasted: {
       unit: 'executions',

@@ -22,7 +22,7 @@ export default defineModel({
   dependsOn,
   metrics: {
     response: { unit: 's', doc: 'Mean time from asking for an update to seeing all of it.' },
-    p99Response: { unit: 's', doc: '99th percentile of the same.', quantile: 0.99 },
+    p99Response: { unit: 's', doc: '99th percentile of the response time.', quantile: 0.99 },
     drawingTime: { unit: 's', doc: 'The part of it that the update is on its way to the screen.' },
     serverTime: { unit: 's', doc: 'The part of it that editor, file and block service take.' },
     throughput: { unit: '1/s', doc: 'Updates that are seen per second.' },

@@ -16,8 +16,8 @@ export const pathParameters = {
 /** What every such system measures. */
 export const pathMetrics = {
   delay: { unit: 's', doc: 'Mean time from a request to the end of its reply, over a path that stands.' },
-  medianDelay: { unit: 's', doc: 'Median of the same.', quantile: 0.5 },
-  p90Delay: { unit: 's', doc: '90th percentile of the same.', quantile: 0.9 },
+  medianDelay: { unit: 's', doc: 'Median of the delay of a message.', quantile: 0.5 },
+  p90Delay: { unit: 's', doc: '90th percentile of the delay of a message.', quantile: 0.9 },
   entropy: { unit: 'bits', doc: 'What the observer lacks, in the mean, to know who sent a request: its entropy.' },
   effectiveSet: { unit: 'members', doc: 'As many members who are all equally suspect would hide a sender as well.' },
   links: { unit: 'links', doc: 'Mean length of a path, from the sender to the server.' },

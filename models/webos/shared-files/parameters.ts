@@ -9,7 +9,7 @@ export const parameters = {
   files: count(1000, 'files', 'Files that are shared, F.', { max: 1_000_000 }),
   alpha: amount(0, '1', 'Exponent of the Zipf law of their popularity; 0: all are alike.'),
   readRate: rate('1/s', 'Reads per second of a client, for each file on average, r.', { min: 0 }),
-  writeRate: rate('0.1/s', 'Writes of the same kind, w.', { min: 0 }),
+  writeRate: rate('0.1/s', 'Writes per second of a client, for each file on average, w.', { min: 0 }),
   openTime: duration('1s', 'Time from the opening of a file for a write to its closing, e.'),
   writers: choice(['apart', 'together'], 'Whether clients write at times of their own, or all open a file at once.'),
   delay: duration('50ms', 'Time that a message takes, d.'),
