@@ -1,6 +1,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect } from 'vitest'
+import { readLink } from '../experiments/study/study-link.ts'
 import { barriers, estimateOf, expectSameTables, it, serve, settled } from './in-chromium.ts'
 
 describe('the explorer', () => {
@@ -36,6 +37,10 @@ describe('the explorer', () => {
     await expect
       .poll(() => page.getByRole('row', { name: 'Utilisation' }).innerText(), { timeout: 60_000 })
       .toContain('0.6667')
+    // The address follows at most twice a second.
+    await expect
+      .poll(() => readLink(new URL(page.url()).hash), { timeout: 60_000 })
+      .toMatchObject({ fix: { servers: expect.toSatisfy((value) => Number(value) === 12) } })
     const link = page.url()
     await page.goto('about:blank')
     await page.goto(link)
