@@ -92,7 +92,7 @@ function tellingOfFiles(program: Command): Command {
 /** Editors complete the models of a project as they are now. */
 async function keepSchemaFresh(): Promise<void> {
   const { isSchemaStale, writeSchema } = await import('../experiments/study/files/editor-schema.ts')
-  const { projectOf } = await import('../experiments/own-model/know-model.ts')
+  const { projectOf } = await import('../experiments/own-model/register-model.ts')
   const project = projectOf('.')
   try {
     if (isSchemaStale(project)) await writeSchema(project)

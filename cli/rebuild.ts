@@ -3,7 +3,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, statSync, utimesSync, wr
 import { tmpdir } from 'node:os'
 import { join, relative, sep } from 'node:path'
 import { compiledRoot, packageRoot } from '../experiments/package-root.ts'
-import { isJoined, takeApart } from '../models/contract/joined-modules.ts'
+import { isJoined, splitBundle } from '../models/contract/joined-modules.ts'
 import { sourceFiles } from '../models/contract/source-files.ts'
 import { removeOrphans } from './remove-orphans.ts'
 import { note, warn } from './terminal/terminal.ts'
@@ -33,7 +33,7 @@ export function rebuildWhenStale(): void {
 /** Compiles files by themselves, to the same text as the build. @param files paths below models/ */
 function compile(files: readonly string[]): void {
   // Others hold a copy of a module that the build has joined.
-  if (files.some((file) => isJoined(compiledFile(file)))) takeApart(compiledRoot)
+  if (files.some((file) => isJoined(compiledFile(file)))) splitBundle(compiledRoot)
   const folder = mkdtempSync(join(tmpdir(), 'meanwhile-compile-'))
   const options = { incremental: false, noCheck: true, noResolve: true, lib: ['es5'], types: [], declaration: false }
   const config = {

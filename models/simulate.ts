@@ -42,7 +42,7 @@ export interface Run {
 }
 
 /** Looks on while a run is made, and changes nothing of it. */
-export interface Onlooker {
+export interface RunObserver {
   /** Is told of every event. */
   readonly trace?: Trace
   /** Is given the simulation before the model is built into it. */
@@ -52,7 +52,7 @@ export interface Onlooker {
    * @param drowning the longest of the queues that go on growing
    */
   readonly look?: (sim: Simulation, drowning: Drowning | undefined) => void
-  /** Whether it was the onlooker who stopped the run, to have it go on later: see `simulateInStretches`. */
+  /** Whether it was the observer who stopped the run, to have it go on later: see `simulateInStretches`. */
   readonly isPaused?: () => boolean
 }
 
@@ -110,10 +110,10 @@ function reasonOf(cause: unknown): string {
  * @throws {RangeError} when warm-up, horizon, seed or replication are unsound.
  * @throws {Stalled} when nothing is left to happen while processes still wait.
  * @throws {RunFailed} when the model throws or its responses are not those it declares.
- * @throws {EndedEarly} when the onlooker ends it
+ * @throws {EndedEarly} when the observer ends it
  */
-export function simulate(model: Model, run: Run, onlooker: Onlooker = {}): RunResult {
-  const stretches = simulateInStretches(model, run, onlooker)
+export function simulate(model: Model, run: Run, observer: RunObserver = {}): RunResult {
+  const stretches = simulateInStretches(model, run, observer)
   for (;;) {
     const { done, value } = stretches.next()
     if (done) return value
@@ -121,13 +121,13 @@ export function simulate(model: Model, run: Run, onlooker: Onlooker = {}): RunRe
 }
 
 /**
- * The same run, which stands still before its first event and wherever its onlooker has stopped it, until the next stretch is asked for.
+ * The same run, which stands still before its first event and wherever its observer has stopped it, until the next stretch is asked for.
  * However it is divided, it is the same to the last bit.
  */
 export function* simulateInStretches(
   model: Model,
   run: Run,
-  { trace, begins, look, isPaused }: Onlooker,
+  { trace, begins, look, isPaused }: RunObserver,
 ): Generator<void, RunResult, void> {
   const { seed, replication, twinOf, warmUp, horizon, eventList = 'ladder', fingerprint = true } = run
   const { values, resolved } = resolveParameters(model, run.parameters)

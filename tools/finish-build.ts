@@ -1,11 +1,11 @@
 // The part of npm run build that follows the compiler.
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { takeApart } from '../models/contract/joined-modules.ts'
+import { splitBundle } from '../models/contract/joined-modules.ts'
 
 // What an earlier build has joined would be in the way, of this program as well: all else is loaded afterwards.
 const compiled = dirname(dirname(fileURLToPath(import.meta.url)))
-takeApart(compiled)
+splitBundle(compiled)
 const { removeOrphans } = await import('../cli/remove-orphans.ts')
 removeOrphans(join(compiled, 'models'), join(dirname(compiled), 'models'))
 const { bundleStdlib } = await import('./bundle-stdlib.ts')

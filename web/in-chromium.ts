@@ -92,7 +92,7 @@ export async function saved(
   page: Page,
   folder: string,
   button: string,
-  { name = button, among = '.take-along' } = {},
+  { name = button, among = '.downloads' } = {},
 ): Promise<string> {
   const coming = page.waitForEvent('download')
   await page.locator(among).last().getByRole('button', { name: button }).click()

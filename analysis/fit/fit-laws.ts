@@ -1,6 +1,6 @@
 import { chanceOf, type MakeLaw } from './chance.ts'
 import { type Candidate, candidates, continuous, counting } from './choose-law.ts'
-import { type Doubt, doubtsOfOrder, doubtsOfShape, oddDoubt, outlierAmong } from './doubts.ts'
+import { type Doubt, doubtsOfOrder, doubtsOfShape, oddDoubt, outlierAmong } from './warnings.ts'
 import { evenly } from './evenly.ts'
 import { withoutOddValues } from './odd-values.ts'
 import { recordingOf } from './recorded.ts'

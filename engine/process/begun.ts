@@ -1,11 +1,11 @@
 import { ProcessFailed } from '../errors.ts'
 import type { Scheduler } from '../time/scheduler.ts'
-import { Deputy } from './deputy.ts'
+import { DelegateWaiter } from './delegate-waiter.ts'
 import type { Begun, EndListener } from './end-listener.ts'
 import { Wait, type Owner } from './waitable.ts'
 
 /** Waits for a single wait and tells of its end: what a process would do, without the process. */
-export class SingleWait<T> extends Deputy implements Begun<T> {
+export class SingleWait<T> extends DelegateWaiter implements Begun<T> {
   readonly scheduler: Scheduler
   listener: EndListener<T> | undefined
   private wait: Wait<T> | undefined

@@ -1,6 +1,6 @@
 import { SimulationError } from '../errors.ts'
 import type { Scheduler } from '../time/scheduler.ts'
-import { Deputy } from './deputy.ts'
+import { DelegateWaiter } from './delegate-waiter.ts'
 import type { Process } from './process.ts'
 import { Wait, type Owner, type ProcessBody, type Waitable, type Waiter } from './waitable.ts'
 
@@ -14,7 +14,7 @@ export interface First<T> {
 }
 
 /** One part of a combination: passes on its end under its position. */
-class Part extends Deputy {
+class Part extends DelegateWaiter {
   /** The wait, until it is over. */
   wait: Wait | undefined = undefined
   /** The wait, once it is over. */

@@ -25,7 +25,7 @@ export class ClockWatch {
   private looks = 0
   /** Number of the event after which the next look for a livelock is due. */
   private due = 1000
-  private onlooker: (() => void) | undefined = undefined
+  private observer: (() => void) | undefined = undefined
 
   constructor(scheduler: Scheduler) {
     this.scheduler = scheduler
@@ -33,7 +33,7 @@ export class ClockWatch {
 
   /** Has `look` called every few thousand events, between two of them. */
   lookOn(look: () => void): void {
-    this.onlooker = look
+    this.observer = look
   }
 
   /**
@@ -42,10 +42,10 @@ export class ClockWatch {
    * @throws SimulationError when the clock has not moved for millions of events
    */
   look(now: number, executed: number): number {
-    const { onlooker } = this
-    if (onlooker === undefined) return (this.nextLook = this.lookForLivelock(now, executed))
+    const { observer } = this
+    if (observer === undefined) return (this.nextLook = this.lookForLivelock(now, executed))
     if (executed >= this.due) this.due = this.lookForLivelock(now, executed)
-    onlooker()
+    observer()
     return (this.nextLook = Math.min(this.due, executed + ONLOOKER_INTERVAL))
   }
 

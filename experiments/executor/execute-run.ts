@@ -9,7 +9,7 @@ import { placeInProgram } from '../../models/contract/import-program.ts'
 import { loadModel } from '../../models/contract/registry.ts'
 import { packageRoot } from '../package-root.ts'
 import type { RunSpec } from '../design/plan.ts'
-import { EndedEarly, type Onlooker } from '../../models/simulate.ts'
+import { EndedEarly, type RunObserver } from '../../models/simulate.ts'
 import { lookAtTime, type TimeOfPart, type TimeSpent } from '../../models/contract/parts/time-spent.ts'
 import { failedRun, runInStretches, runSpec } from './run-spec.ts'
 import { type Listener, watched } from './run-watch.ts'
@@ -57,12 +57,12 @@ export async function executeInTurns(
   spec: RunSpec,
   listener: Listener,
   eventList?: EventListKind,
-  onlooker?: Onlooker,
+  observer?: RunObserver,
 ): Promise<RunRecord> {
   try {
     const model = await modelOf(spec)
     const { look } = watched(model, spec, listener, (sim) => sim.pause())
-    const stretches = runInStretches(model, spec, eventList, { ...onlooker, ...(look && { look }) })
+    const stretches = runInStretches(model, spec, eventList, { ...observer, ...(look && { look }) })
     for (;;) {
       const { done, value } = stretches.next()
       if (done) return value
@@ -82,7 +82,7 @@ export interface FollowedRun extends RunRecord {
   readonly timeSpent: { readonly parts: readonly TimeOfPart[]; readonly basis: TimeSpent['basis'] }
 }
 
-function following(model: Model, spec: RunSpec, eventList?: EventListKind, watch: Onlooker = {}): FollowedRun {
+function following(model: Model, spec: RunSpec, eventList?: EventListKind, watch: RunObserver = {}): FollowedRun {
   let looker: TimeSpent | undefined
   const begins = (sim: Simulation): void => {
     watch.begins?.(sim)

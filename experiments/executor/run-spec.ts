@@ -2,7 +2,7 @@ import type { RunRecord, RunRemark } from '../../analysis/record.ts'
 import type { EventListKind } from '../../engine/index.ts'
 import type { Model } from '../../models/definition.ts'
 import { takeFiles } from '../../models/contract/input-texts.ts'
-import { EndedEarly, type Onlooker, type Run, simulateInStretches } from '../../models/simulate.ts'
+import { EndedEarly, type RunObserver, type Run, simulateInStretches } from '../../models/simulate.ts'
 import { type RunSpec, withoutFiles } from '../design/plan.ts'
 import { notingUnseeded } from './unseeded.ts'
 
@@ -10,23 +10,23 @@ import { notingUnseeded } from './unseeded.ts'
  * Does one run of a model.
  * @throws whatever `simulate` throws
  */
-export function runSpec(model: Model, spec: RunSpec, eventList?: EventListKind, onlooker?: Onlooker): RunRecord {
-  const stretches = runInStretches(model, spec, eventList, onlooker)
+export function runSpec(model: Model, spec: RunSpec, eventList?: EventListKind, observer?: RunObserver): RunRecord {
+  const stretches = runInStretches(model, spec, eventList, observer)
   for (;;) {
     const { done, value } = stretches.next()
     if (done) return value
   }
 }
 
-/** The same run, which stands still wherever its onlooker has paused it, until the next stretch is asked for. */
+/** The same run, which stands still wherever its observer has paused it, until the next stretch is asked for. */
 export function* runInStretches(
   model: Model,
   spec: RunSpec,
   eventList?: EventListKind,
-  onlooker: Onlooker = {},
+  observer: RunObserver = {},
 ): Generator<void, RunRecord, void> {
   takeFiles(spec.files)
-  const stretches = simulateInStretches(model, runOf(spec, eventList), onlooker)
+  const stretches = simulateInStretches(model, runOf(spec, eventList), observer)
   const unseeded = new Map<string, RunRemark>()
   for (;;) {
     const { result: stretch, remarks } = notingUnseeded(() => stretches.next())

@@ -3,7 +3,7 @@ import type { Model } from '../../models/definition.ts'
 import { type Drowning, moment } from '../../models/contract/growing-queues.ts'
 import type { Overload } from '../../models/contract/parts/load.ts'
 import { resolveParameters } from '../../models/contract/resolve.ts'
-import { EndedEarly, type Onlooker } from '../../models/simulate.ts'
+import { EndedEarly, type RunObserver } from '../../models/simulate.ts'
 import type { RunSpec } from '../design/plan.ts'
 
 /** Who hears how far a run has come, and may end it. */
@@ -37,7 +37,7 @@ export function watched(
   { horizon, parameters }: RunSpec,
   listener: Listener,
   told: (sim: Simulation) => void = () => {},
-): Onlooker {
+): RunObserver {
   let toldAt = clock()
   let overloads: readonly Overload[] | undefined
   const inWords = (drowning: Drowning): string => {

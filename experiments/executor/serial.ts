@@ -1,7 +1,7 @@
 import { setImmediate } from 'node:timers/promises'
 import { getHeapStatistics } from 'node:v8'
 import type { EventListKind } from '../../engine/index.ts'
-import type { Onlooker } from '../../models/simulate.ts'
+import type { RunObserver } from '../../models/simulate.ts'
 import { executeInTurns } from './execute-run.ts'
 import type { Executor } from './executor.ts'
 import { memoryLimit } from './memory-meter.ts'
@@ -10,14 +10,14 @@ import type { Listener } from './run-watch.ts'
 export interface SerialOptions {
   readonly eventList?: EventListKind | undefined
   /** Looks on at each run. */
-  readonly onlooker?: Onlooker
+  readonly observer?: RunObserver
 }
 
 /**
  * Does the runs one after the other in this process: no start-up cost, but a model that exits takes the command along, and one that loops within
  * an event cannot be stopped.
  */
-export function serialExecutor({ eventList, onlooker }: SerialOptions = {}): Executor {
+export function serialExecutor({ eventList, observer }: SerialOptions = {}): Executor {
   // A run may keep three quarters of what this process may have.
   const exceeds = memoryLimit(Math.floor((0.75 * getHeapStatistics().heap_size_limit) / 1_048_576))
   let current: Listener | undefined
@@ -37,7 +37,7 @@ export function serialExecutor({ eventList, onlooker }: SerialOptions = {}): Exe
           },
         }
         current = listener
-        const record = await executeInTurns(spec, listener, eventList, onlooker)
+        const record = await executeInTurns(spec, listener, eventList, observer)
         current = undefined
         if (isStopped() && record.soFar !== undefined) return unfinished?.(record)
         yield record

@@ -1,7 +1,7 @@
 import type { RunRecord } from '../../analysis/record.ts'
 import type { EventListKind } from '../../engine/index.ts'
 import type { RunSpec } from '../design/plan.ts'
-import { Crew, type Outcome } from './worker-threads.ts'
+import { WorkerThreads, type Outcome } from './worker-threads.ts'
 import { type Executor, type Limits, takeBatch } from './executor.ts'
 
 export interface ThreadOptions extends Limits {
@@ -30,35 +30,35 @@ const grace = 500
  * longer than its limit. Where no worker can be started at all, the execution throws.
  */
 export function threadExecutor(options: ThreadOptions): ThreadExecutor {
-  let crew: Crew | undefined
+  let workers: WorkerThreads | undefined
   let executions = 0
   let busy = 0
   const close = async (): Promise<void> => {
-    const leaving = crew
-    crew = undefined
+    const leaving = workers
+    workers = undefined
     busy += leaving?.busy ?? 0
     await leaving?.close()
   }
   return {
     async *execute(specs, signal, unfinished) {
-      crew ??= new Crew(options)
+      workers ??= new WorkerThreads(options)
       executions++
       try {
-        yield* dispatch(crew, specs[Symbol.iterator](), signal, unfinished)
+        yield* dispatch(workers, specs[Symbol.iterator](), signal, unfinished)
       } finally {
         if (--executions === 0 && options.keep !== true) await close()
       }
     },
     close,
     get busy() {
-      return busy + (crew?.busy ?? 0)
+      return busy + (workers?.busy ?? 0)
     },
     underWay: {
       get done() {
-        return crew?.underWay ?? 0
+        return workers?.underWay ?? 0
       },
       get notice() {
-        return crew?.notice
+        return workers?.notice
       },
     },
   }
@@ -66,7 +66,7 @@ export function threadExecutor(options: ThreadOptions): ThreadExecutor {
 
 /** One execution: what is still to be handed out, what is under way, and what has arrived. */
 async function* dispatch(
-  crew: Crew,
+  workers: WorkerThreads,
   queue: Iterator<RunSpec>,
   signal: AbortSignal | undefined,
   unfinished: (record: RunRecord) => void = () => {},
@@ -82,7 +82,7 @@ async function* dispatch(
   const next = (): RunSpec | undefined => returned.shift() ?? (queue.next().value as RunSpec | undefined)
   let timer: NodeJS.Timeout | undefined
   const stop = (): void => {
-    crew.stop()
+    workers.stop()
     timer = setTimeout(() => {
       timeUp = true
       wake()
@@ -111,9 +111,9 @@ async function* dispatch(
 
   /** Keeps one batch more under way than there are workers, so that none waits while its results are being saved. */
   function handOut(): void {
-    while (running <= crew.jobs && !isStopped()) {
+    while (running <= workers.jobs && !isStopped()) {
       const suspect = suspects.shift()
-      const batch = suspect === undefined ? takeBatch(next, targetTime / crew.timePerRun) : [suspect]
+      const batch = suspect === undefined ? takeBatch(next, targetTime / workers.timePerRun) : [suspect]
       if (batch.length === 0) return
       running++
       void run(batch, suspect !== undefined)
@@ -122,7 +122,7 @@ async function* dispatch(
 
   async function run(batch: readonly RunSpec[], second: boolean): Promise<void> {
     try {
-      arrived.push(await crew.run(batch, second))
+      arrived.push(await workers.run(batch, second))
     } catch (error) {
       broken = error
     }

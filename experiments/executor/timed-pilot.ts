@@ -1,6 +1,6 @@
 import { setTimeout } from 'node:timers/promises'
 import type { RunSpec } from '../design/plan.ts'
-import { Crew } from './worker-threads.ts'
+import { WorkerThreads } from './worker-threads.ts'
 
 /** What a few runs cost. */
 export interface Pilot {
@@ -22,11 +22,11 @@ const cold = 500
 export async function runPilot(specs: readonly RunSpec[], limit: number): Promise<Pilot> {
   const seconds: number[] = []
   const failures: string[] = []
-  const crew = new Crew({ jobs: 1 })
+  const workers = new WorkerThreads({ jobs: 1 })
   const timeAll = async (): Promise<void> => {
     for (const spec of specs) {
-      let outcome = await crew.run([spec], true)
-      if (spec === specs[0] && (outcome.elapsed ?? cold) < cold) outcome = await crew.run([spec], true)
+      let outcome = await workers.run([spec], true)
+      if (spec === specs[0] && (outcome.elapsed ?? cold) < cold) outcome = await workers.run([spec], true)
       for (const { error } of outcome.records) if (error !== undefined) failures.push(error)
       // A model that ends its worker (out of memory, process.exit) ends the pilot, not the command.
       if (outcome.elapsed === undefined) return
@@ -38,7 +38,7 @@ export async function runPilot(specs: readonly RunSpec[], limit: number): Promis
     // Copies: the run that `close` breaks off is no failure.
     return { seconds: [...seconds], unfinished: seconds.length < specs.length ? 1 : 0, failures: [...failures] }
   } finally {
-    await crew.close()
+    await workers.close()
   }
 }
 

@@ -41,7 +41,7 @@ const budget = 250
 const firstGuess = 40
 
 /** The worker threads of an executor. A thread that dies is replaced. */
-export class Crew {
+export class WorkerThreads {
   readonly jobs: number
   readonly #eventList: EventListKind | undefined
   /** MiB. */

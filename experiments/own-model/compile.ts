@@ -1,7 +1,7 @@
 import { dirname, relative, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import type { Message, Plugin } from 'esbuild'
-import { pointedAt } from '../../analysis/pointed-at.ts'
+import { withSourceExcerpt } from '../../analysis/source-excerpt.ts'
 import { ownCopy } from '../../models/contract/import-program.ts'
 
 /** Gathers the absolute paths of the user's files that are read, for a caller who has to take them along. */
@@ -68,5 +68,5 @@ export async function compileModule(
 function describe({ text, location }: Message, folder: string): string {
   if (location === null) return text
   const { file, line, column, lineText } = location
-  return pointedAt(relative(process.cwd(), `${folder}/${file}`), line, column + 1, text, lineText)
+  return withSourceExcerpt(relative(process.cwd(), `${folder}/${file}`), line, column + 1, text, lineText)
 }

@@ -5,7 +5,7 @@ import type { System } from '../../models/contract/parts/description.ts'
 import type { PartKind } from '../../models/contract/parts/part.ts'
 import { programValue } from '../../models/contract/programs.ts'
 import { compileModule, type FilesRead } from './compile.ts'
-import { importModule } from './know-model.ts'
+import { importModule } from './register-model.ts'
 
 /**
  * A kind of part of the user.

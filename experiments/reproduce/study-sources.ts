@@ -3,7 +3,7 @@ import { dirname, extname, isAbsolute, join, relative, resolve, sep } from 'node
 import type { Settings } from '../../analysis/command-line.ts'
 import { textOfFile } from '../../analysis/text-of-file.ts'
 import { compileModule } from '../own-model/compile.ts'
-import { projectOf } from '../own-model/know-model.ts'
+import { projectOf } from '../own-model/register-model.ts'
 import { packageRoot } from '../package-root.ts'
 import { loadStudy } from '../study/files/load-study.ts'
 import { isModule } from '../study/files/module.ts'

@@ -6,7 +6,7 @@ import { filesOfRun, modelOfProgram } from '../../models/contract/programs.ts'
 import { loadModel } from '../../models/contract/registry.ts'
 import type { Model } from '../../models/definition.ts'
 import type { DesignPoint } from '../design/plan.ts'
-import { knowModel } from '../own-model/know-model.ts'
+import { registerModel } from '../own-model/register-model.ts'
 
 /** Folder in results that keeps the files that parameters named, and a model from outside, so that every row can be made again. */
 export const inputsFolder = 'inputs'
@@ -29,5 +29,5 @@ export async function modelOfResults(results: string, name: string): Promise<Mod
   const values = existsSync(folder) ? readdirSync(folder) : []
   takeFiles(Object.fromEntries(values.map((value) => [value, readFileSync(join(folder, value), 'utf8')])))
   const program = values.findLast((value) => modelOfProgram(value) === name)
-  return program === undefined ? (await knowModel(name)).model : await loadModel(name, program)
+  return program === undefined ? (await registerModel(name)).model : await loadModel(name, program)
 }

@@ -9,7 +9,7 @@ import type { StudyContent } from './schema.ts'
  * When the runs of those design points are measured that are slower to settle than the model's own window allows for;
  * undefined when there are none, and when the study says itself when its runs are measured.
  */
-export function slowerPoints(
+export function pointsWithLongerWindows(
   { run = {} }: StudyContent,
   model: Model,
   points: readonly Readonly<Record<string, PlainValue>>[],

@@ -7,7 +7,7 @@ import type { PartKind } from '../../models/contract/parts/part.ts'
 import type { Model } from '../../models/definition.ts'
 import { checkCharts } from './charts.ts'
 import { checkShape } from './check-shape.ts'
-import { slowerPoints } from './default-windows.ts'
+import { pointsWithLongerWindows } from './default-windows.ts'
 import type { StudyDesign } from './design.ts'
 import { drawnParts } from './drawn-parts.ts'
 import { inputReader } from './input-reader.ts'
@@ -75,7 +75,7 @@ export async function readStudy(name: string, source: StudySource, library: Stud
   const run = readRun(root.at('run'), content.run ?? {}, model, metrics)
   const { design, ...planned } = withFiles(inputReader(library.readText), () => {
     const { points, factors, design } = makePoints(root, content, model, run.seed, library.readText)
-    const windows = slowerPoints(content, model, points)
+    const windows = pointsWithLongerWindows(content, model, points)
     const study = plannedStudy(found, {
       name,
       title: content.title,

@@ -1,6 +1,6 @@
 import { isMap, isScalar, isSeq, LineCounter, type Document } from 'yaml'
 import { tellOfFile } from '../../models/contract/input-texts.ts'
-import { pointedAt } from '../../analysis/pointed-at.ts'
+import { withSourceExcerpt } from '../../analysis/source-excerpt.ts'
 import { StudyError } from './study-error.ts'
 import { readYaml } from './yaml-text.ts'
 
@@ -111,7 +111,7 @@ export class StudyText implements StudySource {
   #error(message: string, offset: number): StudyError {
     const { line, col } = this.#counter.linePos(offset)
     const source = this.#lines[line - 1] ?? ''
-    return new StudyError(pointedAt(this.file, line, col, message, source), this.file, line, col)
+    return new StudyError(withSourceExcerpt(this.file, line, col, message, source), this.file, line, col)
   }
 }
 

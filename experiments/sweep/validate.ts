@@ -8,7 +8,7 @@ import { makePlan, type RunSpec } from '../design/plan.ts'
 import { pointId } from '../design/run-id.ts'
 import { sampleOf, type SampleSize } from '../design/sample.ts'
 import { type Executor, recordsOf } from '../executor/executor.ts'
-import { knowModel } from '../own-model/know-model.ts'
+import { registerModel } from '../own-model/register-model.ts'
 import { modelData } from '../study/files/model-data.ts'
 import { defaultSeed } from '../study/run-settings.ts'
 import { judgeClaim, type ClaimResult, type JudgedResult } from './judge-claim.ts'
@@ -53,7 +53,7 @@ export async function validate(names: readonly string[], options: Options): Prom
   const { executor, seed, only, sample, signal } = options
   let planned: PlannedClaim[] = []
   for (const name of names) {
-    const { model, ...known } = await knowModel(name)
+    const { model, ...known } = await registerModel(name)
     const claims = await known.claims()
     const wanted = only === undefined ? claims : claims.filter(({ claim }) => claim === only)
     for (const claim of wanted) planned.push(planClaim(model, claim, seed))

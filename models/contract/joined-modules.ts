@@ -23,7 +23,7 @@ export function isJoined(file: string): boolean {
 }
 
 /** Puts what the compiler wrote back in the place of all joined modules below a folder, for who changes one of them. */
-export function takeApart(folder: string): void {
+export function splitBundle(folder: string): void {
   for (const { name, parentPath } of readdirSync(folder, { recursive: true, withFileTypes: true })) {
     const file = join(parentPath, name)
     if (name.endsWith('.js') && isJoined(file)) writeFileSync(file, moduleText(file))

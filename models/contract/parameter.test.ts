@@ -108,6 +108,12 @@ describe('a limit', () => {
     expect(() => limit.parse(-1)).toThrow(ValueProblem)
   })
 
+  it('is read as 0 where 0 means no limit, so both spellings give the same runs', () => {
+    const queue = integer({ default: 0, unit: 'packets', min: 0, unlimited: 0, doc })
+    expect(queue.expects).toBe('an integer >= 0 (unit packets), or unlimited (the same as 0)')
+    for (const input of ['unlimited', Infinity, 0]) expect(queue.parse(input)).toBe(0)
+  })
+
   it('is a number where the parameter does not say otherwise', () => {
     for (const input of ['unlimited', Infinity]) expect(() => servers.parse(input)).toThrow(ValueProblem)
   })

@@ -63,8 +63,11 @@ interface Measured extends Documented {
 }
 
 export interface Limit {
-  /** Whether the word `unlimited` is accepted too: `build` then receives Infinity. Default: whether it is the default. */
-  unlimited?: boolean
+  /**
+   * Whether the word `unlimited` is accepted too: `build` then receives Infinity. Default: whether it is the default.
+   * Give 0 for a parameter in which 0 means no limit: the word is then read as 0.
+   */
+  unlimited?: boolean | 0
 }
 
 const measured = { doc: true, default: true, unit: true, min: true, max: true, unlimited: true } as const
@@ -160,10 +163,10 @@ function numeric(
   accepts: (value: number) => boolean,
 ): Parameter<number> {
   const { unlimited = options.default === UNLIMITED } = options
-  const expects = unlimited ? `${quantity}, or ${UNLIMITED}` : quantity
+  const expects = unlimited === false ? quantity : `${quantity}, or ${UNLIMITED}${unlimited ? '' : ' (the same as 0)'}`
   const parse = (input: unknown): PlainValue => {
     // A word and not Infinity is what goes into files: JSON has no infinities.
-    if (unlimited && (input === UNLIMITED || input === Infinity)) return UNLIMITED
+    if (unlimited !== false && (input === UNLIMITED || input === Infinity)) return unlimited && UNLIMITED
     // The parameter knows its range, the quantity does not.
     const value =
       typeof input === 'string' ? expecting(input, expects, () => parseQuantity(input, options.unit)) : input

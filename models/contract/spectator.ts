@@ -1,11 +1,11 @@
 import type { Simulation } from '../../engine/index.ts'
 import type { Copies } from './parts/copies.ts'
-import type { Made } from './parts/part.ts'
+import type { PartInstance } from './parts/part.ts'
 
 /** Somebody who looks at more of a run than the engine knows. Who is not asked for shows nothing, and pays nothing for it. */
-export interface Spectator {
+export interface ModelObserver {
   /** Is given all parts of a system, once they are made. */
-  readonly parts?: (parts: readonly (Made | Copies)[]) => void
+  readonly parts?: (parts: readonly (PartInstance | Copies)[]) => void
   /** Is told of the nodes of an overlay. */
   readonly nodes?: (nodes: Nodes) => void
   /** Is told of a message from one of them to another. @param arrivesAt when it will be there, s */
@@ -41,14 +41,14 @@ export interface Workers {
   doing(worker: number): string
 }
 
-const spectators = new WeakMap<Simulation, Spectator>()
+const spectators = new WeakMap<Simulation, ModelObserver>()
 
 /** Has a run shown to somebody; before its model is built. */
-export function showTo(sim: Simulation, spectator: Spectator): void {
+export function showTo(sim: Simulation, spectator: ModelObserver): void {
   spectators.set(sim, spectator)
 }
 
 /** Whom a run is to be shown to, if there is anybody. */
-export function spectatorOf(sim: Simulation): Spectator | undefined {
+export function spectatorOf(sim: Simulation): ModelObserver | undefined {
   return spectators.get(sim)
 }

@@ -1,6 +1,6 @@
 import { useRef, useState } from 'preact/hooks'
 import { linkTo } from '../../experiments/study/study-link.ts'
-import { save } from '../views/take-along.tsx'
+import { save } from '../views/downloads.tsx'
 import { fileName } from './read-text.ts'
 
 interface TextPaneProps {
@@ -51,7 +51,7 @@ export function TextPane({ text, problem, onWrite, onOpen }: TextPaneProps) {
           </button>
         </div>
       )}
-      <div class="take-along">
+      <div class="downloads">
         <button type="button" onClick={() => save(fileName, 'text/yaml', text)}>
           Save the file
         </button>

@@ -5,7 +5,7 @@ import type { Study } from '../../experiments/study/study.ts'
 import type { Content } from '../catalogue.ts'
 import type { Explored } from '../runs/use-explored.ts'
 import { Estimates } from './estimates.tsx'
-import { TakeAlong } from './take-along.tsx'
+import { Downloads } from './downloads.tsx'
 import { UnderWay } from './under-way.tsx'
 
 interface OutcomeProps {
@@ -40,7 +40,7 @@ export function Outcome({ setting, explored, first, kept, onKeep }: OutcomeProps
               {kept ? 'Forget the kept setting' : 'Keep this setting to compare'}
             </button>
           </p>
-          <TakeAlong content={setting} results={isDone ? progress.results : undefined} />
+          <Downloads content={setting} results={isDone ? progress.results : undefined} />
         </>
       )}
     </section>

@@ -7,7 +7,7 @@ import type { Progress } from '../runs/explore.ts'
 import { useExplored } from '../runs/use-explored.ts'
 import { Select } from '../select.tsx'
 import { asWritten, sweepOf, timeOf } from '../settings.ts'
-import { TakeAlong } from './take-along.tsx'
+import { Downloads } from './downloads.tsx'
 import { UnderWay } from './under-way.tsx'
 import { usualLevels } from './usual-levels.ts'
 
@@ -156,7 +156,7 @@ function Charts({ progress, content }: { readonly progress: Progress; readonly c
           </figure>
         ))}
       </div>
-      <TakeAlong content={content} results={isDone ? results : undefined} svg={drawn[0]?.svg} />
+      <Downloads content={content} results={isDone ? results : undefined} svg={drawn[0]?.svg} />
     </>
   )
 }

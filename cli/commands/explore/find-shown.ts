@@ -1,4 +1,4 @@
-import { knowModel } from '../../../experiments/own-model/know-model.ts'
+import { registerModel } from '../../../experiments/own-model/register-model.ts'
 import { bundledStudies } from '../../../experiments/study/files/bundled.ts'
 import { textOf } from '../../../experiments/study/files/library.ts'
 import { loadStudy } from '../../../experiments/study/files/load-study.ts'
@@ -24,7 +24,7 @@ export async function findShown(given: string): Promise<Shown> {
   if (inAddress !== undefined) return await findLinked(inAddress)
   if (bundledStudies().some(({ name }) => name === given)) return { place: `#${given}` }
   if (/\.(ya?ml|study\.m?[jt]s)$/i.test(given)) return await findStudy(given)
-  const { model } = await knowModel(given)
+  const { model } = await registerModel(given)
   return withModel(linkTo({ title: model.title, model: model.name }), model)
 }
 
@@ -34,7 +34,7 @@ async function findLinked(place: string): Promise<Shown> {
   const text = textInLink(place) ?? textInLink(place, 'drawing')
   if (text === undefined) throw new Error('The link is cut off: copy it whole, and put it in quotes.')
   const { model } = ((await readLink(place)) ?? {}) as { readonly model?: string }
-  return model === undefined ? { place } : withModel(place, (await knowModel(model)).model)
+  return model === undefined ? { place } : withModel(place, (await registerModel(model)).model)
 }
 
 /** The page reads a system as the text of its file where it has one, so that whoever goes on drawing it keeps the comments. */

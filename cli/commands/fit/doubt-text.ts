@@ -1,4 +1,4 @@
-import type { Doubt } from '../../../analysis/fit/doubts.ts'
+import type { Doubt } from '../../../analysis/fit/warnings.ts'
 import { percent } from '../../../analysis/methods/words.ts'
 
 /**

@@ -1,4 +1,4 @@
-import type { KnownModel } from '../../../experiments/own-model/know-model.ts'
+import type { KnownModel } from '../../../experiments/own-model/register-model.ts'
 import type { StudyClaim } from '../../../analysis/claims/claim.ts'
 import type { ClaimFacts, ModelFacts } from '../../../models/contract/facts.ts'
 import type { Command } from '../../options/command.ts'
@@ -24,7 +24,7 @@ async function describe(given: string): Promise<void> {
   const facts = isBundled(given) ? notedFacts().get(given) : undefined
   if (facts !== undefined) return tell(given, given, facts)
   const { studyWithSystem } = await import('../../../experiments/study/files/named-model.ts')
-  const { knowModel } = await import('../../../experiments/own-model/know-model.ts')
+  const { registerModel } = await import('../../../experiments/own-model/register-model.ts')
   const { UnknownModelError } = await import('../../../models/contract/registry.ts')
   const { factsOf } = await import('../../../models/contract/facts.ts')
   const study = await studyWithSystem(given)
@@ -32,7 +32,7 @@ async function describe(given: string): Promise<void> {
     return tell(given, study.model.name, factsOf(study.model, [], study.description), study.content.claims ?? [])
   let known: KnownModel
   try {
-    known = await knowModel(given)
+    known = await registerModel(given)
   } catch (error) {
     if (!(error instanceof UnknownModelError)) throw error
     return describePart(given, error)

@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { groupBy } from '../../../analysis/group-by.ts'
 import { many } from '../../../analysis/methods/words.ts'
-import { knowModel } from '../../../experiments/own-model/know-model.ts'
+import { registerModel } from '../../../experiments/own-model/register-model.ts'
 import { explainedGaps, type ExplainedGap } from '../../../models/contract/gap-reasons.ts'
 import { gapWords } from '../../../models/contract/gaps.ts'
 import { loadedFrom, modelFolder } from '../../../models/contract/registry.ts'
@@ -23,7 +23,7 @@ export async function tellGaps(names: readonly string[], json = false): Promise<
 }
 
 async function gapsOfModel(given: string): Promise<GapOfModel[]> {
-  const { model, file: own, claims } = await knowModel(given)
+  const { model, file: own, claims } = await registerModel(given)
   const { name } = model
   const shared = sharedCode(own ?? loadedFrom(name))
   const readme = join(own === undefined ? modelFolder(name) : dirname(own), 'README.md')

@@ -18,7 +18,7 @@ export function addList(program: Command): void {
 async function list(word = ''): Promise<void> {
   const { listModels, loadModel } = await import('../../../models/contract/registry.ts')
   const { notedFacts } = await import('../../../models/contract/facts-index.ts')
-  const { knowModel, projectModels } = await import('../../../experiments/own-model/know-model.ts')
+  const { registerModel, projectModels } = await import('../../../experiments/own-model/register-model.ts')
   const { bundledStudies } = await import('../../../experiments/study/files/bundled.ts')
   const studies = bundledStudies().map(({ name }) => name)
   const models = await listModels()
@@ -28,7 +28,7 @@ async function list(word = ''): Promise<void> {
   const rows = models.map(async ({ name }, i) => [name, studies.includes(name) ? 'yes' : '-', await titles[i]!])
   const own = [...projectModels().keys()].map(async (name) => [
     name,
-    await titleOf(async () => (await knowModel(name)).model),
+    await titleOf(async () => (await registerModel(name)).model),
   ])
   const has = (row: readonly string[]): boolean => row.join(' ').toLowerCase().includes(word.toLowerCase())
   const shownOwn = (await Promise.all(own)).filter(has)

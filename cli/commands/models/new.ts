@@ -25,7 +25,7 @@ export function addNew(program: Command): void {
 async function newModel(name: string): Promise<void> {
   const { projectSkeleton, skeleton } = await import('./skeleton.ts')
   checkName(name)
-  const { projectOf } = await import('../../../experiments/own-model/know-model.ts')
+  const { projectOf } = await import('../../../experiments/own-model/register-model.ts')
   const project = projectOf('.')
   // The command of a checkout that is called from no project at all means the checkout.
   const isOwn = project !== packageRoot && existsSync(join(project, 'package.json'))

@@ -57,8 +57,8 @@ export async function watchRun(
     reached = one
     throw new Error(`reached event ${one.number}`)
   }
-  const onlooker = { trace: { event }, begins: (begun: Simulation): void => void (sim = begun) }
-  const executor = attended(serialExecutor({ onlooker, eventList }), 'run')
+  const observer = { trace: { event }, begins: (begun: Simulation): void => void (sim = begun) }
+  const executor = attended(serialExecutor({ observer, eventList }), 'run')
   try {
     const [record] = await recordsOf(executor, [spec])
     if (broken !== undefined) throw broken

@@ -2,7 +2,7 @@ import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from '
 import { join } from 'node:path'
 import type { Model } from '../../../models/definition.ts'
 import { schemaOfModels } from '../schema-of-models.ts'
-import { knowModel, projectModels } from '../../own-model/know-model.ts'
+import { registerModel, projectModels } from '../../own-model/register-model.ts'
 
 /** Where a project keeps the JSON Schema of its studies, for editors. */
 export const schemaFile = join('studies', 'study.schema.json')
@@ -38,7 +38,7 @@ export async function writeSchema(project: string): Promise<void> {
 /** A model that is being worked on may not load; whoever runs it hears why. */
 async function load(name: string, project: string): Promise<Model | undefined> {
   try {
-    return (await knowModel(name, project)).model
+    return (await registerModel(name, project)).model
   } catch {
     return undefined
   }

@@ -3,18 +3,18 @@ import { resolve } from 'node:path'
 import { textOfFile } from '../../../analysis/text-of-file.ts'
 import { listModels, UnknownModelError } from '../../../models/contract/registry.ts'
 import type { FilesRead } from '../../own-model/compile.ts'
-import { knowModel, projectModels, remembered } from '../../own-model/know-model.ts'
+import { registerModel, projectModels, remembered } from '../../own-model/register-model.ts'
 import { modelData } from './model-data.ts'
 import type { FoundModel, StudyLibrary } from '../study.ts'
 import { StudyError } from '../study-error.ts'
 import { roomProblem } from './room.ts'
 
 /**
- * A model that is on disk: see `knowModel`.
+ * A model that is on disk: see `registerModel`.
  * @throws {UnknownModelError} when there is none
  */
 export async function findModel(given: string, folder = '.', read?: FilesRead): Promise<FoundModel> {
-  const { model } = await knowModel(given, folder, read)
+  const { model } = await registerModel(given, folder, read)
   return { model, ...modelData(model) }
 }
 

@@ -7,7 +7,7 @@ import type { Parameters } from '../../../models/contract/parameter.ts'
 import { importProgram } from '../../../models/contract/import-program.ts'
 import { compileModule, type FilesRead, ModuleFileError } from '../../own-model/compile.ts'
 import { packageRoot } from '../../package-root.ts'
-import { pointedAt } from '../../../analysis/pointed-at.ts'
+import { withSourceExcerpt } from '../../../analysis/source-excerpt.ts'
 import { isMap } from '../place.ts'
 import type { StudyInput } from '../schema.ts'
 import { StudyError } from '../study-error.ts'
@@ -63,7 +63,7 @@ export async function readModule(file: string, text: string, read?: FilesRead): 
   const error: StudySource['error'] = (path, message) => {
     const { line, column } = place(path) ?? { line: 1, column: 1 }
     const source = text.split(/\r?\n/)[line - 1] ?? ''
-    return new StudyError(pointedAt(file, line, column, message, source), file, line, column)
+    return new StudyError(withSourceExcerpt(file, line, column, message, source), file, line, column)
   }
   if (isMap(content)) return { file, content, error, place }
   throw error([], 'there is no study; expected "export default defineStudy({ model, title, ... })"')

@@ -1,7 +1,7 @@
 import { withFiles } from '../../../models/contract/input-texts.ts'
 import { isBundled } from '../../../models/contract/registry.ts'
 import type { Model } from '../../../models/definition.ts'
-import { knowModel, projectModels } from '../../own-model/know-model.ts'
+import { registerModel, projectModels } from '../../own-model/register-model.ts'
 import { inputReader } from '../input-reader.ts'
 import { type SingleRunOptions, type SingleRunStudy, studyOfRun } from '../single-run.ts'
 import type { Study } from '../study.ts'
@@ -9,11 +9,11 @@ import { bundledStudies } from './bundled.ts'
 import { findModel, onDisk } from './library.ts'
 
 /**
- * A model by what the user calls it: see `knowModel`, or a study with a system, by its path or bundled name.
+ * A model by what the user calls it: see `registerModel`, or a study with a system, by its path or bundled name.
  * @throws when there is none
  */
 export async function namedModel(given: string): Promise<Model> {
-  return ((await studyWithSystem(given)) ?? (await knowModel(given))).model
+  return ((await studyWithSystem(given)) ?? (await registerModel(given))).model
 }
 
 /**

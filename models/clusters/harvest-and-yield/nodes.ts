@@ -1,5 +1,5 @@
 import type { Simulation, TimeWeighted } from '../../../engine/index.ts'
-import { inTurn } from '../../contract/faults/in-turn.ts'
+import { alternateUpAndDown } from '../../contract/faults/up-and-down.ts'
 import type { Settings } from './parameters.ts'
 
 /**
@@ -21,7 +21,7 @@ export function nodesDown(sim: Simulation, p: Settings, onChange: (alive: number
     }
     const outage = { begin: () => change(1), end: () => change(-1) }
     if (node < p.dead) outage.begin()
-    if (p.mttr > 0) inTurn(sim, `failures of node ${node}`, { up: p.mtbf - p.mttr, down: p.mttr }, outage)
+    if (p.mttr > 0) alternateUpAndDown(sim, `failures of node ${node}`, { up: p.mtbf - p.mttr, down: p.mttr }, outage)
     if (groups === 0) continue
     const begin = Math.floor((node * groups) / p.nodes) * p.upgradeTime
     sim.schedule(begin, outage.begin)

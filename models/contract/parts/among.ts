@@ -1,5 +1,5 @@
 import { Copies } from './copies.ts'
-import type { Wired } from './part.ts'
+import type { Connections } from './part.ts'
 import type { Service } from './service.ts'
 
 /** Those among whom a part chooses. */
@@ -10,6 +10,6 @@ export interface Among {
 }
 
 /** Whom a part calls that chooses among several. */
-export function among(calls: Wired['calls']): Among {
+export function among(calls: Connections['calls']): Among {
   return calls instanceof Copies ? calls : { members: [calls ?? []].flat() as readonly Service[] }
 }

@@ -3,10 +3,10 @@ import type { Resolved } from '../model.ts'
 import type { Parameters } from '../parameter.ts'
 import { Occupied } from './occupied.ts'
 import { type PartOptions, readOptions } from './options.ts'
-import type { PartKind, Wired } from './part.ts'
+import type { PartKind, Connections } from './part.ts'
 
 /** What the constructor of a part takes: its parameters, its name and whom it calls. */
-export type Options<P extends Parameters> = PartOptions<P> & Wired
+export type Options<P extends Parameters> = PartOptions<P> & Connections
 
 /** A part that others call: it counts the jobs inside it, and has read and checked its parameters. */
 export class CalledPart<P extends Parameters> extends Occupied {

@@ -15,18 +15,18 @@ import type { Service } from './service.ts'
 export type Wiring = 'nobody' | 'optional' | 'required' | 'choice'
 
 /** What a part is given beside its parameters. */
-export interface Wired {
+export interface Connections {
   /** Unique in its system; copies are called `web.1`, `web.2` and so on. */
   readonly name: string
   readonly calls?: Calls | Copies | undefined
   /** All calls at once and not one after the other. */
   readonly together?: boolean | undefined
   /** Other parts that it watches or changes, by the words of `refersTo`. */
-  readonly others?: Readonly<Record<string, Made | Copies>> | undefined
+  readonly others?: Readonly<Record<string, PartInstance | Copies>> | undefined
 }
 
 /** A part that was made: what it, or all of its copies together, have seen since the end of the warm-up, by metric. */
-export interface Made<M extends Metrics = Metrics> {
+export interface PartInstance<M extends Metrics = Metrics> {
   readonly name: string
   readonly seen: Responses<M>
 }
@@ -101,7 +101,7 @@ export interface PartKind<P extends Parameters = Parameters, M extends Metrics =
    */
   check?(p: Resolved<P>, called?: readonly string[]): string | undefined
   /** Makes one. */
-  make(sim: Simulation, options: PartOptions<P> & Wired): Made<M> | (Made<M> & Service)
+  make(sim: Simulation, options: PartOptions<P> & Connections): PartInstance<M> | (PartInstance<M> & Service)
 }
 
 /** Declares a kind of part. */

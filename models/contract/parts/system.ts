@@ -14,7 +14,7 @@ import { idleInSystem } from './idle-in-system.ts'
 import type { Values } from './load.ts'
 import { overloads } from './overload.ts'
 import { slowTimes } from './pace.ts'
-import type { Made, PartKind } from './part.ts'
+import type { PartInstance, PartKind } from './part.ts'
 import { partsThatRefuse } from './refusals.ts'
 import { partsWithWaits } from './still-waiting.ts'
 import { ownValues, partsOf, type SystemPart } from './system-parts.ts'
@@ -84,7 +84,8 @@ export function modelOfSystem(system: System, kinds: ReadonlyMap<string, PartKin
   })
 }
 
-const firstCopy = (part: Made | Copies): Made => (part instanceof Copies ? (part.members[0] as unknown as Made) : part)
+const firstCopy = (part: PartInstance | Copies): PartInstance =>
+  part instanceof Copies ? (part.members[0] as unknown as PartInstance) : part
 
 /** What the parts say of their parameters, with the name of the first that is not content. */
 function problemOfParts(system: System, parts: readonly SystemPart[], p: Values): string | undefined {

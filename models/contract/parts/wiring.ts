@@ -3,22 +3,26 @@ import type { Calls } from './calls.ts'
 import { type Copies, copies } from './copies.ts'
 import type { CallOf } from './description.ts'
 import type { Values } from './load.ts'
-import type { Made } from './part.ts'
+import type { PartInstance } from './part.ts'
 import type { Service } from './service.ts'
 import { copiesOf, ownValues, type SystemPart } from './system-parts.ts'
 
 /** Makes the parts of one run, each after those that it calls or refers to. @returns them by name, in that order */
-export function wire(sim: Simulation, parts: readonly SystemPart[], p: Values): ReadonlyMap<string, Made | Copies> {
+export function wire(
+  sim: Simulation,
+  parts: readonly SystemPart[],
+  p: Values,
+): ReadonlyMap<string, PartInstance | Copies> {
   const described = new Map(parts.map((part) => [part.name, part]))
-  const made = new Map<string, Made | Copies>()
+  const made = new Map<string, PartInstance | Copies>()
   const begun = new Set<string>()
 
-  function get(name: string): Made | Copies {
+  function get(name: string): PartInstance | Copies {
     if (!made.has(name)) made.set(name, make(described.get(name)!))
     return made.get(name)!
   }
 
-  function make(part: SystemPart): Made | Copies {
+  function make(part: SystemPart): PartInstance | Copies {
     const { name, given, kind } = part
     begun.add(name)
     const calls = typeof given.calls === 'string' ? reach(given.calls) : given.calls && branches([given.calls].flat())
@@ -27,7 +31,7 @@ export function wire(sim: Simulation, parts: readonly SystemPart[], p: Values): 
     if (given.copies === undefined) return kind.make(sim, { ...options, name })
     return copies(name, copiesOf(name, p), (copy) => {
       const only = given.only?.[Number(copy.slice(name.length + 1))]
-      return kind.make(sim, { ...options, ...only, name: copy }) as Made & Service
+      return kind.make(sim, { ...options, ...only, name: copy }) as PartInstance & Service
     })
   }
 
@@ -37,9 +41,9 @@ export function wire(sim: Simulation, parts: readonly SystemPart[], p: Values): 
 
   /** The part of this name, or what stands for it while it is being made: calls may go in a circle. */
   function reach(name: string): Service {
-    if (made.has(name) || !begun.has(name)) return get(name) as Made & Service
+    if (made.has(name) || !begun.has(name)) return get(name) as PartInstance & Service
     let service: Service | undefined
-    const later = (): Service => (service ??= made.get(name) as Made & Service)
+    const later = (): Service => (service ??= made.get(name) as PartInstance & Service)
     return {
       name,
       get inside() {

@@ -1,5 +1,5 @@
 import type { Simulation } from '../../../engine/index.ts'
-import { inTurn } from '../../contract/faults/in-turn.ts'
+import { alternateUpAndDown } from '../../contract/faults/up-and-down.ts'
 import type { Settings } from './parameters.ts'
 import type { Watcher } from './watcher.ts'
 
@@ -58,7 +58,7 @@ export function sendHeartbeats(sim: Simulation, p: Settings, watcher: Watcher): 
   begin()
   goOn()
   sim.onWarmUpEnd(() => watcher.startAnew(send))
-  inTurn(sim, 'node', { up: p.meanUp, down: p.meanDown }, { begin: crash, end: begin })
-  inTurn(sim, 'link', { up: p.linkUp, down: p.linkDown }, { begin: () => cut(true), end: () => cut(false) })
+  alternateUpAndDown(sim, 'node', { up: p.meanUp, down: p.meanDown }, { begin: crash, end: begin })
+  alternateUpAndDown(sim, 'link', { up: p.linkUp, down: p.linkDown }, { begin: () => cut(true), end: () => cut(false) })
   return send
 }

@@ -1,5 +1,5 @@
 import type { EventHandle, Simulation } from '../../../engine/index.ts'
-import { inTurn } from '../../contract/faults/in-turn.ts'
+import { alternateUpAndDown } from '../../contract/faults/up-and-down.ts'
 
 /** Somebody who comes and goes, and who is told of that. */
 interface Party {
@@ -14,7 +14,7 @@ export function partyOf(sim: Simulation, name: string, up: number, down: number)
     party.isHere = isHere
     for (const listener of party.onChange) listener()
   }
-  inTurn(sim, name, { up, down }, { begin: turn(false), end: turn(true) })
+  alternateUpAndDown(sim, name, { up, down }, { begin: turn(false), end: turn(true) })
   return party
 }
 

@@ -3,7 +3,7 @@ import { Blocks } from './blocks.ts'
 import { enlarge } from '../../shared/overlay/growing.ts'
 import type { Orders } from './orders.ts'
 import type { Picker } from './picker.ts'
-import type { Rules } from './rules.ts'
+import type { Rules } from './derived-parameters.ts'
 import type { Tables } from './tables.ts'
 
 /**

@@ -4,7 +4,7 @@ import { metrics } from './metrics.ts'
 import { dependsOn, parameters } from './parameters.ts'
 import { Role, Speed } from './peers.ts'
 import { makePopulation } from './population.ts'
-import { rulesOf } from './rules.ts'
+import { rulesOf } from './derived-parameters.ts'
 import { Swarm } from './swarm.ts'
 import * as theory from './theory.ts'
 

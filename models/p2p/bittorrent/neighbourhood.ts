@@ -1,7 +1,7 @@
 import type { Choker } from './choker.ts'
 import { Role } from './peers.ts'
 import { HELD } from './pieces.ts'
-import type { Rules } from './rules.ts'
+import type { Rules } from './derived-parameters.ts'
 import { Slot } from './slots.ts'
 import type { Tables } from './tables.ts'
 import type { Tracker } from './tracker.ts'

@@ -1,6 +1,6 @@
 import type { RandomStream } from '../../../engine/index.ts'
 import type { Pieces } from './pieces.ts'
-import type { Rules } from './rules.ts'
+import type { Rules } from './derived-parameters.ts'
 
 /** Chooses the piece that is asked for next. */
 export class Picker {

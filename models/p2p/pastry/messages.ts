@@ -2,7 +2,7 @@ import { Forwarding } from '../../shared/overlay/forwarding.ts'
 import { LookupUnderWay } from '../../shared/overlay/lookup.ts'
 import { nextHop } from './choice.ts'
 import type { Pastry } from './parameters.ts'
-import type { Running } from './running.ts'
+import type { Running } from './maintenance.ts'
 
 class Routed extends LookupUnderWay {
   /** The key was within the leaf set of a node on the way. */

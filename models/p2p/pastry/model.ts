@@ -9,7 +9,7 @@ import { lastingUnderlay, underlay } from '../../shared/overlay/underlay.ts'
 import { Messages } from './messages.ts'
 import { dependsOn, parameters, type Pastry } from './parameters.ts'
 import { route } from './route.ts'
-import { Running } from './running.ts'
+import { Running } from './maintenance.ts'
 import { Tables } from './tables.ts'
 import * as theory from './theory.ts'
 

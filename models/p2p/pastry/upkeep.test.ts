@@ -3,7 +3,7 @@ import { RandomStream, Simulation } from '../../../engine/index.ts'
 import type { PlainValue } from '../../contract/parameter.ts'
 import { resolveParameters } from '../../contract/resolve.ts'
 import model from './model.ts'
-import { Running } from './running.ts'
+import { Running } from './maintenance.ts'
 import { Tables } from './tables.ts'
 
 /** A network with full tables, whose nodes neither come nor go by themselves. */

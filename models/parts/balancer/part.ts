@@ -4,7 +4,7 @@ import type { Resolved } from '../../contract/model.ts'
 import type { Flow } from '../../contract/parts/load.ts'
 import type { Job } from '../../contract/parts/job.ts'
 import { type PartOptions, readOptions } from '../../contract/parts/options.ts'
-import { definePart, type Wired } from '../../contract/parts/part.ts'
+import { definePart, type Connections } from '../../contract/parts/part.ts'
 import { sharedBy } from '../../contract/parts/seen.ts'
 import { answer, failure, type Outcome, type Service } from '../../contract/parts/service.ts'
 import type { Parks } from '../../contract/parts/timed-caller.ts'
@@ -51,7 +51,7 @@ export class Balancer implements Service {
   private known: readonly Service[] | undefined = undefined
   private choose: Choose
 
-  constructor(sim: Simulation, options: PartOptions<typeof parameters> & Wired) {
+  constructor(sim: Simulation, options: PartOptions<typeof parameters> & Connections) {
     const { name, calls } = options
     const p = readOptions(name, parameters, options, (given) => check(given, Array.isArray(calls) ? calls : []))
     this.name = name

@@ -4,7 +4,7 @@ import { calledBy } from '../../contract/parts/calls.ts'
 import type { Job } from '../../contract/parts/job.ts'
 import { Occupied } from '../../contract/parts/occupied.ts'
 import { type PartOptions, readOptions } from '../../contract/parts/options.ts'
-import { definePart, type Wired } from '../../contract/parts/part.ts'
+import { definePart, type Connections } from '../../contract/parts/part.ts'
 import { observations } from '../../contract/parts/seen.ts'
 import { answer, type Failure, failure, type Outcome, type Service } from '../../contract/parts/service.ts'
 import { choice, count, duration } from '../../definition.ts'
@@ -60,7 +60,7 @@ export class CircuitBreaker extends Occupied implements Service {
   private readonly breaker: Breaker
   private readonly open: Failure
 
-  constructor(sim: Simulation, options: PartOptions<typeof parameters> & Wired) {
+  constructor(sim: Simulation, options: PartOptions<typeof parameters> & Connections) {
     super()
     const { name } = options
     const { trips, window, failures, opensFor, probes } = readOptions(name, parameters, options, check)

@@ -2,7 +2,7 @@ import type { Simulation } from '../../../engine/index.ts'
 import { calledBy } from '../../contract/parts/calls.ts'
 import { clientMetrics, clientSigns, ClientsSeen } from '../../contract/parts/clients-seen.ts'
 import { type PartOptions, readOptions } from '../../contract/parts/options.ts'
-import { definePart, type Wired } from '../../contract/parts/part.ts'
+import { definePart, type Connections } from '../../contract/parts/part.ts'
 import { choice, count } from '../../definition.ts'
 import { ThinkingClients, thinkingParameters } from '../../shared/clients/thinking.ts'
 
@@ -21,7 +21,7 @@ export class ClosedClients {
   readonly seen: ClientsSeen
   private readonly clients: ThinkingClients
 
-  constructor(sim: Simulation, options: PartOptions<typeof parameters> & Wired) {
+  constructor(sim: Simulation, options: PartOptions<typeof parameters> & Connections) {
     const { name } = options
     const { number, starts, ...p } = readOptions(name, parameters, options)
     this.name = name

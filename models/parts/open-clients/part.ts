@@ -2,7 +2,7 @@ import type { Simulation } from '../../../engine/index.ts'
 import { calledBy } from '../../contract/parts/calls.ts'
 import { clientMetrics, clientSigns, ClientsSeen, Request } from '../../contract/parts/clients-seen.ts'
 import { type PartOptions, readOptions } from '../../contract/parts/options.ts'
-import { definePart, type Wired } from '../../contract/parts/part.ts'
+import { definePart, type Connections } from '../../contract/parts/part.ts'
 import { arrivalPattern } from '../../definition.ts'
 import { Arrivals, arrivingParameters } from '../../shared/clients/arriving.ts'
 import { askingParameters, describer } from '../../shared/clients/asking.ts'
@@ -19,7 +19,7 @@ export class OpenClients {
   readonly seen: ClientsSeen
   private readonly source: Arrivals
 
-  constructor(sim: Simulation, options: PartOptions<typeof parameters> & Wired) {
+  constructor(sim: Simulation, options: PartOptions<typeof parameters> & Connections) {
     const { name } = options
     const { rate, pace, ...p } = readOptions(name, parameters, options)
     this.name = name

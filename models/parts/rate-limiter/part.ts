@@ -2,7 +2,7 @@ import type { ProcessBody, Simulation } from '../../../engine/index.ts'
 import { calledBy } from '../../contract/parts/calls.ts'
 import type { Job } from '../../contract/parts/job.ts'
 import { type PartOptions, readOptions } from '../../contract/parts/options.ts'
-import { definePart, type Wired } from '../../contract/parts/part.ts'
+import { definePart, type Connections } from '../../contract/parts/part.ts'
 import { observations } from '../../contract/parts/seen.ts'
 import { answer, type Failure, failure, type Outcome, type Service } from '../../contract/parts/service.ts'
 import { choice, count, duration, rate, share } from '../../definition.ts'
@@ -62,7 +62,7 @@ export class RateLimiter implements Service {
   /** Calls that have passed and have no answer yet, where it adapts. */
   private out = 0
 
-  constructor(sim: Simulation, options: PartOptions<typeof parameters> & Wired) {
+  constructor(sim: Simulation, options: PartOptions<typeof parameters> & Connections) {
     const { name } = options
     const { policy, rate, burst, target, late } = readOptions(name, parameters, options)
     this.name = name

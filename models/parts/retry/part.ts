@@ -5,7 +5,7 @@ import { calledBy } from '../../contract/parts/calls.ts'
 import type { Job } from '../../contract/parts/job.ts'
 import { Occupied } from '../../contract/parts/occupied.ts'
 import { type PartOptions, readOptions } from '../../contract/parts/options.ts'
-import { definePart, type Wired } from '../../contract/parts/part.ts'
+import { definePart, type Connections } from '../../contract/parts/part.ts'
 import { observations } from '../../contract/parts/seen.ts'
 import { type Failure, failure, type Outcome, type Service } from '../../contract/parts/service.ts'
 import { amount, choice, count, duration } from '../../definition.ts'
@@ -72,7 +72,7 @@ export class Retry extends Occupied implements Service {
   readonly onLate: () => void
   readonly budget: RetryBudget
 
-  constructor(sim: Simulation, options: PartOptions<typeof parameters> & Wired) {
+  constructor(sim: Simulation, options: PartOptions<typeof parameters> & Connections) {
     super()
     const { name } = options
     this.name = name

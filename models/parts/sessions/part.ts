@@ -3,7 +3,7 @@ import type { Responses } from '../../contract/model.ts'
 import { calledBy } from '../../contract/parts/calls.ts'
 import { clientMetrics, ClientsSeen } from '../../contract/parts/clients-seen.ts'
 import { type PartOptions, readOptions } from '../../contract/parts/options.ts'
-import { definePart, type Wired } from '../../contract/parts/part.ts'
+import { definePart, type Connections } from '../../contract/parts/part.ts'
 import { arrivalPattern, law } from '../../definition.ts'
 import { Arrivals, arrivingParameters } from '../../shared/clients/arriving.ts'
 import { ThinkingClients, thinkingParameters } from '../../shared/clients/thinking.ts'
@@ -31,7 +31,7 @@ export class Sessions {
   readonly seen: SessionsSeen
   private readonly source: Arrivals
 
-  constructor(sim: Simulation, options: PartOptions<typeof parameters> & Wired) {
+  constructor(sim: Simulation, options: PartOptions<typeof parameters> & Connections) {
     const { name } = options
     const { rate, pace, requests, ...p } = readOptions(name, parameters, options)
     const seen = new SessionsSeen(sim, name)

@@ -12,7 +12,7 @@ import { calledBy } from '../../contract/parts/calls.ts'
 import type { Job } from '../../contract/parts/job.ts'
 import { Occupied } from '../../contract/parts/occupied.ts'
 import { type PartOptions, readOptions } from '../../contract/parts/options.ts'
-import { definePart, type Wired } from '../../contract/parts/part.ts'
+import { definePart, type Connections } from '../../contract/parts/part.ts'
 import { poolOf, sharedBy } from '../../contract/parts/seen.ts'
 import { type Failure, failure, type Outcome, type Service } from '../../contract/parts/service.ts'
 import type { Parking, TimedCaller } from '../../contract/parts/timed-caller.ts'
@@ -72,7 +72,7 @@ export class Station extends Occupied implements Service {
   readonly spares: Visit[] = []
   private isRetired = false
 
-  constructor(sim: Simulation, options: PartOptions<typeof parameters> & Wired) {
+  constructor(sim: Simulation, options: PartOptions<typeof parameters> & Connections) {
     super()
     const { name } = options
     const { servers, work, room, discipline, holds, blocks, crowding } = readOptions(name, parameters, options)
@@ -134,11 +134,11 @@ export class Station extends Occupied implements Service {
 
   /** Seconds of work that begins now. @param drawn by `drawLazily` */
   workOf(drawn: number): number {
-    return (this.inversion === undefined ? drawn : this.inversion(drawn)) * this.hindrance
+    return (this.inversion === undefined ? drawn : this.inversion(drawn)) * this.slowdown
   }
 
   /** How many times as long work takes that begins now. */
-  get hindrance(): number {
+  get slowdown(): number {
     return this.crowding === 0 ? this.slowness : this.slowness * (1 + this.crowding * (this.inside - 1))
   }
 

@@ -1,5 +1,5 @@
 import type { Simulation } from '../../../engine/index.ts'
-import { type Spectator, spectatorOf } from '../../contract/spectator.ts'
+import { type ModelObserver, spectatorOf } from '../../contract/spectator.ts'
 import type { Outcomes } from './outcomes.ts'
 import type { Traffic } from './traffic.ts'
 import type { Latency } from './underlay.ts'
@@ -72,7 +72,7 @@ export abstract class Lookups<L extends LookupUnderWay, N extends Counted, P ext
   }
 
   /** Stands before `contact`, so that lookups that nobody watches pay nothing. */
-  private tellOfContacts(tell: NonNullable<Spectator['message']>): void {
+  private tellOfContacts(tell: NonNullable<ModelObserver['message']>): void {
     const { contact, sim } = this
     this.contact = (lookup, next) => {
       const time = contact.call(this, lookup, next)

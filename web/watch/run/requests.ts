@@ -1,7 +1,7 @@
 import type { ProcessBody, Simulation } from '../../../engine/index.ts'
 import { Copies } from '../../../models/contract/parts/copies.ts'
 import type { Frame as JobFrame, Job } from '../../../models/contract/parts/job.ts'
-import type { Made } from '../../../models/contract/parts/part.ts'
+import type { PartInstance } from '../../../models/contract/parts/part.ts'
 import type { Outcome, Service } from '../../../models/contract/parts/service.ts'
 import { type Inside, moveSize, type PartsShown } from '../protocol.ts'
 
@@ -28,7 +28,10 @@ interface Place {
  * nothing.
  * @returns what tells where they are, and the moves from a time on, s
  */
-export function followRequests(sim: Simulation, parts: readonly (Made | Copies)[]): (from: number) => PartsShown {
+export function followRequests(
+  sim: Simulation,
+  parts: readonly (PartInstance | Copies)[],
+): (from: number) => PartsShown {
   const places: Place[] = []
   const calls = new Set<Call>()
   /** The latest moves: see `PartsShown.moves`. */
@@ -64,7 +67,7 @@ export function followRequests(sim: Simulation, parts: readonly (Made | Copies)[
 
   for (const [part, one] of parts.entries()) {
     if (one instanceof Copies) one.forEach((copy: Service) => follow(copy, part))
-    else if ('call' in one) follow(one as Made & Service, part)
+    else if ('call' in one) follow(one as PartInstance & Service, part)
   }
   return (from) => {
     const inside = new Map<Place, Inside>(

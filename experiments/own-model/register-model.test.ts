@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { loadModel } from '../../models/contract/registry.ts'
-import { knowModel, projectModels } from './know-model.ts'
+import { registerModel, projectModels } from './register-model.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'meanwhile-models-'))
 
@@ -22,13 +22,13 @@ describe('a model of the user', () => {
   it('is known by name, by its file and by its folder, from anywhere in the project', async () => {
     expect([...projectModels(join(folder, 'models/shop')).keys()]).toEqual(['shop/web'])
     for (const given of ['shop/web', './models/shop/web', './models/shop/web/model.js'])
-      expect((await knowModel(given, folder)).model.name).toBe('shop/web')
+      expect((await registerModel(given, folder)).model.name).toBe('shop/web')
   })
 
   it('is loaded as its file is now, and one that was loaded before stays what it was', async () => {
     const version = async (title: string) => {
       write('edited.js', `export default { name: 'shop/edited', title: '${title}', build() {} }`)
-      return (await knowModel('./edited.js', folder)).model
+      return (await registerModel('./edited.js', folder)).model
     }
     const versions = [await version('first'), await version('second')]
     const inWorker = await Promise.all(versions.map(({ name, program }) => loadModel(name, program)))
@@ -37,26 +37,28 @@ describe('a model of the user', () => {
 
   it('that does not compile is told of with its line', async () => {
     write('broken.ts', 'export default defineModel({\n  name: oh no\n})\n')
-    await expect(knowModel('./broken.ts', folder)).rejects.toThrow(
+    await expect(registerModel('./broken.ts', folder)).rejects.toThrow(
       /broken\.ts:2:12: Expected "}" but found "no"\n  2 \|   name: oh no\n {17}\^$/,
     )
   })
 
   it('has a name of its own, and is a model', async () => {
     write('mmc.ts', "export default { name: 'queueing/mmc', build() {} }")
-    await expect(knowModel('./mmc.ts', folder)).rejects.toThrow("is one of Meanwhile's: give yours a name of its own.")
+    await expect(registerModel('./mmc.ts', folder)).rejects.toThrow(
+      "is one of Meanwhile's: give yours a name of its own.",
+    )
     write('nothing.ts', 'export const x = 1')
-    await expect(knowModel('./nothing.ts', folder)).rejects.toThrow('expected a default export')
+    await expect(registerModel('./nothing.ts', folder)).rejects.toThrow('expected a default export')
   })
 
   it('that reads files where it lies is told to import them', async () => {
     write('reads.ts', "new URL('data.txt', import.meta.url)\nexport default { name: 'a/b', build() {} }")
-    await expect(knowModel('./reads.ts', folder)).rejects.toThrow('import its files (.json, .csv, .txt)')
+    await expect(registerModel('./reads.ts', folder)).rejects.toThrow('import its files (.json, .csv, .txt)')
   })
 
   it('that is not there is told of with those that are', async () => {
-    await expect(knowModel('./nobody.ts', folder)).rejects.toThrow('There is no model file "./nobody.ts".')
-    await expect(knowModel('./models/shop/notes', folder)).rejects.toThrow('the folder has no model.ts or model.js')
-    await expect(knowModel('shop/wep', folder)).rejects.toThrow('Did you mean "shop/web"? There are: shop/web, ')
+    await expect(registerModel('./nobody.ts', folder)).rejects.toThrow('There is no model file "./nobody.ts".')
+    await expect(registerModel('./models/shop/notes', folder)).rejects.toThrow('the folder has no model.ts or model.js')
+    await expect(registerModel('shop/wep', folder)).rejects.toThrow('Did you mean "shop/web"? There are: shop/web, ')
   })
 })

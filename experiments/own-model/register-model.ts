@@ -34,7 +34,7 @@ export function remembered(known: KnownModel): KnownModel {
  * @param folder from which paths count, and in or above which the project is
  * @throws {UnknownModelError} when there is none, with a suggestion and the list
  */
-export async function knowModel(given: string, folder = '.', read?: FilesRead): Promise<KnownModel> {
+export async function registerModel(given: string, folder = '.', read?: FilesRead): Promise<KnownModel> {
   const file = fileOf(given, folder)
   if (file !== undefined) return remembered(await knowFile(file, read))
   if (isBundled(given)) return { model: await loadModel(given), claims: () => loadClaims(given) }

@@ -3,7 +3,7 @@ import { Order } from '../time/order.ts'
 import type { Owner, Waiter } from './waitable.ts'
 
 /** Waits for somebody else: no process, so it takes a slot of the event list only while an event of its own is pending. */
-export abstract class Deputy implements Waiter {
+export abstract class DelegateWaiter implements Waiter {
   arrival: unknown = undefined
   slot = -1
 

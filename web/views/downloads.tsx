@@ -19,7 +19,7 @@ interface TakeAlongProps {
 }
 
 /** What is on the page, to be kept: the study and what it has found are those of the command line, byte for byte. */
-export function TakeAlong({ content, results, svg }: TakeAlongProps) {
+export function Downloads({ content, results, svg }: TakeAlongProps) {
   const [copied, setCopied] = useState(false)
   const link = (): void => {
     const address = new URL(linkTo(content), location.href).href
@@ -30,7 +30,7 @@ export function TakeAlong({ content, results, svg }: TakeAlongProps) {
     save('study.yaml', 'text/yaml', stringify(content))
   }
   return (
-    <div class="take-along">
+    <div class="downloads">
       <button type="button" onClick={link}>
         Copy link
       </button>
