@@ -22,7 +22,9 @@ describe.skipIf(!mayMount)(`a file that is busy${mayMount ? '' : ' (skipped: thi
   })
 
   it('is replaced as soon as it is free; when it stays busy, the message says so and nothing is left behind', () => {
-    expect(() => writeWholeFile(file, 'new')).toThrow(`Cannot write ${file}: another program has the file. Close it`)
+    expect(() => writeWholeFile(file, 'new')).toThrow(
+      `Cannot write ${file}: another program has the file open. Close it`,
+    )
     expect(readdirSync(folder)).toEqual(['runs.csv'])
     spawn('sh', ['-c', 'sleep 0.2; umount "$0"', file])
     writeWholeFile(file, 'new')

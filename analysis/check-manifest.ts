@@ -12,7 +12,7 @@ const share: Rule = ['a number between 0 and 1', (value) => typeof value === 'nu
 const list: Rule = ['a list', Array.isArray]
 const map: Rule = ['a map', isMap]
 const levels: Rule = [
-  'a list of numbers, texts, true and false',
+  'a list of numbers, strings or booleans',
   (value) => Array.isArray(value) && value.every((level) => ['number', 'string', 'boolean'].includes(typeof level)),
 ]
 const optional = ([expected, holds]: Rule): Rule => [expected, (value) => value === undefined || holds(value)]

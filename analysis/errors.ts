@@ -6,7 +6,7 @@ export class AnalysisError extends Error {
 const reasons: Readonly<Record<string, string>> = {
   EACCES: 'permission denied. Check who owns the folder, or choose another one',
   EPERM: 'permission denied. Check who owns the folder, or choose another one',
-  EBUSY: 'another program has the file. Close it there and run the same command again',
+  EBUSY: 'another program has the file open. Close it there and run the same command again',
   EROFS: 'the file system is read-only. Choose another folder',
   ENOSPC: 'the disk is full. Free some space and run the same command again',
   EDQUOT: 'the disk quota is used up. Free some space and run the same command again',

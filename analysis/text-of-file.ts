@@ -33,7 +33,7 @@ export function textOfFile(bytes: Uint8Array, fail: Fail): string {
 export function wholeText(content: string | Uint8Array, fail: Fail): string {
   const text = typeof content === 'string' ? content : textOfFile(content, fail)
   if (!text.includes('\ufffd')) return text
-  throw lostCharacter(text, fail, `${notUtf8}, or hand over its bytes`)
+  throw lostCharacter(text, fail, `${notUtf8}, or pass its raw bytes`)
 }
 
 const notUtf8 = 'is not UTF-8: save the file as UTF-8 (in a spreadsheet, as "CSV UTF-8")'

@@ -45,7 +45,7 @@ describe('a results folder that is broken', () => {
   ])('by a %s that ends in the middle of a line is refused with the line', async (name, chart) => {
     await draw(chart)
     edit(name, (text) => text.slice(0, -10))
-    await expect(drawn()).rejects.toThrow(new RegExp(`${name}, line \\d+: the file is cut off in this line`))
+    await expect(drawn()).rejects.toThrow(new RegExp(`${name}, line \\d+: the file is truncated here`))
   })
 
   it('by a manifest that is missing is refused', async () => {
@@ -60,13 +60,13 @@ describe('a results folder that is broken', () => {
     expect((await drawn()).warnings).toEqual([])
     await draw(ecdf)
     rmSync(join(folder, 'runs.csv'))
-    await expect(drawn()).rejects.toThrow('a chart of kind ecdf is drawn from runs.csv, which is not there')
+    await expect(drawn()).rejects.toThrow('a chart of kind ecdf is drawn from runs.csv, which is missing')
   })
 
   it('by rows of two versions of the code is refused', async () => {
     await draw(ecdf)
     edit('runs.csv', (text) => `${text}${(text.split('\n')[1] ?? '').replace('s2l0.5r0', 'other')}\n`)
-    await expect(drawn()).rejects.toThrow('these are rows of two code versions')
+    await expect(drawn()).rejects.toThrow('the rows come from two code versions')
     await draw(byLoad)
     edit('summary.csv', (text) => text + text.slice(text.indexOf('\n') + 1))
     await expect(drawn()).rejects.toThrow('summary.csv has two rows for meanWait at point s2l0.5. Rows of two versions')
@@ -107,7 +107,7 @@ describe('a value that cannot be drawn', () => {
     })
     const { warnings, text } = await draw(byLoad, runs)
     expect(warnings).toContain('Chart "chart": missing values of meanWait, left as gaps: 1.')
-    expect(text).toContain('Runs that failed are left out of 1 of 2 values')
+    expect(text).toContain('Failed runs are excluded from 1 of 2 values')
     expect(read('charts/chart.csv')).not.toContain(',simulation,0.9,')
   })
 
@@ -119,15 +119,15 @@ describe('a value that cannot be drawn', () => {
 
   it('because it is infinite is an arrow, not a number', async () => {
     const { text } = await draw(byLoad, change('s1l0.9', Infinity))
-    expect(text).toContain('An arrow stands for a value that grows without bound.')
+    expect(text).toContain('An arrow marks a value that grows without bound.')
     expect(read('charts/chart.csv')).toContain(',arrow,0.9,,,,\n')
     expect(read('charts/chart.svg')).not.toMatch(/NaN|undefined|Infinity/)
   })
 
   it('because it is 0 on a log axis is a gap, and a constant above 0 is a line', async () => {
     const { warnings, text } = await draw({ ...byLoad, yScale: 'log' }, change('s1l0.5', 0))
-    expect(text).toContain('One value is missing: it is not above 0, as a log axis needs.')
-    expect(warnings.join()).toContain('values of meanWait that are not above 0, as a log axis needs, left as gaps: 1')
+    expect(text).toContain('One non-positive value cannot be shown on the log axis.')
+    expect(warnings.join()).toContain('values of meanWait that are not positive (log axis), left as gaps: 1')
     const constant = galleryRuns().map((run) => ({ ...run, responses: { ...run.responses, meanWait: 3 } }))
     expect((await draw({ ...byLoad, yScale: 'log', overlay: 'none' }, constant)).warnings).toEqual([])
     expect(read('charts/chart.csv')).toContain(',simulation,0.9,,3,3,3\n')

@@ -80,7 +80,7 @@ function replicationSentence(study: StudyDescription, chart: ChartSpec, data: Ch
 /** Where the axis ends before an interval does: no wait is below 0, though the interval of its mean may reach there. */
 function cutSentence(chart: ChartSpec, data: ChartData): string[] {
   const cuts = cutsOf(chart, data, hasLogY(chart))
-  return cuts.length === 0 ? [] : [`Intervals are cut off at ${cuts.join(' and ')}.`]
+  return cuts.length === 0 ? [] : [`Intervals are clipped at ${cuts.join(' and ')}.`]
 }
 
 /** How the drawn estimates were made of the replications. */
@@ -99,15 +99,14 @@ function runsSentence(study: StudyDescription, chart: ChartSpec, data: ChartData
   const hasBand = chart.band !== 'none' && data.panels.some(({ points }) => points.some(({ low, high }) => low < high))
   if (chart.kind === 'timeseries') {
     const { intervals = [] } = data
-    const each = `, each over intervals of ${intervals.join(' or ')} that include their start and not their end, drawn at their middles`
-    return `Lines are means of ${of}${intervals.length > 0 ? each : ''}${hasBand ? `; bands are ${percent(study.confidence)} confidence intervals at each time (Student t over replications)` : ''}.`
+    const each = `, in half-open windows of ${intervals.join(' or ')}, plotted at their midpoints`
+    return `Lines are means of ${of}${intervals.length > 0 ? each : ''}${hasBand ? `; bands are ${percent(study.confidence)} pointwise confidence intervals (Student t over replications)` : ''}.`
   }
   if (chart.kind === 'box') {
-    return `Each box is of ${of}: quartiles and median, whiskers to the last run within 1.5 box heights, rings beyond.`
+    return `Each box shows the median and quartiles of ${of}; whiskers extend to the furthest run within 1.5 IQR, and circles are outliers.`
   }
-  if (chart.kind === 'histogram')
-    return `Each histogram is of ${of}; a bin includes its left end and not its right one.`
-  return `Each curve is of ${of}${hasBand ? `; bands are ${percent(study.confidence)} confidence bands (Dvoretzky-Kiefer-Wolfowitz)` : ''}.`
+  if (chart.kind === 'histogram') return `Each histogram shows ${of}; bins include their left edge only.`
+  return `Each curve shows ${of}${hasBand ? `; bands are ${percent(study.confidence)} confidence bands (Dvoretzky-Kiefer-Wolfowitz)` : ''}.`
 }
 
 /** A count, or from which to which. */
@@ -119,8 +118,8 @@ function range(counts: readonly number[]): string {
 
 function theorySentence(chart: ChartSpec, data: ChartData): string[] {
   const hasTheory = data.panels.some((panel) => panel.theory.length > 0)
-  const lines = drawsTheoryAsLine(chart, data) ? 'Thin dashed lines' : 'Short level lines'
-  return hasTheory ? [`${lines}: theory, the closed form of the model where there is one.`] : []
+  const lines = drawsTheoryAsLine(chart, data) ? 'Thin dashed lines' : 'Short horizontal lines'
+  return hasTheory ? [`${lines} show the closed-form result, where one exists.`] : []
 }
 
 function runSentence(study: StudyDescription, { kind }: ChartSpec): string {
@@ -128,11 +127,9 @@ function runSentence(study: StudyDescription, { kind }: ChartSpec): string {
   // A chart over time shows the warm-up too.
   const isWhole = kind === 'timeseries'
   if (warmUpRule?.rule === 'mser-5' && !isWhole)
-    return `Model ${study.model}; the start of each run is cut off by MSER-5; seed ${study.seed}.`
+    return `Model ${study.model}; the warm-up of each run is truncated by MSER-5; seed ${study.seed}.`
   const start = study.warmUp > 0 && !isWhole ? `from ${study.warmUp} s` : 'from the start'
-  const end = Number.isFinite(study.horizon)
-    ? `to ${study.horizon} s of simulated time`
-    : 'to the natural end of the run'
+  const end = Number.isFinite(study.horizon) ? `to ${study.horizon} s of simulated time` : 'until it ends by itself'
   return `Model ${study.model}; each run is measured ${start} ${end}; seed ${study.seed}.`
 }
 
@@ -144,22 +141,22 @@ function qualitySentences(data: ChartData): string[] {
   if (offAxis > 0)
     sentences.push(
       offAxis === 1
-        ? 'One value is missing: it is not above 0, as a log axis needs.'
-        : `${offAxis} values are missing: they are not above 0, as a log axis needs.`,
+        ? 'One non-positive value cannot be shown on the log axis.'
+        : `${offAxis} non-positive values cannot be shown on the log axis.`,
     )
   const few = flagged('FEW-REPLICATIONS')
-  if (few > 0) sentences.push(`No interval for ${few} of ${rows.length} values, for want of replications.`)
+  if (few > 0) sentences.push(`No interval for ${few} of ${rows.length} values: too few replications.`)
   const failed = flagged('FAILED=')
   if (failed > 0)
-    sentences.push(`Runs that failed are left out of ${failed} of ${rows.length} values (see manifest.json).`)
+    sentences.push(`Failed runs are excluded from ${failed} of ${rows.length} values (see manifest.json).`)
   const arrows = data.panels.some(({ arrows, cells }) => arrows.length > 0 || cells.some(({ z }) => z === Infinity))
-  if (arrows) sentences.push('An arrow stands for a value that grows without bound.')
+  if (arrows) sentences.push('An arrow marks a value that grows without bound.')
   const mixed = flagged('MIXED-CODE')
-  if (mixed > 0) sentences.push(`${mixed} of ${rows.length} values mix runs of several versions of the code.`)
+  if (mixed > 0) sentences.push(`${mixed} of ${rows.length} values mix runs from different code versions.`)
   const censored = flagged('CENSORED=')
   if (censored > 0)
     sentences.push(
-      `${censored} of ${rows.length} values leave out waits that went on at the end of a run: they are too low.`,
+      `${censored} of ${rows.length} values are biased low: they exclude waits still in progress when a run ended.`,
     )
   return sentences
 }

@@ -148,7 +148,7 @@ describe('a heat map', () => {
       { id: 'chart', kind: 'heatmap', x: 'load', y: 'servers', z: 'meanWait' },
       data,
     )
-    expect(caption).toContain('An arrow stands for a value that grows without bound.')
+    expect(caption).toContain('An arrow marks a value that grows without bound.')
   })
 })
 
@@ -174,7 +174,7 @@ describe('a time series', () => {
     const busy = data.panels[0]!.points.filter(({ y }) => y > 0)
     expect(busy.map(({ x }) => x)).toEqual([45, 55])
     expect(chartCaption(study, { id: 'chart', ...chart }, data)).toContain(
-      'each over intervals of 10 s that include their start and not their end, drawn at their middles',
+      'in half-open windows of 10 s, plotted at their midpoints',
     )
   })
 

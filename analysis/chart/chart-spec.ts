@@ -19,13 +19,13 @@ export const chartSchema = z.strictObject(
     id: z
       .string({ error: 'a name for the files of the chart' })
       .regex(/^[A-Za-z0-9][\w.-]*$/, { error: 'a file name of letters, digits, "-", "_" and "."' })
-      .describe('Name of its files, without their endings.'),
+      .describe('Base name of the files of the chart, without extension.'),
     title: text('a title (text)')
       .optional()
-      .describe('Not drawn (papers put it into the caption) but written into the SVG and the caption file.'),
+      .describe('Title of the chart. It is not drawn, but written into the SVG and the caption file.'),
     kind: oneOf(chartKinds),
     x: text('the name of a factor or metric').describe(
-      'A factor or, for line and scatter, a metric. For ecdf and histogram the metric whose runs are shown, for timeseries the word time.',
+      'The x axis: a factor or, for line and scatter, a metric. For ecdf and histogram, the metric whose distribution is shown; for timeseries, the word time.',
     ),
     y: z
       .union([z.string(), z.array(text('the name of a metric')).min(1, { error: 'a list of names' })], {
@@ -33,7 +33,7 @@ export const chartSchema = z.strictObject(
       })
       .optional()
       .describe(
-        'One metric or several; those of one unit share a panel, unless "by" is given. For heatmap a factor, for timeseries what was sampled; none for ecdf and histogram.',
+        'The y axis: one or more metrics; those with the same unit share a panel unless "by" is given. For heatmap, a factor; for timeseries, a sampled series. Omit it for ecdf and histogram.',
       ),
     z: text('the name of a metric').optional().describe('Metric that a heat map shows as colour.'),
     by: factor.optional().describe('Factor whose levels become curves, or bars side by side.'),
@@ -46,33 +46,33 @@ export const chartSchema = z.strictObject(
       )
       .optional()
       .describe('Keeps only the design points with these levels, such as { servers: [1, 4] }.'),
-    xScale: scale.optional().describe('linear unless given. Values <= 0 on a log axis are gaps.'),
-    yScale: scale.optional().describe('linear unless given.'),
-    zScale: scale.optional().describe('Scale of the colours of a heat map; linear unless given.'),
+    xScale: scale.optional().describe('Scale of the x axis (default: linear). A log axis omits values <= 0.'),
+    yScale: scale.optional().describe('Scale of the y axis (default: linear).'),
+    zScale: scale.optional().describe('Colour scale of a heat map (default: linear).'),
     band: oneOf(['ci', 'none'])
       .optional()
-      .describe('Confidence intervals, as a band or as error bars; ci unless given.'),
+      .describe('Whether to draw confidence intervals, as a band or error bars (default: ci).'),
     overlay: oneOf(['theory', 'none'])
       .optional()
-      .describe('Closed forms where the model has them; theory unless given.'),
+      .describe('Whether to draw the closed-form results of the model (default: theory).'),
     bins: z
       .int({ error: binCount })
       .min(2, { error: binCount })
       .max(200, { error: binCount })
       .optional()
-      .describe("Rough number of bins of a histogram; by Sturges' rule unless given."),
+      .describe("Approximate number of bins of a histogram (default: Sturges' rule)."),
     labels: oneOf(['legend', 'direct'])
       .optional()
-      .describe('legend unless given; direct names the lines at their ends, in a chart of one panel.'),
-    size: oneOf(chartSizes).optional().describe('Width and letters of a paper; acm-column unless given.'),
+      .describe('How lines are labelled: legend (default), or direct, at their ends (single-panel charts only).'),
+    size: oneOf(chartSizes).optional().describe('Figure width and font size (default: acm-column).'),
     theme: oneOf(chartThemes)
       .optional()
-      .describe('light (colours) unless given, or print (black, greys and hatching).'),
-    xLabel: text('a label (text)').optional().describe('Name and unit of x in words unless given.'),
-    yLabel: text('a label (text)').optional().describe('Name and unit of y in words unless given.'),
+      .describe('Colour theme: light (default, in colour) or print (black, greys and hatching).'),
+    xLabel: text('a label (text)').optional().describe('Label of the x axis (default: name and unit of x).'),
+    yLabel: text('a label (text)').optional().describe('Label of the y axis (default: name and unit of y).'),
     caption: text('a caption (text)')
       .optional()
-      .describe('First sentence of the caption; replications, interval method and seed are added to it.'),
+      .describe('First sentence of the caption; replications, interval method and seed are appended.'),
   },
   { error: 'a chart, such as { id: wait, kind: line, x: servers, y: meanWait }' },
 )

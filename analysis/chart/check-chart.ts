@@ -107,7 +107,7 @@ function nameProblem(study: ChartableStudy, chart: ChartSpec): string | undefine
   for (const [key, name] of groupings) {
     if (name !== undefined && !factors.includes(name)) return unknown(key, name, 'a factor', factors)
   }
-  if (chart.by !== undefined && chart.kind === 'heatmap') return 'a heatmap has no series; use facet in place of by.'
+  if (chart.by !== undefined && chart.kind === 'heatmap') return 'a heatmap has no series; use facet instead of by.'
   return undefined
 }
 
@@ -148,7 +148,7 @@ function mappingProblem(study: ChartableStudy, chart: ChartSpec): string | undef
     if (kept.length === 0) return `where keeps no level of "${name}"; it has ${levels.join(', ')}.`
     if (!groups.has(group(name)) && kept.length > 1 && isGrid && !isScatter) {
       return (
-        `the factor "${name}" has ${kept.length} levels, which would all be drawn over one another. ` +
+        `the factor "${name}" has ${kept.length} levels, which would be drawn on top of each other. ` +
         `Map it with ${chart.kind === 'heatmap' ? 'facet' : 'by or facet'}, or keep one level with where.`
       )
     }

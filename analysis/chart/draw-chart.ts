@@ -46,15 +46,17 @@ function habits(chart: ChartSpec, data: ChartData): string[] {
     )
   }
   if (chart.kind === 'bar' && chart.yScale === 'log') {
-    warnings.push('the y axis is linear, because bars on a log axis have no bottom; use kind: scatter for a log axis.')
+    warnings.push(
+      'the y axis is linear, because bars on a log axis have no baseline; use kind: scatter for a log axis.',
+    )
   }
   const thin = data.rows.filter((row) => Number.isFinite(row.low) && row.replications < fewestBehindInterval)
   if (data.runs === undefined && chart.kind !== 'heatmap' && chart.band !== 'none' && thin.length > 0) {
-    warnings.push(`${thin.length} intervals rest on fewer than ${fewestBehindInterval} replications.`)
+    warnings.push(`${thin.length} intervals are based on fewer than ${fewestBehindInterval} replications.`)
   }
   const few = data.runs?.filter((runs) => runs < fewestBehindInterval).length ?? 0
   if (few > 0 && chart.kind !== 'timeseries') {
-    warnings.push(`${few} of its distributions rest on fewer than ${fewestBehindInterval} runs.`)
+    warnings.push(`${few} of its distributions are based on fewer than ${fewestBehindInterval} runs.`)
   }
   return warnings.map((warning) => `Chart "${chart.id}": ${warning}`)
 }

@@ -1,6 +1,6 @@
 import type { ChartSpec } from './chart-spec.ts'
 
-const notAboveZero = 'are not above 0, as a log axis needs'
+const notAboveZero = 'are not positive (log axis)'
 
 /** Counts the values that a chart leaves out because they cannot be drawn. */
 export class Gaps {

@@ -55,11 +55,11 @@ function panelTitle(panel: ChartPanel, { width, look }: PanelGrid): Spec[] {
 /** What the mouse is told of the datum that it is over. */
 function tooltips(data: ChartData): (panel: ChartPanel, layer: Spec) => Spec[] | null {
   const names: Record<string, string> = {
-    lowWhisker: 'low whisker',
-    lowQuartile: 'low quartile',
+    lowWhisker: 'lower whisker',
+    lowQuartile: 'lower quartile',
     median: 'median',
-    highQuartile: 'high quartile',
-    highWhisker: 'high whisker',
+    highQuartile: 'upper quartile',
+    highWhisker: 'upper whisker',
     low: 'interval from',
     high: 'interval to',
     runs: 'runs',

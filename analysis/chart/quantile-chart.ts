@@ -46,5 +46,5 @@ export async function quantileChart({ name, law, unit, pairs }: QuantileChart): 
     rows: [],
     warnings: [],
   }
-  return renderSvg(chart, data, `${name} against ${law}`, 'Q-Q plot: the closer to the line, the better the law fits.')
+  return renderSvg(chart, data, `${name} against ${law}`, 'Q-Q plot: the closer to the line, the better the fit.')
 }

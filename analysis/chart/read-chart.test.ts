@@ -52,7 +52,7 @@ describe('readChart', () => {
     const data = readChart(sampleStudy, { ...byServers, yScale: 'log' }, rows([1, 0, -1, 4]))
     expect(data.panels[0]?.points.map(({ y }) => y)).toEqual([1, 4])
     expect(data.warnings).toEqual([
-      'Chart "wait": values of meanWait that are not above 0, as a log axis needs, left as gaps: 2.',
+      'Chart "wait": values of meanWait that are not positive (log axis), left as gaps: 2.',
     ])
     expect(readChart(sampleStudy, byServers, rows([1, 0, -1, 4])).panels[0]?.points).toHaveLength(4)
   })
@@ -117,7 +117,7 @@ describe('chartProblem', () => {
     [{ kind: 'bar', x: 'utilisation' }, 'x is "utilisation"; expected a factor of the study: servers, load.'],
     [{ size: 'a4' as 'lncs' }, 'size is "a4"; expected one of acm-column, acm-wide,'],
     [{ facet: 'servers' }, '"servers" is used twice among x, y, by and facet.'],
-    [{ by: undefined as unknown as string }, 'the factor "servers" has 2 levels, which would all be drawn over one'],
+    [{ by: undefined as unknown as string }, 'the factor "servers" has 2 levels, which would be drawn on top of'],
     [{ where: { servers: 3 } }, 'where keeps no level of "servers"; it has 2, 1.'],
     [{ id: '../x' }, 'id is "../x"; expected a file name of letters, digits,'],
   ])('of %j says what was expected', (change, problem) => {
@@ -139,8 +139,8 @@ describe('the caption', () => {
   it('says what is shown, from how many replications, with which interval, run length and seed', () => {
     expect(caption(byServers)).toBe(
       'Mean wait against load, by servers. Markers are means of 3 independent replications; bands are 95 % confidence ' +
-        'intervals (Student t over replications). Model queueing/mmc; each run is measured from 10 s to the natural end ' +
-        'of the run; seed root.',
+        'intervals (Student t over replications). Model queueing/mmc; each run is measured from 10 s until it ends by ' +
+        'itself; seed root.',
     )
   })
 
@@ -151,7 +151,7 @@ describe('the caption', () => {
   it('says how many values leave out waits that went on at the end of a run', () => {
     const flagged = rows([1, 2, 3, 4]).map((row, i) => (i === 0 ? { ...row, flags: ['CENSORED=3'] } : row))
     expect(chartCaption(sampleStudy, byServers, readChart(sampleStudy, byServers, flagged))).toMatch(
-      / 1 of \d+ values leave out waits that went on at the end of a run: they are too low\.$/,
+      / 1 of \d+ values are biased low: they exclude waits still in progress when a run ended\.$/,
     )
   })
 

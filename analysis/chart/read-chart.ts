@@ -72,9 +72,7 @@ function readable(runs: ChartSources['runs']): readonly RunRow[] {
 
 function needed<T>(chart: ChartSpec, source: T | undefined, file: string): T {
   if (source !== undefined) return source
-  throw new AnalysisError(
-    `Chart "${chart.id}": a chart of kind ${chart.kind} is drawn from ${file}, which is not there.`,
-  )
+  throw new AnalysisError(`Chart "${chart.id}": a chart of kind ${chart.kind} is drawn from ${file}, which is missing.`)
 }
 
 /** Two estimates of one metric at one point cannot both be right: which one would be drawn is chance. */
@@ -101,7 +99,7 @@ function letterWarnings(chart: ChartSpec, data: ChartData): string[] {
   if (missing.length === 0) return []
   const shown = `${missing.slice(0, 8).join(' ')}${missing.length > 8 ? ' …' : ''}`
   return [
-    `Chart "${chart.id}": the chart font has no ${shown}; PNG and PDF show boxes in their place, the SVG what the ` +
-      `viewer has. Use xLabel, yLabel or other level names.`,
+    `Chart "${chart.id}": the chart font has no ${shown}; PNG and PDF show boxes instead, and the SVG depends on the ` +
+      `viewer's fonts. Use xLabel, yLabel or other level names.`,
   ]
 }

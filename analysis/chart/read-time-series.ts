@@ -68,7 +68,7 @@ export function readTimeSeries(study: StudyDescription, chart: ChartSpec, sample
     const values = here.filter((row) => wanted.includes(row.series)).map(({ value }) => value)
     return { points: series.flatMap((selection) => line(here, selection, unit)), ...observedIn(values, unit.factor) }
   })
-  const few = `Chart "${chart.id}": times at which some replications have no value, so that the mean is over fewer`
+  const few = `Chart "${chart.id}": times at which some replications have no value, so the mean uses fewer runs`
   const { warnings, offAxis } = gaps.told()
   return {
     ...drawn,

@@ -166,7 +166,7 @@ describe('a claim that cannot be used', () => {
     ['meanWait.x < 2', {}, 'there is no "meanWait.x". Did you mean "meanWait"?'],
     ['meanWait[servers == 3] < 2', {}, 'no design point is meanWait[servers == 3]'],
     ['meanWait > 2', { at: 'load > 2' }, 'no design point satisfies "load > 2"'],
-    ['meanWait[servers > 0] > 2', {}, 'meanWait[servers > 0] stands for 2 design points at load=0.5; expected one'],
+    ['meanWait[servers > 0] > 2', {}, 'meanWait[servers > 0] matches 2 design points at load=0.5; expected one'],
     ['meanWait == 2', {}, '"==" needs "within"'],
     ['meanWait < 2', { within: '5%' }, '"within" belongs to "=="'],
   ])('%s %j', (expectation, more, message) => {
@@ -184,7 +184,7 @@ describe('a claim that cannot be used', () => {
   })
 
   it.each<[unknown, string]>([
-    ['faster', 'study.yaml: "claims" is no list'],
+    ['faster', 'study.yaml: "claims" is not a list'],
     [['faster'], 'study.yaml: claims[0] is "faster"; expected a map with claim and expect'],
     [[{ claim: 'x' }], 'study.yaml: claims[0] has no "expect"; expected a comparison'],
     [

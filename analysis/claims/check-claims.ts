@@ -123,7 +123,7 @@ function checkPlace(
     if (found.length === 1) return found[0]!
     const where = Object.entries(factors).map(([name, level]) => `${name}=${level}`)
     throw new AnalysisError(
-      `${term.text} stands for ${found.length} design points${where.length > 0 ? ` at ${where.join(', ')}` : ''}; expected one. Name its factors in the brackets`,
+      `${term.text} matches ${found.length} design points${where.length > 0 ? ` at ${where.join(', ')}` : ''}; expected one. Name its factors in the brackets`,
     )
   })
   const pointsLeft = meant.slice(0, left.terms.length)

@@ -37,7 +37,7 @@ export const claimKeys: readonly string[] = Object.keys(claimSchema.shape)
 export function readClaims(given: unknown, where: string): StudyClaim[] {
   const list = z.array(z.unknown()).safeParse(given)
   if (!list.success)
-    throw new AnalysisError(`${where}: "claims" is no list; expected one such as [{ claim: ..., expect: ... }].`)
+    throw new AnalysisError(`${where}: "claims" is not a list; expected one such as [{ claim: ..., expect: ... }].`)
   return list.data.map((one, index) => {
     const result = claimSchema.safeParse(one)
     if (result.success) return result.data

@@ -114,7 +114,7 @@ export function verdictOn(
     needed !== undefined
       ? `needs about ${needed} replications`
       : unlimited
-        ? 'too near to 0 for a relative margin; give one in the unit of the metric'
+        ? 'too close to 0 for a relative margin; give one in the unit of the metric'
         : 'on the edge of the margin'
   return { verdict: 'INCONCLUSIVE', reason, ...(needed !== undefined && { needed }) }
 }

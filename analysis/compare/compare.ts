@@ -102,13 +102,10 @@ function methodNotes(metrics: readonly MetricDescription[], comparisons: readonl
       .join(', ')
   const sentence = (names: string, words: string): string[] => (names === '' ? [] : [`${names}: ${words}`])
   return [
-    ...sentence(
-      named('pooled+jackknife-t', 'quantile'),
-      'of the observations of all replications, jackknifed over them.',
-    ),
+    ...sentence(named('pooled+jackknife-t', 'quantile'), 'pooled over all replications, with jackknife intervals.'),
     ...sentence(
       named('replication-t', 'quantile'),
-      'means of the quantiles of single runs, since the observations are discrete or not at hand (they are in ' +
+      'means of per-run quantiles, because the observations are discrete or unavailable (they are in ' +
         'journal.ndjson); summary.csv pools them, so its estimates differ.',
     ),
     ...sentence(named('ratio-of-totals', 'ratio'), 'totals over all replications.'),

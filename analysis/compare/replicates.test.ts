@@ -74,7 +74,7 @@ describe('the replicates of a quantile', () => {
     expect(comparisons[0]).toMatchObject({ method: 'pooled+jackknife-t', paired: true })
     expect(comparisons[0]?.relativeLow).toBeLessThan(0.05)
     expect(comparisons[0]?.relativeHigh).toBeGreaterThan(0.05)
-    expect(notes).toEqual(['p99: of the observations of all replications, jackknifed over them.'])
+    expect(notes).toEqual(['p99: pooled over all replications, with jackknife intervals.'])
   })
 
   it('raise a false alarm in at most 7 of 100 comparisons', () => {
@@ -90,7 +90,7 @@ describe('the replicates of a quantile', () => {
     const bare = exponentialRuns(7).map(({ sketches: _, ...run }) => run)
     const { comparisons, notes } = compared(bare, exponentialRuns(8))
     expect(comparisons[0]?.method).toBe('replication-t')
-    expect(notes.join()).toContain('p99: means of the quantiles of single runs')
+    expect(notes.join()).toContain('p99: means of per-run quantiles')
     expect(compared(bare, bare)).toMatchObject({ verdict: 'IDENTICAL', notes: [] })
   })
 

@@ -19,7 +19,7 @@ export function csvLines(text: string, file: string): TableRow[] {
   if (!/[\r\n]$/.test(text))
     throw fail(
       rows.at(-1)!.line,
-      'the file is cut off in this line, or only lacks its line end: if the row is whole, add one',
+      'the file is truncated here, or lacks its final newline: if the row is complete, add one',
     )
   const other = rows.find((row) => row.cells.length !== width)
   if (other !== undefined) throw fail(other.line, `${other.cells.length} cells; expected the ${width} of the header`)

@@ -142,7 +142,7 @@ describe('summary.csv', () => {
     writeWholeFile(path, summaryText(sampleStudy, rows))
     const text = readFileSync(path, 'utf8')
     writeFileSync(path, text.slice(0, text.length - 30))
-    expect(() => readSummary(path)).toThrow(`${path}, line 6: the file is cut off in this line`)
+    expect(() => readSummary(path)).toThrow(`${path}, line 6: the file is truncated here`)
     const lines = text.split('\n')
     lines[3] = 'queueing/mmc,s2l0.5'
     writeFileSync(path, lines.join('\n'))
@@ -160,7 +160,7 @@ describe('summary.csv', () => {
     const path = join(folder, 'summary.csv')
     expect(() => readSummary(path)).toThrow(`Cannot read ${path}: there is no such file or folder (ENOENT)`)
     writeFileSync(path, 'x,y\n1,2\n')
-    expect(() => readSummary(path)).toThrow(`${path}, line 1: this is not a summary of Meanwhile.`)
+    expect(() => readSummary(path)).toThrow(`${path}, line 1: this is not a Meanwhile summary file.`)
     writeFileSync(path, '')
     expect(() => readSummary(path)).toThrow('found nothing')
   })

@@ -37,14 +37,14 @@ describe('readRecords', () => {
   it('names the line in which a file is cut off', () => {
     writeWholeFile(path, runsText(sampleStudy, sampleRuns()))
     writeFileSync(path, readFileSync(path, 'utf8').slice(0, -20))
-    expect(() => readRecords(path, sampleStudy)).toThrow(`${path}, line 13: the file is cut off in this line`)
+    expect(() => readRecords(path, sampleStudy)).toThrow(`${path}, line 13: the file is truncated here`)
   })
 
   it.each([
-    ['meanWait,', 'meanWait,extra,', 'unknown columns extra, against the manifest'],
+    ['meanWait,', 'meanWait,extra,', 'unknown columns extra, compared with its manifest'],
     [',meanWait,', ',mean,', 'unknown columns mean and no columns meanWait'],
-    ['servers,load', 'load,servers', 'the columns in another order'],
-    ['id,study', 'study,id', 'the columns in another order'],
+    ['servers,load', 'load,servers', 'its columns in a different order'],
+    ['id,study', 'study,id', 'its columns in a different order'],
     [/^.*/, 'a,b', 'these are not the runs of a study. Expected the columns id,study,model,'],
   ])('tells that %s became %s in the header', (from, to, message) => {
     writeWholeFile(path, runsText(sampleStudy, []))
@@ -69,7 +69,7 @@ describe('readRecords', () => {
     writeFileSync(path, text)
     expect(readRecords(path, sampleStudy)).toEqual(sampleRuns())
     writeFileSync(path, `${text}Total${', '.repeat(13)}\n`)
-    expect(() => readRecords(path, sampleStudy)).toThrow('line 14: this row is no run, for it has no study')
+    expect(() => readRecords(path, sampleStudy)).toThrow('line 14: this row is not a run: it has no study')
   })
 
   it.each([
@@ -77,7 +77,7 @@ describe('readRecords', () => {
     ['NaN', 'line 2: servers is "NaN"'],
     ['#N/A', 'line 2: servers is "#N/A"'],
     ['3', 'line 2: servers is "3"'],
-    ['1', 'lines 2 and 3: both are of point s2l0.5, but servers is 1 and 2'],
+    ['1', 'lines 2 and 3: both belong to point s2l0.5, but servers is 1 and 2'],
   ])('refuses a run that has left its design point, with %j for a level', (cell, message) => {
     writeWholeFile(path, runsText(sampleStudy, sampleRuns()))
     writeFileSync(path, readFileSync(path, 'utf8').replace(',root,2,', `,root,${cell},`))
@@ -108,7 +108,7 @@ describe('readRecords', () => {
   it('refuses rows of two code versions', () => {
     writeWholeFile(path, runsText(sampleStudy, [...sampleRuns(), sampleRun(2, 0.5, 1, { id: 'other' })]))
     expect(() => readRecords(path, sampleStudy)).toThrow(
-      'both are replication 1 of point s2l0.5. Their ids differ (other and s2l0.5r1): these are rows of two code versions',
+      'both are replication 1 of point s2l0.5. Their ids differ (other and s2l0.5r1): the rows come from two code versions',
     )
   })
 })

@@ -40,9 +40,9 @@ function checkColumns(file: string, found: readonly string[], expected: readonly
     ...(unknown.length > 0 ? [`unknown columns ${unknown.join(', ')}`] : []),
     ...(missing.length > 0 ? [`no columns ${missing.join(', ')}`] : []),
   ]
-  const problem = problems.join(' and ') || 'the columns in another order'
+  const problem = problems.join(' and ') || 'its columns in a different order'
   throw new AnalysisError(
-    `${where}: the file has ${problem}, against the manifest beside it. Was one of the two replaced? Run the study again to rewrite both.`,
+    `${where}: the file has ${problem}, compared with its manifest. Was one of the two replaced? Run the study again to rewrite both.`,
   )
 }
 
@@ -56,11 +56,11 @@ function parseRun(
   const [id = '', name = '', model = '', point = ''] = cells
   if (name === '' && model === '') {
     const remedy = 'Remove it, or run the study again to rewrite the file'
-    throw new AnalysisError(`${where}: this row is no run, for it has no study and no model. ${remedy}.`)
+    throw new AnalysisError(`${where}: this row is not a run: it has no study and no model. ${remedy}.`)
   }
   if (name !== study.name || model !== study.model) {
     throw new AnalysisError(
-      `${where}: a run of study "${name}" with model "${model}"; the manifest says "${study.name}" with "${study.model}". Were two files put together?`,
+      `${where}: a run of study "${name}" with model "${model}"; the manifest says "${study.name}" with "${study.model}". Were two files concatenated?`,
     )
   }
   const firstMetric = columnsBeforeParameters.length + study.parameters.length
@@ -125,7 +125,7 @@ function checkPoints(file: string, lines: readonly TableRow[], runs: readonly Ru
       if (parameters[name] === before[name]) continue
       const [a, b] = [before[name], parameters[name]].map((value) => (value === '' ? 'empty' : String(value)))
       throw new AnalysisError(
-        `${file}, lines ${lines[other]!.line} and ${lines[index]!.line}: both are of point ${point}, but ${name} is ${a} and ${b}. ` +
+        `${file}, lines ${lines[other]!.line} and ${lines[index]!.line}: both belong to point ${point}, but ${name} is ${a} and ${b}. ` +
           'Correct the cell, or run the study again to rewrite the file.',
       )
     }
@@ -145,8 +145,8 @@ function checkOnce(file: string, lines: readonly TableRow[], runs: readonly RunR
     const other = runs[first]!.id
     const why =
       other === id
-        ? 'The rows are of one run'
-        : `Their ids differ (${other} and ${id}): these are rows of two code versions`
+        ? 'The rows are duplicates of one run'
+        : `Their ids differ (${other} and ${id}): the rows come from two code versions`
     throw new AnalysisError(
       `${file}, lines ${lines[first]!.line} and ${lines[index]!.line}: both are replication ${replication} of point ${point}. ${why}. Run the study again to rewrite the file.`,
     )

@@ -64,7 +64,7 @@ export function intervalsOf(rows: readonly Pick<SeriesRow, 'point' | 'time'>[], 
  */
 export function parseSeries(text: string, file: string, owner?: TableOwner): SeriesRow[] {
   const table = { before: ['study', 'point'], after: Object.keys(after) }
-  const lines = factorLines(text, file, { ...table, otherwise: 'these are no time series of Meanwhile' }, owner)
+  const lines = factorLines(text, file, { ...table, otherwise: 'this is not a Meanwhile time series file' }, owner)
   return lines.map((line) => {
     // What a model samples over time need not be one of its metrics.
     const unit = owner?.study.metrics.find(({ name }) => name === line.text('series'))?.unit ?? line.text('unit')

@@ -39,7 +39,7 @@ export function summaryText(study: StudyDescription, rows: readonly SummaryRow[]
  */
 export function parseSummary(text: string, file: string, owner?: TableOwner): SummaryRow[] {
   const table = { before: columnsBeforeFactors, after: columnsAfterFactors }
-  const lines = factorLines(text, file, { ...table, otherwise: 'this is not a summary of Meanwhile' }, owner)
+  const lines = factorLines(text, file, { ...table, otherwise: 'this is not a Meanwhile summary file' }, owner)
   return lines.map((line) => {
     const flags = line.text('flags')
     const unit = unitOfRow(line, 'metric', owner)

@@ -67,7 +67,7 @@ describe('a table as people save it', () => {
 
   it('asks whether a point parts thousands where semicolons part the cells', () => {
     for (const table of ['a;b\n1.024;2\n', 'a;b\n1.024;2048\n'])
-      expect(() => cells(table)).toThrow('line 2: "1.024" can be 1024 or 1.0240, and no other cell tells')
+      expect(() => cells(table)).toThrow('line 2: "1.024" can be 1024 or 1.0240, and no other cell shows which')
     for (const other of ['0.5', '2.5', '1.0240']) expect(cells(`a;b\n1.024;${other}\n`)[1]).toEqual(['1.024', other])
     expect(cells('a;b\n1.024;x\n2048;y\n')[1]).toEqual(['1.024', 'x'])
     expect(cells('a,b\n1.024,2\n')[1]).toEqual(['1.024', '2'])
@@ -86,7 +86,7 @@ describe('a table as people save it', () => {
   })
 
   it('refuses the frame that a table has on a page', () => {
-    expect(() => cells('\n```csv\na,b\n"1","2"\n```\n')).toThrow('line 2: a line of ``` belongs to the page around')
+    expect(() => cells('\n```csv\na,b\n"1","2"\n```\n')).toThrow('line 2: a line of ``` is a Markdown fence')
   })
 
   it('names the line of an open quote', () => {

@@ -36,7 +36,7 @@ export function tableRows(written: string, fail: Fail, { comments, spaces, exact
   const first = text.slice(note?.[0].length).match(comments ? /^(?!\s*#).*\S.*$/m : /^.*\S.*$/m)?.[0] ?? ''
   if (first.startsWith('```')) {
     const line = text.slice(0, text.indexOf(first)).split('\n').length
-    throw fail(line, 'a line of ``` belongs to the page around a table; remove it')
+    throw fail(line, 'a line of ``` is a Markdown fence, not part of the table; remove it')
   }
   const separator = note?.[1] ?? separatorOf(first, spaces)
   const rows = parsed(separator === ' ' ? text.replace(/^ +| +$|( ) +/gm, '$1') : text, fail, {
@@ -99,7 +99,7 @@ function plainRows(text: string, { delimiter, trim, from_line: from, comment }: 
 function refuseTitle([first, ...others]: readonly TableRow[], fail: Fail): void {
   if (first === undefined || !isAlone(first) || others.every(isAlone)) return
   const problem = `"${first.cells[0]}" stands alone in the first row; expected a name for each column there`
-  throw fail(first.line, `${problem}: remove what is above the names`)
+  throw fail(first.line, `${problem}: remove the lines above the header`)
 }
 
 function isAlone({ cells: [first, ...others] }: TableRow): boolean {
@@ -135,7 +135,7 @@ function refuseGroups(rows: readonly TableRow[], fail: Fail): void {
   for (const { cells, line } of rows) {
     const cell = cells.find((one, i) => !unmarked.has(i) && grouped.test(one))
     if (cell === undefined) continue
-    const choice = `can be ${cell.replace('.', '')} or ${cell}0, and no other cell tells`
+    const choice = `can be ${cell.replace('.', '')} or ${cell}0, and no other cell shows which`
     throw fail(line, `"${cell}" ${choice}: write it in one of these ways`)
   }
 }

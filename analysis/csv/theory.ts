@@ -30,7 +30,7 @@ export function theoryText(study: StudyDescription, rows: readonly TheoryRow[]):
  * @throws AnalysisError naming file and line when the text is cut off or is no such table.
  */
 export function parseTheory(text: string, file: string, owner?: TableOwner): TheoryRow[] {
-  const otherwise = 'these are no closed forms of Meanwhile'
+  const otherwise = 'this is not a Meanwhile theory file'
   const lines = factorLines(
     text,
     file,

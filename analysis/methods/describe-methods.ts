@@ -62,9 +62,7 @@ function design({ study, design: { points } }: Manifest): string {
   // An incomplete factorial, by conditions or by factors in lockstep, is no full one.
   const whole = factors.filter(({ follows }) => follows === undefined).reduce((n, { levels }) => n * levels.length, 1)
   const isCut = kind === 'full' && whole !== points
-  const what = isCut
-    ? 'a factorial design of which not all points were run'
-    : (designWords[kind] ?? `a design of kind ${kind}`)
+  const what = isCut ? 'an incomplete factorial design' : (designWords[kind] ?? `a design of kind ${kind}`)
   const names = factors.map(({ name, levels }) => `${name} (${many(levels.length, 'level')})`)
   return `The study has ${many(points, 'design point')}, ${what} over ${list(names)}.`
 }
@@ -95,7 +93,7 @@ function replications({ study, design: { runs } }: Manifest, summary: readonly S
     )
   }
   if (counts.length > 0 && (fewest !== most || fewest < study.replications)) {
-    sentences.push(`The estimates rest on ${fewest === most ? fewest : `${fewest} to ${most}`} runs each.`)
+    sentences.push(`The estimates are based on ${fewest === most ? fewest : `${fewest} to ${most}`} runs each.`)
   }
   return sentences
 }
@@ -105,24 +103,23 @@ function seeds({ seed, pairs, control }: StudyDescription): string {
     pairs === undefined
       ? ''
       : ' Every second replication mirrors the random numbers of the one before (antithetic pairs).'
-  const controls = control === undefined ? '' : ` Control variates, whose means are known, are ${list(control)}.`
+  const controls = control === undefined ? '' : ` Control variates (with known means): ${list(control)}.`
   return (
-    `All random streams derive from the root seed ${quoted(seed)}, the number of the replication and the name of ` +
-    `the stream alone, so that design points share their random numbers (common random numbers).${twins}${controls}`
+    `All random streams are derived only from the seed ${quoted(seed)}, the replication number and the ` +
+    `stream name, so all design points use common random numbers.${twins}${controls}`
   )
 }
 
 function warmUp({ warmUp: start, warmUpRule, horizon }: StudyDescription): string {
-  const end = Number.isFinite(horizon) ? `to ${horizon} s of simulated time` : 'to its natural end'
+  const end = Number.isFinite(horizon) ? `to ${horizon} s of simulated time` : 'until it ended by itself'
   if (warmUpRule?.rule === 'mser-5') {
     return (
-      `The start of each run was deleted up to the point that MSER-5 found in the mean over the replications of its ` +
-      `design point, at most ${percent(warmUpRule.atMost)} of the run; the rest was measured ${end}.`
+      `The warm-up was truncated by MSER-5, applied to the mean over the replications of each ` +
+      `design point and limited to ${percent(warmUpRule.atMost)} of the run; the rest was measured ${end}.`
     )
   }
   const time = warmUpRule?.rule === 'fixed' ? warmUpRule.time : start
-  if (time > 0)
-    return `Each run was measured from ${time} s ${end}; what came before was deleted as warm-up, a time fixed in advance.`
+  if (time > 0) return `Each run was measured from ${time} s ${end}, after a warm-up period fixed in advance.`
   return `Each run was measured from its start ${end}, without warm-up.`
 }
 
@@ -141,14 +138,14 @@ function intervals({ confidence, simultaneous }: StudyDescription, summary: read
   const methods = [...new Set(summary.map((row) => row.method))].filter((method) => method !== 'theory')
   if (methods.length === 0) return []
   const hasInterval = summary.some((row) => row.method !== 'theory' && Number.isFinite(row.low))
-  if (!hasInterval) return ['The estimates have no confidence intervals, for want of at least 3 replications.']
+  if (!hasInterval) return ['The estimates have no confidence intervals, which require at least 3 replications.']
   const metrics = (method: SummaryMethod): string[] => [
     ...new Set(summary.filter((row) => row.method === method).map((row) => row.metric)),
   ]
   const parts = methods.map((method) =>
     methods.length === 1 ? methodWords[method] : `${methodWords[method]} (${list(metrics(method))})`,
   )
-  const of = simultaneous === true ? 'all intervals of a metric together (Bonferroni)' : 'each interval'
+  const of = simultaneous === true ? 'all intervals of a metric simultaneously (Bonferroni)' : 'each interval'
   return [`Estimates are ${list(parts)}, at a confidence level of ${percent(confidence)} for ${of}.`]
 }
 
@@ -158,26 +155,26 @@ function theory(summary: readonly SummaryRow[]): string[] {
 }
 
 const flagWords: Readonly<Record<string, string>> = {
-  'FEW-REPLICATIONS': 'have no interval, for want of replications',
-  MISSING: 'leave out runs without an observation',
+  'FEW-REPLICATIONS': 'have no confidence interval (too few replications)',
+  MISSING: 'exclude runs without an observation',
   INFINITE: 'have no mean, because a run measured infinity',
-  CENSORED: 'leave out waits that still went on at the end of a run and are too low',
+  CENSORED: 'are biased low by waits still in progress at the end of a run',
   UNFINISHED: 'lack planned runs',
   WIDE: 'have a half-width above 10 % of the estimate',
-  UNSTABLE: 'have no value, because the system does not settle',
-  SHORT: 'come from runs that are short against the slowest time of the system',
-  FEWTAIL: 'have no value, for want of observations in the tail',
-  'FEW-EVENTS': 'rest on too few events',
+  UNSTABLE: 'have no value, because the system is unstable',
+  SHORT: 'come from runs that are short relative to the slowest time scale of the system',
+  FEWTAIL: 'have no value (too few observations in the tail)',
+  'FEW-EVENTS': 'are based on too few events',
   'AT-MOST': 'are 0 because no run saw any event',
-  'AT-LEAST': 'are 1 because no run saw an exception',
-  LAW: 'come from runs that break a law of the model',
-  'TARGET-MISSED': 'have a wider interval than was asked for',
-  'MIXED-CODE': 'mix runs of several versions of the code',
+  'AT-LEAST': 'are 1 because no run saw a counterexample',
+  LAW: 'come from runs that violate a law that the model declares',
+  'TARGET-MISSED': 'have a wider interval than requested',
+  'MIXED-CODE': 'mix runs from different code versions',
 }
 
 /** `have no interval` of one: `has no interval`. */
 function singular(words: string): string {
-  return words.replace(/^(have|are|leave|lack|come|rest|mix)\b/, (verb) =>
+  return words.replace(/^(have|are|exclude|lack|come|mix)\b/, (verb) =>
     verb === 'have' ? 'has' : verb === 'are' ? 'is' : verb === 'mix' ? 'mixes' : `${verb}s`,
   )
 }
@@ -192,7 +189,7 @@ function exceptions({ design: { failed, runs } }: Manifest, summary: readonly Su
   })
   return [
     ...(failed > 0
-      ? [`${failed} of the ${many(runs, 'run')} failed and ${failed === 1 ? 'is' : 'are'} left out.`]
+      ? [`${failed} of the ${many(runs, 'run')} failed and ${failed === 1 ? 'is' : 'are'} excluded.`]
       : []),
     ...(weak.length > 0 ? [`Of the ${many(simulated.length, 'estimate')}, ${list(weak)}.`] : []),
   ]

@@ -26,9 +26,9 @@ describe('the methods paragraph', () => {
       'We simulated the model queueing/mmc with Meanwhile 1.2.3, commit 0123456789ab with local changes on Node.js 20.1.0. ' +
         'The study has 4 design points, a full factorial design over servers (2 levels) and load (2 levels). ' +
         'Each design point was run in 6 independent replications, 24 runs in all. ' +
-        'All random streams derive from the root seed "root", the number of the replication and the name of the stream alone, ' +
-        'so that design points share their random numbers (common random numbers). ' +
-        'Each run was measured from 10 s to its natural end; what came before was deleted as warm-up, a time fixed in advance. ' +
+        'All random streams are derived only from the seed "root", the replication number and the stream name, ' +
+        'so all design points use common random numbers. ' +
+        'Each run was measured from 10 s until it ended by itself, after a warm-up period fixed in advance. ' +
         'Estimates are means over replications with Student t confidence intervals, at a confidence level of 95 % for each ' +
         'interval. Of the 8 estimates, 4 have a half-width above 10 % of the estimate.',
     )
@@ -44,7 +44,7 @@ describe('the methods paragraph', () => {
     const rule = { min: 6, max: 50, until: { meanWait: { relative: 0.05 } } }
     const paragraph = text({ warmUpRule: { rule: 'mser-5', atMost: 0.2 }, replicationRule: rule })
     expect(paragraph).toContain(
-      'up to the point that MSER-5 found in the mean over the replications of its design point, at most 20 %',
+      'MSER-5, applied to the mean over the replications of each design point and limited to 20 %',
     )
     expect(paragraph).toContain(
       'run for at least 6 and at most 50 independent replications until the half-width of the interval of meanWait is at most 5 % of the estimate.',
@@ -53,17 +53,17 @@ describe('the methods paragraph', () => {
 
   it('does not call a design full that leaves points out', () => {
     const some = galleryRuns().filter(({ point }) => point !== 's2l0.9')
-    expect(text({}, some)).toContain('3 design points, a factorial design of which not all points were run over')
+    expect(text({}, some)).toContain('3 design points, an incomplete factorial design over')
     expect(text({ design: 'lhs' })).toContain('4 design points, a Latin hypercube sample over')
   })
 
   it('owns up to runs that failed, and to intervals that are not there', () => {
     const runs = galleryRuns().map((run, i): RunRecord => (i === 0 ? { ...run, stop: 'error', responses: {} } : run))
-    expect(text({}, runs)).toContain('1 of the 24 runs failed and is left out.')
-    expect(text({}, runs)).toContain('The estimates rest on 5 to 6 runs each.')
+    expect(text({}, runs)).toContain('1 of the 24 runs failed and is excluded.')
+    expect(text({}, runs)).toContain('The estimates are based on 5 to 6 runs each.')
     const one = galleryRuns().filter(({ replication }) => replication === 0)
     expect(text({ replications: 1 }, one)).toContain('Each design point was run once, 4 runs in all.')
-    expect(text({ replications: 1 }, one)).toContain('no confidence intervals, for want of at least 3 replications.')
+    expect(text({ replications: 1 }, one)).toContain('no confidence intervals, which require at least 3 replications.')
   })
 
   it('names the method of each metric when there are several', () => {
@@ -78,9 +78,9 @@ describe('the methods paragraph', () => {
 
   it('has a seed as it was typed', () => {
     const text = methodsText(manifest({ ...galleryStudy, seed: 'the "q\\1" one' }, galleryRuns()), [])
-    expect(text).toContain('root seed “the "q\\1" one”, the number')
+    expect(text).toContain('seed “the "q\\1" one”, the replication number')
     expect(latexText(text)).toContain(
-      "seed ``the \\texttt{\\char34}q\\textbackslash{}1\\texttt{\\char34} one'', the number",
+      "seed ``the \\texttt{\\char34}q\\textbackslash{}1\\texttt{\\char34} one'', the replication number",
     )
   })
 

@@ -28,12 +28,13 @@ export function listedFiles(sums: Uint8Array): Map<string, string> {
  */
 export function checkSums(files: Files, name: string): number {
   const sums = files.get(checksumsFile)
-  if (sums === undefined) throw new AnalysisError(`${name} has no ${checksumsFile}: it is no pack, or not a whole one.`)
+  if (sums === undefined)
+    throw new AnalysisError(`${name} has no ${checksumsFile}: it is not a pack, or it is incomplete.`)
   const listed = listedFiles(sums)
   const changed = [...listed].flatMap(([path, sum]) => {
     const bytes = files.get(path)
     if (bytes === undefined) return [`${path} is missing`]
-    return sha256(bytes) === sum ? [] : [`${path} is not what was packed`]
+    return sha256(bytes) === sum ? [] : [`${path} does not match its checksum`]
   })
   const foreign = [...files.keys()].filter((path) => path !== checksumsFile && !listed.has(path))
   const problems = [...changed, ...foreign.map((path) => `${path} was not packed`)]

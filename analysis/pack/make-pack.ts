@@ -19,8 +19,8 @@ export const packFile = 'pack.json'
 const optional: readonly (readonly [name: string, what: string])[] = [
   ['theory.csv', 'closed forms between the design points, for smooth curves'],
   ['series.csv', 'samples over time of some runs'],
-  ['effects.csv', 'effects of the factors, which the design was made for'],
-  ['best.csv', 'how the design points stand against the best'],
+  ['effects.csv', 'estimated effects of the factors'],
+  ['best.csv', 'each design point compared with the best'],
   ['allocation.json', 'how many replications each design point got'],
 ]
 
@@ -61,17 +61,17 @@ export function makePack({ results, study, program, extra, contents, minutes }: 
   const runWith = settings.length === 0 ? '' : `; run with \`${commandLine(settings)}\``
   const described = [
     [study, `the study: question, model, factors, run length, charts${runWith}`],
-    [program, 'Meanwhile itself, as npm installs it'],
+    [program, 'Meanwhile itself, as an npm package'],
     ['results/manifest.json', 'how the results were made: command, versions, seeds, design'],
     ['results/runs.csv', 'one row per run'],
     ['results/summary.csv', 'one row per design point and metric, with its confidence interval'],
     ...more.map(([name, what]) => [`results/${name}`, what] as const),
     ['results/charts/', 'the figures'],
     ...(inputs.length > 0
-      ? [['results/inputs/', 'the files that parameters name, and a model from outside'] as const]
+      ? [['results/inputs/', 'input files named by parameters, and any user-defined model'] as const]
       : []),
     ...contents,
-    [packFile, 'this table for programs'],
+    [packFile, 'machine-readable description of the pack'],
     [checksumsFile, 'SHA-256 of every file'],
   ] as const
   const allocation = files.has('results/allocation.json') ? ['--allocation', 'results/allocation.json'] : []

@@ -53,7 +53,7 @@ function withoutTopFolder(files: Files, name: string): Map<string, Uint8Array> {
   const own = new Map([...files].filter(([path]) => !litter.test(path)))
   const found = [...own.keys()].find((path) => path === packFile || path.endsWith(`/${packFile}`))
   if (found === undefined)
-    throw new AnalysisError(`${name} has no ${packFile}: it is no pack, as \`meanwhile pack\` makes it.`)
+    throw new AnalysisError(`${name} has no ${packFile}: it is not a pack made by \`meanwhile pack\`.`)
   const top = found.slice(0, found.length - packFile.length)
   return new Map([...own].map(([path, bytes]) => [path.startsWith(top) ? path.slice(top.length) : path, bytes]))
 }

@@ -33,9 +33,7 @@ export function packReadme({ manifest, figures, minutes, command, program, conte
   const { name, title, seed } = manifest.study
   const time = minutesText(minutes)
   const revision =
-    code.commit === null
-      ? ''
-      : `, revision ${code.commit}${code.dirty === true ? ' with changes that are not committed' : ''}`
+    code.commit === null ? '' : `, revision ${code.commit}${code.dirty === true ? ' with uncommitted changes' : ''}`
   const rows = figures.map(
     (figure) =>
       `| ${cell(figure.title)} | ${figure.files.map((file) => `\`${file}\``).join('<br>')} | \`${command}\` | ${time} |`,
@@ -47,13 +45,13 @@ points, ${design.runs} runs, seed \`${seed}\`.
 
 ## Get Meanwhile
 
-The pack brings it along. It takes Node.js 20.19 or newer; in this folder,
+The pack includes Meanwhile, which requires Node.js 20.19 or newer; in this folder,
 
 \`\`\`
 npm install --global ./${program}
 \`\`\`
 
-puts the command \`meanwhile\` on the path. (\`npx --package=./${program} meanwhile\` in place of \`meanwhile\` does without.)
+puts the command \`meanwhile\` on the path. (To skip the installation, use \`npx --package=./${program} meanwhile\` instead.)
 
 ## Check it
 
@@ -61,14 +59,14 @@ puts the command \`meanwhile\` on the path. (\`npx --package=./${program} meanwh
 meanwhile reproduce . --sample 5%
 \`\`\`
 
-runs a sample of the runs again, demands the same events and the same numbers to the last digit, draws every figure
-again and prints a table of verdicts. \`--sample 100%\` does so with all runs (${time} min of one core).
-\`sha256sum -c SHA256SUMS\` checks the files themselves; others that come to lie beside them do not matter.
+repeats a sample of the runs, checks that events and numbers are identical to the last digit, redraws every figure
+and prints a table of verdicts. \`--sample 100%\` repeats all runs (${time} min on one core).
+\`sha256sum -c SHA256SUMS\` checks the files themselves; additional files are ignored.
 
 ## Figures
 
 Each figure is drawn from \`results/summary.csv\`, which is computed from \`results/runs.csv\`; one command makes both, and
-all figures. Minutes are those of one core; runs are spread over all cores of the machine.
+all figures. Times are for one core; runs are spread over all cores of the machine.
 
 | figure | files | command | minutes |
 |---|---|---|---|

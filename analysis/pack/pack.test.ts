@@ -71,7 +71,7 @@ describe('a pack', () => {
     expect(readme).toContain(
       '| Wait \\| load | `results/charts/wait.svg`<br>`results/charts/wait.txt` | `meanwhile sweep study.yaml --out again` | about 13 |',
     )
-    expect(readme).toContain('revision abc with changes that are not committed')
+    expect(readme).toContain('revision abc with uncommitted changes')
     expect(readme).toContain('| `package-lock.json` | versions |')
   })
 
@@ -160,16 +160,16 @@ describe('a pack', () => {
     [
       'has a changed byte',
       (files) => (files.get('queueing-mmc-pack/results/runs.csv')![30]! ^= 1),
-      'results/runs.csv is not what was packed',
+      'results/runs.csv does not match its checksum',
     ],
     ['lacks a file', (files) => files.delete('queueing-mmc-pack/study.yaml'), 'study.yaml is missing'],
     ['has a file more', (files) => files.set('queueing-mmc-pack/x', strToU8('')), 'x was not packed'],
     ['has no sums', (files) => files.delete('queueing-mmc-pack/SHA256SUMS'), 'has no SHA256SUMS'],
-    ['is another zip', (files) => files.delete('queueing-mmc-pack/pack.json'), 'has no pack.json: it is no pack'],
+    ['is another zip', (files) => files.delete('queueing-mmc-pack/pack.json'), 'has no pack.json: it is not a pack'],
     [
       'leads out of its folder',
       (files) => files.set('../evil', strToU8('')),
-      'has the path "../evil", which leads out',
+      'has the path "../evil", which points outside',
     ],
   ])('is refused when it %s', (_what, change, message) => {
     const files = unzipFiles(pack(), 'a.zip')
@@ -179,7 +179,7 @@ describe('a pack', () => {
 
   it('is refused when it is cut off', () => {
     expect(() => openPack(saved(pack().slice(0, 2000)))).toThrow(
-      /a\.zip is no sound zip archive \(.+\)\. Was it cut off or changed\?/,
+      /a\.zip is not a valid zip archive \(.+\)\. Was it truncated or changed\?/,
     )
     expect(() => openPack(join(folder, 'none.zip'))).toThrow('there is no such file')
   })
@@ -190,7 +190,7 @@ describe('a pack', () => {
       `${folder} has no file of chart "wait", which its study declares. Draw it with: meanwhile chart`,
     )
     writeFileSync(join(folder, 'summary.csv'), 'study,poi')
-    expect(() => pack()).toThrow('the file is cut off')
+    expect(() => pack()).toThrow('the file is truncated')
     rmSync(join(folder, 'manifest.json'))
     expect(() => pack()).toThrow('is ' + folder + ' a folder of results?')
   })

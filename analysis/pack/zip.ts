@@ -27,9 +27,12 @@ export function unzipFiles(bytes: Uint8Array, name: string): Map<string, Uint8Ar
     entries = unzipSync(bytes)
   } catch (cause) {
     const said = cause instanceof Error ? cause.message : String(cause)
-    throw new AnalysisError(`${name} is no sound zip archive (${said}). Was it cut off or changed? Fetch it again.`, {
-      cause,
-    })
+    throw new AnalysisError(
+      `${name} is not a valid zip archive (${said}). Was it truncated or changed? Fetch it again.`,
+      {
+        cause,
+      },
+    )
   }
   const files = new Map(Object.entries(entries).filter(([path]) => !path.endsWith('/')))
   refuseLeaving(files.keys(), name)
@@ -40,7 +43,7 @@ export function unzipFiles(bytes: Uint8Array, name: string): Map<string, Uint8Ar
 export function refuseLeaving(paths: Iterable<string>, name: string): void {
   for (const path of paths)
     if (/^([/\\]|[a-z]:)/i.test(path) || path.split(/[/\\]/).includes('..'))
-      throw new AnalysisError(`${name} has the path "${path}", which leads out of it.`)
+      throw new AnalysisError(`${name} has the path "${path}", which points outside the archive.`)
 }
 
 /** The bytes of a file on disk. @throws AnalysisError when it cannot be read */

@@ -55,7 +55,7 @@ export async function readWith(connection: DuckDBConnection, sql: string): Promi
     const word = writing.get(statement.statementType) ?? /\banalyze\s+(copy)\b/i.exec(sql)?.[1]
     if (word !== undefined)
       throw new AnalysisError(
-        `${word.toUpperCase()} writes files, and a query only reads. For the answer in a file: --csv > answer.csv, or --parquet answer.parquet.`,
+        `${word.toUpperCase()} writes files, but queries are read-only. To save the result, use --csv > answer.csv, or --parquet answer.parquet.`,
       )
     answer = await statement.runAndReadAll()
   }

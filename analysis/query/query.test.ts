@@ -130,7 +130,7 @@ describe.skipIf(!hasDuckDb)('a query', () => {
     const file = join(root, 'mine.csv')
     for (const sql of [`copy (from runs) to '${file}'`, `create table t as from runs; copy t to '${file}'`])
       await expect(queryResults(sql, folders)).rejects.toThrow(
-        'COPY writes files, and a query only reads. For the answer',
+        'COPY writes files, but queries are read-only. To save the result',
       )
     await expect(queryResults(`explain analyze copy (from runs) to '${file}'`, folders)).rejects.toThrow('COPY writes')
     await expect(queryResults(`prepare p as copy (from runs) to '${file}'`, folders)).rejects.toThrow('PREPARE writes')
@@ -150,7 +150,7 @@ describe.skipIf(!hasDuckDb)('a query', () => {
     )
     writeFileSync(file, lines.join('\n').slice(0, -5))
     await expect(queryResults('select * from runs', [folder])).rejects.toThrow(
-      `${file}, line 13: the file is cut off in this line`,
+      `${file}, line 13: the file is truncated here`,
     )
     rmSync(file)
     await expect(queryResults('select * from runs', [folder])).rejects.toThrow(

@@ -74,7 +74,7 @@ function queryProblem(
   const text =
     dotted === undefined
       ? `The query cannot be run. DuckDB says: ${message}\nTables:\n${tables.join('\n')}\nTheir columns: meanwhile sql "describe runs" <results>`
-      : `The query cannot be run: the column of ${dotted} is ${columnOf(dotted)}, for SQL takes a dot for something else.`
+      : `The query cannot be run: the column of ${dotted} is ${columnOf(dotted)}, because a dot has a special meaning in SQL.`
   return new AnalysisError(text, { cause })
 }
 

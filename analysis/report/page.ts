@@ -10,7 +10,7 @@ export interface PageChart {
   readonly svg: string
   /** Vega-Lite specification; absent for a chart of so much data that only its drawing is shown. */
   readonly spec?: object
-  /** What is drawn, as a table. */
+  /** Chart data as a table. */
   readonly data: Html
 }
 
@@ -108,7 +108,7 @@ function figure(chart: PageChart): Html {
     <div class="chart" ${attribute}>${new Html(chart.svg)}</div>
     <figcaption><strong>${chart.title}</strong> ${chart.caption}</figcaption>
     <details>
-      <summary>What is drawn, as a table</summary>
+      <summary>Chart data as a table</summary>
       ${chart.data}
     </details>
     ${spec}

@@ -69,7 +69,7 @@ export function systemDrawing(
     viewBox="0 0 ${drawn.width} ${drawn.height}"
     width="${drawn.width}"
     role="img"
-    aria-label="The parts of the system and whom they call"
+    aria-label="The parts of the system and the calls between them"
     font-family="system-ui, sans-serif"
     font-size="${fontSize}"
     text-anchor="middle"

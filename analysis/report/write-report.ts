@@ -95,7 +95,7 @@ async function pageCharts(
       const entry = await pageChart(study, chart, data, room)
       room -= entry.spec === undefined ? 0 : JSON.stringify(entry.spec).length
       if (entry.spec === undefined)
-        warnings.push(`Chart "${chart.id}": too much data to be hovered; it is shown as a drawing.`)
+        warnings.push(`Chart "${chart.id}": too much data for an interactive chart; it is shown as a static image.`)
       charts.push(entry)
     } catch (problem) {
       // The other charts and the tables are worth having.

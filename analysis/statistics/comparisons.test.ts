@@ -81,7 +81,7 @@ describe('pairedDifference', () => {
   })
 
   it('wants pairs', () => {
-    expect(() => pairedDifference([1], [1, 2], 0.95)).toThrow('There are 1 values against 2; expected pairs.')
+    expect(() => pairedDifference([1], [1, 2], 0.95)).toThrow('The samples have 1 and 2 values; expected pairs.')
   })
 })
 
@@ -179,7 +179,7 @@ describe('controlledMean', () => {
 
   it('refuses controls that say the same, and too few runs', () => {
     const control = { values: [1, 2, 3, 4, 6], expected: 3 }
-    expect(() => controlledMean([1, 2, 2, 4, 5], [control, control], 0.95)).toThrow('depend on one another')
+    expect(() => controlledMean([1, 2, 2, 4, 5], [control, control], 0.95)).toThrow('are collinear')
     expect(() => controlledMean([1, 2], [{ values: [1, 2], expected: 1 }], 0.95)).toThrow('expected 3 more')
   })
 })

@@ -34,9 +34,10 @@ export function controlledMean(
   requireConfidence(confidence)
   const count = values.length
   const degrees = count - controls.length - 1
-  if (degrees < 2) throw new RangeError(`There are ${count} runs for ${controls.length} controls; expected 3 more.`)
+  if (degrees < 2)
+    throw new RangeError(`There are ${count} runs for ${controls.length} controls; expected 3 more runs than controls.`)
   if (controls.some((control) => control.values.length !== count)) {
-    throw new RangeError(`A control has another number of values than the ${count} runs.`)
+    throw new RangeError(`Each control needs one value for each of the ${count} runs.`)
   }
   const y = moments(values)
   const deviations = controls.map((control) => {
@@ -72,7 +73,7 @@ function solve(matrix: readonly (readonly number[])[], right: readonly number[])
     for (let j = 0; j < i; j++) row.push((matrix[i]![j]! - dot(row, lower[j]!.slice(0, j))) / lower[j]![j]!)
     const rest = matrix[i]![i]! - dot(row, row)
     if (!(rest > 1e-12 * matrix[i]![i]!)) {
-      throw new RangeError('The controls depend on one another, or one of them never varies; leave one out.')
+      throw new RangeError('The controls are collinear, or one of them is constant; leave one out.')
     }
     lower.push([...row, Math.sqrt(rest)])
   }

@@ -24,7 +24,7 @@ export function pairedDifference(
   confidence: number,
 ): PairedDifference {
   if (first.length !== second.length) {
-    throw new RangeError(`There are ${first.length} values against ${second.length}; expected pairs.`)
+    throw new RangeError(`The samples have ${first.length} and ${second.length} values; expected pairs.`)
   }
   const differences = first.map((value, i) => value - second[i]!)
   const interval = meanInterval(differences, confidence)

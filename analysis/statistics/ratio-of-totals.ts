@@ -13,7 +13,7 @@ import { requireConfidence } from './require.ts'
 export function ratioOfTotals(over: readonly number[], under: readonly number[], confidence: number): MeanInterval {
   requireConfidence(confidence)
   if (over.length !== under.length) {
-    throw new RangeError(`There are ${over.length} values over ${under.length}; expected pairs.`)
+    throw new RangeError(`There are ${over.length} numerators and ${under.length} denominators; expected pairs.`)
   }
   const { count, mean: per } = moments(under)
   const mean = moments(over).mean / per

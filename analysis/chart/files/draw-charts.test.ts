@@ -136,7 +136,7 @@ describe('drawCharts', () => {
   })
 
   it('warns of intervals from few replications', () => {
-    expect(drawn[0]?.warnings).toEqual(['Chart "line": 16 intervals rest on fewer than 5 replications.'])
+    expect(drawn[0]?.warnings).toEqual(['Chart "line": 16 intervals are based on fewer than 5 replications.'])
   })
 
   it('keeps the y axis of bars linear and says so', () => {

@@ -214,7 +214,7 @@ describe('pack and reproduce', () => {
     bytes[bytes.length >> 1]! ^= 1
     writeFileSync(at('bad.zip'), bytes)
     const { code, err } = await run('reproduce', at('bad.zip'))
-    expect(err).toMatch(/bad\.zip (is no sound zip archive|has been changed since it was packed)/m)
+    expect(err).toMatch(/bad\.zip (is not a valid zip archive|has been changed since it was packed)/m)
     expect(code).toBe(1)
   })
 
@@ -254,7 +254,7 @@ describe('several results folders', () => {
     const { code, out, err } = await run('reproduce', at('group'), '--jobs', '1')
     expect(out).toMatch(/^small +3 of 8 .* REPRODUCED$/m)
     expect(err).toContain(
-      `${at('group', 'b')} cannot be done again. ${at('group', 'b', 'runs.csv')}, line 1: the file is cut off`,
+      `${at('group', 'b')} cannot be done again. ${at('group', 'b', 'runs.csv')}, line 1: the file is truncated`,
     )
     expect(code).toBe(3)
   })
@@ -270,7 +270,7 @@ describe('a broken results folder', () => {
       writeFileSync(file, readFileSync(file, 'utf8').slice(0, -9))
     })
     const cut = await run('compare', at('small'), at('broken'))
-    expect(cut.err).toMatch(/broken\/runs\.csv, line 9: the file is cut off in this line/m)
+    expect(cut.err).toMatch(/broken\/runs\.csv, line 9: the file is truncated here/m)
     expect([missing.code, cut.code]).toEqual([1, 1])
   })
 

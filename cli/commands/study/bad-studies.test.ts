@@ -223,7 +223,7 @@ const bad: readonly (readonly [study: string | { study: string; csv: string }, s
   ],
   [
     `${two}charts: [{ id: a, kind: line, x: servers, y: meanWait }]\n`,
-    '4:10: Chart "a": the factor "arrivalRate" has 2 levels, which would all be drawn over one another. Map it with by or facet, or keep one level with where.',
+    '4:10: Chart "a": the factor "arrivalRate" has 2 levels, which would be drawn on top of each other. Map it with by or facet, or keep one level with where.',
   ],
   [
     `${two}charts: [{ id: a/b, kind: line, x: servers, y: meanWait, by: arrivalRate }]\n`,
