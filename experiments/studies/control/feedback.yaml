@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: control/feedback
-title: A map of gain and delay
-question: How much may a loop order at a time, when servers start late?
+title: Stability by gain and start-up delay
+question: How high can the gain of an autoscaler be when new servers take time to start?
 fix: { start: 59.9 }
 vary:
   startUp: [0s, 15s, 30s, 45s, 60s, 75s]
@@ -11,12 +11,12 @@ measure: [growth, settling, overshoot]
 charts:
   - id: growth
     kind: heatmap
-    title: Growth of changes from sample to sample
+    title: Growth factor of oscillations per sample
     x: integralGain
     y: startUp
     z: growth
-    caption: Below 1 the loop settles, at 1 it swings for ever. A sample every 15 s.
+    caption: Below 1 the loop settles; at 1 it oscillates forever. The sampling interval is 15 s.
 claims:
-  - claim: The later servers start, the less a loop may order at a time.
+  - claim: The longer the start-up delay, the less stable the loop is at the same gain.
     expect: growth[startUp == 0] < growth[startUp == 30] < growth[startUp == 60]
     at: integralGain >= 0.3 and integralGain <= 0.5

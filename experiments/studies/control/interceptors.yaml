@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: control/interceptors
-title: Layers that everybody waits for
-question: What does a call cost with every layer more, in an idle server and in a busy one?
+title: The cost of interceptors under load
+question: How much latency does each extra interceptor add, on an idle server and on a busy one?
 vary:
   rate: [50/s, 400/s, 600/s]
   interceptors: { range: 0..12, step: 1 }
@@ -10,13 +10,13 @@ measure: [meanCall, throughput, utilisation]
 charts:
   - id: time
     kind: line
-    title: Mean time of a call
+    title: Mean latency of a call
     x: interceptors
     y: meanCall
     by: rate
     band: ci
     overlay: theory
-    caption: A component of 1 ms and layers of 50 us, one thread.
+    caption: One thread, a service time of 1 ms in the component, and 50 us per interceptor.
 claims:
-  - claim: The busier the server, the dearer each layer.
+  - claim: The busier the server, the more each interceptor costs.
     expect: meanCall[rate == 50] < meanCall[rate == 400] < meanCall[rate == 600]

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: network/availability
 title: Availability under churn
-question: How much of a system is there, and how many messages get through, as its hosts crash more often?
+question: How many hosts are up, and how many messages are delivered, as hosts crash more often?
 fix:
   hosts: 10
   faults:
@@ -17,23 +17,23 @@ measure: [availability, delivered, quorumAvailability, crashRate]
 charts:
   - id: availability
     kind: line
-    title: Hosts that are up, and messages that arrive
+    title: Host availability and message delivery
     x: intensity
     y: [availability, delivered]
     where: { quorum: 6 }
     band: ci
     overlay: theory
-    xLabel: Crashes relative to one in 55 minutes of being up
+    xLabel: Crash rate (1 = once per 55 minutes of uptime)
     yLabel: Fraction
-    caption: Fraction of the hosts that are up, and of the messages between any two that arrive; repairs take 5 minutes.
+    caption: Fraction of hosts that are up, and of messages between two hosts that are delivered; repairs take 5 minutes.
   - id: quorum
     kind: line
-    title: Time that enough of ten hosts are up
+    title: Availability of a quorum of ten hosts
     x: intensity
     y: quorumAvailability
     by: quorum
     band: ci
     overlay: theory
-    xLabel: Crashes relative to one in 55 minutes of being up
+    xLabel: Crash rate (1 = once per 55 minutes of uptime)
     yLabel: Fraction of time
-    caption: Fraction of time that at least so many of ten hosts are up. Six of ten are up more often than a host by itself up to an intensity of about 8, and less often beyond.
+    caption: Fraction of time that at least a quorum of the ten hosts is up. Six of ten is more available than a single host up to an intensity of about 8, and less available beyond.

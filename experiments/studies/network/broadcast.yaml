@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: network/communication-time
 title: Broadcast under LogP
-question: How long does it take until all processors know, and what is an optimal tree worth?
+question: How long does a broadcast take to reach all processors, and how much does an optimal tree save?
 fix:
   operation: broadcast
 vary:
@@ -13,7 +13,7 @@ measure: [broadcastTime]
 charts:
   - id: time
     kind: line
-    title: Time of a broadcast
+    title: Broadcast time
     x: processors
     y: broadcastTime
     by: tree
@@ -21,4 +21,4 @@ charts:
     yScale: log
     band: none
     overlay: theory
-    caption: Time until the last processor of a CM-5 knows (L = 6 us, o = 2 us, g = 4 us), by who tells whom.
+    caption: Time until the last processor of a CM-5 has the message (L = 6 us, o = 2 us, g = 4 us), by broadcast tree.

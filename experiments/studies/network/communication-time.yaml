@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: network/communication-time
 title: Communication against service time
-question: From what size of reply on does a call spend its time on the network rather than at the server?
+question: Above what reply size does a call spend more time on the network than at the server?
 fix:
   request: 200B
   sizes: constant
@@ -18,7 +18,7 @@ measure: [responseTime, communicationTime, communicationShare, serviceTime]
 charts:
   - id: share
     kind: line
-    title: Share of the response that is communication
+    title: Fraction of the response time spent on the network
     x: reply
     y: communicationShare
     by: network
@@ -26,8 +26,8 @@ charts:
     overlay: theory
     xScale: log
     xLabel: Size of the reply (kB)
-    yLabel: Communication over response
-    caption: Share of the response time of a call that is communication, for a server that works 10 ms.
+    yLabel: Communication time / response time
+    caption: Fraction of the response time of a call spent on communication, with a service time of 10 ms.
   - id: response
     kind: line
     title: Mean response time of a call
@@ -39,4 +39,4 @@ charts:
     overlay: theory
     xScale: log
     xLabel: Size of the reply (kB)
-    caption: Mean time from sending a request of 200 bytes to the last bit of the reply; the server works 10 ms.
+    caption: Mean time from sending a request of 200 bytes until the last bit of the reply arrives; the service time is 10 ms.

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: network/fair-sharing
-title: Transfer times where flows share a link fairly
-question: Does it matter of what sizes flows are, and what does a limit on the rate of each flow change?
+title: Flow completion times on a fairly shared link
+question: Does the flow size distribution matter, and what does a per-flow rate limit change?
 fix:
   bandwidth: 100Mbps
 vary:
@@ -16,19 +16,19 @@ measure: [meanTransferTime, slowdown, meanFlows, utilisation]
 charts:
   - id: slowdown
     kind: line
-    title: Time of a transfer over its time alone
+    title: Slowdown of a flow
     x: flowRate
     y: slowdown
     by: size
     facet: rateLimit
     band: ci
     overlay: theory
-    xLabel: Flows per second (100 are the capacity)
-    yLabel: Times as long as alone
-    caption: Mean of the time of a flow over what it would be alone on a link of 100 Mbps; flows have 125 kB on average, and no limit to their rate (0) or one of 10 Mbps.
+    xLabel: Flows per second (capacity is 100)
+    yLabel: Slowdown
+    caption: Mean transfer time of a flow divided by its time alone on the 100 Mbps link. Flows average 125 kB and have no rate limit (0) or a limit of 10 Mbps.
   - id: time
     kind: line
-    title: Mean time of a transfer
+    title: Mean transfer time
     x: flowRate
     y: meanTransferTime
     by: rateLimit
@@ -36,5 +36,5 @@ charts:
     band: ci
     overlay: theory
     yScale: log
-    xLabel: Flows per second (100 are the capacity)
-    caption: Mean time of a transfer of very different sizes, without a limit to the rate of a flow (0) and with one of 10 Mbps. A limit costs most where the link is idle.
+    xLabel: Flows per second (capacity is 100)
+    caption: Mean transfer time with highly variable flow sizes, without a per-flow rate limit (0) and with one of 10 Mbps. The limit costs most at low load.

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: network/firewall
-title: What rules cost
-question: How long do the rules of a firewall hold packets up, as more of them come?
+title: The cost of firewall rules
+question: How much do a firewall's rules delay packets as the packet rate grows?
 fix: { refusals: 0, watched: 50000 }
 vary:
   rules: [10, 100, 300, 1000]
@@ -21,7 +21,7 @@ charts:
     band: ci
     overlay: theory
     xLabel: Packets per second
-    caption: Mean time that a packet loses in a filter that takes 2 us and 10 ns for each rule.
+    caption: Mean time that a packet spends in a filter that takes 2 us per packet plus 10 ns per rule.
 claims:
-  - claim: More rules delay packets longer, and the more so the more packets come.
+  - claim: More rules delay packets longer, especially at high packet rates.
     expect: addedDelay[rules == 100] < addedDelay[rules == 300]

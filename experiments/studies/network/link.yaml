@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: network/link
 title: Delay over a link as its load grows
-question: How long do packets wait for a link, how does that depend on their sizes, and what does a queue with an end change?
+question: How long do packets wait for a link, how does that depend on their sizes, and what does a finite buffer change?
 fix:
   bandwidth: 1Mbps
   latency: 10ms
@@ -17,18 +17,18 @@ measure: [meanWait, meanDelay, queueDrops, utilisation]
 charts:
   - id: wait
     kind: line
-    title: Mean wait for a link without a limit
+    title: Mean waiting time with an unlimited buffer
     x: packetRate
     y: meanWait
     by: size
     where: { room: 0 }
     band: ci
     overlay: theory
-    xLabel: Packets per second (125 are the capacity)
-    caption: Mean wait for a link of 1 Mbps by packets of 1000 bytes on average; its capacity is 125 packets per second.
+    xLabel: Packets per second (capacity is 125)
+    caption: Mean waiting time at a 1 Mbps link for packets that average 1000 bytes; its capacity is 125 packets per second.
   - id: drops
     kind: line
-    title: Drops where ten packets find room
+    title: Drops with a buffer of ten packets
     x: packetRate
     y: queueDrops
     by: size
@@ -36,6 +36,6 @@ charts:
     band: ci
     overlay: theory
     yScale: log
-    xLabel: Packets per second (125 are the capacity)
+    xLabel: Packets per second (capacity is 125)
     yLabel: Fraction dropped
-    caption: Fraction of the packets that find no room at a link that holds ten packets, the one in transmission included.
+    caption: Fraction of packets dropped at a link that holds ten packets, including the one being transmitted.

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: network/shared-medium
-title: What a station knows before it sends
-question: How much of a shared medium carries frames, by who may send when, as more want to?
+title: Medium access protocols compared
+question: What throughput does each access protocol achieve on a shared medium as the offered load grows?
 vary:
   access: [aloha, slotted-aloha, csma, csma-cd, token-ring]
   attempts: [0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9, 1, 1.5, 2, 3, 5, 10, 20, 50]
@@ -19,7 +19,7 @@ charts:
     band: ci
     xLabel: Frames per frame time
     yLabel: Throughput
-    caption: Share of the time in which frames get through. Repeated frames are counted under ALOHA and carrier sensing (csma, propagation of a hundredth of a frame time), new ones of 16 stations under Ethernet (csma-cd) and token ring.
+    caption: Fraction of time spent on successful transmissions. The load includes retransmissions for ALOHA and CSMA (propagation delay 1 % of a frame time); it counts the new frames of 16 stations for Ethernet (csma-cd) and token ring.
   - id: delay
     kind: line
     title: Delay against load
@@ -30,8 +30,8 @@ charts:
     band: ci
     yScale: log
     xLabel: New frames per frame time
-    caption: Mean time until a frame of 1 ms has got through, of 16 stations.
+    caption: Mean time until a 1 ms frame has been transmitted successfully, with 16 stations.
 claims:
-  - claim: The more a station knows before it sends, the more the medium carries at full load.
+  - claim: At full load, slots, carrier sensing and collision detection each raise the throughput.
     expect: throughput[access == 'aloha'] < throughput[access == 'slotted-aloha'] < throughput[access == 'csma'] < throughput[access == 'csma-cd']
     at: attempts == 1

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: network/switch
-title: A bus beside a switch
-question: What do sixteen lines of 10 Mb/s carry through a bus and through a switch, and where should frames wait?
+title: Bus against switch
+question: What throughput do sixteen 10 Mb/s ports get from a bus and from a switch, and where should frames be queued?
 vary:
   medium: [bus, switched]
   queues: [input, destination, output]
@@ -13,7 +13,7 @@ measure: [carried, meanWait]
 charts:
   - id: carried
     kind: line
-    title: What sixteen lines carry
+    title: Total throughput of sixteen ports
     x: load
     y: carried
     by: medium
@@ -22,11 +22,11 @@ charts:
     yScale: log
     band: ci
     overlay: theory
-    xLabel: Load of each line
-    caption: Bits per second that get through, of all ports together. The switch has one queue per input.
+    xLabel: Load per port
+    caption: Bits delivered per second over all ports. The switch has one queue per input.
   - id: wait
     kind: line
-    title: Where frames wait
+    title: Waiting time by queue placement
     x: load
     y: meanWait
     by: queues
@@ -34,9 +34,9 @@ charts:
     yScale: log
     band: ci
     overlay: theory
-    xLabel: Load of each line
-    caption: Mean wait in slots of a frame, with one queue per input, one for each destination at each input, or queues at the outputs. Beyond a load of 0.59 the wait for one queue per input grows without end, and is that of a run of 11 s.
+    xLabel: Load per port
+    caption: Mean waiting time in slots with input queues, virtual output queues (destination) or output queues. Above a load of 0.59 input queues grow without bound, and the value shown is that of an 11 s run.
 claims:
-  - claim: A switch carries many times what a bus does at full load, whatever its queues.
+  - claim: At full load a switch carries many times as much as a bus, even with input queues.
     expect: carried[medium == 'switched'] > 9 * carried[medium == 'bus']
     at: load == 1 and queues == 'input'

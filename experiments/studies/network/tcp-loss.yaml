@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: network/tcp-transfer
 title: TCP throughput under loss
-question: How does the throughput of a long transfer fall with the losses and with the round trip, and what is fast recovery worth?
+question: How does the throughput of a long transfer fall with loss rate and round-trip time, and how much does fast recovery help?
 fix:
   objectBytes: 30MB
   bandwidth: 1Gbps
@@ -25,10 +25,10 @@ charts:
     yScale: log
     band: ci
     xLabel: Fraction of segments lost
-    caption: Payload per second of a transfer of 30 MB that nothing but its losses holds back, TCP Tahoe. On logarithmic axes the lines fall by one half for each unit until time-outs take over, from some 5 % on.
+    caption: Goodput of a 30 MB transfer limited only by losses, with TCP Tahoe. On logarithmic axes the slope is -1/2 until time-outs dominate, from about 5 % loss.
   - id: recovery
     kind: line
-    title: What fast recovery is worth
+    title: The benefit of fast recovery
     x: loss
     y: throughput
     by: congestion
@@ -37,4 +37,4 @@ charts:
     yScale: log
     band: ci
     xLabel: Fraction of segments lost
-    caption: The same over round trips of 100 ms. Tahoe starts slowly after each loss, NewReno goes on with half the window. Where most losses end in a time-out, the two are one.
+    caption: Goodput of a 30 MB transfer with a round-trip time of 100 ms. After a loss Tahoe returns to slow start, while NewReno halves its window. They converge when most losses end in a time-out.

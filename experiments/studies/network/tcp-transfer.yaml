@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: network/tcp-transfer
 title: What slow start costs a transfer
-question: How long does it take to fetch an object over TCP, and how much of that is waiting for acknowledgements?
+question: How long does it take to fetch an object over TCP, and how much of that is spent waiting for acknowledgements?
 fix:
   rtt: 100ms
   mss: 1460
@@ -26,7 +26,7 @@ charts:
     band: none
     overlay: theory
     xLabel: Size of the object (MB)
-    caption: Time to fetch an object over a new TCP connection, packet by packet, by the first window in segments of 1460 bytes; round trips take 100 ms. The line is the formula of Kurose and Ross.
+    caption: Time to fetch an object over a new TCP connection, simulated packet by packet, by initial window in segments of 1460 bytes; the round-trip time is 100 ms. The line is the formula of Kurose and Ross.
   - id: throughput
     kind: line
     title: Throughput of a fetch
@@ -39,4 +39,4 @@ charts:
     band: none
     overlay: theory
     xLabel: Size of the object (MB)
-    caption: Payload over the time from asking for an object to its last byte, first window of 10 segments. Of 100 Mbps an object of 100 kB sees no more than of 10 Mbps.
+    caption: Object size divided by the time from request to last byte, with an initial window of 10 segments. A 100 kB object loads hardly faster at 100 Mbps than at 10 Mbps.

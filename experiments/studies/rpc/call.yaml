@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: rpc/call
-title: How many calls hide the network
-question: How many calls must be under way before the server, and not the round trip, limits one client?
+title: How many outstanding calls hide the network latency
+question: How many calls must be in flight before the server, not the round trip, limits a client's throughput?
 fix:
   mode: asynchronous
   procedure: 1ms
@@ -18,12 +18,12 @@ measure: [throughput, callerBlocked, meanCall]
 charts:
   - id: window
     kind: line
-    title: Calls per second of one client
+    title: Throughput of one client
     x: slots
     y: throughput
     by: latency
     xScale: log
     yScale: log
     overlay: theory
-    xLabel: Calls that may be under way
-    caption: A synchronous client is the leftmost point; the server can execute 1000 procedures a second, less its own stub.
+    xLabel: Maximum calls in flight
+    caption: The leftmost point is a synchronous client. The server can execute 1000 procedures per second, minus the overhead of its stub.

@@ -1,6 +1,6 @@
 model: rpc/optimistic-update
 title: What jitter saves
-question: How many calls, and how much time, do clients need that update one row, by their back-off?
+question: How many calls and how much time do clients need to update the same row, under each back-off policy?
 vary:
   jitter: [none, equal, full, decorrelated]
   clients: [10, 30, 50, 70, 100, 130, 160, 190]
@@ -10,23 +10,23 @@ measure: [calls, completion]
 charts:
   - id: calls
     kind: line
-    title: Calls until all are done
+    title: Calls until all clients have finished
     x: clients
     y: calls
     by: jitter
     band: ci
-    caption: Exponential back-off from 5 ms to 2 s; delays of 10 ms, give or take 2.
+    caption: Exponential back-off from 5 ms to 2 s; network delay of 10 ms with a standard deviation of 2 ms.
   - id: completion
     kind: line
-    title: Time until all are done
+    title: Time until all clients have finished
     x: clients
     y: completion
     by: jitter
     yScale: log
     band: ci
-    caption: Without jitter the clients stay in step and wait for ever longer pauses to end.
+    caption: Without jitter the clients stay synchronised and sit through ever longer back-offs.
 claims:
-  - claim: Pauses without jitter cost more calls and more time than any with it.
+  - claim: Back-off without jitter needs more calls and more time than back-off with jitter.
     expect: calls[jitter == 'none'] > calls[jitter == 'decorrelated'] > calls[jitter == 'full']
     at: clients >= 100
     source: Brooker, AWS Architecture Blog (2015)

@@ -1,6 +1,6 @@
 model: rpc/replication-stub
 title: Waiting for the first, a majority or all
-question: How does the time of a call depend on the number of replicas and of answers that the stub waits for?
+question: How does call latency depend on the number of replicas and on how many replies the stub waits for?
 fix:
   serviceTime: exponential(10ms)
 vary:
@@ -14,14 +14,14 @@ measure: [meanCall, p99Call, messages]
 charts:
   - id: time
     kind: line
-    title: Mean time of a call
+    title: Mean latency of a call
     x: replicas
     y: meanCall
     by: pass
     band: ci
     overlay: theory
-    caption: Exponential service of 10 ms at each replica, no queues; a majority of an even number is one answer more.
+    caption: Exponential service times of 10 ms at each replica, no queueing. With an even number of replicas, a majority is half plus one.
 claims:
-  - claim: The first answer comes sooner with every replica more, all of them later.
+  - claim: With several replicas, waiting for the first reply is faster than waiting for a majority, and waiting for all is slowest.
     expect: meanCall[pass == 'first'] < meanCall[pass == 'majority'] < meanCall[pass == 'all']
     at: replicas >= 3

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: rpc/retries
 title: What a lost reply costs under each call semantics
-question: How often is a call executed, how often does it fail although it was executed, and how long does it take, as replies get lost?
+question: As more replies are lost, how often is a call executed, how often does it fail despite being executed, and how long does it take?
 fix:
   requestLoss: 0.1
   ackLoss: 0.1
@@ -29,14 +29,14 @@ charts:
     overlay: theory
     xLabel: Probability that a reply is lost
     yLabel: Executions per call
-    caption: Only at-least-once repeats work; 10 % of the requests are lost, at most 4 are sent per call (maybe sends 1, exactly-once has no limit).
+    caption: Only at-least-once repeats work. 10 % of requests are lost, and a call makes at most 4 attempts (maybe makes 1, exactly-once has no limit).
   - id: ambiguous-errors
     kind: line
     title: Calls that fail although they were executed
     x: replyLoss
     y: errorExecuted
     by: semantics
-    # Zeros have no place on a log axis: nothing fails without losses of replies, or when nobody gives up.
+    # A log axis cannot show zeros, which occur when no replies are lost or the client never gives up.
     where: { replyLoss: [0.1, 0.2, 0.3, 0.4], semantics: [maybe, at-least-once, at-most-once] }
     yScale: log
     band: ci
@@ -46,18 +46,18 @@ charts:
     caption: Fraction of calls that end in an error although they were executed; never under exactly-once, which does not give up.
   - id: latency
     kind: line
-    title: Mean latency of the calls that succeed
+    title: Mean latency of successful calls
     x: replyLoss
     y: meanLatency
     by: semantics
     band: ci
     overlay: theory
     xLabel: Probability that a reply is lost
-    caption: Mean time from call to reply of the calls that succeed, with full jitter on an exponential back-off from 50 ms.
+    caption: Mean latency of successful calls, with exponential back-off from 50 ms and full jitter.
 claims:
-  - claim: Only at-least-once executes again what has lost its reply.
+  - claim: Only at-least-once executes a call again when its reply is lost.
     expect: executions[semantics == 'at-least-once'] > executions[semantics == 'exactly-once'] > executions[semantics == 'maybe']
     at: replyLoss >= 0.1
-  - claim: Who never repeats is told the untruth most often.
+  - claim: A client that never retries most often sees an error for a call that was executed.
     expect: errorExecuted[semantics == 'maybe'] > errorExecuted[semantics == 'at-most-once'] > errorExecuted[semantics == 'exactly-once']
     at: replyLoss >= 0.1

@@ -1,6 +1,6 @@
 model: rpc/retries
-title: A retry storm and its end
-question: What does an outage of 10 s do to clients that repeat a query once, and what does a retry budget change?
+title: A retry storm and how to stop it
+question: What does a 10 s outage do to clients that retry a query once, and how does a retry budget help?
 fix:
   semantics: at-least-once
   callRate: 240/s
@@ -23,7 +23,7 @@ run:
   warmUp: 0s
   horizon: 148s
   replications: 5
-accept: { no-warm-up: what is observed is a slice of each run and the outage in it }
+accept: { no-warm-up: each run measures one time window around the outage }
 measure: [sliceRequests, sliceGoodput]
 charts:
   - id: requests
@@ -35,7 +35,7 @@ charts:
     band: ci
     xLabel: Time (s)
     yLabel: Requests per second
-    caption: A server for 300 requests a second is away from 20 to 30 s; without a budget the load doubles and stays.
+    caption: A server with a capacity of 300 requests per second is down from 20 to 30 s. Without a retry budget the load doubles and stays there.
   - id: goodput
     kind: line
     title: Queries answered in time
@@ -44,14 +44,14 @@ charts:
     by: retryBudget
     band: none
     xLabel: Time (s)
-    yLabel: Answers per second
-    caption: The storm keeps itself up long after its trigger has gone (Bronson et al., HotOS 2021).
+    yLabel: Successful queries per second
+    caption: The storm sustains itself long after its trigger has gone (Bronson et al., HotOS 2021).
 claims:
   - claim: Without a budget the load stays doubled two minutes after the outage.
     expect: sliceRequests[retryBudget == 'unlimited'] > 1.9 * 240
     at: sliceStart == 142
     source: Bronson, Aghayev, Charapko and Zhu, HotOS 2021
-  - claim: A budget of a tenth or less ends the storm.
+  - claim: A retry budget of 10 % or less ends the storm.
     expect: sliceRequests[retryBudget == 0.1] < 1.2 * 240
     at: sliceStart == 142
     source: Bronson, Aghayev, Charapko and Zhu, HotOS 2021

@@ -1,6 +1,6 @@
 model: web/cache
-title: Room and rule of a proxy
-question: How does the share of hits grow with the room of a proxy, and what does the rule of who makes room change?
+title: Cache size and eviction policy
+question: How does the hit ratio of a proxy grow with its cache size, and how much does the eviction policy matter?
 fix:
   requestRate: 1000/s
   starts: full
@@ -13,20 +13,20 @@ run:
   warmUp: 10s
   horizon: 50s
   replications: 5
-accept: { long-warm-up: a large cache takes long until it holds what it will hold }
+accept: { long-warm-up: a large cache takes a long time to reach its steady state }
 measure: [hitRatio, originRate]
 charts:
   - id: hits
     kind: line
-    title: Hits by the room of the proxy
+    title: Hit ratio by cache size
     x: capacity
     y: hitRatio
     by: policy
     band: ci
     overlay: theory
     xScale: log
-    caption: 10 000 objects under a Zipf law of exponent 0.8.
+    caption: 10 000 objects with Zipf popularity of exponent 0.8.
 claims:
-  - claim: To count requests is better than to look at the last one, and that is better than to look at the age.
+  - claim: LFU has a higher hit ratio than LRU, and LRU a higher one than FIFO.
     expect: hitRatio[policy == 'lfu'] > hitRatio[policy == 'lru'] > hitRatio[policy == 'fifo']
     at: capacity >= 30 and capacity <= 1000

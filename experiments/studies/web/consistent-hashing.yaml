@@ -1,6 +1,6 @@
 model: web/consistent-hashing
-title: How many points on the ring?
-question: How much more than the mean has the server with most keys, and how many points make the shares even?
+title: How many virtual nodes per server?
+question: How far above the mean is the most loaded server, and how many virtual nodes does it take to balance the keys?
 fix:
   keys: 20000
   rounds: 20
@@ -13,16 +13,16 @@ measure: [largestShare, spread, movedByJoin]
 charts:
   - id: share
     kind: line
-    title: The largest of ten shares
+    title: Load of the most loaded of ten servers
     x: points
     y: largestShare
     by: scheme
     band: ci
     overlay: none
     xScale: log
-    yLabel: Largest share over the mean
-    caption: Ten servers; bounded to 1.25 times the mean.
+    yLabel: Maximum load / mean load
+    caption: Ten servers. The bounded scheme limits each to 1.25 times the mean number of keys.
 claims:
-  - claim: With a hundred points the largest share is within a quarter of the mean.
+  - claim: With 100 virtual nodes per server, the maximum load is within 25 % of the mean.
     expect: largestShare[scheme == 'ring'] < 1.25
     at: points >= 100

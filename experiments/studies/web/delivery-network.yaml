@@ -1,6 +1,6 @@
 model: web/delivery-network
 title: A flash crowd and the origin
-question: How many requests of a flash crowd reach the origin, when edges fetch alone, from each other or from homes?
+question: How many requests of a flash crowd reach the origin when edge servers fetch independently, from each other, or through a home edge per object?
 fix:
   edges: 166
   requestRate: 0
@@ -14,7 +14,7 @@ run:
   horizon: 3min
   replications: 10
   series: { intervals: 18, replications: 10 }
-accept: { no-warm-up: the crowd meets edges that have nothing }
+accept: { no-warm-up: the flash crowd hits cold caches }
 measure: [originRequests, uplinkTime, p95Latency]
 charts:
   - id: origin
@@ -23,10 +23,10 @@ charts:
     x: time
     y: originRequests
     by: cooperation
-    yLabel: Requests in 10 s
-    caption: 166 edges without any copies; 100 requests per second for 12 files from the end of the first minute on.
+    yLabel: Requests per 10 s
+    caption: 166 edge servers with cold caches. Requests for 12 files ramp up to 100 per second during the first minute.
 claims:
-  - claim: Edges that ask each other leave the origin a hundredth of the requests.
+  - claim: Edge servers that fetch from each other cut the requests at the origin to about a hundredth.
     expect: originRequests[cooperation == 'index'] < 0.02 * originRequests[cooperation == 'none']
-  - claim: Where each file has a home it is fetched once.
+  - claim: With a home edge for each file, each file is fetched from the origin once.
     expect: originRequests[cooperation == 'home'] <= 12

@@ -1,6 +1,6 @@
 model: web/page
 title: A page of 42 images, near and far
-question: How does the time to load a page grow with the distance, and what do persistent connections, pipelining and validation change?
+question: How does page load time grow with the round-trip time, and what do persistent connections, pipelining and revalidation change?
 fix:
   requestSize: 200
   headSize: 200
@@ -16,7 +16,7 @@ measure: [pageTime, packets]
 charts:
   - id: time
     kind: line
-    title: Time to load the page
+    title: Page load time
     x: rtt
     y: pageTime
     by: mode
@@ -25,11 +25,11 @@ charts:
     yScale: log
     band: none
     overlay: none
-    caption: A path of 1 Mbps. Left, the first visit; right, a later one, which asks whether anything has changed.
+    caption: Bandwidth of 1 Mbps. Left, the first visit; right, a repeat visit that revalidates all cached objects.
 claims:
-  - claim: Far away, round trips are all that matters, and a connection for each request doubles them.
+  - claim: At long round-trip times, round trips dominate, and one connection per request doubles their number.
     expect: pageTime[mode == 'non-persistent'] > 1.7 * pageTime[mode == 'persistent']
     at: rtt == 0.3
-  - claim: Pipelined, the distance hardly matters.
+  - claim: With pipelining, the round-trip time hardly matters.
     expect: pageTime[mode == 'pipelined'] < 0.25 * pageTime[mode == 'persistent']
     at: rtt == 0.3

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../study.schema.json
 model: web/request-routing
-title: How near edge servers are
+title: Distance to the nearest edge server
 question: How many edge servers does it take to halve the distance to the nearest?
 fix:
   rate: 10/s
@@ -23,8 +23,8 @@ charts:
     by: space
     band: ci
     overlay: theory
-    caption: Servers and clients are anywhere on a square of side 1 whose opposite sides meet, or on a ring of length 1.
+    caption: Servers and clients are placed at random on a unit square that wraps around (a torus), or on a ring of length 1.
 claims:
-  - claim: On a square four times as many halve the distance.
+  - claim: On a square, four times as many edge servers halve the distance.
     expect: distance[edges == 256] < 0.55 * distance[edges == 64] < 0.3 * distance[edges == 16]
     at: space == 'square'

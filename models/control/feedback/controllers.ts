@@ -1,9 +1,9 @@
 import type { Settings } from './parameters.ts'
 
-/** Says how many servers to order, by how many run and how many the metric asks for. */
+/** Returns the number of servers to request, given the number running and the number that the metric calls for. */
 export type Controller = (running: number, needed: number) => number
 
-/** A controller of its own for each run: most remember what they have ordered. */
+/** A new controller for each run, because most keep their last output as state. */
 export function controllerOf(p: Settings): Controller {
   let ordered = p.start / p.plantGain
   const within = (order: number): number => Math.min(p.max, Math.max(p.min, order))
@@ -21,7 +21,7 @@ export function controllerOf(p: Settings): Controller {
     case 'hpa':
       return (running, needed) => {
         const isNear = Math.abs(needed - running) <= (p.tolerance + 1e-9) * running
-        // 0.1 + 0.2 of a target of 0.3 are one server, and not a bit more.
+        // The tolerance keeps (0.1 + 0.2) / 0.3 from being rounded up to two servers.
         return (ordered = isNear ? ordered : within(Math.ceil(needed - 1e-9)))
       }
     case 'threshold':

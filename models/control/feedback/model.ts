@@ -8,18 +8,18 @@ import { formulas, serversNeeded } from './theory.ts'
 
 export default defineModel({
   name: 'control/feedback',
-  title: 'A loop that adds and removes servers',
+  title: 'A feedback loop that adds and removes servers',
   source:
     'Hellerstein, Diao, Parekh and Tilbury, Feedback Control of Computing Systems (2004); Kubernetes documentation, Horizontal Pod Autoscaling',
   parameters,
   dependsOn,
   metrics: {
-    servers: { unit: 'servers', doc: 'Servers that run at the end.' },
-    error: { unit: '1', doc: 'Share of the servers needed that is missing at the end; below 0 there are too many.' },
-    settling: { unit: 'samples', doc: 'Samples until servers stay within 2 % of their largest distance from the end.' },
-    overshoot: { unit: '1', doc: 'How far it goes beyond what is needed, over the way there.' },
-    growth: { unit: '1', doc: 'Factor between changes one sample apart: below 1 it settles, at 1 it swings for ever.' },
-    changes: { unit: 'orders', doc: 'Orders that differ from the one before.' },
+    servers: { unit: 'servers', doc: 'Number of servers running at the end of the run.' },
+    error: { unit: '1', doc: 'Fraction of the required servers missing at the end; negative if there are too many.' },
+    settling: { unit: 'samples', doc: 'Settling time: samples until the server count stays in a 2 % band.' },
+    overshoot: { unit: '1', doc: 'Peak excess over the required number of servers, as a fraction of the step.' },
+    growth: { unit: '1', doc: 'Growth factor of server-count changes per sample; below 1 the loop settles.' },
+    changes: { unit: 'orders', doc: 'Number of times that the controller changes the requested server count.' },
   },
   theory: formulas,
   run: { horizon: 3000, replications: 3 },
@@ -29,7 +29,7 @@ export default defineModel({
     const response: number[] = []
     let ordered = p.start / p.plantGain
     let changes = 0
-    // Servers that run, and those that are on their way to, since a time.
+    // The number of servers moves from `from` towards `to`, starting at time `since`.
     let [from, to, since] = [p.start, p.start, 0]
     const running = (): number => to + (from === to ? 0 : (from - to) * math.exp((since - sim.now) / p.lag))
     function take(order: number): void {
@@ -45,7 +45,7 @@ export default defineModel({
       const order = decide(servers, demand(p, servers))
       if (Math.abs(order - ordered) > 1e-9 * order) changes++
       ordered = order
-      // Whoever looks at that instant sees nothing of it yet.
+      // A sample taken at that same instant does not see the change yet.
       sim.schedule(p.startUp, () => take(order), Order.late)
     }
     look()
@@ -62,7 +62,7 @@ export default defineModel({
   },
 })
 
-/** Servers that the metric asks for: as many times those that run as it is above its target. */
+/** Servers that the metric calls for: the number running times the ratio of the metric to its target. */
 function demand(p: Settings, running: number): number {
   if (p.goal === 'utilisation') return p.load / p.target
   return (Math.max(1, running) * (erlangC(Math.floor(running), p.load) ?? 1)) / p.target

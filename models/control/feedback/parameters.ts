@@ -3,23 +3,23 @@ import { amount, choice, duration, type Resolved, share } from '../../definition
 export const parameters = {
   controller: choice(
     ['integral', 'proportional', 'pi', 'hpa', 'threshold'],
-    'What orders servers: controllers that look at how many are missing, the rule of the Kubernetes autoscaler, or one server more or fewer at a time.',
+    'Scaling controller: integral, proportional or pi (both) control of the number of missing servers; hpa: the Kubernetes autoscaler rule; threshold: one server more or fewer per sample.',
   ),
-  integralGain: amount(0.5, '1', 'Share of the missing servers that integral and pi order more at each sample, K_I.'),
-  gain: amount(0.5, '1', 'Servers that proportional and pi order per missing one, K_P.'),
-  plantGain: amount(1, '1', 'Servers that come for each one that is ordered, b.', { above: 0 }),
-  goal: choice(['utilisation', 'waiting'], 'What is measured: load over servers, or the share that waits (M/M/c).'),
-  target: amount(0.75, '1', 'What that is to be.', { above: 0 }),
-  load: amount(45, 'servers', 'Servers that the load keeps busy, a.', { above: 0 }),
-  start: amount(50, 'servers', 'Servers at the beginning.'),
-  min: amount(0, 'servers', 'Servers that are ordered at least.'),
-  max: amount('unlimited', 'servers', 'Servers that are ordered at most.', { above: 0 }),
-  sample: duration('15s', 'Time between two looks at the metric, each with an order.', { above: 0 }),
-  startUp: duration(0, 'Time from an order until it begins to have an effect.'),
-  lag: duration(0, 'Time constant with which servers then reach their full speed, or lose it; 0: at once.'),
+  integralGain: amount(0.5, '1', 'Integral gain K_I: fraction of the missing servers added at each sample.'),
+  gain: amount(0.5, '1', 'Proportional gain K_P: servers requested per missing server.'),
+  plantGain: amount(1, '1', 'Plant gain b: servers obtained for each server requested.', { above: 0 }),
+  goal: choice(['utilisation', 'waiting'], 'Metric to control: utilisation, or the probability of waiting (M/M/c).'),
+  target: amount(0.75, '1', 'Target value (set point) of the controlled metric.', { above: 0 }),
+  load: amount(45, 'servers', 'Offered load a: the mean number of busy servers.', { above: 0 }),
+  start: amount(50, 'servers', 'Initial number of servers.'),
+  min: amount(0, 'servers', 'Minimum number of servers that the controller may request.'),
+  max: amount('unlimited', 'servers', 'Maximum number of servers that the controller may request.', { above: 0 }),
+  sample: duration('15s', 'Sampling interval: time between two decisions of the controller.', { above: 0 }),
+  startUp: duration(0, 'Dead time from a scaling decision until it starts to take effect.'),
+  lag: duration(0, 'Time constant with which capacity follows a scaling decision; 0: instantly.'),
   tolerance: share(
     0.1,
-    'hpa: nothing is done while the metric is within this share of the target; threshold: a server goes when the metric is below the target by more than this share; 1: none goes.',
+    'Dead band as a fraction of the target. hpa: no scaling while the metric is within it; threshold: a server is removed only if the metric is further below the target (1: never).',
   ),
 }
 
@@ -28,10 +28,12 @@ export type Settings = Resolved<typeof parameters>
 /** A sentence saying what is wrong with a combination of parameters, or undefined when it is sound. */
 export function parameterProblem({ min, max, goal, target }: Settings): string | undefined {
   if (min > max) return 'min is above max: expected min <= max.'
-  return goal === 'waiting' && target >= 1 ? 'target is a share of requests: expected less than 1.' : undefined
+  return goal === 'waiting' && target >= 1
+    ? 'with goal = waiting, target is a fraction of requests: expected less than 1.'
+    : undefined
 }
 
-/** Which of them have an effect only with others. */
+/** Parameters that take effect only with certain values of others. */
 export const dependsOn = {
   integralGain: { controller: ['integral', 'pi'] },
   gain: { controller: ['proportional', 'pi'] },

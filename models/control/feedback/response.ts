@@ -1,14 +1,14 @@
 import { math } from '../../../engine/index.ts'
 import { largest } from '../../contract/extremes.ts'
 
-/** Share of the largest deviation within which a loop has settled. */
+/** A loop has settled once it stays within this fraction of its largest deviation. */
 const SETTLED = 0.02
-/** Steps so small against the largest are rounding. */
+/** Steps this small relative to the largest are rounding errors. */
 const NEGLIGIBLE = 1e-6
 const STILL = 0.01
 
 /**
- * How far a loop goes beyond what is needed, over the way there.
+ * How far a loop overshoots the required value, as a fraction of the step.
  * @param values the servers that ran at each sample, here and below
  */
 export function overshoot(values: readonly number[], needed: number): number {
@@ -17,8 +17,8 @@ export function overshoot(values: readonly number[], needed: number): number {
 }
 
 /**
- * Factor by which its steps grow from sample to sample in the long run: below 1 it settles, at 1 it swings for ever. Steps of the
- * second half are held against those of the first.
+ * Long-run growth factor of the steps per sample: below 1 the loop settles, at 1 it oscillates forever. Compares the
+ * steps of the second half with those of the first.
  */
 export function growth(values: readonly number[]): number {
   const steps = values.slice(1).map((value, i) => Math.abs(value - values[i]!))
@@ -33,8 +33,8 @@ export function growth(values: readonly number[]): number {
 }
 
 /**
- * Samples until it stays within 2 % of its largest distance from where it ends; between two samples as if it went there
- * exponentially. Undefined where it never does.
+ * Number of samples until the response stays within 2 % of its largest distance from its final value, interpolated
+ * exponentially between samples. Undefined if it never does.
  */
 export function settling(values: readonly number[]): number | undefined {
   const deviations = values.map((value) => Math.abs(value - values.at(-1)!))

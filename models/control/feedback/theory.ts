@@ -3,12 +3,12 @@ import { erlangC } from '../../contract/formulas/erlang.ts'
 import { closedForms } from '../../shared/formulas/closed-forms.ts'
 import type { Settings } from './parameters.ts'
 
-/** Closed forms of linear loops that are far from the limits of what may be ordered. */
+/** Closed forms for linear loops whose output does not saturate. */
 export const formulas = closedForms(['error', 'growth'], (p: Settings) => {
   if (p.goal !== 'utilisation' || !isLinear(p) || p.startUp > 0 || p.lag > 0) return undefined
   // Distance of the pole of a loop without delay from 0.
   const growth = Math.abs(p.controller === 'integral' ? 1 - p.plantGain * p.integralGain : p.plantGain * p.gain)
-  // A loop that swings ever more does so until it orders nothing at all.
+  // An unstable loop oscillates until its output saturates at zero.
   if (growth >= 1) return undefined
   return { error: p.controller === 'proportional' ? 1 / (1 + p.plantGain * p.gain) : 0, growth }
 })
@@ -18,14 +18,14 @@ function isLinear({ controller, min, max }: Settings): boolean {
 }
 
 /**
- * Integral gain at which a loop swings for ever that has an effect so many samples late.
+ * Integral gain at which a loop with a dead time of `late` samples oscillates forever.
  * @source Roots of z^(d + 1) - z^d + b K_I on the unit circle: b K_I = 2 sin(pi / (2 (2 d + 1)))
  */
 export function ultimateGain(late: number): number {
   return 2 * math.sin(Math.PI / (2 * (2 * late + 1)))
 }
 
-/** Servers with which the metric is at its target, or for the first time not above it. @source Erlang C */
+/** Smallest number of servers with which the metric is at or below its target. @source Erlang C */
 export function serversNeeded({ goal, load, target }: Settings): number {
   if (goal === 'utilisation') return load / target
   let [tooFew, enough] = [Math.ceil(load) - 1, 2 * Math.ceil(load) + 10]

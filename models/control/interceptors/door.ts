@@ -5,14 +5,14 @@ import type { Settings } from './parameters.ts'
 const refused = failure('door', 'refused')
 
 /**
- * The way to a component that is exchanged while calls come: it closes, those inside end, the component is exchanged, and it
- * opens.
+ * The gate to a component that is hot-swapped: it closes, the calls in progress drain, the component is replaced, and it
+ * reopens.
  */
 export function doorOf(sim: Simulation, p: Settings, next: Service) {
   const gate = sim.gate('component', { open: true })
-  /** Open while nobody is inside. */
+  /** Open while no call is in progress. */
   const empty = sim.gate('calls inside', { open: true })
-  /** Calls that came each time while it was closed, and how long it was closed, s. */
+  /** For each swap, the calls that arrived while the gate was closed, and how long it was closed, s. */
   const met = sim.tally('met')
   const closed = sim.tally('closed')
   let inside = 0

@@ -7,19 +7,19 @@ import { formulas, load, queues, sizeOf } from './theory.ts'
 
 export default defineModel({
   name: 'control/interceptors',
-  title: 'Interceptors around a call, and a component that is exchanged',
+  title: 'Interceptors around a call, and hot-swapping a component',
   source:
     'Tanenbaum and van Steen, Distributed Systems (2007), section 2.3: interceptors and adaptive middleware; M/G/1 for the wait',
   parameters,
   dependsOn,
   metrics: {
-    meanCall: { unit: 's', doc: 'Mean time of a call, R.' },
-    p99Call: { unit: 's', doc: '99th percentile of the duration of a call.', quantile: 0.99 },
-    throughput: { unit: '1/s', doc: 'Calls that are answered per second.' },
-    utilisation: { unit: '1', doc: 'Share of the time in which a thread is busy.' },
-    success: { unit: '1', doc: 'Share of the calls that are not refused.' },
-    closed: { unit: 's', doc: 'Time for which the component is closed to be exchanged, on average.' },
-    met: { unit: 'calls', doc: 'Calls that find it closed, per exchange.' },
+    meanCall: { unit: 's', doc: 'Mean latency of a call, R.' },
+    p99Call: { unit: 's', doc: '99th percentile of the latency of a call.', quantile: 0.99 },
+    throughput: { unit: '1/s', doc: 'Calls completed per second.' },
+    utilisation: { unit: '1', doc: 'Time-average fraction of busy threads.' },
+    success: { unit: '1', doc: 'Fraction of calls that are not rejected.' },
+    closed: { unit: 's', doc: 'Mean time that the component is unavailable per hot swap.' },
+    met: { unit: 'calls', doc: 'Mean number of calls that arrive during one hot swap of the component.' },
   },
   theory: formulas,
   laws: { load, queues },
@@ -48,7 +48,7 @@ export default defineModel({
   },
 })
 
-/** A service with an interceptor before it. */
+/** Wraps a service in an interceptor. */
 function around(sim: Simulation, cost: number, next: Service): Service {
   function* call(job: Job): ProcessBody<Outcome> {
     yield* sim.delay(cost)

@@ -15,12 +15,12 @@ export function serviceTime(p: Settings): number {
   return p.work.mean + p.interceptors * p.cost + p.messageInterceptors * p.messages * p.messageCost
 }
 
-/** What a call sends, in bytes. */
+/** Size of a request after compression, in bytes. */
 export function sizeOf({ size, messageInterceptors, compression }: Settings): number {
   return messageInterceptors > 0 ? size * compression : size
 }
 
-/** Calls that come over those that the server, or the link before it, can take. */
+/** Offered load relative to the capacity of the server or of the link, whichever is the bottleneck. */
 export function load(p: Settings): number {
   return p.rate * Math.max(serviceTime(p) / p.threads, (8 * sizeOf(p)) / p.bandwidth)
 }
@@ -33,7 +33,7 @@ function meanCall(p: Settings): number | undefined {
   return wait === undefined ? undefined : 2 * p.latency + service + wait
 }
 
-/** Those for a thread, and for the link before it. */
+/** The queues for the threads and for the link. */
 export function queues(p: Settings): readonly OpenQueue[] {
   return [
     { rate: p.rate, service: { mean: serviceTime(p), variance: p.work.variance }, servers: p.threads },

@@ -6,17 +6,17 @@ import { formulas } from './theory.ts'
 
 export default defineModel({
   name: 'network/address-translation',
-  title: 'An address translator: ports for flows, until they are forgotten',
+  title: 'Network address translation (NAT): port usage and idle time-outs',
   source: 'RFC 4787 (2007), Network address translation: behavioral requirements for unicast UDP',
   parameters,
   metrics: {
-    portsInUse: { unit: 'ports', doc: 'Time-average number of ports that flows have, ended ones included.' },
-    withoutPort: { unit: '1', doc: 'Share of the flows that find no port.' },
-    cut: { unit: '1', doc: 'Share of the other flows that the translator forgets before their last packet.' },
-    cutAfter: { unit: 's', doc: 'Mean time from their beginning until it forgets these.' },
+    portsInUse: { unit: 'ports', doc: 'Time-average number of NAT ports in use, including those of ended flows.' },
+    withoutPort: { unit: '1', doc: 'Fraction of flows rejected because no NAT port is free.' },
+    cut: { unit: '1', doc: 'Fraction of admitted flows whose NAT mapping expires before their last packet.' },
+    cutAfter: { unit: 's', doc: 'Mean time from the start of a cut-off flow until its NAT mapping expires.' },
   },
   theory: formulas,
-  laws: { slow: (p) => [goneAfter('the time for which flows keep their port', p.flowTime.mean + p.idleTimeout)] },
+  laws: { slow: (p) => [goneAfter('the time that a flow holds its port', p.flowTime.mean + p.idleTimeout)] },
   run: { warmUp: 620, horizon: 720, replications: 10 },
   check: parameterProblem,
   build(sim, p) {
@@ -27,9 +27,9 @@ export default defineModel({
     const flowTimes = sim.stream('flow times')
     const gaps = sim.stream('gaps')
 
-    /** When the last packet comes that finds its flow known, from the first one on, s. */
+    /** Time of the last packet that finds the flow's mapping alive, measured from its first packet, s. */
     function lastPacket(flowTime: number): number {
-      // Where the whole flow is shorter than that it cannot be forgotten.
+      // A flow shorter than the time-out cannot expire.
       if (flowTime <= p.idleTimeout) return flowTime
       for (let at = 0; ;) {
         const next = Math.min(flowTime, at + p.gap.sample(gaps))
@@ -39,7 +39,7 @@ export default defineModel({
       }
     }
 
-    // Each flow has a port until it has been quiet for too long.
+    // Each flow holds a port until its idle time-out expires.
     arrivals(sim, { rate: p.newFlows, stream: sim.stream('flows') }, () => {
       const flowTime = p.flowTime.sample(flowTimes)
       const isRefused = portsInUse.level >= p.ports

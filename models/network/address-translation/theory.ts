@@ -14,7 +14,7 @@ export const formulas = {
 const isNeverCut = ({ flowTime, idleTimeout }: Settings): boolean =>
   flowTime.variance === 0 && flowTime.mean <= idleTimeout
 
-/** Ports that flows would have if there were any number, by Little's law: each keeps one until it has been quiet for the time-out. */
+/** Offered load in ports, by Little's law: each flow holds one for its duration plus the idle time-out. */
 const offered = ({ newFlows, flowTime, idleTimeout }: Settings): number => newFlows * (flowTime.mean + idleTimeout)
 
 /**

@@ -19,10 +19,10 @@ export function availability(p: Hosts): number | undefined {
   return times && shareUp(times)
 }
 
-/** Hosts that go down and come back. */
+/** The failure and repair cycle of the hosts, as a slow time scale. */
 export function slow(p: Hosts): readonly SlowTime[] {
   const times = sessions(p)
-  return times === undefined ? [] : [failures('the sessions of hosts', { ...times, of: p.hosts })]
+  return times === undefined ? [] : [failures('the up and down times of hosts', { ...times, of: p.hosts })]
 }
 
 /** Crashes of a host per second: one for each session. */
@@ -48,7 +48,7 @@ export function delivered(p: Hosts): number | undefined {
   return up * up * escape
 }
 
-/** Fraction of time that at least k of n independent hosts are up: the upper tail of a binomial law. */
+/** Fraction of time that at least k of n independent hosts are up: the upper tail of a binomial distribution. */
 export function quorumAvailability(p: Hosts): number | undefined {
   const up = availability(p)
   if (up === undefined || !areIndependent(p)) return undefined
@@ -58,7 +58,7 @@ export function quorumAvailability(p: Hosts): number | undefined {
   return Math.min(1, sum)
 }
 
-/** Mean times up and down of a host, s; undefined where they do not follow from the faults. */
+/** Mean up and down times of a host, s; undefined where they do not follow from the faults. */
 function sessions({ faults, intensity }: Hosts): { up: number; down: number } | undefined {
   const takesDown = faults.filter(({ kind }) => kind === 'churn' || kind === 'crash' || kind === 'trace')
   if (intensity === 0 || takesDown.length === 0) return { up: Infinity, down: 0 }
@@ -82,7 +82,7 @@ function isRandom(duration: number | Law): boolean {
   return typeof duration !== 'number' && duration.variance > 0
 }
 
-/** n over k as a number; up to 200 over 100 it is far from overflow. */
+/** n choose k; 200 choose 100 is still far from overflow. */
 function binomial(n: number, k: number): number {
   let value = 1
   for (let i = 1; i <= k; i++) value = (value * (n - k + i)) / i

@@ -12,7 +12,7 @@ import {
 import { pathOf } from './networks.ts'
 import type { Communication } from './parameters.ts'
 
-/** Clients that call a server over a network, and where the time of their calls goes. */
+/** Clients that call a server over a network, with a breakdown of their response time. */
 export function startCalls(sim: Simulation, p: Communication) {
   const seen = {
     responseTime: sim.tally('response'),
@@ -31,7 +31,7 @@ export function startCalls(sim: Simulation, p: Communication) {
   })
 
   function* calling(client: number): ProcessBody {
-    // A stream for each client and cause, so that designs which differ in speed make the same calls.
+    // One stream per client and purpose, so that design points that differ in speed make the same calls.
     const [think, request, reply, service] = ['think', 'request', 'reply', 'service'].map((cause) =>
       sim.stream(`${cause}.${client}`),
     )

@@ -12,22 +12,22 @@ export default defineModel({
   parameters,
   dependsOn,
   metrics: {
-    responseTime: { unit: 's', doc: 'call: mean time from sending a request to the last bit of the reply.' },
-    communicationTime: { unit: 's', doc: 'call: the part of it spent on the network, both ways.' },
-    requestTime: { unit: 's', doc: 'call: mean time from sending a request to its last bit at the server.' },
-    queueingTime: { unit: 's', doc: 'call: the part of it that the request waits for a server.' },
-    serviceTime: { unit: 's', doc: 'call: the part of it that the server works.' },
-    communicationShare: { unit: '1', doc: 'call: communication over response.' },
-    throughput: { unit: '1/s', doc: 'call: calls that end per second, of all clients.' },
-    linkUtilisation: { unit: '1', doc: 'call: fraction of time that the bus, or the first link of a client, is busy.' },
-    broadcastTime: { unit: 's', doc: 'broadcast: when the last processor knows.' },
+    responseTime: { unit: 's', doc: 'Mean time from sending a request until the whole reply has arrived.' },
+    communicationTime: { unit: 's', doc: 'Mean time that a call spends on the network, request and reply together.' },
+    requestTime: { unit: 's', doc: 'Mean delay of a request, until its last bit reaches the server.' },
+    queueingTime: { unit: 's', doc: 'Mean waiting time of a request at the server.' },
+    serviceTime: { unit: 's', doc: 'Mean service time of a request at the server.' },
+    communicationShare: { unit: '1', doc: 'Fraction of the mean response time spent on the network.' },
+    throughput: { unit: '1/s', doc: 'Calls completed per second, over all clients.' },
+    linkUtilisation: { unit: '1', doc: 'Utilisation of the bus, or of the first link of a client.' },
+    broadcastTime: { unit: 's', doc: 'Time until a broadcast has reached the last processor.' },
   },
   theory: formulas,
   run: { horizon: 300, replications: 10 },
   check(p) {
     const { mtu, hops } = pathOf(p)
     if (p.headerBytes >= mtu) return `headerBytes = ${p.headerBytes}: expected less than the mtu of ${mtu}`
-    if (p.medium === 'bus' && hops > 1) return `medium = bus with ${hops} hops: expected a network of one hop`
+    if (p.medium === 'bus' && hops > 1) return `medium = bus with ${hops} hops: expected a network with one hop`
     return undefined
   },
   build(sim, p) {
@@ -40,7 +40,7 @@ export default defineModel({
   },
 })
 
-/** The metrics of calls, where there are none. */
+/** The metrics of calls, which a broadcast does not have. */
 const nothing = {
   responseTime: undefined,
   communicationTime: undefined,

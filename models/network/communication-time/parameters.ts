@@ -5,41 +5,41 @@ import { networkNames } from './networks.ts'
 export const parameters = {
   operation: choice(
     ['call', 'broadcast'],
-    'call: clients send requests to a server and wait for its replies; broadcast: one processor tells all others (LogP).',
+    'What is simulated. call: clients send requests to a server and wait for the replies; broadcast: one processor sends a value to all others (LogP model).',
   ),
-  network: choice(networkNames, { default: 'custom', doc: 'A known network, or `custom`: the parameters marked so.' }),
-  bandwidth: bandwidth('10Mbps', 'custom: bandwidth of each link, B.'),
-  latency: duration('5ms', 'custom: propagation delay of each link, d.'),
-  hops: count(1, 'links', 'custom: links between a client and the server, H.', { max: 100 }),
-  mtu: bytes(1500, 'custom: largest packet, header included, P.', { min: 1 }),
-  headerBytes: bytes(0, 'Header of each packet; it must be less than the mtu.'),
+  network: choice(networkNames, 'A predefined network, or custom to set bandwidth, latency, hops and mtu.'),
+  bandwidth: bandwidth('10Mbps', 'Bandwidth of each link of a custom network, B.'),
+  latency: duration('5ms', 'Propagation delay of each link of a custom network, d.'),
+  hops: count(1, 'links', 'Number of links from client to server in a custom network, H.', { max: 100 }),
+  mtu: bytes(1500, 'Maximum packet size (MTU) of a custom network, header included, P.', { min: 1 }),
+  headerBytes: bytes(0, 'Size of the header of each packet; must be less than the MTU.'),
   switching: choice(
     ['packets', 'message', 'cut-through'],
-    'packets: cut into packets, each stored and forwarded; message: whole; cut-through: whole, forwarded when its head is in.',
+    'How relays forward a message. packets: store-and-forward, packet by packet; message: store-and-forward of the whole message; cut-through: as soon as its first bytes have arrived.',
   ),
-  head: bytes(40, 'cut-through: bytes that a relay must have before it forwards.'),
-  medium: choice(['switched', 'bus'], 'Whether each client has its own links, or all share one for both directions.'),
+  head: bytes(40, 'Bytes that a cut-through relay must receive before it starts forwarding.'),
+  medium: choice(['switched', 'bus'], 'Whether each client has its own links (switched) or all share one bus.'),
   request: bytes('1kB', 'Mean size of a request.'),
   reply: bytes('8kB', 'Mean size of a reply.'),
-  sizes: choice(['exponential', 'constant'], 'Law of both sizes.'),
+  sizes: choice(['exponential', 'constant'], 'Distribution of the sizes of requests and replies.'),
   service: durations('exponential(10ms)', 'Service time of a request at the server.'),
-  servers: count(0, 'servers', 'Requests served at a time, the others wait; 0: no limit.'),
-  clients: count(1, 'clients', 'Clients, n.', { max: 10_000 }),
-  think: durations('exponential(100ms)', 'Pause of a client between a reply and its next request.'),
-  processors: count(8, 'processors', 'broadcast: processors, P of LogP.', { max: 100_000 }),
-  logpLatency: duration('6us', 'broadcast: L, the way of a message between processors.'),
-  overhead: duration('2us', 'broadcast: o, during which a processor sends or receives.'),
-  gap: duration('4us', 'broadcast: g, least time between two messages of a processor.'),
+  servers: count(0, 'servers', 'Maximum number of requests in service; 0 or unlimited: no limit.', { unlimited: 0 }),
+  clients: count(1, 'clients', 'Number of closed-loop clients, n.', { max: 10_000 }),
+  think: durations('exponential(100ms)', 'Think time of a client between a reply and its next request.'),
+  processors: count(8, 'processors', 'Number of processors in a broadcast, P in the LogP model.', { max: 100_000 }),
+  logpLatency: duration('6us', 'LogP latency L: network delay of a message between two processors.'),
+  overhead: duration('2us', 'LogP overhead o: CPU time to send or receive a message.'),
+  gap: duration('4us', 'LogP gap g: minimum time between two messages sent by one processor.'),
   tree: choice(
     ['optimal', 'binomial', 'flat', 'chain'],
-    'broadcast: who tells whom: all who know, as fast as they can; in rounds that double; the root all; each the next.',
+    'Broadcast tree. optimal: every informed processor sends as fast as it can; binomial: the informed set doubles each round; flat: the root sends to all; chain: each sends to the next.',
   ),
 }
 
 /** The parameters as the model receives them. */
 export type Communication = Resolved<typeof parameters>
 
-/** Which of them have an effect only with others. */
+/** Parameters that take effect only with certain values of others. */
 export const dependsOn = {
   bandwidth: { network: 'custom' },
   latency: { network: 'custom' },

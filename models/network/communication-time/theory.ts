@@ -39,15 +39,15 @@ function oneWay(p: Communication, bytes: number): number {
 }
 
 /**
- * Mean time that a call spends on the network, s. With links of its own a client only waits for the bits; on a bus it
- * waits for others, and the time follows from the response.
+ * Mean time that a call spends on the network, s. With its own links a client waits only for transmission and
+ * propagation; on a bus it also queues behind others, and the time follows from mean value analysis.
  */
 function communicationTime(p: Communication): number {
   if (p.operation !== 'call') return NaN
   return isShared(p) ? closedNetwork(p).bus : meanOneWay(p, p.request) + meanOneWay(p, p.reply)
 }
 
-/** Mean time from sending a request to its last bit at the server, s; on a bus half of both ways, which are alike. */
+/** Mean time from sending a request to its last bit at the server, s; on a bus half the total, by symmetry. */
 function requestTime(p: Communication): number {
   if (p.operation !== 'call') return NaN
   return isShared(p) ? communicationTime(p) / 2 : meanOneWay(p, p.request)
@@ -66,9 +66,9 @@ function responseTime(p: Communication): number {
 }
 
 /**
- * Mean times of a call at the bus and at the server, s, by mean value analysis: exact where both, as far as they have
- * queues, serve for exponential times that are alike for all visits; what has no queue is a delay of any law. With a
- * bus alone this is the machine-repair model.
+ * Mean times of a call at the bus and at the server, s, by mean value analysis. Exact if each queueing station has the
+ * same exponential service time for all visits; a station without a queue may have any distribution. With a bus alone
+ * this is the machine-repair model.
  * @source Reiser and Lavenberg, Journal of the ACM 27 (1980); Kleinrock, Queueing Systems vol. 1 (1975), section 3.8
  */
 function closedNetwork(p: Communication): { bus: number; server: number } {
@@ -98,8 +98,8 @@ function isShared({ medium, clients }: Communication): boolean {
 }
 
 /**
- * Time at which the last of P processors has received a broadcast, s. Optimal: every processor that knows tells another
- * each max(g, o), which takes L + 2 o; how many can know by a time is counted, not simulated.
+ * Time at which the last of P processors has received a broadcast, s. Optimal: every informed processor starts a message
+ * every max(g, o), which takes L + 2 o; the informed processors are counted, not simulated.
  * @source Culler et al., LogP: Towards a Realistic Model of Parallel Computation, PPoPP 1993, section 4.1.1
  */
 function broadcastTime(p: Communication): number {
@@ -120,7 +120,7 @@ function broadcastTime(p: Communication): number {
   }
 }
 
-/** Rounds double who knows: processor x is told in the round of its highest bit, by the one without that bit. */
+/** Each round doubles the informed set: x is reached in the round of its highest bit, from x without that bit. */
 function lastOfBinomial(processors: number, way: number, pace: number): number {
   let last = 0
   for (let x = 1; x < processors; x++) {
@@ -132,12 +132,12 @@ function lastOfBinomial(processors: number, way: number, pace: number): number {
 }
 
 /**
- * Who knows from t on lets others know at t + way, t + way + pace, ...: after i ways and j paces in all it is
- * binomial(i + j - 1, j) processors that come to know.
+ * A processor informed at t informs others at t + way, t + way + pace, ...: binomial(i + j - 1, j) processors are
+ * informed at time i way + j pace.
  */
 function lastOfOptimal(processors: number, way: number, pace: number): number {
   if (pace === 0 || way === 0) return way
-  // Rounds as long as the longer of both would double who knows, and a chain is possible too.
+  // Upper bound: rounds of max(way, pace) that double the informed set, or a chain.
   const limit = Math.min(Math.ceil(math.ln(processors) / math.ln(2)) * Math.max(way, pace), (processors - 1) * way)
   const arrivals: { time: number; count: number }[] = []
   for (let i = 1; i * way <= limit * (1 + 1e-9); i++) {

@@ -4,7 +4,7 @@ import { limitOf, type Sharing } from './parameters.ts'
 import { patternOf, type Route } from './pattern.ts'
 import { aloneRate } from './theory.ts'
 
-/** Starts the flows of a run. @returns what reads its metrics */
+/** Starts the flows of a run. @returns a function that reads its metrics */
 export function startFlows(sim: Simulation, p: Sharing) {
   const { topology, routes, bottleneck } = patternOf(p)
   const routing = routingOf(topology)
@@ -15,7 +15,7 @@ export function startFlows(sim: Simulation, p: Sharing) {
     slowdown: sim.tally('slowdown'),
     meanFlows: sim.timeWeighted('flows', 0),
   }
-  /** What is seen of a batch; NaN before it is, and where there is no such flow. */
+  /** Metrics of a batch; NaN until measured, and where there is no such flow. */
   const batch = { shortRate: NaN, longRate: NaN, fairness: NaN, makespan: NaN }
   let left = Infinity
   /** The longest latency of a flow so far, s. */
@@ -47,7 +47,7 @@ export function startFlows(sim: Simulation, p: Sharing) {
     return network.start(route, bytes, end, undefined, { rateLimit: limitOf(p), reverse })
   }
 
-  /** Starts a batch, and looks at its rates once all share. */
+  /** Starts a batch and samples its rates once all flows are active. */
   function startAll(): void {
     const short: ActivityId[] = []
     const long: ActivityId[] = []
@@ -55,13 +55,13 @@ export function startFlows(sim: Simulation, p: Sharing) {
     left = short.length + long.length
     const ratesOf = (flows: readonly ActivityId[]): number[] => flows.map((id) => network.rate(id))
     const look = (): void => {
-      // Short flows may be over before the longest route has paid its latency: then there is no such instant.
+      // Short flows may end before the latency of the longest route has elapsed; then there is no such instant.
       if (left < short.length + long.length) return
       batch.shortRate = mean(ratesOf(short))
       batch.longRate = mean(ratesOf(long))
       batch.fairness = jainIndex(ratesOf([...short, ...long])) ?? NaN
     }
-    // Late in the instant at which the longest route has paid its latency: all share, and shares have been made anew.
+    // Late in the instant at which the longest latency has elapsed: all flows are active and rates are up to date.
     sim.schedule(slowest, look, Order.late)
   }
 

@@ -7,28 +7,28 @@ const presets = Object.keys(fluidPresets) as [FluidPresetName, ...FluidPresetNam
 export const parameters = {
   pattern: choice(
     ['single', 'parking-lot', 'incast', 'all-to-all', 'dumbbell'],
-    'Which flows meet where: on one link; one long path and a short one on each of its links; all to one host; all to all; pairs across one link.',
+    'Topology and traffic pattern. single: one link; parking-lot: a chain of links with one long route and a short route per link; incast: all hosts send to one; all-to-all: every host sends to every other; dumbbell: pairs of hosts across one bottleneck.',
   ),
   load: choice(
     ['arrivals', 'batch'],
-    'arrivals: flows come as a Poisson process, each on one of the routes; batch: all routes carry their flows from time 0 on.',
+    'How flows start. arrivals: as a Poisson process, each on a random route; batch: all at time 0.',
   ),
   width: count(
     4,
     '1',
-    'Links of a parking lot; senders of an incast; hosts besides the first of all-to-all; pairs of a dumbbell.',
+    'Size of the topology: the number of links (parking-lot), senders (incast), hosts minus one (all-to-all) or host pairs (dumbbell).',
     { max: 1000 },
   ),
-  flowRate: rate(70, 'arrivals: flows per second, lambda.'),
-  flows: count(1, 'flows', 'batch: flows on each route; of a parking lot, on each short one.'),
-  longFlows: count(1, 'flows', 'batch: flows on the long route of a parking lot.'),
+  flowRate: rate(70, 'Arrival rate of flows when load = arrivals, lambda.'),
+  flows: count(1, 'flows', 'Number of flows per route in a batch (per short route, in the parking-lot topology).'),
+  longFlows: count(1, 'flows', 'Number of flows in a batch on the long route of the parking-lot topology.'),
   size: law({ default: 'exponential(125kB)', unit: 'B', doc: 'Size of a flow.' }),
-  rateLimit: bandwidth(0, 'Rate that a flow never exceeds, r; 0: no limit.', { min: 0 }),
+  rateLimit: bandwidth(0, 'Maximum rate of each flow, r; 0 or unlimited: no limit.', { min: 0, unlimited: 0 }),
   bandwidth: bandwidth('100Mbps', 'Bandwidth of the links, C.'),
-  otherBandwidth: bandwidth('100Mbps', 'Bandwidth of the later links of a parking lot, or of the hosts of a dumbbell.'),
-  latency: duration(0, 'Latency of each link, paid before a flow shares.'),
-  duplex: choice(['full', 'half'], 'half: both directions share a link, which matters to presets with cross-traffic.'),
-  preset: choice(presets, { default: 'max-min', doc: 'Pure max-min sharing, or with the factors of a TCP model.' }),
+  otherBandwidth: bandwidth('100Mbps', 'Bandwidth of parking-lot links after the first, or of dumbbell access links.'),
+  latency: duration(0, 'Latency of each link; a flow waits out that of its route before it uses bandwidth.'),
+  duplex: choice(['full', 'half'], 'Full- or half-duplex links; half matters for TCP presets that model ACK traffic.'),
+  preset: choice(presets, { default: 'max-min', doc: 'Sharing model: max-min, weighted by round-trip time, or TCP.' }),
 }
 
 /** The parameters as the model receives them. */
@@ -37,16 +37,16 @@ export type Sharing = Resolved<typeof parameters>
 /** What is wrong with the combination, if anything. */
 export function parametersProblem(p: Sharing): string | undefined {
   return p.size.mean <= 0 || p.size.name === 'normal' || p.size.name === 'poisson'
-    ? `size is ${String(p.size)}: expected a law of sizes > 0`
+    ? `size is ${String(p.size)}: expected a distribution of sizes > 0`
     : undefined
 }
 
-/** Rate limit of a flow with no limit as such, bit/s. */
+/** Rate limit of a flow, bit/s; Infinity for none. */
 export function limitOf({ rateLimit }: Sharing): number {
   return rateLimit === 0 ? Infinity : rateLimit
 }
 
-/** Which of them have an effect only with others. */
+/** Parameters that take effect only with certain values of others. */
 export const dependsOn = {
   width: { pattern: { not: 'single' } },
   flowRate: { load: 'arrivals' },

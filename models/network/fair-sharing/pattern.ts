@@ -1,11 +1,11 @@
 import { topologies, type Topology } from '../../../engine/index.ts'
 import type { Sharing } from './parameters.ts'
 
-/** Hosts, links, and who sends to whom. */
+/** Hosts, links and routes. */
 export interface Pattern {
   readonly topology: Topology
   readonly routes: readonly Route[]
-  /** The link that is watched: the one shared by most. */
+  /** The monitored link: the one shared by the most flows. */
   readonly bottleneck: number
 }
 

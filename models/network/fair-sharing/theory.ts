@@ -5,7 +5,7 @@ import { limitOf, type Sharing } from './parameters.ts'
 /** The closed forms of the metrics. */
 export const formulas = whereKnown({ meanTransferTime, slowdown, meanFlows, utilisation, shortRate, longRate })
 
-/** Links on a route, but for the long one of a parking lot. */
+/** Number of links on a route, except for the long route of a parking lot. */
 const hops = { single: 1, 'parking-lot': 1, incast: 2, 'all-to-all': 2, dumbbell: 3 }
 
 /** Load of the shared link, lambda E[S] / C. */
@@ -13,7 +13,7 @@ function load(p: Sharing): number {
   return (p.flowRate * p.size.mean * 8) / p.bandwidth
 }
 
-/** The shared link as a queue: flows that reach their limit together are served as by so many servers. */
+/** The shared link as a queue: flows with a rate limit r see C / r servers. */
 export function openQueues(p: Sharing): OpenQueue[] {
   if (!isOneQueue(p)) return []
   const limit = Math.min(limitOf(p), p.bandwidth)
@@ -22,7 +22,7 @@ export function openQueues(p: Sharing): OpenQueue[] {
 
 /**
  * Flows that share one link at a time in the long run, as a birth-death chain: n flows are served at min(n r, C)
- * together. It depends on the law of sizes through its mean alone. NaN where there is no steady state, where
+ * together. It depends on the size distribution only through its mean. NaN where there is no steady state, where
  * other links hold flows back, or under other rules than max-min.
  * @source Kleinrock, Queueing Systems vol. 2 (1976), section 4.4 (processor sharing); Cohen, Acta Informatica 12
  *   (1979), for rates that depend on n; Ben Fredj et al., SIGCOMM 2001, for flows of rate r at most on a link of C
@@ -37,7 +37,7 @@ function flowsSharing(p: Sharing): number {
   let total = 1
   let sum = 0
   let n = 1
-  // As long as all have their limit; from then on each state is rho times as likely as the one before.
+  // While every flow gets its limit; beyond that each state is rho times as likely as the one before.
   for (; n * limit <= p.bandwidth; n++) {
     weight *= offered / n
     total += weight
@@ -66,7 +66,7 @@ function commonRate(p: Sharing): number {
 }
 
 /**
- * Mean of how many times as long as alone a flow shares: the same for flows of any size.
+ * Mean slowdown of a flow, which is the same for flows of any size.
  * @source Kleinrock, Queueing Systems vol. 2 (1976), section 4.4: T(x) is proportional to x
  */
 function slowdown(p: Sharing): number {
@@ -81,7 +81,7 @@ function utilisation(p: Sharing): number {
 }
 
 /**
- * Rate of a flow on a short route of a batch while all are there, bit/s.
+ * Rate of a flow on a short route of a batch while all flows are active, bit/s.
  * @source Bertsekas and Gallager, Data Networks (2nd ed. 1992), section 6.5.2: max-min fair rates by bottlenecks; the
  *   value is that of the second link of a parking lot when it has several
  */
@@ -107,14 +107,14 @@ function shortRate(p: Sharing): number {
   }
 }
 
-/** Rate of a flow on the long route of a parking lot while all are there, bit/s: its share of the scarcest link. */
+/** Rate of a flow on the long route of a parking lot while all are active, bit/s: its share of the narrowest link. */
 function longRate(p: Sharing): number {
   if (p.load !== 'batch' || p.preset !== 'max-min' || p.pattern !== 'parking-lot' || endsBeforeLong(p)) return NaN
   const scarcest = p.width === 1 ? p.bandwidth : Math.min(p.bandwidth, p.otherBandwidth)
   return Math.min(limitOf(p), scarcest / (p.longFlows + p.flows))
 }
 
-/** Whether short flows of a parking lot are over before the long ones have paid their latency: then never all are there. */
+/** Whether the short flows of a parking lot end before the long ones start, so that all are never active together. */
 function endsBeforeLong(p: Sharing): boolean {
   const { pattern, width, size, latency, flows, bandwidth, otherBandwidth } = p
   if (pattern !== 'parking-lot' || width === 1 || latency === 0 || size.variance > 0) return false
@@ -122,7 +122,7 @@ function endsBeforeLong(p: Sharing): boolean {
   return (size.mean * 8) / fastest <= (width - 1) * latency
 }
 
-/** Rate of a flow that has its route for itself, bit/s. */
+/** Rate of a flow that has its route to itself, bit/s. */
 export function aloneRate(p: Sharing, long = false): number {
   const crossesOthers = p.pattern === 'dumbbell' || (long && p.width > 1)
   return Math.min(limitOf(p), p.bandwidth, crossesOthers ? p.otherBandwidth : Infinity)

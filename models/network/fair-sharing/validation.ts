@@ -1,6 +1,7 @@
 import { claimsWith, type RunLength } from '../../claim.ts'
 
-const sharing = 'M/G/1-PS: Kleinrock, Queueing Systems vol. 2 (1976), section 4.4: T = S / (1 - rho), whatever the law'
+const sharing =
+  'M/G/1-PS: Kleinrock, Queueing Systems vol. 2 (1976), section 4.4: T = S / (1 - rho), for any distribution'
 const limited =
   'Cohen, Acta Informatica 12 (1979): as M/M/c with c = C / r; waits by Erlang C: Kleinrock vol. 1 (1975), section 3.5'
 const maxMin = 'Bertsekas and Gallager, Data Networks (2nd ed. 1992), section 6.5.2'
@@ -19,26 +20,26 @@ const lv08 = { preset: 'tcp-lv08', size: 'deterministic(100kB)', bandwidth: 1e6,
 
 /** Flows of 125 kB take 10 ms alone on the default 100 Mbps. */
 export default [
-  claim('At 70 % load a link takes flows 3.3 times as long as alone.')
+  claim('At 70 % load a flow takes 3.3 times as long as on an idle link.')
     .run(long)
     .gives({ meanTransferTime: 0.0333333, slowdown: 3.33333, meanFlows: 2.33333, utilisation: 0.7 }),
-  claim('Flows of one size take as long as those of exponential size: fair sharing is insensitive.')
+  claim('Constant and exponential flow sizes give the same mean transfer time: fair sharing is insensitive.')
     .with({ size: 'deterministic(125kB)' })
     .run(long)
     .gives({ meanTransferTime: 0.0333333, slowdown: 3.33333, meanFlows: 2.33333 }),
-  claim('Flows whose sizes vary three times as much as exponential ones take no longer either.')
+  claim('Flow sizes three times as variable as exponential ones also give the same mean transfer time.')
     .with({ size: 'hyperexponential(125kB, 3)' })
     .run({ warmUp: 20, horizon: 1020, replications: 20 })
     .precision(0.1)
     .gives({ meanTransferTime: 0.0333333, slowdown: 3.33333, meanFlows: 2.33333 }),
-  claim('Few elephants among many mice are as fast as all others at 50 % load.')
+  claim('At 50 % load a few elephant flows among many mice leave the mean slowdown at 2.')
     .with({ flowRate: 50, size: 'empirical(12.5kB 0.9, 1137.5kB 0.1)' })
     .run({ warmUp: 20, horizon: 620, replications: 20 })
     .gives({ meanTransferTime: 0.02, slowdown: 2, meanFlows: 1 }),
-  capped('Flows limited to a tenth of the link hardly meet at 80 % load: 20 % longer than alone.')
+  capped('Flows limited to a tenth of the link hardly contend at 80 % load: they take 20 % longer than alone.')
     .with({ flowRate: 80, rateLimit: 10_000_000 })
     .gives({ meanTransferTime: 0.120459, slowdown: 1.20459 }),
-  capped('The same goes for limited flows of one size.')
+  capped('Flows of constant size limited to a tenth of the link also take 20 % longer than alone at 80 % load.')
     .with({ flowRate: 80, rateLimit: 10_000_000, size: 'deterministic(125kB)' })
     .gives({ meanTransferTime: 0.120459, slowdown: 1.20459 }),
   capped('At 90 % load flows limited to a quarter of the link take three times as long as alone.')
@@ -46,34 +47,34 @@ export default [
     .run({ warmUp: 40, horizon: 1040, replications: 20 })
     .precision(0.1)
     .gives({ meanTransferTime: 0.118775, meanFlows: 10.6898 }),
-  claim('Whoever sends to one host shares its link as if there were no other.')
+  claim("In an incast, flows share the receiver's link as if it were the only link.")
     .from(`${sharing}, plus two latencies of 1 ms`)
     .with({ pattern: 'incast', width: 8, flowRate: 50, latency: 0.001 })
     .run(moderate)
     .gives({ meanTransferTime: 0.022, slowdown: 2, meanFlows: 1.1 }),
-  batch('On a parking lot of equal links a long flow has the same half of each link as the short ones.')
+  batch('In a parking lot of equal links, the long flow gets half of each link, like the short flows.')
     .from(`${maxMin}; SimGrid's test of its solver`)
     .with({ pattern: 'parking-lot', width: 2 })
     .gives({ longRate: 50e6, shortRate: 50e6, fairness: 1 }),
-  batch('Where the second link is twice as wide, its short flow has all that is left: three quarters.')
+  batch('If the second link has twice the bandwidth, its short flow gets the remaining three quarters of it.')
     .from(`${maxMin}: rates 0.5, 0.5 and 1.5 on links of 1 and 2`)
     .with({ pattern: 'parking-lot', width: 2, otherBandwidth: 200e6 })
     .gives({ longRate: 50e6, shortRate: 100e6, fairness: 0.7575757575757576 }),
-  batch('Three long flows and two short ones on each of six links have a fifth of a link each.')
+  batch('With three long flows and two short flows on each of six links, every flow gets a fifth of a link.')
     .with({ pattern: 'parking-lot', width: 6, longFlows: 3, flows: 2 })
     .gives({ longRate: 20e6, shortRate: 20e6 }),
-  batch('When each of ten hosts sends to all others, each flow has a ninth of a link and all end together.')
+  batch('When each of ten hosts sends to all others, each flow gets a ninth of a link and all end together.')
     .with({ pattern: 'all-to-all', width: 9, size: 'deterministic(125kB)' })
     .gives({ shortRate: 11.1111111111111e6, meanTransferTime: 0.09, makespan: 0.09, utilisation: 1, fairness: 1 }),
-  batch('Twenty pairs across one link have a twentieth of it, unless their own links are narrower.')
+  batch('Twenty pairs across one bottleneck each get a twentieth of it, unless their access links are slower.')
     .with({ pattern: 'dumbbell', width: 20, size: 'deterministic(125kB)', otherBandwidth: 20e6 })
     .gives({ shortRate: 5e6, makespan: 0.2, slowdown: 4 }),
-  batch('Under the rules of LV08, 100 kB over 1 Mbps and 10 ms take 0.996 s when acknowledgements use the same link.')
+  batch('In the LV08 model, 100 kB over 1 Mbps and 10 ms take 0.996 s when acknowledgements share the link.')
     .from(`${simgrid}, documentation of its models: 13.01 x 0.01 + 800 000 x 1.05 / (0.97 x 1e6)`)
     .with({ ...lv08, duplex: 'half' })
     .tolerance(sixDigits)
     .gives({ meanTransferTime: 0.996079 }),
-  batch('They take 0.955 s where acknowledgements have a link of their own.')
+  batch('In the LV08 model, 100 kB over 1 Mbps and 10 ms take 0.955 s when acknowledgements have their own link.')
     .from(`${simgrid}, network/crosstraffic off: 13.01 x 0.01 + 800 000 / (0.97 x 1e6)`)
     .with(lv08)
     .tolerance(sixDigits)

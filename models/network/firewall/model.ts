@@ -5,15 +5,15 @@ import { formulas } from './theory.ts'
 
 export default defineModel({
   name: 'network/firewall',
-  title: 'A firewall: what its rules cost, and its refusals',
+  title: 'A firewall: the cost of its rules, and drop against reject',
   source: 'RFC 2979 (2000), Behavior of and requirements for Internet firewalls',
   parameters,
   dependsOn: { repeats: { action: 'drop' } },
   metrics: {
-    addedDelay: { unit: 's', doc: 'Mean time of a packet in the filter; no value where the filter is overloaded.' },
-    largestRate: { unit: '1/s', doc: 'Packets that the filter can do per second.' },
-    refusedKnows: { unit: 's', doc: 'Mean time until a client knows that its connection is refused.' },
-    requests: { unit: 'requests', doc: 'Mean number of requests that it sends until then.' },
+    addedDelay: { unit: 's', doc: 'Mean time that a packet spends in the firewall; no value if it is overloaded.' },
+    largestRate: { unit: '1/s', doc: 'Capacity of the firewall in packets per second.' },
+    refusedKnows: { unit: 's', doc: 'Mean time until a connection attempt that the firewall blocks fails.' },
+    requests: { unit: 'requests', doc: 'Mean number of connection requests that a blocked client sends.' },
   },
   theory: formulas,
   run: { warmUp: 130, horizon: 230, replications: 10 },
@@ -29,7 +29,7 @@ export default defineModel({
   },
 })
 
-/** Packets wait in one queue while rules are tried. */
+/** Packets wait in one queue while rules are evaluated. */
 function filterPackets(sim: Simulation, p: Settings) {
   const work = sim.tally('work')
   const delay = sim.tally('delay')
@@ -54,7 +54,7 @@ function filterPackets(sim: Simulation, p: Settings) {
   return { work, delay }
 }
 
-/** Clients hear that they are refused, or give up. */
+/** Blocked clients get a rejection, or time out. */
 function refuseConnections(sim: Simulation, { refusals, action, roundTrip, repeats }: Settings) {
   const until = sim.tally('until it knows')
   const requests = sim.tally('requests')

@@ -1,20 +1,23 @@
 import { choice, count, duration, rate, type Resolved } from '../../definition.ts'
 
 export const parameters = {
-  rules: count(300, 'rules', 'Rules of the filter, tried in order.', { min: 0 }),
-  decides: choice(['last', 'any'], 'Which rule matches a packet: the last, so that all are tried, or a random one.'),
-  ruleTime: duration('10ns', 'Time to try a rule.'),
-  baseTime: duration('2us', 'Time that a packet takes besides.', { above: 0 }),
-  packets: rate(100_000, 'Packets per second, a Poisson process.'),
+  rules: count(300, 'rules', 'Number of firewall rules, evaluated in order.', { min: 0 }),
+  decides: choice(
+    ['last', 'any'],
+    'Which rule matches a packet: the last, so that all are evaluated, or a random one.',
+  ),
+  ruleTime: duration('10ns', 'Time to evaluate one rule.'),
+  baseTime: duration('2us', 'Fixed processing time per packet, in addition to the rules.', { above: 0 }),
+  packets: rate(100_000, 'Arrival rate of packets (Poisson).'),
   watched: count(
     10_000,
     'packets',
-    'Packets that are simulated, from the end of the warm-up on: their queue settles in milliseconds, and clients give up after minutes.',
+    'Number of packets simulated after the warm-up. The packet queue settles in milliseconds, whereas the run lasts minutes so that blocked clients can time out.',
   ),
-  action: choice(['drop', 'reject'], 'Whether a refused client hears nothing and asks again, or gets an answer.'),
-  refusals: rate('1/s', 'Refused connections per second, a Poisson process.', { min: 0 }),
-  roundTrip: duration('50ms', 'Time from a request of a client to the answer.'),
-  repeats: count(6, 'repeats', 'Retries of a client without an answer, after 1, 2, 4, ... s.', { min: 0, max: 30 }),
+  action: choice(['drop', 'reject'], 'How the firewall blocks a connection: drop it silently, or reject it.'),
+  refusals: rate('1/s', 'Arrival rate of connections that the firewall blocks (Poisson).', { min: 0 }),
+  roundTrip: duration('50ms', 'Round-trip time between a client and the firewall.'),
+  repeats: count(6, 'repeats', 'Number of retries of a dropped connection, after 1, 2, 4, ... s.', { min: 0, max: 30 }),
 }
 
 export type Settings = Resolved<typeof parameters>

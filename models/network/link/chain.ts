@@ -11,7 +11,7 @@ import { type LinkChain, lossOf, queueOf } from './parameters.ts'
 /** One packet on its way over the chain; pooled, since there may be millions of them. */
 class ChainPacket {
   private readonly chain: Chain
-  /** Without header, for each link. */
+  /** Size without header, for each link. */
   readonly sizes: Float64Array
   sentAt = 0
   /** Links that it has crossed. */
@@ -24,14 +24,14 @@ class ChainPacket {
     this.onDropped = (reason) => chain.dropped(this, reason)
   }
 
-  /** It is at the end of a link. */
+  /** The packet has reached the end of a link. */
   arrive(): void {
     this.crossed++
     this.chain.forward(this)
   }
 }
 
-/** Links in a row, each of which stores and forwards, and what becomes of the packets sent over them. */
+/** A chain of store-and-forward links, with statistics of the packets sent over it. */
 export class Chain {
   readonly links: readonly Link[]
   readonly delivered: Counter
@@ -85,7 +85,7 @@ export class Chain {
     this.forward(packet)
   }
 
-  /** Packet's side: sends it over its next link, or takes it out at the end. */
+  /** Sends a packet over its next link, or delivers it at the end of the chain. */
   forward(packet: ChainPacket): void {
     const { crossed, sizes } = packet
     const link = this.links[crossed]
@@ -98,7 +98,7 @@ export class Chain {
     this.idle.push(packet)
   }
 
-  /** Packet's side: it goes no further. */
+  /** Records a dropped or lost packet. */
   dropped(packet: ChainPacket, reason: string): void {
     if (reason === 'lost') this.lostOnWires.increment()
     else this.dropsInQueues.increment()

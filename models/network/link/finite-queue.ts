@@ -2,19 +2,19 @@ import { math } from '../../../engine/index.ts'
 
 /** An M/G/1/K queue in its steady state. */
 export interface FiniteQueue {
-  /** Fraction of arrivals that find no room, in [0, 1]. */
+  /** Fraction of arrivals that are blocked, in [0, 1]. */
   readonly blocking: number
-  /** Mean number that wait, Lq. */
+  /** Mean queue length, Lq. */
   readonly waiting: number
   /** Fraction of time that the server is busy. */
   readonly busy: number
 }
 
 /**
- * Solves an M/G/1/K queue by its states as departures leave them. Level crossing gives each probability from those
+ * Solves an M/G/1/K queue by its embedded Markov chain at departures. Level crossing gives each probability from those
  * below it as a sum of positive terms, so that nothing cancels at any load.
  * @param load arrival rate times mean service time, > 0
- * @param room customers in the system at most, the one in service included, K >= 1
+ * @param room maximum number of customers in the system, the one in service included, K >= 1
  * @param arrivals probability that k customers arrive during a service, by k
  * @source Gross, Shortle, Thompson, Harris, Fundamentals of Queueing Theory (4th ed. 2008), section 5.1.7 (M/G/1/K)
  */
@@ -50,7 +50,7 @@ export function duringConstant(load: number): (k: number) => number {
   let term = math.exp(-load)
   let next = 0
   return (k) => {
-    // Asked for in order: each term follows from the one before, where powers and factorials would overflow.
+    // Terms are requested in order and computed recursively, because powers and factorials would overflow.
     for (; next < k; next++) term *= load / (next + 1)
     return term
   }

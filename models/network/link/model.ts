@@ -11,15 +11,15 @@ export default defineModel({
   parameters,
   dependsOn,
   metrics: {
-    meanWait: { unit: 's', doc: 'Mean time that a packet waits at the first link until its transmission begins, Wq.' },
-    meanQueueLength: { unit: 'packets', doc: 'Time-average number of packets that wait at the first link, Lq.' },
-    utilisation: { unit: '1', doc: 'Fraction of time that the first link transmits, rho.' },
-    meanDelay: { unit: 's', doc: 'Mean time from sending to the last bit at the far end, of packets that arrive.' },
-    p99Delay: { unit: 's', doc: '99th percentile of the delay of a packet.', quantile: 0.99 },
-    queueDrops: { unit: '1', doc: 'Fraction of the packets sent that a queue drops.' },
-    wireLoss: { unit: '1', doc: 'Fraction of the packets sent that a wire loses.' },
-    lossRatio: { unit: '1', doc: 'Fraction of the packets sent that do not arrive, for whatever reason.' },
-    throughput: { unit: 'bit/s', doc: 'Payload that arrives at the far end.' },
+    meanWait: { unit: 's', doc: 'Mean waiting time of a packet at the first link, until its transmission starts, Wq.' },
+    meanQueueLength: { unit: 'packets', doc: 'Time-average number of packets waiting at the first link, Lq.' },
+    utilisation: { unit: '1', doc: 'Fraction of time that the first link is transmitting, rho.' },
+    meanDelay: { unit: 's', doc: 'Mean end-to-end delay of delivered packets, up to their last bit.' },
+    p99Delay: { unit: 's', doc: '99th percentile of the end-to-end delay of delivered packets.', quantile: 0.99 },
+    queueDrops: { unit: '1', doc: 'Fraction of packets sent that are dropped by a queue.' },
+    wireLoss: { unit: '1', doc: 'Fraction of packets sent that are lost in transmission.' },
+    lossRatio: { unit: '1', doc: 'Fraction of packets sent that are dropped by a queue or lost in transmission.' },
+    throughput: { unit: 'bit/s', doc: 'Payload bits delivered per second.' },
   },
   theory: formulas,
   laws: { queues: openQueues },
@@ -32,7 +32,7 @@ export default defineModel({
       const [first] = chain.links
       const drops = chain.dropsInQueues.count
       const lost = chain.lostOnWires.count
-      // Of the packets whose fate is known: others are still on their way.
+      // Counts only packets whose fate is known; others are still in flight.
       const share = (count: number): number => count / (chain.delivered.count + drops + lost)
       return {
         meanWait: first!.meanWait,

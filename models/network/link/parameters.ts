@@ -13,25 +13,27 @@ import {
   share,
 } from '../../definition.ts'
 
+const noLimit = { unlimited: 0 } as const
+
 /** What the model takes; see the README for the table. */
 export const parameters = {
-  packetRate: rate(100, 'Packets per second, a Poisson process, lambda.'),
-  size: law({ default: 'exponential(1000B)', unit: 'B', doc: 'Size of a packet without header.' }),
-  headerBytes: bytes(0, 'Header of each packet on the wire.'),
+  packetRate: rate(100, 'Arrival rate of packets (Poisson), lambda.'),
+  size: law({ default: 'exponential(1000B)', unit: 'B', doc: 'Size of a packet, excluding its header.' }),
+  headerBytes: bytes(0, 'Size of the header added to each packet.'),
   bandwidth: bandwidth('1Mbps', 'Bandwidth of each link, B.'),
   latency: duration('10ms', 'Propagation delay of each link, d.'),
-  hops: count(1, 'links', 'Links one after the other, H.', { max: 100 }),
-  redraw: boolean("Whether packets get a new size at each link: Kleinrock's independence assumption, easy to solve."),
-  room: count(0, 'packets', 'Packets that a link holds, the one in transmission included, K; 0: no limit.'),
-  roomBytes: bytes(0, 'Bytes that may wait at a link, the packet in transmission not counted; 0: no limit.'),
-  queue: choice(['drop-tail', 'red', 'codel'], 'Queue management: drop when full, or earlier by RED or CoDel.'),
-  redMin: amount(5, 'packets', 'red: average queue from which on packets are dropped.'),
-  redMax: amount(15, 'packets', 'red: average queue from which on all are dropped.', { above: 0 }),
-  redProbability: share(0.1, 'red: drop probability just below redMax.'),
-  redWeight: share(0.002, 'red: weight of the newest length.', { above: 0 }),
-  codelTarget: duration('5ms', 'codel: standing wait that is acceptable.', { above: 0 }),
-  codelInterval: duration('100ms', 'codel: how long waits may exceed it.', { above: 0 }),
-  loss: share(0, 'Fraction of packets that a link loses on the wire, p.'),
+  hops: count(1, 'links', 'Number of links in the chain, H.', { max: 100 }),
+  redraw: boolean("Whether a packet's size is resampled at each link (Kleinrock's independence assumption)."),
+  room: count(0, 'packets', 'Link buffer K, including the packet being sent; 0 or unlimited: no limit.', noLimit),
+  roomBytes: bytes(0, 'Link buffer in bytes, excluding the packet being sent; 0 or unlimited: no limit.', noLimit),
+  queue: choice(['drop-tail', 'red', 'codel'], 'Queue management: drop when full, or drop early with RED or CoDel.'),
+  redMin: amount(5, 'packets', 'RED minimum threshold: average queue length at which drops start.'),
+  redMax: amount(15, 'packets', 'RED maximum threshold: average queue at which all packets drop.', { above: 0 }),
+  redProbability: share(0.1, 'RED drop probability just below the maximum threshold, redMax.'),
+  redWeight: share(0.002, "Weight of the newest sample in RED's moving average of the queue length.", { above: 0 }),
+  codelTarget: duration('5ms', 'CoDel target: the acceptable standing queueing delay.', { above: 0 }),
+  codelInterval: duration('100ms', 'CoDel interval: how long queueing delay may exceed the target.', { above: 0 }),
+  loss: share(0, 'Fraction of packets lost in transmission on each link, p.'),
   lossBurst: amount(1, 'packets', 'Mean length of a loss burst (Gilbert-Elliott); 1: independent losses.', { min: 1 }),
 }
 
@@ -40,7 +42,8 @@ export type LinkChain = Resolved<typeof parameters>
 
 /** What is wrong with the combination, if anything. */
 export function parametersProblem(p: LinkChain): string | undefined {
-  if (p.size.mean < 0 || p.size.name === 'normal') return `size is ${String(p.size)}: expected a law of sizes >= 0`
+  if (p.size.mean < 0 || p.size.name === 'normal')
+    return `size is ${String(p.size)}: expected a distribution of sizes >= 0`
   if (p.queue === 'red' && p.redMax <= p.redMin) return `redMax is ${p.redMax}: expected more than redMin = ${p.redMin}`
   if (p.lossBurst > 1 && p.loss / p.lossBurst > 1 - p.loss) {
     return `loss = ${p.loss} in bursts of ${p.lossBurst}: expected bursts of at least loss / (1 - loss) packets`
@@ -68,7 +71,7 @@ export function lossOf({ loss, lossBurst }: LinkChain): number | { goodToBad: nu
   return { goodToBad: loss / (lossBurst * (1 - loss)), badToGood: 1 / lossBurst }
 }
 
-/** Which of them have an effect only with others. */
+/** Parameters that take effect only with certain values of others. */
 export const dependsOn = {
   redMin: { queue: 'red' },
   redMax: { queue: 'red' },

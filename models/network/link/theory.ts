@@ -33,7 +33,7 @@ function hasNoLimit(p: LinkChain): boolean {
   return p.queue === 'drop-tail' && p.room + p.roomBytes === 0
 }
 
-/** The first link where it takes on all that comes; those after it are offered no more. */
+/** The first link, if its buffer is unlimited; later links are offered no more load than it is. */
 export function openQueues(p: LinkChain): OpenQueue[] {
   const { mean, variance } = p.size
   const onWire = { mean: mean + p.headerBytes, variance }
@@ -43,7 +43,7 @@ export function openQueues(p: LinkChain): OpenQueue[] {
 const unknown = { wait: NaN, queue: NaN, busy: NaN, drops: NaN }
 
 /**
- * The first link as a queue: wait of the packets it takes on (s), queue (packets), busy share, and share of drops.
+ * The first link as a queue: waiting time of admitted packets (s), queue length, utilisation and fraction dropped.
  * Unknown where there is no closed form: queues that drop early or count bytes, no steady state, or a finite queue
  * with sizes that are neither constant nor exponential (with their headers).
  * @source Pollaczek and Khinchin; Kleinrock, Queueing Systems vol. 1 (1975), section 5.6: Wq = lambda E[S^2] / (2 (1
@@ -94,7 +94,7 @@ function throughput(p: LinkChain): number {
 /**
  * Mean time from sending to the last bit at the far end, of the packets that arrive, s. Known for one link; for a
  * chain with packets of one size, which wait at the first link only: Wq + H (S + d); and for a chain of M/M/1 queues
- * with sizes drawn anew at each, whose arrivals are Poisson and thinned by losses.
+ * with sizes resampled at each, whose arrivals are Poisson and thinned by losses.
  * @source Kleinrock, Communication Nets (1964), for the independence assumption; Jackson, Operations Research 5
  *   (1957)
  */
@@ -108,7 +108,7 @@ function meanDelay(p: LinkChain): number {
   return sum
 }
 
-/** 99th percentile of the same, s: known for one M/M/1 link, where the time in the system is exponential. */
+/** 99th percentile of the delay, s: known for one M/M/1 link, where the time in system is exponential. */
 function p99Delay(p: LinkChain): number {
   if (p.hops > 1 || p.room > 0 || !isExponential(p)) return NaN
   return p.latency + math.ln(100) * (firstLink(p).wait + transmissionTime(p))

@@ -4,24 +4,24 @@ import { formulas } from './theory.ts'
 
 export default defineModel({
   name: 'network/random-access',
-  title: 'Stations that collide, and try again',
+  title: 'Random access: collisions, retransmissions and instability',
   source: 'Kleinrock and Lam, IEEE Transactions on Communications 23(4), 1975',
   parameters: {
     access: choice(
       ['slotted-aloha', 'aloha', 'csma'],
-      'When a station sends that has a frame: at the beginning of the next slot; at once; or at once if it hears nobody.',
+      'Access protocol. slotted-aloha: send at the start of the next slot; aloha: send immediately; csma: send immediately if the medium is sensed idle.',
     ),
-    propagation: share(0.01, 'csma: time until all others hear that somebody sends, or has ended, in frame times, a.'),
-    stations: count(20, 'stations', 'Stations, each with room for one frame.', { max: 100_000 }),
-    newFrame: share(0.02, 'Probability per slot that a station without a frame gets one, sigma.', { above: 0 }),
-    retry: share(0.1, 'Probability per slot that a station tries again that has tried in vain, p.', { above: 0 }),
-    crowd: count('unlimited', 'stations', 'Backlogged stations at which all lose their frames and start over.'),
+    propagation: share(0.01, 'Propagation delay between stations under CSMA, in frame times, a.'),
+    stations: count(20, 'stations', 'Number of stations; each buffers one frame.', { max: 100_000 }),
+    newFrame: share(0.02, 'Probability per slot that an idle station gets a new frame, sigma.', { above: 0 }),
+    retry: share(0.1, 'Probability per slot that a backlogged station retransmits, p.', { above: 0 }),
+    crowd: count('unlimited', 'stations', 'Backlog that counts as a collapse; all stations are then reset.'),
   },
   dependsOn: { propagation: { access: 'csma' } },
   metrics: {
-    throughput: { unit: '1', doc: 'Share of the time in which frames get through, S.' },
-    backlog: { unit: 'stations', doc: 'Time-average number of stations that have tried in vain to send their frame.' },
-    untilCrowd: { unit: 'slots', doc: 'Mean time from the start until as many are backlogged as `crowd` says.' },
+    throughput: { unit: '1', doc: 'Fraction of time spent on successful transmissions, S.' },
+    backlog: { unit: 'stations', doc: 'Time-average number of stations waiting to retransmit a frame.' },
+    untilCrowd: { unit: 'slots', doc: 'Mean time until the number of backlogged stations reaches `crowd`.' },
   },
   theory: formulas,
   run: { warmUp: 1000, horizon: 101_000, replications: 10 },
@@ -34,7 +34,7 @@ export default defineModel({
       name: 'medium',
       bandwidth: 8,
       attemptLimit: Infinity,
-      backoff: () => (isAnew() ? 0 : pause(retries, p.retry)),
+      backoff: () => (resetIfCollapsed() ? 0 : pause(retries, p.retry)),
     }
     const medium = new SharedMedium(
       sim,
@@ -45,7 +45,7 @@ export default defineModel({
     let stations: readonly MediumStation[] = []
     let since = 0
 
-    /** Slots until something happens that has a probability > 0 in each. Where all begin with slots, 0 is the one that begins now. */
+    /** Slots until an event with a given probability > 0 per slot. With slotted access, 0 is the slot that starts now. */
     const pause = (stream: RandomStream, probability: number): number =>
       stream.geometric(probability) - 1 + (p.access === 'slotted-aloha' ? 0 : stream.uniform01())
     function begin(): void {
@@ -58,8 +58,8 @@ export default defineModel({
         if (!station.hasLeft) station.send(1, () => station.hasLeft || awaitFrame(station))
       })
     }
-    /** Whether so many have tried in vain that all begin anew, when what is on the medium is over. */
-    function isAnew(): boolean {
+    /** If the backlog has reached `crowd`, restarts all stations once the medium is clear. @returns whether it did */
+    function resetIfCollapsed(): boolean {
       if (medium.backlog.level < p.crowd) return false
       for (const station of stations) station.leave()
       untilCrowd.record(sim.now - since)

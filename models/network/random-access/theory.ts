@@ -43,7 +43,7 @@ function chainOf({ stations: n, newFrame, retry }: Stations): { throughput: numb
   return { throughput: mean((state) => sent[state]!), backlog: mean((state) => state) }
 }
 
-/** Probability of each number of successes in so many trials. */
+/** Probability of each number of successes in `trials` trials. */
 function binomial(trials: number, p: number): Float64Array {
   let shares = Float64Array.of(1)
   for (let i = 1; i <= trials; i++) {

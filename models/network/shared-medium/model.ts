@@ -11,21 +11,24 @@ import { formulas } from './theory.ts'
 
 export default defineModel({
   name: 'network/shared-medium',
-  title: 'A medium that all share',
+  title: 'Access to a shared medium: ALOHA, CSMA, Ethernet and token ring',
   source:
     'Kleinrock and Tobagi, IEEE Transactions on Communications 23(12), 1975; Metcalfe and Boggs, "Ethernet", CACM 19(7), 1976',
   parameters,
   dependsOn,
   metrics: {
-    throughput: { unit: '1', doc: 'Share of the time in which frames get through, S.' },
-    carried: { unit: 'bit/s', doc: 'Bits of frames that get through, headers included.' },
+    throughput: { unit: '1', doc: 'Fraction of time spent on successful transmissions, S.' },
+    carried: { unit: 'bit/s', doc: 'Bits transmitted successfully per second, headers included.' },
     meanWait: { unit: 's', doc: 'Mean time from the arrival of a frame to the start of its successful transmission.' },
-    longestWait: { unit: 's', doc: 'Longest such time.' },
-    meanDelay: { unit: 's', doc: 'Mean time from the coming of a frame until it has got through.' },
-    collisions: { unit: 'collisions', doc: 'Collisions per frame that gets through or is given up.' },
-    untilResolved: { unit: 'collisions', doc: 'csma-cd: mean collisions to resolve one among fresh frames.' },
-    givenUp: { unit: '1', doc: 'csma-cd: share of the frames that are given up.' },
-    busiestShare: { unit: '1', doc: 'Share of the frames that come from the station that sends most.' },
+    longestWait: {
+      unit: 's',
+      doc: 'Maximum time from the arrival of a frame to the start of its successful transmission.',
+    },
+    meanDelay: { unit: 's', doc: 'Mean time from the arrival of a frame to the end of its successful transmission.' },
+    collisions: { unit: 'collisions', doc: 'Mean number of collisions per frame, delivered or discarded.' },
+    untilResolved: { unit: 'collisions', doc: 'Mean collisions to resolve a contention among new frames (csma-cd).' },
+    givenUp: { unit: '1', doc: 'Fraction of frames discarded after too many collisions (csma-cd).' },
+    busiestShare: { unit: '1', doc: 'Fraction of delivered frames sent by the station that sends the most.' },
   },
   theory: formulas,
   run: { warmUp: 0.5, horizon: 4.5, replications: 10 },

@@ -12,7 +12,7 @@ export const formulas = whereKnown({
   meanDelay: (p: Settings) => meanWait(p) + frameTime(p),
 })
 
-/** Share of the time in which frames get through. */
+/** Fraction of time spent on successful transmissions. */
 function throughput(p: Settings): number {
   const { access, attempts: g } = p
   if (access === 'csma-cd') return g === Infinity && p.backoff === 'known' ? ethernet(p) : NaN
@@ -53,13 +53,13 @@ function ethernet(p: Settings): number {
   return frameTime(p) / (frameTime(p) + (p.slotTime * (1 - acquired)) / acquired)
 }
 
-/** Frames that come over those that the ring can carry. */
+/** Offered load relative to the capacity of the ring. */
 function ringLoad(p: Settings): number {
   return p.attempts * (1 + p.walk / frameTime(p) / p.framesPerToken)
 }
 
 /**
- * Frames come at random to all stations alike, which send all that they have, or one.
+ * Symmetric Poisson arrivals, with exhaustive or 1-limited service.
  * @source Cyclic polling: Takagi, Analysis of Polling Systems, MIT Press 1986
  */
 function meanWait(p: Settings): number {

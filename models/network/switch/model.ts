@@ -5,17 +5,17 @@ import { formulas, queues } from './theory.ts'
 
 export default defineModel({
   name: 'network/switch',
-  title: 'A switch and its queues',
+  title: 'A packet switch with input or output queueing',
   source:
     'Karol, Hluchyj and Morgan, "Input versus output queueing on a space-division packet switch", IEEE Transactions on Communications 35(12), 1987',
   parameters,
   dependsOn: { queues: { medium: 'switched' } },
   metrics: {
-    throughput: { unit: '1', doc: 'Share of the slots in which a port gets a frame.' },
-    carried: { unit: 'bit/s', doc: 'Bits of frames that all ports together get.' },
-    meanWait: { unit: 'slots', doc: 'Mean time that a frame waits, in slots.' },
-    meanDelay: { unit: 's', doc: 'Mean time from the coming of a frame until its destination has all of it.' },
-    waiting: { unit: 'frames', doc: 'Mean number of frames that wait at the end of a slot, at all ports.' },
+    throughput: { unit: '1', doc: 'Fraction of slots in which an output port delivers a frame.' },
+    carried: { unit: 'bit/s', doc: 'Bits delivered per second over all ports.' },
+    meanWait: { unit: 'slots', doc: 'Mean waiting time of a frame, in slots.' },
+    meanDelay: { unit: 's', doc: 'Mean time from the arrival of a frame until it is fully delivered.' },
+    waiting: { unit: 'frames', doc: 'Mean number of frames queued at the end of a slot, over all ports.' },
   },
   theory: formulas,
   laws: { queues },

@@ -1,15 +1,15 @@
 import { bandwidth, bytes, choice, count, type Resolved, share } from '../../definition.ts'
 
 export const parameters = {
-  ports: count(16, 'ports', 'Ports, each with a line in and a line out, N.', { max: 1024 }),
-  medium: choice(['switched', 'bus'], 'Whether a switch connects many pairs of ports at once, or all share a bus.'),
+  ports: count(16, 'ports', 'Number of ports, each with an input and an output line, N.', { max: 1024 }),
+  medium: choice(['switched', 'bus'], 'Whether a switch connects many pairs of ports at once, or all share one bus.'),
   queues: choice(
     ['input', 'destination', 'output'],
-    'switched: where frames wait: in one queue at each input, in one for each destination there, or at the outputs.',
+    'Where the switch queues frames. input: one FIFO queue per input; destination: one queue per output at each input (virtual output queues); output: one queue per output.',
   ),
-  load: share(0.5, 'Probability that a frame comes over a line in a slot, rho; 1: the lines are always busy.'),
-  bitRate: bandwidth('10Mbps', 'Bandwidth of each line, and of the bus.'),
-  frame: bytes(1250, 'Size of a frame; a slot is the time that it takes.', { min: 1 }),
+  load: share(0.5, 'Probability that a frame arrives at an input port in a slot, rho; 1: saturation.'),
+  bitRate: bandwidth('10Mbps', 'Bandwidth of each port, and of the bus.'),
+  frame: bytes(1250, 'Size of a frame; one slot is its transmission time.', { min: 1 }),
 }
 
 export type Settings = Resolved<typeof parameters>

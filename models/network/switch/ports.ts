@@ -4,7 +4,7 @@ import type { Settings } from './parameters.ts'
 
 interface Frame {
   readonly destination: number
-  /** Number of the slot in which it came. */
+  /** Slot in which the frame arrived. */
   readonly cameIn: number
 }
 
@@ -23,7 +23,7 @@ export function portsOf(sim: Simulation, p: Settings) {
   const lines = Array.from({ length: isByBoth ? p.ports * p.ports : p.ports }, () => new Line<Frame>())
   let inside = 0
 
-  /** Frames come, and those go whose turn it is. */
+  /** Runs one slot: frames arrive, and the selected ones depart. */
   function pass(slot: number): void {
     for (let input = 0; input < p.ports; input++) if (arrivals.bernoulli(p.load)) receive(input, slot)
     for (const line of chosen()) {
@@ -49,7 +49,7 @@ export function portsOf(sim: Simulation, p: Settings) {
     const full = lines.filter(({ length }) => length > 0)
     if (p.medium === 'bus') return full.length === 0 ? full : [choices.pick(full)]
     if (p.queues === 'output') return full
-    // Each output takes one of the first frames that are for it.
+    // Each output takes one of the head-of-line frames destined for it.
     const heads = new Map<number, Line<Frame>[]>()
     for (const line of full) {
       const { destination } = line.head!
@@ -60,7 +60,7 @@ export function portsOf(sim: Simulation, p: Settings) {
     return [...heads.values()].map((rivals) => choices.pick(rivals))
   }
 
-  /** One output after the other takes a frame of one of the inputs that are still free. */
+  /** Each output in turn takes a frame from one of the inputs that are still unmatched. */
   function matched(): readonly Line<Frame>[] {
     const free = new Set(lines.slice(0, p.ports).keys())
     return choices.shuffle(Array.from({ length: p.ports }, (_, output) => output)).flatMap((output) => {

@@ -11,7 +11,7 @@ export const formulas = whereKnown({
   waiting: (p: Settings) => meanWait(p) * p.load * p.ports,
 })
 
-/** A value that holds where no queue grows without end. */
+/** A value that holds only while the queues are stable. */
 function settled({ medium, queues, ports, load }: Settings, value: number): number {
   // With one queue at each input a switch of any size carries more than this.
   const most = medium === 'bus' ? 1 / ports : queues === 'input' && ports > 1 ? 2 - Math.SQRT2 : 1
@@ -29,7 +29,7 @@ function meanWait(p: Settings): number {
   return settled(p, ((ports - 1) * share) / (2 * (1 - ports * share)))
 }
 
-/** One at each output, or for the bus. Of queues at the inputs no more is known than what they carry. */
+/** One queue per output, or one for the bus. For input queues only the maximum throughput is known. */
 export function queues({ medium, queues: place, ports, load, frame, bitRate }: Settings): readonly OpenQueue[] {
   const slot = (8 * frame) / bitRate
   const service = { mean: slot, variance: 0 }

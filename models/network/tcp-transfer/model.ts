@@ -5,23 +5,23 @@ import * as theory from './theory.ts'
 
 export default defineModel({
   name: 'network/tcp-transfer',
-  title: 'Time of a transfer over TCP',
+  title: 'Duration of a TCP transfer',
   source:
     'Kurose and Ross, Computer Networking (3rd ed. 2005), section 3.7.2; Cardwell, Savage, Anderson, INFOCOM 2000',
   parameters,
   dependsOn,
   metrics: {
     latency: { unit: 's', doc: 'Mean time from opening the connection to the last byte of the object.' },
-    throughput: { unit: 'bit/s', doc: 'Payload of an object over the time from asking for it to its last byte, mean.' },
-    overhead: { unit: '1', doc: 'Latency over the time of the bits alone, O / R.' },
-    retransmissions: { unit: 'segments', doc: 'Segments sent again, mean of a transfer.' },
-    timeouts: { unit: 'time-outs', doc: 'Retransmission time-outs, mean of a transfer.' },
+    throughput: { unit: 'bit/s', doc: 'Mean of the object size divided by the time from request to last byte.' },
+    overhead: { unit: '1', doc: 'Ratio of the latency to the pure transmission time of the object, O / R.' },
+    retransmissions: { unit: 'segments', doc: 'Mean number of retransmitted segments per transfer.' },
+    timeouts: { unit: 'time-outs', doc: 'Mean number of retransmission time-outs per transfer.' },
   },
   theory: { latency: theory.latency, throughput: theory.throughput, overhead: theory.overhead },
   run: { horizon: Infinity, replications: 3 },
   check: (p) =>
     p.receiveWindow > 0 && p.receiveWindow < p.initialWindow
-      ? `receiveWindow = ${p.receiveWindow}: expected at least initialWindow = ${p.initialWindow}, or 0 for no limit`
+      ? `receiveWindow = ${p.receiveWindow}: expected at least initialWindow = ${p.initialWindow}, or unlimited`
       : undefined,
   build(sim, p) {
     const latency = sim.tally('latency')

@@ -24,19 +24,19 @@ export function latency(p: Transfer): number | undefined {
   return isExact(p) ? fetchTime(pathOf(p), p.objectBytes, 1 + p.tlsRoundTrips) : undefined
 }
 
-/** That over the time of the bits alone; undefined where `latency` is. */
+/** Latency divided by the pure transmission time; undefined where `latency` is. */
 export function overhead(p: Transfer): number | undefined {
   return isExact(p) ? (latency(p)! * p.bandwidth) / (8 * p.objectBytes) : undefined
 }
 
-/** Payload over the time from asking to the last byte, bit/s; undefined where `latency` is. */
+/** Object size divided by the time from request to last byte, bit/s; undefined where `latency` is. */
 export function throughput(p: Transfer): number | undefined {
   return isExact(p) ? (p.objectBytes * 8) / (p.rtt / 2 + transferTime(pathOf(p), p.objectBytes)) : undefined
 }
 
 /**
- * Rate of a TCP that halves its window once a loss, when every 1/p-th segment is lost, without time-outs, bit/s: the
- * square-root law. The window saws between W/2 and W and carries 3 W^2 b / 8 = 1/p segments in W b / 2 round trips.
+ * Rate of a TCP that halves its window once per loss, when every 1/p-th segment is lost, without time-outs, bit/s: the
+ * square-root law. The window oscillates between W/2 and W and carries 3 W^2 b / 8 = 1/p segments in W b / 2 round trips.
  * @source Mathis, Semke, Mahdavi, Ott, The Macroscopic Behavior of the TCP Congestion Avoidance Algorithm, CCR 27
  *   (1997), equation 3 and table 1: 1.22, and 0.87 with delayed acknowledgements
  */
@@ -45,7 +45,7 @@ export function mathis(p: Transfer): number {
 }
 
 /**
- * The same where each segment is lost with probability p, whatever became of the others, in the limit of rare losses.
+ * The square-root law where segments are lost independently with probability p, in the limit of rare losses.
  * Then W'^2 = W^2 / 4 + 2 S / b with exponential S of mean 1/p, and the rate is 2 / (p b E W): with the sum of S_k / 4^k,
  * whose density is a sum of exponentials, E W = sqrt(2 / b p) Gamma(3/2) sum c_k / 2^k, c_k = product of
  * 4^j / (4^j - 4^k) over j != k.
@@ -67,7 +67,7 @@ export function pftk({ mss, rtt, loss, delayedAcks, minTimeout }: Transfer): num
   return (8 * mss) / (rtt * Math.sqrt((2 * b * loss) / 3) + timeouts)
 }
 
-/** MSS / (RTT sqrt(b p)), bit/s, with b segments an acknowledgement. */
+/** MSS / (RTT sqrt(b p)), bit/s, with b segments per acknowledgement. */
 function squareRootUnit({ mss, rtt, loss, delayedAcks }: Transfer): number {
   return (8 * mss) / (rtt * Math.sqrt((delayedAcks ? 2 : 1) * loss))
 }

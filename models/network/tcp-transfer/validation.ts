@@ -17,45 +17,45 @@ const withLosses = claimsWith({ parameters: { ...lossy, congestion: 'newreno' },
 const rare = { loss: 0.001, objectBytes: 292_000_000 }
 const frequent = { loss: 0.01, objectBytes: 90_000_000 }
 const delayed = { delayedAcks: true, ackDelay: 0.04 }
-const periodic = { relative: 0.1, reason: 'derived for losses at equal distances; random ones have 7 % more (table 1)' }
-const rounds = 'a model of rounds: losses to the end of a round, no time for recovery, no spread of round trips'
+const periodic = { relative: 0.1, reason: 'derived for periodic losses; random losses give 7 % more (table 1)' }
+const rounds = 'a round-based model: losses last to the end of a round, recovery takes no time, the RTT is constant'
 
 const pftk = (sentence: string) => withLosses(sentence).from(padhye).tolerance({ relative: 0.1, reason: rounds })
 
 const losses = [
-  withLosses('NewReno that loses a segment in 1000 at random has 1.31 MSS / (RTT sqrt p).')
+  withLosses('With random losses of 0.1 %, NewReno reaches 1.31 MSS / (RTT sqrt p).')
     .from(`${mathis}, table 1: 1.31 for random losses, every segment acknowledged`)
     .with(rare)
     .tolerance({ relative: 0.05, reason: 'the limit of rare losses: recoveries and whole segments cost a few percent' })
     .gives({ throughput: 4_838_538 }),
-  withLosses('NewReno that loses a segment in 1000 is near MSS / RTT sqrt(3 / 2p).')
-    .from(`${mathis}, equation 3, for losses at equal distances`)
+  withLosses('With 0.1 % loss, the throughput of NewReno is close to MSS / RTT sqrt(3 / 2p).')
+    .from(`${mathis}, equation 3, for periodic losses`)
     .with(rare)
     .tolerance(periodic)
     .gives({ throughput: 4_523_644 }),
-  withLosses('NewReno that loses a segment in 1000 has sqrt 2 times less where one acknowledgement answers two.')
+  withLosses('With 0.1 % loss, delayed acknowledgements divide the throughput of NewReno by sqrt 2.')
     .from(`${mathis}, equation 3 with b = 2`)
     .with({ ...rare, ...delayed })
     .tolerance(periodic)
     .gives({ throughput: 3_198_699 }),
-  pftk('NewReno that loses one segment in 100 has 1.312 Mbps of a path of 100 ms.')
+  pftk('With 1 % loss and an RTT of 100 ms, NewReno reaches 1.312 Mbps.')
     .with(frequent)
     .gives({ throughput: 1_312_040 }),
-  pftk('Reno that loses one segment in 100 has 1.312 Mbps of a path of 100 ms.')
+  pftk('With 1 % loss and an RTT of 100 ms, Reno reaches 1.312 Mbps.')
     .with({ ...frequent, congestion: 'reno' })
     .gives({ throughput: 1_312_040 }),
-  pftk('NewReno that loses one segment in 20 has 431 kbps of a path of 100 ms: time-outs count.')
+  pftk('With 5 % loss and an RTT of 100 ms, NewReno reaches 431 kbps: time-outs matter.')
     .with({ loss: 0.05, objectBytes: 40_000_000 })
     .gives({ throughput: 430_511 }),
-  pftk('NewReno that loses one segment in 100 has 928 kbps with delayed acknowledgements.')
+  pftk('With 1 % loss and delayed acknowledgements, NewReno reaches 928 kbps.')
     .with({ ...frequent, ...delayed })
     .gives({ throughput: 927_753 }),
-  withLosses('NewReno sends again what was lost, once: a segment in 100 of 27 397.')
+  withLosses('NewReno retransmits each lost segment once: 1 % of 27 397 segments.')
     .from('RFC 6582 (2012), section 3; count: N p / (1 - p)')
     .with({ loss: 0.01, objectBytes: 40_000_000 })
-    .tolerance({ relative: 0.05, reason: 'a time-out sends again what has arrived, too' })
+    .tolerance({ relative: 0.05, reason: 'a time-out also retransmits segments that have arrived' })
     .gives({ retransmissions: 276.7 }),
-  withLosses('The more segments are lost, the more often only a time-out tells.')
+  withLosses('The higher the loss rate, the more losses are detected only by a time-out.')
     .from('Padhye et al., SIGCOMM 1998, section 2.2: a loss ends in a time-out with probability min(1, 3 / w)')
     .with({ congestion: 'reno', objectBytes: 4_000_000 })
     .order({ timeouts: { rises: [{ loss: 0.01 }, { loss: 0.03 }, { loss: 0.1 }] } }),
@@ -81,7 +81,7 @@ function stalls(
   [bandwidth, windows, latency]: readonly [number, string, number],
 ): Claim {
   const rate = bandwidth < 1e6 ? `${bandwidth / 1e3} kbps` : `${bandwidth / 1e6} Mbps`
-  const time = `${Number(latency.toPrecision(6))} s ${detail === 'packets' ? 'packet by packet' : 'as computed'}`
+  const time = `${Number(latency.toPrecision(6))} s ${detail === 'packets' ? 'packet by packet' : 'by formula'}`
   return claim(`Over ${rate} and 100 ms slow start stalls after ${windows} of ${kilobytes} kB: ${time}.`)
     .with({ ...kurose, detail, objectBytes: 1000 * kilobytes, bandwidth })
     .gives({ latency })
@@ -90,23 +90,23 @@ function stalls(
 export default [
   ...large.flatMap((row) => [stalls(100, 'packets', row), stalls(100, 'formula', row)]),
   ...small.map((row) => stalls(5, 'packets', row)),
-  claim('The formula holds for a first window of 10 segments of 1460 bytes as well.')
+  claim('The formula holds for an initial window of 10 segments of 1460 bytes as well.')
     .from('The same sum with windows w, 2w, 4w...: 2 RTT + O/R + P (RTT + S/R) - w (2^P - 1) S/R')
     .with({ objectBytes: 1000000, bandwidth: 50000000, initialWindow: 10, rtt: 0.04, mss: 1460 })
     .gives({ latency: 0.368752 }),
-  claim('The formula holds for a first window of 4 segments of 1000 bytes as well.')
+  claim('The formula holds for an initial window of 4 segments of 1000 bytes as well.')
     .from('The same sum with windows w, 2w, 4w...: 2 RTT + O/R + P (RTT + S/R) - w (2^P - 1) S/R')
     .with({ objectBytes: 250000, bandwidth: 100000000, initialWindow: 4, rtt: 0.2, mss: 1000 })
     .gives({ latency: 1.41048 }),
-  claim('A receiver with room for eight segments lets 10 Mbps stand idle for a round trip after every eight.')
+  claim('A receive window of eight segments leaves a 10 Mbps link idle for a round trip after every eight.')
     .from('Kurose and Ross (2005), section 3.7.2, static window: 2 RTT + O/R + (K - 1) (S/R + RTT - W S/R)')
     .with({ objectBytes: 1000000, mss: 1000, initialWindow: 8, receiveWindow: 8 })
     .gives({ latency: 12.7056 }),
-  claim('TLS 1.3 costs one round trip more, TLS 1.2 two.')
+  claim('TLS 1.3 costs one extra round trip, TLS 1.2 two.')
     .from('RFC 8446 (2018), section 2, and RFC 5246 (2008), section 7.3: round trips of a full handshake')
     .with({ objectBytes: 1000, bandwidth: 8000000, tlsRoundTrips: 2 })
     .gives({ latency: 0.401 }),
-  claim('Headers of 40 bytes add their time to each of the four packets that bring a kilobyte.')
+  claim('Headers of 40 bytes add transmission time to each of the four packets needed to fetch a kilobyte.')
     .from('Count: 2 RTT + (3 x 40 + 1040) x 8 / R, where the data alone take 8000 / R')
     .with({ objectBytes: 1000, bandwidth: 8000000, headerBytes: 40 })
     .gives({ latency: 0.20116, overhead: 201.16 }),

@@ -9,28 +9,28 @@ function conversion(p: Settings, from: ByteOrder, to: ByteOrder, words: number):
   return { sender: from === 'little' ? swap : 0, receiver: to === 'little' ? swap : 0 }
 }
 
-/** What each call costs besides the laws of its parameters, all in seconds. */
+/** The fixed costs of each call, in addition to the sampled times, all in seconds. */
 export function costsOf(p: Settings) {
   const there = conversion(p, p.clientOrder, p.serverOrder, p.argumentWords)
   const back = conversion(p, p.serverOrder, p.clientOrder, p.resultWords)
   const wire = (words: number): number => (onTheWire(p, words * p.wordSize) * 8) / p.bandwidth
   return {
-    /** Client: arguments put into the message, bytes reversed where need be. */
+    /** Client: marshalling the arguments, with byte swapping where needed. */
     marshalArguments: p.argumentWords * p.marshalTime + there.sender,
     /** Client: the message copied into a kernel buffer. */
     copy: p.mode !== 'synchronous' && p.buffering === 'kernel' ? p.argumentWords * p.copyTime : 0,
-    /** Server: arguments taken out of the request and results put into the reply. */
+    /** Server: unmarshalling the arguments and marshalling the results. */
     serverData: (p.argumentWords + p.resultWords) * p.marshalTime + there.receiver + back.sender,
-    /** Client: results taken out of the reply. */
+    /** Client: unmarshalling the results. */
     unmarshalResults: p.resultWords * p.marshalTime + back.receiver,
-    /** The request, the reply and a message without data on the wire, propagation not included. */
+    /** Transmission times of the request, the reply and an empty message, excluding propagation. */
     requestWire: wire(p.argumentWords),
     replyWire: wire(p.resultWords),
     emptyWire: wire(0),
   }
 }
 
-/** Bytes of a message with its headers; one without data still is a packet. */
+/** Size of a message in bytes, headers included; an empty message still takes one packet. */
 function onTheWire({ packetSize, headerSize }: Settings, bytes: number): number {
   return bytes + Math.max(1, Math.ceil(bytes / packetSize)) * headerSize
 }

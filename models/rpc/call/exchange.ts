@@ -2,7 +2,7 @@ import { arrivals, Link, Medium, type ProcessBody, Resource, type Simulation } f
 import { costsOf } from './costs.ts'
 import type { Settings } from './parameters.ts'
 
-/** Both machines and what lies between them: the way of a call from the stub of the client and back. */
+/** Client, server and network: the path of a call from the client stub and back. */
 export function makeExchange(sim: Simulation, p: Settings) {
   const costs = costsOf(p)
   const clientCpus = new Resource(sim, { name: 'client CPUs', capacity: p.clientCpus })
@@ -18,12 +18,12 @@ export function makeExchange(sim: Simulation, p: Settings) {
   }
   let made = 0
 
-  /** Where the server listens, and where the client believes that it does; undefined: the client has to ask. */
+  /** The server's port, and the port that the client has cached; undefined: the client must look it up. */
   let serverPort = 1
   let knownPort = p.binding === 'static' ? serverPort : undefined
   arrivals(sim, { rate: p.serverMoves, stream: sim.stream('server moves') }, () => serverPort++)
 
-  // Propagation is a delay of its own, so that a sender can also wait for the end of the transmission alone.
+  // Propagation is a separate delay, so that a sender can wait for just the end of the transmission.
   const wire = { latency: 0, bandwidth: p.bandwidth, headerBytes: p.headerSize, mtu: p.packetSize }
   const shared = p.medium === 'shared' ? { medium: new Medium() } : {}
   const toServer = new Link(sim, { name: 'to server', ...wire, ...shared })
@@ -56,7 +56,7 @@ export function makeExchange(sim: Simulation, p: Settings) {
     return call
   }
 
-  /** All that comes after the stub, until the results are there. `left` is told when the request is on its way. */
+  /** The rest of a call after the client stub, until the results arrive. `left` is called once the request is sent. */
   function* finish(call: Call, left?: () => void): ProcessBody {
     if (call.serial > 0) {
       using _alone = yield* alone.acquire()
@@ -75,8 +75,8 @@ export function makeExchange(sim: Simulation, p: Settings) {
   }
 
   /**
-   * Gets the request to the port where the server listens, which may take look-ups and rejected tries.
-   * @returns time that the last try took to be transmitted, s
+   * Delivers the request to the server's current port, which may take look-ups and rejected attempts.
+   * @returns transmission time of the last attempt, s
    */
   function* send(left: (() => void) | undefined): ProcessBody<number> {
     for (;;) {
@@ -108,7 +108,7 @@ export function makeExchange(sim: Simulation, p: Settings) {
     return port
   }
 
-  /** Waits until a message of so many words has left its sender. */
+  /** Waits until a message of `words` words has been transmitted. */
   function transmit(link: Link, words: number) {
     const done = sim.once('transmission')
     link.send(words * p.wordSize, () => done.succeed())

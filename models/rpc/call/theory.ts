@@ -31,7 +31,7 @@ export const formulas = whereKnown({
 })
 
 /**
- * Time of a call that never waits for a processor, a wire or another thread, s: the sum of its parts.
+ * Latency of a call that never waits for a CPU, a wire or another thread, s: the sum of its components.
  * @source Birrell and Nelson, ACM TOCS 2(1), 1984, table I; Schroeder and Burrows, ACM TOCS 8(1), 1990, section 3.
  */
 function unloadedCall(p: Settings): number {
@@ -44,12 +44,12 @@ function serverWork(p: Settings): number {
   return p.serverStub.mean + costsOf(p).serverData + p.procedure.mean
 }
 
-/** Time of one question to the portmapper, s. */
+/** Round trip of one portmapper look-up, s. */
 function lookupTrip(p: Settings): number {
   return 2 * (costsOf(p).emptyWire + p.latency) + p.lookupTime
 }
 
-/** The first call of a single caller looks the port up: one trip more. Only the laws' means are known otherwise. */
+/** The first call of a single caller looks up the port: one extra round trip. Exact only for constant times. */
 function firstCall(p: Settings): number {
   if (p.callers > 1 || !isConstantCall(p) || p.serverMoves > 0 || (p.mode !== 'synchronous' && p.slots > 1)) return NaN
   return unloadedCall(p) + (p.binding === 'portmapper' ? lookupTrip(p) : 0)
@@ -65,7 +65,7 @@ function lookupsPerCall(p: Settings): number {
   if (p.mode !== 'synchronous' || p.callers > 1) return NaN
   const { requestWire, emptyWire } = costsOf(p)
   const current = math.exp(-p.serverMoves * (emptyWire + requestWire + 2 * p.latency))
-  // A server that moves faster than anybody can follow is found once in a million times.
+  // Beyond this, the server moves so fast that fewer than one look-up in a million is still valid.
   if (current < 1e-6) return NaN
   if (!p.cached) return 1 / current
   const laws = [p.thinkTime, p.clientStub, p.serialWork, p.serverStub, p.procedure, p.clientReturn]
@@ -81,7 +81,7 @@ function laplace(law: Law, s: number): number {
 }
 
 function meanCall(p: Settings): number {
-  // One call at a time meets nobody.
+  // With one call at a time there is no contention.
   if (p.mode !== 'synchronous') return p.slots === 1 && p.callers === 1 && isStatic(p) ? unloadedCall(p) : NaN
   if (p.callers > 1) return p.callers / throughput(p) - p.thinkTime.mean
   const lookups = lookupsPerCall(p)
@@ -94,7 +94,7 @@ function meanCall(p: Settings): number {
 function throughput(p: Settings): number {
   if (p.mode === 'synchronous') return p.callers > 1 ? severalCallers(p) : 1 / (p.thinkTime.mean + meanCall(p))
   if (p.callers > 1 || !isStatic(p) || !isConstantCall(p) || p.thinkTime.variance > 0) return NaN
-  // The stub and the calls under way must not compete for processors, nor requests with replies.
+  // The stub and the outstanding calls must not compete for CPUs, nor requests with replies.
   if (p.clientCpus <= p.slots || (p.medium === 'shared' && p.slots > 1 && costsOf(p).emptyWire > 0)) return NaN
   return p.mode === 'future' ? p.slots / roundOfFutures(p) : windowThroughput(p)
 }
@@ -111,7 +111,7 @@ function windowThroughput(p: Settings): number {
   return Math.min(1 / own, 1 / slowestStation(p), p.slots / unloadedCall(p))
 }
 
-/** Time of a round of futures, s: the last of the calls made one after the other, or the computation meanwhile. */
+/** Duration of a batch of futures, s: until the last call returns or the overlapped computation ends. */
 function roundOfFutures(p: Settings): number {
   // Calls that overtake one another at several processors would need a schedule of their own.
   if (p.serverCpus > 1 && p.serverCpus < p.slots) return NaN
@@ -119,21 +119,21 @@ function roundOfFutures(p: Settings): number {
   return Math.max(p.slots * stub(p) + p.thinkTime.mean, calls)
 }
 
-/** What the caller does itself before a call is under way, s. */
+/** Time that the caller itself spends issuing a call, s. */
 function stub(p: Settings): number {
   const { marshalArguments, copy } = costsOf(p)
   return p.clientStub.mean + marshalArguments + copy
 }
 
-/** Longest time per call that a station needs which one call after the other passes, s. */
+/** Service time per call at the bottleneck station, s. */
 function slowestStation(p: Settings): number {
   const { requestWire, replyWire } = costsOf(p)
   return Math.max(p.serialWork.mean, requestWire, replyWire, serverWork(p) / p.serverCpus)
 }
 
 /**
- * Calls per second of several synchronous callers that meet at one station with exponential work: a closed system of
- * terminals; the sum if they meet nowhere. NaN when they meet at more than one place.
+ * Throughput of several synchronous callers that contend for one station with exponential service: a closed terminal
+ * system. Without contention, the sum of their rates; NaN with contention at more than one station.
  * @source Machine repair: Kleinrock, Queueing Systems vol. 1 (1975), section 3.8.
  */
 function severalCallers(p: Settings): number {

@@ -7,11 +7,11 @@ type Values = Record<string, PlainValue>
 const bn84 = 'Birrell and Nelson, "Implementing remote procedure calls", ACM TOCS 2(1), 1984, table I'
 const firefly = 'Schroeder and Burrows, "Performance of Firefly RPC", ACM TOCS 8(1), 1990'
 const lrpc = 'Bershad, Anderson, Lazowska, Levy, "Lightweight remote procedure call", ACM TOCS 8(1), 1990'
-const sum = 'Sum of the parts of a call that nothing delays'
+const sum = 'Sum of the components of a call without contention'
 const cycleMean =
   'Maximum cycle mean of an event graph: Baccelli, Cohen, Olsder, Quadrat, Synchronization and Linearity (1992), section 2.5'
 
-/** Nothing but what a claim adds. */
+/** All costs zero; each claim adds its own. */
 const bare = {
   argumentWords: 0,
   resultWords: 0,
@@ -27,7 +27,7 @@ const bare = {
   latency: 0,
 } satisfies Values
 
-/** All replications are equal: three suffice. */
+/** The runs are deterministic, so three replications suffice. */
 const certain = (horizon: number) => ({ warmUp: 0, horizon, replications: 3 })
 
 /** A round trip of 8 ms and a procedure of 1 ms. */
@@ -39,13 +39,13 @@ const windows = [1, 2, 4, 8, 9, 16].map((slots): Claim => {
   const rate = Math.min(slots / (0.008 + 0.001), 1 / 0.001)
   return (
     claim(
-      `An asynchronous caller with ${slots} kernel ${slots === 1 ? 'buffer makes as many calls as a synchronous one' : 'buffers overlaps as many calls'}: min(w / (r + S), 1 / S) a second.`,
+      `An asynchronous caller with ${slots} kernel ${slots === 1 ? 'buffer is as fast as a synchronous one' : 'buffers overlaps that many calls'}: min(w / (r + S), 1 / S) calls per second.`,
     )
       .from(cycleMean)
       .with({ ...distant, mode: 'asynchronous', slots })
       .run(wholeCycles)
-      .tolerance({ relative: 1e-3, reason: 'the window of observation begins within a cycle' })
-      // The caller is blocked all the time that it has no buffer.
+      .tolerance({ relative: 1e-3, reason: 'the measurement window starts in mid-cycle' })
+      // The caller is blocked whenever it has no free buffer.
       .gives({ throughput: rate, callerBlocked: 1 / rate })
   )
 })
@@ -54,7 +54,7 @@ const windows = [1, 2, 4, 8, 9, 16].map((slots): Claim => {
 const swapping = { ...bare, latency: '0.5ms', argumentWords: 4, resultWords: 4, swapTime: '10us' }
 const conversions = (encoding: string, clientOrder: string, serverOrder: string, swaps: number): Claim =>
   claim(
-    `Under ${encoding} a call from a ${clientOrder}-endian to a ${serverOrder}-endian machine reverses each word ${swaps} times in all.`,
+    `With ${encoding}, a call from a ${clientOrder}-endian to a ${serverOrder}-endian machine byte-swaps each word ${swaps} times in total.`,
   )
     .from('Count of the conversions; RFC 4506 (XDR): the most significant byte first')
     .with({ ...swapping, encoding, clientOrder, serverOrder })
@@ -68,7 +68,7 @@ const printed: Tolerance = { relative: 0.005, reason: 'printed in whole microsec
 /** @param times microseconds by number of words */
 const transmissions = (what: string, times: Readonly<Record<number, number>>): Claim[] =>
   pairs(times).map(([words, micros]) =>
-    claim(`A Cedar call with ${words} ${what} and results is ${micros} us on the wire.`)
+    claim(`A Cedar call with ${words} ${what} and results spends ${micros} us on the wire.`)
       .from(`${bn84}; header fitted on the row without arguments, the bandwidth is published`)
       .with({ ...cedar, argumentWords: words, resultWords: words })
       .run(certain(0.1))
@@ -100,7 +100,7 @@ function cedarTotals(
   const fitted = { marshalTime: `${perWord}us`, clientStub: `${fixed}us` }
   return pairs(rows).map(([words, micros]) =>
     claim(
-      `The ${column} time of a Cedar call with ${words} ${what} is ${micros} us, as calls with ${few} and ${many} foretell.`,
+      `The ${column} time of a Cedar call with ${words} ${what} is ${micros} us, as predicted from calls with ${few} and ${many}.`,
     )
       .from(`${bn84}; fitted on the rows of ${few} and ${many} ${what}`)
       .with({ ...cedar, ...fitted, argumentWords: words, resultWords: words })
@@ -114,8 +114,8 @@ function cedarTotals(
 const maxResultBits = 1440 * 8
 
 /**
- * Caller threads whose calls meet in a part that one at a time can do: `alone` is the measured rate of one thread, `most`
- * that of many, in calls a second. Both are fitted, the rates in between are predicted.
+ * Caller threads that contend for a serialised section: `alone` is the measured rate of one thread, `most` that of many,
+ * in calls per second. Both are fitted; the rates in between are predicted.
  */
 const threads = (alone: number, most: number, serial: (mean: string) => string): Values => ({
   ...bare,
@@ -127,8 +127,8 @@ const measured = { warmUp: 1, horizon: 21, replications: 10 }
 
 const nulls = ([2, 8] as const).map((callers): Claim => {
   const rate = { 2: 595, 8: 732 }[callers]
-  return claim(`${callers} threads make ${rate} null calls a second on the Firefly.`)
-    .from(`${firefly}, table I; fitted on 1 and 7 threads, rates with 3 to 6 are not met (see Limitations)`)
+  return claim(`${callers} threads make ${rate} null calls per second on the Firefly.`)
+    .from(`${firefly}, table I; fitted on 1 and 7 threads, the rates for 3 to 6 are not reproduced (see Limitations)`)
     .with({ ...threads(375, 741, exponential), callers })
     .run(measured)
     .tolerance({ relative: 0.05, reason: 'two parameters fitted on two other rows of a measured table' })
@@ -142,7 +142,7 @@ const fetching = (alone: number, most: number, serial: (mean: string) => string)
 })
 
 const results = (callers: number, rate: number): Claim =>
-  claim(`${callers} threads fetch ${rate} Mb/s on the Firefly by calls of MaxResult.`)
+  claim(`${callers} threads fetch ${rate} Mb/s on the Firefly with calls to MaxResult.`)
     .from(`${firefly}, table I; fitted on 1, 2 and 6 threads`)
     .with({ ...fetching(1.82, 4.7, (mean) => `erlang(2, ${mean})`), callers })
     .run(measured)
@@ -150,7 +150,7 @@ const results = (callers: number, rate: number): Claim =>
     .gives({ payloadRate: rate * 1e6 })
 
 const processors = (cpus: number, alone: number, most: number, callers: number, rate: number): Claim =>
-  claim(`With ${cpus} processor${cpus > 1 ? 's' : ''} at either end, ${callers} threads fetch ${rate} Mb/s.`)
+  claim(`With ${cpus} processor${cpus > 1 ? 's' : ''} at each end, ${callers} threads fetch ${rate} Mb/s.`)
     .from(`${firefly}, table XI; fitted on 1 and 5 threads`)
     .with({ ...fetching(alone, most, exponential), callers })
     .run(measured)
@@ -160,7 +160,7 @@ const processors = (cpus: number, alone: number, most: number, callers: number, 
 /** Parts of a Firefly call that were measured one by one, us: send and receive of a short and of a full packet among them. */
 const parts = { stubs: 606, shortPacket: 954, fullPacket: 4414, marshalling: 550 }
 const composed = (procedure: string, micros: number, whole: number, relative: number): Claim =>
-  claim(`The measured parts of ${procedure} on the Firefly add up to the ${whole} us that the whole takes, nearly.`)
+  claim(`The measured components of ${procedure} on the Firefly add up to nearly the measured total of ${whole} us.`)
     .from(`${firefly}: stubs and runtime 606 us, marshalling of 1440 bytes 550 us, packets 954 and 4414 us`)
     .with({ ...bare, clientStub: `${micros}us` })
     .run(certain(0.5))
@@ -181,7 +181,7 @@ const sameMachine: Tolerance = { relative: 0.05, reason: 'two parameters fitted 
 const domains = rows(['LRPC', 157, 192, 164, 227], ['Taos RPC', 464, 539, 480, 636]).flatMap(
   ([name, nothing, bigIn, add, bigInOut]): Claim[] =>
     rows(['Add', 2, 1, add], ['BigInOut', 50, 50, bigInOut]).map(([procedure, argumentWords, resultWords, micros]) =>
-      claim(`${name} takes ${micros} us for ${procedure}, as Null and BigIn foretell.`)
+      claim(`${name} takes ${micros} us for ${procedure}, as predicted from Null and BigIn.`)
         .from(`${lrpc}, table IV; fitted on Null and BigIn`)
         .with({ ...local(nothing, bigIn), argumentWords, resultWords })
         .run(certain(0.2))
@@ -199,31 +199,31 @@ const stale = (1 - math.exp(-20 * gap)) * math.exp(20 * 0.008)
 
 /** Arguments of 4000 bytes. */
 const long = { ...bare, argumentWords: 1000 }
-const exact = claimsWith({ source: cycleMean, tolerance: { relative: 1e-9, reason: 'sums of doubles' } })
+const exact = claimsWith({ source: cycleMean, tolerance: { relative: 1e-9, reason: 'floating-point rounding' } })
 
 export default [
-  claim('The first call asks the portmapper and takes 2 r + L + S, all others take r + S.')
+  claim('The first call queries the portmapper and takes 2 r + L + S; all later calls take r + S.')
     .from(sum)
     .with({ ...bare, latency: '4ms', procedure: '2ms', lookupTime: '3ms', binding: 'portmapper' })
     .run({ warmUp: 1.0045, horizon: 2.0045, replications: 3 })
     .gives({ firstCall: 0.021, meanCall: 0.01, lookups: 0, throughput: 100 }),
-  claim('Without a cache every call asks the portmapper.')
+  claim('Without caching, every call queries the portmapper.')
     .from(sum)
     .with({ ...bare, latency: '4ms', procedure: '2ms', lookupTime: '3ms', binding: 'portmapper', cached: false })
     .run(certain(1.0005))
     .gives({ firstCall: 0.021, meanCall: 0.021 }),
   claim('A stale port costs a rejection and a look-up, 2 r + L, each time that the server has moved.')
-    .from(`${sum}; moves are a Poisson process, so a port is still right after t with probability exp(-m t)`)
+    .from(`${sum}; moves are a Poisson process, so a port is still valid after time t with probability exp(-m t)`)
     .with({ ...moving, binding: 'portmapper', serverMoves: 20 })
     .run({ warmUp: 1, horizon: 61, replications: 10 })
     .gives({ lookups: stale, meanCall: 0.01 + stale * (0.008 + 0.008 + 0.003) }),
   ...windows,
-  exact('Eight futures in a round hide all but one round trip, and the computation as well.')
+  exact('A batch of eight futures hides all but one round trip, and the computation as well.')
     .with({ ...distant, mode: 'future', slots: 8, thinkTime: '12ms' })
     .run({ warmUp: 0.9995, horizon: 0.9995 + 1.6, replications: 3 })
-    // The last result is there after r + 8 S = 16 ms; of these the caller waits 4.
+    // The last result arrives after r + 8 S = 16 ms, of which the caller waits 4.
     .gives({ throughput: 8 / 0.016, callerBlocked: 0.004 / 8 }),
-  exact('A computation longer than the calls hides them altogether.')
+  exact('A computation that outlasts the calls hides their latency completely.')
     .with({ ...distant, mode: 'future', slots: 8, thinkTime: '20ms' })
     .run({ warmUp: 0.9995, horizon: 0.9995 + 2, replications: 3 })
     .gives({ throughput: 8 / 0.02, callerBlocked: 0 }),
@@ -248,33 +248,33 @@ export default [
   composed('Null()', parts.stubs + 2 * parts.shortPacket, 2645, 0.055),
   composed('MaxResult(b)', parts.stubs + parts.marshalling + parts.shortPacket + parts.fullPacket, 6350, 0.03),
   ...domains,
-  claim('LRPC makes 6300 calls a second on one processor.')
+  claim('LRPC makes 6300 calls per second on one processor.')
     .from(`${lrpc}, figure 2; the time of a null call is that of table IV`)
     .with({ ...bare, clientStub: '157us', clientCpus: 1 })
     .run(certain(1))
     .tolerance({ relative: 0.02, reason: 'printed with two digits' })
     .gives({ throughput: 6300 }),
   ...([2, 3] as const).map((cpus) =>
-    claim(`A global lock holds SRC RPC at 4000 calls a second with ${cpus} processors already.`)
+    claim(`A global lock limits SRC RPC to 4000 calls per second with as few as ${cpus} processors.`)
       .from(`${lrpc}, figure 2; time under the lock fitted on 4 processors`)
       .with({ ...locked, callers: cpus, clientCpus: cpus })
       .run(certain(1))
       .tolerance({ relative: 0.1, reason: 'read from a figure' })
       .gives({ throughput: 4000 }),
   ),
-  exact('A message of 4000 bytes in packets of 1000 takes four headers with it.')
+  exact('A 4000-byte message in 1000-byte packets carries four headers.')
     .from(`${sum}: 0.5 ms in the stub, 4160 bytes, 1 ms of work, 40 bytes back at 10 Mbps`)
     .with({ ...long, headerSize: 40, packetSize: 1000, bandwidth: '10Mbps', clientStub: '0.5ms', procedure: '1ms' })
     .run(certain(0.486))
     .gives({ meanCall: 0.00486, clientBusy: 0.5 / 4.86, serverBusy: 1 / 4.86 }),
-  exact('Where requests and replies share a cable eight callers fill it with half as many calls.')
-    .from(`${cycleMean}: messages of 1 ms, two of them a call`)
+  exact('When requests and replies share a cable, eight callers saturate it at half the throughput.')
+    .from(`${cycleMean}: messages of 1 ms, two per call`)
     .with({ ...bare, headerSize: 125, bandwidth: '1Mbps', medium: 'shared', callers: 8 })
     .run({ warmUp: 1.0005, horizon: 2.6005, replications: 3 })
     .gives({ throughput: 500, meanCall: 0.016 }),
   ...(['kernel', 'user'] as const).map((buffering) =>
     claim(
-      `Who sends 4000 bytes at 16 Mbps is held up for ${buffering === 'kernel' ? 'the 1 ms that copying them into the kernel takes' : 'the 2 ms on the wire where they stay in the memory of the user'}.`,
+      `A caller that sends 4000 bytes at 16 Mbps blocks for ${buffering === 'kernel' ? 'the 1 ms of the copy with kernel buffering' : 'the 2 ms of the transmission with user buffering'}.`,
     )
       .from(`${sum}: 1000 words of 1 us each, or 4000 bytes`)
       .with({

@@ -5,14 +5,14 @@ import { formulas } from './theory.ts'
 
 export default defineModel({
   name: 'rpc/optimistic-update',
-  title: 'Optimistic updates of one row, and who backs off how',
+  title: 'Optimistic updates of one row with back-off and jitter',
   source: 'Brooker, "Exponential backoff and jitter", AWS Architecture Blog (2015)',
   parameters,
   metrics: {
-    calls: { unit: 'calls', doc: 'Updates that the server was asked for until all clients were done.' },
-    refused: { unit: '1', doc: 'Fraction of these that were refused because the row had changed.' },
-    completion: { unit: 's', doc: 'Time until the last client was done.' },
-    meanCompletion: { unit: 's', doc: 'Mean time until a client was done.' },
+    calls: { unit: 'calls', doc: 'Total number of update attempts until all clients have succeeded.' },
+    refused: { unit: '1', doc: 'Fraction of update attempts rejected because the row had changed.' },
+    completion: { unit: 's', doc: 'Time until the last client has completed its update.' },
+    meanCompletion: { unit: 's', doc: 'Mean time until a client has completed its update.' },
   },
   theory: formulas,
   run: { horizon: Infinity, replications: 20 },
@@ -23,7 +23,7 @@ export default defineModel({
   },
   build(sim, p) {
     const delays = sim.stream('delay')
-    // The n-th failure is followed by B b^n: the first pause of the law is one step up.
+    // The n-th failure is followed by B b^n, so the first back-off is already one step above the base.
     const first = p.jitter === 'decorrelated' ? p.backoffBase : p.backoffBase * p.backoffFactor
     const pause = backoffLaw(sim.stream('backoff'), { ...p, backoffBase: Math.min(first, p.backoffCap) })
     const done = sim.tally('done')

@@ -3,8 +3,8 @@ import { closedForms } from '../../shared/formulas/closed-forms.ts'
 import type { OptimisticUpdate } from './parameters.ts'
 
 /**
- * The closed forms where nothing is random: all clients stay in step, and in each round one of them succeeds, which makes
- * N (N + 1) / 2 updates. A round takes four messages, and each but the first a pause. Undefined with random delays or pauses.
+ * Closed forms for the deterministic case: the clients stay synchronised and one succeeds per round, so there are N
+ * (N + 1) / 2 updates. A round takes four messages and, except for the first, a back-off. Otherwise undefined.
  */
 export const formulas = closedForms(['calls', 'refused', 'completion'], (p: OptimisticUpdate) => {
   if (p.delay.variance !== 0 || (p.backoff !== 'none' && p.jitter !== 'none')) return undefined

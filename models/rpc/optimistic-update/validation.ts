@@ -3,7 +3,7 @@ import { claim, rows, type Claim } from '../../claim.ts'
 const published =
   'Brooker, "Exponential backoff and jitter", AWS Architecture Blog (2015); means of 100 runs of the simulator published with it'
 
-/** For each way to back off, by the number of clients: the calls, and the time until all are done, ms. */
+/** For each back-off policy, by number of clients: the calls, and the completion time in ms. */
 const table = {
   none: { 10: [51, 383], 50: [689, 1136], 190: [7999, 3536] },
   exponential: { 10: [50, 3427], 50: [627, 37_094], 190: [5156, 100_726] },
@@ -16,17 +16,17 @@ export default [
   ...([10, 50, 190] as const).flatMap((clients) =>
     Object.entries(table).map(([way, row]): Claim => {
       const [calls, millis] = row[clients]
-      const name = { none: 'no back-off', exponential: 'an exponential back-off' }[way] ?? `${way} jitter`
+      const name = { none: 'no back-off', exponential: 'exponential back-off' }[way] ?? `${way} jitter`
       return claim(`${clients} clients take ${calls} calls and ${millis} ms with ${name}.`)
         .from(published)
         .with({ clients, backoff: way === 'none' ? way : 'exponential', jitter: way === 'exponential' ? 'none' : way })
         .run({ horizon: Infinity, replications: { 10: 1000, 50: 400, 190: 100 }[clients] })
-        .tolerance({ relative: 0.05, reason: 'the published means are of 100 runs, some of great variance' })
+        .tolerance({ relative: 0.05, reason: 'the published values are means of 100 runs, some with high variance' })
         .gives({ calls, completion: millis / 1000 })
     }),
   ),
   ...rows(
-    // Everybody is done after i of 20 rounds of 40 ms.
+    // The i-th client finishes after i of the 20 rounds of 40 ms.
     ['none', {}, { completion: 0.8, meanCompletion: 0.42 }],
     // 10 + 20 + ... + 1280 ms, then 11 pauses of 2 s.
     ['exponential', {}, { completion: 0.8 + 2.55 + 11 * 2 }],
@@ -34,9 +34,9 @@ export default [
     ['exponential', { backoffBase: '10ms', backoffFactor: 3, backoffCap: '1s' }, { completion: 0.8 + 1.2 + 15 }],
   ).map(([backoff, pauses, times]) =>
     claim(
-      `Clients that nothing sets apart stay in step, with back-off ${backoff}${'backoffCap' in pauses ? ' up to 1 s' : ''}: one of them succeeds in each round, N (N + 1) / 2 calls in all.`,
+      `Without randomness, clients stay synchronised with back-off ${backoff}${'backoffCap' in pauses ? ' up to 1 s' : ''}: one succeeds per round, for N (N + 1) / 2 calls in total.`,
     )
-      .from('Count of the rounds; four messages of 10 ms each, and pauses of B b^n up to the cap')
+      .from('Count of the rounds; four messages of 10 ms each, and back-offs of B b^n up to the cap')
       .with({ clients: 20, delay: '10ms', backoff, jitter: 'none', ...pauses })
       .run({ horizon: Infinity, replications: 3 })
       .gives({ calls: 210, refused: 1 - 20 / 210, ...times }),

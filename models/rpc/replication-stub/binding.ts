@@ -2,14 +2,14 @@ import { arrivals, type Counter, type ProcessBody, type Simulation } from '../..
 import type { Job, Outcome, Service } from '../../parts/index.ts'
 import type { Settings } from './parameters.ts'
 
-/** How a stub reaches a replica: at the machine where it last found it. */
+/** Binds a stub to a replica: calls go to the replica's last known location. */
 export function bind(
   sim: Simulation,
   replica: Service,
   { latency, moveRate, meanUp }: Settings,
   seen: { readonly messages: Counter; readonly rebindings: Counter },
 ): Service {
-  /** How often the replica has moved, and how often as far as the stub knows. */
+  /** Number of times the replica has moved, and the number of moves that the stub knows of. */
   let moves = 0
   let known = 0
   arrivals(sim, { rate: moveRate, stream: sim.stream(`${replica.name}.moves`) }, () => moves++)
@@ -22,7 +22,7 @@ export function bind(
   function* reach(job: Job): ProcessBody<Outcome> {
     yield* sim.delay(latency)
     if (known !== moves) {
-      // The old machine tells where the replica is now.
+      // The old machine replies with the replica's new location.
       const told = moves
       yield* sim.delay(latency)
       known = told
@@ -30,7 +30,7 @@ export function bind(
       return yield* call(job)
     }
     const failure = yield* replica.call(job)
-    // A replica that is down, or goes down before it is done, says nothing.
+    // A replica that is down, or crashes during the call, never replies.
     if (failure !== undefined) yield* sim.signal('answer of a replica that was down')
     yield* sim.delay(latency)
     return undefined

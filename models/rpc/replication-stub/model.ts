@@ -9,19 +9,19 @@ import { formulas } from './theory.ts'
 
 export default defineModel({
   name: 'rpc/replication-stub',
-  title: 'A client stub that hides replicas',
+  title: 'A client stub that hides replication',
   source:
     'Tanenbaum and van Steen, Distributed Systems (2007), section 3.3: client-side software for distribution transparency',
   parameters,
   dependsOn: { rebinding: { calling: 'one' }, meanDown: { meanUp: { not: 'unlimited' } } },
   metrics: {
-    meanCall: { unit: 's', doc: 'Mean time from call to fresh answer.' },
-    p99Call: { unit: 's', doc: '99th percentile of the duration of a call.', quantile: 0.99 },
-    success: { unit: '1', doc: 'Fraction of calls that end with an answer, kept ones included.' },
-    fresh: { unit: '1', doc: 'Fraction of calls that end with an answer of the replicas.' },
-    cacheAge: { unit: 's', doc: 'Mean age of the kept answers that were passed on.' },
-    messages: { unit: 'messages', doc: 'Mean number of requests per call.' },
-    rebindings: { unit: 'round trips', doc: 'Mean number of times per call that the stub learns of a move.' },
+    meanCall: { unit: 's', doc: 'Mean latency of calls answered by the replicas rather than from the cache.' },
+    p99Call: { unit: 's', doc: '99th percentile of the latency of calls answered by the replicas.', quantile: 0.99 },
+    success: { unit: '1', doc: 'Fraction of calls that return a result, cached results included.' },
+    fresh: { unit: '1', doc: 'Fraction of calls that return a fresh result from the replicas.' },
+    cacheAge: { unit: 's', doc: 'Mean age of the cached results returned in place of failed calls.' },
+    messages: { unit: 'messages', doc: 'Mean number of requests sent to replicas per call.' },
+    rebindings: { unit: 'round trips', doc: 'Mean number of redirects per call to a replica that has moved.' },
   },
   theory: formulas,
   laws: { slow: (p) => [failures('failures of replicas', { up: p.meanUp, down: p.meanDown, of: p.replicas })] },
@@ -37,7 +37,7 @@ export default defineModel({
     const calls = replicas.members.map((replica) => bind(sim, replica, p, seen))
     const stub = new Retry(sim, { name: 'stub', attempts: 1, ...asking(sim, p, calls) })
 
-    /** 1 for calls that end with the answer that the stub has kept, else 0. */
+    /** 1 for calls answered from the stub's cache, else 0. */
     const kept = sim.tally('kept')
     const age = sim.tally('age')
     let answeredAt = -Infinity
@@ -68,7 +68,7 @@ export default defineModel({
   },
 })
 
-/** Whom the stub asks, all at once or one after the other, and how long it waits in all. */
+/** How the stub calls the replicas, in parallel or in turn, and its overall time-out. */
 function asking(sim: Simulation, p: Settings, calls: readonly Service[]): { timeout: number; calls: Service } {
   const { timeout, replicas } = p
   if (p.calling === 'all' || replicas === 1)

@@ -1,38 +1,35 @@
 import { choice, count, duration, rate, type Resolved, times } from '../../definition.ts'
 
 export const parameters = {
-  replicas: count(3, 'replicas', 'Servers with a copy of the service, n.', { max: 10_000 }),
+  replicas: count(3, 'replicas', 'Number of replicas of the service, n.', { max: 10_000 }),
   pass: choice(['first', 'majority', 'all'], {
     default: 'majority',
-    doc: 'How many equal answers the stub collects before it passes one to the caller: one, more than half, or all.',
+    doc: 'How many replies the stub waits for before it returns to the caller: the first, a majority, or all.',
   }),
   calling: choice(
     ['all', 'one'],
-    'all: the stub calls all replicas at once; one: it calls one, and the next when that does not answer in time (first only).',
+    'Which replicas the stub calls. all: all in parallel; one: one at a time, failing over to the next after a time-out (requires pass = first).',
   ),
-  callRate: rate(20, 'Calls per second, a Poisson process, lambda.'),
-  serviceTime: times('exponential(10ms)', 'Time of one replica to serve one call.'),
-  queueing: choice(['none', 'fifo'], 'Whether calls wait for one another at a replica (fifo) or are served at once.'),
-  latency: duration(0, 'Propagation delay, one way.'),
+  callRate: rate(20, 'Arrival rate of calls (Poisson), lambda.'),
+  serviceTime: times('exponential(10ms)', 'Service time of a call at one replica.'),
+  queueing: choice(['none', 'fifo'], 'Whether calls queue at a replica (fifo) or are all served concurrently (none).'),
+  latency: duration(0, 'One-way propagation delay.'),
   timeout: duration(
     '1s',
-    'Time after which the stub goes to the next replica (calling = one), or gives the call up (calling = all).',
+    'Time-out after which the stub fails over to the next replica (calling = one) or fails the call (calling = all).',
     { above: 0 },
   ),
-  meanUp: duration('unlimited', 'Mean time that a replica works before it crashes, exponential.', { above: 0 }),
-  meanDown: duration('10s', 'Mean time until it is up again, exponential.', { above: 0 }),
+  meanUp: duration('unlimited', 'Mean time to failure of a replica (exponential).', { above: 0 }),
+  meanDown: duration('10s', 'Mean time to repair of a crashed replica (exponential).', { above: 0 }),
   rebinding: choice(
     ['none', 'sticky'],
-    'Where the stub begins (calling = one): always at the same replica, or at the one that answered last.',
+    'Which replica the stub tries first (calling = one). none: always the same; sticky: the last one that replied.',
   ),
   moveRate: rate(
     0,
-    'Rate at which each replica moves to another machine; a stub that calls the old one is told the new one, which takes one more round trip, once.',
+    'Rate at which each replica migrates to another machine; the next call is redirected, at the cost of one extra round trip.',
   ),
-  cacheTime: duration(
-    0,
-    'Age up to which an answer that the stub has kept may replace a call that failed; 0: it keeps none.',
-  ),
+  cacheTime: duration(0, 'Maximum age of a cached result that the stub may return when a call fails; 0: no cache.'),
 }
 
 export type Settings = Resolved<typeof parameters>
@@ -45,6 +42,6 @@ export function answersNeeded({ pass, replicas }: Pick<Settings, 'pass' | 'repli
 /** A sentence saying what is wrong with a combination of parameters, or undefined when it is sound. */
 export function parameterProblem(p: Settings): string | undefined {
   if (p.calling === 'one' && p.pass !== 'first')
-    return 'a stub that calls one replica at a time passes the first answer: set pass to first, or calling to all.'
+    return 'a stub that calls one replica at a time returns the first reply: set pass to first, or calling to all.'
   return undefined
 }

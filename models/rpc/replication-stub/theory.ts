@@ -22,12 +22,12 @@ export const formulas = whereKnown({
 const availability = (p: Settings): number => shareUp({ up: p.meanUp, down: p.meanDown })
 const tooLate = (p: Settings): number => laterThan(p.timeout, p)
 
-/** Probability that the answer of a replica that works is not there after some time; NaN where it is not known. */
+/** Probability that a working replica has not replied within `patience`; NaN where it is not known. */
 function laterThan(patience: number, { serviceTime, latency, queueing }: Settings): number {
   if (queueing === 'fifo') return NaN
   const rest = patience - 2 * latency
   if (serviceTime.variance === 0) {
-    // Which comes first at one instant, answer or time-out, rounding decides.
+    // When reply and time-out coincide, rounding decides which comes first.
     if (Math.abs(rest - serviceTime.mean) <= 1e-9 * rest) return NaN
     return serviceTime.mean < rest ? 0 : 1
   }
@@ -36,7 +36,7 @@ function laterThan(patience: number, { serviceTime, latency, queueing }: Setting
   return late < 1e-9 ? 0 : late
 }
 
-/** A replica that is up when asked but crashes before it answers is left out: calls must be short against lives. */
+/** Crashes during a call are ignored, so calls must be short compared with up and down times. */
 function livesLong({ meanUp, meanDown, serviceTime, latency, timeout, calling, replicas }: Settings): boolean {
   if (meanUp === Infinity) return true
   const exposed = calling === 'one' ? replicas * timeout : latency + serviceTime.mean
@@ -47,7 +47,7 @@ function fresh(p: Settings): number {
   const late = tooLate(p)
   if (Number.isNaN(late) || !livesLong(p) || (p.moveRate > 0 && late > 0)) return NaN
   if (p.calling === 'all') return atLeast(p.replicas, answersNeeded(p), availability(p) * (1 - late))
-  // A sticky stub gives the longest time to the replica that most probably is up.
+  // A sticky stub gives the most time to the replica that is most likely to be up.
   if (p.rebinding === 'sticky' && late > 0 && availability(p) < 1) return NaN
   // Each replica has its own time-out and those of all that are tried after it.
   let nobody = 1
@@ -93,8 +93,8 @@ function meanFailures(n: number, failure: number): number {
 }
 
 /**
- * Times per call that a stub learns of a move, when calls are short: a replica has moved since the last call of a Poisson
- * process with probability m / (lambda + m).
+ * Redirects per call when calls are short: with Poisson calls, a replica has moved since the last call with probability m
+ * / (lambda + m).
  */
 function rebindings(p: Settings): number {
   const short = (4 * p.latency + 1e-12) * (p.callRate + p.moveRate) < 0.005

@@ -3,15 +3,15 @@ import { claimsWith, type Claim } from '../../claim.ts'
 
 const orders =
   'Order statistics of exponential times: Feller, An Introduction to Probability Theory, vol. 2 (1971), I.6'
-const binomial = 'Binomial law of the replicas that are up: Feller, vol. 1 (1968), VI.2'
+const binomial = 'Binomial distribution of the number of replicas that are up: Feller, vol. 1 (1968), VI.2'
 
 const run = { warmUp: 10, horizon: 110, replications: 10 }
 const reliable = { callRate: 200, serviceTime: 'exponential(1s)', timeout: '1000s' }
-/** Calls that are short against the lives of replicas, which are down for a tenth of the time. */
+/** Calls that are short compared with the up times of the replicas, which are down 10 % of the time. */
 const failing = { callRate: 0.2, serviceTime: 'exponential(1ms)', timeout: '30ms', meanUp: '90s', meanDown: '10s' }
 const lives = { warmUp: 0, horizon: 100_000, replications: 10 }
 
-/** Share of the replicas that answered the last call and are down at the next: they change at a rate of 1/90 + 1/10. */
+/** Fraction of the replicas that answered the last call and are down at the next: they change at a rate of 1/90 + 1/10. */
 const stale = (0.1 * (1 / 9)) / (1 / 9 + failing.callRate)
 
 /** Age of the last answer in an outage: the outage so far, Exp(10 s), and the time since the last call before, Exp(1 s). */
@@ -23,7 +23,7 @@ const claim = claimsWith({ run: lives })
 
 const polled = (replicas: number, pass: string, mean: number): Claim =>
   claim(
-    `The stub of ${replicas} replicas passes an answer after ${mean.toFixed(4)} mean service times when it waits for ${pass === 'majority' ? 'a majority' : pass === 'first' ? 'the first' : 'all'}.`,
+    `With ${replicas} replicas, a call takes ${mean.toFixed(4)} mean service times when the stub waits for ${pass === 'majority' ? 'a majority' : pass === 'first' ? 'the first' : 'all'}.`,
   )
     .from(orders)
     .with({ ...reliable, replicas, pass })
@@ -36,7 +36,7 @@ const slowest = (replicas: number, slow: number, hit: number, horizon: number): 
     `If a leaf is slow once in ${1 / slow} times, ${(100 * hit).toFixed(1)} % of the calls that need ${replicas} leaves are slow.`,
   )
     .from('Dean and Barroso, "The tail at scale", CACM 56(2), 2013: 1 - (1 - p)^n')
-    // Slow means later than the time-out: an exponential service is, with probability exp(-t).
+    // Slow means later than the time-out, which an exponential service time is with probability exp(-t).
     .with({
       callRate: replicas === 100 ? 40 : 2,
       replicas,
@@ -49,10 +49,10 @@ const slowest = (replicas: number, slow: number, hit: number, horizon: number): 
 
 const reachable = (replicas: number, pass: string, success: number): Claim =>
   claim(
-    `With replicas that are up 90 % of the time, ${replicas} of them answer ${(100 * success).toFixed(1)} % of the calls when ${pass === 'first' ? 'one answer is' : pass === 'all' ? 'all answers are' : 'a majority is'} needed.`,
+    `${replicas} replicas that are each up 90 % of the time serve ${(100 * success).toFixed(1)} % of the calls when ${pass === 'first' ? 'one reply is' : pass === 'all' ? 'all replies are' : 'a majority is'} needed.`,
   )
     .from(binomial)
-    // Twice as many lives as elsewhere, and the same share of them.
+    // Twice as many failure cycles as elsewhere, at the same availability.
     .with({ ...failing, meanUp: '45s', meanDown: '5s', replicas, pass })
     .precision(0.02)
     .gives({ success })
@@ -63,8 +63,8 @@ export default [
   polled(3, 'all', 11 / 6),
   polled(5, 'majority', 1 / 5 + 1 / 4 + 1 / 3),
   polled(7, 'first', 1 / 7),
-  claim('The first of three replicas answers 99 % of the calls within a third of the time of one.')
-    .from(`${orders}: the least of three is exponential with a third of the mean`)
+  claim('Taking the first reply of three replicas cuts the 99th percentile of latency to a third.')
+    .from(`${orders}: the minimum of three is exponential with a third of the mean`)
     .with({ ...reliable, replicas: 3, pass: 'first' })
     .run(run)
     .gives({ p99Call: math.ln(100) / 3 }),
@@ -80,30 +80,30 @@ export default [
   reachable(3, 'majority', 0.972),
   reachable(3, 'all', 0.729),
   reachable(5, 'majority', 0.99144),
-  claim('Going from one replica to the next masks failures, and each one that is down costs a time-out.')
-    .from(`${binomial}; geometric number of replicas that are down, cut off at 3`)
+  claim(
+    'Failing over from one replica to the next masks failures, at the cost of one time-out per replica that is down.',
+  )
+    .from(`${binomial}; geometric number of replicas that are down, truncated at 3`)
     .with({ ...failing, replicas: 3, pass: 'first', calling: 'one', serviceTime: '5ms' })
     .gives({
       success: 0.999,
       messages: 1 + 0.1 + 0.01,
       meanCall: 0.005 + (0.03 * (0.1 + 2 * 0.01)) / (1 + 0.1 + 0.01),
     }),
-  claim('A stub that stays with the replica that answered last meets a third as many that are down.')
+  claim('A stub that sticks with the last replica that replied calls a third as many failed replicas.')
     .from(
       'Two-state Markov chain: of those up at the last call, an exponential time ago, (1 - A) r / (r + c) are down; Feller, vol. 1 (1968), XVII.3',
     )
     .with({ ...failing, replicas: 3, pass: 'first', calling: 'one', serviceTime: '5ms', rebinding: 'sticky' })
     .precision(0.01)
     .gives({ messages: 1 + stale * 1.1 }),
-  claim(
-    'A stub finds out that a replica has moved at the next call: m / (lambda + m) of the calls take a round trip more.',
-  )
+  claim('A stub discovers a move at the next call, so m / (lambda + m) of the calls take an extra round trip.')
     .from('Two Poisson processes: the next event is a move with probability m / (lambda + m)')
     .with({ replicas: 1, pass: 'first', callRate: 2, moveRate: 0.5, latency: '0.1ms', serviceTime: '1ms' })
     .run({ warmUp: 10, horizon: 10_010, replications: 10 })
     .precision(0.03)
     .gives({ rebindings: 0.2, meanCall: 0.0002 + 0.001 + 0.2 * 0.0002 }),
-  claim('Kept answers bridge outages up to their age: those of 10 s more than half of an outage of 10 s on average.')
+  claim('Results cached for up to 10 s cover more than half of the calls during outages of mean length 10 s.')
     .from(
       'Time since the start of an exponential outage, and from the last call before it: a sum of two exponential times (Feller vol. 2, I.9 and XI.4)',
     )
@@ -111,7 +111,7 @@ export default [
     .run({ warmUp: 0, horizon: 100_000, replications: 10 })
     .precision(0.02)
     .gives({ success: 0.9 + 0.1 * bridged, fresh: 0.9, cacheAge: youngAge / bridged }),
-  claim('Calls that queue at a replica with half its time taken need twice the time of a service.')
+  claim('With queueing, calls to a replica at 50 % utilisation take twice the service time.')
     .from('M/M/1: Kleinrock, Queueing Systems vol. 1 (1975), section 3.2: S / (1 - rho)')
     .with({ ...reliable, callRate: 0.5, replicas: 1, pass: 'first', queueing: 'fifo' })
     .run({ warmUp: 100, horizon: 20_100, replications: 10 })

@@ -2,9 +2,9 @@ import type { EventHandle } from '../../../engine/index.ts'
 
 /** A client that makes one call at a time. */
 export interface Caller {
-  /** The last call of this client that the server has begun a record for. */
+  /** The latest call of this client for which the server has created a record. */
   recorded: Call | undefined
-  /** Told when the call in progress is over. */
+  /** Called when the call in progress has ended. */
   proceed(): void
 }
 
@@ -18,7 +18,7 @@ export type RecordState = 'none' | 'in progress' | 'done'
 export class Call {
   /** Time of the call, s. */
   readonly startedAt: number
-  /** Time that each execution of this call takes, s: a repetition of a slow call is slow again. */
+  /** Duration of each execution of this call, s: a retry of a slow call is slow too. */
   readonly work: number
   /** Time that an execution at the second server takes, s. */
   readonly hedgeWork: number
@@ -38,11 +38,11 @@ export class Call {
   backedOff = 0
   /** Copies of the request sent to the second server. */
   hedges = 0
-  /** Executions that ended when the call was over. */
+  /** Executions that finished after the call had ended (wasted work). */
   wasted = 0
   /** When the client gives up, s. */
   deadlineAt = Infinity
-  /** From when on a further attempt would have no time left, s. */
+  /** Time from which a further attempt would have no time left, s. */
   expiresAt = Infinity
   /** The acknowledgement has freed the record at the server. */
   acknowledged = false
@@ -53,30 +53,30 @@ export class Call {
 
   /** The time-out or back-off that is running; belongs to the client. */
   timer: EventHandle = 0
-  /** The hedge that is to be sent; belongs to the client, valid while `hedges` is 0. */
+  /** Timer of the hedged request; belongs to the client, valid while `hedges` is 0. */
   hedgeTimer: EventHandle | undefined = undefined
-  /** The reply that is to be repeated; belongs to the server. */
+  /** Timer that retransmits the reply; belongs to the server. */
   replyTimer: EventHandle | undefined = undefined
-  /** What the circuit breaker let its last request pass with; belongs to the client. */
+  /** The circuit breaker's token for the last request; belongs to the client. */
   pass = 0
   /** Current time-out, s; belongs to the client. */
   timeout = 0
-  /** What the last back-off was drawn from, s; belongs to the back-off law. */
+  /** Back-off state: the delay that the last back-off was drawn from, s; belongs to the back-off policy. */
   backoff = 0
-  /** The same for the layers above the lowest; there only as far as they were needed. */
+  /** Back-off state of the layers above the lowest, created on demand. */
   readonly above: { backoff: number }[] = []
 
-  /** What cancels its executions, waiting ones too; empty where that cannot happen. */
+  /** Functions that cancel its executions, queued ones included; empty where cancellation is off. */
   readonly cancels: (() => void)[] = []
 
   /** State of the record in the server's duplicate table. */
   record: RecordState = 'none'
-  /** A later call of the same caller has arrived, so nobody will ask for this one again. */
+  /** A later call of the same caller has arrived, so this one will not be retried. */
   superseded = false
   /** The end of retention; belongs to the duplicate table, valid while the record is done and retention is limited. */
   expiry: EventHandle = 0
 
-  /** What can still happen to this call: 1 for the client until it is over, each packet under way, each execution. */
+  /** Reference count: 1 for the client until the call ends, plus 1 per packet in flight and per execution. */
   pending = 1
 
   constructor(startedAt: number, work: number, hedgeWork: number, caller: Caller | undefined) {

@@ -3,8 +3,8 @@ import { Call, type Caller } from './call.ts'
 import { type Settings, limit } from './parameters.ts'
 
 /**
- * Makes the calls of a run and hands each to `start`. An execution time is drawn when its call is made, so that
- * designs that differ elsewhere meet the same calls.
+ * Generates the calls of a run and passes each to `start`. The execution time is drawn when the call is made, so that all
+ * design points see the same calls.
  */
 export function makeCalls(sim: Simulation, p: Settings, start: (call: Call) => void): void {
   const thinking = sim.stream('think')

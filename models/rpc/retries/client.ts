@@ -20,8 +20,8 @@ interface ClientConnections {
 }
 
 /**
- * The client stub, the same code for all clients: sends the request, waits for the reply, pauses and sends it again,
- * until a reply comes or the attempts are used up.
+ * The client stub, shared by all clients: sends the request, waits for the reply, backs off and retries until a reply
+ * arrives or the attempts are exhausted.
  */
 export function makeClient(sim: Simulation, p: Settings, to: ClientConnections) {
   const attempts = attemptLimit(p)
@@ -44,7 +44,7 @@ export function makeClient(sim: Simulation, p: Settings, to: ClientConnections) 
   function receiveReply(call: Call): void {
     breaker.learn(call.pass, true)
     const acknowledges = p.semantics === 'exactly-once'
-    // A server that repeats its reply has not heard of the acknowledgement of the last.
+    // A server that retransmits its reply has not received the previous acknowledgement.
     if (acknowledges && (!call.over || p.acknowledging === 'server')) {
       call.acknowledgements++
       to.sendAck(call, to.server.receiveAcknowledgement)
@@ -88,7 +88,7 @@ export function makeClient(sim: Simulation, p: Settings, to: ClientConnections) 
     const last = call.requests >= attempts || sim.now >= call.expiresAt
     if (last || !budget.spend()) return finish(call)
     const level = layerOf(call.requests, p.attempts)
-    if (level > 0) beginAnew(call, level, p.timeout)
+    if (level > 0) resetLowerLayers(call, level, p.timeout)
     else call.timeout = Math.min(longestTimeout, call.timeout * p.timeoutFactor)
     const pause = nextBackoff(level > 0 ? call.above[level - 1]! : call)
     if (sim.now + pause >= call.expiresAt) return finish(call)
@@ -108,8 +108,8 @@ export function makeClient(sim: Simulation, p: Settings, to: ClientConnections) 
   return { start, receiveReply }
 }
 
-/** A layer above repeats the call: those below it know nothing of what has been. */
-function beginAnew(call: Call, level: number, timeout: number): void {
+/** A higher layer retries the call, so the layers below it start over. */
+function resetLowerLayers(call: Call, level: number, timeout: number): void {
   call.timeout = timeout
   call.backoff = 0
   for (let below = 0; below < level - 1; below++) call.above[below]!.backoff = 0

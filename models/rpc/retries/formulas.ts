@@ -7,7 +7,7 @@ import * as theory from './theory.ts'
 /** NaN where it does not apply. */
 type Formula = (p: Settings, schedule: Schedule) => number
 
-/** A probability of forgetting that is taken for none. */
+/** A probability of a premature expiry that counts as zero. */
 const rare = 1e-6
 
 /** The closed forms of the metrics, each undefined outside the regime in which it is exact. */
@@ -67,7 +67,7 @@ function executions(p: Settings, schedule: Schedule): number {
 function remembersAll(p: Settings, { timeouts, longestPauses }: Schedule): boolean {
   if (p.retention === 0) return true
   const losses = lossesOf(p)
-  // A round trip less: an acknowledgement, too, has to find the record.
+  // Minus a round trip, because an acknowledgement must find the record too.
   const memory = p.retention - roundTrip(p)
   const executed = theory.executionsWithTable(losses, timesOf(timeouts, longestPauses), Math.max(0, memory))
   return Math.abs(executed - theory.executed(losses)) <= rare
@@ -111,7 +111,7 @@ function tableSize(p: Settings, schedule: Schedule): number {
   const gaps = pauses.map((pause, k) => timeouts[k]! + pause)
   const answered = (1 - losses.replyLoss) * p.executionTime.mean + theory.meanTimeToAnswer(losses, gaps)
   const acknowledged = 2 * p.latency + transmissionTime(p, p.replySize) + transmissionTime(p, p.ackSize)
-  // Retention must not cut the life of a record short whose acknowledgement is under way.
+  // Assumes that a record does not expire while its acknowledgement is in flight.
   const life = (1 - p.ackLoss) * (answered + acknowledged) + (p.ackLoss > 0 ? p.ackLoss * kept : 0)
   return p.callRate * executed * life
 }

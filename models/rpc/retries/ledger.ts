@@ -3,7 +3,7 @@ import type { Call } from './call.ts'
 import type { Settings } from './parameters.ts'
 import { makeSlice } from './slice.ts'
 
-/** What is booked of each call: the metrics that are means over calls. */
+/** What is recorded for each call: the metrics that are means over calls. */
 const ofCall = {
   transmissions: (call: Call) => call.requests,
   executions: (call: Call) => call.executions,
@@ -47,7 +47,7 @@ export function openLedger(sim: Simulation, p: Settings) {
     successesInSlice.increment()
   }
 
-  /** One thing less that can happen to the call: the client is done, a packet has gone, an execution has ended. */
+  /** Drops one reference to the call: the client is done, a packet has arrived or been lost, or an execution has ended. */
   function release(call: Call): void {
     call.pending--
     if (call.pending > 0) return
@@ -55,7 +55,7 @@ export function openLedger(sim: Simulation, p: Settings) {
     if (++booked === p.calls) sim.stop()
   }
 
-  /** Means over the calls that were booked, by metric, and how many these are. */
+  /** Means over the recorded calls, by metric, and the number of those calls. */
   function means(): { readonly calls: number } & Record<keyof typeof ofCall, number> {
     const entries = accounts.map(({ metric, tally }) => [metric, tally.mean])
     return { calls: accounts[0]!.tally.count, ...Object.fromEntries(entries) }

@@ -21,46 +21,42 @@ export default defineModel({
   metrics: {
     transmissions: { unit: 'requests', doc: 'Mean number of requests sent per call.' },
     executions: { unit: 'executions', doc: 'Mean number of times that the procedure is executed per call.' },
-    increase: { unit: '1', doc: 'Mean increase of the variable X per call of "increment X by 1000".' },
-    executed: { unit: '1', doc: 'Fraction of calls that are executed at all.' },
+    increase: {
+      unit: '1',
+      doc: 'Mean increase of a counter per call that adds 1000 to it; retries can repeat the increment.',
+    },
+    executed: { unit: '1', doc: 'Fraction of calls that are executed at least once.' },
     repeated: { unit: '1', doc: 'Fraction of calls that are executed more than once.' },
-    success: { unit: '1', doc: 'Fraction of calls that bring the client a reply.' },
-    errorExecuted: { unit: '1', doc: 'Fraction of calls that the client sees fail although they were executed.' },
+    success: { unit: '1', doc: 'Fraction of calls for which the client receives a reply.' },
+    errorExecuted: { unit: '1', doc: 'Fraction of calls that fail at the client although the server executed them.' },
     replies: { unit: 'replies', doc: 'Mean number of replies that the server sends per call.' },
-    acknowledgements: {
-      unit: 'acknowledgements',
-      doc: 'Mean number of acknowledgements that the client sends per call.',
-    },
-    lateReplies: { unit: 'replies', doc: 'Mean number of replies per call that arrive when the call is over.' },
+    acknowledgements: { unit: 'acknowledgements', doc: 'Mean number of acknowledgements sent by the client per call.' },
+    lateReplies: { unit: 'replies', doc: 'Mean number of replies per call that arrive after the call has ended.' },
     retryWait: { unit: 's', doc: 'Mean time that a call spends in back-off.' },
-    meanLatency: { unit: 's', doc: 'Mean time from call to reply, of the calls that succeed.' },
-    p99Latency: {
-      unit: 's',
-      doc: '99th percentile of the time from call to reply, of the calls that succeed.',
-      quantile: 0.99,
-    },
-    p999Latency: { unit: 's', doc: '99.9th percentile of the latency of a call.', quantile: 0.999 },
-    hedges: { unit: 'requests', doc: 'Mean number of requests per call that go to the second server.' },
+    meanLatency: { unit: 's', doc: 'Mean latency of successful calls, from first request to reply, retries included.' },
+    p99Latency: { unit: 's', doc: '99th percentile of the latency of successful calls.', quantile: 0.99 },
+    p999Latency: { unit: 's', doc: '99.9th percentile of the latency of successful calls.', quantile: 0.999 },
+    hedges: { unit: 'requests', doc: 'Mean number of hedged requests sent to the second server per call.' },
     wasted: {
       unit: 'executions',
-      doc: 'Mean number of executions per call that end when the client has given up or gone on.',
+      doc: 'Mean number of executions per call that finish after the call has ended (wasted work).',
     },
     refused: { unit: '1', doc: 'Fraction of calls that fail at once because the circuit breaker is open.' },
-    tooOld: { unit: 'requests', doc: 'Mean number of requests per call that the server refuses as too old.' },
-    goodput: { unit: '1/s', doc: 'Calls per second that succeed.' },
+    tooOld: { unit: 'requests', doc: 'Mean number of requests per call that the server rejects as stale duplicates.' },
+    goodput: { unit: '1/s', doc: 'Successful calls per second.' },
     requestRate: { unit: '1/s', doc: 'Requests per second that reach a server, duplicates and hedges included.' },
-    sliceRequests: { unit: '1/s', doc: 'Requests per second that reach the first server within the slice of time.' },
-    sliceGoodput: { unit: '1/s', doc: 'Calls per second that succeed within the slice of time.' },
+    sliceRequests: { unit: '1/s', doc: 'Requests per second at the first server in the time window from sliceStart.' },
+    sliceGoodput: { unit: '1/s', doc: 'Successful calls per second in the time window from sliceStart.' },
     busyServers: { unit: 'servers', doc: 'Time-average number of executions in progress.' },
-    queueLength: { unit: 'requests', doc: 'Time-average number of requests that wait for a server.' },
-    tableSize: { unit: 'records', doc: 'Time-average number of records in the duplicate table.' },
+    queueLength: { unit: 'requests', doc: 'Time-average number of requests waiting for a server.' },
+    tableSize: { unit: 'records', doc: "Time-average number of records in the server's duplicate-detection table." },
     unacknowledged: {
       unit: '1',
-      doc: 'Fraction of calls whose record is not freed by an acknowledgement but later (exactly-once).',
+      doc: 'Fraction of calls whose duplicate-detection record is not freed by an acknowledgement (exactly-once only).',
     },
   },
   theory: formulas,
-  laws: { slow: (p) => [goneAfter('the time for which records are kept', p.retention)] },
+  laws: { slow: (p) => [goneAfter('the retention time of records', p.retention)] },
   run: { warmUp: 20, horizon: 220, replications: 10 },
   check: parameterProblem,
   build(sim, p) {
@@ -88,7 +84,7 @@ export default defineModel({
     const table = recognisesDuplicates(p) ? records : undefined
     const send = (call: Call): void => sendReply(call, client.receiveReply)
     const server = makeServer(sim, p, { ledger, send, table, work: (call) => call.work })
-    // It has no outage, and no table of its own: a hedge is an execution more.
+    // The second server has no outage and no duplicate table: a hedged request is an extra execution.
     const plain: Settings = { ...p, outageLength: 0, semantics: 'at-least-once' }
     const secondServer = makeServer(sim, plain, { ledger, send, table: undefined, work: (call) => call.hedgeWork })
     const client = makeClient(sim, p, { sendRequest, sendAck, server, secondServer, ledger })

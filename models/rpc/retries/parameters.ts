@@ -14,98 +14,94 @@ import {
 } from '../../definition.ts'
 import { backoffDependencies, backoffParameters } from '../../shared/retry/backoff.ts'
 
-/** What the model takes. Wherever 0 cannot be meant, it stands for "no limit". */
+const noLimit = { min: 0, unlimited: 0 } as const
+
+/** The model's parameters. Where a limit of 0 makes no sense, 0 means "no limit". */
 export const parameters = {
   semantics: choice(['maybe', 'at-least-once', 'at-most-once', 'exactly-once'], {
     default: 'at-least-once',
-    doc: 'What a call promises: maybe sends once; at-least-once retransmits; at-most-once retransmits to a server that recognises duplicates; exactly-once also never gives up, and acknowledges the reply.',
+    doc: 'Call semantics. maybe: no retries; at-least-once: retries; at-most-once: retries, and the server filters duplicates; exactly-once: filters duplicates, retries without limit and acknowledges the reply.',
   }),
   load: choice(
     ['open', 'serial'],
-    'open: calls of very many clients, a Poisson process; serial: each client makes its next call when the last one is over.',
+    'Type of workload. open: Poisson arrivals of calls (open loop); serial: each client makes one call at a time, with think time in between (closed loop).',
   ),
-  callRate: rate(100, 'Calls per second of an open load, lambda.'),
-  clients: count(10, 'clients', 'Callers of a serial load.'),
-  thinkTime: durations('exponential(100ms)', 'Pause of a serial caller between two calls.'),
-  calls: count(0, 'calls', 'The run ends by itself after so many calls; 0: no limit.'),
-  layers: count(
-    1,
-    'layers',
-    'Layers of software, k, each of which repeats what the one below reports as failed: attempts^k requests at most.',
-    { max: 8 },
-  ),
+  callRate: rate(100, 'Arrival rate of calls when load = open, lambda.'),
+  clients: count(10, 'clients', 'Number of closed-loop clients when load = serial.'),
+  thinkTime: durations('exponential(100ms)', 'Think time of a closed-loop client between calls.'),
+  calls: count(0, 'calls', 'Number of calls after which the run ends; 0 or unlimited: no limit.', noLimit),
+  layers: count(1, 'layers', 'Number of nested retry layers, k; a call sends up to attempts^k requests.', { max: 8 }),
   requestLoss: share(0.05, 'Probability that a request is lost, p.'),
   replyLoss: share(0.05, 'Probability that a reply is lost, q.'),
   ackLoss: share(0.05, 'Probability that an acknowledgement is lost, a.'),
-  latency: duration('5ms', 'Propagation delay, one way.'),
-  delaySpread: durations('0s', 'Added to the latency of each packet, so that one may overtake another.'),
-  bandwidth: bandwidth('10Mbps', 'Bandwidth of each direction, shared by all clients; 0: no limit.', { min: 0 }),
-  queueLimit: count(0, 'packets', 'Packets that may wait for a direction, one more is dropped; 0: no limit.'),
+  latency: duration('5ms', 'One-way propagation delay.'),
+  delaySpread: durations('0s', 'Random extra delay of each packet (jitter), which can reorder packets.'),
+  bandwidth: bandwidth('10Mbps', 'Bandwidth per direction, shared by all clients; 0 or unlimited: no limit.', noLimit),
+  queueLimit: count(0, 'packets', 'Size of the drop-tail queue of each link; 0 or unlimited: no limit.', noLimit),
   requestSize: bytes(200, 'Size of a request on the wire.'),
   replySize: bytes(200, 'Size of a reply on the wire.'),
   ackSize: bytes(40, 'Size of an acknowledgement on the wire.'),
-  timeout: duration('100ms', 'Time that the client waits for a reply to its first request, T0.', { above: 0 }),
-  timeoutFactor: amount(1, '1', 'Each further request is given so many times the time of the one before.', { min: 1 }),
-  timeoutCap: duration(0, 'Longest time-out; 0: no limit.'),
+  timeout: duration('100ms', 'Time-out of the first attempt of a call, T0.', { above: 0 }),
+  timeoutFactor: amount(1, '1', 'Factor by which the time-out grows with each retry.', { min: 1 }),
+  timeoutCap: duration(0, 'Maximum time-out of an attempt; 0 or unlimited: no limit.', noLimit),
   attempts: count(
     4,
     'requests',
-    'Requests per call before the client reports an error, R; 0: no limit. It holds for at-least-once and at-most-once: maybe sends one, exactly-once has no limit.',
-    { min: 0 },
+    'Maximum number of attempts per call, R; 0 or unlimited: no limit. Applies to at-least-once and at-most-once semantics: maybe makes one attempt, exactly-once has no limit.',
+    noLimit,
   ),
   ...backoffParameters('50ms', '1s'),
   executionTime: durations('exponential(1ms)', 'Time to execute the procedure once, S.'),
-  servers: count(8, 'servers', 'Executions at a time, first come first served; 0: no limit.', { min: 0 }),
-  outageStart: duration(0, 'When the server stops executing, or slows down, for a while.'),
+  servers: count(8, 'servers', 'Maximum number of concurrent executions (FIFO); 0 or unlimited: no limit.', noLimit),
+  outageStart: duration(0, 'Start time of the server outage or slowdown.'),
   outageLength: duration(
     0,
-    'How long that lasts; requests queue up, executions in progress finish. 0: it never stops.',
+    'Duration of the server outage, during which requests queue and running executions finish; 0: no outage.',
   ),
   outageServers: count(
     0,
     'servers',
-    'Executions at a time meanwhile, such as 11 of 50 for a server that loses 78 % of its CPU; 0: none.',
+    'Number of servers left during the outage, such as 11 of 50 for a 78 % loss of CPU; 0: none.',
   ),
   retention: duration(
     '10s',
-    'Time after an execution for which the server keeps its record to recognise duplicates, H; 0: no limit.',
+    'How long the server keeps the record of an executed call to detect duplicates, H; 0 or unlimited: no limit.',
+    noLimit,
   ),
   lowWaterMark: boolean({
     default: true,
-    doc: 'Whether a server with a table refuses a request that is older than the last call of the same caller.',
+    doc: 'Whether a server that filters duplicates rejects requests older than the latest call from the same client.',
   }),
   acknowledging: choice(
     ['client', 'server'],
-    'Who drives exactly-once: the client repeats its request until a reply comes, and acknowledges it once; or the server repeats its reply until it is acknowledged.',
+    'Which side retransmits under exactly-once. client: it resends the request until a reply arrives, and acknowledges once; server: the server resends its reply until it is acknowledged.',
   ),
-  deadline: duration('unlimited', 'Time after which the client has no use for a reply and gives up.', { above: 0 }),
-  propagateDeadline: boolean(
-    'Whether requests carry their deadline, so that the server does not begin to execute what is too late.',
-  ),
+  deadline: duration('unlimited', 'Deadline of a call, retries included, after which the client gives up.', {
+    above: 0,
+  }),
+  propagateDeadline: boolean('Whether requests carry their deadline, so that the server skips expired requests.'),
   retryBudget: amount(
     'unlimited',
     '1',
-    'Retries that all clients together earn per call, such as 0.1; without any left, a call fails at its first time-out.',
+    'Retry budget shared by all clients: retries earned per call, such as 0.1. When it is exhausted, a call fails at its next time-out.',
   ),
-  budgetReserve: amount(100, 'retries', 'Most retries that can be saved up, and those that there are at the start.'),
+  budgetReserve: amount(100, 'retries', 'Maximum number of retries that the retry budget holds; it starts full.'),
   breakerFailures: count(
     0,
     'time-outs',
-    'Time-outs in a row after which the circuit breaker of the clients opens; 0: there is none.',
+    'Number of consecutive time-outs that open the circuit breaker shared by the clients; 0: no breaker.',
   ),
-  breakerPause: duration('1s', 'Time that it stays open: calls fail at once, then a single one probes the server.', {
-    above: 0,
-  }),
+  breakerPause: duration('1s', 'How long the circuit breaker stays open before it lets one probe pass.', { above: 0 }),
   hedgeAfter: duration(
     'unlimited',
-    'Time without a reply after which a copy of the request goes to a second server like the first, once per call.',
+    'Delay after which an unanswered call sends one hedged request to a second, identical server.',
   ),
-  hedgeCancel: boolean({
-    default: true,
-    doc: 'Whether the first reply has the other server stop working on the call.',
-  }),
-  sliceStart: duration(0, 'Start of the slice of time that the slice metrics observe.'),
-  sliceLength: duration('unlimited', 'Length of that slice: sweep sliceStart for a time series.', { above: 0 }),
+  hedgeCancel: boolean({ default: true, doc: 'Whether the first reply to a hedged call cancels the other request.' }),
+  sliceStart: duration(
+    0,
+    'Start of the time window measured by sliceRequests and sliceGoodput; sweep it for a time series.',
+  ),
+  sliceLength: duration('unlimited', 'Length of the time window of sliceRequests and sliceGoodput.', { above: 0 }),
 }
 
 export type Settings = Resolved<typeof parameters>
@@ -122,8 +118,8 @@ export function attemptLimit({ semantics, attempts, layers }: Settings): number 
 }
 
 /**
- * Which layer repeats a call after so many requests, 0 for the lowest: each repeats when those below have used up their
- * attempts.
+ * The layer that retries a call after `requests` requests, 0 for the lowest. A layer retries when the layers below it
+ * have exhausted their attempts.
  */
 export function layerOf(requests: number, attempts: number): number {
   let layer = 0
@@ -139,7 +135,7 @@ export function recognisesDuplicates({ semantics }: Settings): boolean {
 /** A sentence saying what is wrong with a combination of parameters, or undefined when it is sound. */
 export function parameterProblem(p: Settings): string | undefined {
   if (p.outageServers > limit(p.servers))
-    return 'outageServers is above servers: an outage leaves fewer of them, not more.'
+    return 'outageServers is above servers: expected at most as many servers during an outage as before it.'
   if (p.timeoutCap > 0 && p.timeoutCap < p.timeout) {
     return 'timeoutCap is below timeout: expected 0 (no limit) or at least the first time-out.'
   }
@@ -147,16 +143,16 @@ export function parameterProblem(p: Settings): string | undefined {
     return 'backoffCap is below backoffBase: expected 0 (no limit) or at least the first back-off.'
   }
   for (const name of ['executionTime', 'thinkTime', 'delaySpread'] as const) {
-    if (!(p[name].mean >= 0)) return `${name} has mean ${p[name].mean} s: expected a law of durations >= 0.`
+    if (!(p[name].mean >= 0)) return `${name} has mean ${p[name].mean} s: expected a distribution of durations >= 0.`
   }
   const instant = p.thinkTime.mean === 0 && p.executionTime.mean === 0 && p.latency === 0
   if (p.load === 'serial' && instant && p.bandwidth === 0) {
-    return 'a serial caller whose calls and pauses take no time would make infinitely many at once: give latency, executionTime or thinkTime.'
+    return 'calls and think times take no time, so the clock would never advance: set latency, executionTime or thinkTime above 0.'
   }
   return undefined
 }
 
-/** Which of them have an effect only with others. */
+/** Parameters that take effect only with certain values of others. */
 export const dependsOn = {
   ...backoffDependencies,
   callRate: { load: 'open' },

@@ -5,13 +5,13 @@ import { lossesOf, scheduleOf } from './schedule.ts'
 import { arrivals, executed, transmissions } from './theory.ts'
 import { largest } from '../../contract/extremes.ts'
 
-/** Executions that take longer than assumed, per execution. */
+/** Tolerated fraction of executions that take longer than assumed. */
 const rareExecution = 1e-6
-/** Requests that have to wait for a server although none is assumed to. */
+/** Tolerated fraction of requests that wait for a server, where the formulas assume none does. */
 const rareWait = 1e-4
-/** Error of a latency that comes from leaving out the waits for the links. */
+/** Tolerated relative error in latency from ignoring queueing at the links. */
 const smallWait = 1e-3
-/** Packets that queue up before a link that is at most half busy, at most: Poisson arrivals exceed it once in e^60 times. */
+/** Bound on the queue at a link with utilisation up to 50 %: Poisson arrivals exceed it once in e^60 times. */
 const backlog = 50
 
 /**
@@ -27,7 +27,7 @@ export function isUndisturbed(p: Settings): boolean {
   return slowestAnswer(p) < p.timeout
 }
 
-/** Whether a call may be given up for other reasons than that its attempts are used up. */
+/** Whether a call may be abandoned before its attempts are exhausted. */
 function isProtected({ deadline, retryBudget, breakerFailures }: Settings): boolean {
   return deadline < Infinity || retryBudget < Infinity || breakerFailures > 0
 }
@@ -43,19 +43,19 @@ export function linksAreIdle(p: Settings, latency: number): boolean {
   return wait(up, Math.max(p.requestSize, p.ackSize)) + wait(down, p.replySize) <= smallWait * latency
 }
 
-/** Time to transmit so many bytes, s. */
+/** Time to transmit `bytes` bytes, s. */
 export function transmissionTime({ bandwidth }: Settings, bytes: number): number {
   return bandwidth > 0 ? (bytes * 8) / bandwidth : 0
 }
 
-/** Request, execution and reply when nothing waits, execution excluded, s. */
+/** Round trip of request and reply without queueing or execution, s. */
 export function roundTrip(p: Settings): number {
   return 2 * p.latency + transmissionTime(p, p.requestSize) + transmissionTime(p, p.replySize)
 }
 
 function slowestAnswer(p: Settings): number {
   const packets = p.load === 'open' ? backlog : p.clients
-  // Serial clients have one request and perhaps the acknowledgement before it under way.
+  // A serial client has one request in flight, and perhaps the previous acknowledgement.
   const up = p.load === 'open' ? Math.max(p.requestSize, p.ackSize) : p.requestSize + p.ackSize
   return roundTrip(p) + packets * transmissionTime(p, up + p.replySize) + longestExecution(p.executionTime)
 }

@@ -40,7 +40,7 @@ export function scheduleOf(p: Settings): Schedule | undefined {
   const states: (Pause | undefined)[] = []
   for (let k = 0; k < count; k++) {
     timeouts.push(timeout)
-    // Each layer begins anew what the one below has given up.
+    // When a layer retries, the layers below it start over.
     const layer = layerOf(k + 1, p.attempts)
     timeout = layer > 0 ? p.timeout : Math.min(limit(p.timeoutCap), timeout * p.timeoutFactor)
     if (k === count - 1) break

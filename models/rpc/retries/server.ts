@@ -23,7 +23,7 @@ interface ServerConnections {
 export function makeServer(sim: Simulation, p: Settings, { ledger, table, send, work }: ServerConnections) {
   const servers = new Resource(sim, { name: 'servers', capacity: limit(p.servers) })
   const server = {
-    /** Requests refused because a later call of the same caller has come. */
+    /** Requests rejected because a later call of the same caller has arrived. */
     tooOld: sim.counter('requests too old'),
     /** Requests that have arrived, duplicates included. */
     arrivals: sim.counter('requests arrived'),

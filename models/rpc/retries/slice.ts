@@ -8,7 +8,7 @@ export function makeSlice(sim: Simulation, { sliceStart: start, sliceLength }: S
   function increment(): void {
     if (sim.now >= start && sim.now < end) count++
   }
-  /** How often per second, within what has passed of the slice; undefined before it begins. */
+  /** Events per second in the elapsed part of the window; undefined before it starts. */
   function rate(): number | undefined {
     const passed = Math.min(sim.now, end) - start
     return passed > 0 ? count / passed : undefined

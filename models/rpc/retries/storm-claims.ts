@@ -4,7 +4,7 @@ import { retryFixedPoints } from './storm.ts'
 
 const hotOs = 'Bronson, Aghayev, Charapko and Zhu, "Metastable failures in distributed systems", HotOS 2021'
 
-/** A database that executes 300 queries a second, and clients that repeat a query once after 1 s. */
+/** A database that executes 300 queries per second, and clients that retry once after 1 s. */
 const database = {
   semantics: 'at-least-once',
   requestLoss: 0,
@@ -24,12 +24,12 @@ const scale = 20
 const claim = claimsWith({ source: hotOs, parameters: database, run: { warmUp: 60, horizon: 160, replications: 10 } })
 
 /**
- * A replicated database that 6200, or 4200, calls a second ask, with a time-out of 3 s and 4 retries. Its capacity is not
- * published: from 9000 to 12 000 executions a second the outcome is the same.
+ * A replicated database under 6200 or 4200 calls per second, with a time-out of 3 s and 4 retries. Its capacity is not
+ * published; the outcome is the same from 9000 to 12 000 executions per second.
  */
 const replicated = ([6200, 4200] as const).map((callRate) =>
   claim(
-    `A database that loses 80 % of its CPU for 10 s at ${callRate} calls a second ${callRate === 4200 ? 'recovers' : 'never answers in time again'}.`,
+    `A database that loses 80 % of its CPU for 10 s at ${callRate} calls per second ${callRate === 4200 ? 'recovers' : 'never recovers'}.`,
   )
     .from('Huang et al., "Metastable failures in the wild", OSDI 2022, the replicated state machine')
     .with({
@@ -51,7 +51,7 @@ const fixedPoints = (callRate: number, timeout: string) =>
 
 const stormy = (callRate: number, timeout: string, outageLength: string, rate: number): Claim =>
   claim(
-    `With exponential executions, a time-out of ${timeout} and ${outageLength === '0s' ? 'no outage' : 'an outage of 10 s'}, ${callRate} calls a second settle at ${rate} requests.`,
+    `With exponential execution times, a time-out of ${timeout} and ${outageLength === '0s' ? 'no outage' : 'an outage of 10 s'}, ${callRate} calls per second settle at ${rate} requests per second.`,
   )
     .from(`${hotOs}: stable fixed points of x = lambda (1 + P(T > time-out)) in M/M/1`)
     .with({ executionTime: 'exponential(3.3333333333333335ms)', callRate, timeout, outageStart: '20s', outageLength })
@@ -61,14 +61,14 @@ const stormy = (callRate: number, timeout: string, outageLength: string, rate: n
 
 const budgeted = (retryBudget: number, requestRate: number, goodput: number): Claim =>
   claim(
-    `After the outage, 280 queries a second ${goodput > 0 ? 'recover' : 'do not recover'} when they may be repeated ${(280 * retryBudget).toFixed(1)} times a second: the spare capacity is 20.`,
+    `After the outage, 280 queries per second ${goodput > 0 ? 'recover' : 'do not recover'} with a budget of ${(280 * retryBudget).toFixed(1)} retries per second; the spare capacity is 20 per second.`,
   )
     .with({ callRate: 280, outageStart: '20s', outageLength: '5s', retryBudget, budgetReserve: 1 })
     .run({ warmUp: 300, horizon: 400, replications: 5 })
     .precision(0.03)
     .gives({ requestRate, goodput })
 
-/** When retries keep a database busy that has been away, and when it recovers. */
+/** When retries keep a database overloaded after an outage, and when it recovers. */
 export const stormClaims: readonly Claim[] = [
   claim('One retry per query is harmless at 280 of 300 queries per second: hardly any is needed.')
     .with({ callRate: 280 })
@@ -91,7 +91,7 @@ export const stormClaims: readonly Claim[] = [
   budgeted(0.02, 280, 280),
   budgeted(0.1, 308, 0),
   ...replicated,
-  claim('At half of its capacity the database has a quarter of a query waiting.')
+  claim('At 50 % utilisation the mean queue length of the database is 0.25.')
     .from('M/D/1: Kleinrock, Queueing Systems vol. 1 (1975), section 5.6: rho^2 / (2 (1 - rho))')
     .with({ callRate: 150 })
     .run({ warmUp: 5, horizon: 205, replications: 10 })

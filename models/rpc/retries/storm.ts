@@ -1,7 +1,7 @@
 import { math } from '../../../engine/index.ts'
 import { bisect } from '../../shared/formulas/bisection.ts'
 
-/** A server that answers in exponential time, and clients that repeat an unanswered request some times. */
+/** A server with exponential service times, and clients that retry unanswered requests. */
 export interface RetryingLoad {
   /** Calls per second, lambda. */
   readonly callRate: number
@@ -9,15 +9,15 @@ export interface RetryingLoad {
   readonly serviceRate: number
   /** Time-out, T, s. */
   readonly timeout: number
-  /** Repetitions of a call at most, R. */
+  /** Maximum number of retries per call, R. */
   readonly retries: number
 }
 
-/** A rate of requests that keeps itself up. */
+/** A self-sustaining request rate. */
 export interface FixedPoint {
   /** Requests per second. */
   readonly rate: number
-  /** Whether the rate comes back after a small disturbance; otherwise it marks the border between two that do. */
+  /** Whether the rate returns after a small disturbance; an unstable point separates two stable ones. */
   readonly stable: boolean
 }
 
@@ -25,8 +25,8 @@ export interface FixedPoint {
 const steps = 20_000
 
 /**
- * Requests per second that come of so many: x = lambda (1 + P + ... + P^R), P the probability that an M/M/1 queue with
- * arrivals at this rate takes longer than T, 1 from mu on.
+ * The request rate that results from a given one: x = lambda (1 + P + ... + P^R), where P is the probability that the
+ * time in an M/M/1 system with that arrival rate exceeds T (1 at or above mu).
  * @source Bronson, Aghayev, Charapko, Zhu, "Metastable failures in distributed systems", HotOS 2021, section 2.1; time in an
  * M/M/1 queue: Kleinrock, Queueing Systems vol. 1 (1975), section 5.6.
  */
@@ -38,7 +38,7 @@ export function requestsFrom(rate: number, { callRate, serviceRate, timeout, ret
   return callRate * sum
 }
 
-/** The rates of requests that keep themselves up, ascending: stable and unstable ones in turn. */
+/** The self-sustaining request rates in ascending order, alternately stable and unstable. */
 export function retryFixedPoints(load: RetryingLoad): FixedPoint[] {
   const most = load.callRate * (1 + load.retries)
   const excess = (rate: number): number => requestsFrom(rate, load) - rate
@@ -52,7 +52,7 @@ export function retryFixedPoints(load: RetryingLoad): FixedPoint[] {
     else if (before * after < 0) points.push({ rate: root(excess, low, high), stable: before > 0 })
     low = high
   }
-  // When every request times out there are exactly so many.
+  // When every request times out, the rate is exactly this maximum.
   if (excess(most) === 0 && most >= load.serviceRate) points.push({ rate: most, stable: true })
   return points
 }

@@ -43,8 +43,8 @@ export function executed({ requestLoss: p, attempts }: Losses): number {
 }
 
 /**
- * Probability that the client sees an error although the call was executed, f^R - p^R: all attempts failed, but not all
- * for want of the request.
+ * Probability that the client sees an error although the call was executed, f^R - p^R: all attempts failed, but at least
+ * one request arrived.
  */
 export function errorExecuted(losses: Losses): number {
   return toPower(attemptFailure(losses), losses.attempts) - toPower(losses.requestLoss, losses.attempts)
@@ -63,7 +63,7 @@ export const executionsWithoutTable = arrivals
 
 /**
  * Probability that a server which does not recognise duplicates executes a call more than once. The first request that
- * arrives is answered in vain with probability q; then another arrives unless the attempts run out before:
+ * arrives loses its reply with probability q; then another arrives unless the attempts run out before:
  * q (1 - p^R - R (1 - p) p^(R-1)), which is q without limit on attempts.
  */
 export function repeatedWithoutTable({ requestLoss: p, replyLoss: q, attempts }: Losses): number {
@@ -76,10 +76,10 @@ export function repeatedWithoutTable({ requestLoss: p, replyLoss: q, attempts }:
  * With X(k) for the executions from attempt k on when the server does not know the call, and c for the first attempt
  * after it has forgotten an execution at attempt k: X(k) = (1 - p) (1 + q f^(c-k-1) X(c)) + p X(k + 1).
  * For equal gaps, and no limit on attempts, this is `executionsRemembering`.
- * @param times times of the attempts after the first, s, ascending, the first 0; for unlimited attempts, so many that the
+ * @param times times of the attempts after the first, s, ascending, the first 0; for unlimited attempts, enough that the
  *   rest does not matter.
  * @param memory time from the arrival of a request that is executed to the end of its record, s.
- * @returns NaN when an attempt falls together with the end of a record, so that rounding decides.
+ * @returns NaN when an attempt coincides with the end of a record, so that rounding decides.
  * @source Renewal argument, given in full above.
  */
 export function executionsWithTable(losses: Losses, times: readonly number[], memory: number): number {
@@ -166,7 +166,7 @@ export function freshAnswers(losses: Losses): number {
  * Mean time from the first request that arrives to the request whose reply arrives, s, when attempts have no limit. The
  * gap after attempt j + m separates the two if the first arrival is at attempt j (probability p^j (1 - p)) and that and
  * the next m attempts bring no reply (q f^m).
- * @param gaps mean gap after each attempt, s, so many that the rest does not matter.
+ * @param gaps mean gap after each attempt, s, enough that the rest does not matter.
  */
 export function meanTimeToAnswer(losses: Losses, gaps: readonly number[]): number {
   const { requestLoss: p, replyLoss: q } = losses

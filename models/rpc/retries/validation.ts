@@ -14,9 +14,9 @@ import {
 } from './theory.ts'
 
 const geometric =
-  'Independent attempts that succeed with s = (1 - p)(1 - q): geometric law, Feller, An Introduction to Probability Theory and Its Applications, vol. 1 (1968), VI.8'
+  'Independent attempts that succeed with s = (1 - p)(1 - q): geometric distribution, Feller, An Introduction to Probability Theory and Its Applications, vol. 1 (1968), VI.8'
 const truncated = `${geometric}; at most R attempts, f = 1 - s`
-const series = `${geometric}; the k-th pause is reached with probability f^k`
+const series = `${geometric}; the k-th back-off is reached with probability f^k`
 const little = 'Little, Operations Research 9 (1961): mean number = rate x mean time'
 
 const tenPercent = { requestLoss: 0.1, replyLoss: 0.1, attempts: Infinity }
@@ -58,7 +58,9 @@ const growing = claimsWith({
 })
 
 export default [
-  claim('Retransmission until a reply comes takes 1 / s requests, and each costs one time-out more.')
+  claim(
+    'Retrying until a reply arrives takes 1 / s requests per call, and each retry adds one time-out to the latency.',
+  )
     .with({ ...p10q10, semantics: 'at-least-once' })
     .precision(0.02)
     .gives({ transmissions: transmissions(tenPercent), meanLatency: 0.011 + 0.05 * (transmissions(tenPercent) - 1) }),
@@ -120,7 +122,7 @@ export default [
     .precision(0.03)
     .gives({ executions: 0.8, success: 0.56, errorExecuted: 0.24, transmissions: 1 }),
   claim(
-    'Exactly-once costs 1 / s requests, 1 / (1 - q) replies and one acknowledgement; a fraction a of the records outlives it.',
+    'Exactly-once costs 1 / s requests, 1 / (1 - q) replies and one acknowledgement; a fraction a of the records is never acknowledged.',
   )
     .with({ ...p10q10, semantics: 'exactly-once', ackLoss: 0.2 })
     .precision(0.03)
@@ -133,7 +135,7 @@ export default [
       unacknowledged: 0.2,
     }),
   claim(
-    'Acknowledgements keep the table small: a record lives until its acknowledgement arrives, only a fraction a lives for the retention of 1 s.',
+    'Acknowledgements keep the duplicate table small: they free most records, and only a fraction a stays for the full retention time of 1 s.',
   )
     .from(little)
     .with({ ...p10q10, semantics: 'exactly-once', ackLoss: 0.2 })
@@ -152,9 +154,9 @@ export default [
     .run({ warmUp: 61, horizon: 71, replications: 5 })
     .precision(0.02)
     .gives({ tableSize: 1000 * 60 }),
-  claim('A duplicate is forgotten when its delay exceeds that of the original by more than the table remembers.')
+  claim('A duplicate is executed again when it arrives more than the retention time after the original.')
     .from(
-      'Two delays of exponential law, mean m, differ by a Laplace law: P(|T + D2 - D1| > H) = (exp(-(H - T) / m) + exp(-(H + T) / m)) / 2',
+      'The difference of two exponential delays of mean m has a Laplace distribution: P(|T + D2 - D1| > H) = (exp(-(H - T) / m) + exp(-(H + T) / m)) / 2',
     )
     .with({ ...lossy, ...recorded, ...overtaking, replyLoss: 1, attempts: 2, retention: '100ms' })
     .precision(0.03)
@@ -162,23 +164,23 @@ export default [
       repeated: (math.exp(-1) + math.exp(-3)) / 2,
       tableSize: 1000 * 0.1 * (1 + (math.exp(-1) + math.exp(-3)) / 2),
     }),
-  claim('Fixed pauses of 1 s cost f / (1 - f) s per call.')
+  claim('A fixed back-off of 1 s costs f / (1 - f) s per call.')
     .from(series)
     .with({ ...paused, backoff: 'fixed', calls: 50_000 })
     .run({ horizon: Infinity, replications: 10 })
     .precision(0.03)
     .gives({ retryWait: unlimitedRetryWait(tenPercent, 1, 1) }),
-  growing('Pauses that double from 1 s cost f / (1 - 2 f) s per call.')
+  growing('A back-off that doubles from 1 s costs f / (1 - 2 f) s per call.')
     .from(series)
     .with({ backoffFactor: 2 })
     .gives({ retryWait: unlimitedRetryWait(tenPercent, 1, 2) }),
-  growing('Full jitter halves the mean pause of the same back-off.')
+  growing('Full jitter halves the mean back-off.')
     .from(`${series}; full jitter: Brooker, "Exponential backoff and jitter", AWS Architecture Blog (2015)`)
     .with({ backoffFactor: 2, jitter: 'full' })
     .gives({ retryWait: unlimitedRetryWait(tenPercent, 1, 2) / 2 }),
   ...[0.1, 0.5, 0.9, 1].map((failure) =>
     claim(
-      `When each attempt fails with probability ${failure}, four attempts at most make ${failure < 1 ? ((1 - math.pow(failure, 4)) / (1 - failure)).toFixed(3) : 4} requests a call.`,
+      `When each attempt fails with probability ${failure}, a limit of four attempts gives ${failure < 1 ? ((1 - math.pow(failure, 4)) / (1 - failure)).toFixed(3) : 4} requests per call.`,
     )
       .from(truncated)
       .with({ ...lossy, requestLoss: failure, replyLoss: 0, attempts: 4 })
@@ -188,26 +190,28 @@ export default [
         success: 1 - math.pow(failure, 4),
       }),
   ),
-  claim('Three layers that each try four times multiply: 64 requests for a call that always fails.')
-    .from(`${truncated}; each layer repeats all attempts of the one below, R^k in all`)
+  claim('Retries multiply across layers: three layers of four attempts send 64 requests for a call that always fails.')
+    .from(`${truncated}; each layer repeats all attempts of the layer below, R^k in total`)
     .with({ ...lossy, callRate: 100, requestLoss: 1, attempts: 4, layers: 3 })
     .run({ warmUp: 4, horizon: 14, replications: 3 })
     .gives({ transmissions: 64, success: 0 }),
-  claim('Two layers that each try twice send (1 - f^4) / (1 - f) requests, and pause as each layer does.')
-    .from(`${truncated}; each pause is the first of its layer`)
+  claim('Two layers of two attempts send (1 - f^4) / (1 - f) requests, and each layer keeps its own back-off.')
+    .from(`${truncated}; each back-off is the first of its layer`)
     .with({ ...lossy, ...twoLayers, requestLoss: 0.6, replyLoss: 0, backoff: 'exponential', backoffBase: '10ms' })
     .run({ warmUp: 1, horizon: 11, replications: 10 })
     .precision(0.02)
     .gives({ transmissions: (1 - math.pow(0.6, 4)) / 0.4, retryWait: 0.01 * (0.6 + 0.36 + 0.216) }),
-  claim('A budget of a tenth of a retry per call holds the load at 1.1 of the calls when everything fails.')
+  claim('A retry budget of 10 % limits the load to 1.1 requests per call when every attempt fails.')
     .from(
-      'Brooker, "Fixing retries with token buckets and circuit breakers" (2022): the bucket is empty, all that is earned is spent',
+      'Brooker, "Fixing retries with token buckets and circuit breakers" (2022): the bucket is empty, so every token earned is spent',
     )
     .with({ ...lossy, requestLoss: 1, attempts: 4, retryBudget: 0.1 })
     .run({ warmUp: 5, horizon: 25, replications: 5 })
-    .tolerance({ relative: 0.001, reason: 'calls under way at either end' })
+    .tolerance({ relative: 0.001, reason: 'calls in flight at the start and end of the measurement' })
     .gives({ transmissions: 1.1, success: 0 }),
-  claim('When half of the attempts fail, three retries save 44 % of the calls and a tenth of a retry 5 %.')
+  claim(
+    'When half of all attempts fail, three retries rescue 44 % of the calls, but only 5 % under a retry budget of 10 %.',
+  )
     .from(
       'Brooker, "Fixing retries with token buckets and circuit breakers" (2022); each retry that is sent succeeds with 1 - f',
     )
@@ -215,28 +219,28 @@ export default [
     .run({ warmUp: 5, horizon: 25, replications: 5 })
     .precision(0.03)
     .gives({ transmissions: 1.1, success: 1.1 * 0.5 }),
-  claim('While the server is away, a circuit breaker lets one probe pass in each pause and time-out.')
+  claim('While the server is down, a circuit breaker lets through one probe per open period plus time-out.')
     .from(
-      'Renewal: a cycle is a pause T, the wait for a call, 1 / lambda, and the time-out of the probe; only the probe is sent',
+      'Renewal: a cycle is an open period T, the wait for a call, 1 / lambda, and the time-out of the probe; only the probe is sent',
     )
     .with({ ...lossy, callRate: 100, requestLoss: 1, attempts: 4, breakerFailures: 5, breakerPause: '1s' })
     .run({ warmUp: 10, horizon: 310, replications: 10 })
     .precision(0.02)
     .gives({ transmissions: 1 / (100 * 1.05 + 1), refused: (100 * 1.05) / (100 * 1.05 + 1), success: 0 }),
   claim(
-    'A server that repeats its reply until it is acknowledged sends 1 / ((1 - q)(1 - a)) replies, and gets 1 / (1 - a) acknowledgements sent.',
+    'A server that resends its reply until it is acknowledged sends 1 / ((1 - q)(1 - a)) replies, and the client 1 / (1 - a) acknowledgements.',
   )
     .with({ ...p10q10, semantics: 'exactly-once', acknowledging: 'server', ackLoss: 0.2 })
     .precision(0.02)
     .gives({ executions: 1, success: 1, replies: 1 / (0.9 * 0.8), acknowledgements: 1 / 0.8 }),
-  claim('A deadline of 120 ms leaves room for three requests of 50 ms each.')
+  claim('A deadline of 120 ms allows three attempts with a time-out of 50 ms.')
     .from(`${truncated}; sent at 0, 50 and 100 ms`)
     .with({ ...p20q30, attempts: 0, deadline: '120ms' })
     .run({ warmUp: 2, horizon: 22, replications: 10 })
     .precision(0.02)
     .gives({ success: success(threeAttempts), transmissions: transmissions(threeAttempts) }),
   claim(
-    'A hedge after the 95th percentile costs 5 % more requests and brings the 99th percentile from 4.6 to 3.8 service times.',
+    'Hedging at the 95th percentile costs 5 % more requests and cuts the 99th percentile from 4.6 to 3.8 mean service times.',
   )
     .from(
       'Dean and Barroso, "The tail at scale", CACM 56(2), 2013; P(T > t) = P(S > t) P(S > t - d) for independent servers',
@@ -245,23 +249,25 @@ export default [
     .run({ warmUp: 20, horizon: 420, replications: 20 })
     .tolerance({ relative: 0.005, reason: 'percentiles come from buckets up to 0.8 % wide' })
     .gives({ hedges: 0.05, meanLatency: 0.95 + 0.05 / 2, p99Latency: 3.8005, p999Latency: 4.9517 }),
-  growing('Equal jitter takes a quarter of the mean pause, here of pauses that grow by half.')
+  growing('Equal jitter shortens the mean back-off by a quarter, here with a multiplier of 1.5.')
     .from(`${series}; equal jitter: Brooker, "Exponential backoff and jitter", AWS Architecture Blog (2015)`)
     .with({ backoffFactor: 1.5, jitter: 'equal' })
     .gives({ retryWait: (0.75 * 0.19) / (1 - 1.5 * 0.19) }),
-  growing('Decorrelated jitter makes pauses of 3 x 1.5^(k - 1) - 1 s on average.')
+  growing('With decorrelated jitter, the k-th back-off averages 3 x 1.5^(k - 1) - 1 s.')
     .from(`${series}; each is uniform between 1 s and three times the last: Brooker, AWS Architecture Blog (2015)`)
     .with({ jitter: 'decorrelated' })
     .gives({ retryWait: (3 * 0.19) / (1 - 1.5 * 0.19) - 0.19 / 0.81 }),
-  claim('Time-outs of 50, 100 and then always 150 ms cost 14.4 ms a call.')
+  claim('Time-outs of 50, 100 and then always 150 ms add 14.4 ms per call.')
     .from(`${geometric}; T (f + 2 f^2 + 3 f^3 / (1 - f))`)
     .with({ ...p10q10, timeoutFactor: 2, timeoutCap: '150ms' })
     .gives({ meanLatency: 0.011 + 0.05 * 0.19 * (1 + 2 * 0.19 + (3 * 0.19 * 0.19) / 0.81) }),
-  claim('A caller who thinks 77 ms and sends 1000 bytes for 500 over 1 Mbps makes ten calls a second.')
+  claim(
+    'A client with a think time of 77 ms, 1000-byte requests and 500-byte replies at 1 Mbps makes ten calls per second.',
+  )
     .from('Sum: 8 ms, 5 ms of propagation, 1 ms of execution, 4 ms and 5 ms back')
     .with({ ...lossless, ...narrow, load: 'serial', clients: 1, thinkTime: '77ms' })
     .run({ warmUp: 1.05, horizon: 11.05, replications: 3 })
-    .tolerance({ relative: 1e-9, reason: 'sums of doubles' })
+    .tolerance({ relative: 1e-9, reason: 'floating-point rounding' })
     .gives({ meanLatency: 0.023, goodput: 10 }),
   ...stormClaims,
 ]

@@ -1,16 +1,16 @@
 import type { Simulation } from '../../../engine/index.ts'
 
-/** What the end of a call was to a breaker that was closed (counted, opened) or open (reopened, probed, closed), or ignored as too old. */
+/** Effect of a call's outcome on a closed breaker (counted, opened) or an open one (reopened, probed, closed); stale outcomes are ignored. */
 export type Step = 'ignored' | 'counted' | 'opened' | 'reopened' | 'probed' | 'closed'
 
-/** Decides by the ends of calls when it has seen enough failures. */
+/** Decides from the outcomes of calls when the breaker trips. */
 export interface Trips {
   isOpenedBy(succeeded: boolean): boolean
   clear(): void
 }
 
 /**
- * Whether calls may be made: after too many failures none for a while, and then some probes, all of which have to succeed.
+ * A circuit breaker: after too many failures it rejects calls for a while, then admits probes, all of which must succeed.
  * @source Nygard, Release It! (2007), chapter 5.
  */
 export class Breaker {
@@ -18,14 +18,14 @@ export class Breaker {
   private readonly trips: Trips
   private readonly opensFor: number
   private readonly probes: number
-  /** Since it last opened or closed: what began before that says nothing any more. */
+  /** Incremented when the breaker opens or closes; outcomes of calls admitted earlier are ignored. */
   private era = 0
   /** When probes may pass, s; undefined while it is closed. */
   private probesFrom: number | undefined = undefined
   private probesLeft = 0
   private probesToSucceed = 0
 
-  /** @param opensFor how long it lets no call pass, s */
+  /** @param opensFor how long the breaker stays open, s */
   constructor(sim: Simulation, trips: Trips, opensFor: number, probes = 1) {
     this.sim = sim
     this.trips = trips
@@ -33,7 +33,7 @@ export class Breaker {
     this.probes = probes
   }
 
-  /** Lets a call pass, or not: then undefined. @returns what the call has to show when it ends */
+  /** Admits or rejects a call. @returns a token to pass to `learn` or `forget`; undefined if the call is rejected */
   admit(): number | undefined {
     if (this.probesFrom === undefined) return this.era
     if (this.sim.now < this.probesFrom || this.probesLeft === 0) return undefined
@@ -41,12 +41,12 @@ export class Breaker {
     return this.era
   }
 
-  /** A call that has passed was cancelled, and has said nothing: another may probe. */
+  /** An admitted call was cancelled without an outcome, so another may probe. */
   forget(pass: number): void {
     if (pass === this.era && this.probesFrom !== undefined) this.probesLeft++
   }
 
-  /** A call that has passed ends. */
+  /** Records the outcome of an admitted call. */
   learn(pass: number, succeeded: boolean): Step {
     if (pass !== this.era) return 'ignored'
     const isClosed = this.probesFrom === undefined

@@ -1,4 +1,4 @@
-/** Opens after so many failures in a row. */
+/** Trips after a given number of consecutive failures. */
 export class Streak {
   private readonly failures: number
   private inARow = 0
@@ -17,14 +17,14 @@ export class Streak {
   }
 }
 
-/** Opens when so many of the last calls have failed, as soon as there were as many calls. */
+/** Trips when a given number of calls in a sliding window have failed, once the window is full. */
 export class Window {
   private readonly failures: number
   private readonly failed: boolean[]
   private calls = 0
   private sum = 0
 
-  /** @param size how many calls it looks back */
+  /** @param size number of calls in the window */
   constructor(size: number, failures: number) {
     this.failures = failures
     this.failed = Array.from({ length: size }, () => false)

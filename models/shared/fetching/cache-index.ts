@@ -5,20 +5,20 @@ import type { Outcome, Service } from '../../contract/parts/service.ts'
 import { duration, type Resolved } from '../../definition.ts'
 
 /**
- * How long an entry holds of a cache that begins to fetch, and of one that has the object, s.
+ * Lifetime of an index entry while a cache is fetching an object, and once it has the object, s.
  * @source Freedman, Freudenthal, Mazières, Democratizing content publication with Coral, NSDI 2004.
  */
 const [whileFetching, whileKept] = [20, 3600]
 
 const parameters = {
-  delay: duration('500ms', 'Time until others see what a cache has entered.'),
-  way: duration('50ms', 'Time from one cache to another and back.'),
+  delay: duration('500ms', 'Time until a new index entry is visible to other caches.'),
+  way: duration('50ms', 'Round-trip time between two caches.'),
 }
 
 /** Options of a `CacheIndex`. */
 export type CacheIndexOptions = PartOptions<typeof parameters> & {
   readonly name: string
-  /** Who has what no cache has. */
+  /** Serves the objects that no cache has. */
   readonly origin: Service
 }
 
@@ -27,7 +27,7 @@ interface Keeper {
   readonly contents: { has(key: number, now: number): boolean }
 }
 
-/** What others know of a cache that has an object, or is about to. */
+/** The index entry of a cache that has an object or is fetching it. */
 interface Entry {
   readonly from: number
   readonly until: number
@@ -35,7 +35,7 @@ interface Entry {
 }
 
 /**
- * An index that says which cache has what, so that caches get from one another what they lack.
+ * An index of which cache holds which object, so that caches can serve each other's misses.
  *
  * @example
  * const index = new CacheIndex(sim, { name: 'index', way: '50ms', origin })
@@ -53,7 +53,7 @@ export class CacheIndex {
     this.p = readOptions(options.name, parameters, options)
   }
 
-  /** Gets what a cache does not have, from one that the index names or else from the origin. */
+  /** Serves a cache's miss from a cache listed in the index, or else from the origin. */
   *fetch(job: Job, cache: Keeper): ProcessBody<Outcome> {
     const other = this.find(job.key)
     const fetch = this.sim.spawn(other === undefined ? this.origin.call(job) : this.ask(other))
@@ -71,7 +71,7 @@ export class CacheIndex {
     this.entries.set(key, caches.set(cache, { from, until: this.sim.expiry(life), fetch }))
   }
 
-  /** The entry that can be seen for the longest time. Those that have become wrong are forgotten. */
+  /** The entry that has been visible longest. Stale entries are removed. */
   private find(key: number): Entry | undefined {
     const { now } = this.sim
     const caches = this.entries.get(key)
@@ -82,7 +82,7 @@ export class CacheIndex {
     return undefined
   }
 
-  /** Who is asked for what is on its way to him answers when it has come. */
+  /** A cache that is still fetching the object replies once it has arrived. */
   private *ask({ fetch }: Entry): ProcessBody<Outcome> {
     const { way } = this.p
     yield* this.sim.delay(way / 2)

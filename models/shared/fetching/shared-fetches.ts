@@ -1,6 +1,6 @@
 import type { Process, ProcessBody, Simulation } from '../../../engine/index.ts'
 
-/** Fetches of which there is one for each key at a time: who wants the same meanwhile waits for it. */
+/** Request coalescing: at most one fetch per key at a time, which concurrent requests for that key share. */
 export class SharedFetches<T> {
   private readonly sim: Simulation
   private readonly underWay = new Map<number, Process<T>>()
@@ -14,7 +14,7 @@ export class SharedFetches<T> {
     return this.underWay.has(key)
   }
 
-  /** @param fetch makes a fetch where there is none; it is nobody's own, and goes on when who began it gives up */
+  /** @param fetch starts a fetch if none is in flight; it continues even if the request that started it gives up */
   *get(key: number, fetch: () => ProcessBody<T>): ProcessBody<T> {
     let process = this.underWay.get(key)
     if (process === undefined) {

@@ -1,22 +1,22 @@
 import type { RandomStream } from '../../../engine/index.ts'
 import { amount, choice, duration, type Resolved } from '../../definition.ts'
 
-/** What callers say of their pauses between one try and the next. */
+/** The parameters of the back-off between attempts. */
 export const backoffParameters = (base: string, cap: string | 0) => ({
   backoff: choice(['none', 'fixed', 'exponential'], {
     default: 'exponential',
-    doc: 'Pause between a failure and the next try: none, always backoffBase, or growing by backoffFactor.',
+    doc: 'Back-off before a retry: none, fixed at backoffBase, or exponential with multiplier backoffFactor.',
   }),
-  backoffBase: duration(base, 'First pause, B.'),
-  backoffFactor: amount(2, '1', 'Growth of an exponential back-off from one pause to the next, b.', { min: 1 }),
-  backoffCap: duration(cap, 'Longest pause; 0: no limit.'),
+  backoffBase: duration(base, 'Back-off delay before the first retry, B.'),
+  backoffFactor: amount(2, '1', 'Multiplier of the exponential back-off from one retry to the next, b.', { min: 1 }),
+  backoffCap: duration(cap, 'Maximum back-off delay; 0 or unlimited: no limit.', { unlimited: 0 }),
   jitter: choice(['none', 'full', 'equal', 'decorrelated'], {
     default: 'full',
-    doc: 'Randomness of a pause w: none; full: uniform on [0, w]; equal: on [w/2, w]; decorrelated: on [B, 3 x previous], with a growth of its own.',
+    doc: 'Jitter of a back-off delay w. none: exactly w; full: uniform on [0, w]; equal: uniform on [w/2, w]; decorrelated: uniform on [backoffBase, 3 x previous delay], ignoring backoffFactor.',
   }),
 })
 
-/** Which of these have an effect only with others. */
+/** Back-off parameters that take effect only with certain values of others. */
 export const backoffDependencies = {
   backoffBase: { backoff: ['fixed', 'exponential'] },
   backoffFactor: { backoff: 'exponential', jitter: ['none', 'full', 'equal'] },
@@ -26,13 +26,13 @@ export const backoffDependencies = {
 
 export type BackoffSettings = Resolved<ReturnType<typeof backoffParameters>>
 
-/** Who pauses: the law keeps in it what the last pause was drawn from, s; 0 before the first. */
+/** Back-off state of a caller: the delay that the last back-off was drawn from, s; 0 before the first. */
 export interface BackingOff {
   backoff: number
 }
 
 /**
- * The law of the pauses between a failure and the next try: returns a function that gives the next pause, in seconds.
+ * The back-off policy: returns a function that gives the delay before the next retry, in seconds.
  * @source Brooker, "Exponential backoff and jitter", AWS Architecture Blog (2015): full, equal and decorrelated jitter.
  */
 export function backoffLaw(stream: RandomStream, p: BackoffSettings): (who: BackingOff) => number {

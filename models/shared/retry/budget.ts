@@ -1,6 +1,6 @@
 /**
- * What keeps retries from making an overload worse: those who share it earn a part of a retry with each call, and spend one with
- * each retry.
+ * A retry budget, which keeps retries from worsening an overload: each call earns a fraction of a retry, and each retry
+ * spends one.
  * @source Finagle's retry budget; Brooker, "Fixing retries with token buckets and circuit breakers" (2022).
  */
 export class RetryBudget {
@@ -8,7 +8,7 @@ export class RetryBudget {
   private readonly reserve: number
   private left: number
 
-  /** @param earned retries per call; Infinity: no limit @param reserve that can be saved up, and is there at the start */
+  /** @param earned retries per call; Infinity: no limit @param reserve maximum and initial balance */
   constructor(earned: number, reserve: number) {
     this.earned = earned
     this.reserve = earned === Infinity ? Infinity : reserve
@@ -20,9 +20,9 @@ export class RetryBudget {
     this.left = Math.min(this.reserve, this.left + this.earned)
   }
 
-  /** Whether there is a retry left, which is then spent. */
+  /** Spends one retry; false if none is left. */
   spend(): boolean {
-    // What is earned in tenths must not be missed for a rounding error.
+    // The tolerance keeps rounding errors from losing a retry that was earned in tenths.
     if (this.left < 1 - 1e-9) return false
     this.left--
     return true

@@ -6,15 +6,15 @@ import { hitRatio, meanResponse, originRate, queues, slow } from './theory.ts'
 
 export default defineModel({
   name: 'web/cache',
-  title: 'Proxies that cache',
+  title: 'Caching proxies',
   source: 'Che, Tung, Wang, Hierarchical web caching systems, IEEE JSAC 20(7), 2002',
   parameters,
   dependsOn,
   metrics: {
-    hitRatio: { unit: '1', doc: 'Share of the requests that a proxy answers itself, h.' },
-    originRate: { unit: '1/s', doc: 'Requests that the origin gets per second.' },
+    hitRatio: { unit: '1', doc: "Hit ratio: fraction of requests served from a proxy's cache, h." },
+    originRate: { unit: '1/s', doc: 'Requests per second that reach the origin.' },
     originUtilisation: { unit: '1', doc: 'Time-average fraction of busy servers at the origin.' },
-    meanResponse: { unit: 's', doc: 'Mean time from a request to its answer.' },
+    meanResponse: { unit: 's', doc: 'Mean time from sending a request until its response arrives.' },
     p95Response: { unit: 's', doc: '95th percentile of the response time.', quantile: 0.95 },
   },
   theory: {
@@ -30,7 +30,7 @@ export default defineModel({
   run: { warmUp: 300, horizon: 1500, replications: 5 },
   check: (p) =>
     p.starts === 'full' && p.capacity === Infinity
-      ? 'starts is full and capacity unlimited: expected a capacity that can be filled.'
+      ? 'starts is full but capacity is unlimited: expected a finite capacity.'
       : undefined,
   build(sim, p) {
     const origin = new Station(sim, { name: 'origin', servers: p.originServers, work: p.originTime })

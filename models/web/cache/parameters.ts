@@ -1,30 +1,27 @@
 import { amount, choice, count, duration, rate, type Resolved, times } from '../../definition.ts'
 
 export const parameters = {
-  requestRate: rate(100, 'Requests of all clients, a Poisson process, lambda.'),
-  catalogue: count(10_000, 'objects', 'Objects that the origin has, M.'),
-  alpha: amount(0.8, '1', 'How unequally they are asked for: exponent of the Zipf law; 0: all alike.', { max: 10 }),
-  proxies: count(1, 'proxies', 'Proxies between the clients and the origin.', { max: 10_000 }),
+  requestRate: rate(100, 'Total arrival rate of requests (Poisson), lambda.'),
+  catalogue: count(10_000, 'objects', 'Number of distinct objects at the origin, M.'),
+  alpha: amount(0.8, '1', 'Exponent of the Zipf distribution of object popularity; 0: uniform.', { max: 10 }),
+  proxies: count(1, 'proxies', 'Number of caching proxies between the clients and the origin.', { max: 10_000 }),
   group: choice(
     ['separate', 'hashed'],
-    'separate: a request comes to any proxy; hashed: each object has a proxy of its own, which gets all requests for it.',
+    'How requests are routed to proxies. separate: to a random proxy; hashed: by consistent hashing, so that each object is cached by one proxy.',
   ),
-  capacity: count(1000, 'objects', 'Objects that each proxy has room for, C.', { min: 0, unlimited: true }),
+  capacity: count(1000, 'objects', 'Cache size of each proxy, in objects, C.', { min: 0, unlimited: true }),
   policy: choice(['lru', 'fifo', 'random', 'lfu'], 'Eviction policy: LRU, FIFO, random or LFU.'),
-  timeToLive: duration('unlimited', 'How long an object may be served after it was fetched.', { above: 0 }),
-  starts: choice(
-    ['empty', 'full'],
-    'What proxies have at the beginning: nothing, or the objects most asked for, as many as there is room for.',
-  ),
-  proxyTime: duration('5ms', 'Time that a request takes to a proxy and back, hit or miss.'),
+  timeToLive: duration('unlimited', 'Time to live (TTL): how long a cached object may be served.', { above: 0 }),
+  starts: choice(['empty', 'full'], 'Initial cache contents: empty, or full with the most popular objects.'),
+  proxyTime: duration('5ms', 'Round-trip time between a client and a proxy, for hits and misses alike.'),
   originRtt: duration('100ms', 'Round-trip time between a proxy and the origin.'),
-  originTime: times('exponential(10ms)', 'Time that a server of the origin works on a request.'),
-  originServers: count(1, 'servers', 'Servers of the origin.'),
+  originTime: times('exponential(10ms)', 'Service time of a request at the origin.'),
+  originServers: count(1, 'servers', 'Number of servers at the origin.'),
 }
 
 export type Settings = Resolved<typeof parameters>
 
-/** Which of them have an effect only with others. */
+/** Parameters that take effect only with certain values of others. */
 export const dependsOn = {
   group: { proxies: { not: 1 } },
 }

@@ -7,14 +7,14 @@ import { closedForms } from '../../shared/formulas/closed-forms.ts'
 import { erlangWait } from '../../contract/formulas/erlang.ts'
 import type { Settings } from './parameters.ts'
 
-/** Share of the requests that proxies answer themselves, h, and requests that the origin gets, (1 - h) lambda; undefined where not known. */
+/** The hit ratio h, and the request rate at the origin, (1 - h) lambda; undefined where not known. */
 export const { hitRatio, originRate } = closedForms(['hitRatio', 'originRate'], (p: Settings) => {
   const hits = computeHits(p)
   return hits === undefined ? undefined : { hitRatio: hits, originRate: (1 - hits) * p.requestRate }
 })
 
 /**
- * Mean time of a request, T_p + (1 - h) (RTT + W), s. What proxies pass on is taken to be a Poisson process: M/M/c.
+ * Mean response time, T_p + (1 - h) (RTT + W), s. The misses are treated as a Poisson process: M/M/c.
  * @source Kleinrock, Queueing Systems vol. 1 (1975), section 3.5, for the wait at the origin.
  */
 export function meanResponse(p: Settings): number | undefined {
@@ -25,7 +25,7 @@ export function meanResponse(p: Settings): number | undefined {
   return fetch === undefined ? undefined : p.proxyTime + (rate / p.requestRate) * fetch
 }
 
-/** Mean time until a proxy has what it asks the origin for, s; undefined where the wait there is not known. */
+/** Mean duration of a fetch from the origin, s; undefined where the waiting time there is not known. */
 function fetchTime(p: Settings, rate: number): number | undefined {
   const { mean } = p.originTime
   const wait = mean === 0 ? 0 : isExponential(p.originTime) ? erlangWait(rate, mean, p.originServers) : undefined
@@ -34,7 +34,7 @@ function fetchTime(p: Settings, rate: number): number | undefined {
 
 function computeHits(p: Settings): number | undefined {
   const { catalogue, alpha, timeToLive, policy, group } = p
-  // Proxies of a group that is hashed hold nothing twice: they are one of all their room.
+  // Hashed proxies hold no duplicates, so they act as one cache of their total size.
   const room = group === 'hashed' ? p.capacity * p.proxies : p.capacity
   if (room === 0) return 0
   const shares = zipfShares(catalogue, alpha)
@@ -43,11 +43,11 @@ function computeHits(p: Settings): number | undefined {
     const rate = group === 'hashed' ? p.requestRate : p.requestRate / p.proxies
     const hitsWith = (fetch: number): number =>
       shares.reduce((sum, share) => sum + share * hitsOfKept(rate * share, timeToLive, fetch), 0)
-    // How long a fetch takes depends on how many there are, a little.
+    // The fetch time depends slightly on the miss rate.
     const alone = hitsWith(p.originRtt + p.originTime.mean)
     return hitsWith(fetchTime(p, (1 - alone) * p.requestRate) ?? p.originRtt + p.originTime.mean)
   }
-  // An empty cache with room for all has more hits for as long as somebody asks for what nobody has wanted before.
+  // A cold cache with room for everything has no steady state until every object has been requested.
   if (room >= catalogue) return p.starts === 'full' ? 1 : undefined
   if (policy === 'lru') return cheHits(shares, room)
   if (policy === 'lfu') return shares.slice(0, room).reduce((sum, share) => sum + share, 0)
@@ -55,9 +55,9 @@ function computeHits(p: Settings): number | undefined {
 }
 
 /**
- * Hit ratio of an object that is kept for a time after each fetch of it. Who asks during a fetch misses too and makes another one, so that it is
- * kept from the end of the last of these: a renewal process, each cycle from the first miss to the next.
- * @param rate of the requests for it, 1/s @param fetch how long one takes, s
+ * Hit ratio of an object with a TTL. A request during a fetch also misses and starts another fetch, so the TTL runs from
+ * the end of the last one: a renewal process, with cycles from one first miss to the next.
+ * @param rate request rate of the object, 1/s @param fetch duration of a fetch, s
  */
 function hitsOfKept(rate: number, kept: number, fetch: number): number {
   const lastMiss = fetch - (1 - math.exp(-rate * fetch)) / rate
@@ -65,13 +65,13 @@ function hitsOfKept(rate: number, kept: number, fetch: number): number {
   return hits / (1 + rate * fetch + hits)
 }
 
-/** What a run has to be long enough for: answers that are kept for a time, and room that has to be filled. */
+/** The slow time scales that a run must cover: the TTL, and the time to fill the caches. */
 export function slow(p: Settings): readonly SlowTime[] {
   const each = p.group === 'hashed' ? p.requestRate : p.requestRate / p.proxies
-  return [keptFor('the time for which objects are kept', p.timeToLive), filling(turnoverOf(p).requests / each)]
+  return [keptFor('the time to live of objects', p.timeToLive), filling(turnoverOf(p).requests / each)]
 }
 
-/** The origin, as far as the room of the proxies decides what comes to it. */
+/** The queue at the origin, counting only the misses due to cache size. */
 export function queues(p: Settings): readonly OpenQueue[] {
   const rate = p.requestRate * turnoverOf(p).misses
   return rate === 0 ? [] : [{ rate, service: p.originTime, servers: p.originServers }]

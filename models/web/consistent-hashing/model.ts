@@ -7,7 +7,7 @@ import { largest } from '../../contract/extremes.ts'
 
 export default defineModel({
   name: 'web/consistent-hashing',
-  title: 'Whose a key is when servers come and go',
+  title: 'Consistent hashing: key placement as servers join and leave',
   source: 'Karger et al., Consistent hashing and random trees, STOC 1997',
   parameters,
   dependsOn: {
@@ -15,10 +15,10 @@ export default defineModel({
     bound: { scheme: 'bounded' },
   },
   metrics: {
-    movedByJoin: { unit: '1', doc: 'Share of the keys that change their server when one more joins.' },
-    movedByLeave: { unit: '1', doc: 'Share of the keys that change their server when one leaves.' },
-    largestShare: { unit: '1', doc: 'Keys of the server that has most, relative to the mean.' },
-    spread: { unit: '1', doc: 'Standard deviation of the keys of a server, relative to the mean.' },
+    movedByJoin: { unit: '1', doc: 'Fraction of keys that move to another server when a server joins.' },
+    movedByLeave: { unit: '1', doc: 'Fraction of keys that move to another server when a server leaves.' },
+    largestShare: { unit: '1', doc: 'Number of keys on the most loaded server, divided by the mean.' },
+    spread: { unit: '1', doc: 'Standard deviation of the number of keys per server, divided by the mean.' },
   },
   theory: { movedByJoin, movedByLeave, largestShare, spread },
   run: { horizon: Infinity, replications: 5 },

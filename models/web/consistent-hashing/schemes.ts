@@ -10,12 +10,12 @@ export interface Server {
   readonly salt: number
 }
 
-/** Says whose each key is, for keys from 0 on that are given one after the other. */
+/** Maps a key to its server. Keys must be passed in order, starting at 0. */
 export type Owner = (key: number) => Server
 
 /**
- * @param name unique, for the places on the ring: servers keep theirs when others come and go
- * @returns what begins to share the keys among some servers
+ * @param name unique; seeds the positions on the ring, which servers keep when others join or leave
+ * @returns a function that starts assigning keys to a set of servers
  */
 export function schemeOf(sim: Simulation, p: Settings, name: string): (servers: readonly Server[]) => Owner {
   const { scheme, points, keys, bound } = p
@@ -41,7 +41,7 @@ function highest(key: number, servers: readonly Server[]): Server {
   return best
 }
 
-/** A key goes to the first server from its place on that has room. @source Mirrokni, Thorup, Zadimoghaddam, SODA 2018. */
+/** A key goes to the next server on the ring that is not full. @source Mirrokni, Thorup, Zadimoghaddam, SODA 2018. */
 function bounded(ring: Ring<Server>, servers: readonly Server[], room: number): Owner {
   const held = new Map(servers.map((server) => [server, 0]))
   return (key) => {

@@ -7,7 +7,7 @@ export function movedByJoin({ scheme, servers }: Settings): number | undefined {
   return scheme === 'modulo' ? servers / (servers + 1) : 1 / (servers + 1)
 }
 
-/** What the server had, or, under `modulo`, all but as much. */
+/** The leaving server's share, or, under `modulo`, all but that. */
 export function movedByLeave({ scheme, servers }: Settings): number | undefined {
   if (scheme === 'bounded') return undefined
   return scheme === 'modulo' ? 1 - 1 / servers : 1 / servers
@@ -21,7 +21,7 @@ export function largestShare({ scheme, servers, points }: Settings): number | un
   return scheme === 'ring' && points === 1 ? harmonic(servers) : undefined
 }
 
-/** A share of the circle has the law Beta(v, (n - 1) v); keys fall into it at random. */
+/** A server's share of the ring is Beta(v, (n - 1) v) distributed; keys fall into it at random. */
 export function spread({ scheme, servers, points, keys }: Settings): number | undefined {
   if (scheme === 'bounded' || scheme === 'modulo') return undefined
   const ofPlaces = scheme === 'ring' ? (servers - 1) / (servers * points + 1) : 0

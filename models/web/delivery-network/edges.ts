@@ -4,9 +4,9 @@ import { CacheIndex } from '../../shared/fetching/cache-index.ts'
 import type { Settings } from './parameters.ts'
 
 /**
- * The edges with their caches, and what they do together.
- * @param origin from where the way to it begins
- * @returns as `doors` whom a client asks at each edge
+ * The edge servers with their caches, and how they cooperate.
+ * @param origin the origin, without the network path to it
+ * @returns in `doors`, the service that a client calls at each edge
  */
 export function edgesOf(sim: Simulation, p: Settings, origin: Service) {
   const far = (name: string, time: number, calls: Service): Remote =>

@@ -9,21 +9,21 @@ import { edgeHits, hits, slow } from './theory.ts'
 
 export default defineModel({
   name: 'web/delivery-network',
-  title: 'Edge servers that keep copies',
+  title: 'A content delivery network (CDN) of edge caches',
   source: 'Freedman, Freudenthal, Mazières, Democratizing content publication with Coral, NSDI 2004',
   parameters,
   dependsOn,
   metrics: {
-    edgeHits: { unit: '1', doc: 'Share of the requests that the first cache asked has.' },
-    parentHits: { unit: '1', doc: 'Share that the parent has, of what edges ask it for.' },
-    hits: { unit: '1', doc: 'Share of the requests that the origin is spared.' },
-    originRequests: { unit: 'requests', doc: 'Requests that the origin gets.' },
-    originBytes: { unit: 'B', doc: 'What it sends.' },
-    uplinkTime: { unit: 's', doc: 'Time that its uplink takes for that.' },
-    meanLatency: { unit: 's', doc: 'Mean time from a request to its answer.' },
+    edgeHits: { unit: '1', doc: 'Hit ratio at the first edge cache that a request reaches.' },
+    parentHits: { unit: '1', doc: 'Hit ratio of the parent cache, over the misses of the edge caches.' },
+    hits: { unit: '1', doc: 'Fraction of requests served without reaching the origin.' },
+    originRequests: { unit: 'requests', doc: 'Number of requests that reach the origin.' },
+    originBytes: { unit: 'B', doc: 'Total bytes sent by the origin.' },
+    uplinkTime: { unit: 's', doc: "Total transmission time on the origin's uplink." },
+    meanLatency: { unit: 's', doc: 'Mean time from sending a request until its response arrives.' },
     p50Latency: { unit: 's', doc: 'Median latency of a request.', quantile: 0.5 },
     p95Latency: { unit: 's', doc: '95th percentile of the latency of a request.', quantile: 0.95 },
-    copies: { unit: 'copies', doc: 'Mean number of edges that hold an object at the end, of objects held at all.' },
+    copies: { unit: 'copies', doc: 'Mean number of edge caches that hold each cached object at the end of the run.' },
   },
   theory: { edgeHits, hits },
   laws: { slow },
@@ -57,7 +57,7 @@ export default defineModel({
     if (p.requestRate > 0) ask('clients', p.requestRate, laws.zipf(p.catalogue, p.alpha))
     function beginCrowd(): void {
       const crowd = ask('crowd', p.crowdRate, laws.zipf(p.crowdObjects, 0))
-      // Its rate rises in steps so small that none is seen.
+      // The rate ramps up in steps too small to notice.
       for (let percent = 0; percent <= 100; percent++)
         sim.schedule((percent / 100) * p.crowdRise, () => (crowd.pace = Math.min(1, (percent + 0.5) / 100)))
     }
@@ -66,7 +66,7 @@ export default defineModel({
     return () => ({
       edgeHits: edges.caches[0]!.seen.hits,
       parentHits: edges.parent?.seen.hits,
-      // Some that came before the end of the warm-up get to the origin after it.
+      // Some requests that arrived during the warm-up reach the origin after it.
       hits: Math.max(0, 1 - sent.count / asked.count),
       originRequests: sent.count,
       originBytes: sent.count * p.objectSize,

@@ -1,28 +1,28 @@
 import { amount, bandwidth, boolean, bytes, choice, count, duration, rate, type Resolved } from '../../definition.ts'
 
 export const parameters = {
-  edges: count(10, 'edges', 'Edge servers, n.', { max: 100_000 }),
-  catalogue: count(10_000, 'objects', 'Objects that the origin has.'),
-  alpha: amount(0.8, '1', 'How unequally they are asked for: exponent of the Zipf law; 0: all alike.', { max: 10 }),
-  edgeCache: count(100, 'objects', 'Objects that each edge has room for, under LRU.', { min: 0, unlimited: true }),
+  edges: count(10, 'edges', 'Number of edge servers, n.', { max: 100_000 }),
+  catalogue: count(10_000, 'objects', 'Number of distinct objects at the origin.'),
+  alpha: amount(0.8, '1', 'Exponent of the Zipf distribution of object popularity; 0: uniform.', { max: 10 }),
+  edgeCache: count(100, 'objects', "Size of each edge server's LRU cache, in objects.", { min: 0, unlimited: true }),
   cooperation: choice(
     ['none', 'parent', 'index', 'home'],
-    'Whom an edge asks before the origin: nobody, a cache that all share, any edge that an index names, or the home of the object.',
+    "Where an edge server sends a miss. none: to the origin; parent: to a shared parent cache; index: to an edge that an index lists for the object; home: to the object's home edge, chosen by consistent hashing.",
   ),
-  parentCache: count(1000, 'objects', 'parent: objects that it has room for.', { min: 0, unlimited: true }),
-  indexDelay: duration('500ms', 'index: time until others see what an edge has entered.'),
-  points: count(100, 'points', 'home: points of each edge on the ring: the more, the more even.', { max: 10_000 }),
-  collapse: boolean({ default: true, doc: 'Whether requests wait for an object on its way to the same cache.' }),
-  requestRate: rate(100, 'Requests of all clients, a Poisson process, lambda.', { min: 0 }),
-  crowdRate: rate(0, 'Requests of a flash crowd at its height, beside the others.'),
-  crowdObjects: count(1, 'objects', 'Objects that the crowd wants, all alike: the first of the catalogue.'),
-  crowdAt: duration(0, 'When the crowd begins to come.'),
-  crowdRise: duration('1min', 'Time in which its rate rises from 0 to all of it.'),
+  parentCache: count(1000, 'objects', 'Size of the shared parent cache, in objects.', { min: 0, unlimited: true }),
+  indexDelay: duration('500ms', 'Time until a new entry in the cache index is visible to other edge servers.'),
+  points: count(100, 'points', 'Virtual nodes per edge server on the hash ring of home edges.', { max: 10_000 }),
+  collapse: boolean({ default: true, doc: 'Whether a cache coalesces concurrent misses for the same object.' }),
+  requestRate: rate(100, 'Total arrival rate of regular requests (Poisson), lambda.', { min: 0 }),
+  crowdRate: rate(0, 'Peak request rate of a flash crowd, on top of the regular requests.'),
+  crowdObjects: count(1, 'objects', 'Number of top objects that the flash crowd requests, all equally often.'),
+  crowdAt: duration(0, 'Start time of the flash crowd.'),
+  crowdRise: duration('1min', 'Time over which the flash crowd ramps up from 0 to its peak rate.'),
   objectSize: bytes('41kB', 'Size of an object.', { min: 1 }),
-  originUplink: bandwidth('unlimited', 'Bandwidth from the origin to all others: objects wait for one another.'),
-  edgeLatency: duration('5ms', 'Time of a request that the edge answers.'),
-  peerLatency: duration('50ms', 'Time of a request that the parent or another edge answers.'),
-  originLatency: duration('300ms', 'Time of a request that the origin answers.'),
+  originUplink: bandwidth('unlimited', "Bandwidth of the origin's uplink, shared by all its responses."),
+  edgeLatency: duration('5ms', "Latency of a request served by the client's edge server."),
+  peerLatency: duration('50ms', 'Latency of a request served by the parent cache or another edge server.'),
+  originLatency: duration('300ms', 'Latency of a request served by the origin.'),
 }
 
 export type Settings = Resolved<typeof parameters>
@@ -30,13 +30,13 @@ export type Settings = Resolved<typeof parameters>
 /** A sentence saying what is wrong with a combination of parameters, or undefined when it is sound. */
 export function parameterProblem(p: Settings): string | undefined {
   if (!(p.edgeLatency <= p.peerLatency && p.peerLatency <= p.originLatency))
-    return 'edgeLatency, peerLatency and originLatency: expected each to be at least the one before, for the way goes on from there.'
+    return 'expected edgeLatency <= peerLatency <= originLatency, because each path extends the previous one.'
   if (p.crowdRate > 0 && p.crowdObjects > p.catalogue)
     return `crowdObjects is ${p.crowdObjects}: expected at most the ${p.catalogue} objects of the catalogue.`
-  return p.requestRate + p.crowdRate > 0 ? undefined : 'requestRate and crowdRate are both 0: nobody would ask.'
+  return p.requestRate + p.crowdRate > 0 ? undefined : 'requestRate and crowdRate are both 0: there are no requests.'
 }
 
-/** Which of them have an effect only with others. */
+/** Parameters that take effect only with certain values of others. */
 export const dependsOn = {
   parentCache: { cooperation: 'parent' },
   indexDelay: { cooperation: 'index' },

@@ -2,14 +2,14 @@ import { filling, type SlowTime } from '../../contract/slow-times.ts'
 import { cheHits, cheSpared, turnover, zipfShares } from '../../shared/formulas/caching.ts'
 import type { Settings } from './parameters.ts'
 
-/** Share of the requests that the first cache asked has, where fetches are short; undefined where it is not known. */
+/** Hit ratio at the first cache, for short fetches; undefined where it is not known. */
 export function edgeHits(p: Settings): number | undefined {
   return p.cooperation === 'home' ? hits(p) : cached(p, p.edgeCache)
 }
 
 /**
- * Share that the origin is spared. Edges that ask each other have what any of them was asked for within the time that an object stays;
- * those with homes are one cache of all their room. Behind a parent it is not known.
+ * Fraction of requests that do not reach the origin. With an index, an object is available if any edge was asked for it
+ * within the characteristic time; with homes, the edges act as one cache of their total size. Not known for a parent.
  */
 export function hits(p: Settings): number | undefined {
   if (p.cooperation === 'parent') return undefined
@@ -24,7 +24,7 @@ export function hits(p: Settings): number | undefined {
 function cached({ catalogue, alpha, crowdRate }: Settings, room: number, caches = 1): number | undefined {
   if (crowdRate > 0) return undefined
   if (room === 0) return 0
-  // A cache with room for all has more hits for as long as somebody asks for what nobody has wanted before.
+  // A cold cache with room for everything has no steady state until every object has been requested.
   return room >= catalogue ? undefined : cheHits(zipfShares(catalogue, alpha), room, caches)
 }
 

@@ -1,10 +1,10 @@
 import { type Carrier, PacketTcp, type ProcessBody, Resource, type Simulation } from '../../../engine/index.ts'
 import type { Settings } from './parameters.ts'
 
-/** Ten times 0.1 is 1. */
+/** Tolerance that makes ten times 0.1 equal 1. */
 const rounding = 1e-9
 
-/** Seconds. Nothing gets lost here: a time-out could only send again what is still on its way. */
+/** Seconds. Nothing is lost here, so a time-out could only cause spurious retransmissions. */
 const never = 1e9
 
 /** Loads pages over TCP. */
@@ -13,26 +13,26 @@ export function browserOf(sim: Simulation, p: Settings, network: Carrier) {
   /** Requests and connections so far. */
   const seen = { requests: 0, opened: 0 }
 
-  /** Loads a page and all that it names. */
+  /** Loads a page and all its embedded objects. */
   function* load(): ProcessBody {
     const page = toAsk(0, 1, p.htmlSize)
     const open = page.length === 0 ? undefined : yield* ask(undefined, page)
     const objects = toAsk(1, 1 + p.objects, p.objectSize)
     const lines = Math.min(p.connections, objects.length)
     const all = Array.from({ length: lines }, (_, line) => {
-      // Where requests are not sent at once, whoever is done first takes the next.
+      // Without pipelining, the first connection to become free takes the next object.
       const share = p.mode === 'pipelined' ? [objects.filter((_, i) => i % lines === line)] : undefined
       return sim.spawn(fetchAll(line === 0 ? open : undefined, () => (share ?? [objects.splice(0, 1)]).pop() ?? []))
     })
     for (const one of all) yield* one
   }
 
-  /** Sizes of the replies to what has to be asked for: of things from the first to before the last. */
+  /** Response sizes of the items from `first` up to but excluding `last` that have to be requested. */
   function toAsk(first: number, last: number, size: number): number[] {
     const { cached, fresh, headSize } = p
     const replies: number[] = []
     for (let i = first; i < last; i++) {
-      // Shares of all things in their order, spread evenly.
+      // The cached and fresh fractions are spread evenly over the items.
       const before = Math.floor(i * cached + rounding)
       const has = Math.floor((i + 1) * cached + rounding) > before
       const isFresh = has && Math.floor((before + 1) * fresh + rounding) > Math.floor(before * fresh + rounding)
@@ -47,7 +47,7 @@ export function browserOf(sim: Simulation, p: Settings, network: Carrier) {
     connection?.close()
   }
 
-  /** Sends requests all at once. @returns the connection, where it serves again */
+  /** Sends a batch of requests at once. @returns the connection, if it can be reused */
   function* ask(open: PacketTcp | undefined, replies: readonly number[]): ProcessBody<PacketTcp | undefined> {
     const connection = open ?? (yield* connect())
     seen.requests += replies.length

@@ -6,16 +6,16 @@ import { pageTime } from './theory.ts'
 
 export default defineModel({
   name: 'web/page',
-  title: 'Loading a page with its images',
+  title: 'Loading a web page with its images',
   source: 'Nielsen et al., Network performance effects of HTTP/1.1, CSS1, and PNG, SIGCOMM 1997',
   parameters,
   dependsOn,
   metrics: {
-    pageTime: { unit: 's', doc: 'Time until the page and all that it names are there.' },
-    packets: { unit: 'packets', doc: 'Packets for a page, both ways, without those that close connections.' },
-    bytes: { unit: 'B', doc: 'Bytes of these packets.' },
-    requests: { unit: 'requests', doc: 'Requests for a page.' },
-    opened: { unit: 'connections', doc: 'Connections that are opened for a page.' },
+    pageTime: { unit: 's', doc: 'Page load time: until the page and all embedded objects have arrived.' },
+    packets: { unit: 'packets', doc: 'Packets sent in both directions to load the page, excluding teardown.' },
+    bytes: { unit: 'B', doc: 'Bytes sent in both directions to load the page, headers included.' },
+    requests: { unit: 'requests', doc: 'Number of HTTP requests sent to load the page.' },
+    opened: { unit: 'connections', doc: 'Number of TCP connections opened to load the page.' },
   },
   theory: { pageTime },
   run: { horizon: Infinity, replications: 3 },

@@ -3,27 +3,27 @@ import { bandwidth, bytes, choice, count, duration, type Resolved, share } from 
 export const parameters = {
   mode: choice(['non-persistent', 'persistent', 'pipelined'], {
     default: 'persistent',
-    doc: 'A connection for each request; connections that serve one request after the other; or all requests at once over them.',
+    doc: 'HTTP connection mode. non-persistent: a new connection per request; persistent: connections are reused, one request at a time; pipelined: all requests are sent without waiting for responses.',
   }),
-  connections: count(1, 'connections', 'Connections at a time, k.', { max: 1000 }),
-  objects: count(42, 'objects', 'Images and the like that the page names, n.', { min: 0, max: 100_000 }),
-  htmlSize: bytes('40kB', 'Size of the page itself.'),
-  objectSize: bytes('3kB', 'Size of each object.'),
-  cached: share(0, 'Share of the page and its objects that the browser has cached and that is unchanged.'),
-  fresh: share(0, 'Share of the cached ones that are used without asking; others are revalidated.'),
-  requestSize: bytes(0, 'Size of a request.'),
-  headSize: bytes(0, 'Size of the head of a reply, which is all of it when nothing has changed.'),
-  serverTime: duration(0, 'Time that the processor of the server works on a request.'),
-  rtt: duration('100ms', 'Round-trip time without any transmission time, RTT.'),
-  bandwidth: bandwidth('1Mbps', 'Bandwidth each way, which all connections share.', { unlimited: true }),
-  mss: bytes(1460, 'Payload of a full segment.', { min: 1 }),
-  packetHeader: bytes(0, 'Header of every packet.'),
-  initialWindow: count(10, 'segments', 'Initial window; unlimited: no slow start.', { unlimited: true }),
+  connections: count(1, 'connections', 'Maximum number of parallel connections, k.', { max: 1000 }),
+  objects: count(42, 'objects', 'Number of embedded objects in the page, such as images, n.', { min: 0, max: 100_000 }),
+  htmlSize: bytes('40kB', 'Size of the HTML document.'),
+  objectSize: bytes('3kB', 'Size of each embedded object.'),
+  cached: share(0, "Fraction of the page and its objects that is in the browser's cache and unchanged."),
+  fresh: share(0, 'Fraction of the cached objects that are used without revalidation.'),
+  requestSize: bytes(0, 'Size of an HTTP request.'),
+  headSize: bytes(0, 'Size of the HTTP response headers; a 304 Not Modified response has nothing else.'),
+  serverTime: duration(0, 'CPU time of the server per request.'),
+  rtt: duration('100ms', 'Round-trip propagation time, RTT.'),
+  bandwidth: bandwidth('1Mbps', 'Bandwidth in each direction, shared by all connections.', { unlimited: true }),
+  mss: bytes(1460, 'Maximum segment size (MSS): the payload of a full TCP segment.', { min: 1 }),
+  packetHeader: bytes(0, 'Size of the header of every packet.'),
+  initialWindow: count(10, 'segments', 'Initial TCP window; unlimited: no slow start.', { unlimited: true }),
 }
 
 export type Settings = Resolved<typeof parameters>
 
-/** Which of them have an effect only with others. */
+/** Parameters that take effect only with certain values of others. */
 export const dependsOn = {
   fresh: { cached: { not: 0 } },
 }

@@ -23,7 +23,7 @@ export function pageTime(p: Settings): number | undefined {
   for (const [i, bytes] of fetches.entries()) {
     if (i > 0 && p.mode === 'non-persistent') [time, window] = [time + rtt, first]
     time += rtt / 2 + transferTime(path, bytes, window)
-    // Each segment that is acknowledged lets one more be under way.
+    // Each acknowledged segment grows the window by one.
     window += Math.max(1, Math.ceil(bytes / mss))
   }
   return time

@@ -15,21 +15,21 @@ function around(difference: number): number {
 
 export default defineModel({
   name: 'web/request-routing',
-  title: 'Which edge server a client is sent to',
+  title: 'Request routing: which edge server a client is sent to',
   source:
     'Dilley, Maggs, Parikh, Prokop, Sitaraman, Weihl, "Globally distributed content delivery", IEEE Internet Computing 6(5), 2002',
   parameters: {
-    edges: count(10, 'edges', 'Edge servers, n.', { max: 100_000 }),
-    rate: rate('100/s', 'Requests of all clients, a Poisson process, lambda.'),
-    routing: choice(['nearest', 'dns', 'random'], 'Which edge a client gets: the nearest, one cached by DNS, or any.'),
+    edges: count(10, 'edges', 'Number of edge servers, n.', { max: 100_000 }),
+    rate: rate('100/s', 'Total arrival rate of requests (Poisson), lambda.'),
+    routing: choice(['nearest', 'dns', 'random'], 'How an edge server is chosen: nearest, round-robin DNS, or random.'),
     space: choice(
       ['square', 'ring'],
-      'Where edges and clients are, at random: on a square of side 1 whose opposite sides meet, or on a ring of length 1.',
+      'Space in which edge servers and clients are placed at random: a unit square that wraps around (a torus), or a ring of length 1.',
     ),
-    resolvers: count(20, 'resolvers', 'dns: resolvers among whom the clients are spread.', { max: 1_000_000 }),
-    ttl: duration('20s', 'dns: time that a resolver keeps an answer.'),
-    failsAt: duration('unlimited', 'When one of the edges fails for good; unlimited: never.'),
-    detection: duration('10s', 'Time until nobody new is sent to an edge that has failed.'),
+    resolvers: count(20, 'resolvers', 'Number of DNS resolvers that the clients are spread over.', { max: 1_000_000 }),
+    ttl: duration('20s', 'DNS time to live: how long a resolver caches an answer.'),
+    failsAt: duration('unlimited', 'Time at which one edge server fails permanently; unlimited: never.'),
+    detection: duration('10s', 'Time to detect a failed edge server and remove it from routing.'),
   },
   dependsOn: {
     resolvers: { routing: 'dns' },
@@ -37,8 +37,8 @@ export default defineModel({
     detection: { failsAt: { not: 'unlimited' } },
   },
   metrics: {
-    distance: { unit: '1', doc: 'Mean distance between a client and the edge that it is sent to.' },
-    lost: { unit: 'requests', doc: 'Requests that came to an edge that had failed.' },
+    distance: { unit: '1', doc: 'Mean distance between a client and the edge server that it is sent to.' },
+    lost: { unit: 'requests', doc: 'Number of requests sent to a failed edge server.' },
   },
   theory: formulas,
   run: { horizon: 200, replications: 10 },
@@ -60,7 +60,7 @@ export default defineModel({
       return Math.sqrt(x * x + y * y)
     }
 
-    // The name server names one edge after the other. Resolvers have asked it at any time before.
+    // The name server answers round-robin. The resolvers' cached answers start at random ages.
     const ages = sim.stream('resolvers')
     let turn = Math.floor(ages.uniform01() * p.edges)
     const next = (): number => known[turn++ % known.length]!
