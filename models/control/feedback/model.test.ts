@@ -52,6 +52,6 @@ describe('a loop that adds servers', () => {
   it('asks for limits that leave something to order', () => {
     expect(() => resolveParameters(model, { min: 10, max: 5 })).toThrow('min is above max')
     expect(run({ min: 55, max: 55 })['servers']).toBe(55)
-    expect(() => resolveParameters(model, { goal: 'waiting', target: 1 })).toThrow('share of requests')
+    expect(() => resolveParameters(model, { goal: 'waiting', target: 1 })).toThrow('fraction of requests')
   })
 })

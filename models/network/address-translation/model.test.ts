@@ -24,6 +24,6 @@ describe('an address translator', () => {
   })
 
   it('refuses flows of more packets than can be simulated', () => {
-    expect(() => run({ flowTime: '100s', gap: '1us' })).toThrow(/at most a million packets in a flow/)
+    expect(() => run({ flowTime: '100s', gap: '1us' })).toThrow(/at most a million packets per flow/)
   })
 })

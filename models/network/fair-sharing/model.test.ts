@@ -93,7 +93,7 @@ describe('flows that arrive', () => {
   })
 
   it('have sizes above 0', () => {
-    expect(() => run({ size: 0 })).toThrow('expected a law of sizes > 0')
+    expect(() => run({ size: 0 })).toThrow('expected a distribution of sizes > 0')
   })
 
   it('come in the same sizes whatever the limit, so that nobody is faster with a lower one', () => {

@@ -26,7 +26,7 @@ export const parameters = {
   rateLimit: bandwidth(0, 'Maximum rate of each flow, r; 0 or unlimited: no limit.', { min: 0, unlimited: 0 }),
   bandwidth: bandwidth('100Mbps', 'Bandwidth of the links, C.'),
   otherBandwidth: bandwidth('100Mbps', 'Bandwidth of parking-lot links after the first, or of dumbbell access links.'),
-  latency: duration(0, 'Latency of each link; a flow waits out that of its route before it uses bandwidth.'),
+  latency: duration(0, 'Delay of each link; a flow starts using bandwidth after the total delay of its route.'),
   duplex: choice(['full', 'half'], 'Full- or half-duplex links; half matters for TCP presets that model ACK traffic.'),
   preset: choice(presets, { default: 'max-min', doc: 'Sharing model: max-min, weighted by round-trip time, or TCP.' }),
 }

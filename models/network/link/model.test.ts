@@ -95,7 +95,7 @@ describe('a link', () => {
   it('refuses what cannot be', () => {
     expect(() => run({ queue: 'red', redMin: 5, redMax: 5 })).toThrow(/redMax is 5: expected more than redMin = 5/)
     expect(() => run({ loss: 0.9, lossBurst: 2 })).toThrow(/bursts of at least/)
-    expect(() => run({ size: 'normal(1kB, 100B)' })).toThrow(/expected a law of sizes >= 0/)
+    expect(() => run({ size: 'normal(1kB, 100B)' })).toThrow(/expected a distribution of sizes >= 0/)
   })
 })
 

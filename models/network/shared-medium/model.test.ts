@@ -37,7 +37,7 @@ describe('a shared medium', () => {
 
   it('refuses frames that are over before their sender could notice a collision', () => {
     expect(() => run({ frame: 63 })).toThrow(/frame = 63 B takes .* less than the slotTime/)
-    expect(() => run({ access: 'csma', sensing: 'when-ready', propagation: 0 })).toThrow(/length of a slot/)
-    expect(() => run({ access: 'aloha', attempts: 'unlimited' })).toThrow(/nothing would ever get through/)
+    expect(() => run({ access: 'csma', sensing: 'when-ready', propagation: 0 })).toThrow(/slot length/)
+    expect(() => run({ access: 'aloha', attempts: 'unlimited' })).toThrow(/no frame would ever get through/)
   })
 })

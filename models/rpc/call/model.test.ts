@@ -128,13 +128,13 @@ describe('the portmapper', () => {
 describe('its parameters', () => {
   it('do not let calls without any duration repeat for ever', () => {
     const instant = { ...plain, latency: 0, argumentWords: 0, resultWords: 0 }
-    expect(() => resolveParameters(model, { ...plain, latency: 0 })).toThrow(/infinitely many/)
-    expect(() => resolveParameters(model, { ...instant, marshalTime: '1ms' })).toThrow(/infinitely many/)
+    expect(() => resolveParameters(model, { ...plain, latency: 0 })).toThrow(/clock would never advance/)
+    expect(() => resolveParameters(model, { ...instant, marshalTime: '1ms' })).toThrow(/clock would never advance/)
     const word = { argumentWords: 1, headerSize: 0, bandwidth: '1Mbps' }
     expect(() => resolveParameters(model, { ...instant, ...word })).not.toThrow()
   })
 
   it('do not let a server move from a client that cannot ask', () => {
-    expect(() => resolveParameters(model, { serverMoves: 1 })).toThrow(/use the portmapper/)
+    expect(() => resolveParameters(model, { serverMoves: 1 })).toThrow(/set binding to portmapper/)
   })
 })

@@ -28,7 +28,7 @@ export const parameters = {
   marshalTime: duration('1us', 'CPU time to marshal or unmarshal one word; incurred at both ends.'),
   encoding: choice(
     ['xdr', 'receiver-makes-right'],
-    'Byte order on the wire. xdr: always big-endian, so little-endian machines convert; receiver-makes-right: that of the sender, and the receiver converts if its own differs.',
+    'Byte order on the wire. xdr: always big-endian, so little-endian machines convert; receiver-makes-right: the byte order of the sender, and the receiver converts if necessary.',
   ),
   clientOrder: order('client'),
   serverOrder: order('server'),

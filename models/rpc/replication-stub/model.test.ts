@@ -113,6 +113,6 @@ describe('a stub that goes on to the next replica', () => {
 
 describe('its parameters', () => {
   it('do not wait for several answers of replicas that are called one at a time', () => {
-    expect(() => resolveParameters(model, { calling: 'one', pass: 'majority' })).toThrow(/passes the first answer/)
+    expect(() => resolveParameters(model, { calling: 'one', pass: 'majority' })).toThrow(/returns the first reply/)
   })
 })

@@ -241,7 +241,7 @@ describe('its parameters', () => {
   })
 
   it('do not let a serial caller make infinitely many calls at one instant', () => {
-    expect(problem({ latency: 0, executionTime: 0 })).toThrow(/infinitely many/)
+    expect(problem({ latency: 0, executionTime: 0 })).toThrow(/clock would never advance/)
     expect(problem({ latency: 0, executionTime: 0, thinkTime: '1s' })).not.toThrow()
   })
 })

@@ -25,7 +25,7 @@ describe('a proxy', () => {
   })
 
   it('has to have a size before it can be full', () => {
-    expect(() => settings({ starts: 'full', capacity: 'unlimited' })).toThrow(/capacity that can be filled/)
+    expect(() => settings({ starts: 'full', capacity: 'unlimited' })).toThrow(/expected a finite capacity/)
   })
 })
 

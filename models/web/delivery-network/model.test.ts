@@ -77,9 +77,9 @@ describe('a flash crowd', () => {
 
 describe('the parameters', () => {
   it.each([
-    [{ peerLatency: '1ms' }, /at least the one before/],
+    [{ peerLatency: '1ms' }, /edgeLatency <= peerLatency <= originLatency/],
     [{ crowdRate: 1, crowdObjects: 20_000 }, /at most the 10000 objects/],
-    [{ requestRate: 0 }, /nobody would ask/],
+    [{ requestRate: 0 }, /there are no requests/],
   ])('say what is wrong with %o', (given, problem) => {
     expect(() => resolveParameters(model, given)).toThrow(problem)
   })
