@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: queueing/fork-join
 title: Efficiency between barriers
-question: Of the time of n processors between barriers, how much is used when their phases vary?
+question: What fraction of the time between barriers are n processors busy when their task times vary?
 fix:
   load: barrier
 vary:

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: queueing/closed-network
 title: Throughput of a closed network between its bounds
-question: How do throughput and response follow from the demands alone, and where is the knee?
+question: How do throughput and response time follow from the service demands, and where is the knee?
 vary:
   population: [1, 2, 4, 6, 8, 10, 12, 15, 20, 25, 30]
 run:
@@ -19,7 +19,7 @@ charts:
     overlay: theory
   - id: response
     kind: line
-    title: Response
+    title: Response time
     x: population
     y: meanResponse
     band: ci

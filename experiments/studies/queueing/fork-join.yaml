@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: queueing/fork-join
-title: The price of waiting for the last
-question: A job is done when its slowest part is. What does each further part cost, at which load?
+title: The cost of waiting for the slowest task
+question: A job ends when its slowest task ends. How much response time does each extra task add, at each load?
 fix:
   load: open
 vary:
@@ -24,7 +24,7 @@ charts:
     overlay: theory
   - id: sync-delay
     kind: line
-    title: Waiting for the others
+    title: Synchronisation delay
     x: branches
     y: meanSyncDelay
     by: arrivalRate

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../study.schema.json
 model: queueing/machine-repair
-title: How many machines for one repairman
+title: How many machines one repairman can serve
 question: When do more machines stop adding output, and what is a second or third repairman worth?
 fix:
   working: exponential(1s)
@@ -24,7 +24,7 @@ charts:
     overlay: theory
   - id: down-time
     kind: line
-    title: Time out of work
+    title: Mean downtime
     x: machines
     y: meanDownTime
     by: repairmen

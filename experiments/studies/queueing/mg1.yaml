@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../study.schema.json
 model: queueing/mg1
-title: What variable service costs
+title: The cost of variable service times
 question: How much longer is the wait when service times of the same mean vary more?
 vary:
   service: [1s, 'erlang(4, 1s)', exponential(1s), 'hyperexponential(1s, 2)', 'hyperexponential(1s, 4)']
@@ -13,7 +13,7 @@ measure: [meanWait, meanBusyPeriod, utilisation]
 charts:
   - id: wait
     kind: line
-    title: The formula of Pollaczek and Khinchine
+    title: Mean waiting time and the Pollaczek-Khinchine formula
     x: arrivalRate
     y: meanWait
     yScale: log
@@ -22,7 +22,7 @@ charts:
     overlay: theory
   - id: busy-period
     kind: line
-    title: Busy periods do not mind
+    title: The mean busy period does not depend on variability
     x: arrivalRate
     y: meanBusyPeriod
     by: service

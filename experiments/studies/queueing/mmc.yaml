@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: queueing/mmc
 title: What one more server is worth
-question: How much shorter is the wait with 11 or 12 servers instead of 10, and from which load on does it matter?
+question: How much shorter is the wait with 11 or 12 servers instead of 10, and at what load does it start to matter?
 fix:
   serviceRate: 1/s
 vary:
@@ -25,7 +25,7 @@ charts:
   - id: tail
     kind: line
     title: 99th percentile of the wait
-    # Nearer to saturation the percentile of so short a run comes out too low.
+    # Closer to saturation, such a short run underestimates the percentile.
     where: { arrivalRate: [6, 7, 8, 8.5, 9] }
     x: arrivalRate
     y: p99Wait

@@ -1,7 +1,9 @@
 # yaml-language-server: $schema=../study.schema.json
 model: queueing/mmck
-title: What a limit of the queue costs and saves
-question: A limit keeps waits short by refusing customers. How many, at which load, and how short?
+title: Costs and benefits of a queue limit
+question: >-
+  A queue limit keeps waits short by rejecting customers. How many are rejected at each load, and how short are the
+  waits?
 fix:
   service: exponential(1s)
   servers: 1
@@ -16,7 +18,7 @@ measure: [blocking, meanTimeInSystem, utilisation]
 charts:
   - id: blocking
     kind: line
-    title: Customers refused
+    title: Blocking probability
     x: arrivalRate
     y: blocking
     by: queueLimit
@@ -24,7 +26,7 @@ charts:
     overlay: theory
   - id: time
     kind: line
-    title: Time in system of those let in
+    title: Time in system of admitted customers
     x: arrivalRate
     y: meanTimeInSystem
     by: queueLimit

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: queueing/priority
-title: What urgency buys, and who pays
-question: As bulk traffic grows, what do urgent, normal and bulk customers wait, with and without preemption?
+title: Who gains from priorities, and who pays
+question: As bulk traffic grows, how long do urgent, normal and bulk customers wait, with and without preemption?
 vary:
   discipline: [fifo, non-preemptive, preemptive-resume]
   bulkRate: [0.05, 0.1, 0.2, 0.3, 0.35, 0.4]

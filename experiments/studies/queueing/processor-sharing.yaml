@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: queueing/processor-sharing
-title: Who is served, and what it does to short and long jobs
-question: Jobs differ widely in size. Which order of service is fair to them, and which is fast?
+title: How scheduling disciplines treat short and long jobs
+question: Jobs differ widely in size. Which scheduling discipline is fair, and which is fast?
 fix:
   work: hyperexponential(1s, 2)
   quantum: 100ms

@@ -1,7 +1,8 @@
 # yaml-language-server: $schema=../study.schema.json
 model: queueing/staffing
-title: Large systems need less to spare
-question: With a reserve of some square roots of the load, how many customers wait, in small systems and in large ones?
+title: Large systems need less spare capacity
+question: >-
+  With spare servers proportional to the square root of the load, how many customers wait in small and in large systems?
 vary:
   arrivalRate: [16, 64, 144, 400]
   grade: [0.25, 0.5, 1, 1.5, 2]
@@ -10,11 +11,11 @@ run:
   horizon: 620s
   replications: 8
 measure: [waitProbability, meanWait, utilisation]
-# No theory between the points: servers are whole numbers, so that it is a staircase there.
+# No theory curve: the number of servers is an integer, so the curve would be a staircase.
 charts:
   - id: waiting
     kind: line
-    title: Customers who wait
+    title: Probability of waiting
     x: grade
     y: waitProbability
     by: arrivalRate
@@ -22,7 +23,7 @@ charts:
     overlay: none
   - id: utilisation
     kind: line
-    title: What the reserve costs
+    title: Utilisation of the servers
     x: arrivalRate
     y: utilisation
     by: grade

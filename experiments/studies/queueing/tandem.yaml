@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: queueing/tandem
-title: Where the customers of a network are
-question: Three stations in a row have different loads. Where do customers gather as more of them come?
+title: Where customers queue in a network
+question: Three stations in series have different loads. Where do queues build up as the arrival rate grows?
 vary:
   arrivalRate: [1, 2, 3, 4, 5, 5.5, 6]
 run:

@@ -1,6 +1,6 @@
 model: servers/organisation
-title: Event loops, helpers and threads as the cache gets too small
-question: How many requests does each organisation answer as more of them miss the cache?
+title: Event loops, helpers and threads as cache misses increase
+question: What throughput does each server architecture reach as more requests miss the cache?
 fix:
   clients: 100
   cpu: exponential(2ms)
@@ -15,29 +15,31 @@ run:
   warmUp: 20s
   horizon: 50s
   replications: 5
-accept: { long-warm-up: the controllers of the stages need 2 s for each thread that they add }
+accept: { long-warm-up: the stage controllers take 2 s to add each thread }
 measure: [throughput, meanResponse, fairness]
 charts:
   - id: throughput
     kind: line
-    title: Requests answered per second
+    title: Throughput
     x: missRatio
     y: throughput
     by: organisation
     band: ci
     xLabel: Fraction of requests that miss the cache
-    caption: One core, 100 clients; an event loop stands still while it reads the disk, helpers keep it going (the order of Flash, Pai et al. 1999).
+    caption: >-
+      One core, 100 clients. An event loop stalls during disk reads; helpers keep it running (the ranking reported for
+      Flash, Pai et al. 1999).
 claims:
-  - claim: While all is in the cache an event loop is as good with helpers as without.
+  - claim: With no cache misses, an event loop performs the same with and without helpers.
     expect: throughput[organisation == 'event-driven'] == throughput[organisation == 'event-driven-helpers']
     at: missRatio == 0
     within: 1%
-    source: Pai, Druschel, Zwaenepoel, USENIX 1999, figure 10, left of the size of the cache
+    source: Pai, Druschel, Zwaenepoel, USENIX 1999, figure 10, data sets smaller than the cache
   - claim: When the cache is too small, an event loop that blocks falls behind one with helpers and behind threads.
     expect: throughput[organisation == 'event-driven'] < 0.8 * throughput[organisation == 'event-driven-helpers']
     at: missRatio >= 0.1
-    source: Pai, Druschel, Zwaenepoel, USENIX 1999, figure 10, right of the size of the cache
-  - claim: Threads that block in its place do as well as helpers.
+    source: Pai, Druschel, Zwaenepoel, USENIX 1999, figure 10, data sets larger than the cache
+  - claim: A thread per request also outperforms the blocking event loop.
     expect: throughput[organisation == 'event-driven'] < 0.8 * throughput[organisation == 'thread-per-request']
     at: missRatio >= 0.2
     source: Pai, Druschel, Zwaenepoel, USENIX 1999, figure 10

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: servers/organisation
 title: Iterative, concurrent and super-server
-question: Up to which arrival rate does each organisation of a server answer in time, and what does it cost beyond?
+question: Up to what arrival rate does each server architecture respond promptly, and what happens beyond it?
 fix:
   cpu: exponential(2ms)
   blocking: exponential(8ms)
@@ -20,7 +20,7 @@ measure: [meanResponse, throughput, rejection, processes]
 charts:
   - id: response
     kind: line
-    title: Mean response
+    title: Mean response time
     x: arrivalRate
     y: meanResponse
     by: organisation
@@ -43,9 +43,9 @@ charts:
     yScale: log
     band: ci
 claims:
-  - claim: One request at a time is the first to reach its capacity, and a pool the last.
+  - claim: The iterative server saturates first, the thread pool last.
     expect: throughput[organisation == 'iterative'] < 0.5 * throughput[organisation == 'thread-per-request'] < throughput[organisation == 'pool']
     at: arrivalRate == 360
-  - claim: A process per request is dearer than a pool, which has its processes already.
+  - claim: Forking a process per request is slower than using a pool.
     expect: meanResponse[organisation == 'pool'] < meanResponse[organisation == 'super-server']
     at: arrivalRate >= 120

@@ -1,6 +1,6 @@
 model: servers/out-of-band
-title: How soon a server hears of urgent data
-question: How long does an urgent message take while the server is busy, by the way in which it is sent?
+title: How quickly urgent data reaches a busy server
+question: How does the delay of an urgent message at a busy server depend on the channel that carries it?
 vary:
   channel: [in-band, separate-port]
   scheduling: [non-preemptive, preemptive]
@@ -21,11 +21,11 @@ charts:
     yScale: log
     band: ci
     overlay: theory
-    xLabel: Other messages per second
-    caption: Four urgent messages a second, 10 ms of service for every message; in band the scheduling does not matter.
+    xLabel: Bulk messages per second
+    caption: Four urgent messages per second, 10 ms of service per message. In band, the scheduling has no effect.
   - id: bulk
     kind: line
-    title: Delay of the others
+    title: Delay of a bulk message
     x: bulkRate
     y: bulkDelay
     by: channel
@@ -33,13 +33,13 @@ charts:
     yScale: log
     band: ci
     overlay: theory
-    xLabel: Other messages per second
-    caption: One message in twenty going first costs the others very little.
+    xLabel: Bulk messages per second
+    caption: Giving priority to one message in twenty delays the others very little.
 claims:
-  - claim: A port of its own makes urgent data overtake, the more so the busier the server.
+  - claim: A separate port lets urgent data overtake bulk data; the busier the server, the larger the gain.
     expect: urgentDelay[channel == 'separate-port'] < urgentDelay[channel == 'in-band']
     source: Cobham, Operations Research 2(1), 1954
-  - claim: In a busy server it saves more than half of the delay.
+  - claim: At a busy server, a separate port more than halves the delay.
     expect: urgentDelay[channel == 'separate-port'] < 0.5 * urgentDelay[channel == 'in-band']
     at: bulkRate >= 76
     source: Cobham, Operations Research 2(1), 1954

@@ -1,6 +1,6 @@
 model: servers/state
 title: How long a lease should be
-question: How many messages does consistency cost, relative to asking at each read, by the term of leases?
+question: How does the lease term affect consistency traffic, relative to validating on every read?
 fix:
   clients: 40
   onWrite: approve-only
@@ -15,33 +15,33 @@ measure: [relativeLoad, addedDelay, records]
 charts:
   - id: load
     kind: line
-    title: Messages of consistency
+    title: Consistency traffic
     x: term
     y: relativeLoad
     by: sharing
     band: ci
     overlay: theory
-    xLabel: Term of a lease (s)
-    yLabel: Relative to asking at each read
+    xLabel: Lease term (s)
+    yLabel: Relative to validating on every read
     caption: Figure 1 of Gray and Cheriton (1989), parameters of the V system.
   - id: delay
     kind: line
-    title: Delay that consistency adds
+    title: Delay added by consistency
     x: term
     y: addedDelay
     by: sharing
     band: ci
     overlay: theory
-    xLabel: Term of a lease (s)
+    xLabel: Lease term (s)
     caption: Mean over reads and writes; with sharing, every write waits for approvals.
 claims:
-  - claim: A longer term saves messages, and most of the gain is there at ten seconds.
+  - claim: A longer term saves messages, and ten seconds gives most of the gain.
     expect: relativeLoad[term == 1] > relativeLoad[term == 10] > relativeLoad[term == 30]
     source: Gray and Cheriton, SOSP 1989, figure 1
-  - claim: The more share a file, the less a lease saves.
+  - claim: The more clients share a file, the less a lease saves.
     expect: relativeLoad[sharing == 1] < relativeLoad[sharing == 10] < relativeLoad[sharing == 20] < relativeLoad[sharing == 40]
     source: Gray and Cheriton, SOSP 1989, figure 1
-  - claim: An unshared file needs a tenth of the messages with ten seconds.
+  - claim: With a ten-second lease, an unshared file needs a tenth of the messages.
     expect: relativeLoad[term == 10 && sharing == 1] == 0.1
     within: 10%
     source: Gray and Cheriton, SOSP 1989, section 3.2

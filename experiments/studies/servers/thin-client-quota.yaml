@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: servers/thin-client
-title: What keeps clients apart
-question: One client asks ever more often and does not wait for answers. What do the others notice?
+title: Isolating clients with quotas
+question: One faulty client floods the server without waiting for responses. How are the other clients affected?
 fix:
   load: open
   arrivalRate: 30/s
@@ -18,16 +18,18 @@ measure: [success, serverTime]
 charts:
   - id: success
     kind: line
-    title: Updates of the others that are not refused
+    title: Success rate of the well-behaved clients
     x: faultyRate
     xScale: log
-    xLabel: Updates that the one asks for (1/s)
+    xLabel: Request rate of the faulty client (1/s)
     y: success
     by: quota
     band: ci
     overlay: theory
-    caption: The server makes 100 updates per second and has room for 10, of which the quota is the share of each client. The others ask for 30 per second.
+    caption: >-
+      The server handles 100 updates per second and has room for 10; the quota limits how many of those the faulty
+      client may hold. The other clients request 30 per second.
 claims:
-  - claim: With a share of the places for each client the others are hardly ever refused.
+  - claim: With a per-client quota, the well-behaved clients are hardly ever rejected.
     expect: success[quota == 2] > 0.99
     at: faultyRate >= 10

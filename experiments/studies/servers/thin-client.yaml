@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: servers/thin-client
 title: Many round trips or many bytes
-question: From what distance on is it better to send a picture of the screen than requests to draw it?
+question: Beyond what round-trip time is it faster to send a screen image than drawing commands?
 vary:
   protocol: [x11, picture]
   rtt: [1ms, 2ms, 5ms, 10ms, 20ms, 50ms, 100ms, 200ms]
@@ -13,7 +13,7 @@ measure: [response, drawingTime]
 charts:
   - id: response
     kind: line
-    title: Time from asking for an update to seeing it
+    title: Response time of a screen update
     x: rtt
     xScale: log
     y: response
@@ -21,11 +21,11 @@ charts:
     by: protocol
     band: ci
     overlay: theory
-    caption: "x11: 50 requests that wait for a reply, and 100 kB. picture: one round trip, and 1 MB. 10 Mbps to each screen."
+    caption: 'x11: 50 synchronous requests and 100 kB. picture: one round trip and 1 MB. 10 Mbps to each screen.'
 claims:
-  - claim: Near the server round trips cost less than bytes.
+  - claim: Near the server, many round trips cost less than many bytes.
     expect: response[protocol == 'x11'] < response[protocol == 'picture']
     at: rtt <= 0.01
-  - claim: Far from it they cost more.
+  - claim: Far from the server, many round trips cost more than many bytes.
     expect: response[protocol == 'x11'] > response[protocol == 'picture']
     at: rtt >= 0.02

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: threads/thread-mapping
 title: How long a step must be to be worth a barrier
-question: Eight threads on eight cores meet at barriers. From which length of a step on do kernel threads pay?
+question: Eight threads on eight cores synchronise at barriers. How long must a step be for kernel threads to pay off?
 fix:
   workload: barrier
   kernelThreads: 8

@@ -1,7 +1,8 @@
 # yaml-language-server: $schema=../study.schema.json
 model: threads/thread-pool
-title: An event-driven server does not
-question: Four threads take tasks from a queue, one for each core, as in figure 4 of the SEDA paper. What do more tasks do?
+title: An event-driven server sustains its throughput
+question: >-
+  Four threads, one per core, take tasks from a queue, as in figure 4 of the SEDA paper. What happens as tasks pile up?
 fix:
   load: closed
   think: 0s
@@ -27,7 +28,9 @@ charts:
     xScale: log
     band: ci
     overlay: theory
-    caption: Measured (figure 4) - 13 000 a second with one task, 32 000 at the peak with 64, 30 000 from a thousand to a million.
+    caption: >-
+      Measured (figure 4): 13 000 per second with one task, a peak of 32 000 with 64, and 30 000 from a thousand to a
+      million.
   - id: latency
     kind: line
     title: Latency
@@ -37,23 +40,23 @@ charts:
     yScale: log
     band: ci
     overlay: theory
-    caption: Measured (figure 4) - proportional to the tasks, 36 s with a million of them.
+    caption: 'Measured (figure 4): proportional to the number of tasks, 36 s with a million.'
 claims:
-  - claim: Throughput rises to that of four busy processors and stays.
+  - claim: Throughput rises to that of four busy processors and stays there.
     expect: throughput[clients == 64] > 2 * throughput[clients == 1]
     source: Welsh, Culler, Brewer, SOSP 2001, figure 4
   - claim: A thousand times as many tasks do not lower it.
     expect: throughput[clients == 65536] > 0.95 * throughput[clients == 64]
     source: Welsh, Culler, Brewer, SOSP 2001, figure 4
-  - claim: 64 tasks are answered at 32 000 a second, as read from the figure.
+  - claim: 64 tasks give a throughput of 32 000 per second, as read from the figure.
     expect: throughput[clients == 64] == 32000
     within: 10%
     source: Welsh, Culler, Brewer, SOSP 2001, figure 4
-  - claim: 65 536 tasks are answered at 30 000 a second.
+  - claim: 65 536 tasks give a throughput of 30 000 per second.
     expect: throughput[clients == 65536] == 30000
     within: 10%
     source: Welsh, Culler, Brewer, SOSP 2001, figure 4
-  - claim: The latency grows in proportion to the tasks.
+  - claim: Latency grows in proportion to the number of tasks.
     expect: meanResponse[clients == 16384] == 16 * meanResponse[clients == 1024]
     within: 5%
     source: Welsh, Culler, Brewer, SOSP 2001, figure 4

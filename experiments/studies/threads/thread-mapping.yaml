@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: threads/thread-mapping
 title: What a blocking call blocks
-question: Threads compute 2 ms and block 8 ms on two cores. How much do more of them help, by the way they are mapped?
+question: Threads compute for 2 ms and block for 8 ms on two cores. How much do more threads help under each mapping?
 fix:
   workload: requests
   kernelThreads: 4
@@ -33,11 +33,11 @@ charts:
     by: mapping
     band: ci
 claims:
-  - claim: With many threads, activations and a kernel thread each do more than a few kernel threads, and those more than one.
+  - claim: With many threads, one-to-one outperforms many-to-many, which outperforms many-to-one.
     expect: throughput[mapping == 'one-to-one'] > throughput[mapping == 'many-to-many'] > throughput[mapping == 'many-to-one']
     at: threads >= 8
     source: Anderson, Bershad, Lazowska, Levy, TOCS 10(1), 1992
-  - claim: Free activations are as good as a kernel thread each.
+  - claim: With free upcalls, scheduler activations are as good as one-to-one.
     expect: throughput[mapping == 'scheduler-activations'] == throughput[mapping == 'one-to-one']
     within: 3%
     source: Anderson, Bershad, Lazowska, Levy, TOCS 10(1), 1992

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: threads/thread-pool
 title: How many threads for one core
-question: Threads hide each other's blocking. When do more of them stop helping, and when do they harm?
+question: Threads overlap computing with blocking. When do more threads stop helping, and when do they hurt?
 fix:
   load: closed
   clients: 256
@@ -21,7 +21,7 @@ measure: [throughput, meanResponse, coreUtilisation, switchOverhead]
 charts:
   - id: throughput-by-switch-cost
     kind: line
-    title: The price of switching
+    title: The cost of context switches
     x: threads
     y: throughput
     by: contextSwitch
@@ -31,7 +31,7 @@ charts:
     overlay: theory
   - id: throughput-by-crowding
     kind: line
-    title: Crowded caches
+    title: Cache pollution
     x: threads
     y: throughput
     by: crowding
@@ -49,12 +49,12 @@ charts:
     xScale: log
     band: ci
 claims:
-  - claim: While switching is free, more threads never harm.
+  - claim: If context switches are free, more threads never hurt.
     expect: throughput[threads == 128] >= 0.99 * throughput[threads == 32]
     at: contextSwitch == 0 && crowding == 0
-  - claim: Crowded caches make the best number of threads neither the least nor the most.
+  - claim: With cache pollution, the best number of threads is neither the smallest nor the largest.
     expect: throughput[threads == 8] > throughput[threads == 1]
     at: crowding > 0
-  - claim: With crowded caches 128 threads do less than 8.
+  - claim: With cache pollution, 128 threads give less throughput than 8.
     expect: throughput[threads == 8] > 1.2 * throughput[threads == 128]
     at: crowding > 0

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: transactions/commit
-title: A revolution missed
-question: What does a transaction cost with every server more, by what there is to recover?
+title: The cost of a missed disk revolution
+question: How much does each extra server add to a transaction under each commit protocol?
 fix: { place: here }
 vary:
   protocol: [read-only, volatile, recoverable]
@@ -11,12 +11,12 @@ measure: [time, localCalls, forces]
 charts:
   - id: time
     kind: line
-    title: Time of a transaction
+    title: Transaction latency
     x: servers
     y: time
     by: protocol
-    caption: One operation of 32 bytes at each server, on an IBM RT PC whose disk turns 60 times a second.
+    caption: One operation of 32 bytes at each server, on an IBM RT PC whose disk makes 60 revolutions per second.
 claims:
-  - claim: The log, and not the second phase, is what recovery costs.
+  - claim: Logging, not the second phase, is the main cost of recoverability.
     expect: time[protocol == 'recoverable'] > 2 * time[protocol == 'volatile']
     at: servers <= 3

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: transactions/orphans
-title: Who knows first cleans up first
-question: How many handles of dead clients are there at any time, by who frees them?
+title: Faster failure detection leaves fewer orphans
+question: How many orphaned handles of crashed clients exist on average under each cleanup mechanism?
 vary:
   cleanup: [breadcrumbs, time-outs, leases, transactions]
   rate: [0.01/s, 0.03/s, 0.1/s, 0.3/s, 1/s]
@@ -10,7 +10,7 @@ measure: [orphans, delay, halfDone]
 charts:
   - id: orphans
     kind: line
-    title: Handles of dead clients
+    title: Orphaned handles
     x: rate
     y: orphans
     by: cleanup
@@ -18,7 +18,7 @@ charts:
     yScale: log
     band: ci
     overlay: theory
-    caption: Three handles for each client; three time-outs of 10 s, leases of 10 s, notes that are followed every 10 minutes.
+    caption: Three handles per client; three time-outs of 10 s, leases of 10 s, a sweep for breadcrumbs every 10 minutes.
 claims:
-  - claim: Each way to clean up leaves less than the one that knows later.
+  - claim: The sooner a mechanism detects a crash, the fewer orphans it leaves.
     expect: orphans[cleanup == 'transactions'] < orphans[cleanup == 'leases'] < orphans[cleanup == 'time-outs'] < orphans[cleanup == 'breadcrumbs']

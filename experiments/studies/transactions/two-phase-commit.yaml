@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: transactions/two-phase-commit
-title: Clients who share a log
-question: How many transactions per second commit at three participants, by the number of clients and what is presumed?
+title: Group commit on a shared log
+question: How does commit throughput with three participants depend on the number of clients and on the presumed outcome?
 fix: { participants: 3 }
 vary:
   presumed: [abort, commit]
@@ -11,13 +11,13 @@ measure: [throughput, time, messages]
 charts:
   - id: throughput
     kind: line
-    title: Transactions that commit
+    title: Commit throughput
     x: clients
     xScale: log
     y: throughput
     yScale: log
     by: presumed
-    caption: The log of each computer is on a disk that turns 120 times a second; a message takes 0.25 ms.
+    caption: Each machine logs to a disk that makes 120 revolutions per second; a message takes 0.25 ms.
 claims:
-  - claim: A hundred clients get done at least thirty times as much as one.
+  - claim: A hundred clients reach at least thirty times the throughput of one.
     expect: throughput[clients == 100] > 30 * throughput[clients == 1]

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: webos/aliases
-title: How uneven aliases are
-question: How much more than its part does the busiest of four replicas get, by the number of resolvers and how different they are?
+title: Load imbalance under DNS load balancing
+question: How far above its fair share is the busiest of four replicas loaded, by the number of resolvers and their skew?
 vary:
   skew: [0, 0.5, 1]
   resolvers: [10, 30, 100, 300, 1000, 3000]
@@ -14,10 +14,10 @@ charts:
     x: resolvers
     xScale: log
     y: largestShare
-    yLabel: Times the mean share
+    yLabel: Relative to the mean load
     by: skew
     band: ci
 claims:
-  - claim: A thousand resolvers of the same size are even enough, and not if clients prefer some.
+  - claim: With a thousand resolvers, skewed resolver sizes raise the busiest replica's load by more than 20 %.
     expect: largestShare[skew == 1] > 1.2 * largestShare[skew == 0]
     at: resolvers == 1000

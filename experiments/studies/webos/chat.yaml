@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: webos/chat
 title: How large a chat room can be
-question: How long does a copy of a message take, when more members write and each of them has to be told?
+question: How does message delay grow with the number of members, when each one writes and each must receive a copy?
 vary:
   rooms: [1, 2, 4]
   members: 20..240 step 20
@@ -18,6 +18,6 @@ charts:
     band: ci
     overlay: theory
 claims:
-  - claim: A room of 120 needs less than a third of the time in which one of 220 hears.
+  - claim: The delay in a room of 120 is less than a third of that in a room of 220.
     expect: meanDelay[members == 120] < meanDelay[members == 220] / 3
     at: rooms == 1

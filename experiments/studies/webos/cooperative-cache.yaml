@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: webos/cooperative-cache
-title: What caches gain that ask each other
-question: How much of one large cache do many small ones give, when each may ask the others?
+title: The gain from cooperative caching
+question: How close do many small cooperating caches come to one large cache?
 vary:
   cooperation: [none, peers, one-cache]
   proxies: [1, 2, 5, 10, 20, 40]
@@ -11,15 +11,15 @@ measure: [hits, meanLatency]
 charts:
   - id: hits
     kind: line
-    title: Requests that the origin is spared
+    title: Overall hit ratio
     x: proxies
     xScale: log
     y: hits
     by: cooperation
     band: ci
     overlay: theory
-    caption: 100 objects of 10 000 for each proxy.
+    caption: Each proxy caches 100 of 10 000 objects.
 claims:
-  - claim: Caches that ask each other spare the origin nearly as much as one with the room of all.
+  - claim: Cooperating caches reach nearly the hit ratio of one cache of their combined size.
     expect: hits[cooperation == 'none'] < hits[cooperation == 'peers'] < hits[cooperation == 'one-cache']
     at: proxies > 2

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: webos/offline-files
-title: What a time offline leaves to sort out
-question: How many files are in conflict when a client comes back, by how long he was away and how many files there are?
+title: Conflicts after working offline
+question: How many files are in conflict when a client reconnects, by its time offline and the number of files?
 vary:
   files: [300, 1000, 3000]
   offline: [1h, 2h, 4h, 8h, 16h, 32h]
@@ -20,6 +20,6 @@ charts:
     overlay: theory
     caption: The client makes ten updates an hour, and all others fifty.
 claims:
-  - claim: Whoever is away for twice as long has more than twice as many conflicts to sort out.
+  - claim: Doubling the time offline more than doubles the number of conflicts.
     expect: conflicts[offline == 28800] > 2 * conflicts[offline == 14400]
     at: files >= 1000

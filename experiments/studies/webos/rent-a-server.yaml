@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: webos/rent-a-server
 title: How early a server has to be ordered
-question: How many requests wait before a rented server has started, when the load grows by one request per second each second?
+question: How many requests queue up before a rented server has started, when the load grows by 1/s every second?
 fix: { rate: 50/s }
 vary:
   threshold: [60%, 70%, 80%, 90%]
@@ -11,12 +11,12 @@ measure: [peakBacklog, longestWait]
 charts:
   - id: backlog
     kind: line
-    title: Requests that wait
+    title: Peak backlog
     x: startDelay
     y: peakBacklog
     by: threshold
     overlay: theory
 claims:
-  - claim: Nobody waits as long as the spare capacity lasts until the server has started.
+  - claim: No request waits if the spare capacity lasts until the new server has started.
     expect: peakBacklog <= 1
     at: startDelay <= (1 - threshold) * 100

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: webos/replica-choice
-title: What old loads are worth
-question: How long does a request take when the least loaded replica is chosen by reports that are some services old?
+title: Load balancing with stale load reports
+question: What is the response time when the least loaded replica is chosen from reports that are several service times old?
 fix: { replicas: 8, callRate: 640/s, pickers: 1 }
 vary:
   choice: [least-loaded, round-robin, random]
@@ -18,9 +18,9 @@ charts:
     band: ci
     caption: Eight replicas at a load of 0.8; a service takes 10 ms.
 claims:
-  - claim: The least loaded is best while its load is known.
+  - claim: Least-loaded is best as long as the load reports are fresh.
     expect: serverTime[choice == 'least-loaded'] < serverTime[choice == 'round-robin'] < serverTime[choice == 'random']
     at: loadPeriod == 0.001
-  - claim: It is worse than any when its load is ten services old.
+  - claim: Least-loaded is worse than random when reports are ten service times apart.
     expect: serverTime[choice == 'random'] < serverTime[choice == 'least-loaded']
     at: loadPeriod == 0.1

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: webos/server-choice
-title: Who picks the replica of a busy service
-question: How long does a request take as more come, by who sends each to one of four replicas?
+title: Replica selection under load
+question: How does response time grow with load under each way of directing requests to one of four replicas?
 fix: { choice: random, service: exponential(10ms), ttl: 20s, rttMain: 20ms }
 vary:
   policy: [central, dns-alias, http-redirect, smart-client]
@@ -12,18 +12,18 @@ measure: [firstResponse, laterResponse]
 charts:
   - id: response
     kind: line
-    title: Time of the first request
+    title: Response time of the first request
     x: callRate
     y: firstResponse
     yScale: log
     by: policy
     band: ci
     xLabel: Requests per second
-    caption: Each replica can do 100 per second, and so can the single site; 20 resolvers keep an address for 20 s.
+    caption: Each replica handles 100 requests per second, as does the central site; 20 resolvers cache an address for 20 s.
 claims:
-  - claim: A detour over the main site costs more than uneven shares at low load.
+  - claim: At low load, a redirect through the main site costs more than the load imbalance of DNS.
     expect: firstResponse[policy == 'dns-alias'] < firstResponse[policy == 'http-redirect']
     at: callRate <= 160
-  - claim: Uneven shares cost more than the detour at high load.
+  - claim: At high load, the load imbalance of DNS costs more than the redirect.
     expect: firstResponse[policy == 'http-redirect'] < firstResponse[policy == 'dns-alias']
     at: callRate >= 280

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: webos/server-choice
-title: What is lost when a replica dies
-question: How many requests find nobody, by who picks the replica and how long addresses are kept?
+title: Requests lost when a replica fails
+question: How many requests are lost, by the replica selection mechanism and the DNS TTL?
 fix: { callRate: 20/s, resolvers: 1000, failsAt: 0s }
 vary:
   policy: [dns-alias, http-redirect, smart-client]
@@ -19,6 +19,6 @@ charts:
     band: ci
     caption: 20 requests per second to four replicas, one of which dies.
 claims:
-  - claim: Aliases lose more than a main site that redirects, and smart clients nothing.
+  - claim: DNS aliases lose more requests than HTTP redirects, and smart clients lose none.
     expect: lost[policy == 'smart-client'] < lost[policy == 'http-redirect'] < lost[policy == 'dns-alias']
     at: ttl > 0

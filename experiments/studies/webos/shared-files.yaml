@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: webos/shared-files
-title: Call copies back, or send what is new?
-question: Which way of keeping copies the same takes fewer messages, when files are read once per second?
+title: Invalidate copies or push updates?
+question: Which consistency policy needs fewer messages when files are read once per second?
 fix: { files: 200 }
 vary:
   policy: [last-writer-wins, invalidation, push]
@@ -11,7 +11,7 @@ measure: [messages, fetches]
 charts:
   - id: messages
     kind: line
-    title: Messages for each client and file
+    title: Messages per client and file
     x: writeRate
     xScale: log
     y: messages
@@ -20,9 +20,9 @@ charts:
     band: ci
     overlay: theory
 claims:
-  - claim: Sending what is new takes fewer messages where a client reads files more often than all others write them.
+  - claim: Pushing updates needs fewer messages when a client reads files more often than all others write them.
     expect: messages[policy == 'push'] < messages[policy == 'invalidation']
     at: writeRate < 1
-  - claim: Calling copies back takes fewer messages where it is the other way round.
+  - claim: Invalidation needs fewer messages when others write more often than the client reads.
     expect: messages[policy == 'invalidation'] < messages[policy == 'push']
     at: writeRate > 1

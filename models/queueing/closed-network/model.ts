@@ -12,18 +12,18 @@ export default defineModel({
     'Reiser and Lavenberg, JACM 27(2), 1980; Gunther, Analyzing Computer System Performance with Perl::PDQ (2011)',
   parameters,
   metrics: {
-    throughput: { unit: '1/s', doc: 'Requests answered per second, X.' },
-    meanResponse: { unit: 's', doc: 'Mean time from sending a request to its answer, R.' },
+    throughput: { unit: '1/s', doc: 'Requests completed per second, X.' },
+    meanResponse: { unit: 's', doc: 'Mean time from sending a request to receiving its response, R.' },
     throughputBound: {
       unit: '1/s',
-      doc: 'Upper bound of the throughput from the demands alone, min(N / (D + Z), 1 / Dmax).',
+      doc: 'Asymptotic upper bound on throughput from the service demands, min(N / (D + Z), 1 / Dmax).',
     },
     bottleneckUtilisation: {
       unit: '1',
-      doc: 'Time-average fraction of the time the station with the largest demand is busy.',
+      doc: 'Utilisation of the bottleneck, the station with the largest service demand.',
     },
-    meanWaiting: { unit: 'customers', doc: 'Time-average number of customers that wait for an answer.' },
-    knee: { unit: 'customers', doc: 'Customers at which the bounds cross, by the service received: (D + Z) / Dmax.' },
+    meanWaiting: { unit: 'customers', doc: 'Time-average number of customers waiting for a response.' },
+    knee: { unit: 'customers', doc: 'Population at the knee of the throughput curve, (D + Z) / Dmax, as measured.' },
   },
   theory: formulas,
   laws: {
@@ -32,7 +32,7 @@ export default defineModel({
   },
   run: { warmUp: 500, horizon: 5500, replications: 10 },
   check: ({ cpu, disk, database, branch }) =>
-    cpu.mean + disk.mean + database.mean + branch.mean === 0 ? 'no station has any service to give.' : undefined,
+    cpu.mean + disk.mean + database.mean + branch.mean === 0 ? 'all stations have a service time of 0.' : undefined,
   build(sim, p) {
     const thinkTimes = sim.stream('think')
     const pick = sim.stream('branch')
@@ -65,8 +65,8 @@ export default defineModel({
 
     for (let i = 0; i < p.population; i++) sim.spawn(customer())
     return () => {
-      // Operational analysis: a demand is busy time over answers. The branches are alike: their mean, unlike the largest of
-      // them, has no bias.
+      // Operational analysis: demand = busy time / completions. The branches are identical, so use their mean: their
+      // maximum would be biased.
       const branchesBusy = spread.reduce((sum, each) => sum + each.busy.mean, 0)
       const busy = [...row.map((each) => each.busy.mean), branchesBusy / p.branches]
       const total = busy.reduce((sum, fraction, i) => sum + fraction * (i < row.length ? 1 : p.branches), 0)
@@ -82,7 +82,7 @@ export default defineModel({
   },
 })
 
-/** A place that serves: a way to go there, and how busy it is. */
+/** A service station: a function to visit it, and its utilisation. */
 function openStation(sim: Simulation, discipline: 'processor-sharing' | 'fcfs', name: string, service: Law) {
   const times = sim.stream(`${name} service`)
   const server =

@@ -8,7 +8,7 @@ const claim = claimsWith({ run: { warmUp: 5, horizon: 185, replications: 10 } })
 const thinking = rows([1, 0.05248, 4.055], [5, 0.240466, 5.793], [10, 0.400205, 9.9872], [20, 0.474516, 27.1482]).map(
   ([population, throughput, meanResponse]) =>
     claim(
-      `${population} customers who think 15 s and want 4.055 s of three stations are answered in ${meanResponse} s.`,
+      `${population} customers with a think time of 15 s and a total demand of 4.055 s at three stations see a response time of ${meanResponse} s.`,
     )
       .from(mva)
       .with({ population })
@@ -16,7 +16,7 @@ const thinking = rows([1, 0.05248, 4.055], [5, 0.240466, 5.793], [10, 0.400205, 
       .gives({
         throughput,
         meanResponse,
-        // Utilisation law with the largest demand, 2.1 s, and Little's law with the thinking, 15 s.
+        // Utilisation law with the largest demand, 2.1 s, and Little's law with the think time, 15 s.
         bottleneckUtilisation: throughput * 2.1,
         meanWaiting: population - throughput * 15,
       }),
@@ -28,7 +28,7 @@ const master = { cpu: 'exponential(10.9ms)', disk: '0s', database: '0s' }
 
 const ebiz = pairs({ 1: 43.821, 5: 83.755, 10: 92.395, 20: 97.082 }).map(([population, throughput]) =>
   claim(
-    `A three-tier web application at its test load of ${population} answers ${throughput.toFixed(1)} requests per second.`,
+    `A three-tier web application serves ${throughput.toFixed(1)} requests per second at a test population of ${population}.`,
   )
     .from(`Demands: ${gunther}, the e-business example; ${mva}`)
     .with({ ...restless, ...ebizDemands, population, branch: 'exponential(9.8ms)' })
@@ -37,7 +37,7 @@ const ebiz = pairs({ 1: 43.821, 5: 83.755, 10: 92.395, 20: 97.082 }).map(([popul
 
 const prefork = pairs({ 1: 65.359, 2: 86.414, 5: 91.733 }).map(([population, throughput]) =>
   claim(
-    `A web server whose ${population} clients meet at its master process, not at its 16 slaves, answers ${throughput.toFixed(1)} requests per second.`,
+    `A prefork web server limited by its master process, not its 16 workers, serves ${throughput.toFixed(1)} requests per second at a population of ${population}.`,
   )
     .from(`Demands: ${gunther}, the prefork web server example; ${mva}`)
     .with({ ...restless, ...master, population, branch: 'exponential(4.4ms)', branches: 16 })
@@ -48,7 +48,7 @@ export default [
   ...thinking,
   ...ebiz,
   ...prefork,
-  claim('Shared stations and thinking take any law: only their means matter.')
+  claim('Under processor sharing only the means of service and think times matter, not their distributions.')
     .from('Insensitivity: Baskett, Chandy, Muntz, Palacios, JACM 22(2), 1975')
     .with({
       think: 'deterministic(15s)',
@@ -60,14 +60,14 @@ export default [
     .gives({ throughput: 0.400205, meanResponse: 9.9872 }),
   ...pairs({ 10: 1.381, 30: 4.581 }).map(([population, meanResponse]) =>
     claim(
-      `${population} virtual servers that compute for 1 s after every 30 s wait ${meanResponse.toFixed(1)} s for it on the machine that they share.`,
+      `${population} virtual servers on one machine, each computing for 1 s after 30 s idle, see a response time of ${meanResponse.toFixed(1)} s.`,
     )
       .from('Machine repair, M/M/1//N: Kleinrock, Queueing Systems vol. 1 (1975), section 3.8; only means matter')
       .with({ population, think: 'exponential(30s)', cpu: '1s', disk: '0s', database: '0s' })
       .run({ warmUp: 500, horizon: 20_500, replications: 10 })
       .gives({ meanResponse }),
   ),
-  claim('The knee, where waiting becomes inevitable, is at nine customers.')
+  claim('The knee, beyond which queueing is inevitable, is at nine customers.')
     .from('Asymptotic bounds: Denning and Buzen, Computing Surveys 10(3), 1978: N* = (D + Z) / Dmax')
     .run({ warmUp: 1000, horizon: 41_000, replications: 10 })
     .gives({ knee: 19.055 / 2.1, throughputBound: 1 / 2.1 }),

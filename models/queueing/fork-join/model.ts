@@ -10,12 +10,12 @@ export default defineModel({
   source: 'Nelson and Tantawi, IEEE Transactions on Computers 37(6), 1988',
   parameters,
   metrics: {
-    meanResponse: { unit: 's', doc: 'Mean time from fork to join, R.' },
+    meanResponse: { unit: 's', doc: 'Mean response time of a job, from fork to join, R.' },
     p99Response: { unit: 's', doc: '99th percentile of the response time.', quantile: 0.99 },
-    meanTaskTime: { unit: 's', doc: 'Mean time from fork to the end of one task.' },
-    meanSyncDelay: { unit: 's', doc: 'Mean time that an ended task waits for the others of its job.' },
-    utilisation: { unit: '1', doc: 'Time-average fraction of busy servers; at a barrier the parallel efficiency.' },
-    throughput: { unit: '1/s', doc: 'Jobs joined per second.' },
+    meanTaskTime: { unit: 's', doc: 'Mean time from the fork to the end of a single task.' },
+    meanSyncDelay: { unit: 's', doc: 'Mean time that a finished task waits for the other tasks of its job.' },
+    utilisation: { unit: '1', doc: 'Time-average fraction of busy servers; at a barrier, the parallel efficiency.' },
+    throughput: { unit: '1/s', doc: 'Jobs completed per second.' },
   },
   theory: formulas,
   laws: {
@@ -45,7 +45,7 @@ export default defineModel({
 
     function* job(): ProcessBody {
       const forkedAt = sim.now
-      // Drawn in the order of the branches, so that with more of them the first have the same work.
+      // Drawn in branch order, so that adding branches leaves the work of the first ones unchanged.
       const tasks = servers.map((server) => sim.spawn(task(server, p.task.sample(times))))
       yield* sim.allOf(tasks)
       const took = sim.now - forkedAt

@@ -22,7 +22,7 @@ function meanTaskTime({ load, arrivalRate, task }: ForkJoin): number {
 }
 
 /**
- * Mean time from fork to join, s. Open, with more than two branches, nobody has found it.
+ * Mean time from fork to join, s. No closed form is known for open load with more than two branches.
  * @source Two branches: Flatto and Hahn, SIAM J. Applied Mathematics 44(5), 1984, as (12 - rho) / 8 times the time of one
  * task in Nelson and Tantawi, IEEE Transactions on Computers 37(6), 1988.
  */
@@ -33,7 +33,7 @@ export function meanResponse(p: ForkJoin): number {
 }
 
 /**
- * Mean of the longest of n independent times, for the laws whose mean is known in closed form.
+ * Expected maximum of n independent times, for the distributions where it has a closed form.
  * @source Order statistics: David and Nagaraja, Order Statistics, 3rd ed. (2003), chapter 2.
  */
 export function longest(law: Law, n: number): number {

@@ -7,7 +7,7 @@ const nelson = 'Nelson and Tantawi, IEEE Transactions on Computers 37(6), 1988'
 export default [
   ...([0.3, 0.5, 0.8] as const).map((arrivalRate) =>
     claim(
-      `Two branches at ${100 * arrivalRate} % load join after ${((12 - arrivalRate) / 8).toFixed(4)} times the time of one task.`,
+      `With two branches at ${100 * arrivalRate} % load, a job takes ${((12 - arrivalRate) / 8).toFixed(4)} times as long as one task.`,
     )
       .from(`Flatto and Hahn, SIAM J. Applied Mathematics 44(5), 1984; ${nelson}: (12 - rho) / 8 / (mu - lambda)`)
       .with({ arrivalRate, branches: 2 })
@@ -16,7 +16,7 @@ export default [
   ),
   ...([4, 8, 16] as const).map((branches) =>
     claim(
-      `${branches} branches at half load are slower than two about as the longest of ${branches} times is longer than that of two.`,
+      `At 50 % load the response time of ${branches} branches scales roughly as the maximum of ${branches} exponential times.`,
     )
       .from(`${nelson}: an approximation from scaling`)
       .with({ arrivalRate: 0.5, branches })
@@ -27,16 +27,16 @@ export default [
   ...rows([8, 2.71786, 6.68021, 8000], [64, 4.74389, 8.75911, 4000]).map(
     ([branches, meanResponse, p99Response, horizon]) =>
       claim(
-        `A barrier of ${branches} exponential phases is reached after ${meanResponse} means, with an efficiency of ${(100 / meanResponse).toFixed(1)} %.`,
+        `A barrier over ${branches} exponential tasks is reached after ${meanResponse} mean task times, an efficiency of ${(100 / meanResponse).toFixed(1)} %.`,
       )
         .from(
-          'The longest of n exponential times has the harmonic number as its mean, and (1 - exp(-t))^n as its distribution: Feller vol. 2, 2nd ed. (1971), I.6',
+          'The maximum of n exponential times has the harmonic number as its mean, and (1 - exp(-t))^n as its distribution: Feller vol. 2, 2nd ed. (1971), I.6',
         )
         .with({ load: 'barrier', branches })
         .run({ warmUp: 0, horizon, replications: 10 })
         .gives({ meanResponse, utilisation: 1 / meanResponse, p99Response }),
   ),
-  claim('Nine even times between 0 and 2 s have a longest of 1.8 s.')
+  claim('The maximum of nine times drawn uniformly from 0 to 2 s has a mean of 1.8 s.')
     .from('David and Nagaraja, Order Statistics, 3rd ed. (2003), chapter 2: 2 n / (n + 1)')
     .with({ load: 'barrier', branches: 9, task: 'uniform(0s, 2s)' })
     .run({ warmUp: 0, horizon: 10_000, replications: 10 })

@@ -15,7 +15,7 @@ export default defineModel({
     throughput: { unit: '1/s', doc: 'Repairs per second, X.' },
     meanDownTime: { unit: 's', doc: 'Mean time from a failure to the end of its repair, R.' },
     meanWait: { unit: 's', doc: 'Mean time from a failure to the start of its repair.' },
-    meanWorking: { unit: 'machines', doc: 'Time-average number of machines that work.' },
+    meanWorking: { unit: 'machines', doc: 'Time-average number of working machines.' },
     utilisation: { unit: '1', doc: 'Time-average fraction of busy repairmen.' },
   },
   theory: closedForms(['throughput', 'meanDownTime', 'meanWait', 'meanWorking', 'utilisation'], steadyState),

@@ -3,9 +3,9 @@ import { terminalThroughput } from '../../shared/formulas/terminals.ts'
 import type { MachineRepair } from './parameters.ts'
 
 /**
- * Long-run values, or undefined where none are known: repairs must be exponential, unless there is a repairman for each
- * machine; the law of the working time does not matter, but no run is long enough to show the mean of one that has no
- * variance.
+ * Long-run values, or undefined if none are known. Repairs must be exponential unless each machine has a repairman. The
+ * distribution of the working time does not matter, but with infinite variance no run is long enough to estimate its
+ * mean.
  * @source M/M/c//N: Kleinrock, Queueing Systems vol. 1 (1975), section 3.8; any law of the working time: Baskett, Chandy,
  * Muntz, Palacios, JACM 22(2), 1975; waits by Little's law.
  */

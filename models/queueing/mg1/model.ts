@@ -5,18 +5,18 @@ import { formulas, load } from './theory.ts'
 
 export default defineModel({
   name: 'queueing/mg1',
-  title: 'M/G/1 queue: what variable service costs',
+  title: 'M/G/1 queue: the cost of variable service times',
   source: 'Kleinrock, Queueing Systems vol. 1 (1975), ch. 5',
   parameters: {
     arrivalRate: rate(0.8, 'Poisson arrival rate, lambda.'),
-    service: times('erlang(4, 1s)', 'Law of the service time, S.', { above: 0 }),
+    service: times('erlang(4, 1s)', 'Distribution of the service time, S.', { above: 0 }),
   },
   metrics: {
     meanWait: { unit: 's', doc: 'Mean time from arrival to start of service, Wq.' },
     meanTimeInSystem: { unit: 's', doc: 'Mean time from arrival to departure, W.' },
     p99Wait: { unit: 's', doc: '99th percentile of the time from arrival to start of service.', quantile: 0.99 },
     waitProbability: { unit: '1', doc: 'Fraction of customers who have to wait.' },
-    meanQueueLength: { unit: 'customers', doc: 'Time-average number of customers who wait, Lq.' },
+    meanQueueLength: { unit: 'customers', doc: 'Time-average number of waiting customers, Lq.' },
     meanBusyPeriod: { unit: 's', doc: 'Mean time from an arrival at an idle server until it is idle again.' },
     utilisation: { unit: '1', doc: 'Time-average fraction of the time the server is busy, rho.' },
     throughput: { unit: '1/s', doc: 'Departures per second.' },

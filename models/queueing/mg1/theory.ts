@@ -5,7 +5,7 @@ import { pollaczekKhinchine } from '../../shared/formulas/pollaczek-khinchine.ts
 export interface Mg1Parameters {
   /** Rate of the Poisson arrivals, 1/s, > 0. */
   readonly arrivalRate: number
-  /** Law of the service time, s. */
+  /** Distribution of the service time, s. */
   readonly service: Law
 }
 
@@ -25,7 +25,7 @@ export const formulas = {
   meanTimeInSystem: (p: Mg1Parameters) => meanWait(p) + p.service.mean,
   /** @source Little, Operations Research 9 (1961). */
   meanQueueLength: (p: Mg1Parameters) => p.arrivalRate * meanWait(p),
-  /** @source Arrivals that are Poisson see the server as often busy as it is: Wolff, Operations Research 30(2), 1982. */
+  /** @source Poisson arrivals see time averages: Wolff, Operations Research 30(2), 1982. */
   waitProbability: (p: Mg1Parameters) => (load(p) < 1 ? load(p) : NaN),
   /** The variance of the service does not matter. @source Kleinrock, Queueing Systems vol. 1 (1975), section 5.8: E[S] / (1 - rho). */
   meanBusyPeriod: (p: Mg1Parameters) => (load(p) < 1 ? p.service.mean / (1 - load(p)) : NaN),

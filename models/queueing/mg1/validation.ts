@@ -11,7 +11,7 @@ const eightyPercent = rows(
   ['hyperexponential(1s, 2)', 4, 10, 120_000],
   ['hyperexponential(1s, 4)', 16, 34, 420_000],
 ).map(([service, squaredCv, meanWait, horizon]) =>
-  claim(`At 80 % load service by ${service}, cv^2 = ${squaredCv}, makes customers wait ${meanWait} service times.`)
+  claim(`At 80 % load with ${service} service, cv^2 = ${squaredCv}, the mean wait is ${meanWait} service times.`)
     .from(pk)
     .with({ arrivalRate: 0.8, service })
     .run({ warmUp: 1000, horizon, replications: 30 })
@@ -20,15 +20,13 @@ const eightyPercent = rows(
 
 export default [
   ...eightyPercent,
-  claim('Served in the order of arrival, one customer in a hundred waits longer than 14.2 service times at 70 % load.')
+  claim('Under FCFS at 70 % load, the 99th percentile of the waiting time is 14.2 service times.')
     .from('Kleinrock, Queueing Systems vol. 1 (1975), eq. 5.130: ln(100 rho) / (mu (1 - rho)); rho^2 / (1 - rho) wait')
     .with({ arrivalRate: 0.7, service: 'exponential(1s)' })
     .run({ warmUp: 500, horizon: 40_500, replications: 20 })
     .gives({ p99Wait: 14.16165, meanQueueLength: 0.49 / 0.3, throughput: 0.7 }),
   ...['deterministic(1s)', 'hyperexponential(1s, 2)'].map((service) =>
-    claim(
-      `Busy periods last twice a service on average at 50 % load, and half the customers wait, with service by ${service}.`,
-    )
+    claim(`At 50 % load with ${service} service, busy periods average two service times and half the customers wait.`)
       .from(
         'Kleinrock, Queueing Systems vol. 1 (1975), section 5.8: E[S] / (1 - rho); Wolff, Operations Research 30(2), 1982',
       )

@@ -4,7 +4,7 @@ import * as theory from './theory.ts'
 
 type Parameters = Omit<theory.MmcParameters, 'arrivalRate'> & { readonly arrivalRate: ArrivalPattern }
 
-/** A closed form holds for Poisson arrivals alone. */
+/** The closed forms hold only for Poisson arrivals. */
 function poisson(formula: (p: theory.MmcParameters) => number | undefined): (p: Parameters) => number | undefined {
   return (p) => (p.arrivalRate.isPoisson ? formula({ ...p, arrivalRate: p.arrivalRate.rate }) : undefined)
 }
@@ -15,7 +15,7 @@ export default defineModel({
   source: 'Kleinrock, Queueing Systems vol. 1 (1975), ch. 3',
   parameters: {
     arrivalRate: arrivalPattern({ default: 8, doc: 'Poisson arrival rate, lambda.' }),
-    serviceRate: rate(1, 'Rate of one server, mu.'),
+    serviceRate: rate(1, 'Service rate of one server, mu.'),
     servers: count(10, 'servers', 'Number of identical servers, c.'),
   },
   metrics: {
@@ -24,7 +24,7 @@ export default defineModel({
     waitProbability: { unit: '1', doc: 'Fraction of customers who have to wait, P(wait > 0).' },
     meanTimeInSystem: { unit: 's', doc: 'Mean time from arrival to departure, W.' },
     p99TimeInSystem: { unit: 's', doc: '99th percentile of the time from arrival to departure.', quantile: 0.99 },
-    meanQueueLength: { unit: 'customers', doc: 'Time-average number of customers who wait, Lq.' },
+    meanQueueLength: { unit: 'customers', doc: 'Time-average number of waiting customers, Lq.' },
     utilisation: { unit: '1', doc: 'Time-average fraction of busy servers, rho.' },
     throughput: { unit: '1/s', doc: 'Departures per second.' },
   },
@@ -64,7 +64,7 @@ export default defineModel({
       const arrivedAt = sim.now
       // Drawn on arrival, so that runs that differ only in `servers` serve the same customers.
       const serviceTime = service.exponential(1 / p.serviceRate)
-      // Given back by hand: what `using` becomes before Node 24 takes a fifth of the run.
+      // Released explicitly: before Node 24, transpiled `using` takes a fifth of the run time.
       const lease = yield* servers.acquire()
       const waited = sim.now - arrivedAt
       seen.meanWait.record(waited)

@@ -47,7 +47,7 @@ export function meanQueueLength(p: MmcParameters): number | undefined {
 }
 
 /**
- * Wait that a fraction `fraction` of the customers does not exceed, s; undefined when the load is not below 1.
+ * Quantile `fraction` of the waiting time, s; undefined when the load is not below 1.
  * @param fraction in (0, 1), such as 0.99.
  * @source Cooper, Introduction to Queueing Theory (2nd ed. 1981), ch. 3: P(wait > t) = C exp(-(c mu - lambda) t).
  */
@@ -58,7 +58,7 @@ export function waitQuantile(fraction: number, p: MmcParameters): number | undef
 }
 
 /**
- * Time in system that a fraction `fraction` of the customers does not exceed, s; undefined when the load is not below 1.
+ * Quantile `fraction` of the time in system, s; undefined when the load is not below 1.
  * @param fraction in (0, 1), such as 0.99.
  * @source The sum of a service and a wait that is exponential with probability C: Gross and Harris, Fundamentals of
  * Queueing Theory, 3rd ed. (1998), section 2.3.

@@ -13,15 +13,15 @@ const erlangC = 'Erlang C: Kleinrock, Queueing Systems vol. 1 (1975), section 3.
 const ninetyFivePercent = 0.1
 
 /**
- * Shared by the claims about one server at 80 % load, so that they share their runs as well. One customer in a hundred makes
- * the 99th percentile, which takes three times as long as the mean.
+ * Shared by the claims about one server at 80 % load, so that they share their runs as well. The 99th percentile
+ * depends on one customer in a hundred and needs runs three times as long as the mean does.
  */
 const eightyPercent: RunLength = { warmUp: 1000, horizon: 261_000, replications: 30 }
 
 const claim = claimsWith({ source: erlangC, run: eightyPercent })
 
 export default [
-  claim('At 50 % load a single server makes customers wait for one service time, and one in a hundred for eight.')
+  claim('With one server at 50 % load, the mean wait is one service time and its 99th percentile is eight.')
     .from(`${oneServer}; ${exponentialTail}`)
     .with({ arrivalRate: 0.5, serviceRate: 1, servers: 1 })
     .run({ warmUp: 200, horizon: 30_000, replications: 30 })
@@ -30,7 +30,7 @@ export default [
     .from(oneServer)
     .with({ arrivalRate: 0.8, serviceRate: 1, servers: 1 })
     .gives({ meanWait: 4, waitProbability: 0.8, meanTimeInSystem: 5, meanQueueLength: 3.2, utilisation: 0.8 }),
-  claim('At 80 % load a single server makes one customer in a hundred wait for 22 service times.')
+  claim('With one server at 80 % load, the 99th percentile of the wait is 22 service times.')
     .from(exponentialTail)
     .with({ arrivalRate: 0.8, serviceRate: 1, servers: 1 })
     .gives({ p99Wait: 21.9101 }),
@@ -39,17 +39,17 @@ export default [
     .with({ arrivalRate: 0.9, serviceRate: 1, servers: 1 })
     .run({ warmUp: 2000, horizon: 152_000, replications: 30 })
     .gives({ meanWait: 9, waitProbability: 0.9, meanTimeInSystem: 10, meanQueueLength: 8.1, throughput: 0.9 }),
-  claim('At 95 % load a single server keeps customers for twenty service times.')
+  claim('With one server at 95 % load, the mean time in system is twenty service times.')
     .from(oneServer)
     .with({ arrivalRate: 0.95, serviceRate: 1, servers: 1 })
     .run({ warmUp: 5000, horizon: 155_000, replications: 30 })
     .precision(ninetyFivePercent)
     .gives({ meanTimeInSystem: 20 }),
-  claim('At 80 % load a single server keeps one customer in a hundred for 23 service times and more.')
+  claim('With one server at 80 % load, the 99th percentile of the time in system is 23 service times.')
     .from('Kleinrock, Queueing Systems vol. 1 (1975), section 3.2: P(T > t) = exp(-(mu - lambda) t), 0.1353 beyond 10')
     .with({ arrivalRate: 0.8, serviceRate: 1, servers: 1 })
     .gives({ p99TimeInSystem: 23.0259 }),
-  claim('Two servers at 80 % load take less than three service times for a customer, where one takes five.')
+  claim('At 80 % load the time in system is under three service times with two servers, against five with one.')
     .with({ arrivalRate: 1.6, serviceRate: 1, servers: 2 })
     .run({ warmUp: 500, horizon: 35_000, replications: 30 })
     .gives({ waitProbability: 0.711111, meanWait: 1.77778, meanTimeInSystem: 2.77778, utilisation: 0.8 }),
@@ -57,7 +57,7 @@ export default [
     .with({ arrivalRate: 3.2, serviceRate: 1, servers: 4 })
     .run({ warmUp: 250, horizon: 5000, replications: 30 })
     .gives({ waitProbability: 0.596432, meanTimeInSystem: 1.745541, throughput: 3.2 }),
-  claim('Four servers at 90 % load take three service times for a customer, two of them waiting.')
+  claim('With four servers at 90 % load, the time in system is three service times, two of them spent waiting.')
     .with({ arrivalRate: 3.6, serviceRate: 1, servers: 4 })
     .run({ warmUp: 500, horizon: 22_500, replications: 30 })
     .gives({ waitProbability: 0.78775, meanTimeInSystem: 2.96938, utilisation: 0.9 }),

@@ -9,16 +9,16 @@ import { steadyState } from './theory.ts'
 
 export default defineModel({
   name: 'queueing/mmck',
-  title: 'Queue with a limit: M/M/c/K and loss systems',
+  title: 'Finite queue: M/M/c/K and loss systems',
   source: 'Kleinrock, Queueing Systems vol. 1 (1975), ch. 3',
   parameters,
   metrics: {
-    blocking: { unit: '1', doc: 'Fraction of the arrivals that are refused.' },
-    throughput: { unit: '1/s', doc: 'Departures per second of those let in.' },
-    waitProbability: { unit: '1', doc: 'Fraction of those served that had to wait.' },
-    meanWait: { unit: 's', doc: 'Mean time from arrival to start of service of those served.' },
-    meanTimeInSystem: { unit: 's', doc: 'Mean time from arrival to departure of those served, W.' },
-    meanCustomers: { unit: 'customers', doc: 'Time-average number inside, L.' },
+    blocking: { unit: '1', doc: 'Blocking probability: fraction of arrivals that are rejected.' },
+    throughput: { unit: '1/s', doc: 'Departures of served customers per second.' },
+    waitProbability: { unit: '1', doc: 'Fraction of served customers who had to wait.' },
+    meanWait: { unit: 's', doc: 'Mean time from arrival to start of service, over served customers.' },
+    meanTimeInSystem: { unit: 's', doc: 'Mean time from arrival to departure, over served customers, W.' },
+    meanCustomers: { unit: 'customers', doc: 'Time-average number of customers in the system, L.' },
     utilisation: { unit: '1', doc: 'Time-average fraction of busy servers.' },
   },
   theory: closedForms(
@@ -52,7 +52,7 @@ export default defineModel({
 
     function* customer(): ProcessBody {
       const arrivedAt = sim.now
-      // Drawn on arrival, so that runs that differ only in servers or queueLimit meet the same customers.
+      // Drawn on arrival, so that runs that differ only in servers or queueLimit see the same customers.
       const work = p.service.sample(serviceTimes)
       offered.increment()
       seen.meanCustomers.add(1)

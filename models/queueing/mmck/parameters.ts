@@ -2,9 +2,9 @@ import { count, rate, type Resolved, times } from '../../definition.ts'
 
 export const parameters = {
   arrivalRate: rate(0.9, 'Poisson arrival rate, lambda.'),
-  service: times('exponential(1s)', 'Law of the service time.'),
+  service: times('exponential(1s)', 'Distribution of the service time.'),
   servers: count(1, 'servers', 'Number of identical servers, c.', { max: 100_000 }),
-  queueLimit: count(9, 'customers', 'Customers that may wait, K - c; one more is refused.', {
+  queueLimit: count(9, 'customers', 'Maximum number of waiting customers, K - c; 0: no waiting room.', {
     min: 0,
     max: 100_000,
     unlimited: true,

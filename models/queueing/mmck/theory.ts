@@ -40,7 +40,7 @@ function unlimited({ arrivalRate, service, servers }: Mmck): SteadyState {
   const simple = { blocking: 0, throughput: arrivalRate, utilisation: load }
   const meanWait = queueWait(arrivalRate, service, servers)
   if (meanWait === undefined) return simple
-  // Of one server it is the load, whatever the law.
+  // For one server it equals the load, whatever the distribution.
   const waitProbability = isExponential(service) ? erlangC(servers, arrivalRate * service.mean)! : load
   const meanTimeInSystem = meanWait + service.mean
   return { ...simple, meanWait, waitProbability, meanTimeInSystem, meanCustomers: arrivalRate * meanTimeInSystem }

@@ -10,18 +10,18 @@ const oneServer = rows(
   [2, 0.500244, 9.009785],
 ).map(([arrivalRate, blocking, meanTimeInSystem]) =>
   claim(
-    `A single server with room for ten, offered ${arrivalRate} of its capacity, refuses ${(100 * blocking).toFixed(1)} % of its customers.`,
+    `A single server with room for ten customers rejects ${(100 * blocking).toFixed(1)} % of them at an offered load of ${arrivalRate}.`,
   )
     .from(`M/M/1/K: ${kleinrock}, section 3.6`)
     .with({ arrivalRate, servers: 1, queueLimit: 9 })
-    // The fewer are refused, the longer it takes to count enough of them.
+    // The lower the blocking probability, the longer it takes to count enough rejections.
     .run({ warmUp: 200, horizon: { 0.9: 50_200, 1: 25_200, 1.2: 8200, 2: 3200 }[arrivalRate], replications: 30 })
     .gives({
       blocking,
       meanTimeInSystem,
       meanWait: meanTimeInSystem - 1,
       throughput: arrivalRate * (1 - blocking),
-      // Whoever is let in finds the server as it is at any time when there is room.
+      // An admitted customer sees the time-average state, conditional on there being room.
       waitProbability: 1 - (1 - arrivalRate * (1 - blocking)) / (1 - blocking),
     }),
 )
@@ -35,7 +35,7 @@ const loss = rows(
   [100, 110, 'exponential(1s)', 0.027463, 1600],
 ).map(([arrivalRate, servers, service, blocking, horizon]) =>
   claim(
-    `${servers} lines for ${arrivalRate} calls in progress lose ${(100 * blocking).toFixed(1)} % of them when calls last ${service}.`,
+    `${servers} lines offered ${arrivalRate} erlangs block ${(100 * blocking).toFixed(1)} % of calls when call durations are ${service}.`,
   )
     .from(sevastyanov)
     .with({ arrivalRate, servers, service, queueLimit: 0 })
@@ -45,7 +45,7 @@ const loss = rows(
 
 export default [
   ...oneServer,
-  claim('Four servers with sixteen waiting places at 90 % load refuse 1.7 % and keep the others 2.2 service times.')
+  claim('Four servers with 16 waiting places at 90 % load reject 1.7 %; time in system is 2.2 service times.')
     .from(`M/M/c/K: ${kleinrock}, chapter 3`)
     .with({ arrivalRate: 3.6, servers: 4, queueLimit: 16 })
     .run({ warmUp: 500, horizon: 52_500, replications: 30 })

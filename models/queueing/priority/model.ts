@@ -12,12 +12,12 @@ import {
 
 const arriving = (name: string, value: number, more = '') =>
   rate(value, `Poisson arrival rate of ${name} customers${more}.`, { min: 0 })
-const service = (name: string) => times('exponential(1s)', `Law of the service time of ${name} customers.`)
+const service = (name: string) => times('exponential(1s)', `Distribution of ${name} customers' service time.`)
 
 const parameters = {
   discipline: choice(['fifo', 'non-preemptive', 'preemptive-resume'], {
     default: 'non-preemptive',
-    doc: 'Who is served next: the first to come, the most urgent when a server is free, or the most urgent at once.',
+    doc: 'Scheduling discipline: FIFO, non-preemptive priority or preemptive-resume priority.',
   }),
   servers: count(1, 'servers', 'Number of identical servers, c.', { max: 100_000 }),
   urgentRate: arriving('urgent', 0.2),
@@ -47,13 +47,13 @@ export default defineModel({
   parameters,
   dependsOn: { bulkService: { bulkRate: { not: 0 } } },
   metrics: {
-    urgentWait: { unit: 's', doc: 'Mean time without a server of urgent customers.' },
-    normalWait: { unit: 's', doc: 'Mean time without a server of normal customers.' },
-    bulkWait: { unit: 's', doc: 'Mean time without a server of bulk customers.' },
+    urgentWait: { unit: 's', doc: 'Mean waiting time of urgent customers.' },
+    normalWait: { unit: 's', doc: 'Mean waiting time of normal customers, including time spent preempted.' },
+    bulkWait: { unit: 's', doc: 'Mean waiting time of bulk customers, including time spent preempted.' },
     urgentTimeInSystem: { unit: 's', doc: 'Mean time from arrival to departure of urgent customers.' },
     normalTimeInSystem: { unit: 's', doc: 'Mean time from arrival to departure of normal customers.' },
     bulkTimeInSystem: { unit: 's', doc: 'Mean time from arrival to departure of bulk customers.' },
-    weightedWait: { unit: 's', doc: 'Mean of the waits of the classes, weighted by their loads.' },
+    weightedWait: { unit: 's', doc: 'Mean waiting time over the priority classes, weighted by their loads.' },
     utilisation: { unit: '1', doc: 'Time-average fraction of busy servers.' },
   },
   theory: {
@@ -68,7 +68,7 @@ export default defineModel({
   },
   laws: { load: (p) => load(queueOf(p)), queues: (p) => [sharedQueue(queueOf(p).classes, p.servers)] },
   run: { warmUp: 200, horizon: 10_200, replications: 10 },
-  check: (p) => (p.urgentRate + p.normalRate + p.bulkRate === 0 ? 'all rates are 0: nobody ever comes.' : undefined),
+  check: (p) => (p.urgentRate + p.normalRate + p.bulkRate === 0 ? 'all arrival rates are 0.' : undefined),
   build(sim, p) {
     const { classes } = queueOf(p)
     const servers = new Resource(sim, { name: 'servers', capacity: p.servers, discipline: queueing[p.discipline] })

@@ -11,7 +11,7 @@ import {
 const cobham = 'Cobham, Operations Research 2(1), 1954'
 const run = { warmUp: 500, horizon: 50_500, replications: 30 }
 
-/** The rare and variable services of bulk customers keep the interval wider than 5 %, whose run would take twice as long. */
+/** Bulk services are rare and variable, so the interval is wider than 5 %; reaching 5 % would double the run. */
 const mixedRun = { warmUp: 500, horizon: 160_500, replications: 30 }
 const rareServices = 0.07
 
@@ -61,19 +61,19 @@ const times = (q: PriorityQueue) => ({
 const claim = claimsWith({ source: 'Kleinrock, Queueing Systems vol. 2 (1976), section 3.5', run })
 
 export default [
-  claim('At 80 % load urgent customers wait one service time and bulk customers eight, where all would wait four.')
+  claim('At 80 % load urgent customers wait one service time and bulk customers eight, against four under FIFO.')
     .from(`${cobham}: W0 / ((1 - sigma(k - 1)) (1 - sigma(k))) with W0 = 0.8`)
     .gives({ urgentWait: 1, normalWait: 2, bulkWait: 8, weightedWait: 4, utilisation: 0.8 }),
   claim('Preemption lets urgent customers see a server at 20 % load.')
     .with({ discipline: 'preemptive-resume' })
     .gives({ urgentTimeInSystem: 1.25, normalTimeInSystem: 2.5, bulkTimeInSystem: 10 }),
-  claim('In order of arrival all classes wait alike, four service times at 80 % load.')
+  claim('Under FIFO all classes have the same mean wait, four service times at 80 % load.')
     .from('Kleinrock, Queueing Systems vol. 1 (1975), section 3.2')
     .with({ discipline: 'fifo' })
     .gives({ urgentWait: 4, normalWait: 4, bulkWait: 4, weightedWait: 4 }),
   ...(['non-preemptive', 'fifo'] as const).map((discipline) =>
     claim(
-      `Classes with services of different laws wait as theory says, and the weighted wait does not depend on who is first (${discipline}).`,
+      `With different service distributions per class, waits match theory and the load-weighted wait is conserved (${discipline}).`,
     )
       .from(`${cobham}; conservation law: Kleinrock, Queueing Systems vol. 2 (1976), section 3.4`)
       .with({ discipline, ...mixedParameters })
@@ -81,13 +81,13 @@ export default [
       .precision(rareServices)
       .gives({ ...waits({ ...mixed, discipline }), weightedWait: weightedWait(mixed) }),
   ),
-  claim('Long bulk services do not matter to anybody more urgent when they can be preempted.')
+  claim('With preemption, long bulk services do not delay higher-priority customers.')
     .with({ discipline: 'preemptive-resume', ...mixedParameters })
     .run(mixedRun)
     .precision(rareServices)
     .gives(times({ ...mixed, discipline: 'preemptive-resume' })),
   ...(['non-preemptive', 'preemptive-resume'] as const).map((discipline) =>
-    claim(`Four servers share the classes as one does (${discipline}).`)
+    claim(`With four servers, each class's time in system matches theory (${discipline}).`)
       .from(`${cobham}; Buzen and Bondi, Operations Research 31(3), 1983`)
       .with({ discipline, ...rates(4) })
       .run({ warmUp: 200, horizon: 10_200, replications: 30 })

@@ -7,28 +7,28 @@ import { formulas, load } from './theory.ts'
 
 export default defineModel({
   name: 'queueing/processor-sharing',
-  title: 'Processor sharing and other orders of service',
+  title: 'Processor sharing and other scheduling disciplines',
   source:
     'Kleinrock, Queueing Systems vol. 2 (1976), ch. 4; Kelly, Reversibility and Stochastic Networks (1979), ch. 3',
   parameters,
   dependsOn: { quantum: { discipline: 'round-robin' } },
   metrics: {
-    meanTimeInSystem: { unit: 's', doc: 'Mean time from arrival to the end of the work, T.' },
+    meanTimeInSystem: { unit: 's', doc: 'Mean time from arrival to departure, T.' },
     p99TimeInSystem: { unit: 's', doc: '99th percentile of the time in system.', quantile: 0.99 },
-    meanSlowdown: { unit: '1', doc: 'Mean of T / S, over jobs that have work.' },
+    meanSlowdown: { unit: '1', doc: 'Mean slowdown (time in system over service demand, T / S) of jobs with S > 0.' },
     shortSlowdown: {
       unit: '1',
-      doc: 'Time in system over work, of all jobs together that have at most the mean work.',
+      doc: 'Slowdown of jobs of at most the mean size: their total time in system over their total service demand.',
     },
-    longSlowdown: { unit: '1', doc: 'Time in system over work, of all jobs with more than the mean work.' },
-    meanJobs: { unit: 'jobs', doc: 'Time-average number of jobs inside.' },
+    longSlowdown: { unit: '1', doc: 'Total time in system over total service demand of jobs above the mean size.' },
+    meanJobs: { unit: 'jobs', doc: 'Time-average number of jobs in the system.' },
     utilisation: { unit: '1', doc: 'Time-average fraction of busy processors.' },
-    throughput: { unit: '1/s', doc: 'Jobs done per second.' },
+    throughput: { unit: '1/s', doc: 'Jobs completed per second.' },
   },
   theory: formulas,
   laws: {
     load,
-    // Whoever is served first, the work that is left is that of the same queue.
+    // All disciplines conserve work, so the unfinished work is that of the same queue.
     queues: (p) => [{ rate: p.arrivalRate, service: p.work, servers: p.processors }],
     little: [{ number: 'meanJobs', rate: 'throughput', time: 'meanTimeInSystem' }],
     utilisation: [{ serviceTime: (p) => meanIfRegular(p.work), servers: (p) => p.processors }],
@@ -37,7 +37,7 @@ export default defineModel({
   run: { warmUp: 200, horizon: 10_200, replications: 10 },
   check: ({ discipline, processors }) =>
     processors > 1 && discipline !== 'processor-sharing' && discipline !== 'fcfs'
-      ? `${discipline} is defined for one processor here: set processors to 1.`
+      ? `${discipline} supports only one processor: set processors to 1.`
       : undefined,
   build(sim, p) {
     const interarrival = sim.stream('interarrival')
@@ -81,7 +81,7 @@ export default defineModel({
   },
 })
 
-/** What does the work: a way to hand over a job and hear of its end, and how busy it is. */
+/** A server under some discipline: a function to submit a job with a completion callback, and its utilisation. */
 interface Server {
   readonly busy: TimeWeighted
   readonly serve: (work: number, onDone: () => void) => void

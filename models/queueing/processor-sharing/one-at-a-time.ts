@@ -2,25 +2,25 @@ import type { EventHandle, Simulation } from '../../../engine/index.ts'
 
 /** A job on its way through the processor. */
 interface Job {
-  /** Work it still needs, s. */
+  /** Remaining work, s. */
   left: number
-  /** Runs when all of it is done. */
+  /** Called when the job completes. */
   readonly onDone: () => void
 }
 
-/** Whom a processor that works for one job at a time takes next. */
+/** How a processor that serves one job at a time picks the next. */
 export type Choice = 'round-robin' | 'lcfs-preemptive' | 'shortest-remaining'
 
 /**
- * One processor that works for one job at a time and changes over at no cost: after a slice (round robin), whenever
- * somebody comes (last come first served), or when somebody comes with less work than is left (shortest remaining).
+ * One processor that serves one job at a time and switches at no cost: after a time slice (round robin), at every
+ * arrival (last come, first served), or when a job arrives with less work than remains (shortest remaining).
  * @param slice its length under round robin, s, > 0
  */
 export function oneAtATime(sim: Simulation, choice: Choice, slice: number) {
   const quantum = choice === 'round-robin' ? slice : Infinity
   /** 1 while the processor works. */
   const busy = sim.timeWeighted('busy')
-  /** Who waits, next one last. */
+  /** Waiting jobs, the next one last. */
   const waiting: Job[] = []
   let current: Job | undefined
   let since = 0
@@ -45,7 +45,7 @@ export function oneAtATime(sim: Simulation, choice: Choice, slice: number) {
     if (choice === 'round-robin') waiting.unshift(job)
     else {
       let place = waiting.length
-      // Equals in order of arrival.
+      // Ties are broken in order of arrival.
       while (place > 0 && waiting[place - 1]!.left <= job.left) place--
       waiting.splice(place, 0, job)
     }
@@ -61,7 +61,7 @@ export function oneAtATime(sim: Simulation, choice: Choice, slice: number) {
     const job = current!
     job.left -= quantum
     const done = !(job.left > 0)
-    // Done first: who comes at this very instant finds the job gone and takes its turn behind those who wait.
+    // The callback runs last: a job that arrives at this instant finds this one gone and queues behind the others.
     if (!done) waiting.unshift(job)
     const next = waiting.pop()
     if (next === undefined) {

@@ -3,17 +3,17 @@ import { choice, count, duration, rate, type Resolved, times } from '../../defin
 export const parameters = {
   discipline: choice(
     ['processor-sharing', 'round-robin', 'fcfs', 'lcfs-preemptive', 'shortest-remaining'],
-    'Who is served: all at once, all in turns, the first, the last, or the one with the least work left.',
+    'Scheduling discipline: processor sharing, round robin, FCFS, preemptive LCFS or shortest remaining time first.',
   ),
   arrivalRate: rate(0.8, 'Poisson arrival rate, lambda.'),
-  work: times('exponential(1s)', 'Law of the work of a job, S.', { above: 0 }),
+  work: times('exponential(1s)', 'Distribution of the service demand of a job, S.', { above: 0 }),
   processors: count(
     1,
     'processors',
-    'Processors, c; a job uses one at most. More than one under processor-sharing and fcfs only.',
+    'Number of processors, c; a job uses at most one. Only processor-sharing and fcfs support more than one.',
     { max: 100_000 },
   ),
-  quantum: duration('100ms', 'Length of a turn under round-robin.', { above: 0 }),
+  quantum: duration('100ms', 'Time slice under round-robin scheduling.', { above: 0 }),
 }
 
 /** The parameters as the model receives them. */

@@ -36,7 +36,7 @@ export function meanTimeInSystem(p: Sharing): number {
     case 'fcfs':
       return (queueWait(arrivalRate, work, processors) ?? NaN) + work.mean
     case 'round-robin':
-      // Exponential work does not remember its slices: in the mean the order of service is irrelevant to it.
+      // Exponential work is memoryless, so the discipline does not affect the mean.
       return isExponential(work) ? work.mean / (1 - load(p)) : NaN
     case 'shortest-remaining':
       return isExponential(work) ? shortestRemaining(arrivalRate, work.mean) : NaN
@@ -44,8 +44,8 @@ export function meanTimeInSystem(p: Sharing): number {
 }
 
 /**
- * Jobs done per second. Under overload it is known in order of arrival, and for exponential work as long as nobody looks at
- * what is left: otherwise the processors do more small jobs than large ones, or leave many half done, for ever.
+ * Jobs completed per second. Under overload it is known for FCFS, and for exponential work if the discipline ignores
+ * remaining work. Otherwise the processors finish more small jobs than large ones, or leave many unfinished.
  */
 export function throughput(p: Sharing): number {
   if (load(p) < 1) return p.arrivalRate
@@ -54,8 +54,7 @@ export function throughput(p: Sharing): number {
 }
 
 /**
- * Mean of the time in system over the work, for jobs of any size alike: 1 / (1 - rho) for one processor that is shared or
- * serves the last comer first.
+ * Mean slowdown, the same for all job sizes: 1 / (1 - rho) for one processor under sharing or preemptive LCFS.
  * @source Kleinrock, Queueing Systems vol. 2 (1976), section 4.4: E[T | x] = x / (1 - rho).
  */
 function slowdown(p: Sharing): number {

@@ -10,10 +10,10 @@ export default defineModel({
   source: 'Halfin and Whitt, Operations Research 29(3), 1981',
   parameters,
   metrics: {
-    servers: { unit: 'servers', doc: 'Number of servers that the rule gives, c.' },
+    servers: { unit: 'servers', doc: 'Number of servers given by the square-root staffing rule, c.' },
     waitProbability: { unit: '1', doc: 'Fraction of customers who find all servers busy.' },
-    meanWait: { unit: 's', doc: 'Mean time in the queue of all customers, those who give up included.' },
-    abandonment: { unit: '1', doc: 'Fraction of customers who give up.' },
+    meanWait: { unit: 's', doc: 'Mean waiting time of all customers, including those who abandon the queue.' },
+    abandonment: { unit: '1', doc: 'Fraction of customers who abandon the queue.' },
     utilisation: { unit: '1', doc: 'Time-average fraction of busy servers.' },
   },
   theory: {
@@ -26,7 +26,7 @@ export default defineModel({
   },
   run: { warmUp: 20, horizon: 320, replications: 10 },
   check: (p) =>
-    staff(p) > 1_000_000 ? 'that takes more than a million servers: lower arrivalRate, service or grade.' : undefined,
+    staff(p) > 1_000_000 ? 'more than a million servers are needed: lower arrivalRate, service or grade.' : undefined,
   build(sim, p) {
     const interarrival = sim.stream('interarrival')
     const services = sim.stream('service')
@@ -42,7 +42,7 @@ export default defineModel({
     function* customer(): ProcessBody {
       const arrivedAt = sim.now
       const work = p.service.sample(services)
-      // Drawn whether it matters or not, so that staffs of different sizes serve the same customers.
+      // Drawn even if unused, so that runs with different numbers of servers see the same customers.
       const options = p.patience === Infinity ? {} : { patience: tempers.exponential(p.patience) }
       let waited: number
       let patient = true

@@ -2,14 +2,14 @@ import { amount, duration, rate, type Resolved, times } from '../../definition.t
 
 export const parameters = {
   arrivalRate: rate(100, 'Poisson arrival rate, lambda.'),
-  service: times('exponential(1s)', 'Law of the service time, S.', { above: 0 }),
+  service: times('exponential(1s)', 'Distribution of the service time, S.', { above: 0 }),
   grade: amount(
     1,
     '1',
-    'Servers beyond the load R = lambda E[S], in units of its square root, beta: c = R + beta sqrt(R), rounded up.',
+    'Service grade beta of square-root staffing: c = R + beta sqrt(R) servers, rounded up, at load R = lambda E[S].',
     { min: -100, max: 1000 },
   ),
-  patience: duration('unlimited', 'Mean of the exponential time after which a customer who waits gives up.', {
+  patience: duration('unlimited', 'Mean time (exponential) until a waiting customer abandons the queue.', {
     above: 0,
   }),
 }

@@ -10,13 +10,13 @@ import type { Staffing } from './parameters.ts'
  */
 export function staff({ arrivalRate, service, grade }: Staffing): number {
   const load = arrivalRate * service.mean
-  // What is an integer but for rounding is not rounded up.
+  // A value that is an integer up to rounding error is not rounded up.
   return Math.max(1, Math.ceil(load + grade * Math.sqrt(load) - 1e-9 * load))
 }
 
 /**
- * Long-run values, exactly; undefined for service that is not exponential, for an overload that nobody escapes from, and
- * for patience so long that the numbers in the queue have no end.
+ * Exact long-run values; undefined for non-exponential service, for overload without abandonment, and for patience so
+ * long that the queue has too many states.
  * @source Erlang C; with patience Erlang A, a birth-death chain: Palm (1957), Mandelbaum and Zeltyn, Service Engineering
  * in Action (2007).
  */

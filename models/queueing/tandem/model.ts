@@ -5,21 +5,21 @@ import { formulas, highestLoad, loads } from './theory.ts'
 
 export default defineModel({
   name: 'queueing/tandem',
-  title: 'Three stations in a row: an open Jackson network',
+  title: 'Three stations in series: an open Jackson network',
   source: 'Jackson, Operations Research 5(4), 1957',
   parameters,
   metrics: {
-    meanCustomers: { unit: 'customers', doc: 'Time-average number in the network, L.' },
-    firstCustomers: { unit: 'customers', doc: 'Time-average number at the first station, waiting or served.' },
-    secondCustomers: { unit: 'customers', doc: 'Time-average number at the second station.' },
-    thirdCustomers: { unit: 'customers', doc: 'Time-average number at the third station.' },
-    meanTimeInSystem: { unit: 's', doc: 'Mean time from arrival to leaving for good, W.' },
-    throughput: { unit: '1/s', doc: 'Customers that leave for good per second.' },
-    emptyProbability: { unit: '1', doc: 'Fraction of the time in which nobody is in the network.' },
-    correlation: { unit: '1', doc: 'Correlation over time of the numbers at the first and the second station.' },
+    meanCustomers: { unit: 'customers', doc: 'Time-average number of customers in the network, L.' },
+    firstCustomers: { unit: 'customers', doc: 'Time-average number of customers at the first station.' },
+    secondCustomers: { unit: 'customers', doc: 'Time-average number of customers at the second station.' },
+    thirdCustomers: { unit: 'customers', doc: 'Time-average number of customers at the third station.' },
+    meanTimeInSystem: { unit: 's', doc: 'Mean time from arrival to final departure from the network, W.' },
+    throughput: { unit: '1/s', doc: 'Departures from the network per second.' },
+    emptyProbability: { unit: '1', doc: 'Fraction of time that the network is empty.' },
+    correlation: { unit: '1', doc: 'Correlation over time of the numbers of customers at the first two stations.' },
     bottleneckUtilisation: {
       unit: '1',
-      doc: 'Time-average fraction of busy servers at the station that is offered the highest load.',
+      doc: 'Time-average fraction of busy servers at the station with the highest offered load.',
     },
   },
   theory: formulas,
@@ -66,16 +66,16 @@ export default defineModel({
       throughput: departures,
       emptyProbability: census.empty,
       correlation: census.correlation(),
-      // The largest of several means would be above all of their expectations.
+      // The maximum of several sample means would be biased upwards.
       bottleneckUtilisation: stations[busiest]!.busy.mean / tandem[busiest]!.servers,
     })
   },
 })
 
-/** How many are where, and how the numbers at the first two stations go together. */
+/** Numbers of customers per station, and their correlation at the first two stations. */
 class Census {
   readonly at: readonly TimeWeighted[]
-  /** 1 while nobody is in the network. */
+  /** 1 while the network is empty. */
   readonly empty: TimeWeighted
   private readonly squares: readonly TimeWeighted[]
   private readonly product: TimeWeighted
@@ -87,7 +87,7 @@ class Census {
     this.empty = sim.timeWeighted('empty', 1)
   }
 
-  /** Somebody comes to a station (1) or leaves it (-1). */
+  /** A customer arrives at a station (1) or leaves it (-1). */
   move(station: number, change: 1 | -1): void {
     const { at, squares } = this
     at[station]!.add(change)

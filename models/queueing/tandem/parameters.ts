@@ -1,11 +1,11 @@
 import { count, rate, type Resolved, share, times } from '../../definition.ts'
 
 const service = (place: string, mean: string) =>
-  times(`exponential(${mean})`, `Law of the service time at the ${place} station.`)
-const servers = (place: string) => count(1, 'servers', `Servers of the ${place} station.`, { max: 150 })
+  times(`exponential(${mean})`, `Distribution of the service time at the ${place} station.`)
+const servers = (place: string) => count(1, 'servers', `Number of servers at the ${place} station.`, { max: 150 })
 
 export const parameters = {
-  arrivalRate: rate(5, 'Poisson arrival rate from outside, lambda.'),
+  arrivalRate: rate(5, 'Poisson rate of external arrivals, lambda.'),
   firstService: service('first', '100ms'),
   secondService: service('second', '150ms'),
   thirdService: service('third', '50ms'),
@@ -19,7 +19,7 @@ export type Tandem = Resolved<typeof parameters>
 
 export const names = ['first', 'second', 'third'] as const
 
-/** The stations in a row, each with the customers that pass it per second, lambda / (1 - feedback). */
+/** The stations in series, each with its total arrival rate, lambda / (1 - feedback). */
 export function stationsOf(p: Tandem) {
   const rate = p.arrivalRate / (1 - p.feedback)
   return names.map((name) => ({ rate, service: p[`${name}Service`], servers: p[`${name}Servers`] }))

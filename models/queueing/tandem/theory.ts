@@ -28,7 +28,7 @@ export function highestLoad(p: Tandem): number {
 
 /**
  * Mean number of customers at a station; NaN where it is not known. A station is M/M/c whatever the others do if
- * all are exponential, and M/G/1 if what comes to it is a Poisson stream.
+ * all are exponential, and M/G/1 if its arrivals are Poisson.
  * @source Jackson, Operations Research 5(4), 1957; the output of M/M/c is Poisson: Burke, Operations Research 4(6), 1956.
  */
 function meanAt(p: Tandem, station: number): number {
@@ -42,7 +42,7 @@ function meanCustomers(p: Tandem): number {
   return names.reduce((sum, _, i) => sum + meanAt(p, i), 0)
 }
 
-/** Whether the network, or its first so many stations, has a product form and a steady state. */
+/** Whether the network, or its first few stations, has a product form and a steady state. */
 function isJackson(p: Tandem, stations: number = names.length): boolean {
   return stationsOf(p).every(({ service }, i) => i >= stations || (isExponential(service) && loads(p)[i]! < 1))
 }

@@ -5,7 +5,7 @@ const jackson = 'Jackson, Operations Research 5(4), 1957'
 const claim = claimsWith({ run: { warmUp: 100, horizon: 4100, replications: 30 } })
 
 export default [
-  claim('Three single servers in a row at 50, 75 and 25 % load hold 1, 3 and 1/3 customers.')
+  claim('Three single servers in series at 50, 75 and 25 % load hold 1, 3 and 1/3 customers.')
     .from(`${jackson}: the sum of rho / (1 - rho)`)
     .gives({
       firstCustomers: 1,
@@ -17,12 +17,12 @@ export default [
   claim('At any one instant the stations are independent, although they pass on the same customers.')
     .from(`${jackson}: the probability of a state is the product over the stations`)
     .gives({ emptyProbability: 0.5 * 0.25 * 0.75, correlation: 0 }),
-  claim('Starting over with probability 0.4 raises all loads, and leaves the product form, though no flow is Poisson.')
+  claim('Feedback with probability 0.4 raises all loads but preserves the product form, though no flow is Poisson.')
     .from(jackson)
     .with({ arrivalRate: 3, feedback: 0.4 })
     .run({ warmUp: 100, horizon: 6100, replications: 30 })
     .gives({ meanCustomers: 13 / 3, emptyProbability: 0.09375, throughput: 3, bottleneckUtilisation: 0.75 }),
-  claim('Stations with several servers are M/M/c queues each.')
+  claim('Each multi-server station behaves as an M/M/c queue.')
     .from(`${jackson}; Erlang C: with rho = 0.8, 5 / (2 / 0.36) waiting of 2 servers and 0.596432 of 4`)
     .with({
       arrivalRate: 8,
@@ -39,7 +39,7 @@ export default [
       secondCustomers: 3.2 + 0.596432 * 4,
       thirdCustomers: 1.6 + 0.711111 * 4,
     }),
-  claim('What leaves an M/M/1 queue is a Poisson stream: behind it constant service makes an M/D/1 queue.')
+  claim('Departures from an M/M/1 queue are Poisson, so a constant-service station downstream is an M/D/1 queue.')
     .from('Burke, Operations Research 4(6), 1956; Pollaczek and Khinchine: rho + rho^2 / (2 (1 - rho))')
     .with({ secondService: '150ms' })
     .run({ warmUp: 100, horizon: 5100, replications: 12 })

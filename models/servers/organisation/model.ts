@@ -14,22 +14,22 @@ export default defineModel({
   parameters,
   dependsOn,
   metrics: {
-    throughput: { unit: '1/s', doc: 'Requests answered per second, X.' },
-    meanResponse: { unit: 's', doc: 'Mean time from arrival to answer, R; refused connections do not count.' },
+    throughput: { unit: '1/s', doc: 'Requests completed per second, X.' },
+    meanResponse: { unit: 's', doc: 'Mean time from arrival to response, R, excluding refused connections.' },
     p99Response: { unit: 's', doc: '99th percentile of the response time.', quantile: 0.99 },
-    meanWait: { unit: 's', doc: 'Mean time in the backlog, from arrival to acceptance.' },
-    rejection: { unit: '1', doc: 'Fraction of the connections that were refused.' },
-    synDrops: { unit: 'tries', doc: 'Mean number of connection attempts per connection that found the backlog full.' },
+    meanWait: { unit: 's', doc: 'Mean time from the arrival of a connection until it is accepted.' },
+    rejection: { unit: '1', doc: 'Fraction of connections that are refused.' },
+    synDrops: { unit: 'tries', doc: 'Mean number of SYNs per connection dropped by a full listen backlog.' },
     fairness: {
       unit: '1',
-      doc: 'Jain index of the numbers of answers of the clients of a closed load: 1 if all get as many, k / N if k of N get all.',
+      doc: "Jain's fairness index of responses per closed-loop client: 1 if equal, k / N if k of N clients get all.",
     },
-    blockedThreads: { unit: 'threads', doc: 'Time-average number of threads that block.' },
-    coreUtilisation: { unit: '1', doc: 'Time-average fraction of busy cores; a dedicated listener does not count.' },
-    concurrency: { unit: 'requests', doc: 'Time-average number of requests accepted and not yet answered.' },
+    blockedThreads: { unit: 'threads', doc: 'Time-average number of threads blocked on I/O.' },
+    coreUtilisation: { unit: '1', doc: 'Time-average fraction of busy cores, excluding a dedicated listener core.' },
+    concurrency: { unit: 'requests', doc: 'Time-average number of requests accepted but not yet completed.' },
     processes: {
       unit: 'processes',
-      doc: 'Time-average number of processes or threads that exist, idle ones included.',
+      doc: 'Time-average number of processes or threads, including idle ones.',
     },
   },
   theory: closedForms(
@@ -52,7 +52,7 @@ export default defineModel({
     const answers = new Float64Array(Math.max(1, p.clients))
     sim.onWarmUpEnd(() => answers.fill(0))
 
-    // What a request brings is drawn when it comes, so that all organisations get the same.
+    // Demands are drawn on arrival, so that all architectures see the same requests.
     const request = (): Request => ({
       cpu: p.cpu.sample(cpu),
       blocking: p.missRatio === 1 || misses.bernoulli(p.missRatio) ? p.blocking.sample(blocking) : 0,

@@ -1,6 +1,6 @@
 import { choice, count, duration, rate, type Resolved, share, times } from '../../definition.ts'
 
-/** The value of `backlog` and `threadLimit` that stands for none. */
+/** The value of `backlog` and `threadLimit` that means no limit. */
 const NO_LIMIT = 1_000_000
 
 export const parameters = {
@@ -8,63 +8,63 @@ export const parameters = {
     ['iterative', 'thread-per-request', 'pool', 'super-server', 'event-driven', 'event-driven-helpers', 'staged'],
     {
       default: 'pool',
-      doc: 'One process that serves one request after the other; a new thread for each request; a fixed pool of threads; one listener that forks a process for each request of every port; one event loop (SPED); one with helpers that block in its place (AMPED); a stage that computes and one that blocks, each with a controller of its threads (SEDA).',
+      doc: 'Server architecture. iterative: one request at a time; thread-per-request; pool: a fixed thread pool; super-server: one listener forks a process per request for all ports (inetd); event-driven: one event loop (SPED); event-driven-helpers: a loop with helpers for blocking I/O (AMPED); staged: a CPU and an I/O stage with self-sizing thread pools (SEDA).',
     },
   ),
-  arrivalRate: rate(80, 'Rate of the Poisson arrivals at all ports together, lambda.'),
-  cpu: times('exponential(2ms)', 'CPU part of a request, C.'),
-  blocking: times('exponential(8ms)', 'Blocking part after it (disk, other servers), B.'),
-  missRatio: share(1, 'Fraction of the requests that block; the others find all in the cache.'),
-  cores: count(1, 'cores', 'Cores that all runnable threads share equally, m.', { max: 10_000 }),
+  arrivalRate: rate(80, 'Poisson arrival rate over all ports, lambda.'),
+  cpu: times('exponential(2ms)', 'CPU time of a request, C.'),
+  blocking: times('exponential(8ms)', 'Time that a request blocks on I/O (disk, other servers) after its CPU time, B.'),
+  missRatio: share(1, 'Fraction of requests that miss the cache and block on I/O.'),
+  cores: count(1, 'cores', 'Number of cores, shared equally by all runnable threads, m.', { max: 10_000 }),
   spawn: times(
     'deterministic(0.64ms)',
     'CPU time to create the thread or process of a request (thread-per-request and super-server).',
   ),
-  poolSize: count(8, 'threads', 'Threads of a pool, c, one pool for each port; or helpers of an event loop.', {
+  poolSize: count(8, 'threads', "Number of threads per port's pool, c, or of helpers of an event loop.", {
     max: 10_000,
   }),
   threadLimit: count(
     NO_LIMIT,
     'threads',
-    'Most connections at once of a thread-per-request or event-driven server. The default, also the maximum, stands for no limit.',
-    { max: NO_LIMIT },
+    'Maximum concurrent connections of a thread-per-request or event-driven server; 1000000 or unlimited: no limit.',
+    { max: NO_LIMIT, unlimited: true },
   ),
   backlog: count(
     NO_LIMIT,
     'connections',
-    'Connections that may wait to be accepted, K; one more is refused. The default, also the maximum, stands for no limit.',
-    { min: 0, max: NO_LIMIT },
+    'Listen backlog: maximum number of connections waiting to be accepted, K; 1000000 or unlimited: no limit.',
+    { min: 0, max: NO_LIMIT, unlimited: true },
   ),
   ports: count(
     1,
     'ports',
-    'Services on the host; a request is for each of them with equal probability, and each has a daemon of its own unless there is a super-server.',
+    'Number of equally loaded services on the host; iterative, pool and thread-per-request run one daemon for each.',
     { max: 10_000 },
   ),
-  stageThreads: count(20, 'threads', 'Most threads of each stage.', { max: 10_000 }),
-  stageThreshold: count(10, 'requests', 'A controller that finds a longer queue adds a thread to its stage.', {
+  stageThreads: count(20, 'threads', 'Maximum number of threads per SEDA stage.', { max: 10_000 }),
+  stageThreshold: count(10, 'requests', 'Queue length above which a SEDA controller adds a thread to its stage.', {
     min: 0,
     max: NO_LIMIT,
   }),
-  stageInterval: duration('2s', 'Time between two looks of a controller.', { above: 0 }),
+  stageInterval: duration('2s', 'Sampling interval of the SEDA thread pool controllers.', { above: 0 }),
   synRetries: count(
     0,
     'tries',
-    'Times that the network stack of a client repeats a connection attempt that found the backlog full.',
+    'Maximum number of times a client retransmits a SYN that was dropped by a full listen backlog.',
     { max: 20 },
   ),
-  synTimeout: duration('3s', 'Wait before the first of these; each further one is twice as long.', { above: 0 }),
+  synTimeout: duration('3s', 'Time-out before the first SYN retransmission; it doubles each time.', { above: 0 }),
   clients: count(
     0,
     'clients',
-    'Clients of a closed load, each with one connection at a time; 0: the load is open (arrivalRate).',
+    'Number of closed-loop clients, each with one connection at a time; 0: open-loop load at arrivalRate.',
     { max: 100_000 },
   ),
-  think: times('exponential(20ms)', 'Pause of such a client between requests.'),
+  think: times('exponential(20ms)', 'Think time of a closed-loop client between requests.'),
   requestsPerConnection: count(
     1,
     'requests',
-    'Requests of such a client on one connection, which keeps its thread or process all the while.',
+    'Number of requests per keep-alive connection of a closed-loop client; the connection holds its thread or process.',
     { unlimited: true },
   ),
   listener: choice(
@@ -75,13 +75,13 @@ export const parameters = {
 
 export type Organisation = Resolved<typeof parameters>
 
-/** The same, with Infinity for limits that are none. */
+/** The parameters, with Infinity in place of `NO_LIMIT`. */
 export function withoutLimits<P extends Organisation>(p: P): P {
   const limit = (given: number): number => (given === NO_LIMIT ? Infinity : given)
   return { ...p, backlog: limit(p.backlog), threadLimit: limit(p.threadLimit) }
 }
 
-/** Which of them have an effect only with others. */
+/** Parameters that take effect only with certain values of others. */
 export const dependsOn = {
   arrivalRate: { clients: 0 },
   spawn: { organisation: ['thread-per-request', 'super-server'] },

@@ -12,7 +12,7 @@ export interface PoolChain {
   readonly cores: number
   /** Threads, >= 1. */
   readonly threads: number
-  /** Requests that may wait for a thread, an integer >= 0: more than ever do stand for no limit. */
+  /** Maximum number of requests waiting for a thread, an integer >= 0; use a large value for no limit. */
   readonly backlog: number
 }
 
@@ -24,7 +24,7 @@ export function poolEquilibrium({ rate, cpu, blocking, cores, threads, backlog }
   const flow = (from: number, to: number): number => {
     const [n, computing] = [Math.floor(from / width), from % width]
     const working = Math.min(n, threads)
-    // An idle thread begins to compute for who comes, and one that has answered for who waits.
+    // An idle thread starts on a new arrival; a thread that finishes starts on a waiting request.
     const comes = n < room && to === from + width + (n < threads ? 1 : 0) ? rate : 0
     const answered = to === from - width + (n > threads ? 1 : 0) ? Math.max(0, working - computing) / blocking : 0
     const computed = to === from - 1 ? Math.min(computing, cores) / cpu : 0

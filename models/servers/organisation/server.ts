@@ -2,7 +2,7 @@ import { type Lease, math, type ProcessorSharing, Resource, type Simulation } fr
 import type { Organisation } from './parameters.ts'
 import { makeStage, type Stage } from './stage.ts'
 
-/** What a request takes, s. */
+/** The demands of a request, s. */
 export interface Request {
   readonly cpu: number
   readonly blocking: number
@@ -16,7 +16,7 @@ export function makeServer(sim: Simulation, options: Organisation, cores: Proces
   const daemons = hasOneDaemon(options) ? 1 : options.ports
   const arrivals = sim.counter('arrivals')
   const refused = sim.counter('refused')
-  /** Connection attempts that found the backlog full. */
+  /** Connection attempts dropped by a full backlog. */
   const dropped = sim.counter('dropped')
   const seen = {
     throughput: sim.counter('answered'),
@@ -27,28 +27,28 @@ export function makeServer(sim: Simulation, options: Organisation, cores: Proces
     blockedThreads: sim.timeWeighted('blocked'),
     processes: sim.timeWeighted('processes', daemons * residents(options)),
   }
-  /** By daemon: the connections that it has accepted hold a place each, others wait in the backlog. */
+  /** Per daemon: each accepted connection holds a slot; the others wait in the backlog. */
   const accepted = Array.from(
     { length: daemons },
     (_, i) =>
       new Resource(sim, { name: `daemon ${i}`, capacity: workers(options), queueLimit: backlog, observe: false }),
   )
-  /** Whether each connection has a thread or process made for it. */
+  /** Whether a thread or process is created for each connection. */
   const forks = organisation === 'super-server' || organisation === 'thread-per-request'
   const { loop, helpers } = stages()
 
   /**
-   * Makes a connection; the network stack of the client repeats a try that finds the backlog full, after ever longer waits.
+   * Opens a connection. If the backlog is full, the client's TCP stack retries with exponential backoff.
    * @param spawn CPU time to create a thread or process for it, s
-   * @param begin is told what closes it, and how much CPU time comes before the first request, s
-   * @param onEnd runs when it is refused for good
+   * @param begin receives a function that closes it, and the CPU time needed before the first request, s
+   * @param onEnd called when the last attempt is refused
    */
   function connect(port: number, spawn: number, begin: Accepted, onEnd: () => void): void {
     const since = sim.now
     const attempt = (tries: number): void => {
       const onRefused = (): void => {
         dropped.increment()
-        // 3, 6, 12 ... s after one another.
+        // Waits of 3, 6, 12 ... s.
         if (tries < synRetries) sim.schedule(synTimeout * math.pow(2, tries), () => attempt(tries + 1))
         else {
           refused.increment()
@@ -87,7 +87,7 @@ export function makeServer(sim: Simulation, options: Organisation, cores: Proces
     else sim.schedule(spawn, forked)
   }
 
-  /** Answers a request that was accepted. @param since when it came, s */
+  /** Serves an accepted request. @param since its arrival time, s */
   function answer({ cpu, blocking }: Request, since: number, answered: () => void): void {
     const finish = (): void => {
       seen.throughput.increment()
@@ -96,7 +96,7 @@ export function makeServer(sim: Simulation, options: Organisation, cores: Proces
       seen.concurrency.add(-1)
       answered()
     }
-    /** @param free gives up the thread that blocks, where it serves others as well */
+    /** @param free releases the blocked thread, if other requests share it */
     const block = (free?: () => void): void => {
       seen.blockedThreads.add(1)
       sim.schedule(blocking, () => {
@@ -110,7 +110,7 @@ export function makeServer(sim: Simulation, options: Organisation, cores: Proces
     else
       loop((free) =>
         cores.run(cpu, () => {
-          // Without helpers the loop stands still while it blocks.
+          // Without helpers the loop stalls while it blocks.
           if (blocking > 0 && helpers === undefined) block(free)
           else {
             free()
@@ -122,8 +122,8 @@ export function makeServer(sim: Simulation, options: Organisation, cores: Proces
   }
 
   /**
-   * What computes, an event loop or the first stage, where not each request has a thread; and what blocks, helpers or the
-   * second stage, where the thread that computes does not.
+   * `loop` runs the CPU work (event loop or first stage) unless each request has its own thread. `helpers` run the
+   * blocking work (helpers or second stage) unless the computing thread blocks itself.
    */
   function stages(): { loop?: Stage; helpers?: Stage } {
     const { poolSize, stageThreads } = options

@@ -8,15 +8,14 @@ const idleTime = 5
 export type Stage = (job: (done: () => void) => void) => void
 
 /**
- * A queue and the threads that serve it. An event loop is one with a single thread, which everything that it does keeps
- * busy.
- * @param fewest threads, and those at the start @param most threads @param alive counts each thread that comes or goes
+ * A queue and the threads that serve it. An event loop is a stage with a single thread.
+ * @param fewest minimum and initial number of threads @param most maximum number @param alive tracks the thread count
  * @source Welsh, Culler, Brewer, "SEDA: an architecture for well-conditioned, scalable internet services", SOSP 2001,
  * section 4.2: the thread pool controller.
  */
 export function makeStage(sim: Simulation, p: Organisation, fewest: number, most: number, alive: TimeWeighted): Stage {
   const threads = new Resource(sim, { name: 'stage', capacity: fewest, observe: false })
-  /** When each idle thread became idle, s: the one that is used next is the last. */
+  /** When each idle thread became idle, s; the last one is used next. */
   const idle = Array.from({ length: fewest }, () => sim.now)
 
   function control(): void {

@@ -17,7 +17,7 @@ type SteadyState = LongRun<
 /** What is known exactly about a server; an overloaded one without limits has a throughput at most. */
 export function steadyState(given: Organisation): SteadyState {
   const p = { ...withoutLimits(given), blocking: thinned(given.blocking, given.missRatio) }
-  // Clients that come back, or wait and try again, are no Poisson stream.
+  // Closed-loop clients and retries are not a Poisson stream.
   if (p.clients > 0 || (p.synRetries > 0 && p.backlog < Infinity)) return {}
   const known = organised(p, given.blocking)
   const { throughput, meanResponse = NaN, meanWait = NaN } = known
@@ -47,7 +47,7 @@ function organised(p: Organisation, blocking: Law): SteadyState {
   }
 }
 
-/** The law of a time that is 0 for all but a fraction of the requests. */
+/** The distribution of a time that is 0 for all but a fraction of the requests. */
 function thinned(law: Law, fraction: number): Law {
   if (fraction === 1) return law
   const mean = fraction * law.mean
@@ -55,7 +55,7 @@ function thinned(law: Law, fraction: number): Law {
   return { ...law, name: 'thinned', mean, variance: secondMoment - mean * mean }
 }
 
-/** Everything that one thread does, one after the other: an M/G/1 queue behind a backlog where nobody waits. */
+/** A single thread does everything in sequence: an M/G/1 queue, with an empty accept backlog. */
 function eventLoop(p: Organisation): SteadyState {
   if (p.threadLimit < Infinity) return {}
   const mean = p.cpu.mean + p.blocking.mean
@@ -96,7 +96,7 @@ function cpuDemand(p: Organisation): number {
 function daemons(p: Organisation): SteadyState {
   const threads = workers(p)
   if (threads === Infinity) return unlimitedThreads(p)
-  // With a core for each thread the ports do not feel each other; otherwise only a single port is simple enough.
+  // With a core for each thread the ports are independent; otherwise only a single port is tractable.
   const apart = p.ports * threads <= p.cores
   if (p.ports > 1 && !apart) return {}
   const one = onePort({ ...p, arrivalRate: p.arrivalRate / p.ports, cores: apart ? threads : p.cores }, threads)
@@ -129,7 +129,7 @@ function onePort(p: Organisation, threads: number): SteadyState {
     const wait = threads === 1 ? pollaczekKhinchine(p.arrivalRate, cpu + blocking, variance(...parts)) : undefined
     if (wait !== undefined)
       return { throughput: p.arrivalRate, meanResponse: wait + cpu + blocking, meanWait: wait, rejection: 0 }
-    // All that would wait behind so many is 10^-17 of the requests.
+    // Only 10^-17 of the requests would see a longer queue.
     backlog = Math.ceil(40 / (1 - p.arrivalRate / most))
   }
   if (memoryless && backlog * (threads + 1) * (threads + 1) * (threads + 1) < 1e9)
@@ -180,7 +180,7 @@ function chain({ arrivalRate, backlog }: Organisation, threads: number, answers:
   return { throughput, rejection, meanResponse, meanWait }
 }
 
-/** The cores, and the threads of a pool, where requests come whether or not others are answered. */
+/** The queues for the cores and for a pool's threads under open load. */
 export function slow(p: Organisation): readonly SlowTime[] {
   if (p.clients > 0) return []
   const service = { mean: cpuDemand(p), variance: cpuDemand(p) * cpuDemand(p) }

@@ -11,7 +11,7 @@ const sharing = 'Insensitive processor sharing: Kelly, Reversibility and Stochas
 const [cpu, blocking] = [0.002, 0.008]
 const squares = cpu * cpu + blocking * blocking
 
-/** Requests per second of so many threads on one core that never lack any. */
+/** Throughput of this many saturated threads on one core, 1/s. */
 const answeredBy = (threads: number): number =>
   terminalThroughput({ population: threads, delay: blocking, service: cpu, servers: 1 })
 
@@ -19,7 +19,7 @@ const inetd = { organisation: 'super-server', listener: 'dedicated' }
 const seda = { organisation: 'staged', arrivalRate: 1000, cpu: 'deterministic(0.1ms)', blocking: 'deterministic(20ms)' }
 
 const responses: Claim[] = [
-  claim('An iterative server that computes 2 ms and blocks 8 ms takes 43.60 ms at 80 requests per second.')
+  claim('An iterative server that computes 2 ms and blocks 8 ms responds in 43.60 ms at 80 requests per second.')
     .from(`M/G/1, Pollaczek-Khinchine: ${kleinrock}, eq. 5.113`)
     .with({ organisation: 'iterative', arrivalRate: 80 })
     .run({ warmUp: 50, horizon: 4_050, replications: 10 })
@@ -29,7 +29,7 @@ const responses: Claim[] = [
     .with({ organisation: 'iterative', arrivalRate: 80, cpu: 'deterministic(2ms)', blocking: 'erlang(4, 8ms)' })
     .run({ warmUp: 50, horizon: 1_550, replications: 10 })
     .gives({ meanResponse: 0.01 + pollaczekKhinchine(80, 0.01, (blocking * blocking) / 4)! }),
-  claim('An iterative server that never blocks answers one request in a hundred after 15.4 services at 70 % load.')
+  claim('At 70 % load an iterative server that never blocks has a p99 response time of 15.4 service times.')
     .from(`M/M/1: ${kleinrock}, section 5.6: ln(100) / (mu - lambda)`)
     .with({ organisation: 'iterative', arrivalRate: 70, cpu: 'exponential(10ms)', blocking: '0s' })
     .run({ warmUp: 10, horizon: 810, replications: 10 })
@@ -44,7 +44,7 @@ const responses: Claim[] = [
         coreUtilisation: 80 * (cpu + spawn / 1000),
       }),
   ),
-  claim('Sharing three cores equally makes the mean response independent of the law of computing.')
+  claim('With three shared cores, the mean response time does not depend on the distribution of CPU time.')
     .from(sharing)
     .with({ organisation: 'thread-per-request', arrivalRate: 900, cores: 3, cpu: 'hyperexponential(2ms, 3)' })
     .run({ warmUp: 10, horizon: 160, replications: 10 })
@@ -71,7 +71,7 @@ const responses: Claim[] = [
 ]
 
 const limited: Claim[] = [
-  claim('A pool without backlog refuses as many connections whatever the laws of computing and blocking.')
+  claim('A pool with no backlog refuses the same fraction whatever the distributions of CPU and blocking time.')
     .from(bcmp)
     .with({
       organisation: 'pool',
@@ -83,9 +83,7 @@ const limited: Claim[] = [
     })
     .run({ warmUp: 5, horizon: 305, replications: 10 })
     .gives({ rejection: birthDeath(4, () => 300, answeredBy)[4]! }),
-  claim(
-    'An overloaded iterative server with a backlog of 20 answers at its capacity and keeps the backlog nearly full.',
-  )
+  claim('An overloaded iterative server with a backlog of 20 runs at capacity and keeps the backlog nearly full.')
     .from('Finite quasi-birth-death chain: Gaver, Jacobs, Latouche, Advances in Applied Probability 16 (1984)')
     .with({ organisation: 'iterative', arrivalRate: 150, backlog: 20 })
     .run({ warmUp: 20, horizon: 420, replications: 10 })
@@ -96,18 +94,16 @@ const limited: Claim[] = [
         'rejection',
       ]),
     ),
-  claim(
-    'The listener of an inetd that takes 2 ms to fork and queues nobody misses a third of 250 connections per second.',
-  )
+  claim('An inetd listener that takes 2 ms to fork and has no backlog refuses a third of 250 connections per second.')
     .from('Erlang B with one server, insensitive: a / (1 + a)')
     .with({ ...inetd, spawn: 'deterministic(2ms)', backlog: 0, arrivalRate: 250 })
     .run({ warmUp: 5, horizon: 105, replications: 10 })
     .gives({ rejection: 0.5 / 1.5, throughput: 250 / 1.5 }),
 ]
 
-/** What each organisation can deliver: offered far more, with a short backlog, so that the run stays stationary. */
+/** The capacity of each architecture: heavily overloaded, with a short backlog so that the run stays stationary. */
 const capacities = (who: string, parameters: Claim['parameters'], throughput: number, source: string): Claim =>
-  claim(`Offered 1000 requests per second, ${who} can answer ${Math.round(throughput)}.`)
+  claim(`Offered 1000 requests per second, ${who} can serve ${Math.round(throughput)}.`)
     .from(source)
     .with({ ...parameters, arrivalRate: 1000, backlog: 50 })
     .run({ warmUp: 5, horizon: 125, replications: 10 })
@@ -147,13 +143,13 @@ const unfair = (poolSize: number, clients: number): Claim =>
       think: '20ms',
     })
     .run({ warmUp: 1, horizon: 61, replications: 3 })
-    .tolerance({ relative: 1e-6, reason: 'one answer more or less at the end of the run' })
+    .tolerance({ relative: 1e-6, reason: 'one response more or less at the end of the run' })
     .gives({ fairness: poolSize / clients })
 
 export default [
   ...responses,
   ...limited,
-  capacities('one request at a time', { organisation: 'iterative' }, 1 / (cpu + blocking), 'X = 1 / (C + B)'),
+  capacities('an iterative server', { organisation: 'iterative' }, 1 / (cpu + blocking), 'X = 1 / (C + B)'),
   ...[0, 0.1, 0.64, 1].map((spawn) =>
     capacities(
       `64 threads, created in ${spawn} ms for each request,`,
@@ -181,7 +177,7 @@ export default [
     .with({ organisation: 'event-driven', arrivalRate: 80 })
     .run({ warmUp: 20, horizon: 620, replications: 20 })
     .gives({ meanResponse: 0.0436, meanWait: 0 }),
-  claim('An event loop that blocks for one request in five keeps all others waiting meanwhile.')
+  claim('An event loop that blocks for one request in five stalls all other requests meanwhile.')
     .from(
       'Pollaczek and Khinchine: Kleinrock, Queueing Systems vol. 1 (1975), eq. 5.113, for a service of C, or C + B with probability m',
     )
@@ -189,29 +185,27 @@ export default [
     .run({ warmUp: 20, horizon: 420, replications: 20 })
     // E[S] = 3.6 ms; E[S^2] = 2 C^2 + 2 m C B + 2 m B^2.
     .gives({ meanResponse: 0.0036 + (200 * (8 + 0.4 * 16 + 0.4 * 64) * 1e-6) / (2 * (1 - 0.72)) }),
-  claim('With helpers that block in its place, the loop is M/M/1, and who misses the cache goes on to M/M/2.')
+  claim('With helpers for blocking I/O, the loop is an M/M/1 queue and cache misses continue to an M/M/2 queue.')
     .from('Burke, Operations Research 4(6), 1956; Kleinrock, Queueing Systems vol. 1 (1975), sections 3.2 and 3.5')
     .with({ organisation: 'event-driven-helpers', arrivalRate: 300, missRatio: 0.2, poolSize: 2 })
     .run({ warmUp: 20, horizon: 220, replications: 20 })
     // The helpers have 0.48 Erlang: M/M/2 takes B / (1 - (a / 2)^2).
     .gives({ meanResponse: 0.002 / (1 - 0.6) + (0.2 * 0.008) / (1 - 0.24 * 0.24), blockedThreads: 0.48 }),
-  claim(
-    'For 1000 requests a second of which 15 % block for 20 ms, the controller of the second stage needs 3 threads at work.',
-  )
+  claim('At 1000 requests per second, 15 % of which block for 20 ms, the second stage keeps 3 threads busy on average.')
     .from('Welsh, Culler, Brewer, SOSP 2001, section 4.2; Little, Operations Research 9 (1961)')
     .with({ ...seda, missRatio: 0.15 })
     .run({ warmUp: 60, horizon: 160, replications: 5 })
     .precision(0.03)
     .gives({ blockedThreads: 3, throughput: 1000 }),
-  claim('A stage whose requests would keep 10 threads busy gets the 5 that it may have, and no more.')
+  claim('A stage with enough work for 10 threads grows to its limit of 5 and no further.')
     .from('Welsh, Culler, Brewer, SOSP 2001, section 4.2: up to a maximum number of threads per stage; X = 5 / B')
     .with({ ...seda, missRatio: 0.5, stageThreads: 5 })
     .run({ warmUp: 20, horizon: 40, replications: 3 })
     .tolerance({ relative: 1e-6, reason: 'sums of doubles' })
     .gives({ processes: 1 + 5, blockedThreads: 5, throughput: 500 + 250 }),
-  claim('Who finds a server without backlog at a request of 40 s waits 31 s for it, with pauses of 5, 10, 20 and 40 s.')
+  claim('With no backlog, 40 s requests and SYN retries after 5, 10, 20 and 40 s, a dropped client waits 31 s.')
     .from(
-      'Poisson arrivals: the rest of the request is uniform (Wolff, Operations Research 30(2), 1982); tries after 5, 15, 35, 75 s',
+      'Poisson arrivals: the residual service time is uniform (Wolff, Operations Research 30(2), 1982); attempts after 5, 15, 35, 75 s',
     )
     .with({
       organisation: 'iterative',
@@ -229,8 +223,8 @@ export default [
       meanWait: (0.005 * (5 * 5 + 10 * 15 + 20 * 35 + 5 * 75)) / 40,
       synDrops: (0.005 * (40 + 35 + 25 + 5)) / 40,
     }),
-  cached(0.1, 3000, 'A cache that answers nine in ten makes a database of 300 queries a second look like 3000.'),
-  cached(1, 300, 'Without its cache the database answers 300 queries a second, a tenth of what it was relied on for.'),
+  cached(0.1, 3000, 'A 90 % hit ratio makes a database of 300 queries per second look like one of 3000.'),
+  cached(1, 300, 'Without its cache the database serves 300 queries per second, a tenth of the advertised capacity.'),
   unfair(10, 40),
   unfair(15, 20),
 ]

@@ -16,20 +16,20 @@ import { load, meanWait, type PriorityQueue, queueing, weightedWait } from '../.
 const parameters = {
   channel: choice(['in-band', 'tcp-urgent', 'separate-port'], {
     default: 'separate-port',
-    doc: 'in-band: urgent data go the way of all data; tcp-urgent: they do so on the wire, but the server looks at them first; separate-port: a connection and a thread of their own, with priority.',
+    doc: 'Channel for urgent data. in-band: queued with all other data; tcp-urgent: in order on the wire, but handled first by the server; separate-port: a separate connection and a higher-priority thread.',
   }),
   scheduling: choice(
     ['non-preemptive', 'preemptive'],
-    'Whether the server finishes the message at hand before urgent data, or interrupts and resumes it (in-band: neither).',
+    'Whether urgent data waits for the message in service or preempts it; no effect in band.',
   ),
-  wirePriority: boolean('Whether the network, too, sends packets of the separate port first.'),
-  urgentRate: rate(4, 'Urgent messages per second, Poisson, lambda_1.'),
-  bulkRate: rate(76, 'Other messages per second, Poisson, lambda_2.', { min: 0 }),
-  urgentService: times('exponential(10ms)', 'Time of the server for an urgent message.'),
-  bulkService: times('exponential(10ms)', 'Time of the server for another message.'),
+  wirePriority: boolean('Whether the network also gives priority to packets of the separate port.'),
+  urgentRate: rate(4, 'Poisson arrival rate of urgent messages, lambda_1.'),
+  bulkRate: rate(76, 'Poisson arrival rate of bulk (non-urgent) messages, lambda_2.', { min: 0 }),
+  urgentService: times('exponential(10ms)', 'Service time of an urgent message.'),
+  bulkService: times('exponential(10ms)', 'Service time of a bulk message.'),
   urgentSize: bytes('64B', 'Size of an urgent message on the wire.'),
-  bulkSize: bytes('1500B', 'Size of another message on the wire.'),
-  bandwidth: bandwidth('unlimited', 'Bandwidth of the wire, which both kinds share.'),
+  bulkSize: bytes('1500B', 'Size of a bulk message on the wire.'),
+  bandwidth: bandwidth('unlimited', 'Bandwidth of the link shared by urgent and bulk messages.'),
   latency: duration(0, 'Propagation delay.'),
 }
 
@@ -53,7 +53,7 @@ const onWire = (p: Settings): PriorityQueue => ({
   ],
 })
 
-/** Behind a wire with queues, arrivals at the server are no Poisson process any more. */
+/** If messages queue for the link, arrivals at the server are no longer Poisson. */
 const behindWire = (p: Settings): boolean => load(onWire(p)) > 0
 
 /** @param k 0 for urgent messages, 1 for others */
@@ -62,26 +62,30 @@ const serverWait = (p: Settings, k: number): number => (behindWire(p) ? NaN : me
 function wireWait(p: Settings, k: number): number {
   const wire = onWire(p)
   const { rate, service } = wire.classes[k]!
-  // What takes no time on the wire does not wait for it either.
+  // A message with no transmission time does not wait for the link.
   return rate > 0 && service.mean === 0 ? 0 : meanWait(wire, k)
 }
 
 export default defineModel({
   name: 'servers/out-of-band',
-  title: 'Urgent data: in band, by TCP urgent mode, by a port of their own',
+  title: 'Urgent data: in band, in TCP urgent mode or on a separate port',
   source: 'Cobham, Operations Research 2(1), 1954; Tanenbaum and van Steen, Distributed Systems (2007), section 3.4',
   parameters,
   dependsOn: { wirePriority: { channel: 'separate-port' } },
   metrics: {
-    urgentDelay: { unit: 's', doc: 'Mean time from sending an urgent message until the server is done with it.' },
-    bulkDelay: { unit: 's', doc: 'Mean time from sending a bulk message until the server is done with it.' },
-    p99UrgentDelay: { unit: 's', doc: '99th percentile of the delay of urgent messages.', quantile: 0.99 },
-    urgentWait: { unit: 's', doc: 'Mean time that an urgent message is at the server and not worked on.' },
-    bulkWait: { unit: 's', doc: 'Mean time that a bulk message is at the server and not worked on.' },
-    weightedWait: { unit: 's', doc: 'Mean of both, weighted by load: no order without interruption can change it.' },
-    urgentWireWait: { unit: 's', doc: 'Mean time that an urgent message waits for the wire.' },
-    bulkWireWait: { unit: 's', doc: 'Mean time that a bulk message waits for the wire.' },
-    utilisation: { unit: '1', doc: 'Time-average fraction of time that the server works.' },
+    urgentDelay: { unit: 's', doc: 'Mean time from sending an urgent message until the server has processed it.' },
+    bulkDelay: { unit: 's', doc: 'Mean time from sending a bulk message until the server has processed it.' },
+    p99UrgentDelay: {
+      unit: 's',
+      doc: '99th percentile of the time to deliver and process an urgent message.',
+      quantile: 0.99,
+    },
+    urgentWait: { unit: 's', doc: 'Mean waiting time of an urgent message at the server.' },
+    bulkWait: { unit: 's', doc: 'Mean waiting time of a bulk message at the server, including time spent preempted.' },
+    weightedWait: { unit: 's', doc: 'Load-weighted mean wait at the server; equal for all non-preemptive orders.' },
+    urgentWireWait: { unit: 's', doc: 'Mean queueing delay of an urgent message at the link.' },
+    bulkWireWait: { unit: 's', doc: 'Mean queueing delay of a bulk message at the link.' },
+    utilisation: { unit: '1', doc: 'Fraction of time that the server is busy.' },
   },
   laws: {
     load: (p) => Math.max(load(atServer(p)), load(onWire(p))),

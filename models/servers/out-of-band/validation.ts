@@ -30,43 +30,43 @@ const wireRun = { warmUp: 20, horizon: 820, replications: 14 }
 const claim = claimsWith({ source: cobham, run })
 
 export default [
-  claim('With a port and a thread of their own, urgent messages wait for the message at hand and for one another only.')
+  claim('With a separate port and thread, urgent messages wait only for the message in service and for each other.')
     .from(`${cobham}: W0 / (1 - rho_1) and W0 / ((1 - rho_1)(1 - rho)); ${conservation}`)
     .with(many)
     .gives({ urgentWait: 1.14286, bulkWait: 5.71429, weightedWait: 4, utilisation: 0.8 }),
-  claim('If they interrupt the message at hand, they meet nobody but one another.')
+  claim('With preemption, urgent messages wait only for each other.')
     .from(preemption)
     .with({ ...many, scheduling: 'preemptive' })
     // Alone at 30 % load their delay is exponential: ln(100) / 0.7.
     .gives({ urgentDelay: 1.42857, bulkDelay: 7.14286, p99UrgentDelay: 6.57881 }),
-  claim('In band they wait like everybody else.')
+  claim('In band, urgent messages wait as long as bulk messages.')
     .from(mg1)
     .with({ ...many, channel: 'in-band' })
     .gives({ urgentWait: 4, bulkWait: 4, weightedWait: 4 }),
-  claim('One urgent message in twenty waits 0.83 service times instead of 4, and costs the others 4 %.')
+  claim('If one message in twenty is urgent, it waits 0.83 service times instead of 4; the others wait 4 % longer.')
     .with(few)
     .gives({ urgentWait: 0.8333333, bulkWait: 4.1666667, weightedWait: 4 }),
-  claim('If it interrupts, it is done 1.04 service times after it has arrived.')
+  claim('With preemption, a rare urgent message completes 1.04 service times after it arrives.')
     .from(preemption)
     .with({ ...few, scheduling: 'preemptive', latency: '500ms' })
     .gives({ urgentDelay: 1.5416667 }),
-  claim('TCP urgent mode on an idle wire is as good as a port of its own.')
+  claim('On an idle link, TCP urgent mode is as good as a separate port.')
     .with({ ...few, channel: 'tcp-urgent' })
     .gives({ urgentWait: 0.8333333, bulkWait: 4.1666667 }),
-  claim('Long bulk messages of constant length hold up short urgent ones by half of their length and more.')
+  claim('Long constant-time bulk messages at 60 % load delay short urgent ones by a third of a bulk service time.')
     .with({ urgentRate: 0.2, bulkRate: 0.06, urgentService: '0.5s', bulkService: '10s' })
     .run({ ...run, horizon: 100_500 })
     .gives({ urgentWait: (0.2 * 0.25 + 0.06 * 100) / 2 / 0.9, bulkWait: (0.2 * 0.25 + 0.06 * 100) / 2 / (0.9 * 0.3) }),
   ...(['tcp-urgent', 'in-band'] as const).map((channel) =>
     claim(
-      `On a busy wire ${channel === 'in-band' ? 'data in band wait' : 'TCP urgent mode does not overtake what is sent already: urgent messages wait'} as long as all.`,
+      `On a busy link, urgent messages ${channel === 'in-band' ? 'in band' : 'in TCP urgent mode cannot overtake and'} wait as long as bulk messages.`,
     )
       .from(mg1)
       .with({ ...narrow, channel })
       .run(wireRun)
       .gives({ urgentWireWait: residual / slack, bulkWireWait: residual / slack }),
   ),
-  claim('If the network, too, sends the separate port first, an urgent message waits for the packet on the wire only.')
+  claim('If the network also prioritises the separate port, an urgent message waits only for the packet being sent.')
     .with({ ...narrow, wirePriority: true })
     .run(wireRun)
     .gives({ urgentWireWait: residual / (1 - loads.urgent), bulkWireWait: residual / ((1 - loads.urgent) * slack) }),

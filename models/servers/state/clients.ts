@@ -21,14 +21,14 @@ export function makeClients(sim: Simulation, p: Settings) {
   const delay = oneWay(p)
   const reading = sim.stream('reads')
   const writing = sim.stream('writes')
-  /** Until when each copy counts as current, s. */
+  /** Time until which each copy is considered valid, s. */
   const validUntil = new Float64Array(p.clients)
   const copies = new Int32Array(p.clients)
   /** Clients with a write in their cache that has not gone to the server. */
   const dirty = new Uint8Array(p.clients)
   let server: Server
 
-  /** Sets the load going. */
+  /** Starts the workload. */
   function begin(given: Server): void {
     server = given
     for (let client = 0; client < p.clients; client++) {
@@ -37,12 +37,12 @@ export function makeClients(sim: Simulation, p: Settings) {
     }
   }
 
-  /** The server wants to change the file: the copy is not used any more. */
+  /** The server is about to change the file: invalidates the client's copy. */
   function drop(client: number): void {
     validUntil[client] = 0
   }
 
-  /** The server has no promises any more: every copy has to be validated. */
+  /** The server has lost its callbacks: every copy must be revalidated. */
   function dropAll(): void {
     validUntil.fill(0)
   }
@@ -63,7 +63,7 @@ export function makeClients(sim: Simulation, p: Settings) {
     })
   }
 
-  /** A message goes to the server, and again after a while for as long as that is down. */
+  /** Sends a message to the server, retrying while the server is down. */
   function send(onArrival: () => void): void {
     sim.schedule(delay, () => (server.up ? onArrival() : sim.schedule(p.retryInterval, () => send(onArrival))))
   }
@@ -71,7 +71,7 @@ export function makeClients(sim: Simulation, p: Settings) {
   function ask(client: number, since: number): void {
     send(() =>
       server.read(client, (version, promised) => {
-        // A reply that was on its way when a write of this very client was done does not undo it.
+        // A reply that was in flight when this client's own write completed must not undo the write.
         copies[client] = Math.max(version, copies[client]!)
         validUntil[client] = promised || p.protocol === 'ttl' ? sim.expiry(term) : 0
         seen.reads.increment()

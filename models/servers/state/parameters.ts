@@ -3,66 +3,57 @@ import { choice, count, duration, rate, type Resolved, share } from '../../defin
 export const parameters = {
   protocol: choice(['check', 'ttl', 'callback', 'lease'], {
     default: 'lease',
-    doc: 'check: the client asks at each read whether its copy is current (Sprite at open); ttl: a copy counts as current for a while (NFS attributes); callback: the server promises to tell of changes (AFS); lease: the same promise for a limited term.',
+    doc: 'Cache consistency protocol. check: validate on every read (Sprite, at open); ttl: trust a copy for a fixed time (NFS attributes); callback: the server notifies clients of changes (AFS); lease: a callback with a limited term.',
   }),
-  clients: count(20, 'clients', 'Clients with a cache, N.', { max: 100_000 }),
-  sharing: count(1, 'clients', 'Clients that read and write the same file, S; there are N / S files.', {
+  clients: count(20, 'clients', 'Number of caching clients, N.', { max: 100_000 }),
+  sharing: count(1, 'clients', 'Number of clients that share each file, S; there are N / S files.', {
     max: 100_000,
   }),
-  readRate: rate(0.864, 'Reads per second of a client while none of its reads is waiting, R.', { min: 0 }),
+  readRate: rate(0.864, 'Read rate of a client while it has no read outstanding, R.', { min: 0 }),
   writeRate: rate(0.039, 'Writes per second of a client, W.', { min: 0 }),
   term: duration(
     '10s',
-    'Term of a lease as the server counts it, t_s, or the time that a copy counts as current (ttl).',
+    'Lease term as measured by the server, t_s; under the ttl protocol, the time to live of a cached copy.',
     { unlimited: true },
   ),
-  propagation: duration('1ms', 'Time of a message on the network, m_prop.'),
+  propagation: duration('1ms', 'One-way propagation delay of a message, m_prop.'),
   processing: duration('0.25ms', 'Time to send or to receive a message, m_proc.'),
-  clockUncertainty: duration('100ms', 'How much earlier a client ends a lease for fear that clocks differ, epsilon.'),
+  clockUncertainty: duration('100ms', 'Allowance for clock skew: a client expires its lease this much early, epsilon.'),
   approvals: choice(
     ['multicast', 'unicast'],
-    'Whether the server asks all holders of a copy by one message or by one each; each of them answers.',
+    'Whether the server asks lease holders to approve a write by multicast or by unicast; each holder replies.',
   ),
   onWrite: choice(
     ['invalidate', 'approve-only'],
-    'What a write by another client does to a copy: invalidate, only holders are asked and their next read fetches; or what the formula of Gray and Cheriton counts: all S are asked, and copies stay.',
+    "Effect of a write on other clients' copies. invalidate: only lease holders are asked, and refetch on their next read; approve-only: all S sharers are asked and keep their copies, as in Gray and Cheriton's formula.",
   ),
   silentHolders: share(
     0,
-    'Probability that a holder does not answer (it has crashed or is cut off), so that the write waits for the end of its lease.',
+    'Probability that a lease holder does not respond (crashed or partitioned), so a write waits for the lease to expire.',
   ),
-  otherTraffic: rate(
-    0,
-    'Messages per second between each client and the server that have nothing to do with consistency.',
-  ),
+  otherTraffic: rate(0, 'Messages per second between each client and the server that are unrelated to consistency.'),
   writeBack: duration(
     0,
-    'Time that a write stays in the cache of its client before it goes to the server (30 s in Sprite); later writes meanwhile go with it.',
+    "Write-back delay in the client's cache (30 s in Sprite); writes within the delay are coalesced. 0: write-through.",
   ),
-  serverTime: duration(0, 'CPU time of the server per request, in order of arrival.'),
-  scanners: count(0, 'clients', 'More clients, each reading a long file block by block.'),
-  scanTime: duration('10ms', 'Time that a scanner works on a block, Z.'),
-  prefetch: count(0, 'blocks', 'Blocks that a scanner asks for in advance, d; 0: it asks when it needs one.', {
+  serverTime: duration(0, 'Server CPU time per request; requests are served in order of arrival.'),
+  scanners: count(0, 'clients', 'Number of additional clients that each read a long file sequentially.'),
+  scanTime: duration('10ms', 'Time that a client scanning a file spends processing each block, Z.'),
+  prefetch: count(0, 'blocks', 'Number of blocks that a scanning client prefetches, d; 0: fetch on demand.', {
     max: 10_000,
   }),
-  crashAt: duration(0, 'When the server crashes and forgets its promises; see outage.'),
-  outage: duration(0, 'Time from the crash until it is up again; 0: it never crashes.'),
-  retryInterval: duration('1.1s', 'A client without an answer asks again after this time, for ever.', { above: 0 }),
-  handles: count(
-    0,
-    'files',
-    'Open files of each client, h, which it opens anew when a server with callbacks is up again.',
-  ),
-  reopenTime: duration('2ms', 'CPU time of the server to open a file anew, c.'),
-  recoverySpread: duration(0, 'Clients spread their first reopening evenly over this time, J; 0: all at once.'),
-  refreshInterval: duration(0, 'Each client tells the server so often that it is there (soft state), tau; 0: never.'),
-  missedRefreshes: count(
-    3,
-    'messages',
-    'The server drops what it knows of a client when it has missed so many refreshes, k.',
-  ),
-  refreshLoss: share(0, 'Probability that a refresh is lost, p.'),
-  deathRate: rate(0, 'Rate at which a client that refreshes dies without a word; a new one takes its place.'),
+  crashAt: duration(0, 'Time at which the server crashes and loses its leases and callbacks, if outage > 0.'),
+  outage: duration(0, "Time from the server's crash to its restart; 0: it never crashes."),
+  retryInterval: duration('1.1s', "Time between a client's retries while the server is down.", { above: 0 }),
+  handles: count(0, 'files', 'Number of open files per client, h, to reopen after a server with callbacks restarts.'),
+  reopenTime: duration('2ms', 'Server CPU time to reopen a file, c.'),
+  recoverySpread: duration(0, 'Window over which clients randomly start to reopen files, J; 0: all at once.'),
+  refreshInterval: duration(0, "Time between a client's soft-state refreshes, tau; 0 or unlimited: never.", {
+    unlimited: 0,
+  }),
+  missedRefreshes: count(3, 'messages', "Number of missed refreshes after which a client's soft state expires, k."),
+  refreshLoss: share(0, 'Probability that a soft-state refresh (heartbeat) is lost, p.'),
+  deathRate: rate(0, 'Rate at which each refreshing client fails silently and is replaced by a new one.'),
 }
 
 export type Settings = Resolved<typeof parameters>
@@ -72,13 +63,13 @@ export function oneWay({ propagation, processing }: Pick<Settings, 'propagation'
   return propagation + 2 * processing
 }
 
-/** Term of a promise as the server counts it, s; 0: it makes none. */
+/** Lease term as measured by the server, s; 0: it grants none. */
 export function serverTerm(p: Settings): number {
   return p.protocol === 'lease' ? p.term : p.protocol === 'callback' ? Infinity : 0
 }
 
 /**
- * Time after the reply for which a client takes its copy to be current, s.
+ * Time after the reply for which a client considers its copy valid, s.
  * @source Gray and Cheriton, SOSP 1989, section 3.1: t_c = max(0, t_s - (m_prop + 2 m_proc) - epsilon).
  */
 export function clientTerm(p: Settings): number {
@@ -92,15 +83,15 @@ export function parameterProblem(p: Settings): string | undefined {
   if (p.clients % p.sharing !== 0)
     return `sharing must divide clients: ${p.clients} clients make no whole number of files.`
   if (p.readRate + p.writeRate === 0 && p.scanners === 0 && p.refreshInterval === 0 && p.handles === 0)
-    return 'nobody reads, writes, scans or refreshes: there is nothing to observe.'
+    return 'no client reads, writes, scans or refreshes: there is nothing to measure.'
   if (p.scanners > 0 && p.scanTime + p.serverTime + oneWay(p) === 0)
-    return 'a scanner would read infinitely many blocks at once: give scanTime, serverTime or propagation.'
+    return 'a scanner would read infinitely fast: set scanTime, serverTime or propagation above 0.'
   if (p.deathRate > 0 && p.refreshInterval === 0)
-    return 'deathRate is above 0, but only clients that refresh (refreshInterval above 0) can be missed.'
+    return 'deathRate is above 0, but failures are detected only by missed refreshes: set refreshInterval above 0.'
   return undefined
 }
 
-/** Which of them have an effect only with others. */
+/** Parameters that take effect only with certain values of others. */
 export const dependsOn = {
   term: { protocol: ['lease', 'ttl'] },
   clockUncertainty: { protocol: 'lease' },

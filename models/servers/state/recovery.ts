@@ -4,8 +4,8 @@ import type { Settings } from './parameters.ts'
 import type { Server } from './server.ts'
 
 /**
- * Crashes the server. With callbacks, the clients learn at once that it is up again, take no copy for current any more,
- * and open their files anew; without a state at the server there is nothing to recover.
+ * Crashes the server. With callbacks, clients learn of the restart at once, invalidate their copies and reopen their
+ * files; a stateless server has nothing to recover.
  * @returns the longest and the mean time from the restart until a file is open again, s; NaN until all are
  */
 export function crash(sim: Simulation, p: Settings, server: Server, clients: Clients) {

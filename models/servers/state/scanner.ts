@@ -2,7 +2,7 @@ import type { Counter, ProcessBody, Simulation } from '../../../engine/index.ts'
 import { type Settings, oneWay } from './parameters.ts'
 import type { Server } from './server.ts'
 
-/** A client that works through a long file, asking for `prefetch` blocks in advance. */
+/** A client that reads a long file sequentially, prefetching `prefetch` blocks. */
 export function* scan(sim: Simulation, p: Settings, server: Server, blocks: Counter): ProcessBody {
   const fetch = () => {
     const here = sim.once('block')
@@ -13,7 +13,7 @@ export function* scan(sim: Simulation, p: Settings, server: Server, blocks: Coun
   for (let block = 0; ; block++) {
     if (p.prefetch === 0) yield* fetch()
     else {
-      // Asked for when the work on the block that many before it began.
+      // Requested when work on the block `prefetch` places earlier began.
       yield* ahead[block % p.prefetch]!
       ahead[block % p.prefetch] = fetch()
     }

@@ -1,7 +1,7 @@
 import { Resource, type Simulation } from '../../../engine/index.ts'
 import { type Settings, oneWay, serverTerm } from './parameters.ts'
 
-/** A write at the server: by whom, since when, what to do when it is done, and how many approvals are still missing. */
+/** A write at the server: its client, arrival time, completion callback and number of outstanding approvals. */
 interface Write {
   readonly client: number
   readonly arrivedAt: number
@@ -17,7 +17,7 @@ export interface CopyHolders {
   wrote(client: number, version: number): void
 }
 
-/** The file server: grants leases, asks their holders before it writes, and works on one request after the other. */
+/** The file server: grants leases, gets their holders' approval before a write, and serves requests in order. */
 export function makeServer(sim: Simulation, p: Settings, clients: CopyHolders) {
   const seen = {
     /** False during an outage. */
@@ -26,22 +26,22 @@ export function makeServer(sim: Simulation, p: Settings, clients: CopyHolders) {
     consistency: sim.counter('consistency messages'),
     /** Of these, requests to read and their replies. */
     extensions: sim.counter('extension messages'),
-    /** Promises that the server has to remember. */
+    /** Leases or callbacks that the server must track. */
     records: sim.timeWeighted('records'),
     /** Number of the last write, by file. */
     versions: new Int32Array(p.clients / p.sharing),
   }
   const processor = new Resource(sim, { name: 'processor', capacity: 1 })
-  /** When the last promise made before a crash has ended. */
+  /** When the last lease granted before a crash has expired. */
   let safeAt = 0
   const term = serverTerm(p)
   const delay = oneWay(p)
   const asks = term > 0
   const silence = sim.stream('silent holders')
-  /** End of the promise to each client, s; 0: none. */
+  /** Expiry of each client's lease, s; 0: none. */
   const until = new Float64Array(p.clients)
   const expiry = Array.from({ length: p.clients }, () => 0)
-  /** Writes that wait, by file: while there are any, no promise is made. */
+  /** Pending writes per file: no lease is granted while there are any. */
   const waiting = new Int32Array(p.clients / p.sharing)
 
   /** Runs `done` when the server has worked for `seconds`, after all that came before. */
@@ -55,7 +55,7 @@ export function makeServer(sim: Simulation, p: Settings, clients: CopyHolders) {
     )
   }
 
-  /** A request to read or to validate a copy. `answer` takes the version, and whether a promise comes with it. */
+  /** A request to read or to validate a copy. `answer` takes the version, and whether a lease is granted with it. */
   function read(client: number, answer: (version: number, promised: boolean) => void): void {
     seen.consistency.increment(2)
     seen.extensions.increment(2)
@@ -76,13 +76,13 @@ export function makeServer(sim: Simulation, p: Settings, clients: CopyHolders) {
       const write: Write = { client, arrivedAt: sim.now, flushed, missing: 1 }
       waiting[file]!++
       if (asks && p.sharing > 1) askOthers(file, write)
-      // After a crash nobody knows who holds a lease: the longest one is waited out.
+      // After a crash the lease holders are unknown, so the longest lease is waited out.
       if (safeAt > sim.now) sim.scheduleAt(safeAt, () => approved(file, write))
       else approved(file, write)
     })
   }
 
-  /** All is forgotten; with leases, nothing is written before the longest of them has ended. */
+  /** Loses all state; with leases, writes wait until the longest lease has expired. */
   function crash(): void {
     seen.up = false
     const longest = until.reduce((last, end) => Math.max(last, end), 0)

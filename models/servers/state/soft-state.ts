@@ -2,21 +2,21 @@ import type { EventHandle, Simulation } from '../../../engine/index.ts'
 import type { Settings } from './parameters.ts'
 
 /**
- * What the server knows of clients that tell it time and again that they are there. It drops a client that it has not
- * heard of for k intervals; the client may be dead, or k refreshes were lost.
+ * Soft state: clients refresh it periodically, and the server drops a client after k intervals without a refresh.
+ * Either the client is dead or k refreshes were lost.
  */
 export function keepSoftState(sim: Simulation, p: Settings) {
   const { clients, refreshInterval, missedRefreshes, refreshLoss, deathRate } = p
   /** Refreshes that arrived. */
   const received = sim.counter('refreshes')
-  /** Clients dropped although they live. */
+  /** Live clients that were dropped. */
   const falseExpiries = sim.counter('false expiries')
-  /** Time that the server knows a client which is dead, s. */
+  /** Time that the server keeps the state of a dead client, s. */
   const orphaned = sim.tally('orphan time')
   const losses = sim.stream('refresh losses')
   const deaths = sim.stream('deaths')
   const phases = sim.stream('refresh phases')
-  // A refresh in time comes before the expiry at the same instant, even where sums of doubles say otherwise.
+  // A timely refresh precedes an expiry at the same instant, despite rounding errors.
   const patience = missedRefreshes * refreshInterval * (1 + 1e-9)
 
   const live = (): void => {

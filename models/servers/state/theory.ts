@@ -28,7 +28,7 @@ export const formulas = whereKnown({
 
 type Rates = Pick<Settings, 'readRate' | 'writeRate' | 'sharing'>
 
-/** A part of a whole; NaN where there is no whole. */
+/** A ratio; NaN if the denominator is 0. */
 export const over = (part: number, whole: number): number => (whole > 0 ? part / whole : NaN)
 
 /**
@@ -56,7 +56,7 @@ function inOrder(formula: (p: Settings) => number): (p: Settings) => number {
   return (p) => {
     const promising = serverTerm(p) > 0 && p.sharing > 1
     if (p.outage > 0 || p.serverTime > 0 || (p.silentHolders > 0 && promising)) return NaN
-    // Writes that wait a while prevent promises to others, which the formulas leave out.
+    // Pending writes block leases for others, which the formulas omit.
     const waiting = p.sharing * p.writeRate * 2 * oneWay(p)
     if (promising && p.onWrite === 'invalidate' && (waiting > 0.002 || p.writeBack > 0)) return NaN
     return formula(p)
@@ -75,7 +75,7 @@ function validTime(p: Settings): number {
   return meanUntil(rate, term)
 }
 
-/** Mean of the lesser of a time and an exponential one, s. */
+/** Mean of the minimum of a fixed time and an exponential one, s. */
 function meanUntil(rate: number, time: number): number {
   return rate === 0 ? time : -math.expm1(-rate * time) / rate
 }
@@ -100,7 +100,7 @@ function approvalMessages(p: Settings): number {
   if (serverTerm(p) === 0 || p.sharing === 1 || p.writeRate === 0) return 0
   const flushes = p.writeRate / (1 + p.writeRate * p.writeBack)
   if (p.onWrite === 'approve-only') return flushes * (p.approvals === 'multicast' ? p.sharing : 2 * (p.sharing - 1))
-  // With one other there are two messages if he holds a copy, in either way.
+  // With one other sharer there are two messages if it holds a copy, by multicast or unicast.
   if (p.approvals === 'multicast' && p.sharing > 2) return NaN
   return flushes * 2 * (p.sharing - 1) * heldShare(p)
 }
@@ -113,18 +113,18 @@ function writeWait(p: Settings): number {
 }
 
 /**
- * Fraction of time that the server has a promise to a client on record: from its grant until a write of another, its end,
- * or the next grant, which restarts it. A client ends its lease earlier and may have it extended before the end.
+ * Fraction of time that the server tracks a client's lease: from its grant until another client's write, its expiry or
+ * the next grant, which restarts it. A client expires its lease early and may renew it before the end.
  */
 function heldShare(p: Settings): number {
   const term = serverTerm(p)
   if (term === 0 || p.readRate === 0) return 0
   const rate = p.onWrite === 'invalidate' ? foreignWrites(p) : 0
   const cycle = validTime(p) + 1 / p.readRate + 2 * oneWay(p)
-  // Promises without an end that nothing breaks.
+  // Unlimited leases that are never broken.
   if (cycle === Infinity) return 1
   const earliest = clientTerm(p) + 2 * oneWay(p)
-  // A short lease that the client never believes in is over before its next request.
+  // A lease too short for the client to use expires before its next request.
   if (term <= earliest) return meanUntil(rate, term) / cycle
   const extra = -math.expm1(-(rate + p.readRate) * (term - earliest)) / (rate + p.readRate)
   return (meanUntil(rate, earliest) + math.exp(-rate * earliest) * extra) / cycle
@@ -165,7 +165,7 @@ function recoversAtOnce(p: Settings): boolean {
 /** Mean time from a death, somewhere in an interval, to k intervals after the last refresh, (k - 1/2) tau, s. */
 function orphanTime(p: Settings): number {
   if (p.refreshInterval === 0 || p.deathRate === 0 || p.refreshLoss > 0) return NaN
-  // Who dies early in an interval leaves sooner after the refresh than who dies late: all but uniform for long lives.
+  // Deaths are slightly more likely early in an interval: almost uniform for long lifetimes.
   const mortal = p.deathRate * p.refreshInterval
   const sinceRefresh = 1 / p.deathRate - p.refreshInterval / math.expm1(mortal)
   return p.missedRefreshes * p.refreshInterval - sinceRefresh

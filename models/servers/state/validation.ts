@@ -32,7 +32,7 @@ const leased = (sharing: number, saved: number, above: number): Claim[] => [
     .run({ ...run, horizon: 1600 })
     .tolerance({ relative: 0.01, reason: 'published as whole per cent' })
     .gives({ relativeTotal: 1 - saved }),
-  claim(`They take ${(100 * above).toFixed(1)} % more messages than promises without an end (S = ${sharing}).`)
+  claim(`Leases of 10 s need ${(100 * above).toFixed(1)} % more messages than unlimited ones (S = ${sharing}).`)
     .from(`${leases}.2, in words`)
     .with({ ...shared(sharing), otherTraffic, term: '10s' })
     .precision(0.02)
@@ -53,7 +53,7 @@ const timed = (term: number, sharing: number): Claim => {
   const writes = sharing * 0.039
   const current = (math.exp(-writes * 0.0015) * (1 - math.exp(-writes * term))) / writes
   return claim(
-    `Attributes that count as current for ${term} s make ${sharing} sharers read old versions, but never ask more than once in that time.`,
+    `Caching attributes for ${term} s gives ${sharing} sharers stale reads, but at most one validation per term.`,
   )
     .from(`${renewal}; times to live of NFS: Sandberg et al., USENIX 1985`)
     .with({ protocol: 'ttl', clients: 40, sharing, term })
@@ -67,7 +67,7 @@ const timed = (term: number, sharing: number): Claim => {
 
 const dropped = (refreshLoss: number, missedRefreshes: number, hours: number): Claim =>
   claim(
-    `A server that waits for ${missedRefreshes} refreshes, each lost with ${refreshLoss}, drops a live client with probability p^k after each that it gets.`,
+    `With expiry after k = ${missedRefreshes} missed refreshes and loss p = ${refreshLoss}, a received refresh is followed by a false expiry with probability p^k.`,
   )
     .from('Independent losses: k in a row have probability p^k')
     .with({ readRate: 0, writeRate: 0, clients: 100, refreshInterval: '60s', missedRefreshes, refreshLoss })
@@ -75,9 +75,9 @@ const dropped = (refreshLoss: number, missedRefreshes: number, hours: number): C
     .run({ warmUp: 3600, horizon: hours * 3600, replications: 10 })
     .gives({ falseExpiry: math.pow(refreshLoss, missedRefreshes) })
 
-/** Nobody reads or writes. */
+/** No reads or writes. */
 const quiet = { readRate: 0, writeRate: 0 }
-/** A scanner whose blocks take 20 ms to come, and 4 ms of work each. */
+/** A scanner whose blocks take 20 ms to arrive, and 4 ms of work each. */
 const scanning = { ...quiet, scanners: 1, scanTime: '4ms', propagation: '8ms', processing: 0, serverTime: '4ms' }
 const reopening = { ...quiet, protocol: 'callback', clients: 100, handles: 50, reopenTime: '3ms' }
 
@@ -95,26 +95,26 @@ export default [
     .with({ term: '10s' })
     .tolerance({ relative: 0.05, reason: 'published as a round percentage' })
     .gives({ relativeLoad: 0.1 }),
-  claim('Clients that fear a clock to be wrong by 5 s use half of a lease of 10 s.')
+  claim('With a clock skew allowance of 5 s, clients use half of a 10 s lease.')
     .from(`${leases}.1: 1 / (1 + R t_c), where t_c is t_s less 1.5 ms and epsilon`)
     .with({ term: '10s', clockUncertainty: '5s' })
     .precision(0.02)
     .gives({ relativeLoad: 1 / (1 + 0.864 * 4.9985) }),
   ...([10, 20, 40] as const).map((sharing) =>
-    claim(`A lease of 10 s on a file that ${sharing} share takes ${relative(sharing, 10).toFixed(4)} of the messages.`)
+    claim(`A 10 s lease on a file with ${sharing} sharers needs ${relative(sharing, 10).toFixed(4)} of the messages.`)
       .from(`${leases}.1 and figure 1: 1 / (1 + R t_c) + S W / (2 R)`)
       .with({ ...shared(sharing), term: '10s' })
       .precision(0.04)
       .gives({ relativeLoad: relative(sharing, 10) }),
   ),
   ...([5, 30] as const).map((term) =>
-    claim(`Asking each holder by a message of its own costs 2 (S - 1) messages a write (term ${term} s, S = 10).`)
+    claim(`Unicast approvals cost 2 (S - 1) messages per write (term ${term} s, S = 10).`)
       .from(`${leases}.1`)
       .with({ ...shared(10), approvals: 'unicast', term })
       .precision(0.04)
       .gives({ relativeLoad: 1 / (1 + 0.864 * atClient(term)) + (2 * 9 * 0.039) / (2 * 0.864) }),
   ),
-  claim('Where 40 share a file, a lease pays only beyond 1 / (R (alpha - 1)) = 10.7 s.')
+  claim('With 40 sharers per file, a lease pays off only beyond 1 / (R (alpha - 1)) = 10.7 s.')
     .from(`${leases}.1: benefit factor alpha = 2 R / (S W)`)
     .with({ ...shared(40), term: breakEvenTerm({ ...table2, sharing: 40 }) + 0.1015 })
     .precision(0.04)
@@ -132,7 +132,7 @@ export default [
         const foreign = 9 * 0.039
         const valid = (1 - math.exp(-foreign * atClient(10))) / foreign
         const cycle = valid + 1 / 0.864 + 0.003
-        // The server counts on until t_s, or until the next grant if the client asks within the last 100 ms.
+        // The server keeps the lease until t_s, or until the next grant if the client renews within the last 100 ms.
         const earliest = atClient(10) + 0.003
         const rest = (1 - math.exp(-(foreign + 0.864) * (10 - earliest))) / (foreign + 0.864)
         const held = (1 - math.exp(-foreign * earliest)) / foreign + math.exp(-foreign * earliest) * rest
@@ -143,17 +143,17 @@ export default [
         }
       })(),
     ),
-  claim('Asking at each read takes two messages a read, and no state at the server.')
+  claim('Validating on every read takes two messages per read and no server state.')
     .from('Nelson, Welch, Ousterhout, "Caching in the Sprite network file system", ACM TOCS 6(1), 1988')
     .with({ protocol: 'check', sharing: 10 })
     .run({ ...run, replications: 4 })
-    .tolerance({ relative: 0.001, reason: 'a read asks at one end of the run and is over at the other' })
+    .tolerance({ relative: 0.001, reason: 'a read may straddle the start or the end of the run' })
     .gives({ relativeLoad: 1, records: 0, staleReads: 0 }),
-  claim('A callback lasts until another writes: with 5 sharers a fraction 1 / (1 + R / (4 W)) of the reads fetch.')
+  claim('A callback lasts until another client writes: with 5 sharers, 1 / (1 + R / (4 W)) of the reads fetch.')
     .from(renewal)
     .with({ protocol: 'callback', sharing: 5, approvals: 'unicast' })
     .precision(0.05)
-    // Every holder is asked at each write of another; all but those who wait for their first read hold a promise.
+    // Every holder is asked at each write by another client; all but those awaiting their first read hold a callback.
     .gives(
       ((): Record<string, number> => {
         const cycle = 1 / (4 * 0.039) + 1 / 0.864 + 0.003
@@ -163,7 +163,7 @@ export default [
     ),
   timed(3, 2),
   timed(30, 10),
-  claim('Writes that stay in the cache for 30 s go to the server as one: 1 / (1 + W D) of them.')
+  claim('With a write-back delay of 30 s, writes are coalesced and 1 / (1 + W D) of them reach the server.')
     .from(renewal)
     .with({ readRate: 0, writeRate: 0.1, writeBack: '30s' })
     .run({ ...run, horizon: 6100 })
@@ -172,7 +172,7 @@ export default [
   ...([0, 1, 2, 4, 8] as const).map((prefetch): Claim => {
     const rate = prefetch === 0 ? 1 / (0.02 + 0.004) : Math.min(1 / 0.004, prefetch / 0.02)
     return claim(
-      `Reading blocks that take 20 ms, ${prefetch} in advance, and 4 ms of work each gives ${rate.toFixed(1)} blocks a second.`,
+      `With 20 ms to fetch a block, 4 ms to process it and a prefetch depth of ${prefetch}, a scan reads ${rate.toFixed(1)} blocks per second.`,
     )
       .from('Maximum cycle mean of an event graph: Baccelli et al., Synchronization and Linearity (1992), section 2.5')
       .with({ ...scanning, prefetch })
@@ -180,16 +180,14 @@ export default [
       .tolerance({ relative: 0.001, reason: 'whole blocks are counted' })
       .gives({ scanRate: rate, serverBusy: rate * 0.004 })
   }),
-  claim('After a crash, N clients with h files each are all at work again after N h c, on average after half of it.')
+  claim('After a crash, N clients with h files each have reopened all after N h c, on average after half that time.')
     .from('N h jobs of length c at one server at once: the i-th is done after i c')
     .with({ ...reopening, crashAt: '5s', outage: '20s' })
     .run({ horizon: 100, replications: 3 })
     .gives({ lastRecovered: 100 * 50 * 0.003, meanRecovered: (5001 / 2) * 0.003 }),
-  claim(
-    'After a crash no write is done before the longest lease of 10 s has ended: those of an outage of 20 s wait 10 s.',
-  )
+  claim('After a 20 s outage, writes wait a further 10 s until the longest lease has expired.')
     .from(
-      'Gray and Cheriton, "Leases", SOSP 1989, section 2: recovery. Writes come evenly over time: (20 x 10 + 10 x 10 / 2) / 200',
+      'Gray and Cheriton, "Leases", SOSP 1989, section 2: recovery. Writes arrive uniformly over time: (20 x 10 + 10 x 10 / 2) / 200',
     )
     .with({ clients: 50, writeRate: 1, crashAt: '50s', outage: '20s', retryInterval: '100ms' })
     .run({ horizon: 200, replications: 20 })

@@ -21,14 +21,14 @@ export default defineModel({
   parameters,
   dependsOn,
   metrics: {
-    response: { unit: 's', doc: 'Mean time from asking for an update to seeing all of it.' },
+    response: { unit: 's', doc: 'Mean time from requesting a screen update until it is fully displayed.' },
     p99Response: { unit: 's', doc: '99th percentile of the response time.', quantile: 0.99 },
-    drawingTime: { unit: 's', doc: 'The part of it that the update is on its way to the screen.' },
-    serverTime: { unit: 's', doc: 'The part of it that editor, file and block service take.' },
-    throughput: { unit: '1/s', doc: 'Updates that are seen per second.' },
-    success: { unit: '1', doc: 'Share of the updates asked for that are not refused.' },
-    faultyThroughput: { unit: '1/s', doc: 'Updates that the client out of order has made per second.' },
-    quality: { unit: '1', doc: 'Video: frames shown over frames made.' },
+    drawingTime: { unit: 's', doc: 'Mean network time to deliver a screen update.' },
+    serverTime: { unit: 's', doc: 'Mean time that an update spends in the editor, file and block services.' },
+    throughput: { unit: '1/s', doc: 'Screen updates displayed per second.' },
+    success: { unit: '1', doc: 'Fraction of requested updates that are not rejected.' },
+    faultyThroughput: { unit: '1/s', doc: 'Updates completed per second for the faulty client.' },
+    quality: { unit: '1', doc: 'Video quality: fraction of frames that are displayed.' },
   },
   theory: formulas,
   laws: { queues, slow },
@@ -37,7 +37,7 @@ export default defineModel({
     const takesTime =
       drawingTime(p) + p.editorTime.mean + p.fileCalls * (p.fileTime.mean + p.blockCalls * p.blockTime.mean)
     if (p.load !== 'closed' || p.think.mean + takesTime > 0) return undefined
-    return 'think = 0 with updates that take no time: expected one of both to take some'
+    return 'think = 0 and updates take no time: expected at least one of the two to be above 0'
   },
   build(sim, p) {
     const block = new Station(sim, { name: 'block', work: p.blockTime })
@@ -80,7 +80,7 @@ function clientsOf(sim: Simulation, p: Settings, calls: Service) {
   return new ClosedClients(sim, { name: 'clients', number: p.clients, think: p.think, calls })
 }
 
-/** A station calls a service so many times on average, and serves others meanwhile. */
+/** A station calls a service `number` times on average, and serves other jobs meanwhile. */
 function calling(number: number, to: Service) {
   const always = { to, times: Math.floor(number) }
   return { holds: false, calls: [always, { to, share: number % 1 }] }

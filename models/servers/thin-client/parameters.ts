@@ -2,54 +2,51 @@ import { amount, bandwidth, choice, count, duration, durations, rate, type Resol
 
 const roundTrips = (standard: number, doc: string) => amount(standard, 'round trips', doc, { max: 1_000_000 })
 const bytes = (standard: string, doc: string) => amount(standard, 'B', doc)
-const work = (standard: string, who: string) => durations(standard, `Time that the ${who} works on one call.`)
+const work = (standard: string, who: string) => durations(standard, `Service time per call at the ${who}.`)
 const calls = (standard: number, doc: string) => amount(standard, 'calls', doc, { max: 10_000 })
 
 export const parameters = {
   protocol: choice(
     ['x11', 'picture'],
-    'What crosses the network: requests to draw, some of which wait for a reply, or a picture of what has changed.',
+    'Display protocol: drawing commands, some of them synchronous (x11), or an image of the changed region (picture).',
   ),
-  'x11.roundTrips': roundTrips(50, 'Requests of an update that wait for a reply, k; the others go with them.'),
-  'x11.bytes': bytes('100kB', 'Size of all requests of an update, b.'),
-  'picture.roundTrips': roundTrips(1, 'Times that the screen asks for an update until it has all of it, k.'),
-  'picture.bytes': bytes('1MB', 'Size of the picture of an update, b.'),
-  rtt: duration('66ms', 'Round trip between screen and server.'),
+  'x11.roundTrips': roundTrips(50, 'Number of synchronous X11 requests (round trips) per screen update, k.'),
+  'x11.bytes': bytes('100kB', 'Total size of the X11 requests of a screen update, b.'),
+  'picture.roundTrips': roundTrips(1, 'Number of round trips to fetch the image of a screen update, k.'),
+  'picture.bytes': bytes('1MB', 'Size of the image of a screen update, b.'),
+  rtt: duration('66ms', 'Round-trip time between screen and server.'),
   bandwidth: bandwidth('10Mbps', 'Bandwidth from the server to each screen, B.', { unlimited: true }),
   load: choice(
     ['closed', 'open', 'video'],
-    'What asks for updates: users who look at each for a while (closed), a Poisson stream (open), or players of films (video).',
+    'Source of screen updates: users with think time (closed), Poisson arrivals (open) or video players (video).',
   ),
-  clients: count(10, 'clients', 'Closed load, video: screens, N.', { max: 1_000_000 }),
-  think: durations('exponential(10s)', 'Closed load: time from an update to the next one that its user asks for, Z.'),
+  clients: count(10, 'clients', 'Number of screens under closed or video load, N.', { max: 1_000_000 }),
+  think: durations('exponential(10s)', "Think time between a user's screen updates under closed load, Z."),
   arrivalRate: rate('1/s', 'Open load: updates per second, lambda.'),
-  frameRate: rate('24/s', 'Video: frames per second of a film.'),
+  frameRate: rate('24/s', 'Frame rate of the video under video load.'),
   editorTime: work('exponential(10ms)', 'editor'),
   fileTime: work('exponential(5ms)', 'file service'),
   blockTime: work('exponential(10ms)', 'block service'),
   fileCalls: calls(2, 'Mean number of calls that the editor makes to the file service for an update.'),
-  blockCalls: calls(1, 'Mean number of calls that the file service makes to the block service for a call of its own.'),
-  room: count(
+  blockCalls: calls(1, 'Mean number of calls that the file service makes to the block service per call.'),
+  room: count('unlimited', 'updates', 'Maximum number of updates in service or queued, K; more are rejected.'),
+  faultyRate: rate(0, 'Poisson rate at which a faulty client requests updates without waiting for responses.'),
+  quota: count(
     'unlimited',
     'updates',
-    'Updates that the services work on or keep waiting at most, K; one more is refused.',
+    'Per-client quota: maximum number of concurrent updates of the faulty client, q.',
   ),
-  faultyRate: rate(
-    0,
-    'Updates per second that a client out of order asks for, whether or not it is answered; a Poisson process.',
-  ),
-  quota: count('unlimited', 'updates', 'Updates of one client that are let in at a time, q.'),
 }
 
 export type Settings = Resolved<typeof parameters>
 
-/** Time until an update has got to a screen, s: round trips that wait for one another, and the bits. */
+/** Time for an update to reach a screen, s: sequential round trips plus transmission time. */
 export function drawingTime(p: Settings): number {
   const { protocol } = p
   return p[`${protocol}.roundTrips`] * p.rtt + (8 * p[`${protocol}.bytes`]) / p.bandwidth
 }
 
-/** Which of them have an effect only with others. */
+/** Parameters that take effect only with certain values of others. */
 export const dependsOn = {
   'x11.roundTrips': { protocol: 'x11' },
   'x11.bytes': { protocol: 'x11' },

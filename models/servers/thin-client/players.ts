@@ -3,11 +3,11 @@ import { ClientsSeen, Request } from '../../contract/parts/clients-seen.ts'
 import type { Service } from '../../parts/index.ts'
 import type { Settings } from './parameters.ts'
 
-/** Players of films: when one frame is on the screen they ask for the one that is due then, and leave out those before it. */
+/** Video players: once a frame is displayed, each requests the frame due at that time and skips earlier ones. */
 export function startPlayers(sim: Simulation, { clients, frameRate }: Settings, next: Service) {
   const interval = 1 / frameRate
   const seen = new ClientsSeen(sim, 'players')
-  /** Frames of the film for each one that is shown. */
+  /** Frames of the video per displayed frame. */
   const made = sim.tally('frames made')
 
   function* play(start: number): ProcessBody {

@@ -33,13 +33,13 @@ function services(p: Settings) {
 }
 
 /**
- * The editor alone, with updates of two kinds, each let in by how many of its own and of all are there.
+ * The editor alone, with two classes of updates, each admitted subject to a per-class and a total limit.
  * @source Baskett, Chandy, Muntz and Palacios, JACM 22(2), 1975: (n + m)! / (n! m!) times the product of the rates over that of service
  */
 function oneService(p: Settings) {
   const mean = p.editorTime.mean
   const isClosed = p.load === 'closed'
-  // Who is refused has nothing to look at: the cycle of a closed client has then another length.
+  // A rejected update is not drawn, which changes the cycle time of a closed-loop client.
   if (mean === 0 || (isClosed && p.room < Infinity && drawingTime(p) > 0)) return undefined
   const others = p.faultyRate * mean
   const most = Math.min(p.quota, p.room)
@@ -63,7 +63,7 @@ function oneService(p: Settings) {
     total += row
     if (row < 1e-16 * total) break
   }
-  // Weights of very many states have no number.
+  // The weights of very many states overflow.
   if (!Number.isFinite(total)) return undefined
   return {
     serverTime: inside / accepted,
@@ -83,21 +83,21 @@ export const formulas = {
     const time = served.serverTime(p)
     return time === undefined ? undefined : time + drawingTime(p)
   },
-  /** A frame that takes longer than its turn makes others be left out. */
+  /** A frame that takes longer than its interval causes others to be skipped. */
   quality(p: Settings): number | undefined {
     if (p.load !== 'video' || demands(p).some((demand) => demand > 0)) return undefined
     return 1 / Math.max(1, drawingTime(p) * p.frameRate)
   },
 }
 
-/** One at each service, for updates that come whether or not others are drawn. */
+/** One queue per service, under open load. */
 export function queues(p: Settings): readonly OpenQueue[] {
   if (p.load !== 'open' || p.room < Infinity) return []
   const rate = p.arrivalRate + p.faultyRate
   return demands(p).map((demand) => ({ rate, service: { mean: demand, variance: demand * demand }, servers: 1 }))
 }
 
-/** Where users wait for each update before they ask for the next. */
+/** For closed-loop users, who wait for each update before requesting the next. */
 export function slow(p: Settings): readonly SlowTime[] {
   return p.load === 'closed' ? [rounds({ population: p.clients, think: p.think.mean, demands: demands(p) })] : []
 }

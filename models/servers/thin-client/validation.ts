@@ -11,9 +11,9 @@ const bcmp = 'Baskett, Chandy, Muntz and Palacios, "Open, closed, and mixed netw
 
 const short: RunLength = { warmUp: 10, horizon: 1010, replications: 10 }
 
-/** Nothing but the editor, and screens beside it. */
+/** Only the editor, with no network delay. */
 const editorAlone = { fileCalls: 0, rtt: 0, bandwidth: 'unlimited' }
-/** One who asks 200 times a second, where 100 can be served, beside others who ask 30 times. */
+/** A faulty client sends 200 requests per second, the others 30; capacity is 100. */
 const besideFaulty = { ...editorAlone, load: 'open', arrivalRate: '30/s', faultyRate: '200/s' }
 
 /** Round trip at which both protocols take the same time: 49 round trips make up for 900 kB. */
@@ -27,12 +27,12 @@ const video = claimsWith({ source: slowMotion, parameters: { load: 'video', edit
 export default [
   ...[0.001, 0.066, 0.2].flatMap((rtt): Claim[] => [
     claim(
-      `Fifty requests that wait for a reply, ${rtt * 1000} ms away, and 100 kB take ${(0.08 + 50 * rtt).toFixed(2)} s.`,
+      `Fifty synchronous requests and 100 kB take ${(0.08 + 50 * rtt).toFixed(2)} s at a round-trip time of ${rtt * 1000} ms.`,
     )
       .from(arithmetic)
       .with({ protocol: 'x11', rtt })
       .gives({ drawingTime: 0.08 + 50 * rtt }),
-    claim(`A picture of 1 MB, ${rtt * 1000} ms away, takes ${(0.8 + rtt).toFixed(2)} s.`)
+    claim(`An image of 1 MB takes ${(0.8 + rtt).toFixed(2)} s at a round-trip time of ${rtt * 1000} ms.`)
       .from(arithmetic)
       .with({ protocol: 'picture', rtt })
       .gives({ drawingTime: 0.8 + rtt }),
@@ -45,12 +45,12 @@ export default [
       .with({ protocol, rtt: even })
       .gives({ drawingTime: 0.8 + even }),
   ),
-  claim('Across a country half the latency is worth more than any bandwidth.')
-    .from(`${wideArea}: latency is often what limits`)
+  claim('Over a wide-area link, halving the latency helps more than unlimited bandwidth.')
+    .from(`${wideArea}: latency is often the limiting factor`)
     .with({ protocol: 'x11' })
     .order({ response: { with: { rtt: '33ms' }, is: 'less', than: { bandwidth: 'unlimited' } } }),
-  claim('Whoever saves bytes at the price of round trips loses.')
-    .from(`${wideArea}: what makes better use of bandwidth often makes things slower`)
+  claim('Trading bytes for more round trips increases the response time.')
+    .from(`${wideArea}: bandwidth optimisations often reduce performance`)
     .with({ protocol: 'picture' })
     .order({
       response: {
@@ -60,13 +60,13 @@ export default [
       },
     }),
   claim(
-    'An update that visits the editor once, the file service twice and the block service twice waits at each as if it were alone.',
+    'The editor (one visit per update), file service (two) and block service (two) behave as independent M/M/1 queues.',
   )
     .from(jackson)
     .with({ load: 'open', arrivalRate: '30/s' })
     .run(short)
     .gives({ serverTime: 0.01 / 0.7 + 0.01 / 0.7 + 0.02 / 0.4, throughput: 30, response: 3.38 + 0.55 / 7 }),
-  claim('When a cache answers three calls of five, the file service is the one that is full first.')
+  claim('When a cache serves three of five calls, the file service becomes the bottleneck.')
     .from(jackson)
     .with({
       load: 'open',
@@ -79,34 +79,32 @@ export default [
     })
     .run({ warmUp: 10, horizon: 2010, replications: 10 })
     .gives({ serverTime: 0.005 / 0.9 + 0.036 / 0.28 + 0.0216 / 0.568 }),
-  claim('Ten users who never rest keep three equal services 83 % busy.')
+  claim('Ten users with no think time keep three equal services 83 % busy.')
     .from('Balanced closed network: Reiser and Lavenberg, JACM 27(2), 1980: X = N / ((N + K - 1) D)')
     .with({ ...editorAlone, fileCalls: 2, blockCalls: 0.5, think: 0, 'x11.bytes': 0 })
     .run({ warmUp: 10, horizon: 210, replications: 10 })
     .gives({ throughput: 10 / 0.12, serverTime: 0.12 }),
-  claim('One update in a hundred takes 4.6 times the mean.')
-    .from('M/M/1: Kleinrock, Queueing Systems vol. 1 (1975), section 5.6: the time inside is exponential')
+  claim('The 99th percentile of the response time is 4.6 times the mean.')
+    .from('M/M/1: Kleinrock, Queueing Systems vol. 1 (1975), section 5.6: the time in system is exponential')
     .with({ ...editorAlone, load: 'open', arrivalRate: '50/s' })
     .run(short)
     .gives({ p99Response: 0.02 * math.ln(100) }),
-  faulty(
-    'A client who may have one update inside at a time can ask as often as he will: others wait 1.7 times as long, no more.',
-  )
-    .from(`${bcmp}: S / (1 - rho) x (1 + share of the time that his update is there)`)
+  faulty('With a quota of one update, a flooding client slows the others by a factor of only 1.7.')
+    .from(`${bcmp}: S / (1 - rho) x (1 + fraction of time that its update is in the system)`)
     .with({ quota: 1 })
     .gives({ serverTime: (0.01 / 0.7) * (1 + 2 / 2.7), faultyThroughput: (200 * 0.7) / 2.7, success: 1 }),
-  faulty('Where all share ten places he takes them, and others are refused 57 % of their updates.')
+  faulty('With ten shared slots and no quota, the flooding client fills them and 57 % of other updates are rejected.')
     .from('M/M/1/K: Kleinrock, Queueing Systems vol. 1 (1975), section 3.6')
     .with({ room: 10 })
     .gives({ success: (math.pow(2.3, 10) - 1) / (math.pow(2.3, 11) - 1) }),
-  faulty('A share of these places for each client keeps others apart from one who is out of order.')
-    .from(`${bcmp}: 0.07 % are refused in place of 57 %`)
+  faulty('A per-client quota of slots isolates the other clients from a faulty one.')
+    .from(`${bcmp}: 0.07 % are rejected instead of 57 %`)
     .with({ room: 10 })
     .order({ success: { with: { quota: 2 }, is: 'greater', than: { quota: 'unlimited' } } }),
-  video('Of a film with frames of 100 kB half are seen at 10 Mbps, even if nobody waits for replies.')
+  video('At 10 Mbps, half the frames of a video with 100 kB frames are displayed, even without round trips.')
     .with({ clients: 3, 'x11.roundTrips': 0 })
     .gives({ quality: 1 / (24 * 0.08) }),
-  video('A screen that asks for each frame, 66 ms away, sees 12 of 20 kB per second.')
+  video('A screen that requests each 20 kB frame over a 66 ms round trip displays 12 frames per second.')
     .with({ frameRate: '20/s', protocol: 'picture', 'picture.bytes': '20kB' })
     .gives({ quality: 1 / (20 * 0.082) }),
 ]

@@ -1,18 +1,18 @@
 import type { ArrivalSource, Simulation } from '../../../engine/index.ts'
 import { amount, type ArrivalPattern } from '../../definition.ts'
 
-/** What clients who come by themselves say of that, beside their rate. */
+/** Parameters of open-loop clients other than their rate. */
 export const arrivingParameters = {
-  pace: amount(1, '1', 'How many times as many come as the rate says, at all times: 3 triples the load.', { above: 0 }),
+  pace: amount(1, '1', 'Multiplier of the arrival rate at all times: 3 triples the load.', { above: 0 }),
 }
 
-/** When clients come: their pattern of arrivals, and how many times as many. */
+/** The arrival pattern of open-loop clients, and a multiplier of its rate. */
 export interface Arriving {
   readonly rate: ArrivalPattern
   readonly pace: number
 }
 
-/** Clients who come by themselves, and at times more often. */
+/** Open-loop arrivals whose rate can be scaled during a run. */
 export class Arrivals {
   private readonly given: number
   private readonly source: ArrivalSource
@@ -23,7 +23,7 @@ export class Arrivals {
     this.source = rate.times(pace).start(sim, sim.stream(`${name}.arrivals`), onArrival)
   }
 
-  /** How many times as many come as the rate says. */
+  /** Current multiplier of the arrival rate. */
   get pace(): number {
     return this.given * this.source.pace
   }

@@ -2,19 +2,19 @@ import type { Simulation } from '../../../engine/index.ts'
 import type { Job } from '../../contract/parts/job.ts'
 import { law, type Resolved, share } from '../../definition.ts'
 
-/** What clients of any kind say of their requests. */
+/** Request attributes, common to all kinds of clients. */
 export const askingParameters = {
-  keys: law({ default: 'deterministic(0)', unit: 'keys', doc: 'What is asked for, for parts that look at it.' }),
+  keys: law({ default: 'deterministic(0)', unit: 'keys', doc: 'Distribution of request keys, as used by caches.' }),
   size: law({ default: 'deterministic(0)', unit: 'B', doc: 'Size of a request.' }),
-  writes: share(0, 'Share of the requests that write.'),
+  writes: share(0, 'Fraction of requests that are writes.'),
   priority: law({
     default: 'deterministic(0)',
     unit: 'classes',
-    doc: 'Priority of a request, for stations that serve by it: the smaller, the more urgent.',
+    doc: 'Priority class of a request at stations with priority scheduling; lower is more urgent.',
   }),
 }
 
-/** Returns what draws the attributes of each request. @param name of the clients */
+/** Returns a function that draws the attributes of each request. @param name of the clients */
 export function describer(sim: Simulation, name: string, p: Resolved<typeof askingParameters>): (job: Job) => void {
   const { keys, size, writes, priority } = p
   const hasPriorities = priority.variance > 0 || priority.mean !== 0

@@ -5,21 +5,21 @@ import type { Outcome, Service } from '../../contract/parts/service.ts'
 import { durations, type Resolved } from '../../definition.ts'
 import { askingParameters, describer } from './asking.ts'
 
-/** What is said of clients who wait for an answer before they ask again. */
+/** Parameters of closed-loop clients. */
 export const thinkingParameters = {
-  think: durations('exponential(1s)', 'Time from an answer to the next request, Z.'),
+  think: durations('exponential(1s)', 'Think time between a response and the next request, Z.'),
   ...askingParameters,
 }
 
 type Thinking = Resolved<typeof thinkingParameters>
 
-/** Clients who ask one thing at a time: after an answer, good or not, they think before the next request. */
+/** Closed-loop clients: each has one request outstanding and thinks after every response, successful or not. */
 export class ThinkingClients {
   readonly sim: Simulation
   readonly next: Service
   readonly seen: ClientsSeen
   readonly describe: (job: Job) => void
-  /** What times to think are divided by, from the next answer on. */
+  /** Divisor of think times, effective from the next response. */
   pace = 1
   private readonly law: Law
   private readonly stream: RandomStream
@@ -35,9 +35,9 @@ export class ThinkingClients {
   }
 
   /**
-   * One client begins.
+   * Starts one client.
    * @param requests that it makes before it leaves; Infinity: it stays
-   * @param thinks whether before the first one too
+   * @param thinks whether it also thinks before its first request
    */
   enter(requests: number, thinks: boolean, onLeave?: (enteredAt: number) => void): void {
     new Client(this, requests, onLeave).begin(thinks ? this.think() : 0)

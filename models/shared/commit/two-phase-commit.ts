@@ -1,38 +1,38 @@
 import type { ProcessBody, Simulation } from '../../../engine/index.ts'
 
-/** Where somebody notes what he has to know after a crash. */
+/** A log of the records needed for recovery after a crash. */
 export interface CommitLog {
-  /** Notes a record, and goes on when it is on the disk. */
+  /** Appends a record and waits until it is on disk. */
   force(): ProcessBody
-  /** Notes a record that is written some time. */
+  /** Appends a record without waiting for the disk. */
   append(): void
 }
 
-/** Who takes part in a transaction: a computer, a shard, a service. */
+/** A participant in a transaction: a machine, a shard, a service. */
 export interface Participant {
   readonly log: CommitLog
-  /** A message is on its way to him, or from him. */
+  /** Waits while one message travels to or from the participant. */
   send(): ProcessBody
-  /** He gets ready for either outcome. @returns read-only: he has changed nothing, and need not hear more; abort: he cannot commit */
+  /** Prepares for either outcome. @returns its vote; read-only skips the second phase, abort vetoes the commit */
   prepare(): ProcessBody<'ready' | 'read-only' | 'abort'>
-  /** He has heard how it has ended. */
+  /** Applies the outcome. */
   end(commits: boolean): ProcessBody
 }
 
 /** Options of `twoPhaseCommit`. */
 export interface CommitOptions {
   readonly participants: readonly Participant[]
-  /** That of the coordinator. */
+  /** The coordinator's log. */
   readonly log: CommitLog
-  /** What everybody takes for the outcome of a transaction that no log tells of: that one needs fewer records and messages. */
+  /** Outcome presumed for a transaction with no log record; it needs fewer log writes and messages. */
   readonly presumed: 'abort' | 'commit'
-  /** Whether the coordinator commits when all others can; default true. */
+  /** Whether the coordinator commits if no participant votes to abort; default true. */
   readonly commits?: boolean
 }
 
 /**
- * Two-phase commit: all get ready for either outcome before one of them decides, so that all do the same whoever crashes.
- * @returns whether it has committed, as soon as that is certain; participants hear of it meanwhile
+ * Two-phase commit: all participants prepare before the coordinator decides, so all agree despite crashes.
+ * @returns whether it committed, as soon as that is decided; participants are told in the background
  * @source Mohan, Lindsay, Obermarck, Transaction management in the R* distributed database management system, TODS 11(4), 1986.
  *
  * @example
@@ -40,7 +40,7 @@ export interface CommitOptions {
  */
 export function* twoPhaseCommit(sim: Simulation, options: CommitOptions): ProcessBody<boolean> {
   const { participants, log, presumed } = options
-  // A transaction of which nothing is known would be taken for committed though it has only begun to.
+  // Without this record, an unfinished transaction would be presumed committed.
   if (presumed === 'commit') yield* log.force()
   const votes = yield* sim.allOf(participants.map((one) => sim.spawn(vote(one))))
   const commits = (options.commits ?? true) && !votes.includes('abort')
@@ -52,7 +52,7 @@ export function* twoPhaseCommit(sim: Simulation, options: CommitOptions): Proces
   const told = ready.map((one) => sim.spawn(hear(one, commits, isPresumed)))
   function* forget(): ProcessBody {
     yield* sim.allOf(told)
-    // Nobody will ask any more how it has ended.
+    // No participant will ask for the outcome any more.
     if (isLogged === (presumed === 'abort')) log.append()
   }
   sim.spawn(forget())

@@ -2,7 +2,7 @@ import type { Counter, Simulation, TimeWeighted } from '../../../engine/index.ts
 import { spectatorOf } from '../../contract/spectator.ts'
 import { IdleCores, NO_CORE } from './idle-cores.ts'
 
-/** What the cores are like; times in seconds. */
+/** Configuration of the cores; times in seconds. */
 export interface CoresOptions {
   /** Number of cores, >= 1. */
   readonly cores: number
@@ -10,7 +10,7 @@ export interface CoresOptions {
   readonly threads: number
   /** Cost of giving a core to another thread than the one it ran last, >= 0. */
   readonly contextSwitch: number
-  /** What each thread left waiting for a core adds to that cost, >= 0, beyond those that are tolerated. */
+  /** Extra switch cost per thread left in the run queue, >= 0, beyond the tolerated ones. */
   readonly crowding: number
   /** Waiting threads whose working sets the caches hold beside the running ones, >= 0. */
   readonly tolerated: number
@@ -25,7 +25,7 @@ const NO_THREAD = -1
 /**
  * Identical cores and the run queue before them: threads that want a core get it first come, first served, for one
  * burst or one quantum at a time. A thread that finds several cores idle takes the one it ran on last, else the one that
- * has been idle longest, so that as long as there is a core for each thread nobody pays for a switch.
+ * has been idle longest, so that as long as there is a core for each thread no thread pays for a switch.
  */
 export class Cores {
   /** Busy cores over time; switching counts as busy. */
@@ -47,7 +47,7 @@ export class Cores {
   /** By thread: CPU time its burst still needs, and how much of that the current slice is to deliver. */
   private readonly remaining: Float64Array
   private readonly slice: Float64Array
-  /** Threads waiting for a core: a ring, in which no thread stands twice. */
+  /** Threads waiting for a core: a ring buffer that holds each thread at most once. */
   private readonly runQueue: Int32Array
   private head = 0
   private length = 0
@@ -74,7 +74,7 @@ export class Cores {
     spectatorOf(sim)?.workers?.({ name: 'cores', count: cores, doing })
   }
 
-  /** What a thread does, for who looks on; undefined where it wants no core. */
+  /** A thread's state, for observers; undefined if it needs no core. */
   doing(thread: number): 'computes' | 'waits for a core' | undefined {
     const core = this.home[thread]!
     if (core !== NO_CORE && this.last[core] === thread && !this.idle.has(core)) return 'computes'
@@ -117,7 +117,7 @@ export class Cores {
     const thread = this.last[core]!
     const left = this.remaining[thread]! - this.slice[thread]!
     const contended = this.length > 0
-    // Free before the thread goes on: with nobody waiting, it may have its core back at no cost.
+    // Freed before the thread continues: if no other thread waits, it gets its core back at no cost.
     if (!contended) {
       this.idle.add(core)
       this.busy.set(this.options.cores - this.idle.count)

@@ -1,26 +1,26 @@
 import type { RandomStream } from '../../../engine/index.ts'
 
-/** Says whether the watched process has the next time slice, or one of its rivals. */
+/** Returns whether the observed process gets the next time slice, rather than a competitor. */
 export type Turns = () => boolean
 
-/** Shares of a CPU that is given out by the time slice. */
+/** Proportional sharing of a CPU by time slices. */
 export interface TurnsOptions {
-  /** Whether each has its turn, the next one is drawn, or has had least for its weight. */
+  /** The scheduler: round robin, lottery or stride. */
   readonly turns: 'round-robin' | 'lottery' | 'stride'
-  /** Of the watched process, > 0; that of its rivals is 1. */
+  /** Weight of the observed process, > 0; each competitor has weight 1. */
   readonly weight: number
-  /** Share that the watched process has before the rest is shared, 0 to 1. Default: 0 */
+  /** CPU fraction reserved for the observed process before the rest is shared, 0 to 1. Default: 0 */
   readonly reservation?: number
 }
 
-/** @param rivals who are all busy, >= 1; in turn they come before the watched process */
+/** @param rivals number of always busy competitors, >= 1; under round robin they run before the observed process */
 export function turnsOf({ turns, weight, reservation = 0 }: TurnsOptions, rivals: number, stream: RandomStream): Turns {
   const shared = { 'round-robin': roundRobin, lottery, stride }[turns](weight, rivals, stream)
   if (reservation === 0) return shared
   let credit = 0
   return () => {
     credit += reservation
-    // Sums of shares are a rounding error off.
+    // Allows for rounding errors in sums of shares.
     if (credit < 1 - 1e-9) return shared()
     credit--
     return true
@@ -29,7 +29,7 @@ export function turnsOf({ turns, weight, reservation = 0 }: TurnsOptions, rivals
 
 /** A turn of the watched process is as many time slices as its weight; what is left over counts in the next one. */
 function roundRobin(weight: number, rivals: number): Turns {
-  // One of the rivals has just had his turn.
+  // One of the rivals has just had its turn.
   let before = rivals - 1
   let credit = 0
   let isInTurn = false
@@ -51,7 +51,7 @@ function lottery(weight: number, rivals: number, stream: RandomStream): Turns {
   return () => stream.uniform01() * (weight + rivals) < weight
 }
 
-/** @source Waldspurger and Weihl, Stride scheduling, MIT/LCS/TM-528, 1995: who has the least pass runs, and his pass grows by 1 / weight. */
+/** @source Waldspurger and Weihl, Stride scheduling, MIT/LCS/TM-528, 1995: the lowest pass runs, and grows by 1 / weight. */
 function stride(weight: number, rivals: number): Turns {
   let own = 0
   let others = 0

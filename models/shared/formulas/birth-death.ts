@@ -20,7 +20,7 @@ export function birthDeath(last: number, birth: (n: number) => number, death: (n
   return weights.map((weight) => weight / total)
 }
 
-/** States of a chain that matter: all others together have less than 10^-15 of the time. */
+/** The significant states of a chain: all others together have a probability below 10^-15. */
 export interface LikelyStates {
   /** Index of the first. */
   readonly first: number
@@ -48,7 +48,7 @@ export function likelyStates(
   const falls = (n: number): boolean => n >= last || birth(n) <= death(n + 1)
   let peak = 1
   while (!falls(peak)) peak *= 2
-  // Beyond, not every state has a number of its own.
+  // Beyond this, doubles cannot represent every state index.
   if (peak > Number.MAX_SAFE_INTEGER) return undefined
   let below = -1
   peak = Math.min(peak, last)
@@ -74,29 +74,29 @@ export function likelyStates(
   return { first: peak - downwards.length, probabilities: weights.map((weight) => weight / total) }
 }
 
-/** What a birth-death queue looks like from outside; times in seconds. */
+/** Long-run metrics of a birth-death queue; times in seconds. */
 export interface QueueEquilibrium {
   /** Customers that leave per second. */
   readonly throughput: number
   /** Fraction of the arrivals that find no room, in [0, 1]. */
   readonly blocking: number
-  /** Fraction of those let in that have to wait, in [0, 1]. */
+  /** Fraction of admitted customers that have to wait, in [0, 1]. */
   readonly waitProbability: number
-  /** Mean time from arrival to start of service of those let in. */
+  /** Mean time from arrival to start of service of admitted customers. */
   readonly meanWait: number
-  /** Mean time from arrival to departure of those let in. */
+  /** Mean time from arrival to departure of admitted customers. */
   readonly meanTimeInSystem: number
-  /** Mean number of customers inside. */
+  /** Mean number of customers in the system. */
   readonly meanCustomers: number
   /** Mean number of busy servers. */
   readonly meanBusy: number
 }
 
-/** A queue whose state is the number of customers inside. */
+/** A queue whose state is the number of customers in the system. */
 export interface BirthDeathQueue {
   /** Servers, an integer >= 1. */
   readonly servers: number
-  /** Most customers inside, an integer >= servers, or Infinity if departures outnumber arrivals in the end. */
+  /** System capacity, an integer >= servers, or Infinity if departures eventually outnumber arrivals. */
   readonly room: number
   /** Arrivals per second while n are inside, >= 0, not growing with n. */
   readonly birth: (n: number) => number

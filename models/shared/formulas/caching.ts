@@ -1,6 +1,6 @@
 import { math } from '../../../engine/index.ts'
 
-/** How often each of n keys is asked for, as shares of all requests, where ranks follow a Zipf law. */
+/** Request probabilities of n keys with Zipf-distributed popularity. */
 export function zipfShares(n: number, exponent: number): number[] {
   const weights = Array.from({ length: n }, (_, i) => math.pow(i + 1, -exponent))
   const total = weights.reduce((sum, weight) => sum + weight, 0)
@@ -8,10 +8,10 @@ export function zipfShares(n: number, exponent: number): number[] {
 }
 
 /**
- * Share of hits of a cache of many keys that drops the one asked for longest ago: each is inside when it was asked for within the
- * time in which as many others are as there is room for.
+ * Hit ratio of an LRU cache of many keys (Che's approximation): a key is cached if it was requested within the
+ * characteristic time, in which enough distinct keys are requested to fill the cache.
  * @param size below the number of keys
- * @param caches that share the requests among them at random and have so much room each: a hit is whatever one of them has
+ * @param caches number of caches of this size that split the requests at random; a key in any of them is a hit
  * @source Che, Tung, Wang, Hierarchical web caching systems, IEEE JSAC 20(7), 2002.
  */
 export function cheHits(shares: readonly number[], size: number, caches = 1): number {
@@ -21,8 +21,8 @@ export function cheHits(shares: readonly number[], size: number, caches = 1): nu
 }
 
 /**
- * Share of the requests of which such a cache passes on none, where fetches take time and others who want the same key wait for one that is under
- * way: of all requests from one fetch to the next it is the only one.
+ * Fraction of requests that cause no fetch in an LRU cache that coalesces concurrent misses: of all requests from one
+ * fetch to the next, only one is passed on.
  * @param during requests for all keys while a fetch lasts
  */
 export function cheSpared(shares: readonly number[], size: number, during: number): number {
@@ -31,7 +31,7 @@ export function cheSpared(shares: readonly number[], size: number, during: numbe
 }
 
 /**
- * The same where the one that came first, or any, makes room: a hit does not lengthen the stay.
+ * Hit ratio with FIFO or random eviction, where a hit does not extend a key's stay.
  * @source First in, first out and a random choice are alike: Gelenbe, IEEE Trans. Computers 22(6), 1973.
  */
 export function fifoHitsOfMany(shares: readonly number[], size: number): number {
@@ -39,7 +39,7 @@ export function fifoHitsOfMany(shares: readonly number[], size: number): number 
 }
 
 /**
- * Share of hits of a cache that keeps each key for the same time from when it was fetched.
+ * Hit ratio of a cache that keeps each key for a fixed time to live after its fetch.
  * @param requests for all keys in that time, a Poisson process
  */
 export function timedHits(shares: readonly number[], requests: number): number {
@@ -47,14 +47,14 @@ export function timedHits(shares: readonly number[], requests: number): number {
 }
 
 /**
- * Share of the requests for a key that find it, where so many are expected in its stay.
+ * Hit ratio of one key, given the expected number of requests during its stay in the cache.
  * @source Renewal argument: of 1 + r requests the first fetches (Feller vol. 2, 2nd ed. (1971), XI).
  */
 function insideOnceFetched(expected: number): number {
   return expected / (1 + expected)
 }
 
-/** Some keys that are asked for about equally often. */
+/** A group of keys of about equal popularity. */
 interface KeyGroup {
   readonly share: number
   readonly count: number
@@ -72,9 +72,9 @@ function zipfGroups(n: number, exponent: number): KeyGroup[] {
 }
 
 /**
- * What it takes a cache that drops the key asked for longest ago to forget how it began, roughly, and quickly for any number of keys.
- * @param size room, above 0 and below the number of keys
- * @returns requests until it has dropped what nobody asks for again, and the share of misses from then on
+ * Rough warm-up length of an LRU cache, fast to compute for any number of keys.
+ * @param size capacity, above 0 and below the number of keys
+ * @returns requests until keys that are not requested again are evicted, and the miss ratio from then on
  */
 export function turnover(n: number, exponent: number, size: number): { requests: number; misses: number } {
   const groups = zipfGroups(n, exponent)
@@ -86,12 +86,12 @@ export function turnover(n: number, exponent: number, size: number): { requests:
   return { requests, misses }
 }
 
-/** Requests that a key stays for, such that as many keys are inside as there is room for. */
+/** The characteristic time, in requests: the stay at which the expected number of cached keys equals the capacity. */
 function timeInside(shares: readonly number[], size: number, inside: (expected: number) => number): number {
   return firstAbove(size, (requests) => shares.reduce((sum, share) => sum + inside(share * requests), 0))
 }
 
-/** Where a function that rises gets to a value. */
+/** Finds where an increasing function reaches a value. */
 function firstAbove(value: number, rising: (x: number) => number): number {
   const tooFew = (x: number): boolean => rising(x) < value
   let [low, high] = [0, 1]

@@ -1,7 +1,7 @@
 /** Long-run values by metric; missing where none is known exactly. */
 export type LongRun<Metric extends string> = { readonly [M in Metric]?: number | undefined }
 
-/** The closed forms of metrics that are known together: worked out once for each setting, which nobody changes afterwards. */
+/** Closed forms of metrics that are solved together: computed once per setting, which must not change afterwards. */
 export function closedForms<P extends object, Known extends { readonly [M in keyof Known]: number | undefined }>(
   metrics: readonly (keyof Known)[],
   steadyState: (p: P) => Known | undefined,

@@ -1,6 +1,6 @@
 /**
  * Jain's fairness index of some shares, (sum x)^2 / (n sum x^2): 1 when all are equal, k / n when k of n have all;
- * undefined when nobody has anything.
+ * undefined when all are 0.
  * @source Jain, Chiu, Hawe, "A quantitative measure of fairness and discrimination", DEC-TR-301, 1984.
  */
 export function jainIndex(shares: ArrayLike<number>): number | undefined {

@@ -1,7 +1,7 @@
 /**
- * Harmonic number H(n) = 1 + 1/2 + ... + 1/n: the mean of the longest of n exponential times of mean 1.
+ * Harmonic number H(n) = 1 + 1/2 + ... + 1/n: the mean of the maximum of n exponential times of mean 1.
  * @param n an integer >= 0
- * @source Lack of memory: with k of them left the next ends after a mean of 1 / k (Feller vol. 2, 2nd ed. (1971), I.6).
+ * @source Memorylessness: with k of them left the next ends after a mean of 1 / k (Feller vol. 2, 2nd ed. (1971), I.6).
  */
 export function harmonic(n: number): number {
   let sum = 0
@@ -11,7 +11,7 @@ export function harmonic(n: number): number {
 
 /**
  * Mean of the k-th smallest of n exponential times of mean 1, H(n) - H(n - k).
- * @source Lack of memory: with j left the next is done after 1 / j (Feller vol. 2, 2nd ed. (1971), I.6).
+ * @source Memorylessness: with j left the next is done after 1 / j (Feller vol. 2, 2nd ed. (1971), I.6).
  */
 export function orderStatistic(n: number, k: number): number {
   return harmonic(n) - harmonic(n - k)

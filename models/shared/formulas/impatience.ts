@@ -1,7 +1,7 @@
 import { math } from '../../../engine/index.ts'
 
 /**
- * Share of the customers of M/M/c who leave the queue because they would wait for longer than their patience, the same for all.
+ * Fraction of M/M/c customers who abandon the queue because their wait would exceed a constant patience.
  * @param servers an integer >= 1 @param offered rate times mean service, in Erlang, not equal to the servers
  * @param patience in mean services
  * @source Barrer, Queuing with impatient customers and ordered service, Operations Research 5 (1957): the wait that a customer

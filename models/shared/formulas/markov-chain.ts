@@ -1,5 +1,5 @@
 /**
- * Equilibrium of a Markov chain whose steps are short against the number of its states: the probability of each state.
+ * Equilibrium of a Markov chain with a banded transition matrix: the probability of each state.
  * @param states number of states, from 0 on
  * @param longest largest difference between two states of which one leads to the other
  * @param rate from one state to another, per second or per step
@@ -13,7 +13,7 @@ export function equilibrium(states: number, longest: number, rate: (from: number
       return to < 0 || to >= states ? 0 : rate(from, to)
     }),
   )
-  // From here on the chain never falls lower, as far as numbers can tell.
+  // From here on the chain never falls lower, within floating-point precision.
   let lowest = 0
   for (let last = states - 1; last > 0; last--) {
     const falls = rows[last]!

@@ -38,7 +38,7 @@ export function meanValueAnalysis({ population, think, demands }: ClosedNetwork)
 }
 
 /**
- * Most cycles per second that a closed network can have.
+ * Upper bound on the throughput of a closed network, cycles per second.
  * @source Asymptotic bounds: Denning and Buzen, Computing Surveys 10(3), 1978: X <= min(N / (D + Z), 1 / Dmax).
  */
 export function throughputBound({ population, think, demands }: ClosedNetwork): number {
@@ -46,7 +46,7 @@ export function throughputBound({ population, think, demands }: ClosedNetwork): 
   return Math.min(population / (total + think), 1 / largest(demands))
 }
 
-/** Number of customers at which the two bounds cross, N* = (D + Z) / Dmax: beyond it somebody must queue. */
+/** Number of customers at which the two bounds cross, N* = (D + Z) / Dmax: beyond it queueing is inevitable. */
 export function saturationPoint({ think, demands }: Omit<ClosedNetwork, 'population'>): number {
   return (demands.reduce((sum, demand) => sum + demand, 0) + think) / largest(demands)
 }

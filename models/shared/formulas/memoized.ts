@@ -1,4 +1,4 @@
-/** A function of numbers that works out its result once for each list of arguments. */
+/** Memoises a function of numbers: computes its result once for each list of arguments. */
 export function memoized<A extends number[], T>(compute: (...numbers: A) => T): (...numbers: A) => T {
   const known = new Map<string, T>()
   return (...numbers) => {

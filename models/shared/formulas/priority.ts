@@ -2,7 +2,7 @@ import type { Law } from '../../../engine/index.ts'
 import { isExponential } from '../../contract/durations.ts'
 import { erlangC, erlangWait } from '../../contract/formulas/erlang.ts'
 
-/** Who is served next. */
+/** The scheduling discipline. */
 export type Discipline = 'fifo' | 'non-preemptive' | 'preemptive-resume'
 
 /** What a `Resource` of the engine calls them. */
@@ -12,7 +12,7 @@ export const queueing = {
   'preemptive-resume': 'preemptive',
 } as const satisfies Record<Discipline, string>
 
-/** One class of customers: their rate, 1/s, >= 0, and the law of their service time, s. */
+/** One class of customers: their rate, 1/s, >= 0, and the distribution of their service time, s. */
 export interface CustomerClass {
   readonly rate: number
   readonly service: Law
@@ -66,7 +66,7 @@ function residualWork(classes: readonly CustomerClass[]): number {
 }
 
 /**
- * One server, any laws.
+ * One server, any distributions.
  * @source Cobham, Operations Research 2(1), 1954; preemptive resume: Kleinrock, Queueing Systems vol. 2 (1976), section
  * 3.5; in order of arrival: Pollaczek and Khinchine for the mixture of the classes.
  */

@@ -1,5 +1,5 @@
 /**
- * Smallest value that a share q of the observations does not exceed.
+ * Smallest value that a fraction q of the observations does not exceed.
  * @param sorted observations in ascending order
  * @param q in (0, 1)
  */
@@ -8,7 +8,7 @@ export function quantileOfSorted(sorted: ArrayLike<number>, q: number): number |
 }
 
 /**
- * The same for observations that are whole numbers and have been counted.
+ * The quantile of integer observations given as counts.
  * @param counts counts[x] observations equal x
  */
 export function quantileOfCounts(counts: Float64Array, q: number): number | undefined {

@@ -2,7 +2,7 @@ import { math } from '../../../engine/index.ts'
 import { lnBinomial } from './binomial.ts'
 import { stationary } from './markov-chain.ts'
 
-/** Threads that never lack a request and share one core; computing and blocking take exponential times. Times in seconds. */
+/** Saturated threads that share one core; computing and blocking take exponential times. Times in seconds. */
 export interface SwitchingChain {
   /** Threads, >= 2. */
   readonly threads: number

@@ -19,7 +19,7 @@ export interface Terminals {
  */
 export function terminalThroughput({ population, delay, service, servers }: Terminals): number {
   if (delay === 0) return Math.min(population, servers) / service
-  // With a server for each job nobody waits, whatever the law.
+  // With a server for each job none waits, whatever the distribution.
   if (population <= servers || service === 0) return population / (delay + service)
   const { first, probabilities } = likelyStates(
     population,

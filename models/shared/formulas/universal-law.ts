@@ -1,21 +1,21 @@
-/** What the universal scalability law says of a system: throughput = rate N / (1 + contention (N - 1) + coherency N (N - 1)). */
+/** The universal scalability law: throughput = rate N / (1 + contention (N - 1) + coherency N (N - 1)). */
 export interface UniversalLaw {
   /** Throughput of one processor, gamma. */
   readonly rate: number
-  /** Share of the work that all do one after the other, sigma. */
+  /** Serial fraction of the work, sigma. */
   readonly contention: number
-  /** What each has to hear from each other, as a share of the work, kappa. */
+  /** Cost of pairwise communication, as a fraction of the work, kappa. */
   readonly coherency: number
 }
 
-/** Throughput of so many processors as it was measured. */
+/** Measured throughput for a number of processors. */
 export interface Measurement {
   readonly processors: number
   readonly throughput: number
 }
 
 /**
- * Number of processors from which on one more makes all of them slower; undefined where there is none.
+ * Number of processors at which throughput peaks; undefined if it has no peak.
  * @source Gunther, Guerrilla Capacity Planning (2007), section 4.4.4: sqrt((1 - sigma) / kappa)
  */
 export function peakOf({ contention, coherency }: UniversalLaw): number | undefined {
@@ -23,8 +23,8 @@ export function peakOf({ contention, coherency }: UniversalLaw): number | undefi
 }
 
 /**
- * The law whose throughputs are nearest to the measured ones, by the sum of the squares of their differences.
- * @throws Error where no law with contention and coherency >= 0 is
+ * Fits the law to measured throughputs by least squares.
+ * @throws Error if the fit has no contention and coherency >= 0
  * @source Gunther, Guerrilla Capacity Planning (2007), chapter 5; Gauss-Newton method: Nocedal and Wright, Numerical Optimization (2006), section 10.3
  */
 export function fitUniversalLaw(measurements: readonly Measurement[]): UniversalLaw {
@@ -53,7 +53,7 @@ export function fitUniversalLaw(measurements: readonly Measurement[]): Universal
   )
   if (contention >= 0 && contention <= 1 && coherency >= 0) return { rate, contention, coherency }
   throw new Error(
-    `the measurements ask for a contention of ${contention.toPrecision(3)} and a coherency of ${coherency.toPrecision(3)}: expected neither below 0; measure more processors, or give the law`,
+    `the fit gives a contention of ${contention.toPrecision(3)} and a coherency of ${coherency.toPrecision(3)}: expected neither below 0; measure more processors, or set the coefficients directly`,
   )
 }
 

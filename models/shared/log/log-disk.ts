@@ -3,36 +3,30 @@ import { type PartOptions, readOptions } from '../../contract/parts/options.ts'
 import { bytes, count, duration, type Resolved } from '../../definition.ts'
 
 const parameters = {
-  revolution: duration(
-    '8.33ms',
-    'Time in which the disk turns once; 0: any place is reached at once, as in flash memory.',
-  ),
-  page: bytes('4KiB', 'Size of a page, the least that is written.', { min: 1 }),
-  pageTime: duration('0.1ms', 'Time to write one of many pages in a row.'),
-  longest: count('unlimited', 'pages', 'Pages that one request to the disk writes at most.'),
-  command: duration(0, 'Time from a request to the disk until it looks for the place.'),
-  first: duration(
-    0,
-    'When the place of the first page comes by: those of several disks have nothing to do with each other.',
-  ),
+  revolution: duration('8.33ms', 'Rotation time of the disk; 0: no rotational delay, as in flash memory.'),
+  page: bytes('4KiB', 'Size of a log page, the smallest unit that is written.', { min: 1 }),
+  pageTime: duration('0.1ms', 'Time per page of a sequential write.'),
+  longest: count('unlimited', 'pages', 'Maximum number of pages per disk write.'),
+  command: duration(0, 'Command overhead of the disk before each write.'),
+  first: duration(0, 'Time at which the first page passes under the head; sets the rotational phase of the disk.'),
 }
 
 /** Options of a `LogDisk`. */
 export type LogDiskOptions = PartOptions<typeof parameters> & { readonly name: string }
 
 /**
- * A log that is written ahead of what it tells of, on a disk that turns. Pages lie one behind the other: whoever comes for the next
- * page a moment after the last one has been written waits for nearly a whole revolution. Those who come while the disk is busy
- * share what it writes next.
+ * A write-ahead log on a rotating disk. Pages are laid out sequentially, so a write that arrives just after the
+ * previous one has finished waits almost a full revolution. Records that arrive while the disk is busy share the next
+ * write (group commit).
  *
  * @example
  * const log = new LogDisk(sim, { name: 'log', revolution: '8.33ms' })
- * yield* log.force(200) // goes on when the record, and all before it, are on the disk
+ * yield* log.force(200) // returns when this record and all earlier ones are on disk
  */
 export class LogDisk {
   private readonly sim: Simulation
   private readonly disk: Resolved<typeof parameters>
-  /** Bytes from the beginning of the log to its end, to the last that somebody waits for, and to the last on the disk. */
+  /** Byte offsets: the end of the log, the last forced record, and the last record on disk. */
   private end = 0
   private forced = 0
   private written = 0
@@ -48,13 +42,13 @@ export class LogDisk {
     this.hasWritten = sim.signal(options.name)
   }
 
-  /** Notes a record, which is written when its page is full or somebody waits for a later one. */
+  /** Appends a record, which is written when its page is full or a later record is forced. */
   append(bytes: number): void {
     this.end += bytes
     this.write()
   }
 
-  /** Notes a record, and waits until it is on the disk with all before it. */
+  /** Appends a record and waits until it and all earlier ones are on disk. */
   *force(bytes: number): ProcessBody {
     this.end += bytes
     const place = (this.forced = this.end)
@@ -65,7 +59,7 @@ export class LogDisk {
   private write(): void {
     const { sim, end, forced, written } = this
     const { revolution, page, pageTime, longest, command } = this.disk
-    // A page that is not full is written where somebody waits for it.
+    // A partial page is written only if it is forced.
     const due = Math.max(Math.floor((end - written) / page), Math.ceil((forced - written) / page))
     if (this.isBusy || due === 0) return
     this.isBusy = true
@@ -75,7 +69,7 @@ export class LogDisk {
     this.passes =
       (revolution === 0 ? Math.max(ready, this.passes) : this.passes + turns * revolution) + pages * pageTime
     const next = written + pages * page
-    // What is noted from now on begins another page.
+    // Later records start a new page.
     this.end = Math.max(end, next)
     sim.scheduleAt(this.passes, () => {
       this.isBusy = false

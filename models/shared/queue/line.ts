@@ -1,4 +1,4 @@
-/** First in, first out, with room for millions. */
+/** A FIFO queue that scales to millions of items. */
 export class Line<T> {
   private items: T[] = []
   private first = 0
@@ -7,7 +7,7 @@ export class Line<T> {
     return this.items.length - this.first
   }
 
-  /** Who leaves next. */
+  /** The item that leaves next. */
   get head(): T | undefined {
     return this.items[this.first]
   }
@@ -23,7 +23,7 @@ export class Line<T> {
   shift(): T | undefined {
     if (this.length === 0) return undefined
     const item = this.items[this.first++]
-    // What has left is cut off now and then: taking it off each time would move all others.
+    // Removed items are discarded in batches: shifting each time would move all the others.
     if (this.first > 1000 && 2 * this.first > this.items.length) {
       this.items = this.items.slice(this.first)
       this.first = 0

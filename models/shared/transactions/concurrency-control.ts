@@ -2,8 +2,8 @@ import { Deadlock, type Lease, Locks, type ProcessBody, type Simulation, type Wa
 import { choice } from '../../contract/parameter.ts'
 
 /**
- * Keeps transactions apart that read and write objects at the same time. A transaction is any object that stands for it, the same one whenever it
- * begins again; one that is told `false` has to give way.
+ * Isolates concurrent transactions that read and write objects. A transaction is identified by any object, the same one
+ * across restarts; if a method returns `false`, the transaction must abort.
  *
  * @example
  * const control = concurrencyControl(sim, 'locking')
@@ -15,13 +15,13 @@ import { choice } from '../../contract/parameter.ts'
 export interface ConcurrencyControl<T extends object, K> {
   /** Starts a transaction, or restarts it. */
   begin(transaction: T): void
-  /** Before it reads an object. @param toWrite whether it will write it too */
+  /** Call before reading an object. @param toWrite whether the transaction will also write it */
   read(transaction: T, object: K, toWrite: boolean): ProcessBody<boolean>
-  /** Before it prepares to write an object that it has read. */
+  /** Call before preparing to write an object that the transaction has read. */
   write(transaction: T, object: K): ProcessBody<boolean>
-  /** Before its writes take place, all of them in this instant. @param read all that it has read @param written all that it writes */
+  /** Call before applying all writes at this instant. @param read the read set @param written the write set */
   commit(transaction: T, read: readonly K[], written: readonly K[]): boolean
-  /** It is over, or gives way. */
+  /** Call when the transaction has committed or aborted. */
   end(transaction: T): void
   /** Time-average number of transactions that wait for others. */
   readonly waiting: number
@@ -30,16 +30,16 @@ export interface ConcurrencyControl<T extends object, K> {
 /** The protocols of `concurrencyControl`. */
 export type ControlKind = 'none' | 'locking' | 'optimistic' | 'timestamp'
 
-/** The parameter that says what keeps transactions apart. */
+/** The parameter that selects the concurrency control protocol. */
 export const controlKind = choice(['none', 'locking', 'optimistic', 'timestamp'], {
   default: 'locking',
-  doc: 'What keeps transactions apart: nothing; locks until the end; a check at the end whether anybody has written meanwhile what was read; or the order in which they began.',
+  doc: 'Concurrency control: none, strict two-phase locking, optimistic validation at commit, or timestamp ordering.',
 })
 
 /**
  * Makes the concurrency control for transactions of type T on objects with keys of type K.
  * @param kind see `controlKind`
- * @param locksLate locking: whether a transaction keeps others from reading what it will write only when it writes, not from when it reads
+ * @param locksLate locking: whether exclusive locks are taken only at the write, rather than at the read
  */
 export function concurrencyControl<T extends object, K>(
   sim: Simulation,
@@ -57,7 +57,7 @@ export function concurrencyControl<T extends object, K>(
 function beginningOf<T extends object>(transaction: T, beginnings: WeakMap<T, number>): number {
   const began = beginnings.get(transaction)
   if (began !== undefined) return began
-  throw new RangeError('A transaction reads or commits that has not begun: expected begin(transaction) before that.')
+  throw new RangeError('A transaction reads or commits but has not begun: expected begin(transaction) first.')
 }
 
 /** Whether a transaction may go on: at once, or when it has a lock. */
@@ -72,7 +72,7 @@ function* allowed(answer: boolean | Waitable<Lease>): ProcessBody<boolean> {
   }
 }
 
-/** Lets everybody do everything. */
+/** No concurrency control: allows everything. */
 const anything: ConcurrencyControl<object, unknown> = {
   begin: () => {},
   read: () => allowed(true),
@@ -82,13 +82,13 @@ const anything: ConcurrencyControl<object, unknown> = {
   waiting: 0,
 }
 
-/** Many may read an object, or one may write it, until the transaction is over. */
+/** Strict two-phase locking: shared and exclusive locks are held until the transaction ends. */
 function locking<T extends object, K>(sim: Simulation, locksLate: boolean): ConcurrencyControl<T, K> {
-  /** Which transaction was the first to begin, and so on. One that begins again keeps its place, so that everybody gets through. */
+  /** Start order of the transactions. A restarted one keeps its place, so that none starves. */
   const places = new WeakMap<T, number>()
   let begun = 0
   const later = (one: T, other: T): T => (beginningOf(other, places) > beginningOf(one, places) ? other : one)
-  // Of those who wait for one another the last to come gives way.
+  // The youngest transaction in a deadlock aborts.
   const locks = new Locks<T, K>(sim, { name: 'locks', victim: (circle) => circle.reduce(later) })
   return {
     ...anything,
@@ -104,7 +104,7 @@ function locking<T extends object, K>(sim: Simulation, locksLate: boolean): Conc
 }
 
 /**
- * Whoever has read what others have written since it began gives way at its end, be it that it read it only then.
+ * A transaction aborts at commit if an object that it read was written since it began, even before the read.
  * @source Kung and Robinson, On optimistic methods for concurrency control, ACM TODS 6(2), 1981: serial validation
  */
 function checkAtEnd<T extends object, K>(): ConcurrencyControl<T, K> {
@@ -125,7 +125,7 @@ function checkAtEnd<T extends object, K>(): ConcurrencyControl<T, K> {
 }
 
 /**
- * Has everything happen as if each transaction had been done whole when it began: who comes too late for that gives way.
+ * Timestamp ordering: serialises transactions in start order and aborts one whose access comes too late.
  * @source Bernstein, Hadzilacos and Goodman, Concurrency Control and Recovery in Database Systems (1987), section 4.2
  */
 function inOrderOfBeginning<T extends object, K>(): ConcurrencyControl<T, K> {

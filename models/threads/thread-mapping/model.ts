@@ -5,23 +5,23 @@ import { costsOf, formulas } from './theory.ts'
 
 export default defineModel({
   name: 'threads/thread-mapping',
-  title: 'User threads on kernel threads on cores',
+  title: 'Mapping user threads to kernel threads and cores',
   source: 'Anderson, Bershad, Lazowska, Levy, Scheduler activations, TOCS 10(1), 1992',
   parameters,
   dependsOn,
   metrics: {
-    throughput: { unit: '1/s', doc: 'Steps of all threads per second, X.' },
+    throughput: { unit: '1/s', doc: 'Steps (a CPU burst plus a blocking call) completed per second, X.' },
     meanCycle: {
       unit: 's',
-      doc: 'Mean time from step to step of a thread (requests), from barrier to barrier, or from fork to fork.',
+      doc: 'Mean cycle time: per request of a thread, from barrier to barrier, or from fork to fork, by workload.',
     },
-    efficiency: { unit: '1', doc: 'Fraction of all core time that goes into the steps themselves.' },
-    coreUtilisation: { unit: '1', doc: 'Time-average fraction of busy cores, all costs included.' },
+    efficiency: { unit: '1', doc: 'Fraction of total core time spent on useful work, excluding overheads.' },
+    coreUtilisation: { unit: '1', doc: 'Time-average fraction of busy cores, including overheads.' },
     wastedCores: {
       unit: 'cores',
       doc: 'Time-average number of idle cores that ready user threads could use if they had kernel threads.',
     },
-    switchOverhead: { unit: '1', doc: 'Fraction of all core time that goes into switches between kernel threads.' },
+    switchOverhead: { unit: '1', doc: 'Fraction of total core time spent switching between kernel threads.' },
   },
   theory: formulas,
   run: { warmUp: 2, horizon: 42, replications: 10 },

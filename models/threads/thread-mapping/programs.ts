@@ -3,7 +3,7 @@ import type { Mapping } from './parameters.ts'
 import { makeRuntime } from './runtime.ts'
 import { costsOf } from './theory.ts'
 
-/** Starts the threads of the workload. Each draws its steps from a stream of its own, so that every mapping gets the same. */
+/** Starts the workload's threads. Each draws from its own stream, so that all mappings see the same steps. */
 export function startProgram(sim: Simulation, p: Mapping) {
   const { threads, cpu, blocking } = p
   const { sync, creation } = costsOf(p)
@@ -48,7 +48,7 @@ export function startProgram(sim: Simulation, p: Mapping) {
     for (let thread = 0; thread < threads; thread++) runtime.wake(thread, cost + next(thread))
   }
 
-  /** The master gives way to what it creates, and to whoever else is ready. */
+  /** The master yields to the thread it creates and to any other ready thread. */
   function fork(): void {
     runtime.wake(created, next(created))
     if (++created < threads) runtime.wake(master, creation)

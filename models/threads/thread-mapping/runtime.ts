@@ -4,7 +4,7 @@ import { Cores } from '../../shared/cores/cores.ts'
 import type { Mapping } from './parameters.ts'
 import { carriersOf, hasActivations, userThreads } from './theory.ts'
 
-/** What the threads do: asked whenever one of them has got all of its CPU time. */
+/** What the threads do: consulted whenever a thread finishes its CPU burst. */
 export interface Program {
   /** The thread has computed: how long it blocks in the kernel now, s, >= 0. */
   blocks(thread: number): number
@@ -45,7 +45,7 @@ export function makeRuntime(sim: Simulation, options: Mapping, program: Program)
   const doing = (carrier: number): string => (asleep.has(carrier) ? '' : (seen.cores.doing(carrier) ?? 'blocks'))
   spectatorOf(sim)?.workers?.({ name: 'kernel threads', count: carriers, doing })
 
-  /** A thread that is not under way can go on; it needs `work` seconds of CPU time for its next step. */
+  /** Makes an inactive thread ready; its next step needs `work` seconds of CPU time. */
   function wake(thread: number, work: number): void {
     needed[thread] = work
     ready.push(thread)
@@ -101,7 +101,9 @@ export function makeRuntime(sim: Simulation, options: Mapping, program: Program)
     else dispatch(carrier)
   }
 
-  /** The step of a thread is over: its kernel thread is free for whoever has been ready longest, itself included. */
+  /**
+   * A thread's step has ended: its kernel thread takes the user thread that has been ready longest, possibly the same.
+   */
   function free(carrier: number, thread: number): void {
     mounted[carrier] = NOBODY
     asleep.add(carrier)

@@ -77,7 +77,7 @@ function requestRate(p: Mapping): number {
   return terminalThroughput({ population, delay: blocking.mean, service: cpu.mean, servers: cores })
 }
 
-/** More kernel threads than cores, which pay for each other: one core that may idle, or cores that never do. */
+/** More kernel threads than cores, with context-switch costs: one core that may idle, or cores that never do. */
 function withKernelSwitches(p: Mapping, population: number, switching: number): number {
   const { cpu, blocking, cores, quantum, kernelSwitch } = p
   if (isConstant(blocking, 0)) {
@@ -129,7 +129,7 @@ function barrierRound(p: Mapping): number {
   return cpu.variance === 0 && p.quantum === Infinity ? Math.ceil(threads / parallel) * cpu.mean : NaN
 }
 
-/** Time from one fork to the next, s: the master creates its threads one by one, and gives way to each where it must. */
+/** Time from one fork to the next, s: the master creates its threads one by one, and yields to each where it must. */
 function forkJoinRound(p: Mapping): number {
   const { threads, cpu, imbalance } = p
   const { creation } = costsOf(p)

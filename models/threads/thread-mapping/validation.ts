@@ -7,7 +7,7 @@ const kleinrock = 'Kleinrock, Queueing Systems vol. 1 (1975)'
 const anderson = 'Anderson, Bershad, Lazowska, Levy, TOCS 10(1), 1992'
 const repair = `Machine repair with the cores as repairmen: ${kleinrock}, section 3.8`
 const longest =
-  'The longest of n exponential times has the harmonic number as its mean: Feller vol. 2, 2nd ed. (1971), I.6'
+  'The maximum of n exponential times has the harmonic number as its mean: Feller vol. 2, 2nd ed. (1971), I.6'
 
 /** Throughput of threads that compute 2 ms and block 8 ms, as machine repair. */
 const repaired = (population: number, servers = 1): number =>
@@ -18,17 +18,15 @@ const claim = claimsWith({ run: { warmUp: 2, horizon: 122, replications: 10 } })
 const manyToOne: Claim[] = [
   ...([1, 4, 64] as const).map((threads) =>
     claim(
-      `${threads === 1 ? 'One thread' : `${threads} threads`} on one kernel thread ${threads === 1 ? 'does' : 'do'} 100 requests per second, for whoever blocks, blocks all.`,
+      `With ${threads === 1 ? 'one thread' : `${threads} threads`} on one kernel thread, throughput is 100 requests per second: a blocking call blocks all.`,
     )
-      .from(`What a blocking call blocks: ${anderson}; X = 1 / (C + B)`)
+      .from(`Effect of a blocking call: ${anderson}; X = 1 / (C + B)`)
       .with({ mapping: 'many-to-one', threads, cores: 4, cpu: 'deterministic(2ms)', blocking: 'deterministic(8ms)' })
       .run({ warmUp: 2.005, horizon: 12.005, replications: 3 })
       // Requests end at 10, 20, ... ms, and what ends at the horizon itself is not counted: on both sides of the window.
       .gives({ throughput: 100, meanCycle: threads / 100 }),
   ),
-  claim(
-    'Three of four cores, and the fourth for four fifths of the time, are of no use to threads on one kernel thread.',
-  )
+  claim('Threads on one kernel thread waste three of four cores, and four fifths of the fourth.')
     .from('All but the running thread are ready all the time: 4 B / (C + B) + 3 C / (C + B)')
     .with({ mapping: 'many-to-one', threads: 64, cores: 4 })
     .gives({ throughput: 100, wastedCores: 3.8, efficiency: 0.05 }),
@@ -39,7 +37,7 @@ const switching = { contextSwitch: 0.0005, crowding: 0, tolerated: 0 }
 const oneToOne: Claim[] = [
   ...([1, 2, 4, 8, 16] as const).map((threads) =>
     claim(
-      `${threads} ${threads === 1 ? 'thread' : 'threads'} with a kernel thread each, on one core, do ${repaired(threads).toFixed(0)} requests per second.`,
+      `With ${threads} ${threads === 1 ? 'thread' : 'threads'} mapped one-to-one on one core, throughput is ${repaired(threads).toFixed(0)} requests per second.`,
     )
       .from(repair)
       .with({ threads })
@@ -53,12 +51,12 @@ const oneToOne: Claim[] = [
       efficiency: (repaired(12, 2) * 0.002) / 2,
       coreUtilisation: (repaired(12, 2) * 0.002) / 2,
     }),
-  claim('Switches between kernel threads cost a loaded core their time.')
+  claim('Context switches between kernel threads reduce the throughput of a loaded core.')
     .from('Embedded chain of M/G/1//N: Takacs, Introduction to the Theory of Queues (1962), chapter 5')
     .with({ threads: 8, kernelSwitch: '0.5ms' })
     .gives({ throughput: switchingEquilibrium({ threads: 8, cpu: 0.002, blocking: 0.008, ...switching }).throughput }),
-  claim('Time slices of half a mean make five switches of every two bursts.')
-    .from('Lack of memory: a burst of mean C takes 1 / (1 - exp(-q / C)) slices of length q')
+  claim('Time slices of half the mean burst cause five context switches for every two bursts.')
+    .from('Memorylessness: a burst of mean C takes 1 / (1 - exp(-q / C)) slices of length q')
     .with({ threads: 6, cores: 2, blocking: '0s', kernelSwitch: '100us', quantum: '1ms' })
     .run({ warmUp: 2, horizon: 62, replications: 10 })
     .gives({
@@ -71,17 +69,17 @@ const oneToOne: Claim[] = [
 const manyToMany: Claim[] = [
   ...([2, 4] as const).map((kernelThreads) =>
     claim(
-      `Sixteen threads on ${kernelThreads} kernel threads do what ${kernelThreads} threads would, for the others starve while these block.`,
+      `Sixteen threads on ${kernelThreads} kernel threads perform like ${kernelThreads} threads: the others starve while these block.`,
     )
       .from(`${repair}; starvation: ${anderson}`)
       .with({ mapping: 'many-to-many', threads: 16, kernelThreads })
       .gives({ throughput: repaired(kernelThreads) }),
   ),
-  claim('With scheduler activations sixteen threads do as much as with a kernel thread each.')
+  claim('With scheduler activations, sixteen threads reach the same throughput as with one-to-one.')
     .from(`${repair}; ${anderson}: a call blocks its caller only`)
     .with({ mapping: 'scheduler-activations', threads: 16 })
     .gives({ throughput: repaired(16), wastedCores: 0 }),
-  claim('On three cores, too, activations make the threads themselves the machines.')
+  claim('With scheduler activations on three cores, user threads follow the machine repair model.')
     .from(repair)
     .with({ mapping: 'scheduler-activations', threads: 10, cores: 3 })
     .gives({ throughput: repaired(10, 3) }),
@@ -97,14 +95,14 @@ const inPhases = claimsWith({ parameters: phases, run: { warmUp: 0, horizon: 10_
 
 const phased = (threads: number, efficiency: number): Claim =>
   inPhases(
-    `A barrier of ${threads} exponential phases, with a core each, has an efficiency of ${(100 * efficiency).toFixed(1)} %.`,
+    `A barrier over ${threads} exponential steps, one per core, has an efficiency of ${(100 * efficiency).toFixed(1)} %.`,
   )
     .from(longest)
     .with({ threads, cores: threads })
     .gives({ meanCycle: harmonic(threads), efficiency })
 
 const signalled = (mapping: string, microseconds: number): Claim =>
-  claim(`Barriers every millisecond cost eight threads ${microseconds} us each, by ${mapping}.`)
+  claim(`With ${mapping} mapping, a barrier every millisecond costs each of eight threads ${microseconds} us.`)
     .from(`Signal and wait: ${anderson}, table I`)
     .with({ workload: 'barrier', mapping, kernelThreads: 8, threads: 8, cores: 8, cpu: '1ms', blocking: '0s' })
     .run({ warmUp: 0, horizon: 10, replications: 3 })
@@ -113,7 +111,7 @@ const signalled = (mapping: string, microseconds: number): Claim =>
 const barriers: Claim[] = [
   phased(8, 0.36794),
   phased(64, 0.2108),
-  inPhases('Sixty-four phases on eight cores wait for the last eight only: 82 % of the core time is used.')
+  inPhases('With 64 threads on eight cores, cores idle only during the last eight steps: efficiency is 82 %.')
     .from(`${longest}; eight cores work until eight threads are left`)
     .with({ threads: 64, cores: 8 })
     .gives({ meanCycle: 7 + harmonic(8), efficiency: 8 / (7 + harmonic(8)) }),
@@ -121,7 +119,7 @@ const barriers: Claim[] = [
     .from(`${longest}; four kernel threads work until four threads are left`)
     .with({ mapping: 'many-to-many', kernelThreads: 4, threads: 12, cores: 8 })
     .gives({ meanCycle: 2 + harmonic(4) }),
-  claim('One thread with half as much work again makes seven others wait for a third of the time.')
+  claim('One thread with 50 % more work makes seven others wait for a third of the time.')
     .from('The barrier waits for the slowest: efficiency (8 + 0.5) / (8 x 1.5)')
     .with({ ...phases, cpu: '1s', threads: 8, cores: 8, imbalance: 0.5 })
     .run({ warmUp: 0.75, horizon: 150.75, replications: 3 })
@@ -132,7 +130,7 @@ const barriers: Claim[] = [
 
 const forks = (mapping: string, microseconds: number, cores: number, creation = {}): Claim =>
   claim(
-    `Ten threads of 1 ms take ${cores === 1 ? 'ten times creation and work' : 'ten creations and the work of the last'}, ${microseconds} us each, on ${cores} ${cores === 1 ? 'core' : 'cores'}, by ${mapping}.`,
+    `Forking ten 1 ms threads at ${microseconds} us each on ${cores} ${cores === 1 ? 'core' : 'cores'} takes ten creations plus ${cores === 1 ? 'all the work' : 'the work of the last'} (${mapping}).`,
   )
     .from(`Creation costs: ${anderson}, tables I and IV`)
     .with({ workload: 'fork-join', mapping, threads: 10, cores, cpu: '1ms', blocking: '0s', ...creation })

@@ -14,7 +14,7 @@ const claim = claimsWith({
 
 export const creationClaims: readonly Claim[] = [
   ...[34, 948].map((microseconds) =>
-    claim(`Requests that each create a thread for ${microseconds} us wait for the core as in M/G/1, and then block.`)
+    claim(`Requests that each spend ${microseconds} us creating a thread queue for the core as in M/G/1, then block.`)
       .from(
         `Pollaczek-Khinchine for creation plus CPU part: Kleinrock, Queueing Systems vol. 1 (1975), eq. 5.113; creation costs: Anderson, Bershad, Lazowska, Levy, TOCS 10(1), 1992, table I`,
       )
@@ -25,7 +25,7 @@ export const creationClaims: readonly Claim[] = [
         coreUtilisation: 250 * (0.002 + microseconds / 1e6),
       }),
   ),
-  claim('Threads that live for ever are there from the start, and no request pays for one.')
+  claim('Permanent threads exist from the start, so no request pays for thread creation.')
     .from('Nothing is created while all threads live: the pool is M/M/1 in front of a delay')
     .with({ creation: '948us' })
     .gives({ creationsPerRequest: 0, meanResponse: 0.004 + 0.008 }),

@@ -13,26 +13,23 @@ export default defineModel({
   parameters,
   dependsOn: { clients: { load: 'closed' }, think: { load: 'closed' }, arrivalRate: { load: 'open' } },
   metrics: {
-    throughput: { unit: '1/s', doc: 'Requests answered per second, X.', best: 'largest' },
-    meanResponse: {
-      unit: 's',
-      doc: 'Mean time from sending a request to its answer, R; refused requests do not count.',
-    },
+    throughput: { unit: '1/s', doc: 'Requests completed per second, X.', best: 'largest' },
+    meanResponse: { unit: 's', doc: 'Mean time from sending a request to its response, R, excluding rejections.' },
     p99Response: { unit: 's', doc: '99th percentile of the response time.', quantile: 0.99 },
-    meanThreadWait: { unit: 's', doc: 'Mean time from sending a request to a thread taking it.' },
-    waitProbability: { unit: '1', doc: 'Fraction of the requests taken that had to wait for a thread.' },
-    rejection: { unit: '1', doc: 'Fraction of the requests sent that were refused.' },
+    meanThreadWait: { unit: 's', doc: 'Mean time that a request waits for a thread.' },
+    waitProbability: { unit: '1', doc: 'Fraction of accepted requests that had to wait for a thread.' },
+    rejection: { unit: '1', doc: 'Fraction of requests that are rejected.' },
     queueLength: { unit: 'requests', doc: 'Time-average number of requests waiting for a thread.' },
-    busyThreads: { unit: 'threads', doc: 'Time-average number of threads that have a request.' },
+    busyThreads: { unit: 'threads', doc: 'Time-average number of threads serving a request.' },
     runQueueLength: { unit: 'threads', doc: 'Time-average number of threads waiting for a core.' },
-    coreUtilisation: { unit: '1', doc: 'Time-average fraction of busy cores, switching included.' },
-    switchOverhead: { unit: '1', doc: 'Fraction of all core time that went into switching.' },
-    switchesPerRequest: { unit: 'switches', doc: 'Switches to another thread per request answered.' },
-    liveThreads: { unit: 'threads', doc: 'Time-average number of threads that exist.' },
-    creationsPerRequest: { unit: 'threads', doc: 'Threads created per request answered.' },
+    coreUtilisation: { unit: '1', doc: 'Time-average fraction of busy cores, including context switches.' },
+    switchOverhead: { unit: '1', doc: 'Fraction of total core time spent on context switches.' },
+    switchesPerRequest: { unit: 'switches', doc: 'Context switches per completed request.' },
+    liveThreads: { unit: 'threads', doc: 'Time-average number of live threads, busy or idle.' },
+    creationsPerRequest: { unit: 'threads', doc: 'Threads created per completed request.' },
     knee: {
       unit: 'threads',
-      doc: 'Number of busy threads that would keep all cores busy, by what was measured: cores x (1 + blocked threads / busy cores).',
+      doc: 'Number of threads needed to saturate all cores, as measured: cores x (1 + blocked threads / busy cores).',
     },
   },
   theory: closedForms(
@@ -43,7 +40,7 @@ export default defineModel({
   laws: {
     load: (p) => offeredLoad(p) ?? 0,
     queues: openQueues,
-    // Refused requests are there and gone at one instant.
+    // Rejected requests spend no time in the system.
     little: [{ number: 'queueLength', rate: 'throughput', time: 'meanThreadWait' }],
   },
   run: { warmUp: 20, horizon: 120, replications: 10 },
@@ -61,7 +58,7 @@ export default defineModel({
       }
     }
     const { cores, seen } = pool
-    // None of them over none is no number, and so is what there is over none.
+    // With no completed request the ratio is NaN, whatever the count.
     const perRequest = (count: number): number => count / (seen.throughput.count || NaN)
     return () => ({
       ...seen,
@@ -80,7 +77,7 @@ export default defineModel({
 function check(p: ThreadPool): string | undefined {
   if (p.cpu.mean + p.blocking.mean === 0) return 'cpu and blocking are both 0: a request must take some time.'
   if (p.load === 'closed' && p.think.mean === 0 && p.clients > p.threads + p.queueLimit) {
-    return 'clients that do not think would repeat a refused request for ever at one instant: raise think, threads or queueLimit, or have fewer clients.'
+    return 'with no think time, clients would retry a rejected request for ever at one instant: raise think, threads or queueLimit, or lower clients.'
   }
   return undefined
 }

@@ -1,48 +1,34 @@
 import { amount, choice, count, duration, rate, type Resolved, times } from '../../definition.ts'
 
 export const parameters = {
-  load: choice(
-    ['closed', 'open'],
-    'Who sends requests: a fixed number of clients that wait for each answer and think (closed), or a Poisson stream (open).',
-  ),
+  load: choice(['closed', 'open'], 'Workload: closed-loop clients with think time, or open-loop Poisson arrivals.'),
   clients: count(32, 'clients', 'Closed load: number of clients, N.', { max: 2_000_000 }),
-  think: times('exponential(100ms)', 'Closed load: time from an answer to the next request, Z.'),
-  arrivalRate: rate(300, 'Open load: rate of the Poisson arrivals, lambda.'),
+  think: times('exponential(100ms)', 'Closed load: think time between a response and the next request, Z.'),
+  arrivalRate: rate(300, 'Open load: Poisson arrival rate, lambda.'),
   threads: count(8, 'threads', 'Number of worker threads, c.', { max: 10_000 }),
   cores: count(1, 'cores', 'Number of cores that the threads share, m.', { max: 10_000 }),
-  cpu: times('exponential(2ms)', 'CPU part of one stage, C.'),
+  cpu: times('exponential(2ms)', 'CPU time of one stage of a request, C.'),
   blocking: times(
     'exponential(8ms)',
-    'Blocking part that ends a stage (disk, lock, remote call), B: the thread keeps its request, not its core.',
+    'Blocking time (disk, lock, remote call) at the end of each stage, B; it holds the thread but not the core.',
   ),
-  stages: count(1, 'stages', 'Stages of a request, s: each a CPU part, then a blocking part.', { max: 1000 }),
-  contextSwitch: duration(0, 'Core time lost whenever a core takes another thread than the one it ran last.'),
-  crowding: duration(
-    0,
-    'What each thread left in the run queue adds to that loss: caches and TLB shared by more working sets.',
-  ),
+  stages: count(1, 'stages', 'Number of stages per request, s; each computes, then blocks.', { max: 1000 }),
+  contextSwitch: duration(0, 'Core time lost on each context switch to a different thread.'),
+  crowding: duration(0, 'Extra context-switch cost per thread in the run queue, from cache and TLB pollution.'),
   tolerated: count(
     0,
     'threads',
-    'Threads in the run queue that add nothing yet, because the caches hold their working sets as well.',
+    'Number of threads in the run queue whose working sets still fit in the caches and add no context-switch cost.',
     { max: 10_000 },
   ),
-  interference: amount(
-    0,
-    '1',
-    'Fraction by which each other busy core slows a CPU part down: they share memory and its bus.',
-  ),
-  quantum: duration(
-    'unlimited',
-    'Time slice after which a waiting thread gets the core; unlimited: a CPU part runs to its end.',
-    { above: 0 },
-  ),
-  creation: duration(0, 'CPU time that it takes to create a thread, before its first request.'),
+  interference: amount(0, '1', 'Relative slowdown of a CPU burst per other busy core, from memory contention.'),
+  quantum: duration('unlimited', 'Scheduler time slice; unlimited: a CPU burst is never preempted.', { above: 0 }),
+  creation: duration(0, 'CPU time to create a thread, spent before its first request.'),
   keepAlive: duration(
     'unlimited',
-    'How long an idle thread lives; 0: a thread for each request; unlimited: all are there from the start.',
+    'Time until an idle thread exits; 0: one thread per request; unlimited: all threads exist from the start.',
   ),
-  queueLimit: count('unlimited', 'requests', 'Requests that may wait for a thread, K; one more is refused.', {
+  queueLimit: count('unlimited', 'requests', 'Maximum number of requests waiting for a thread, K; more are rejected.', {
     min: 0,
     max: 1_000_000,
   }),

@@ -6,11 +6,11 @@ import type { ThreadPool } from './parameters.ts'
 
 /** A request on its way through the pool. A client reuses its own from one request to the next. */
 export class Request {
-  /** What it wants: CPU time, blocking time, CPU time, blocking time ... of its stages, seconds. */
+  /** Its demands: CPU time and blocking time of each stage, alternating, s. */
   readonly parts: number[] = []
   /** When it was sent, s. */
   arrivedAt = 0
-  /** Runs when the request is answered or refused. */
+  /** Called when the request completes or is rejected. */
   readonly over: () => void
 
   constructor(over: () => void = () => {}) {
@@ -21,10 +21,10 @@ export class Request {
 /** What is observed of a pool, over time or for each request; times in seconds. */
 const monitorsOf = (sim: Simulation) => ({
   throughput: sim.counter('answered'),
-  /** From arrival to the answer. */
+  /** From arrival to completion. */
   meanResponse: sim.tally('response'),
   p99Response: sim.quantiles('response'),
-  /** From arrival to a thread, of requests taken. */
+  /** From arrival until a thread takes it, over accepted requests. */
   meanThreadWait: sim.tally('wait'),
   /** 1 for a request that had to wait for a thread, 0 for one that had not. */
   waitProbability: sim.tally('had to wait'),
@@ -53,7 +53,7 @@ export class Pool {
   /** By thread: index of the next part of its request. */
   private readonly part: Int32Array
   private readonly unblocked: (() => void)[]
-  /** Idle threads, last idle last; the time until they end belongs to each. */
+  /** Idle threads, most recently idle last; each has a keep-alive timer in `ends`. */
   private readonly idle: number[] = []
   private readonly ends: (EventHandle | undefined)[]
   /** Threads that do not exist, first to be created last. */
@@ -86,7 +86,7 @@ export class Pool {
     spectatorOf(sim)?.workers?.({ name: 'threads', count: threads, doing })
   }
 
-  /** A request arrives: it is taken, queued or refused. What it wants is drawn now, so that all pools get the same. */
+  /** A request arrives and is served, queued or rejected. Its demands are drawn now, so that all pools see the same. */
   submit(request: Request): void {
     const { stages, cpu, blocking } = this.options
     for (let stage = 0; stage < stages; stage++) {
@@ -118,7 +118,7 @@ export class Pool {
     return thread
   }
 
-  /** Creates a thread for a request if there may be one more; its cost comes before the first CPU part. */
+  /** Creates a thread for a request if the limit allows; its cost precedes the first CPU burst. */
   private newThread(request: Request): number | undefined {
     const thread = this.absent.pop()
     if (thread === undefined) return undefined
@@ -128,7 +128,7 @@ export class Pool {
     return thread
   }
 
-  /** A thread without a request lives on for a while. */
+  /** An idle thread stays alive for `keepAlive`. */
   private rest(thread: number): void {
     const { keepAlive } = this.options
     if (keepAlive === 0) this.end(thread)
@@ -138,7 +138,7 @@ export class Pool {
     }
   }
 
-  /** An idle thread has lived long enough; it is the one that became idle first. */
+  /** An idle thread's keep-alive time has expired; it is the one that became idle first. */
   private expire(thread: number): void {
     this.ends[thread] = undefined
     this.idle.splice(this.idle.indexOf(thread), 1)

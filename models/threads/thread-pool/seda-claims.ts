@@ -5,8 +5,8 @@ const seda = 'Welsh, Culler, Brewer, SEDA, SOSP 2001'
 const computing = { think: 'deterministic(0s)', blocking: 'deterministic(0s)', cores: 4 }
 
 /**
- * Four constants, fitted to the throughput at 1, 4, 16, 64, 256 and 1024 threads of figure 2 by the smallest largest error
- * (5.8 %). These points are no claims; the others are.
+ * Four constants, minimax-fitted to the throughput at 1, 4, 16, 64, 256 and 1024 threads in figure 2 (largest error
+ * 5.8 %). Only the other points are claims.
  */
 export const sedaThreaded = {
   ...computing,
@@ -21,7 +21,7 @@ export const sedaEvents = { ...computing, threads: 4, cpu: 'exponential(76.9us)'
 
 const pooled = (threads: number, throughput: number, latency?: number): Claim =>
   claim(
-    `A threaded server answers ${throughput / 1000} thousand requests per second with ${threads} threads, as predicted from other numbers of them.`,
+    `A threaded server handles ${throughput / 1000} thousand requests per second with ${threads} threads, as predicted from other thread counts.`,
   )
     .from(`${seda}, figure 2; calibrated on the points in between`)
     .with({ ...sedaThreaded, clients: threads, threads })
@@ -31,7 +31,7 @@ const pooled = (threads: number, throughput: number, latency?: number): Claim =>
 
 const staged = (clients: number, throughput: number, warmUp: number, horizon: number, latency?: number): Claim =>
   claim(
-    `An event-driven server with ${clients} tasks in its queue answers ${throughput / 1000} thousand requests per second, as predicted from 1 and 1024 tasks.`,
+    `An event-driven server with ${clients} tasks in its queue handles ${throughput / 1000} thousand requests per second, as predicted from 1 and 1024 tasks.`,
   )
     .from(`${seda}, figure 4`)
     .with({ ...sedaEvents, clients })

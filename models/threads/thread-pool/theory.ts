@@ -29,8 +29,7 @@ export function steadyState(p: ThreadPool): SteadyState {
 }
 
 /**
- * Arrivals over what the pool can do; undefined where everything that arrives need not be served, and where the capacity
- * is not known.
+ * Offered load relative to the pool's capacity; undefined if requests can be rejected or the capacity is unknown.
  */
 export function offeredLoad(p: ThreadPool): number | undefined {
   if (p.load === 'closed' || p.queueLimit < Infinity || paysForSwitches(p) || slowsDown(p)) return undefined
@@ -38,7 +37,7 @@ export function offeredLoad(p: ThreadPool): number | undefined {
   return most === undefined || (p.creation > 0 && p.keepAlive < Infinity) ? undefined : p.arrivalRate / most
 }
 
-/** The queue for threads and cores of an open load, as one with so many servers as give the pool its capacity. */
+/** The queue for threads and cores under open load, as one queue with enough servers to match the pool's capacity. */
 export function openQueues(p: ThreadPool): OpenQueue[] {
   const load = offeredLoad(p)
   if (load === undefined) return []
@@ -65,7 +64,7 @@ function activeThreads(p: ThreadPool): number {
   return p.load === 'closed' ? Math.min(p.threads, p.clients) : p.threads
 }
 
-/** With a core for each active thread every thread finds its own core idle, and no core ever changes hands. */
+/** With a core for each active thread every thread finds its own core idle, and no core ever switches threads. */
 function coresSuffice(p: ThreadPool): boolean {
   return activeThreads(p) <= p.cores
 }
@@ -74,7 +73,7 @@ function paysForSwitches(p: ThreadPool): boolean {
   return (p.contextSwitch > 0 || p.crowding > 0) && !coresSuffice(p)
 }
 
-/** Whether busy cores feel each other. */
+/** Whether busy cores interfere with each other. */
 function slowsDown(p: ThreadPool): boolean {
   return p.interference > 0 && Math.min(activeThreads(p), p.cores) > 1
 }
@@ -155,7 +154,7 @@ function memoryless(p: ThreadPool): SteadyState | undefined {
 }
 
 /**
- * Nobody ever waits for a thread, because there is one for each client or because there is no queue: a product-form
+ * No request waits for a thread, because there is one for each client or because there is no queue: a product-form
  * network of delays and cores, in which only the CPU parts have to be exponential, and those only if cores are short.
  * @source Baskett, Chandy, Muntz, Palacios, JACM 22(2), 1975; loss with any law: Erlang B (Sevastyanov, 1957).
  */

@@ -43,7 +43,7 @@ const open: Claim[] = [
       queueLength: (offered * waiting) / (4 - offered),
       coreUtilisation: 0.8,
     }),
-  claim('One thread that never blocks answers one request in a hundred after 15.4 services at 70 % load.')
+  claim('At 70 % load one thread that never blocks has a p99 response time of 15.4 service times.')
     .from(`M/M/1: ${kleinrock}, section 5.6: ln(100) / (mu - lambda)`)
     .with(mmc(1, 0.7, 'exponential(1s)'))
     .run({ warmUp: 500, horizon: 40_500, replications: 20 })
@@ -61,12 +61,12 @@ const open: Claim[] = [
     .with({ ...mmc(4, 3.6, 'exponential(1s)'), queueLimit: 16 })
     .run({ warmUp: 500, horizon: 40_500, replications: 10 })
     .gives({ throughput: refusing(20, 3.6, 4).throughput, meanResponse: refusing(20, 3.6, 4).meanResponse }),
-  claim('An overloaded M/M/1/10 queue refuses a fifth of its arrivals.')
+  claim('An overloaded M/M/1/10 queue rejects a fifth of its arrivals.')
     .from(`${kleinrock}, section 3.6`)
     .with({ ...mmc(1, 1.2, 'exponential(1s)'), queueLimit: 9 })
     .run({ warmUp: 500, horizon: 80_500, replications: 10 })
     .gives(refusing(10, 1.2, 1)),
-  claim('Threads without a queue lose what Erlang B says, whatever the laws of computing and blocking.')
+  claim('With no queue, rejections follow Erlang B whatever the distributions of CPU and blocking time.')
     .from('Erlang B and its insensitivity (Sevastyanov, Theory of Probability and its Applications 2, 1957)')
     .with({ ...poisson(10, 10), cpu: 'deterministic(500ms)', blocking: 'hyperexponential(500ms, 2)', queueLimit: 0 })
     .run({ warmUp: 100, horizon: 6_100, replications: 10 })
@@ -90,7 +90,7 @@ const open: Claim[] = [
 
 function pk(cpu: string, arrivalRate: number, variance: number, horizon: number): Claim {
   return claim(
-    `At ${arrivalRate * 100} % load a service with cv^2 = ${Number(variance.toFixed(9))} has the response of M/G/1.`,
+    `At ${arrivalRate * 100} % load a service with cv^2 = ${Number(variance.toFixed(9))} has the response time of M/G/1.`,
   )
     .from(`Pollaczek-Khinchine: ${kleinrock}, eq. 5.113`)
     .with(mmc(1, arrivalRate, cpu))
@@ -104,7 +104,7 @@ const ownThreads = (clients: number, think: string, cores: number) => ({ clients
 const repaired = (population: number, delay: number, service: number, servers: number, horizon: number): Claim => {
   const terminals = { population, delay, service, servers }
   return claim(
-    `${population} machines that run ${delay} s and take ${servers === 1 ? 'the repairman' : 'one of two repairmen'} ${service} s are repaired as theory says.`,
+    `${population} machines with ${delay} s between failures and repairs of ${service} s by ${servers === 1 ? 'the repairman' : 'one of two repairmen'} match the machine repair model.`,
   )
     .from(`M/M/c//N, the machine repair problem: ${kleinrock}, section 3.8`)
     .with({
@@ -125,21 +125,19 @@ const closed: Claim[] = [
     claim(
       threads === 1
         ? 'One thread leaves its core idle while it blocks.'
-        : `${threads} threads on one core compute while others of them block.`,
+        : `${threads} threads on one core overlap computing with blocking.`,
     )
       .from(`Machine repair with the core as repairman: ${kleinrock}, section 3.8`)
       .with({ ...oneCore, clients: 32, threads })
       .run({ warmUp: 2, horizon: 122, replications: 10 })
       .gives({ throughput: terminalThroughput({ population: threads, delay: 0.008, service: 0.002, servers: 1 }) }),
   ),
-  claim(
-    'Far beyond the knee, 21 clients, the core is the limit: X = 1/D, R = N D - Z, and all who do not think wait for it.',
-  )
+  claim('Far beyond the knee at 21 clients the core is the bottleneck: X = 1/D and R = N D - Z.')
     .from('Asymptotic bounds: Denning and Buzen, Computing Surveys 10(3), 1978')
     .with({ clients: 100, think: 'exponential(1s)', threads: 100, cores: 1, cpu: 'exponential(50ms)', ...noBlocking })
     .run({ warmUp: 50, horizon: 2_050, replications: 10 })
     .gives({ throughput: 20, meanResponse: 100 * 0.05 - 1, coreUtilisation: 1, runQueueLength: 100 - 20 - 1 }),
-  claim('Requests of several stages with any law of blocking and thinking are a product-form network.')
+  claim('Multi-stage requests with any distribution of blocking and think time form a product-form network.')
     .from(bcmp)
     .with({
       ...ownThreads(40, 'uniform(0s, 2s)', 2),
@@ -163,7 +161,7 @@ const blocking = (threads: number, milliseconds: number, microseconds: number): 
   const costs = { contextSwitch: milliseconds / 1e3, crowding: microseconds / 1e6, tolerated: 0 }
   const { throughput, utilisation } = switchingEquilibrium({ threads, cpu: 0.002, blocking: 0.008, ...costs })
   return claim(
-    `${threads} threads that block pay for a switch unless the core was idle and its last thread comes back first.`,
+    `${threads} blocking threads pay for a context switch unless an idle core resumes the thread it ran last.`,
   )
     .from('Embedded chain of M/G/1//N: Takacs, Introduction to the Theory of Queues (1962), chapter 5')
     .with({ ...oneCore, clients: 64, threads, contextSwitch: `${milliseconds}ms`, crowding: `${microseconds}us` })
@@ -174,23 +172,23 @@ const blocking = (threads: number, milliseconds: number, microseconds: number): 
 const switching: Claim[] = [
   blocking(2, 2, 0),
   blocking(32, 0.2, 20),
-  contended('More busy threads than cores pay for a switch in every burst.')
+  contended('With more busy threads than cores, every burst pays for a context switch.')
     .from('A core whose thread leaves takes the next one: X = m / (C + switch)')
     .with({ contextSwitch: '0.5ms' })
     .gives({ throughput: 2 / 0.0025, switchOverhead: 0.2, switchesPerRequest: 1 }),
-  contended('Crowded caches make a switch dearer by each thread that waits for a core.')
+  contended('Cache pollution raises the cost of a context switch with each thread waiting for a core.')
     .from('Four of six threads wait whenever one of two cores changes hands: X = m / (C + switch + 4 crowding)')
     .with({ contextSwitch: '0.1ms', crowding: '0.1ms' })
     .gives({ throughput: 2 / 0.0025, switchOverhead: 0.2 }),
   contended('Time slices multiply the switches by the number of slices, which is geometric for exponential bursts.')
-    .from('Lack of memory: a burst of mean C takes 1 / (1 - exp(-q / C)) slices of length q')
+    .from('Memorylessness: a burst of mean C takes 1 / (1 - exp(-q / C)) slices of length q')
     .with({ contextSwitch: '0.5ms', quantum: '1ms' })
     .gives({
       throughput: 2 / (0.002 + 0.0005 * exponentialSlices(0.002, 0.001)),
       switchesPerRequest: exponentialSlices(0.002, 0.001),
     }),
-  claim('Free switches make the order of service irrelevant to the mean: time slices leave exponential bursts M/M/2.')
-    .from(`Lack of memory; Erlang C: ${kleinrock}, section 3.5`)
+  claim('With free context switches and exponential bursts, time slicing keeps the mean response time of M/M/2.')
+    .from(`Memorylessness; Erlang C: ${kleinrock}, section 3.5`)
     .with({ ...mmc(2, 1.4, 'exponential(1s)'), threads: 100, quantum: '500ms' })
     .run({ warmUp: 500, horizon: 80_500, replications: 10 })
     .gives({ meanResponse: 1 + erlangC(2, 1.4)! / 0.6, coreUtilisation: 0.7 }),

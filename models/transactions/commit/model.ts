@@ -6,15 +6,15 @@ import { type Counts, transactionsOf } from './transaction.ts'
 
 export default defineModel({
   name: 'transactions/commit',
-  title: 'Transactions as the way to recover everything',
+  title: 'Transactions as a general recovery mechanism (QuickSilver)',
   source: 'Haskin, Malachi, Sawdon and Chan, "Recovery management in QuickSilver", ACM TOCS 6(1), 1988',
   parameters,
   dependsOn: { revolution: { log: 'disk' }, logBlock: { log: 'disk' } },
   metrics: {
-    time: { unit: 's', doc: 'Mean time of a transaction, from its begin until its client knows the outcome.' },
-    localCalls: { unit: 'calls', doc: 'Calls within a computer that begin and end a transaction, beside operations.' },
-    forces: { unit: 'records', doc: 'Records for which the coordinator waits until they are on its disk.' },
-    writes: { unit: 'records', doc: 'Records that it writes without waiting.' },
+    time: { unit: 's', doc: 'Mean time from the start of a transaction until its client knows the outcome.' },
+    localCalls: { unit: 'calls', doc: 'Local IPC calls per transaction to begin and commit it, excluding operations.' },
+    forces: { unit: 'records', doc: 'Forced (synchronous) log writes by the coordinator per transaction.' },
+    writes: { unit: 'records', doc: 'Unforced (asynchronous) log writes by the coordinator per transaction.' },
   },
   theory: formulas,
   run: { warmUp: 1, horizon: 21, replications: 10 },
@@ -33,7 +33,7 @@ export default defineModel({
     }
     sim.spawn(client())
     return () => {
-      // The other computer may not have heard yet how the last one has ended.
+      // The remote machine may not yet know the outcome of the last transaction.
       const whole = ended.at(-2)
       return { time, localCalls: whole?.localCalls, forces: whole?.forces, writes: whole?.writes }
     }

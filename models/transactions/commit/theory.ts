@@ -1,7 +1,7 @@
 import { costs, perByte } from './costs.ts'
 import type { Settings } from './parameters.ts'
 
-/** What a transaction takes by its protocol, and its time where no disk is in the way. */
+/** Costs of a transaction by protocol, and its latency when no disk is involved. */
 export const formulas = {
   time,
   localCalls: ({ protocol, servers }: Settings) =>

@@ -3,11 +3,11 @@ import { LogDisk } from '../../shared/log/log-disk.ts'
 import { costs, disk, perByte, record } from './costs.ts'
 import type { Settings } from './parameters.ts'
 
-/** What a transaction has taken. */
+/** The costs of one transaction. */
 export interface Counts {
   /** Calls within a computer that begin and end it. */
   localCalls: number
-  /** Records for which the manager of the client waits until they are on the disk, and those that it writes some time. */
+  /** Forced and unforced log writes of the client's transaction manager. */
   forces: number
   writes: number
 }
@@ -26,7 +26,7 @@ export function transactionsOf(sim: Simulation, p: Settings): (counts: Counts) =
   const network = sim.stream('network')
   const isLogged = p.protocol === 'recoverable' && p.servers > 0
 
-  /** From its begin until its client knows how it has ended. */
+  /** From the start of a transaction until its client knows the outcome. */
   function* run(counts: Counts): ProcessBody {
     yield* call(counts, costs.transaction / 2)
     yield* operate()
@@ -40,7 +40,7 @@ export function transactionsOf(sim: Simulation, p: Settings): (counts: Counts) =
       counts.writes++
       own.append(record.end)
     }
-    // Others hear nothing in a second phase.
+    // The other protocols have no second phase.
     if (p.protocol !== 'volatile' && p.protocol !== 'recoverable') return
     if (isHere) yield* tellServers(counts)
     else sim.spawn(end(counts))

@@ -20,12 +20,15 @@ function table(what: string, said: Parameters<typeof claimsWith>[0], ...times: r
   )
 }
 
-const fitted = (relative: number, count: string): Tolerance => ({ relative, reason: `${count} constants for 12 times` })
+const fitted = (relative: number, count: string): Tolerance => ({
+  relative,
+  reason: `${count} constants fitted to 12 measurements`,
+})
 const network = { warmUp: 1, horizon: 161, replications: 10 }
 
 export default [
   ...table(
-    'Reading here',
+    'Local reads',
     {
       source: `${paper}, table 3`,
       parameters: { protocol: 'read-only', place: 'here' },
@@ -37,7 +40,7 @@ export default [
     [18.7, 33.8, 48.9],
   ),
   ...table(
-    'Reading elsewhere',
+    'Remote reads',
     { parameters: { protocol: 'read-only' }, tolerance: fitted(0.01, 'four'), run: network },
     [31.9, 45.5, 58.8],
     [121, 224, 329],
@@ -45,7 +48,7 @@ export default [
     [183, 348, 515],
   ),
   ...table(
-    'Writing here without a disk',
+    'Local writes without a disk',
     { source: `${paper}, table 5`, parameters: { log: 'none', place: 'here' }, tolerance: fitted(0.03, 'three') },
     [19.5, 25.7, 31.7],
     [43.1, 72.7, 102],
@@ -53,7 +56,7 @@ export default [
     [57.4, 103, 148],
   ),
   ...table(
-    'Writing here',
+    'Local writes',
     { parameters: { place: 'here' }, tolerance: fitted(0.05, 'three') },
     [41.7, 41.7, 42.4],
     [58.4, 92, 125],
@@ -61,32 +64,32 @@ export default [
     [119, 181, 239],
   ),
   ...table(
-    'Writing elsewhere',
+    'Remote writes',
     { tolerance: fitted(0.1, 'four'), run: { warmUp: 1, horizon: 61, replications: 10 } },
     [77, 101, 122],
     [201, 325, 447],
     [80, 124, 152],
     [335, 533, 725],
   ),
-  claim('One phase calls each server once, and a server that only reads hears nothing of the outcome.')
-    .from(`${paper}, table 1: a call to begin, one to commit, and one a server`)
+  claim('One-phase commit calls each server once, and a read-only server is not told the outcome.')
+    .from(`${paper}, table 1: a call to begin, one to commit, and one per server`)
     .with({ protocol: 'one-phase', place: 'here', servers: 3, operations: 0 })
     .tolerance({ relative: 0.01, reason: 'the time as for reading, 3.5 + 1.7 n ms' })
     .gives({ localCalls: 5, time: 0.0086 }),
-  claim('Of the 3.5 + 1.7 n ms that reading takes, 2.18 + 1.04 n are the work of the manager, and the rest calls.')
+  claim("Of the 3.5 + 1.7 n ms for a read-only transaction, 2.18 + 1.04 n are the manager's work; the rest is IPC.")
     .from(paper)
     .with({ protocol: 'read-only', place: 'here', servers: 4, operations: 0, localIpc: 0 })
     .gives({ time: 0.00634 }),
-  claim('Two phases call each server twice, with or without a log.')
+  claim('Two-phase commit calls each server twice, with or without a log.')
     .from(`${paper}, table 1`)
     .with({ protocol: 'volatile', place: 'here', servers: 3 })
     .gives({ localCalls: 8, forces: 0, writes: 0 }),
-  claim('What servers on one computer write is forced to the disk once, for all of them.')
+  claim('Writes of all servers on one machine share a single log force.')
     .from(`${paper}, table 1: one force and one more record`)
     .with({ place: 'here', servers: 3 })
     .gives({ localCalls: 8, forces: 1, writes: 1 }),
-  claim('A disk that turns twice as fast makes short transactions faster, and calls that take no time do not.')
-    .from('A transaction begins when the last page has been written, and its own place comes round only so often')
+  claim('Doubling the disk speed makes short transactions faster; free IPC does not.')
+    .from('A transaction begins right after the last page is written, and must wait for the disk to rotate to its page')
     .with({ place: 'here' })
     .order({
       time: {
@@ -97,7 +100,7 @@ export default [
         ],
       },
     }),
-  claim('Over a network of today, with a call in 0.1 ms, another computer costs half as much.')
+  claim('On a modern network with 0.1 ms calls, a remote transaction takes half as long.')
     .from('Arithmetic: 18.5 + 3.6 + 9.9 ms with two calls of 9 ms less')
     .with({ protocol: 'read-only', remoteIpc: '0.1ms' })
     .tolerance({ relative: 0.01, reason: 'fitted constants' })

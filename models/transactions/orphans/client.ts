@@ -1,14 +1,14 @@
 import type { ProcessBody, Simulation, Tally, TimeWeighted } from '../../../engine/index.ts'
 import { losesManager, type Settings } from './parameters.ts'
 
-/** What dead clients have left behind: the metrics of the model. */
+/** What crashed clients leave behind: the metrics of the model. */
 export interface Left {
   readonly orphans: TimeWeighted
   readonly delay: Tally
   readonly halfDone: Tally
 }
 
-/** A client that dies before one of its steps, and those who clean up behind it. */
+/** A client that crashes before one of its steps, and the cleanup that follows. */
 export class Client {
   private readonly sim: Simulation
   private readonly p: Settings
@@ -16,15 +16,15 @@ export class Client {
   /** Steps until it dies. */
   private steps: number
   private diedAt: number | undefined = undefined
-  /** Since when it has had a handle, by the number of the server. */
+  /** When each handle was acquired, by server number. */
   private readonly handles = new Map<number, number>()
   /** Servers that have freed its handle and keep what they have written. */
   private written = 0
-  /** Servers that have voted: the first so many. */
+  /** Number of servers that have voted, in server order. */
   private votes = 0
   /** Whether the log of its manager says that it commits. */
   private isCommitted = false
-  /** Whether its steps are those of a manager that lives on. */
+  /** Whether a surviving manager carries out the remaining steps. */
   private isManaged = false
 
   /** @param steps that it does before it dies */
@@ -57,7 +57,7 @@ export class Client {
     }
   }
 
-  /** @returns false where it has died instead, and others have cleaned up */
+  /** @returns false if the client has crashed instead and been cleaned up */
   private *step(time: number): ProcessBody<boolean> {
     if (this.steps-- === 0) {
       this.diedAt = this.sim.now
@@ -76,13 +76,14 @@ export class Client {
       case 'leases':
         return this.expire((since) => p.lease - ((sim.now - since) % p.renewal))
       case 'breadcrumbs':
-        // Somebody looks for notes of dead clients at set times, and after each start of a computer.
+        // A sweep looks for breadcrumbs of crashed clients periodically and after each reboot.
         yield* sim.delay(p.fails === 'computer' ? p.repair : p.sweep - (sim.now % p.sweep))
         return yield* this.tell(true)
       case 'transactions':
         yield* sim.delay(losesManager(p) ? Math.min(p.detection, p.repair) : p.detection)
         if (losesManager(p)) {
-          // Who has not voted undoes it all by itself; who has must wait until the manager is back, and has read its log.
+          // Servers that have not voted abort on their own; the others block until the manager is back and has read its
+          // log.
           for (const server of handles.keys()) if (server >= this.votes) this.free(server, false)
           yield* sim.until(this.diedAt! + p.repair)
         }
@@ -95,7 +96,7 @@ export class Client {
     for (const [server, since] of this.handles) this.sim.schedule(after(since), () => this.free(server))
   }
 
-  /** One server after the other hears that it can free a handle, and whether what it has written stays. */
+  /** Tells the servers one by one to free their handles, and whether their writes persist. */
   private *tell(stays: boolean): ProcessBody {
     for (const server of this.handles.keys()) {
       yield* this.sim.delay(this.p.call)
@@ -109,7 +110,7 @@ export class Client {
     if (this.diedAt !== undefined) this.noteOrphans(-1)
   }
 
-  /** Notes how many handles of dead clients there are more, and what has become of this one when it has none. */
+  /** Adds to the number of orphaned handles, and records the outcome once this client has none left. */
   private noteOrphans(more: number): void {
     const { left, written } = this
     left.orphans.add(more)

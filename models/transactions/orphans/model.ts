@@ -7,18 +7,18 @@ import { formulas } from './theory.ts'
 
 export default defineModel({
   name: 'transactions/orphans',
-  title: 'What dead clients leave behind',
+  title: 'Cleaning up the orphaned resources of crashed clients',
   source: 'Haskin, Malachi, Sawdon and Chan, "Recovery management in QuickSilver", ACM TOCS 6(1), 1988',
   parameters,
   dependsOn,
   metrics: {
-    delay: { unit: 's', doc: 'Mean time from the death of a client until the last of its handles is free.' },
-    orphans: { unit: 'handles', doc: 'Time-average number of handles of dead clients.' },
-    halfDone: { unit: '1', doc: 'Share of the dead clients of whose writes some stay and others do not exist.' },
+    delay: { unit: 's', doc: "Mean time from a client's crash until its last handle is freed." },
+    orphans: { unit: 'handles', doc: 'Time-average number of handles still held for crashed clients.' },
+    halfDone: { unit: '1', doc: 'Fraction of crashed clients whose writes persist at some servers but not all.' },
   },
   theory: formulas,
   laws: {
-    slow: (p) => (p.cleanup === 'breadcrumbs' ? [keptFor('the time between two looks for notes', p.sweep)] : []),
+    slow: (p) => (p.cleanup === 'breadcrumbs' ? [keptFor('the time between sweeps for breadcrumbs', p.sweep)] : []),
   },
   run: { warmUp: 600, horizon: 3000, replications: 10 },
   check: parameterProblem,

@@ -3,29 +3,29 @@ import { choice, count, duration, rate, type Resolved, times } from '../../defin
 export const parameters = {
   cleanup: choice(
     ['transactions', 'time-outs', 'leases', 'breadcrumbs'],
-    'Who frees what a dead client held: its transaction manager; each server that hears nothing of it; each server when its lease ends; or a program that follows the notes it has left on disk.',
+    'How the resources of a crashed client are freed: by its transaction manager, by server time-outs, by lease expiry, or by a periodic sweep of records it left on disk (breadcrumbs).',
   ),
-  fails: choice(['client', 'computer'], 'What dies: the client alone, or its computer with manager and notes.'),
+  fails: choice(['client', 'computer'], 'What crashes: only the client process, or its whole machine.'),
   coordinator: choice(
     ['own', 'elsewhere'],
-    'Where the manager is that decides: on the computer of the client; or on another one, to which it has moved or has a copy, and which lives on (transactions).',
+    "Where the commit coordinator runs: on the client's machine (own), or migrated or replicated to one that survives.",
   ),
   dies: choice(
     ['working', 'anywhere', 'at-step'],
-    'When: while it works with all its servers; before any of its steps, each as likely; or before the one that `step` says.',
+    'When a client crashes: while holding all its handles, before a random protocol step, or at the given `step`.',
   ),
-  step: count(0, 'steps', 'Steps done when it dies (at-step). One that has ended by then does not die.'),
-  rate: rate('1/s', 'Clients that die per second, a Poisson process.'),
-  servers: count(3, 'servers', 'Servers that a client calls, n: each writes and keeps a handle for it.', { max: 1000 }),
-  work: times('exponential(30s)', 'Time that a client works with all its servers.'),
+  step: count(0, 'steps', 'Number of protocol steps before the crash (at-step); a client with fewer does not crash.'),
+  rate: rate('1/s', 'Poisson arrival rate of clients that will crash.'),
+  servers: count(3, 'servers', 'Number of servers that each write and hold a handle for a client, n.', { max: 1000 }),
+  work: times('exponential(30s)', 'Time that a client works while holding all its handles.'),
   call: duration('0.66ms', 'Time of a call to a server.'),
-  detection: duration('10ms', 'Time until a manager notices a dead client, a server a dead computer (transactions).'),
-  timeout: duration('10s', 'Time without a sign of life that a server notes (time-outs).', { above: 0 }),
-  misses: count(3, 'time-outs', 'Such times in a row after which it takes the client for dead, k (time-outs).'),
-  lease: duration('10s', 'Time for which a server grants a handle (leases).', { above: 0 }),
-  renewal: duration('5s', 'Time after which a client has its lease renewed (leases).', { above: 0 }),
-  sweep: duration('10min', 'Time between two looks for notes of dead clients (breadcrumbs).', { above: 0 }),
-  repair: duration('2min', 'Time until a computer is up again.'),
+  detection: duration('10ms', 'Time to detect a crashed client or machine (transactions).'),
+  timeout: duration('10s', 'Period of silence from a client that a server counts as a time-out.', { above: 0 }),
+  misses: count(3, 'time-outs', 'Number of consecutive time-outs after which a server declares a client dead, k.'),
+  lease: duration('10s', 'Term of the lease on a handle.', { above: 0 }),
+  renewal: duration('5s', 'Interval at which a client renews its leases.', { above: 0 }),
+  sweep: duration('10min', 'Time between sweeps for the on-disk records of crashed clients.', { above: 0 }),
+  repair: duration('2min', 'Time for a crashed machine to restart.'),
 }
 
 export type Settings = Resolved<typeof parameters>
@@ -40,12 +40,12 @@ export function losesManager({ fails, coordinator }: Pick<Settings, 'fails' | 'c
   return fails === 'computer' && coordinator === 'own'
 }
 
-/** Steps of a client that lives: calls to write, and to end; a manager also asks for votes, and notes the decision. */
+/** Steps of a client that does not crash: calls to write and to end; a manager also collects votes and logs. */
 export function stepsOf({ cleanup, servers }: Pick<Settings, 'cleanup' | 'servers'>): number {
   return cleanup === 'transactions' ? 3 * servers + 2 : 2 * servers
 }
 
-/** Which of them have an effect only with others. */
+/** Parameters that take effect only with certain values of others. */
 export const dependsOn = {
   coordinator: { cleanup: 'transactions' },
   detection: { cleanup: 'transactions' },

@@ -14,7 +14,7 @@ export const formulas = closedForms(['delay', 'orphans'], (p: Settings) => {
   return { delay: first + (areTold ? p.servers * p.call : 0), orphans: p.rate * p.servers * each }
 })
 
-/** Mean time from the death of a client until somebody begins to clean up, s. */
+/** Mean time from a client's crash until cleanup begins, s. */
 function untilFirst(p: Settings): number | undefined {
   if (p.dies !== 'working') return undefined
   switch (p.cleanup) {

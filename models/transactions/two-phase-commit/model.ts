@@ -14,18 +14,18 @@ export default defineModel({
   source: 'Mohan, Lindsay and Obermarck, "Transaction management in the R* distributed database", TODS 11(4), 1986',
   parameters,
   metrics: {
-    time: { unit: 's', doc: 'Mean time until the outcome of a transaction is certain.' },
-    throughput: { unit: '1/s', doc: 'Transactions that end per second.', best: 'largest' },
-    messages: { unit: 'messages', doc: 'Messages of a transaction.' },
-    forces: { unit: 'records', doc: 'Records that the coordinator has on its disk before it goes on, a transaction.' },
-    writes: { unit: 'records', doc: 'Records that it writes without waiting.' },
-    cohortForces: { unit: 'records', doc: 'Records that participants have on their disks before they answer, of all.' },
-    cohortWrites: { unit: 'records', doc: 'Records that they write without waiting.' },
+    time: { unit: 's', doc: 'Mean time from the start of a commit until its outcome is decided.' },
+    throughput: { unit: '1/s', doc: 'Transactions completed (committed or aborted) per second.', best: 'largest' },
+    messages: { unit: 'messages', doc: 'Messages per transaction.' },
+    forces: { unit: 'records', doc: 'Forced (synchronous) log writes by the coordinator per transaction.' },
+    writes: { unit: 'records', doc: 'Unforced (asynchronous) log writes by the coordinator per transaction.' },
+    cohortForces: { unit: 'records', doc: 'Forced (synchronous) log writes by all participants per transaction.' },
+    cohortWrites: { unit: 'records', doc: 'Unforced (asynchronous) log writes by all participants per transaction.' },
   },
   theory: formulas,
   run: { warmUp: 1, horizon: 21, replications: 10 },
   check: ({ participants, readers }) =>
-    participants + readers === 0 ? 'participants and readers are both 0: expected somebody to take part.' : undefined,
+    participants + readers === 0 ? 'participants and readers are both 0: expected at least one of them.' : undefined,
   build(sim, p) {
     const time = sim.tally('time')
     const ended = sim.counter('transactions')

@@ -1,9 +1,9 @@
 import type { Settings } from './parameters.ts'
 
-/** Share of the transactions that somebody has to know of: those that commit something. */
+/** Fraction of transactions that need a commit record: those that commit a write. */
 const committed = ({ participants, aborts }: Settings): number => (participants > 0 ? 1 - aborts : 0)
 
-/** Share of the transactions that end as nobody would take for granted, so that participants log and confirm it. */
+/** Fraction of transactions whose outcome is not the presumed one, so participants force and acknowledge it. */
 const confirmed = ({ presumed, aborts }: Settings): number => (presumed === 'abort' ? 1 - aborts : aborts)
 
 /**
@@ -16,12 +16,12 @@ export const formulas = {
   writes: (p: Settings) => (p.presumed === 'commit' ? 1 - committed(p) : committed(p)),
   cohortForces: (p: Settings) => p.participants * (1 + confirmed(p)),
   cohortWrites: (p: Settings) => p.participants * (1 - confirmed(p)),
-  /** That of a single client where any page is reached at once. */
+  /** Commit latency of a single client without rotational delay. */
   time(p: Settings): number | undefined {
     const { clients, latency, work, revolution, write, presumed, aborts, participants } = p
     if (clients > 1 || revolution > 0 || aborts > 0 || latency.variance > 0) return undefined
     const asked = 2 * latency.mean + work + (presumed === 'commit' ? write : 0)
-    // Where outcomes are confirmed, participants still write that of the transaction before when they are asked again.
+    // If outcomes are acknowledged, participants are still logging the previous one when the next prepare arrives.
     return participants === 0 ? asked : asked + (presumed === 'abort' ? 3 : 2) * write
   },
 }

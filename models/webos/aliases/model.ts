@@ -5,22 +5,22 @@ import { formulas } from './theory.ts'
 
 export default defineModel({
   name: 'webos/aliases',
-  title: 'How evenly the aliases of a name spread its load',
+  title: 'How evenly DNS aliases spread load',
   source: 'Yoshikawa et al., Using smart clients to build scalable services, USENIX 1997',
   parameters: {
-    replicas: count(4, 'replicas', 'Replicas that a name stands for, s.', { max: 10_000 }),
-    resolvers: count(20, 'resolvers', 'Resolvers by which clients ask for the address, R.', { max: 1_000_000 }),
-    skew: amount(0, '1', 'Exponent of the Zipf law of clients over these; 0: evenly.'),
-    ttl: duration('300s', 'How long a resolver keeps an address.', { above: 0 }),
-    load: amount(0.8, '1', 'What all clients ask for over what all replicas can do.', { above: 0 }),
+    replicas: count(4, 'replicas', 'Number of replicas behind the DNS name, s.', { max: 10_000 }),
+    resolvers: count(20, 'resolvers', 'Number of DNS resolvers that the clients use, R.', { max: 1_000_000 }),
+    skew: amount(0, '1', 'Zipf exponent of the distribution of clients over DNS resolvers; 0: uniform.'),
+    ttl: duration('300s', 'DNS time to live: how long a resolver caches an address.', { above: 0 }),
+    load: amount(0.8, '1', 'Offered load as a fraction of the total capacity of the replicas.', { above: 0 }),
   },
   metrics: {
-    spread: { unit: '1', doc: 'Standard deviation of the share of a replica over its mean.' },
-    largestShare: { unit: '1', doc: 'Share of the replica with most clients over the mean one.' },
-    overloaded: { unit: '1', doc: 'Share of the replicas that are asked for as much as they can do, or more.' },
+    spread: { unit: '1', doc: 'Coefficient of variation of the load per replica.' },
+    largestShare: { unit: '1', doc: 'Load of the busiest replica relative to the mean load per replica.' },
+    overloaded: { unit: '1', doc: 'Fraction of replicas whose offered load reaches or exceeds their capacity.' },
   },
   theory: formulas,
-  laws: { slow: (p) => [keptFor('the time for which addresses are kept', p.ttl)] },
+  laws: { slow: (p) => [keptFor('the DNS time to live', p.ttl)] },
   run: { horizon: 300_000, replications: 10 },
   build(sim, p) {
     const squares = sim.tally('squares of the shares')
@@ -34,7 +34,7 @@ export default defineModel({
       for (const weight of weights) shares[answers.integer(0, p.replicas - 1)]! += weight * p.replicas
       squares.record(shares.reduce((sum, share) => sum + share * share, 0) / p.replicas)
       largestShare.record(shares.reduce((most, share) => Math.max(most, share), 0))
-      // Sums of shares are a rounding error off.
+      // Allows for rounding errors in sums of shares.
       overloaded.record(shares.filter((share) => share * p.load >= 1 - 1e-9).length / p.replicas)
       sim.schedule(p.ttl, ask)
     }

@@ -8,7 +8,9 @@ const claim = claimsWith({
 })
 
 const shares = (resolvers: number, skew: number, spread: number, says: string): Claim =>
-  claim(`${resolvers} resolvers ${says} leave the shares of four replicas with a spread of ${percent(spread)}.`)
+  claim(
+    `With ${resolvers} resolvers ${says}, the load of four replicas has a coefficient of variation of ${percent(spread)}.`,
+  )
     .with({ resolvers, skew })
     .precision(0.01)
     .gives({ spread, ...(resolvers === 20 && { largestShare: 1.4765 }) })
@@ -25,7 +27,7 @@ export default [
   shares(100, 1, 0.4269, 'of very different sizes'),
   tooMuch(0.8, 0.2142),
   tooMuch(0.5, 0.0139),
-  claim('The more replicas share the same resolvers, the less even it is, however long each keeps an address.')
+  claim('The more replicas share the same resolvers, the less even their load, whatever the TTL.')
     .with({ ttl: '20s', replicas: 10 })
     .run({ horizon: 100_000, replications: 8 })
     .gives({ spread: Math.sqrt(9 / 20) }),

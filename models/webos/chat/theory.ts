@@ -13,7 +13,7 @@ export function copyTime({ messageSize, uplink }: Pick<Room, 'messageSize' | 'up
   return (8 * messageSize) / uplink
 }
 
-/** Copies that are to be sent over what the uplink can send: r n^2 m s. */
+/** Offered load of the uplink: r n^2 m s. */
 export function load(p: Room): number {
   return p.rooms * p.members * p.members * p.messageRate * copyTime(p)
 }

@@ -7,19 +7,19 @@ import { formulas, slow } from './theory.ts'
 
 export default defineModel({
   name: 'webos/cooperative-cache',
-  title: 'Caches that ask each other',
+  title: 'Cooperative proxy caches',
   source: 'Che, Tung, Wang, Hierarchical web caching systems, IEEE JSAC 20(7), 2002',
   parameters,
   dependsOn: {
     peer: { cooperation: { not: 'none' } },
   },
   metrics: {
-    ownHits: { unit: '1', doc: 'Share of the requests that the own cache answers.' },
-    peerHits: { unit: '1', doc: 'Share that another cache answers, or the single one.' },
-    hits: { unit: '1', doc: 'Share that the origin is spared, and of its bytes.' },
-    originRate: { unit: '1/s', doc: 'Requests that the origin gets per second.' },
-    meanLatency: { unit: 's', doc: 'Mean time from a request to its answer.' },
-    copies: { unit: 'copies', doc: 'Mean number of caches that hold an object at the end, of objects held at all.' },
+    ownHits: { unit: '1', doc: "Fraction of requests served by the client's local proxy cache." },
+    peerHits: { unit: '1', doc: 'Fraction of requests served by a peer cache or the single shared cache.' },
+    hits: { unit: '1', doc: 'Overall hit ratio: fraction of requests (and bytes) that do not reach the origin.' },
+    originRate: { unit: '1/s', doc: 'Requests per second that reach the origin server.' },
+    meanLatency: { unit: 's', doc: 'Mean time from sending a request to receiving its response.' },
+    copies: { unit: 'copies', doc: 'Mean number of copies of each cached object at the end of the run.' },
   },
   theory: formulas,
   laws: { slow },
@@ -28,7 +28,7 @@ export default defineModel({
     const isShared = p.cooperation === 'one-cache'
     const answered = { own: sim.counter('own'), peer: sim.counter('peer'), origin: sim.counter('origin') }
 
-    /** Where an object comes from that the own cache lacks. */
+    /** Fetches an object that the local cache lacks. */
     function* fetch(job: Job): ProcessBody<Outcome> {
       const has = p.cooperation === 'peers' && caches.members.some(({ contents }) => contents.has(job.key, sim.now))
       job.kind = has ? 'peer' : 'origin'

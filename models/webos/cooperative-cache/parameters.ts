@@ -3,16 +3,16 @@ import { amount, choice, count, duration, rate, type Resolved } from '../../defi
 export const parameters = {
   cooperation: choice(
     ['peers', 'none', 'one-cache'],
-    'What happens where the own cache misses: the others are asked, or nobody; one-cache: there is a single one, with the room of all.',
+    'On a local miss, ask the other caches (peers) or go to the origin (none); one-cache: one cache of the total size.',
   ),
-  proxies: count(10, 'proxies', 'Proxies, each with a cache and as many clients, n.'),
-  cacheSize: count(100, 'objects', 'Objects that a cache has room for.', { min: 0 }),
-  catalogue: count(10_000, 'objects', 'Different objects that are asked for.'),
-  alpha: amount(0.8, '1', 'Exponent of the Zipf law of their popularity.'),
-  requestRate: rate('100/s', 'Requests of all clients per second.'),
-  local: duration('5ms', 'Time of an answer from the own cache.'),
-  peer: duration('50ms', 'Time of an answer from the cache of another, or from the single one.'),
-  origin: duration('300ms', 'Time of an answer from the origin.'),
+  proxies: count(10, 'proxies', 'Number of caching proxies, each with an equal share of the clients, n.'),
+  cacheSize: count(100, 'objects', 'Capacity of each proxy cache, in objects.', { min: 0 }),
+  catalogue: count(10_000, 'objects', 'Number of distinct objects that clients request.'),
+  alpha: amount(0.8, '1', 'Zipf exponent of object popularity.'),
+  requestRate: rate('100/s', 'Total request rate of all clients.'),
+  local: duration('5ms', 'Response time for a hit in the local cache.'),
+  peer: duration('50ms', 'Response time for a hit in a peer cache or the single shared cache.'),
+  origin: duration('300ms', 'Response time for a fetch from the origin server.'),
 }
 
 export type Settings = Resolved<typeof parameters>

@@ -5,21 +5,21 @@ import { formulas } from './theory.ts'
 
 export default defineModel({
   name: 'webos/offline-files',
-  title: 'Files that change on both sides while a client is offline',
+  title: 'Update conflicts in files while a client is offline',
   source: 'Vahdat et al., WebOS: operating system services for wide area applications, HPDC 1998',
   parameters: {
-    files: count(1000, 'files', 'Files that are shared, F.', { max: 1_000_000 }),
-    alpha: amount(0, '1', 'Exponent of the Zipf law of their popularity; 0: all are alike.'),
-    offline: duration('8h', 'How long the client is away each time, t.', { above: 0 }),
-    ownUpdates: rate('10/h', 'Updates that it makes meanwhile, u.', { min: 0 }),
-    otherUpdates: rate('50/h', 'Updates of all others, v.', { min: 0 }),
+    files: count(1000, 'files', 'Number of shared files, F.', { max: 1_000_000 }),
+    alpha: amount(0, '1', 'Zipf exponent of file popularity; 0: uniform.'),
+    offline: duration('8h', 'Length of each period that the client spends offline, t.', { above: 0 }),
+    ownUpdates: rate('10/h', 'Rate of file updates by the offline client, u.', { min: 0 }),
+    otherUpdates: rate('50/h', 'Total rate of file updates by all other clients, v.', { min: 0 }),
   },
   metrics: {
-    conflicts: { unit: 'files', doc: 'Files, at each return, that both the client and others have changed.' },
-    replayed: { unit: 'files', doc: 'Files, at each return, that only the client has changed.' },
+    conflicts: { unit: 'files', doc: 'Files per reconnection that both the offline client and others changed.' },
+    replayed: { unit: 'files', doc: 'Files per reconnection that only the offline client changed.' },
   },
   theory: formulas,
-  laws: { slow: (p) => [fading('the absences of a client', p.offline / 3, p.offline)] },
+  laws: { slow: (p) => [fading('the offline periods of a client', p.offline / 3, p.offline)] },
   run: { horizon: 3_600_000, replications: 10 },
   build(sim, { files, alpha, offline, ownUpdates, otherUpdates }) {
     const conflicts = sim.tally('conflicts')
@@ -35,7 +35,7 @@ export default defineModel({
     const own = changedBy('own', ownUpdates)
     const others = changedBy('others', otherUpdates)
 
-    /** Brings in the changes of the client, who then goes again. */
+    /** Reintegrates the client's changes; it then goes offline again. */
     const comeBack = (): void => {
       const both = [...own].filter((file) => others.has(file)).length
       conflicts.record(both)

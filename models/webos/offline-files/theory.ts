@@ -16,7 +16,7 @@ export const formulas = {
 }
 
 /**
- * Sum over all files of what is asked of the probabilities that the client and that others have changed it.
+ * Sums, over all files, a function of the probabilities that the client and that others have changed the file.
  * @source Poisson process: Feller, vol. 2 (1971), I.3.
  */
 function changed(p: Settings, probability: (own: number, others: number) => number): number {

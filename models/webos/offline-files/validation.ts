@@ -7,7 +7,7 @@ const sum =
 const claim = claimsWith({ source: sum, run: { horizon: 2000 * 3600, replications: 5 } })
 
 const absence = (alpha: number, conflicts: number, says: string): Claim =>
-  claim(`A client who was away for a working day comes back to ${Math.round(conflicts)} conflicts ${says}.`)
+  claim(`A client that was offline for a working day reconnects to ${Math.round(conflicts)} conflicts ${says}.`)
     .with({ alpha })
     .run({ horizon: 2000 * 3600, replications: 10 })
     .precision(0.02)
@@ -16,10 +16,10 @@ const absence = (alpha: number, conflicts: number, says: string): Claim =>
 export default [
   absence(0, 25.35, 'among a thousand files'),
   absence(1, 27.83, 'when some are more popular than others'),
-  claim('Of the 80 updates of such a day 51 are to files that nobody else has changed.')
+  claim('The 80 updates of a working day offline change 51 files that no other client has changed.')
     .from('The same sum, with exp(-v t p) for the others')
     .gives({ replayed: 1000 * (1 - math.exp(-0.08)) * math.exp(-0.4) }),
-  claim('The longer a client is away and the more both sides write, the more conflicts there are.')
+  claim('The longer a client is offline and the more both sides write, the more conflicts there are.')
     .run({ horizon: 400 * 3600, replications: 5 })
     .order({
       conflicts: {

@@ -5,18 +5,18 @@ import { formulas } from './theory.ts'
 
 export default defineModel({
   name: 'webos/process-control',
-  title: 'Guests on a computer that has an owner',
+  title: 'Sandboxed guest processes on a shared computer',
   source:
     'Goldberg, Wagner, Thomas, Brewer, A secure environment for untrusted helper applications, USENIX Security 1996',
   parameters,
   metrics: {
-    sandboxSlowdown: { unit: '1', doc: 'CPU time that guests take over what they would take without a sandbox.' },
-    guestSlowdown: { unit: '1', doc: 'Time of guest jobs over what they would take alone, without a sandbox.' },
-    ownerSlowdown: { unit: '1', doc: 'Time that tasks of the owner take over what they would take alone.' },
-    ownerShare: { unit: '1', doc: 'Share of the CPU that the owner gets.' },
-    guestShare: { unit: '1', doc: 'Share of the CPU that all guests together take, the sandbox included.' },
-    refusedCalls: { unit: '1/s', doc: 'Forbidden calls per second of CPU time that guests take.' },
-    outOfMemory: { unit: '1', doc: 'Share of the jobs that end because an allocation fails.' },
+    sandboxSlowdown: { unit: '1', doc: 'CPU time of guest jobs relative to running without a sandbox.' },
+    guestSlowdown: { unit: '1', doc: 'Run time of guest jobs relative to running alone without a sandbox.' },
+    ownerSlowdown: { unit: '1', doc: "Run time of the machine owner's tasks relative to running without guests." },
+    ownerShare: { unit: '1', doc: "Fraction of the CPU that the machine's owner gets." },
+    guestShare: { unit: '1', doc: 'Fraction of the CPU used by all guests, including sandbox overhead.' },
+    refusedCalls: { unit: '1/s', doc: 'System calls denied by the sandbox per second of guest CPU time.' },
+    outOfMemory: { unit: '1', doc: 'Fraction of guest jobs terminated for exceeding the memory limit.' },
   },
   theory: formulas,
   run: { warmUp: 20, horizon: 320, replications: 10 },
@@ -24,7 +24,7 @@ export default defineModel({
   build(sim, p) {
     const fluid = new Fluid(sim)
     const cpu = fluid.addConstraint(1)
-    /** What each side gets of it: nobody is held back here. */
+    /** Meters the CPU use of each side; these constraints never bind. */
     const sides = { owner: fluid.addConstraint(1), guests: fluid.addConstraint(1) }
     const streams = {
       work: sim.stream('guest work'),
@@ -40,7 +40,7 @@ export default defineModel({
     const guests = { alone: sim.counter('work'), cpu: sim.counter('cpu time'), time: sim.counter('time') }
     const owner = { alone: sim.counter('owner work'), time: sim.counter('owner time') }
 
-    /** Waits until a side has had so many seconds of the CPU, at no more than a share of it. */
+    /** Waits until a side has received `seconds` of CPU time, using at most `share` of the CPU. */
     function* execute(seconds: number, side: keyof typeof sides, share = 1): ProcessBody {
       if (seconds === 0) return
       const done = sim.once('work')
@@ -51,7 +51,7 @@ export default defineModel({
     function* guest(): ProcessBody {
       for (;;) {
         const memory = p.memory.sample(streams.memory)
-        // Memory grows evenly with the work that is done.
+        // Memory grows linearly with the work that is done.
         const isTooLarge = memory > p.memoryCap
         const work = p.guestWork.sample(streams.work) * (isTooLarge ? p.memoryCap / memory : 1)
         const intercepted = work * p.systemCalls * p.intercepted

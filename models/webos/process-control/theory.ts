@@ -23,8 +23,8 @@ function slowdown({ systemCalls, intercepted, interceptTime }: Settings): number
 const isBusy = ({ ownerPause, ownerWork }: Settings): boolean => ownerPause.mean === 0 && ownerWork.mean > 0
 
 /**
- * Shares of the CPU of the owner and of each guest while he has work.
- * @source Max-min fairness: who wants less than an equal share gets it, the others divide the rest (Bertsekas and Gallager, Data
+ * CPU fractions of the owner and of each guest while the owner has work.
+ * @source Max-min fairness: demands below the fair share are met, the others split the rest (Bertsekas and Gallager, Data
  *   Networks, 2nd ed. (1992), section 6.5.2).
  */
 function rates({ guests, cpuCap }: Settings): { readonly owner: number; readonly guest: number } {

@@ -1,13 +1,13 @@
 import type { Resource, Simulation } from '../../../engine/index.ts'
 import type { Settings } from './parameters.ts'
 
-/** Has servers come and go with the load. @param servers those that run */
+/** The autoscaler: orders and releases servers as the load changes. @param servers the running ones */
 export function daemonOf(sim: Simulation, p: Settings, servers: Resource) {
   const seen = {
     orders: sim.counter('orders'),
     /** Servers that are paid for. */
     rented: sim.timeWeighted('rented', p.servers),
-    /** When the first server was ordered, when more came than the running ones could do from then on, and when it took requests, s. */
+    /** When the first server was ordered, when the load next exceeded capacity, and when that server started, s. */
     firstOrder: undefined as number | undefined,
     overload: undefined as number | undefined,
     firstStart: undefined as number | undefined,
@@ -26,12 +26,12 @@ export function daemonOf(sim: Simulation, p: Settings, servers: Resource) {
     })
   }
 
-  /** Orders a server, or gives one back, if this load asks for it, 1/s. */
+  /** Orders or releases a server if this load, 1/s, calls for it. */
   function look(load: number): void {
     const ratio = load / (servers.capacity * p.capacity)
     if (ratio >= p.threshold && !isStarting && servers.capacity < p.maxServers) order()
     else if (ratio < p.lowThreshold && servers.capacity > p.servers) {
-      // It ends what it has begun, and takes nothing more.
+      // The released server finishes its current request and takes no more.
       servers.setCapacity(servers.capacity - 1)
       seen.rented.add(-1)
     }

@@ -7,17 +7,20 @@ import { formulas } from './theory.ts'
 
 export default defineModel({
   name: 'webos/rent-a-server',
-  title: 'Servers that are rented when the load grows',
+  title: 'Autoscaling: renting servers as the load grows',
   source: 'Vahdat et al., WebOS: operating system services for wide area applications, HPDC 1998',
   parameters,
   metrics: {
-    overloadAfter: { unit: 's', doc: 'Time from the first order until the running servers are overloaded.' },
-    peakBacklog: { unit: 'requests', doc: 'Largest number of requests that wait.' },
+    overloadAfter: {
+      unit: 's',
+      doc: 'Time from ordering the first extra server until the running ones are overloaded.',
+    },
+    peakBacklog: { unit: 'requests', doc: 'Maximum number of waiting requests.' },
     catchUp: { unit: 's', doc: 'Time from the start of the first ordered server until the queue is empty.' },
-    longestWait: { unit: 's', doc: 'Longest time that a request waits.' },
-    meanWait: { unit: 's', doc: 'Mean time that a request waits.' },
+    longestWait: { unit: 's', doc: 'Maximum waiting time of a request.' },
+    meanWait: { unit: 's', doc: 'Mean waiting time of a request.' },
     orders: { unit: 'servers', doc: 'Servers ordered per day.' },
-    serverHours: { unit: 'hours', doc: 'Hours of all servers together, from their order on.' },
+    serverHours: { unit: 'hours', doc: 'Total server hours, each server counted from when it is ordered.' },
     cost: { unit: 'dollars', doc: 'Cost of all server hours.' },
   },
   theory: formulas,
@@ -35,7 +38,7 @@ export default defineModel({
     }
     const stream = sim.stream('arrivals')
     const law = p.arrivals === 'even' ? laws.deterministic(1) : laws.exponential(1)
-    // Even distances too begin anywhere.
+    // Evenly spaced arrivals also start at a random phase.
     const requests = arrivals(sim, { law, stream, from: stream.uniform01() / p.rate }, (number) => {
       sim.begin(station.call(new Job(number, sim.now)), onAnswer)
     })

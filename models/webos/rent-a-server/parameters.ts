@@ -1,17 +1,17 @@
 import { amount, choice, count, duration, rate, type Resolved } from '../../definition.ts'
 
 export const parameters = {
-  rate: rate('80/s', 'Requests per second at the beginning.'),
-  growth: rate(1, 'What is added to that each second, g; 0: it stays as it is.', { min: 0 }),
-  peak: rate('unlimited', 'Load at which it begins to fall as it has grown, down to the first rate, and up again.'),
-  arrivals: choice(['even', 'poisson'], 'Whether requests come at even intervals, as closed forms assume, or Poisson.'),
-  capacity: rate('100/s', 'Requests that a server can do per second, mu.'),
-  servers: count(1, 'servers', 'Servers at the beginning, the least that are kept, c.'),
-  maxServers: count(10, 'servers', 'Servers at most.'),
-  threshold: amount(0.8, '1', 'Load over running capacity at which another server is ordered, u.', { above: 0 }),
-  startDelay: duration('60s', 'Time from an order until the server takes requests, D.'),
-  lowThreshold: amount(0.3, '1', 'Load over running capacity below which a server is given back.'),
-  price: amount(0.1, 'dollars', 'Price of a server for an hour, from its order on.'),
+  rate: rate('80/s', 'Initial request rate.'),
+  growth: rate(1, 'Increase in the request rate every second, g; 0: constant load.', { min: 0 }),
+  peak: rate('unlimited', 'Peak request rate; the load then ramps down to the initial rate and up again.'),
+  arrivals: choice(['even', 'poisson'], 'Arrival process: evenly spaced, as the closed forms assume, or Poisson.'),
+  capacity: rate('100/s', 'Requests per second that one server can handle, mu.'),
+  servers: count(1, 'servers', 'Initial and minimum number of servers, c.'),
+  maxServers: count(10, 'servers', 'Maximum number of servers.', { unlimited: true }),
+  threshold: amount(0.8, '1', 'Scale-out threshold, u, as a ratio of load to running capacity.', { above: 0 }),
+  startDelay: duration('60s', 'Time from ordering a server until it accepts requests, D.'),
+  lowThreshold: amount(0.3, '1', 'Scale-in threshold: ratio of load to running capacity that releases a server.'),
+  price: amount(0.1, 'dollars', 'Price per server hour, charged from when the server is ordered.'),
 }
 
 export type Settings = Resolved<typeof parameters>
@@ -27,8 +27,8 @@ export function loadAt(time: number, { rate, growth, peak }: Settings): number {
 export function parameterProblem(p: Settings): string | undefined {
   if (p.maxServers < p.servers)
     return `maxServers is ${p.maxServers} and servers ${p.servers}: expected at least as many`
-  if (p.peak <= p.rate) return `peak is ${p.peak}/s and rate ${p.rate}/s: expected more`
+  if (p.peak <= p.rate) return `peak is ${p.peak}/s and rate ${p.rate}/s: expected peak above rate`
   return p.lowThreshold >= p.threshold
-    ? `lowThreshold is ${p.lowThreshold} and threshold ${p.threshold}: expected less, or each order would be taken back`
+    ? `lowThreshold is ${p.lowThreshold} and threshold ${p.threshold}: expected less, or each new server would be released at once`
     : undefined
 }

@@ -20,8 +20,8 @@ function overloadAfter(p: Settings): number | undefined {
 }
 
 /**
- * Requests that wait when the first server that was ordered starts, and what it can do beyond the load then, 1/s. Undefined where it is not
- * enough to serve them while the load grows on.
+ * Backlog when the first ordered server starts, and the spare capacity then, 1/s. Undefined if that is not enough to
+ * drain the backlog while the load keeps growing.
  */
 function atStart(p: Settings): { readonly backlog: number; readonly spare: number } | undefined {
   const load = atOrder(p)

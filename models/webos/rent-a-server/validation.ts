@@ -1,11 +1,10 @@
 import { claim, type Claim } from '../../claim.ts'
 
-const fluid =
-  'Fluid: what comes beyond the capacity waits, and is served by the spare capacity of the server that was ordered'
-const tolerance = { relative: 0.02, reason: 'requests are whole, and the formula is fluid' }
+const fluid = 'Fluid model: load above capacity queues up and is drained by the spare capacity of the new server'
+const tolerance = { relative: 0.02, reason: 'requests are discrete, and the formula is a fluid approximation' }
 
 const peak = (after: number, until: number, peakBacklog: number, says: string): Claim =>
-  claim(`While the load goes on growing, ${says}.`)
+  claim(`While the load keeps growing, ${says}.`)
     .from(`${fluid}: (g D - (1 - u) c mu)^2 / 2 g with c = 1, 2, 3`)
     .with({ rate: '80/s' })
     .run({ warmUp: after, horizon: until, replications: 3 })
@@ -13,58 +12,60 @@ const peak = (after: number, until: number, peakBacklog: number, says: string): 
     .gives({ peakBacklog })
 
 export default [
-  claim('A server that takes a minute to start is 40 s late at a growth of 1/s each second, and 800 requests wait.')
+  claim(
+    'With load growing by 1/s every second, a server that takes a minute to start is 40 s late: 800 requests queue.',
+  )
     .from(`${fluid}: overload after (1 - u) c mu / g = 20 s; (g D - (1 - u) c mu)^2 / 2 g requests`)
     .run({ horizon: 120, replications: 3 })
     .tolerance(tolerance)
     .gives({ overloadAfter: 20, peakBacklog: 800, catchUp: 15.28 }),
-  claim('Requests that come at random wait the same.')
+  claim('Poisson arrivals give the same peak backlog as evenly spaced ones.')
     .from(fluid)
     .with({ arrivals: 'poisson' })
     .run({ horizon: 120, replications: 100 })
-    .tolerance({ relative: 0.03, reason: 'the formula is fluid: the largest of many values lies above their mean' })
+    .tolerance({ relative: 0.03, reason: 'a fluid approximation: the maximum of many values lies above their mean' })
     .gives({ peakBacklog: 800 }),
-  claim('A jump from 50 to 150 per second has 3000 requests wait, and 18 000 wait for 10 s on average.')
-    .from(`${fluid}: (lambda - mu) D, gone after as long again; the request of second 40 waits longest`)
+  claim('A jump from 50 to 150 requests per second builds a backlog of 3000; 18 000 requests wait 10 s on average.')
+    .from(`${fluid}: (lambda - mu) D, drained in another D; the request arriving at 40 s waits longest`)
     .with({ rate: '150/s', growth: 0 })
     .run({ horizon: 120, replications: 3 })
     .tolerance(tolerance)
     .gives({ overloadAfter: 0, peakBacklog: 3000, catchUp: 60, meanWait: 10, longestWait: 20 }),
-  peak(1, 100, 800, 'the second server comes 800 requests late'),
-  peak(100, 180, 200, 'the third server comes 200 requests late'),
-  claim('The fourth server is in time, for the same share of more servers is more room to grow.')
+  peak(1, 100, 800, 'a backlog of 800 builds up before the second server starts'),
+  peak(100, 180, 200, 'a backlog of 200 builds up before the third server starts'),
+  claim('The fourth server starts in time, because the same threshold leaves more headroom with more servers.')
     .from(`${fluid}: g D < (1 - u) c mu`)
     .with({ rate: '80/s' })
     .run({ warmUp: 180, horizon: 300, replications: 3 })
-    .tolerance({ relative: 0, reason: 'nobody waits' })
+    .tolerance({ relative: 0, reason: 'no request waits' })
     .gives({ longestWait: 0 }),
-  claim('A load that grows by 1/s each second needs a server more every 80 s.')
+  claim('A load that grows by 1/s every second needs one more server every 80 s.')
     .from('Arithmetic: u mu / g')
     .with({ rate: '80/s' })
     .run({ warmUp: 40, horizon: 360, replications: 3 })
     .gives({ orders: 86_400 / 80 }),
-  claim('Whoever gives back a server below 45 % orders it again at once: 1440 times a day.')
-    .from('Arithmetic: low c / (c - 1) = 0.9 is not below the high threshold of 0.8; one order a start')
+  claim('With a scale-in threshold of 45 % the autoscaler flaps, ordering a server 1440 times a day.')
+    .from('Arithmetic: low c / (c - 1) = 0.9 is not below the high threshold of 0.8; one order per start-up')
     .with({ rate: '85/s', growth: 0, lowThreshold: 0.45 })
     .run({ warmUp: 30, horizon: 630, replications: 3 })
     .gives({ orders: 1440 }),
-  claim('Whoever gives it back below 40 % keeps it, and pays for two.')
+  claim('With a scale-in threshold of 40 % the second server is kept, and both are paid for.')
     .from('Arithmetic: low c / (c - 1) = 0.8 is not above the high threshold of 0.8')
     .with({ rate: '85/s', growth: 0, lowThreshold: 0.4, price: 3 })
     .run({ warmUp: 30, horizon: 930, replications: 3 })
     .gives({ orders: 0, serverHours: 0.5, cost: 1.5 }),
   claim('A load that rises to 170/s and falls again, in 240 s in all, orders two servers each time.')
-    .from('Arithmetic: above 80 and 160/s; they are given back below 90 and 60/s')
+    .from('Arithmetic: above 80 and 160/s; they are released below 90 and 60/s')
     .with({ rate: '50/s', peak: '170/s' })
     .run({ warmUp: 0, horizon: 480, replications: 3 })
     .gives({ orders: 720 }),
-  claim('Servers of twice the capacity and another one at the beginning are room enough for a start of a minute.')
+  claim('Starting with two servers of twice the capacity leaves enough headroom for a one-minute start-up.')
     .from(`${fluid}: g D < (1 - u) c mu`)
     .with({ capacity: '200/s', servers: 2 })
     .run({ horizon: 350, replications: 3 })
-    .tolerance({ relative: 0, reason: 'nobody waits' })
+    .tolerance({ relative: 0, reason: 'no request waits' })
     .gives({ longestWait: 0 }),
-  claim('Backlogs grow with the time to start, and with the threshold.')
+  claim('The backlog grows with the start-up delay and with the scale-out threshold.')
     .from(fluid)
     .run({ horizon: 160, replications: 3 })
     .order({

@@ -16,17 +16,17 @@ const policies = {
 
 export default defineModel({
   name: 'webos/replica-choice',
-  title: 'Which replica to pick',
+  title: 'Replica selection policies',
   source: 'Yoshikawa et al., Using smart clients to build scalable services, USENIX 1997',
   parameters,
   dependsOn,
   eachFor,
   metrics: {
-    serverTime: { unit: 's', doc: 'Mean time of a request at its replica.' },
-    throughput: { unit: '1/s', doc: 'Requests that are answered per second.' },
-    busiestShare: { unit: '1', doc: 'Share of the requests that the replica serves with most of them.' },
-    loadAge: { unit: 's', doc: 'Mean time since who picks had his last answer: how old loads are that answers tell.' },
-    reports: { unit: '1/s', doc: 'Messages per second that tell all loads to all who pick (least-loaded).' },
+    serverTime: { unit: 's', doc: 'Mean time that a request spends at its replica, waiting and in service.' },
+    throughput: { unit: '1/s', doc: 'Requests completed per second.' },
+    busiestShare: { unit: '1', doc: 'Fraction of requests served by the busiest replica.' },
+    loadAge: { unit: 's', doc: "Mean age of load data piggybacked on responses: time since a client's last response." },
+    reports: { unit: '1/s', doc: 'Load report messages per second from all replicas to all clients (least-loaded).' },
   },
   theory: formulas,
   laws: { queues, slow },

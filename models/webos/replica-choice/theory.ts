@@ -6,12 +6,12 @@ import type { Settings } from './parameters.ts'
 /** The closed forms of the metrics, each undefined where it does not apply. */
 export const formulas = { serverTime, loadAge }
 
-/** Requests per second that each replica can do. */
+/** Capacity of each replica, requests per second. */
 export function ratesOf({ replicas, capacity, service }: Settings): readonly number[] {
   return Array.from({ length: replicas }, (_, i) => capacity[i % capacity.length]! / (100 * service.mean))
 }
 
-/** How the requests are shared out by weight: by what each can do, or so that the mean time is least where that is possible. */
+/** Weights of the replicas: by capacity, or minimising the mean response time where that is possible. */
 export function sharesOf(p: Settings): readonly number[] {
   const rates = ratesOf(p)
   const canAll = rates.reduce((sum, rate) => sum + rate, 0) > p.callRate
@@ -65,7 +65,7 @@ export function queues(p: Settings): readonly OpenQueue[] {
   })
 }
 
-/** Who has not picked yet has no age, so that long ones are missed at first: it takes twice as long as for a mean of all. */
+/** A client has no age before its first pick, so long ages are missed at first: convergence takes twice the mean. */
 export function slow({ pickers, callRate }: Settings): readonly SlowTime[] {
-  return [fading('the time between two requests of who picks', (2 * pickers) / callRate, 0)]
+  return [fading('the time between two requests of a client', (2 * pickers) / callRate, 0)]
 }

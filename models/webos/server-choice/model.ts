@@ -5,7 +5,7 @@ import { reported } from '../../shared/balancing/reported.ts'
 import { dependsOn, parameters } from './parameters.ts'
 import { formulas } from './theory.ts'
 
-/** Who asks, a client or a resolver with all its clients, and the machines that are up for the session. */
+/** The requester (a client, or a resolver with all its clients) and the machines that are up for the session. */
 interface Visit {
   readonly asker: number
   readonly isUp: readonly boolean[]
@@ -13,17 +13,17 @@ interface Visit {
 
 export default defineModel({
   name: 'webos/server-choice',
-  title: 'Who picks the replica',
+  title: 'Directing clients to replicas: DNS, HTTP redirects or smart clients',
   source: 'Yoshikawa et al., Using smart clients to build scalable services, USENIX 1997',
   parameters,
   dependsOn,
   metrics: {
-    firstResponse: { unit: 's', doc: 'Mean time of the first request of a session, with redirection and time-outs.' },
-    laterResponse: { unit: 's', doc: 'Mean time of the others.' },
-    mainUtilisation: { unit: '1', doc: 'Share of the time in which the main site is busy.' },
-    lost: { unit: 'requests', doc: 'Requests that nobody answers.' },
-    delayed: { unit: 'requests', doc: 'Requests that are answered after one or more time-outs.' },
-    served: { unit: '1', doc: 'Share of the sessions that lose no request.' },
+    firstResponse: { unit: 's', doc: "Mean response time of a session's first request, with redirects and time-outs." },
+    laterResponse: { unit: 's', doc: 'Mean response time of the requests of a session after the first.' },
+    mainUtilisation: { unit: '1', doc: 'Fraction of time that the main site is busy.' },
+    lost: { unit: 'requests', doc: 'Number of requests that get no response.' },
+    delayed: { unit: 'requests', doc: 'Number of requests that succeed only after one or more time-outs.' },
+    served: { unit: '1', doc: 'Fraction of sessions that lose no request.' },
   },
   theory: formulas,
   run: { warmUp: 10, horizon: 60, replications: 10 },
@@ -48,10 +48,12 @@ export default defineModel({
     const failing = p.fails === 'replica' && policy !== 'central' ? 0 : p.replicas
     const hasFailed = (machine: number): boolean => machine === failing && sim.now >= p.failsAt
 
-    /** Smart clients who have found that a machine has failed. A proxy finds out for all of them. */
+    /** Smart clients that have detected the failure. A proxy detects it for all its clients. */
     const warned = new Set<number>()
     const whoLearns = (asker: number): number => (policy === 'smart-client' ? asker : 0)
-    /** When an asker was told where to go: now, but for resolvers, who ask the name server at times of their own and keep its answer. */
+    /**
+     * When a requester was given its replica: now, except for resolvers, which cache DNS answers at staggered times.
+     */
     function toldAt(asker: number): number {
       if (policy !== 'dns-alias' || p.ttl === 0) return sim.now
       const phase = asker / p.resolvers
@@ -86,7 +88,7 @@ export default defineModel({
       return replicas.map((_, step) => (chosen + step) % p.replicas).find(isGood) ?? chosen
     }
 
-    /** A connection, a request and its answer. @returns false when nobody has answered in time */
+    /** A connection, a request and its response. @returns false on a time-out */
     function* reach(machine: number, { asker, isUp }: Visit): ProcessBody<boolean> {
       if (!isUp[machine]! || hasFailed(machine)) {
         yield* sim.delay(p.clientTimeout)
@@ -99,7 +101,7 @@ export default defineModel({
       return true
     }
 
-    /** Asks a machine, and smart clients the next ones where it does not answer. @returns the one that does */
+    /** Tries a machine; smart clients fail over to the next ones. @returns the one that responds */
     function* ask(picked: number, visit: Visit): ProcessBody<number | undefined> {
       for (let step = 0; step < (isSmart ? p.replicas : 1); step++) {
         const machine = isSmart ? (picked + step) % p.replicas : picked

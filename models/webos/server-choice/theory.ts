@@ -4,7 +4,7 @@ import type { Settings } from './parameters.ts'
 /** The closed forms of the metrics, each undefined where it does not apply. */
 export const formulas = { served, mainUtilisation }
 
-/** Share of the sessions that find the machines up that they need. @source Independence. */
+/** Fraction of sessions that find all machines they need up. @source Independence. */
 function served({ policy, availability: a, replicas, failsAt }: Settings): number | undefined {
   if (failsAt < Infinity) return undefined
   const anyReplica = 1 - math.pow(1 - a, replicas)

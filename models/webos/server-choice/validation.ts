@@ -1,6 +1,6 @@
 import { claim, percent, rows, type Claim } from '../../claim.ts'
 
-const trips = 'Arithmetic: a connection is one round trip, a request and its answer another'
+const trips = 'Arithmetic: a connection is one round trip, a request and its response another'
 const outage = 'Arithmetic: lambda / s requests per second until the name server knows, and half a time to live more'
 const single = 'M/M/1: Kleinrock, Queueing Systems vol. 1 (1975), section 3.2'
 const independence = 'Independence of the machines'
@@ -11,7 +11,7 @@ const idle = (policy: string, first: number, later: number, says: string): Claim
     .run({ horizon: 5000, replications: 3 })
     .gives({ firstResponse: first / 1000, laterResponse: later / 1000 })
 
-/** Many resolvers, so that the time until they ask again is nearly the same in each run. */
+/** Many resolvers, so that the time until their entries expire is nearly the same in each run. */
 const dying = (ttl: number, callRate: number, lost: number, replications: number): Claim =>
   claim(`With one of four replicas dead, a TTL of ${ttl} s loses ${lost} requests at ${callRate} per second.`)
     .from(outage)
@@ -23,7 +23,7 @@ export default [
   idle('central', 170, 170, 'when it is far away'),
   idle('http-redirect', 211, 50, 'when its main site sends clients to a replica near them'),
   idle('smart-client', 50, 50, 'when clients know the replica near them'),
-  claim('Three times the distance is three times the wait, for the main site and for replicas.')
+  claim('Tripling all round-trip and service times triples the response times.')
     .from(trips)
     .with({
       policy: 'http-redirect',
@@ -43,7 +43,7 @@ export default [
     .with({ policy: 'http-redirect', failsAt: 0 })
     .run({ horizon: 30, replications: 40 })
     .gives({ lost: 250 }),
-  claim('One that notices after 20 s loses twice as many.')
+  claim('A main site that detects the failure after 20 s loses 500 requests.')
     .from('Arithmetic: lambda d / s')
     .with({ policy: 'http-redirect', failsAt: 0, detection: '20s' })
     .run({ horizon: 40, replications: 40 })
@@ -52,14 +52,14 @@ export default [
     .from('By mechanism')
     .with({ failsAt: 0, clients: 400, callRate: '20/s' })
     .run({ horizon: 1000, replications: 10 })
-    .tolerance({ relative: 0.03, reason: 'some begin another session before they have learnt of it' })
+    .tolerance({ relative: 0.03, reason: 'some clients begin another session before they detect the failure' })
     .gives({ lost: 0, delayed: 100 }),
-  claim('A proxy loses nothing either, and delays those only who come before it has given up the first request.')
+  claim('A proxy loses nothing, and delays only the sessions that start before its first time-out.')
     .from('By mechanism: the first one, and lambda / k s sessions per second for 10 s')
     .with({ policy: 'smart-proxy', failsAt: 0, callRate: '200/s', clientTimeout: '10s' })
     .run({ horizon: 25, replications: 60 })
     .gives({ lost: 0, delayed: 101 }),
-  claim('When the main site dies, clients who need it find nobody, and those who do not need it notice nothing.')
+  claim('When the main site fails, redirected clients lose requests; smart clients are unaffected.')
     .from('By mechanism')
     .with({ failsAt: 0, fails: 'main-site' })
     .run({ horizon: 20, replications: 3 })
@@ -72,7 +72,7 @@ export default [
     ['http-redirect', 0.5, 0.4375],
     ['dns-alias', 0.5, 0.5],
   ).map(([policy, availability, served]) =>
-    claim(`Three replicas of availability ${availability} serve ${percent(served, 6)} of the sessions by ${policy}.`)
+    claim(`Three replicas of availability ${availability} serve ${percent(served, 6)} of the sessions under ${policy}.`)
       .from(`${independence}: 1 - (1 - a)^3 that any replica is up`)
       .with({ policy, availability, replicas: 3, sessionLength: 1, clientTimeout: 0 })
       .run({ horizon: 100, replications: 10 })
@@ -80,12 +80,12 @@ export default [
       .tolerance(served > 0.99 ? { relative: 2e-5, reason: 'one session in a million' } : undefined)
       .gives({ served }),
   ),
-  claim('A main site that redirects in 1 ms is half busy when it feeds half of what fifty replicas can do.')
+  claim('A main site that redirects in 1 ms is 50 % busy when fifty replicas run at 50 % load.')
     .from('Arithmetic: lambda r / k')
     .with({ policy: 'http-redirect', replicas: 50, callRate: '2500/s' })
     .run({ warmUp: 2, horizon: 22, replications: 6 })
     .gives({ mainUtilisation: 0.5 }),
-  claim('Where each request goes to any of four replicas they are four queues, half busy at 200 requests per second.')
+  claim('With random selection, four replicas are four M/M/1 queues, 50 % busy at 200 requests per second.')
     .from(single)
     .with({
       policy: 'http-redirect',
@@ -99,8 +99,8 @@ export default [
     })
     .run({ warmUp: 10, horizon: 310, replications: 10 })
     .gives({ firstResponse: 0.02 }),
-  claim('At 60 % load any replica for each session is better than one for each resolver, and turns are better still.')
-    .from(`${single}: what uneven shares cost; Winston, Journal of Applied Probability 14, 1977`)
+  claim('At 60 % load, a random replica per session beats one per resolver, and round robin is better still.')
+    .from(`${single}: the cost of load imbalance; Winston, Journal of Applied Probability 14, 1977`)
     .with({
       policy: 'http-redirect',
       choice: 'random',

@@ -6,15 +6,15 @@ import { formulas } from './theory.ts'
 
 export default defineModel({
   name: 'webos/shared-files',
-  title: 'Files that many share',
+  title: 'Consistency policies for shared files',
   source: 'Vahdat et al., WebOS: operating system services for wide area applications, HPDC 1998',
   parameters,
   metrics: {
-    messages: { unit: '1/s', doc: 'Messages per second and copy that keep it up to date, answers included.' },
-    fetches: { unit: '1', doc: 'Share of the reads that fetch the file.' },
-    stale: { unit: '1', doc: 'Share of the reads that do not see the latest change.' },
-    readTime: { unit: 's', doc: 'Mean time that a read waits for messages.' },
-    kept: { unit: '1', doc: 'Share of the changes that nobody overwrites who has not seen them.' },
+    messages: { unit: '1/s', doc: 'Consistency messages per second per client and file, including replies.' },
+    fetches: { unit: '1', doc: 'Fraction of reads that fetch the file from the server.' },
+    stale: { unit: '1', doc: 'Fraction of reads that return a stale version.' },
+    readTime: { unit: 's', doc: 'Mean time that a read waits for the network.' },
+    kept: { unit: '1', doc: 'Fraction of updates that are not overwritten by a concurrent writer.' },
   },
   theory: formulas,
   laws: {

@@ -1,13 +1,13 @@
 import { arrivals, type Simulation } from '../../../engine/index.ts'
 import type { Settings } from './parameters.ts'
 
-/** A change of a file, from when it was closed on. */
+/** A change to a file, effective from when the file was closed. */
 interface Change {
   readonly client: number
   readonly closedAt: number
 }
 
-/** Has clients read and write the same files. @returns what comes of it */
+/** Runs clients that read and write the same files. @returns the statistics */
 export function shareFiles(sim: Simulation, p: Settings) {
   const { policy, clients } = p
   const copies = p.files * clients
@@ -17,13 +17,13 @@ export function shareFiles(sim: Simulation, p: Settings) {
     stale: sim.counter('stale reads'),
     messages: sim.counter('messages'),
     changes: sim.counter('changes'),
-    /** Changes that somebody has overwritten who had not seen them. */
+    /** Changes overwritten by a writer that had not seen them. */
     lost: sim.counter('lost changes'),
   }
-  /** By file and client: whether the copy of the client is up to date, and when news of a change were last sent to it. */
+  /** By file and client: whether the client's copy is up to date, and when an update was last pushed to it. */
   const isValid = new Uint8Array(copies).fill(1)
   const toldAt = new Float64Array(copies).fill(-Infinity)
-  /** By file: changes that may still be overwritten by somebody who has not seen them. */
+  /** By file: changes that a concurrent writer may still overwrite. */
   const recent: (readonly Change[])[] = Array.from({ length: p.files }, () => [])
 
   function read(file: number, client: number): void {
@@ -39,7 +39,7 @@ export function shareFiles(sim: Simulation, p: Settings) {
     seen.messages.increment(2)
   }
 
-  /** The file is replaced as a whole, with what others have closed since the writer opened it; or it is appended to. */
+  /** Replaces the whole file, losing what others closed since the writer opened it; or appends to it. */
   function close(file: number, writer: number): void {
     seen.changes.increment()
     if (policy !== 'append-only') {
@@ -51,7 +51,7 @@ export function shareFiles(sim: Simulation, p: Settings) {
     if (policy === 'invalidation' || policy === 'push') tell(file, writer)
   }
 
-  /** Tells all others who have a copy, each of whom acknowledges it. */
+  /** Notifies all other holders of a copy, and each acknowledges. */
   function tell(file: number, writer: number): void {
     for (let client = 0; client < clients; client++) {
       const copy = file * clients + client

@@ -20,20 +20,20 @@ function fetches(p: Settings): number {
   return p.policy === 'invalidation' ? otherWrites(p) / (otherWrites(p) + p.readRate) : 1
 }
 
-/** A call-back, a fetch, and the answer to each; or a copy of each change and its answer. */
+/** An invalidation, a fetch and their replies; or a push of each change and its acknowledgement. */
 function messages(p: Settings): number {
   if (p.policy === 'push') return 2 * (p.clients - 1) * p.writeRate
   return (p.policy === 'invalidation' ? 4 : 2) * p.readRate * fetches(p)
 }
 
-/** Reads while news are on their way. @source Poisson process: Feller, vol. 2 (1971), I.3. */
+/** Reads while an update is in flight. @source Poisson process: Feller, vol. 2 (1971), I.3. */
 function stale(p: Settings): number | undefined {
   if (p.readRate === 0) return undefined
   if (p.policy !== 'push') return 0
   return p.alpha > 0 ? undefined : -math.expm1(-otherWrites(p) * p.delay)
 }
 
-/** Changes that no other client overwrites who had the file open when they were made. */
+/** Changes that are not overwritten by a client that had the file open when they were made. */
 function kept(p: Settings): number | undefined {
   if (p.writeRate === 0) return undefined
   if (p.policy === 'append-only') return 1
