@@ -6,7 +6,7 @@ import { resolveParameters } from '../resolve.ts'
 import { loaded } from './loaded.ts'
 
 /** Claims about another part of a run than the theory of their model, which is about the whole of it. */
-const later = new Set(['While the load goes on growing, the third server comes 200 requests late.'])
+const later = new Set(['While the load keeps growing, a backlog of 200 builds up before the third server starts.'])
 
 describe.each([...loaded])('the model %s', (_, { model, claims }) => {
   const { theory = {}, laws = {} } = model

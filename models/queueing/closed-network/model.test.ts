@@ -49,7 +49,7 @@ describe('a closed network', () => {
   })
 
   it('needs somebody who serves', () => {
-    expect(() => run({ cpu: '0s', disk: '0s', database: '0s' })).toThrow('no station')
+    expect(() => run({ cpu: '0s', disk: '0s', database: '0s' })).toThrow('all stations have a service time of 0')
     expect(() => run({ cpu: '1s', disk: '0s', database: '0s', branch: '1s' }, 1)).not.toThrow()
   })
 })

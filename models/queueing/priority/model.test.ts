@@ -61,7 +61,7 @@ describe('a queue with priorities', () => {
 
   it('has no response of a class that never comes', () => {
     expect(run({ bulkRate: 0 })).toMatchObject({ bulkWait: null, bulkTimeInSystem: null })
-    expect(() => run({ urgentRate: 0, normalRate: 0, bulkRate: 0 })).toThrow('nobody ever comes')
+    expect(() => run({ urgentRate: 0, normalRate: 0, bulkRate: 0 })).toThrow('all arrival rates are 0')
   })
 })
 

@@ -163,10 +163,10 @@ describe('its parameters', () => {
 
   it('give each block of a scanner some time', () => {
     const instant = { scanners: 1, scanTime: 0, propagation: 0, processing: 0 }
-    expect(() => resolveParameters(model, instant)).toThrow(/infinitely many blocks/)
+    expect(() => resolveParameters(model, instant)).toThrow(/infinitely fast/)
   })
 
   it('leave something to observe', () => {
-    expect(() => resolveParameters(model, { readRate: 0, writeRate: 0 })).toThrow(/nothing to observe/)
+    expect(() => resolveParameters(model, { readRate: 0, writeRate: 0 })).toThrow(/nothing to measure/)
   })
 })

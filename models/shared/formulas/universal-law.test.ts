@@ -21,7 +21,7 @@ describe('measurements', () => {
 
   it('that no such law has are refused', () => {
     const growing = [1, 2, 4].map((processors) => ({ processors, throughput: processors * processors }))
-    expect(() => fitUniversalLaw(growing)).toThrow(/ask for a contention of -/)
+    expect(() => fitUniversalLaw(growing)).toThrow(/fit gives a contention of -/)
   })
 })
 
