@@ -49,6 +49,6 @@ describe('measurements', () => {
     expect(given('1,10\n2,fast\n')).toThrow(/measurements: x\.csv, line 2: "2,fast": expected a number of processors/)
     expect(given('0,10\n')).toThrow(/x\.csv, line 1: "0,10": expected a number of processors/)
     expect(given('1,10\n2,18\n')).toThrow(/x\.csv: 2 numbers of processors: expected at least 3/)
-    expect(given('1,10\n2,30\n4,90\n')).toThrow(/ask for a contention of -/)
+    expect(given('1,10\n2,30\n4,90\n')).toThrow(/fit gives a contention of -/)
   })
 })
