@@ -1,12 +1,12 @@
-name: A failure
-description: A command that fails, hangs or is much too slow, or a message that does not help.
+name: Bug report
+description: A command that fails, hangs or is much too slow, or an unhelpful message.
 labels: [failure]
 body:
   - type: textarea
     id: command
     attributes:
       label: What did you run?
-      description: The command, and the study file or program if it is your own, as short as it can be.
+      description: The command, and the study file or program if it is your own, reduced to a minimal example.
       render: shell
     validations:
       required: true
@@ -14,7 +14,7 @@ body:
     id: output
     attributes:
       label: What happened?
-      description: The whole output. With `MEANWHILE_DEBUG=1` before the command it says where the error arose.
+      description: The complete output. Set `MEANWHILE_DEBUG=1` to include a stack trace.
       render: text
     validations:
       required: true

@@ -1,4 +1,4 @@
-name: A model that is missing
+name: Model request
 description: A system or a mechanism that you would like to study.
 labels: [model]
 body:
@@ -13,17 +13,17 @@ body:
     id: source
     attributes:
       label: What can it be validated against?
-      description: A closed form, or a paper with figures and the parameters behind them. A model without any is not accepted.
+      description: A closed form, or a paper that gives both results and parameters. A model without either is not accepted.
     validations:
       required: true
   - type: textarea
     id: mechanism
     attributes:
       label: What must it contain, and what may it leave out?
-      description: Parameters that you would vary, metrics that you would read.
+      description: The parameters that you would vary and the metrics that you need.
   - type: checkboxes
     id: author
     attributes:
       label: Would you write it?
       options:
-        - label: Yes, with docs/adding-a-model.md in hand.
+        - label: Yes, following docs/adding-a-model.md.

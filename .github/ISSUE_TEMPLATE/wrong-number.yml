@@ -1,4 +1,4 @@
-name: A wrong number
+name: Wrong result
 description: A simulated result that disagrees with theory, with a paper, with a measurement or with itself.
 labels: [wrong number]
 body:
@@ -21,8 +21,8 @@ body:
   - type: textarea
     id: expected
     attributes:
-      label: What should it be, and who says so?
-      description: The formula with its conditions, or paper, year and figure. A simulated number proves nothing by itself.
+      label: What should it be, and according to which source?
+      description: The formula with its conditions, or paper, year and figure. Another simulation result is not enough on its own.
     validations:
       required: true
   - type: textarea
