@@ -97,7 +97,7 @@ describe('run', () => {
   it('warns of a queue whose waits are not over at the end, beside data that other programs read', async () => {
     const overloaded = ['run', 'queueing/mmc', '--set', 'servers=7', '--horizon', '600', '--replications', '2']
     const { code, out, err } = await runHere(...overloaded, '--jobs', '1', '--json')
-    expect(err).toMatch(/^warning: servers\.wait misses \d+ waits .+ \(Replication 0; so in 2 of 2\.\)$/m)
+    expect(err).toMatch(/^warning: servers\.wait leaves out \d+ waits .+ \(Replication 0; so in 2 of 2\.\)$/m)
     expect([code, Object.keys(JSON.parse(out) as object)]).toEqual([0, expect.arrayContaining(['model', 'responses'])])
     expect((await runHere('run', 'queueing/mmc', '--replications', '1', '--jobs', '1')).err).not.toContain('warning')
   })

@@ -106,7 +106,7 @@ export function rows<const Rows extends readonly (readonly unknown[])[]>(...tabl
   return table
 }
 
-/** A share as sentences have it, in so many significant digits at most: `33.8 %`. */
+/** A fraction as a percentage with at most `digits` significant digits: `33.8 %`. */
 export function percent(share: number, digits = 3): string {
   return `${Number((100 * share).toPrecision(digits))} %`
 }

@@ -11,7 +11,7 @@ export * from './definition.ts'
 export { type Nodes, spectatorOf, type Workers } from './contract/spectator.ts'
 export { RunFailed, type RunResult } from './simulate.ts'
 
-/** One run of a model, as far as it is not what the model says. */
+/** Options of one run; what is left out comes from the model. */
 export interface RunOptions<P extends Parameters = Parameters> extends Partial<Omit<Run, 'parameters'>> {
   /** Those that differ from the defaults; text with units is accepted, such as `10ms`. */
   readonly parameters?: { readonly [K in keyof P]?: PlainValue | undefined }
@@ -29,17 +29,17 @@ const runOptions: OptionNames<RunOptions> = {
   intervals: true,
 }
 
-/** What one run has to tell, by the metrics of its model. */
+/** The results of one run, typed by the metrics of its model. */
 export interface ResponsesOf<M extends Metrics> extends RunResult {
   readonly responses: { readonly [K in keyof M & string]: number | null } & Record<string, number | null>
 }
 
 /**
  * Makes one run of a model, in this thread: a pure function of both. Works in a browser. Without `warmUp` and `horizon` it is as long as
- * one of `meanwhile run`, which follows what is slow at these parameters; `horizon: model.run.horizon` has it as the model declares.
+ * one of `meanwhile run`, which adapts to the slow time scales at these parameters; `horizon: model.run.horizon` gives the declared length.
  * @example
  * simulate(model, { parameters: { servers: 3 }, seed: 'a' }).responses.meanWait
- * @throws {SimulationError} for an option that there is not
+ * @throws {SimulationError} for an unknown option
  * @throws {ParameterError} when the parameters do not suit the model
  * @throws {RunFailed} when the model throws or its responses are not those it declares
  */
@@ -57,7 +57,7 @@ export function simulate<P extends Parameters, M extends Metrics>(
   return simulateRun(model as unknown as Model, all) as ResponsesOf<M>
 }
 
-/** When a run is measured of which nobody says so: as `meanwhile run` has it. */
+/** The default warm-up and horizon of a run, the same as in `meanwhile run`. */
 function usualWindow(
   model: Model,
   run: RunOptions,

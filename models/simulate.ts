@@ -22,14 +22,14 @@ export interface Run {
   readonly parameters: Readonly<Record<string, PlainValue>>
   /** Random seed of a study. */
   readonly seed: string
-  /** Which independent repetition, counted from 0. */
+  /** Number of the replication, from 0. */
   readonly replication: number
   /**
-   * Mirror the random numbers of that replication instead of having own ones: the averages of such twins vary less than those of two
+   * Use the antithetic random numbers of that replication: the averages of such pairs vary less than those of two
    * independent runs, wherever the response rises or falls with what is drawn.
    */
   readonly twinOf?: number
-  /** Deleted start, s. */
+  /** Warm-up, excluded from the statistics, s. */
   readonly warmUp: number
   /** End time of the clock counted from 0, s; Infinity: until the model ends by itself. */
   readonly horizon: number
@@ -41,11 +41,11 @@ export interface Run {
   readonly intervals?: number
 }
 
-/** Looks on while a run is made, and changes nothing of it. */
+/** Observes a run without changing it. */
 export interface RunObserver {
-  /** Is told of every event. */
+  /** Called for every event. */
   readonly trace?: Trace
-  /** Is given the simulation before the model is built into it. */
+  /** Receives the simulation before the model is built into it. */
   readonly begins?: (sim: Simulation) => void
   /**
    * Is called every few thousand events. It may throw `EndedEarly`.
@@ -56,7 +56,7 @@ export interface RunObserver {
   readonly isPaused?: () => boolean
 }
 
-/** What one run has to tell. */
+/** The results of one run. */
 export interface RunResult {
   /** By metric, in the order of the model; null where the run has no value. */
   readonly responses: Record<string, number | null>
@@ -66,7 +66,7 @@ export interface RunResult {
   readonly stop: StopReason
   /** Hash of the event trajectory. */
   readonly fingerprint: string
-  /** What a reader of the responses must know; absent when there is nothing. */
+  /** Warnings about the responses; absent if there are none. */
   readonly remarks?: readonly Remark[]
   /** Independent observations in the run: see `looksOf`. Present where a share is 0 or 1. */
   readonly looks?: number
@@ -76,7 +76,7 @@ export interface RunResult {
   readonly series?: Readonly<Record<string, readonly (number | null)[]>>
 }
 
-/** What a run had found out when it was ended before its time. */
+/** The partial results of a run that was ended early. */
 export interface SoFar {
   /** Simulated time at which it was ended, s. */
   readonly time: number
@@ -84,7 +84,7 @@ export interface SoFar {
   readonly responses?: Readonly<Record<string, number | null>>
 }
 
-/** Thrown by somebody who looks on to end a run before its time; `simulate` adds what the run had found out. */
+/** Thrown by an observer to end a run early; `simulate` adds the partial results. */
 export class EndedEarly extends Error {
   override readonly name = 'EndedEarly'
   soFar: SoFar | undefined = undefined
@@ -211,7 +211,7 @@ function foundSoFar(model: Model, read: () => Given): Pick<SoFar, 'responses'> {
   }
 }
 
-/** Reads the metrics at the end of each interval and starts them anew, as the end of a warm-up does. */
+/** Reads the metrics at the end of each interval and resets them, as the end of a warm-up does. */
 function* observeSeries(
   model: Model,
   sim: Simulation,
@@ -237,7 +237,7 @@ function* observeSeries(
 function checkRun({ name }: Model, { seed, replication, twinOf = 0, warmUp, horizon, intervals }: Run): void {
   const wrongWindow = windowProblem(warmUp, horizon)
   if (wrongWindow !== undefined) throw new RangeError(`Model "${name}": ${wrongWindow}`)
-  if (seed === '') throw new RangeError(`Model "${name}": the seed is empty; expected some text.`)
+  if (seed === '') throw new RangeError(`Model "${name}": the seed is empty; expected a non-empty string.`)
   if (!(Number.isSafeInteger(replication) && replication >= 0)) {
     throw new RangeError(`Model "${name}": replication is ${replication}; expected an integer >= 0.`)
   }
@@ -252,5 +252,5 @@ function checkRun({ name }: Model, { seed, replication, twinOf = 0, warmUp, hori
 }
 
 function endedInWarmUp(warmUp: number): string {
-  return `the model ended by itself within the warm-up of ${warmUp} s, so that nothing was measured. Shorten the warm-up; a model that ends needs none.`
+  return `the model ended by itself within the warm-up of ${warmUp} s, so nothing was measured. Shorten the warm-up; a model that ends needs none.`
 }

@@ -43,7 +43,7 @@ describe('requests of each interval in a table', () => {
   it('have the length that is given where the table has no times', () => {
     expect(ratesOf('requests\n600\n1200\n', 'profile(load.csv requests, 1min)')).toEqual([10, 20])
     expect(ratesOf('t,requests\n0,600\n1,1200\n', 'profile(load.csv requests, 1min)')).toEqual([10, 20])
-    const problem = 'it needs the length of its intervals at the end'
+    const problem = 'it needs the interval length as its last argument'
     expect(() => ratesOf('requests\n600\n1200\n')).toThrow(problem)
     expect(() => ratesOf('t,requests\n0,600\n1,1200\n')).toThrow(`${problem}, as the column "t" has no unit`)
   })
@@ -52,7 +52,7 @@ describe('requests of each interval in a table', () => {
     const days = 'time,requests\n46084.375,600\n46084.375694,1200\n46084.376389,1200\n'
     expect(() => ratesOf(days)).toThrow('"46084.375694" can be a date in days')
     expect(ratesOf(days, 'profile(load.csv requests, 1min)')).toEqual([10, 20, 20])
-    expect(told.take().join()).toContain('Its rows are taken to be 1min apart.')
+    expect(told.take().join()).toContain('Its rows are assumed to be 1min apart.')
   })
 
   it('are refused where the table says another length', () => {
@@ -69,7 +69,7 @@ describe('requests of each interval in a table', () => {
     for (const written of [lines, withoutRows])
       expect(ratesOf(written.join('\n')).slice(10, 14)).toEqual([101, 101.167, 101.333, 101.5])
     expect(told.take()).toEqual([
-      'load.csv: 2 of 36 intervals have no value, and get one between those of their neighbours.',
+      'load.csv: 2 of 36 intervals have no value and are interpolated from their neighbours.',
     ])
   })
 
@@ -78,21 +78,21 @@ describe('requests of each interval in a table', () => {
     expect(ratesOf([first, ...others.filter((_, i) => i !== 2 && i !== 3)].join('\n'))).toEqual([
       0.05, 0.0166667, 0, 0, 0.0333333,
     ])
-    expect(told.take().join()).toContain('2 of 5 intervals have no row; nobody is taken to come in them.')
+    expect(told.take().join()).toContain('2 of 5 intervals have no row and are read as having no arrivals.')
   })
 
   it('are as many as in the interval before where the last one was cut, which is told', () => {
     expect(ratesOf(table([...steady, 1800])).slice(-2)).toEqual([101, 101])
-    expect(told.take().join()).toContain('the last interval has only 1800 and seems to be cut')
+    expect(told.take().join()).toContain('the last interval has only 1800 and looks incomplete')
     expect(ratesOf(table([...steady, 5880])).at(-1)).toBe(98)
     expect(ratesOf(table([...steady.map(() => 6000), 1800])).at(-1)).toBe(30)
     expect(told.take()).toEqual([])
   })
 
   it('are refused where too little is known, or rows do not follow each other', () => {
-    expect(() => ratesOf(table([600, '', 660, 600]))).toThrow('load.csv has nothing for 1 of its 4 intervals')
+    expect(() => ratesOf(table([600, '', 660, 600]))).toThrow('load.csv has no data for 1 of its 4 intervals')
     expect(() => ratesOf(`${table([600, 660])}\n2026-01-05 09:01:00,3`)).toThrow(
-      'load.csv:4: this row has the same time as that in line 3',
+      'load.csv:4: this row has the same time as line 3',
     )
     expect(() => ratesOf(`${table([600, 660, 600])}\n2026-01-05 09:03:30,3\n2026-01-05 09:04:30,5`)).toThrow(
       'load.csv:5: this row is 90s after the one before it',
@@ -102,11 +102,11 @@ describe('requests of each interval in a table', () => {
   it('are doubted where they look like rates', () => {
     for (const text of ['rate\n60.5\n61.2\n', 'calls\n60.5\n61.2\n', 'throughput\n60\n61\n']) {
       ratesOf(text, 'profile(load.csv, 1min)')
-      expect(told.take().join()).toContain('is read as counts of 1min each; for rates per second write load.csv (1/s).')
+      expect(told.take().join()).toContain('is read as counts per 1min; for rates per second write load.csv (1/s).')
     }
     ratesOf('count\n60\n61\n', 'hourly(load.csv)')
     expect(told.take().join()).toContain(
-      '"count" is read as a number per second; for counts write profile(load.csv, 1h)',
+      '"count" is read as a rate per second; for counts, give the interval, as in profile(load.csv, 1h)',
     )
   })
 

@@ -102,14 +102,14 @@ describe('arrivals', () => {
     const ofFile = withData(() => pattern.parse(counts))
     expect(pattern.parse(ofFile)).toBe(ofFile)
     for (const wrong of ['profile(counts.csv calls)', 'profile(30, 120)', 'profile(30, 120, 0s)'])
-      expect(() => resolved(pattern, wrong)).toThrow('it needs the length of its intervals at the end')
+      expect(() => resolved(pattern, wrong)).toThrow('it needs the interval length as its last argument')
   })
 
   it('are told to be per second where a column may have counts', () => {
     told.take()
     resolved(pattern, 'hourly(counts.csv calls)')
     expect(told.take().join()).toContain(
-      '"calls" is read as a number per second; for counts write profile(counts.csv calls',
+      '"calls" is read as a rate per second; for counts, give the interval, as in profile(counts.csv calls',
     )
   })
 
@@ -176,10 +176,10 @@ describe('a table as people have it', () => {
   ])('may have times in %s since 1970', (_, time) => expect(seconds(`at\n${time}\n`)).toEqual([1772548200.25]))
 
   it.each([
-    ['at\n0\n1772548200250\n', '', 'log.csv:2: "0" stands among times in ms since 1970'],
+    ['at\n0\n1772548200250\n', '', 'log.csv:2: "0" is mixed with times in ms since 1970'],
     ['Date\n46084\n46085\n', '', 'log.csv:2: "46084" can be a date in days, as spreadsheets'],
     ['at\n46084.604167\n46084.625\n46085.311806\n', '', 'log.csv:2: "46084.604167" can be a date in days, as'],
-    ['wait (parsec)\n3\n', '', 'log.csv:1: "wait (parsec)" says "parsec", which is no unit here'],
+    ['wait (parsec)\n3\n', '', 'log.csv:1: "wait (parsec)" says "parsec", which is not a known unit'],
     ['1,2\n3,4\n', 'wait', 'log.csv has no column "wait": name one of its 2 columns by number'],
     ['wait\n3\n10ms\n', '', 'log.csv:3: "3" has no unit beside 10ms: write 3ms or 3s'],
     ['wait,wait\n3,4\n', 'wait', 'there are 2 columns "wait": rename all but one'],
@@ -219,7 +219,7 @@ describe('a table of numbers for a model', () => {
   it('is refused where something is missing', () => {
     expect(() => textOf('size,speed\n1,2.5\n4,\n')).toThrow('pairs.csv:3: there is no value of "speed"')
     expect(() => textOf('size,speed\n1,2.5\n4,N/A\n')).toThrow(
-      'pairs.csv:3: "N/A" is no value; expected one in each row',
+      'pairs.csv:3: "N/A" is a missing value; expected a number in each row',
     )
     expect(() => textOf('a,b,c\n1,2,3\n')).toThrow('pairs.csv has the columns a, b, c; expected size and speed')
   })

@@ -195,7 +195,7 @@ describe('a design', () => {
     expect((await read('design: points.csv\n')).points).toEqual(study.points)
     writeFileSync(join(folder, 'points.csv'), 'servers,arrivalRate (1/moon)\n1,30\n')
     await expect(read('design: points.csv\n')).rejects.toThrow(
-      'points.csv:1:9: "arrivalRate (1/moon)" says "1/moon", which is no unit here; expected the unit of a rate',
+      'points.csv:1:9: "arrivalRate (1/moon)" says "1/moon", which is not a known unit; expected the unit of a rate',
     )
   })
 })

@@ -16,7 +16,7 @@ export interface ArrivalForm {
   read(inside: string): string
   /** Writes the canonical text as people do. */
   shown(inside: string): string
-  /** What the canonical text stands for. @param times so many times as many arrivals */
+  /** What the canonical text stands for. @param times factor on the arrival rate */
   pattern(inside: string, times: number): Arriving
 }
 
@@ -27,7 +27,7 @@ interface Intervals {
   readonly values: string
   /** s; undefined where the text does not say it. */
   readonly length: number | undefined
-  /** Whether all begins again or the last rate lasts; undefined where nobody says it. */
+  /** Whether the pattern repeats or holds its last rate; undefined if unspecified. */
   readonly after: 'repeat' | 'hold' | undefined
 }
 
@@ -58,7 +58,7 @@ function ofIntervals(example: string, usual?: number): ArrivalForm {
         : { value: numbersIn(values, length ?? needsLength(), usual), interval: length ?? 0 }
       const rates = numbersOf(value)
       if (!rates.every((rate) => rate >= 0) || !rates.some((rate) => rate > 0))
-        throw new RangeError('it has no rate above 0, or one below')
+        throw new RangeError('its rates must be >= 0, and at least one > 0')
       return [value, usual === undefined ? `${interval}s` : [], after ?? []].flat().join(', ')
     },
     shown(inside) {
@@ -70,7 +70,7 @@ function ofIntervals(example: string, usual?: number): ArrivalForm {
       const { values, length = 0, after } = intervalsIn(inside, usual)
       const rates = numbersOf(values).map((rate) => times * rate)
       const end = rates.length * length
-      // A day or a week by the hour is meant to come again.
+      // A day or a week by the hour is meant to repeat.
       const isOpen = after === undefined && namesColumn(values) && end % (24 * hour) !== 0
       return inIntervals(rates, length, { repeats: after !== 'hold', saidUntil: isOpen ? end : undefined })
     },
@@ -78,7 +78,7 @@ function ofIntervals(example: string, usual?: number): ArrivalForm {
 }
 
 function needsLength(): never {
-  throw new RangeError('it needs the length of its intervals at the end')
+  throw new RangeError('it needs the interval length as its last argument')
 }
 
 /** Numbers in base units as a text. Those without a unit are counts in an interval, unless that has its usual length. */
@@ -123,7 +123,7 @@ const ofBursts: ArrivalForm = {
     const [calm = 0, busy = 0, ...times] = numbers
     if (numbers.length !== 4) throw new RangeError('it needs two rates and two times')
     if (calm < 0 || busy < 0 || calm + busy === 0 || times.some((time) => !(time > 0)))
-      throw new RangeError('its rates have to be 0 or more, not both 0, and its times more')
+      throw new RangeError('its rates must be >= 0 and not both 0, and its times > 0')
     return numbers.join(', ')
   },
   shown: (inside) =>
@@ -144,7 +144,7 @@ const ofTrace: ArrivalForm = {
     const { sorted } = arrivalTimes(columnNumbers(value))
     if (value !== inside && areEven(sorted))
       tellOfFile(
-        `${inside}: its times are all ${formatQuantity(timeBetween(sorted[0]!, sorted[1]!), 's')} apart, and one customer comes at each; for counts beside them write profile(...).`,
+        `${inside}: its times are all ${formatQuantity(timeBetween(sorted[0]!, sorted[1]!), 's')} apart, and each is read as one arrival; to use a column of counts, write profile(...).`,
       )
     return value
   },
@@ -155,7 +155,7 @@ const ofTrace: ArrivalForm = {
   },
 }
 
-/** Whether so many times are as far apart as the rows of a table of intervals. */
+/** Whether times are evenly spaced, like the rows of a table of intervals. */
 function areEven(times: Float64Array): boolean {
   const gap = times[1]! - times[0]!
   return (

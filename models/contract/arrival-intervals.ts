@@ -12,7 +12,7 @@ import { cutEnds, filledCounts, type IntervalCount } from './gap-filling.ts'
 import { tellOfFile } from './input-texts.ts'
 import { formatQuantity, isBare } from './quantity.ts'
 
-/** Rates of equal intervals that a column of a file says. */
+/** Rates of equal intervals, read from a column of a file. */
 export interface IntervalColumn {
   /** What stands for them, in 1/s, in the value of a parameter. */
   readonly value: string
@@ -20,7 +20,7 @@ export interface IntervalColumn {
   readonly interval: number
 }
 
-/** Share of the intervals that may be without a count. */
+/** Largest fraction of the intervals that may lack a count. */
 const mostUnknown = 0.1
 
 /**
@@ -49,7 +49,7 @@ const saysRate = /(?<![a-z])(?:rates?|throughput|frequency|load|lambda|[rqt]ps|s
 function doubtRates(text: string, { path, column }: NamedColumn): void {
   if (saysRate.test(column.name)) return
   tellOfFile(
-    `${path}: "${column.name || text}" is read as a number per second; for counts write profile(${text}, 1h) or the like.`,
+    `${path}: "${column.name || text}" is read as a rate per second; for counts, give the interval, as in profile(${text}, 1h).`,
   )
 }
 
@@ -58,7 +58,7 @@ function doubtCounts(text: string, { path, column }: NamedColumn, rates: readonl
   const length = formatQuantity(interval, 's')
   if (saysRate.test(column.name) || counts.some((count) => Math.abs(count - Math.round(count)) > 1e-6 * count))
     tellOfFile(
-      `${path}: "${column.name || text}" is read as counts of ${length} each; for rates per second write ${text} (1/s).`,
+      `${path}: "${column.name || text}" is read as counts per ${length}; for rates per second write ${text} (1/s).`,
     )
 }
 
@@ -80,7 +80,7 @@ function ratesOfAll(
     if (cut[i] !== true) continue
     const count = Math.round(all[place]!.count!)
     tellOfFile(
-      `${path}: the ${i === 0 ? 'first' : 'last'} interval has only ${count} and seems to be cut; it is taken to have as many as its neighbour.`,
+      `${path}: the ${i === 0 ? 'first' : 'last'} interval has only ${count} and looks incomplete; the value of its neighbour is used instead.`,
     )
     all[place] = { count: undefined, hasRow: true }
   }
@@ -89,13 +89,13 @@ function ratesOfAll(
   const unknown = between - cut.filter((isCut) => isCut).length
   if (unknown > mostUnknown * all.length)
     throw new RangeError(
-      `${path} has nothing for ${unknown} of its ${all.length} intervals; add what is known, or 0 where nothing came`,
+      `${path} has no data for ${unknown} of its ${all.length} intervals; add the values, or 0 where nothing arrived`,
     )
   if (unknown > 0)
     tellOfFile(
-      `${path}: ${unknown} of ${all.length} intervals have no value, and get one between those of their neighbours.`,
+      `${path}: ${unknown} of ${all.length} intervals have no value and are interpolated from their neighbours.`,
     )
   if (empty > 0)
-    tellOfFile(`${path}: ${empty} of ${all.length} intervals have no row; nobody is taken to come in them.`)
+    tellOfFile(`${path}: ${empty} of ${all.length} intervals have no row and are read as having no arrivals.`)
   return counts.map((count) => count / interval)
 }

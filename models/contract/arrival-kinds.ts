@@ -19,31 +19,31 @@ export interface PeakRate {
   readonly to: number
 }
 
-/** When customers come, but for what the text of a pattern tells. */
+/** An arrival process, without the text that describes it. */
 export type Arriving = Omit<ArrivalPattern, 'times'>
 
-/** When customers come. */
+/** An arrival process. */
 export interface ArrivalPattern {
-  /** Customers per second in the mean: in the long run, or while they come. */
+  /** Mean arrivals per second: in the long run, or while the arrivals last. */
   readonly rate: number
-  /** Whether they come independently of each other at a constant rate, as closed forms ask for. */
+  /** Whether it is a Poisson process with a constant rate, as closed forms require. */
   readonly isPoisson: boolean
-  /** How many come per second at each time; of a log the mean over intervals in which there are many, of a ramp the most in each of many steps. */
+  /** The rate over time: for a log, averaged over intervals with many arrivals; for a ramp, the maximum of each small step. */
   readonly rates: Schedule
-  /** Whether the times in `rates` are only the means of those that are drawn; default false. */
+  /** Whether the times in `rates` are only the means of random durations; default false. */
   readonly isDrawn?: boolean
-  /** When the last of them comes, s: Infinity but for the times of a log. */
+  /** Time of the last arrival, s: Infinity except for a log. */
   readonly end: number
-  /** Until when it is said what comes, s, where nobody says what comes after; absent elsewhere. */
+  /** End of the specified rates, s, if what follows is unspecified; otherwise absent. */
   readonly saidUntil?: number | undefined
   /**
-   * The highest rate of a run: what a system has to bear, where `rate` is what it has to bear in the mean.
+   * The peak rate of a run, as opposed to the mean `rate`.
    * @param until the end of the run, s; default: the whole pattern counts
    */
   peak(until?: number): PeakRate
-  /** The pattern with so many times as many arrivals, > 0: rates are multiplied, and a log is gone through so many times as fast. */
+  /** The pattern scaled by a factor > 0: rates are multiplied, and a log is replayed that many times as fast. */
   times(factor: number): ArrivalPattern
-  /** Has them come; `onArrival` is given the number of each, from 0. */
+  /** Starts the arrivals; `onArrival` receives the number of each, from 0. */
   start(sim: Simulation, stream: RandomStream, onArrival: (index: number) => void): ArrivalSource
 }
 
@@ -129,7 +129,7 @@ function meanOf(rates: Schedule): number {
   return last > 0 ? last : rates.between(0, end) / end
 }
 
-/** A Poisson process whose rate is one of two in turn, each for an exponential time: a Markov-modulated one. */
+/** A Markov-modulated Poisson process: two rates alternate, each for an exponential time. */
 export function bursts([calm, busy, calmTime, busyTime]: readonly [number, number, number, number]): Arriving {
   const means = [
     [0, calm],
@@ -147,7 +147,7 @@ export function bursts([calm, busy, calmTime, busyTime]: readonly [number, numbe
         let now = 0
         for (let [rate, time, next, nextTime] = [calm, calmTime, busy, busyTime]; ;) {
           const until = now + turns.exponential(time)
-          // The exponential law has no memory: what is left of a gap is drawn anew at the other rate.
+          // The exponential distribution is memoryless: the rest of a gap is redrawn at the other rate.
           if (rate > 0) while ((now += stream.exponential(1 / rate)) < until) yield now
           now = until
           ;[rate, time, next, nextTime] = [next, nextTime, rate, time]
@@ -170,7 +170,7 @@ export function recorded(times: readonly number[]): Arriving {
   })
 }
 
-/** Of so many arrivals the standard deviation is 3 % of their number, if they come independently. */
+/** With this many Poisson arrivals the standard deviation is 3 % of the count. */
 const many = 1000
 const mostIntervals = 60
 

@@ -9,17 +9,17 @@ const form = new RegExp(`^\\s*(${Object.keys(arrivalForms).join('|')})\\s*\\(\\s
 const multiple = /^\s*(\d*\.?\d+(?:e[-+]?\d+)?)\s*(?:[*×x]|times\b)\s*(.+)$/is
 const multipleBehind = /^\s*(.+\))\s*[*×x]\s*(\d*\.?\d+(?:e[-+]?\d+)?)\s*$/is
 const examples = Object.values(arrivalForms).map(({ example }) => example)
-const expects = `a rate > 0 in 1/s, such as 5/s; also ${examples.join(', ')}, 3 x any of them`
+const expects = `a rate > 0 in 1/s, such as 5/s; also ${examples.join(', ')}, or a multiple such as 3 x any of these`
 
 /**
  * Arrivals, written as a rate (`5/s`: a Poisson process), or as a form whose rate changes:
  * - `steps(100/s, 300/s at 2min, 100/s at 12min)` and `ramp(100/s to 900/s in 10min)`, after which the last rate lasts;
- * - `hourly(2/s, 8/s, 5/s)`, one rate for each hour, and `profile(requests.csv requests, 1min)`, as many in each interval as a column says:
- *   both begin again at their end, or the last rate lasts with `hold` behind them;
- * - `bursts(2/s, 50/s, 1min, 5s)`, two rates that take turns, each for a time that is drawn with the given mean;
+ * - `hourly(2/s, 8/s, 5/s)`, one rate for each hour, and `profile(requests.csv requests, 1min)`, counts per interval from a column:
+ *   both repeat at their end, or keep the last rate if followed by `hold`;
+ * - `bursts(2/s, 50/s, 1min, 5s)`, two alternating rates, each for a random time with the given mean;
  * - `trace(log.csv time)`, the times of a log, the first of which is the beginning.
  *
- * `1.5 * ` before any of them has so many times as many come: rates are multiplied, and a log is gone through so many times as fast.
+ * `1.5 * ` before any of them scales it: rates are multiplied, and a log is replayed that many times as fast.
  */
 export function arrivalPattern(options: { doc: string; default: number | string }): Parameter<ArrivalPattern> {
   const parse = (input: unknown): PlainValue => {
@@ -56,7 +56,7 @@ function partsOf(value: PlainValue): { factor: number; name: string | undefined;
 }
 
 /**
- * A pattern with so many times as many arrivals.
+ * A pattern with its arrival rate multiplied by a factor.
  * @param pattern canonical value of such a parameter
  * @throws RangeError unless the factor is above 0
  */

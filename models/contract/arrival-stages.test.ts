@@ -27,15 +27,15 @@ describe('rates one after the other', () => {
   })
 
   it.each([
-    ['steps(100/s, 300/s)', '"300/s" does not say when'],
-    ['steps(300/s at 2min)', 'it does not say what comes before "300/s at 2min"'],
-    ['steps(1/s, 3/s at 2min, 5/s at 1min)', '"5/s at 1min" does not follow what is before it, which ends at 2min'],
-    ['steps(1/s for 1min, 5/s at 2min)', '"5/s at 2min" does not follow what is before it, which ends at 1min'],
-    ['steps(1/s to 5/s in 2min)', '"1/s to 5/s in 2min" is no step but a ramp'],
-    ['steps(1/s, 5/s at 2min, repeat)', 'it does not say how long its last rate lasts'],
+    ['steps(100/s, 300/s)', '"300/s" has no start time'],
+    ['steps(300/s at 2min)', 'it gives no rate before "300/s at 2min"'],
+    ['steps(1/s, 3/s at 2min, 5/s at 1min)', '"5/s at 1min" does not follow the previous stage, which ends at 2min'],
+    ['steps(1/s for 1min, 5/s at 2min)', '"5/s at 2min" does not follow the previous stage, which ends at 1min'],
+    ['steps(1/s to 5/s in 2min)', '"1/s to 5/s in 2min" is a ramp, not a step'],
+    ['steps(1/s, 5/s at 2min, repeat)', 'it needs the time at which it repeats'],
     ['steps(0/s, 0/s at 5min)', 'it has no rate above 0'],
-    ['ramp(to 5/s in 2min)', '"to 5/s in 2min" does not say from which rate'],
-    ['ramp(1/s, 5/s, 2min)', '"5/s" does not say when'],
+    ['ramp(to 5/s in 2min)', '"to 5/s in 2min" has no starting rate'],
+    ['ramp(1/s, 5/s, 2min)', '"5/s" has no start time'],
   ])('%s is refused', (written, problem) => {
     expect(() => parameter.parse(written)).toThrow(problem)
   })

@@ -1,11 +1,11 @@
 import { type Change, later } from '../../engine/index.ts'
 import { formatQuantity, quantitiesOfOneKind } from './quantity.ts'
 
-/** Rates that are said one after the other. */
+/** A sequence of rates. */
 export interface Stages {
   /** Rates per second and the times, s, at which they begin, or at which a ramp has reached them. */
   readonly points: readonly Change[]
-  /** When all of it begins again, s; Infinity for never: then the last rate lasts. */
+  /** When the sequence repeats, s; Infinity for never: the last rate then holds. */
   readonly period: number
   /** When the last rate ends, s, where nothing says what comes after. */
   readonly ends?: number
@@ -47,9 +47,9 @@ class StagesInOrder {
     const { start, rate = '', within, at, length } = { ...(line.exec(text) ?? level.exec(text))?.groups }
     if (within === undefined) this.beginAt(at, text)
     else {
-      if (this.kind === 'steps') this.refuse(`"${text}" is no step but a ramp`)
+      if (this.kind === 'steps') this.refuse(`"${text}" is a ramp, not a step`)
       const from = start === undefined ? this.points.at(-1)?.[1] : this.rate(start)
-      this.goTo(from ?? this.refuse(`"${text}" does not say from which rate`))
+      this.goTo(from ?? this.refuse(`"${text}" has no starting rate`))
       this.now = later(this.now, this.lengthOf(within))
     }
     this.goTo(this.rate(rate))
@@ -61,17 +61,17 @@ class StagesInOrder {
   }
 
   private beginAt(at: string | undefined, text: string): void {
-    if (at === undefined) return this.isOver ? undefined : this.refuse(`"${text}" does not say when`)
+    if (at === undefined) return this.isOver ? undefined : this.refuse(`"${text}" has no start time`)
     const time = this.time(at)
     const { kind, now, isOver, points } = this
-    if (points.length === 0 && time !== 0) this.refuse(`it does not say what comes before "${text}"`)
+    if (points.length === 0 && time !== 0) this.refuse(`it gives no rate before "${text}"`)
     // What lasts for a given time leaves no time open before the next step.
     const isNext = kind === 'ramp' ? time >= now : isOver ? time === now : time > now
-    if (!isNext) this.refuse(`"${text}" does not follow what is before it, which ends at ${formatQuantity(now, 's')}`)
+    if (!isNext) this.refuse(`"${text}" does not follow the previous stage, which ends at ${formatQuantity(now, 's')}`)
     this.now = time
   }
 
-  /** @param isSaid whether somebody says that the last rate lasts */
+  /** @param isSaid whether the text says that the last rate holds */
   lasting(isSaid: boolean): Stages {
     const isKnown = isSaid || this.kind === 'ramp' || !this.isOver
     return { points: this.checked(), period: Infinity, ...(!isKnown && { ends: this.now }) }
@@ -80,7 +80,7 @@ class StagesInOrder {
   repeated(at: string | undefined): Stages {
     const period = at === undefined ? this.now : this.time(at)
     if (!(period > 0 && (this.isOver ? period >= this.now : at !== undefined && period > this.now)))
-      this.refuse('it does not say how long its last rate lasts before it begins again, as in "repeat at 20min"')
+      this.refuse('it needs the time at which it repeats, as in "repeat at 20min"')
     return { points: this.checked(), period }
   }
 
@@ -91,14 +91,14 @@ class StagesInOrder {
 
   /** Adds the rate that is reached now, unless it changes nothing. */
   private goTo(rate: number): void {
-    if (!(rate >= 0 && rate < Infinity)) this.refuse('its rates have to be 0 or more')
+    if (!(rate >= 0 && rate < Infinity)) this.refuse('its rates must be >= 0')
     const [before, last] = this.points.at(-1) ?? []
     if (last !== rate || (this.kind === 'ramp' && before !== this.now)) this.points.push([this.now, rate])
   }
 
   private lengthOf(text: string): number {
     const length = this.time(text)
-    return length > 0 && length < Infinity ? length : this.refuse(`"${text}" is no length`)
+    return length > 0 && length < Infinity ? length : this.refuse(`"${text}" is not a duration > 0`)
   }
 
   private refuse(problem: string): never {

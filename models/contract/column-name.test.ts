@@ -44,9 +44,13 @@ describe('the unit in the name of a column', () => {
   it.each(without.split('|'))('"%s" has none', (name) => expect(columnName(name, 's').unit).toBeUndefined())
 
   it.each([
-    ['wait (parsec)', 's', '"wait (parsec)" says "parsec", which is no unit here; expected the unit of a duration in'],
-    ['wait_ticks', 's', 'says "ticks", which is no unit here'],
-    ['wait (10 ms)', 's', 'says "10 ms", which is no unit here'],
+    [
+      'wait (parsec)',
+      's',
+      '"wait (parsec)" says "parsec", which is not a known unit; expected the unit of a duration in',
+    ],
+    ['wait_ticks', 's', 'says "ticks", which is not a known unit'],
+    ['wait (10 ms)', 's', 'says "10 ms", which is not a known unit'],
     [
       'link (Mb)',
       'bit/s',
@@ -55,14 +59,14 @@ describe('the unit in the name of a column', () => {
     ['link_mbps', 'bit/s', 'says "mbps", which can be MB/s or Mbit/s'],
     ['size_KB', 'B', 'which can be kB (1000) or KiB (1024)'],
     ['wait_m', 's', 'which can be min or ms'],
-    ['wait_min', 's', 'ends in "min", which can be a unit or a word of its own'],
+    ['wait_min', 's', 'ends in "min", which could be a unit or an ordinary word'],
     ['calls_hour', '1/s', 'says "hour", which is a duration'],
-    ['calls per month', '1/s', 'says "/month", which is no unit here'],
-    ['daily calls', '1/s', 'says "daily", which is no unit here'],
-    ['wait (x10 ms)', 's', 'says "x10 ms", which is no unit here'],
-    ['calls (last hour)', '1/s', 'says "last hour", which is no unit here'],
+    ['calls per month', '1/s', 'says "/month", which is not a known unit'],
+    ['daily calls', '1/s', 'says "daily", which is not a known unit'],
+    ['wait (x10 ms)', 's', 'says "x10 ms", which is not a known unit'],
+    ['calls (last hour)', '1/s', 'says "last hour", which is not a known unit'],
     ['wait_ms', '1/s', 'says "ms", which is a duration; expected the unit of a rate'],
-    ['wait (parsec)', undefined, 'which is no unit here; expected a unit in brackets'],
+    ['wait (parsec)', undefined, 'which is not a known unit; expected a unit in brackets'],
   ])('"%s" is refused for %s', (name, base, message) => expect(() => columnName(name, base)).toThrow(message))
 
   it('takes a minimum beside a maximum for one', () => {

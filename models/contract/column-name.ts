@@ -44,7 +44,7 @@ function partsOf(
       : { unit: unitInside, rest: outside }
   // A minimum, or the fourth of several series.
   const mayBeWord = unitInside === undefined && /^(?:min|d)$/i.test(unit ?? '')
-  const found = mayBeWord ? `ends in "${unit}", which can be a unit or a word of its own` : doubt(unit, base)
+  const found = mayBeWord ? `ends in "${unit}", which could be a unit or an ordinary word` : doubt(unit, base)
   return {
     name: name || outside,
     unit,
@@ -85,7 +85,7 @@ export function shownNames(header: readonly string[]): string {
 
 /**
  * A cell with the unit that the name of its column says: `8` below `latency (ms)` is `8 ms`. A cell with a unit of its own says more.
- * @throws {ValueProblem} for a law such as uniform(1, 2), of which not every number is a time
+ * @throws {ValueProblem} for a distribution such as uniform(1, 2), of which not every number is a time
  */
 export function withUnitOf({ unit }: Pick<ColumnName, 'unit'>, cell: string): string {
   if (unit === undefined) return cell
@@ -142,7 +142,7 @@ function inBrackets(text: string, base: string | undefined, besideStatistics: bo
 
 function doubt(unit: string | undefined, base: string | undefined): string | undefined {
   const problem = unit === undefined ? undefined : unitProblem(unit, base)
-  return problem && `says "${unit}", which ${problem.startsWith('has the unknown') ? 'is no unit here' : problem}`
+  return problem && `says "${unit}", which ${problem.startsWith('has the unknown') ? 'is not a known unit' : problem}`
 }
 
 const examples: Readonly<Record<string, string>> = { s: 'ms', B: 'KiB', 'bit/s': 'Mbps', '1/s': '1/min', '1': '%' }
@@ -152,5 +152,5 @@ function problemOf(written: string, found: string, name: string, base: string | 
   const example = isUnit(like, base) ? like : examples[base ?? 's']
   const what = base === undefined ? 'a unit' : `the unit of ${dimensions[base]?.phrase ?? `a number (${base})`}`
   const shown = example === undefined ? '' : `, as in "${name || 'value'} (${example})"`
-  return new ValueProblem(written, `${what} in brackets${shown}, or a name that says none`, found)
+  return new ValueProblem(written, `${what} in brackets${shown}, or a name without a unit`, found)
 }

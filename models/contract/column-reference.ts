@@ -1,6 +1,6 @@
 import { readingOf } from './units.ts'
 
-/** A column of a file, as laws and arrivals name it: `waits.csv service (ms)`. */
+/** A column of a file, as distributions and arrivals name it: `waits.csv service (ms)`. */
 export interface ColumnReference {
   readonly path: string
   /** Undefined where the file has a single column. */

@@ -152,6 +152,6 @@ function isSame(unit: string, other: string, base: string): boolean {
 /** @throws when the numbers are not at hand */
 export function columnNumbers(value: string): number[] {
   const text = textOfValue(value)
-  if (text === undefined) throw new Error(`The data of "${value}" is not at hand: give the path of its file anew.`)
+  if (text === undefined) throw new Error(`The data of "${value}" is not available: give the path of its file again.`)
   return text.split('\n').map(Number)
 }

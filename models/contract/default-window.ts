@@ -6,13 +6,13 @@ import { isShort, needOf, sufficientWindow, type Window } from './sufficient-win
 import { caught } from './value-problem.ts'
 
 /**
- * A run gets at most so many times the customers of one at the defaults of its model without being asked for; so many times its length,
+ * By default a run has at most this many times the customers of a run at the model's defaults, or this many times its length
  * where the model has no open queue.
  */
 const mostTimes = 10
 
 /**
- * When the runs of a model are measured unless somebody says otherwise, one window for each design point: as the model
+ * The default measurement window of each design point: as the model
  * declares, and for longer where its queues, or whatever else is slow in it, take longer to settle.
  * @param points every parameter of the model
  */

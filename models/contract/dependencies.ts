@@ -7,7 +7,7 @@ export type Setting<P extends Parameters = Parameters> = {
 }
 
 /**
- * Without which settings of others a parameter has no effect: `{ weights: { policy: 'weighted' } }`. Of several settings in a list any one is
+ * The settings that a parameter needs in order to have an effect: `{ weights: { policy: 'weighted' } }`. In a list, any one is
  * enough.
  */
 export type Dependencies<P extends Parameters = Parameters> = {
@@ -27,10 +27,10 @@ interface Declared {
   readonly eachFor?: EachFor | undefined
 }
 
-/** What jobs may differ in. */
+/** An attribute in which jobs may differ. */
 export type Trait = 'key' | 'priority' | 'size' | 'write'
 
-/** A setting that was made in vain. */
+/** A setting that has no effect. */
 export interface Idle {
   /** Of the parameter, or of the part of a system that it is about. */
   readonly name: string
@@ -114,13 +114,13 @@ function missingFor(
 /** What is wrong with a declaration: names that there are not, and values that their parameters do not take. */
 export function dependencyProblems({ parameters, dependsOn = {} }: Declared): string[] {
   return Object.entries(dependsOn).flatMap(([name, settings]) => {
-    if (!Object.hasOwn(parameters, name)) return [`dependsOn names "${name}", which is no parameter.`]
+    if (!Object.hasOwn(parameters, name)) return [`dependsOn names "${name}", which is not a parameter.`]
     const pairs = ([settings].flat() as Setting[]).flatMap((setting) => Object.entries(setting) as [string, Wanted][])
     return pairs.flatMap(([other, wanted]) => {
       const where = `dependsOn, "${name}" on "${other}"`
       if (!Object.hasOwn(parameters, other)) return [`${where}: there is no such parameter.`]
       const wrong = listed(wanted).find((value) => caught(Error, () => parameters[other]!.parse(value)) !== value)
-      return wrong === undefined ? [] : [`${where}: ${show(wrong)} is not as it stands in files.`]
+      return wrong === undefined ? [] : [`${where}: ${show(wrong)} is not a valid value in canonical form.`]
     })
   })
 }

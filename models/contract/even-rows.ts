@@ -44,7 +44,7 @@ export function evenRows(named: NamedColumn, given?: number): EvenRows {
   const interval = given ?? (times.isKnown ? rounded(step) : refuse(times.name))
   if (times.isKnown && Math.abs(step - interval) > slack * interval)
     throw new RangeError(
-      `${path} has a row every ${time(step)} by its column "${times.name}", not every ${time(interval)}: write profile(${path} ${name || column.name}), which reads it there`,
+      `${path} has a row every ${time(step)} by its column "${times.name}", not every ${time(interval)}: write profile(${path} ${name || column.name}), which takes the interval from that column`,
     )
   return { cells: whole, interval, missing: missingIn(whole, step, path) }
 }
@@ -54,14 +54,14 @@ function timesOf({ path, column }: NamedColumn, condition: string, given?: numbe
     return rowTimes(path, column, condition)
   } catch (problem) {
     if (!(problem instanceof RangeError) || given === undefined) throw problem
-    tellOfFile(`${problem.message}. Its rows are taken to be ${time(given)} apart.`)
+    tellOfFile(`${problem.message}. Its rows are assumed to be ${time(given)} apart.`)
     return undefined
   }
 }
 
 function refuse(name?: string): never {
   const why = name === undefined ? '' : `, as the column "${name}" has no unit`
-  throw new RangeError(`it needs the length of its intervals at the end${why}`)
+  throw new RangeError(`it needs the interval length as its last argument${why}`)
 }
 
 interface Row {
@@ -76,7 +76,7 @@ function wholeOnes(rows: readonly Row[], path: string): { whole: readonly Row[];
   const same = steps.indexOf(0)
   if (same >= 0)
     throw new RangeError(
-      `${path}:${rows[same + 1]!.line}: this row has the same time as that in line ${rows[same]!.line}; for one of several kinds write, for example, "requests where host = a"`,
+      `${path}:${rows[same + 1]!.line}: this row has the same time as line ${rows[same]!.line}; to select rows, write for example "requests where host = a"`,
     )
   // The first and the last may be cut, and rows may be missing anywhere.
   const inner = steps.length > 2 ? steps.slice(1, -1) : steps
@@ -97,7 +97,7 @@ function missingIn(rows: readonly Row[], step: number, path: string): Map<number
     const whole = Math.round(times)
     if (whole < 1 || Math.abs(times - whole) > slack)
       throw new RangeError(
-        `${path}:${line}: this row is ${time(times * step)} after the one before it; expected ${time(step)}, as between others`,
+        `${path}:${line}: this row is ${time(times * step)} after the one before it; expected ${time(step)}, as between the other rows`,
       )
     if (whole > 1) missing.set(i, whole - 1)
   }

@@ -5,7 +5,7 @@ import { drawSystem } from './parts/drawing.ts'
 import { formatQuantity } from './quantity.ts'
 import { expectation, parameterRows } from './readme.ts'
 
-/** What is told of a model without running it, as plain data. */
+/** What is known about a model without running it, as plain data. */
 export interface ModelFacts {
   readonly title: string
   readonly source: string

@@ -47,6 +47,6 @@ it('says what is missing: the file, or its content', () => {
     'parameter "log" = "other.csv": expected the path of a text file that exists.',
   )
   expect(() => work('gone.csv@0123456789abcdef')).toThrow(
-    'The content of the file "gone.csv@0123456789abcdef" is not at hand: give its path anew.',
+    'The content of the file "gone.csv@0123456789abcdef" is not available: give its path again.',
   )
 })

@@ -31,7 +31,7 @@ export function file(options: { doc: string; default: InputFile; columns?: reado
   const resolve = (value: PlainValue): InputFile => {
     const text = textOfValue(String(value))
     if (text === undefined)
-      throw new Error(`The content of the file ${show(value)} is not at hand: give its path anew.`)
+      throw new Error(`The content of the file ${show(value)} is not available: give its path again.`)
     return { name: valueForm.exec(String(value))![1]!, text }
   }
   const { doc } = options

@@ -1,4 +1,4 @@
-/** What came in an interval. */
+/** The arrivals in an interval. */
 export interface IntervalCount {
   /** Undefined where that is not known. */
   readonly count: number | undefined
@@ -9,13 +9,13 @@ export interface IntervalCount {
 /** The counts of all intervals, and how many of them are none of the table. */
 export interface FilledCounts {
   readonly counts: readonly number[]
-  /** Intervals without a row, in which nobody is taken to have come. */
+  /** Intervals without a row, which are read as having no arrivals. */
   readonly empty: number
-  /** Intervals without a count, which got one between those of their neighbours. */
+  /** Intervals without a count, which were interpolated from their neighbours. */
   readonly between: number
 }
 
-/** Where fewer come in an interval, a table of a database can lack the row of one in which nobody came. */
+/** Below this count, a missing row may be an interval without arrivals that a database left out. */
 const few = 10
 
 /** Gives each interval a count: between those of its neighbours, or 0 where its row is missing among rows with few. */

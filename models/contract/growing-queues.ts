@@ -3,9 +3,9 @@ import { getOrInsert } from './maps.ts'
 import { roundedQuantity } from './quantity.ts'
 import type { Remark } from './remarks.ts'
 
-/** Levels that tell how many wait somewhere: those of queues, and what parts and models call so. */
+/** Time-weighted statistics that are queue lengths: those of resources, and those that parts and models name so. */
 const ofQueue = /^(.*?)(?:\.\d+)?[. ]?(?:queue|putQueue|waiting|backlog)$/
-/** So many at least wait where a run drowns: fewer cost neither time nor memory. */
+/** Shortest queue that counts as a runaway: shorter ones cost neither time nor memory. */
 const many = 2000
 /** Looks between two counts of those who wait, for each thousand queues. */
 const looksPerCount = 4
@@ -27,11 +27,11 @@ interface Queue {
 
 const afterEmpty = { counts: 0, earlier: 0, isGrowing: false }
 
-/** Where a run drowns. */
+/** A queue that keeps growing. */
 export type Drowning = Pick<Queue, 'where' | 'since' | 'waiting'>
 
 /**
- * Finds queues that grow and grow. They are counted every so many events, so that what is found depends on the run alone, not on how fast
+ * Finds queues that keep growing. They are measured at fixed event counts, so that what is found depends on the run alone, not on how fast
  * the machine is.
  */
 export class GrowingQueues {
@@ -62,7 +62,7 @@ export class GrowingQueues {
     return found
   }
 
-  /** Adds to what is remarked on waits that last until the end since when they do. */
+  /** Adds to a warning about unfinished waits the time since which the queue has grown. */
   date(remark: Remark): Remark {
     const { longest } = this
     const { kind, subject, text } = remark

@@ -49,11 +49,11 @@ describe('a setting without effect', () => {
   it('may be missing in another part', () => {
     const web = { part: 'station', discipline: 'priority' }
     expect(told({ clients, web })).toEqual([
-      'All requests have the same priority, so that web serves them in the order in which they come. Give some of them another one: priority: 1, which is less urgent than 0, in clients.',
+      'All requests have the same priority, so web serves them in order of arrival. To make some less urgent than the default 0, set priority: 1 in clients.',
     ])
     expect(told({ clients, urgent: { ...clients, priority: -1 }, web })).toEqual([])
     expect(told({ clients: { ...clients, priority: 1 }, web: { part: 'station' } })).toEqual([
-      '"clients.priority" has no effect: no part goes by the priority of a request.',
+      '"clients.priority" has no effect: no part uses the priority of a request.',
     ])
   })
 

@@ -3,7 +3,7 @@ import type { Model } from './model.ts'
 import type { PlainValue } from './parameter.ts'
 
 /**
- * Settings of a model that are made in vain at every one of some design points.
+ * Settings of a model that have no effect at any of the given design points.
  * @param points canonical values of all parameters at each; at least one
  */
 export function idleSettings(model: Model, points: readonly Readonly<Record<string, PlainValue>>[]): Idle[] {

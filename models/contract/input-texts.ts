@@ -33,7 +33,7 @@ let read: FileReader = { text: () => undefined, column: () => undefined }
 
 /** Name, `@`, and 16 digits of a hash of the content. */
 export const valueForm = /^(.+)@[0-9a-f]{16}$/
-/** A value that stands for a file within another text, such as a law. */
+/** A value that stands for a file within another text, such as a distribution. */
 const valueWithin = /[^\s(),]+@[0-9a-f]{16}/g
 
 /** The plain value that stands for a file: a file of the same name and content has the same, wherever it lies. */
@@ -43,15 +43,15 @@ export function fileValue({ name, text }: InputFile): string {
   return value
 }
 
-/** One set of sentences for each who listens at present. */
+/** One set of messages for each current listener. */
 const listeners = new Set<Set<string>>()
 
-/** Tells those who listen what users should know of a file, such as that rows are left out. Without a listener nothing is kept. */
+/** Reports what users should know about a file, such as skipped rows. Without a listener nothing is kept. */
 export function tellOfFile(sentence: string): void {
   for (const heard of listeners) heard.add(sentence)
 }
 
-/** Collects what is told of files. */
+/** Collects the messages about files. */
 export interface FileListener {
   /** The sentences since this was last called, each once. */
   readonly take: () => readonly string[]

@@ -37,7 +37,7 @@ const ofMetric: OptionNames<Metric> = {
 }
 const ofRun: OptionNames<RunLength> = { warmUp: true, horizon: true, replications: true, seed: true, confidence: true }
 
-/** What a model says under keys that nobody reads, such as misspelt ones. */
+/** Problems with unknown keys of a model, such as misspelt ones. */
 export function unknownKeys(model: Model): string[] {
   const metrics = Object.entries(model.metrics)
   return [
@@ -47,7 +47,7 @@ export function unknownKeys(model: Model): string[] {
   ]
 }
 
-/** What a thing says under keys that are not known, each as a sentence. */
+/** One sentence for each unknown key of an object. */
 export function keyProblems(where: string, given: object, known: object): string[] {
   const names = Object.keys(known)
   return Object.keys(given)

@@ -5,12 +5,12 @@ import { isShort, needOf, type Pace, sufficientWindow, type Window } from './suf
 
 /**
  * Relations between the responses of a run that hold whatever its arrivals and services look like, as long as what
- * arrives also leaves. A model names the metrics that they relate; every run is then held against them.
+ * arrives also leaves. A model names the metrics that they relate; every run is then checked against them.
  */
 export interface Laws<P, Name extends string> extends Pace<P> {
   /**
-   * Work that arrives over work that can be done: from 1 on nothing settles, and steady-state metrics have no value. That of
-   * the `queues` unless declared.
+   * Offered load, arriving work over capacity: at 1 and above there is no steady state, and steady-state metrics have no value.
+   * Default: that of the `queues`.
    */
   load?(p: P): number
   /** Little's law: number = rate x time, all of the same customers. */
@@ -28,7 +28,7 @@ export interface Laws<P, Name extends string> extends Pace<P> {
     readonly utilisation?: Name
     /** Services per second, 1/s; `throughput` unless given. */
     readonly rate?: Name
-    /** Mean service time, s, of a law whose standard deviation is at most its mean. */
+    /** Mean service time, s, of a distribution whose standard deviation is at most its mean. */
     serviceTime(p: P): number
     /** Number of servers. */
     servers(p: P): number
@@ -51,7 +51,7 @@ const ends = 10
 
 type Values = Readonly<Record<string, number | null>>
 
-/** Work that arrives over work that can be done, as a model says or as its queues tell; undefined where neither does. */
+/** The offered load, as declared or derived from the queues; undefined if neither is known. */
 export function offeredLoad<P>({ load, queues }: Laws<P, string>, p: P): number | undefined {
   if (load !== undefined) return load(p)
   const loads = (queues?.(p) ?? []).map(({ rate, service, servers }) => (rate * service.mean) / servers)
@@ -97,18 +97,18 @@ export function brokenLaws<P>(laws: Laws<P, string>, p: P, responses: Values, wi
   return remarks.filter((remark) => remark !== undefined)
 }
 
-/** A remark on a run that is too short against the time in which its model forgets what was before. */
+/** A warning about a run that is too short for the relaxation time of its model. */
 export function shortRun<P>(laws: Laws<P, string>, p: P, window: Window): Remark[] {
   const need = needOf(laws, p)
   if (need === undefined || !isShort(need, window)) return []
   const { settle, slow } = need
   const { warmUp, horizon } = sufficientWindow(need)
-  const enough = `so that intervals may miss the true value. Enough is a warm-up of ${warmUp} s and a horizon of ${horizon} s.`
+  const enough = `so confidence intervals may miss the true value. Use a warm-up of ${warmUp} s and a horizon of ${horizon} s.`
   const text =
     settle === Infinity
-      ? 'The service time has no finite variance: however long a run is, its interval may miss the true value.'
+      ? 'The service time has no finite variance: however long the run, confidence intervals may miss the true value.'
       : slow === undefined
-        ? `The run is short for its load: the queue takes ${short(settle / 2)} s to forget what was before, ${enough}`
+        ? `The run is short for its load: the relaxation time of the queue is ${short(settle / 2)} s, ${enough}`
         : `The run is short for ${slow.what}, ${enough}`
   return [{ kind: 'short', subject: 'run length', text }]
 }
@@ -139,7 +139,7 @@ function breach(law: string, text: string, [left, right]: [number, number], tole
 }
 
 function unstable(load: number): Remark {
-  const text = `The offered load is ${short(load)}: at 1 and above more arrives than can be served, and no steady state exists. Metrics without a limit have no estimate.`
+  const text = `The offered load is ${short(load)}: at 1 and above more arrives than can be served, and no steady state exists. Metrics that grow without bound have no estimate.`
   return { kind: 'unstable', subject: 'offered load', text }
 }
 

@@ -4,13 +4,13 @@ import type { Model } from './model.ts'
 import { relaxationTime } from './open-queue.ts'
 import type { Window } from './sufficient-window.ts'
 
-/** Whether a share tells that something has never happened, or always. */
+/** Whether a fraction is exactly 0 or 1. */
 export function isNone({ unit, quantile, proportion }: Metric, value: number | null): boolean {
   return unit === '1' && quantile === undefined && proportion !== true && (value === 0 || value === 1)
 }
 
 /**
- * How often a run could forget what was before, at least 1: what it has seen is worth so many independent observations. The slowest time is
+ * The effective number of independent observations in a run, at least 1: its length over its slowest time scale. The slowest time is
  * that of the model's `slow` times and queues, or else the longest among its parameters, and in any case that between two arrivals.
  */
 export function looksOf(
@@ -31,7 +31,7 @@ export function looksOf(
   return times.length === 0 ? 1 : Math.max(1, (horizon - warmUp) / largest(times))
 }
 
-/** Of a number, a law or an arrival pattern; NaN of anything else. */
+/** Of a number, a distribution or an arrival pattern; NaN of anything else. */
 function meanOf(value: unknown): number {
   if (typeof value === 'number') return value
   const { mean, rate } = (value ?? {}) as { mean?: unknown; rate?: unknown }

@@ -13,7 +13,7 @@ export interface Metric {
   readonly proportion?: true
   /** Two other metrics: the estimate is the total of the first over that of the second, not the mean of the responses. */
   readonly ratio?: readonly [over: string, under: string]
-  /** Which value is the best, for `meanwhile best`; absent where it depends on who asks. Of times the smallest is, unless this says otherwise. */
+  /** Which value is the best, for `meanwhile best`; absent if that depends on the question. Default for times: the smallest. */
   readonly best?: 'smallest' | 'largest'
 }
 

@@ -45,37 +45,37 @@ export interface Model<P extends Parameters = Parameters, M extends Metrics = Me
    */
   readonly added?: AddedParameters<P>
   readonly metrics: M
-  /** Parameters that have an effect only with others: whoever sets one in vain is told so. */
+  /** Parameters that have an effect only with certain other settings; setting one without them gives a warning. */
   readonly dependsOn?: Dependencies<P>
-  /** Lists whose entries are each for one of something else. */
+  /** List parameters with one entry per item of something else. */
   readonly eachFor?: EachFor<P>
   /** Default run length: long enough to be meaningful, short enough to wait for. */
   readonly run: RunLength
   /** Closed forms by metric: the long-run mean, or undefined where the formula does not apply. Charts draw them. */
   readonly theory?: Theory<P, M>
-  /** Shares that are 0, or 1, in every run with these parameters: what cannot happen, or not fail to, needs no bound. */
+  /** Fractions that are exactly 0, or 1, in every run with these parameters, and so need no confidence bound. */
   always?(p: Resolved<P>): { readonly [K in keyof M]?: 0 | 1 }
   /**
    * Metrics with a closed form that follows from what comes in alone, such as the utilisation of an open queue, so that it holds for runs of any
    * length after the warm-up: a study may correct the means of other metrics by them (control variates).
    */
   readonly controls?: readonly (keyof M & string)[]
-  /** Relations that the responses of every run must fulfil; a run that does not is remarked on. */
+  /** Relations that the responses of every run must fulfil; a run that does not gets a warning. */
   readonly laws?: Laws<Resolved<P>, keyof M & string>
-  /** What shows over time when something has happened: for `meanwhile explain`. */
+  /** Symptoms in time series that `meanwhile explain` looks for. */
   readonly signs?: Signs<keyof M & string>
-  /** The parts that it was put together from, where it was. */
+  /** The parts that it is built from, if any. */
   readonly system?: System
-  /** Set by who loads a model of the user: stands for the text of its module, by which other threads load it. */
+  /** Set by the loader of a user's model: identifies the text of its module, which other threads load. */
   readonly program?: string
   /**
-   * Parts of a system to which more comes than they can do, always or for a time, as far as the parameters tell.
-   * @param horizon end of the run, s; without it whatever may come some time is told
+   * Parts of a system whose load exceeds their capacity, always or for a time, as far as the parameters tell.
+   * @param horizon end of the run, s; without it, overloads at any time are reported
    */
   overloads?(p: Resolved<P>, horizon?: number): readonly Overload[]
-  /** Settings of a system that are made in vain: see `idle-settings.ts`. @param values canonical, of all parameters */
+  /** Settings of a system that have no effect: see `idle-settings.ts`. @param values canonical, of all parameters */
   idle?(values: Readonly<Record<string, PlainValue>>): readonly Idle[]
-  /** Remarks on waits that still last at the end of a run, where more is known than the name of each queue. */
+  /** Warnings about waits still in progress at the end of a run, for a model that knows more than the name of each queue. */
   ofWaits?(shown: Shown): readonly Remark[]
   /** A sentence saying what is wrong with this combination of parameters, or undefined when it is sound. */
   check?(p: Resolved<P>): string | undefined

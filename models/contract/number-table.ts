@@ -17,7 +17,9 @@ export function textOfColumns(text: string, path: string, names: readonly string
     const values = valuesOf({ ...column, cells })
     const without = cells.find((cell, i) => cell !== values[i])
     if (without !== undefined)
-      throw new RangeError(`${path}:${without.line}: "${without.text}" is no value; expected one in each row`)
+      throw new RangeError(
+        `${path}:${without.line}: "${without.text}" is a missing value; expected a number in each row`,
+      )
     const { numbers } = numbersOf({ ...column, cells }, path, '')
     return new Map(cells.map(({ line }, i) => [line, numbers[i]!]))
   })

@@ -1,11 +1,11 @@
 import { largest } from './extremes.ts'
 import { type Law, math } from '../../engine/index.ts'
 
-/** A queue without a limit, as far as it matters to how long it takes to forget what was before. */
+/** An unbounded queue, with what determines its relaxation time. */
 export interface OpenQueue {
   /** Customers that arrive per second, 1/s, >= 0. */
   readonly rate: number
-  /** Law of the service time, s. */
+  /** Distribution of the service time, s. */
   readonly service: Pick<Law, 'mean' | 'variance'>
   /** Servers, > 0. */
   readonly servers: number
@@ -13,7 +13,7 @@ export interface OpenQueue {
   readonly copies?: number
 }
 
-/** The law of a time that is so many seconds for each unit of a size. */
+/** The distribution of a time that is proportional to a size. */
 export function timeOf({ mean, variance }: OpenQueue['service'], perUnit: number): OpenQueue['service'] {
   return { mean: mean * perUnit, variance: variance * perUnit * perUnit }
 }
@@ -29,9 +29,9 @@ export function sharedQueue(kinds: readonly Omit<OpenQueue, 'servers'>[], server
 }
 
 /**
- * Time constant with which the slowest of some queues forgets what was before, s: infinite where the variance of the
+ * Relaxation time of the slowest of some queues, s: infinite if the variance of the
  * service is. Undefined without queues, and where one is overloaded and never settles.
- * @source M/M/1, 1 / (sqrt(mu) - sqrt(lambda))^2: Kleinrock, Queueing Systems vol. 1 (1975), chapter 2; c servers and other laws
+ * @source M/M/1, 1 / (sqrt(mu) - sqrt(lambda))^2: Kleinrock, Queueing Systems vol. 1 (1975), chapter 2; c servers and other distributions
  * by the limit of heavy traffic: Whitt, Management Science 35(11), 1989. At low loads it is what is left of a service.
  */
 export function relaxationTime(queues: readonly OpenQueue[]): number | undefined {
@@ -45,7 +45,7 @@ export function relaxationTime(queues: readonly OpenQueue[]): number | undefined
 }
 
 /**
- * Time constant of a queue with so much room that is served at one rate, s; also where as many arrive as are served.
+ * Relaxation time of a finite queue with one service rate, s; also valid at a load of 1.
  * @param states from empty to full
  * @source M/M/1/K: Morse, Queues, Inventories and Maintenance (1958), chapter 6: the second eigenvalue, with states = K + 1
  */

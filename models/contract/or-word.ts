@@ -1,7 +1,7 @@
 import type { Parameter } from './parameter.ts'
 import { expecting } from './value-problem.ts'
 
-/** A parameter that accepts a word besides, which is its default: `build` then receives undefined. */
+/** A parameter that also accepts a word, which is its default: `build` then receives undefined. */
 export function orWord<T>(word: string, parameter: Parameter<T>): Parameter<T | undefined> {
   const expects = `${parameter.expects}, or ${word}`
   return {

@@ -21,7 +21,7 @@ describe('a parameter', () => {
     [ratio, 'a ratio >= 0 and < 1, such as 0.5 or 50%'],
     [flag, 'true or false'],
     [policy, 'one of fifo, lifo'],
-    [service, 'a law (unit s), such as exponential(10ms)'],
+    [service, 'a distribution (unit s), such as exponential(10ms)'],
   ])('says what it expects', (parameter, expects) => {
     expect(parameter.expects).toBe(expects)
   })

@@ -2,9 +2,10 @@ import { checkOptions, type Law } from '../../engine/index.ts'
 import { lawOf, withColumn } from './data-law.ts'
 import { describeQuantity, formatQuantity, parseQuantity, quantitiesOfOneKind } from './quantity.ts'
 import { ourNameFor } from './synonyms.ts'
+import { dimensions } from './units.ts'
 import { caught, expecting, readOrRefuse, ValueProblem } from './value-problem.ts'
 
-/** A parameter value as it stands in files and on the command line. A law, or a list of faults, is its text. */
+/** A parameter value as it stands in files and on the command line. A distribution, or a list of faults, is its text. */
 export type PlainValue = number | string | boolean
 
 /** A declared input of a model: how it is written, checked, explained, and turned into what `build` receives. */
@@ -72,21 +73,21 @@ export interface Limit {
 
 const measured = { doc: true, default: true, unit: true, min: true, max: true, unlimited: true } as const
 
-/** How a limit that is none is written, on the command line and in files. */
+/** How the absence of a limit is written, on the command line and in files. */
 const UNLIMITED = 'unlimited'
 
 /** A real number in a base unit. */
 export function real(options: Measured & OpenRange & Limit): Parameter<number> {
   checkOptions('real', options, { ...measured, above: true, below: true })
   const accepts = (value: number): boolean => Number.isFinite(value) && inRange(value, options)
-  return numeric('real', options, describeQuantity(options.unit, rangeText(options)), accepts)
+  return numeric('real', options, accepts)
 }
 
 /** A whole number; sizes too, so that `64KiB` is 65536. */
 export function integer(options: Measured & Range & Limit): Parameter<number> {
   checkOptions('integer', options, measured)
   const accepts = (value: number): boolean => Number.isSafeInteger(value) && inRange(value, options)
-  return numeric('integer', options, describeQuantity(options.unit, rangeText(options), 'an integer'), accepts)
+  return numeric('integer', options, accepts)
 }
 
 /** A switch: true or false. With a text in place of options, that is its doc, and it is off. */
@@ -122,13 +123,13 @@ export function choice<const C extends readonly string[]>(
 }
 
 /**
- * A probability law, such as the law of a service time, written `exponential(10ms)`, `erlang(4, 10ms)`, or `10ms` for a
- * constant. `empirical(waits.csv service)` draws from the values of a column, `trace(waits.csv service)` gives them out in their
+ * A probability distribution, such as that of a service time, written `exponential(10ms)`, `erlang(4, 10ms)`, or `10ms` for a
+ * constant. `empirical(waits.csv service)` draws from the values of a column, `trace(waits.csv service)` replays them in
  * order. Its plain value is the canonical text in base units, `exponential(0.01)`.
  */
 export function law(options: Documented & { default: string; unit: string }): Parameter<Law> {
   const { unit } = options
-  const expects = `a law (unit ${unit}), such as exponential(${formatQuantity(0.01, unit)})`
+  const expects = `a distribution (unit ${unit}), such as exponential(${usualExample(unit) ?? 10})`
   const read = (text: string): Law => lawOf(text, (part) => parseQuantity(part, unit))
   const parse = (input: unknown): string => {
     if (typeof input !== 'string' && typeof input !== 'number') throw new ValueProblem(input, expects)
@@ -143,7 +144,7 @@ export function law(options: Documented & { default: string; unit: string }): Pa
   return define('law', options, expects, parse, (value) => read(String(value)), format)
 }
 
-/** Writes the numbers of a law with their unit, wherever that reads back to the same law: a shape or a weight has none. */
+/** Writes the numbers of a distribution with their unit, where that reads back the same: a shape or a weight has none. */
 function formatLaw(text: string, unit: string, parse: (text: string) => string): string {
   // Names and hashes of files have digits too.
   if (text.includes('@')) return text
@@ -158,11 +159,12 @@ function formatLaw(text: string, unit: string, parse: (text: string) => string):
 
 function numeric(
   kind: 'real' | 'integer',
-  options: Measured & Limit,
-  quantity: string,
+  options: Measured & OpenRange & Limit,
   accepts: (value: number) => boolean,
 ): Parameter<number> {
   const { unlimited = options.default === UNLIMITED } = options
+  const noun = kind === 'real' ? 'a number' : 'an integer'
+  const quantity = describeQuantity(options.unit, rangeText(options), noun, examplesIn(options, accepts))
   const expects = unlimited === false ? quantity : `${quantity}, or ${UNLIMITED}${unlimited ? '' : ' (the same as 0)'}`
   const parse = (input: unknown): PlainValue => {
     // A word and not Infinity is what goes into files: JSON has no infinities.
@@ -200,6 +202,18 @@ function inRange(
   { min = -Infinity, max = Infinity, above = -Infinity, below = Infinity }: OpenRange,
 ): boolean {
   return value >= min && value <= max && value > above && value < below
+}
+
+const usualExample = (unit: string): string | undefined => dimensions[unit]?.example.split(' or ')[0]
+
+/** Examples that a parameter accepts, best first: the usual one of its unit, twice its lower bound, its default. */
+function examplesIn(options: Measured & OpenRange, accepts: (value: number) => boolean): string[] {
+  const { unit, above = 0, min = above, max } = options
+  const fits = (text = ''): boolean => accepts(Number(caught(ValueProblem, () => parseQuantity(text, unit))))
+  if (!Object.hasOwn(dimensions, unit)) return []
+  if (fits(usualExample(unit))) return [dimensions[unit]!.example]
+  const others = [2 * min, options.default, max].filter(Boolean)
+  return others.map((one) => (typeof one === 'string' ? one : formatQuantity(one!, unit))).filter(fits)
 }
 
 function rangeText({ min, max, above, below }: OpenRange): string {

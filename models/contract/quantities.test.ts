@@ -16,7 +16,7 @@ test('a quantity has its unit and the range that it has by nature', () => {
   ].map((parameter) => [parameter.default, parameter.expects])
   expect(said).toEqual([
     [0.01, 'a duration >= 0 in s, such as 10ms'],
-    ['exponential(0.01)', 'a law (unit s), such as exponential(10ms)'],
+    ['exponential(0.01)', 'a distribution (unit s), such as exponential(10ms)'],
     [5000, 'a rate > 0 in 1/s, such as 5/s'],
     [0.5, 'a ratio >= 0 and <= 1, such as 0.5 or 50%'],
     [1e6, 'a data rate > 0 in bit/s, such as 10Mbps'],
@@ -57,5 +57,5 @@ test('times are those of a law that is never negative and has a mean', () => {
   expect(resolve({ work: 'exponential(2s)' })).not.toThrow()
   expect(resolve({ work: 'normal(1s, 1s)' })).toThrow('"a/b": work can be negative, and a duration cannot')
   expect(resolve({ pause: 'pareto(1, 1s)' })).toThrow('pause has no finite mean')
-  expect(resolve({ work: 0 })).toThrow('work is 0: expected some time.')
+  expect(resolve({ work: 0 })).toThrow('work is 0: expected a duration > 0.')
 })

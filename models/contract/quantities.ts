@@ -7,29 +7,29 @@ import type { Law } from '../../engine/index.ts'
 /** Replaces the usual range at the ends that it names. */
 type Bounds = OpenRange & Limit
 
-/** A span of time in s, 0 or longer. */
+/** A duration in s, >= 0. */
 export function duration(value: number | string, doc: string, bounds: Bounds = {}): Parameter<number> {
   return real({ default: value, unit: 's', doc, ...within(bounds, { min: 0 }) })
 }
 
-/** Spans of time in s that follow a law, such as `exponential(10ms)`. */
+/** A distribution of durations in s, such as `exponential(10ms)`. */
 export function durations(value: string, doc: string): Parameter<Law> {
   return law({ default: value, unit: 's', doc })
 }
 
-/** Times that something takes, in s: they follow a law that is never negative and has a mean, which is more than 0 with `above: 0`. */
+/** A distribution of durations in s that is never negative and has a finite mean; with `above: 0`, a positive one. */
 export function times(value: string, doc: string, { above }: { readonly above?: 0 } = {}): Parameter<Law> {
   const problem = (law: Law, name: string): string | undefined =>
-    law.mean === above ? `${name} is 0: expected some time.` : durationProblem({ [name]: law })
+    law.mean === above ? `${name} is 0: expected a duration > 0.` : durationProblem({ [name]: law })
   return { ...durations(value, doc), problem }
 }
 
-/** How often something happens, in 1/s, more than 0; from 0 on where that is the default. */
+/** A rate in 1/s, > 0; >= 0 if the default is 0. */
 export function rate(value: number | string, doc: string, bounds: Bounds = {}): Parameter<number> {
   return real({ default: value, unit: '1/s', doc, ...within(bounds, value === 0 ? { min: 0 } : { above: 0 }) })
 }
 
-/** A part of a whole or a probability, 0 to 1; `50%` is accepted too. */
+/** A fraction or probability, 0 to 1; `50%` is accepted too. */
 export function share(value: number | string, doc: string, bounds: OpenRange = {}): Parameter<number> {
   return real({ default: value, unit: '1', doc, ...within(bounds, { min: 0 }, { max: 1 }) })
 }
@@ -44,7 +44,7 @@ export function bytes(value: number | string, doc: string, bounds: Range & Limit
   return integer({ default: value, unit: 'B', doc, ...within(bounds, { min: 0 }) })
 }
 
-/** How many there are of what `unit` names (`servers`), 1 or more; from 0 on where that is the default. */
+/** A whole number of `unit` (`servers`), >= 1; >= 0 if the default is 0. */
 export function count(
   value: number | string,
   unit: string,
@@ -54,7 +54,7 @@ export function count(
   return integer({ default: value, unit, doc, ...within(bounds, { min: value === 0 ? 0 : 1 }) })
 }
 
-/** How much there is of what `unit` names (`servers`, or `1` for a factor), 0 or more. */
+/** A real amount of `unit` (`servers`, or `1` for a factor), >= 0. */
 export function amount(value: number | string, unit: string, doc: string, bounds: Bounds = {}): Parameter<number> {
   return real({ default: value, unit, doc, ...within(bounds, { min: 0 }) })
 }

@@ -7,13 +7,14 @@ const numberThenUnit = /^([+-]?)(\d+\.?\d*|\.\d+)(?:e([+-]?\d+))?\s*(.*)$/is
 /**
  * What a value in this unit is called, for messages: `a duration in s, such as 10ms`.
  * @param range a condition to put behind the noun: `a number >= 1 (unit servers)`.
- * @param count the noun for a plain count of things.
+ * @param count the noun for a plain count of things. @param examples in the range, of which the first is shown
  */
-export function describeQuantity(base: string, range = '', count = 'a number'): string {
+export function describeQuantity(base: string, range = '', count = 'a number', examples?: readonly string[]): string {
   const known = dimensions[base]
   const condition = range === '' ? '' : ` ${range}`
   if (known === undefined) return `${count}${condition}${base === '' ? '' : ` (unit ${base})`}`
-  return `${known.phrase}${condition}${base === '1' ? '' : ` in ${base}`}, such as ${known.example}`
+  const [example] = examples ?? [known.example]
+  return `${known.phrase}${condition}${base === '1' ? '' : ` in ${base}`}${example ? `, such as ${example}` : ''}`
 }
 
 /** The base unit a parameter must use instead of `unit` (`s` for `ms`), or undefined when `unit` is fine as it is. */
@@ -155,7 +156,7 @@ export function formatQuantity(value: number, base: string): string {
   return shifted(value, -(scaleOf(smallest, base).exponent ?? 0)) + smallest
 }
 
-/** Writes a quantity in so many significant digits: `roundedQuantity(61.234, 's')` is `61.2s`. */
+/** Writes a quantity rounded to `digits` significant digits: `roundedQuantity(61.234, 's')` is `61.2s`. */
 export function roundedQuantity(value: number, unit: string, digits = 3): string {
   return formatQuantity(Number(value.toPrecision(digits)), unit)
 }

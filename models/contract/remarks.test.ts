@@ -34,7 +34,7 @@ describe('remarks on a run', () => {
     expect(others).toEqual([])
     expect(remark).toMatchObject({ kind: 'censored', subject: 'server.wait' })
     expect(remark!.text).toMatch(
-      /^server\.wait misses \d+ waits that go on at the end of the run, against \d+ observed; the longest has lasted [\d.]+ s\. Its mean is too low: /,
+      /^server\.wait leaves out \d+ waits still in progress at the end of the run \(\d+ completed\); the longest has lasted [\d.]+ s\. Its mean is too low: /,
     )
   })
 
@@ -51,7 +51,7 @@ describe('remarks on a run', () => {
       {
         kind: 'leak',
         subject: 'server',
-        text: '3 units of "server" never released by processes that have ended, first by "first", which had them since t=0 s. Hold leases with using.',
+        text: '3 units of "server" never released by processes that have ended; the first is "first", which acquired at t=0 s. Declare leases with "using".',
       },
     ])
   })
@@ -69,7 +69,7 @@ describe('remarks on a run', () => {
       {
         kind: 'stuck',
         subject: 'server',
-        text: '1 unit of "server" in use although nothing is left to happen, first by "holder".',
+        text: '1 unit of "server" still in use although no events remain; the first holder is "holder".',
       },
     ])
   })

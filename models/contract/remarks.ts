@@ -1,20 +1,19 @@
 import type { Censored, Leak, Simulation, Stuck } from '../../engine/index.ts'
 import { getOrInsert } from './maps.ts'
 
-/** What a reader of a run's responses must know of how it ended. */
+/** A warning about a run that affects how its responses should be read. */
 export interface Remark {
   /**
-   * `leak`: servers that ended processes took along; `stuck`: servers in use though nothing is left to happen;
-   * `censored`: a statistic of waits misses so many that still last that its mean is too low; `overloaded`: a part refuses many, or is full at times;
-   * `law` and `unstable`: see
-   * `brokenLaws`; `short`: see `shortRun`.
+   * `leak`: servers never released by processes that ended; `stuck`: servers in use though no events remain;
+   * `censored`: unfinished waits bias a mean downwards; `overloaded`: a part rejects many jobs, or saturates in bursts;
+   * `law` and `unstable`: see `brokenLaws`; `short`: see `shortRun`.
    */
   readonly kind: 'leak' | 'stuck' | 'censored' | 'overloaded' | 'law' | 'unstable' | 'short'
   /** Name of the resource, of the statistic or of the law. */
   readonly subject: string
   /** One sentence with figures. */
   readonly text: string
-  /** Present where it is about a part of a system that is overloaded: those that are full by themselves, for which it waits or refuses jobs. */
+  /** For an overloaded part of a system: the bottlenecks that make it queue or reject jobs. */
   readonly causes?: readonly string[]
 }
 
@@ -46,13 +45,13 @@ function byResource<T extends Stuck>(all: readonly T[]): T[][] {
 
 function leak(holders: readonly Leak[]): Remark {
   const { resource, process, since } = holders[0]!
-  const text = `${units(holders)} of "${resource}" never released by processes that have ended, first by "${process}", which had them since t=${since} s. Hold leases with using.`
+  const text = `${units(holders)} of "${resource}" never released by processes that have ended; the first is "${process}", which acquired at t=${since} s. Declare leases with "using".`
   return { kind: 'leak', subject: resource, text }
 }
 
 function stuck(holders: readonly Stuck[]): Remark {
   const { resource, process } = holders[0]!
-  const text = `${units(holders)} of "${resource}" in use although nothing is left to happen, first by "${process}".`
+  const text = `${units(holders)} of "${resource}" still in use although no events remain; the first holder is "${process}".`
   return { kind: 'stuck', subject: resource, text }
 }
 
@@ -67,7 +66,7 @@ export function waitsMatter({ waiting, observed }: Censored): boolean {
 }
 
 export function stillWaits({ statistic, waiting, observed, longest }: Censored): Remark {
-  const waits = waiting === 1 ? '1 wait that goes' : `${waiting} waits that go`
-  const text = `${statistic} misses ${waits} on at the end of the run, against ${observed} observed; the longest has lasted ${Number(longest.toPrecision(4))} s. Its mean is too low: the queue is not stable, or the run too short.`
+  const waits = waiting === 1 ? '1 wait' : `${waiting} waits`
+  const text = `${statistic} leaves out ${waits} still in progress at the end of the run (${observed} completed); the longest has lasted ${Number(longest.toPrecision(4))} s. Its mean is too low: the queue is unstable, or the run is too short.`
   return { kind: 'censored', subject: statistic, text }
 }

@@ -1,10 +1,10 @@
 /** How long a model is observed, and how often. Times are simulated seconds counted from 0. */
 export interface RunLength {
-  /** Deleted start, s; 0 unless given. */
+  /** Warm-up, excluded from the statistics, s; default 0. */
   readonly warmUp?: number
   /** End time of the clock, s; measurement covers [warmUp, horizon]. Infinity: until the model ends by itself. */
   readonly horizon: number
-  /** Independent repetitions, >= 1. */
+  /** Number of independent replications, >= 1. */
   readonly replications: number
   /** Random seed; a default is chosen by whoever runs the model. */
   readonly seed?: string
@@ -31,6 +31,6 @@ export function runLengthProblem({
     return `Replications are ${replications}: expected an integer >= 1.`
   if (!(confidence > 0 && confidence < 1))
     return `Confidence is ${confidence}: expected a number between 0 and 1, such as 0.95.`
-  if (seed === '') return 'Seed is empty: expected some text.'
+  if (seed === '') return 'Seed is empty: expected a non-empty string.'
   return windowProblem(warmUp, horizon)
 }

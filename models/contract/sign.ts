@@ -1,6 +1,6 @@
-/** What shows in a metric over time when something has happened: `meanwhile explain` tells of it. */
+/** A symptom in the time series of a metric, which `meanwhile explain` reports. */
 export interface Sign {
-  /** When it holds: above or below a value, or so many times as large as usual. */
+  /** When it holds: above or below a value, or at a multiple of its usual level. */
   readonly above?: number
   readonly below?: number
   readonly timesUsual?: number

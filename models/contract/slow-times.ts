@@ -1,15 +1,15 @@
 import { largest } from './extremes.ts'
 import { type OpenQueue, relaxationTime } from './open-queue.ts'
 
-/** Something in a model that is slow beside its requests, and how long a run has to be for it, in simulated seconds. */
+/** A slow time scale of a model, and the run length that it requires, in simulated seconds. */
 export interface SlowTime {
   /** What it is, with an article: `a time to live`. */
   readonly what: string
-  /** Time constant with which its past is forgotten. */
+  /** Its relaxation time. */
   readonly lasts: number
-  /** Until little is left of how the run began. */
+  /** Warm-up needed for the initial state to fade. */
   readonly settle: number
-  /** To be measured afterwards. */
+  /** Measurement time needed after the warm-up. */
   readonly measure: number
   /** Present where the system is nearly the same again after this time: see `Window`. */
   readonly turn?: number
@@ -24,8 +24,8 @@ export function fading(what: string, lasts: number, every = lasts): SlowTime {
 }
 
 /**
- * Failures and repairs of so many things. The time that n repairs of exponential length take has the skewness 2.1 / sqrt(n), 0.5 for 20 in a
- * run: Student's interval bears more than that.
+ * Failures and repairs of `of` components. The time that n repairs of exponential length take has the skewness 2.1 / sqrt(n), 0.5 for 20 in a
+ * run: Student's interval tolerates more than that.
  * @param up mean time until one fails, s; Infinity: never
  * @param down mean time of its repair, s
  */
@@ -33,7 +33,7 @@ export function failures(what: string, { up, down, of = 1 }: { up: number; down:
   return fading(what, up === Infinity ? 0 : 1 / (1 / up + 1 / down), (up + down) / of)
 }
 
-/** A queue of which it is not sure that it grows without end where more comes than it can do; then nothing is said. */
+/** The time scale of a queue that may be limited in ways not known here; none if it is overloaded. */
 export function queueing(what: string, queue: OpenQueue): readonly SlowTime[] {
   const relaxation = relaxationTime([queue])
   return relaxation === undefined ? [] : [fading(what, relaxation, (2 * relaxation) / (queue.copies ?? 1))]
@@ -61,16 +61,13 @@ export function keptFor(what: string, time: number): SlowTime {
 export function rounds(network: { population: number; think: number; demands: readonly number[] }): SlowTime {
   const { population, think, demands } = network
   const alone = demands.reduce((sum, demand) => sum + demand, think)
-  return fading(
-    'the time that clients take from one request to the next',
-    Math.max(alone, population * largest([0, ...demands])),
-  )
+  return fading('the cycle time of the clients', Math.max(alone, population * largest([0, ...demands])))
 }
 
 /**
- * A cache that drops what was asked for longest ago holds what was asked for in that time: before, it is still being filled.
+ * An LRU cache holds the keys requested within its characteristic time: until then it is still filling.
  * @param time for which a key stays that nobody asks for again, s
  */
 export function filling(time: number): SlowTime {
-  return { what: 'the time that it takes to fill the caches', lasts: time, settle: 1.5 * time, measure: 5 * time }
+  return { what: 'the time needed to fill the caches', lasts: time, settle: 1.5 * time, measure: 5 * time }
 }

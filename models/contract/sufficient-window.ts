@@ -4,7 +4,7 @@ import type { SlowTime } from './slow-times.ts'
 
 /** When a run is measured, in simulated seconds counted from 0. */
 export interface Window {
-  /** Deleted start. */
+  /** Warm-up, excluded from the statistics. */
   readonly warmUp: number
   /** End time of the clock. */
   readonly horizon: number
@@ -12,21 +12,21 @@ export interface Window {
   readonly turn?: number
 }
 
-/** What is slow in a model, from which follows how long its runs have to be: default runs are, and others are remarked on. */
+/** The slow time scales of a model. Default runs are long enough for them; shorter runs get a warning. */
 export interface Pace<P> {
-  /** The queues without a limit that customers wait in, none where there are only others. */
+  /** The unbounded queues of the model; empty if all are bounded. */
   queues?(p: P): readonly OpenQueue[]
-  /** What else is slow beside the requests, such as failures and times to live. */
+  /** Other slow time scales, such as failures and times to live. */
   slow?(p: P): readonly SlowTime[]
 }
 
 /** How long a run has to be for its intervals to be trusted, in simulated seconds. */
 export interface Need {
-  /** Until little is left of how it began. */
+  /** Warm-up needed for the initial state to fade. */
   readonly settle: number
-  /** Afterwards. */
+  /** Measurement time needed after the warm-up. */
   readonly measure: number
-  /** What takes so long; undefined for a queue. */
+  /** The slow time scale behind it; undefined for a queue. */
   readonly slow?: SlowTime
   /** See `Window`. */
   readonly turn?: number

@@ -35,7 +35,7 @@ export function unitOfLargeTimes(
   if (base === undefined) return undefined
   const { text, line } = cells[other]!
   const expected = 'expected such a time in each row'
-  throw new RangeError(`${path}:${line}: "${text}" stands among times in ${unit} since 1970; ${expected}`)
+  throw new RangeError(`${path}:${line}: "${text}" is mixed with times in ${unit} since 1970; ${expected}`)
 }
 
 /** A spreadsheet that saves 46084.604167 means 14:30 of a day: in days such a number is a whole minute or second. */

@@ -1,7 +1,7 @@
 import { define, type Parameter } from './parameter.ts'
 import { ValueProblem } from './value-problem.ts'
 
-const expects = 'numbers > 0 with colons between them, such as 3:1'
+const expects = 'numbers > 0 separated by colons, such as 3:1'
 
 /** Weights of several things in their order, written `3:1`. */
 export function weights(options: { doc: string; default: string }): Parameter<readonly number[]> {

@@ -1,5 +1,5 @@
 /**
- * Parts of which systems are put together: `meanwhile/parts`.
+ * Parts from which systems are built: `meanwhile/parts`.
  * @module
  */
 import type { PartKind } from '../contract/parts/part.ts'
@@ -67,7 +67,7 @@ export { Retry } from './retry/part.ts'
 export { Sessions } from './sessions/part.ts'
 export { Station } from './station/part.ts'
 
-/** The kinds of parts that come along, by the word of a study file. */
+/** The built-in kinds of parts, by their name in study files. */
 export const partKinds: ReadonlyMap<string, PartKind> = new Map(
   [
     autoscaler,
@@ -92,7 +92,7 @@ export const partKinds: ReadonlyMap<string, PartKind> = new Map(
 )
 
 /**
- * Makes a model of a system that is described in the words of a study file.
+ * Makes a model from a system description, as in a study file.
  * @param own kinds of your own, made by `definePart`
  */
 export function system(description: System, own: readonly PartKind[] = []): Model {

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: parts/autoscaler
-title: How soon an autoscaler answers a rising load
-question: How long do requests wait for new servers when the load doubles from one hour to the next, and how many more does a lower target take?
+title: How fast an autoscaler responds to rising load
+question: How long do requests wait for new servers when the load doubles from one hour to the next, and how many more servers does a lower target need?
 fix:
   clients.rate: 'hourly(10/s, 20/s, 40/s, 20/s)'
   web.copies: 6
@@ -10,7 +10,7 @@ fix:
 vary:
   autoscaler.target: [50%, 70%, 90%]
 run: { warmUp: 0s, horizon: 4h, replications: 5, series: { intervals: 96 } }
-accept: { no-warm-up: it begins with as many servers as the first hour takes }
+accept: { no-warm-up: the run starts with enough servers for the first hour }
 measure: [clients.meanLatency, autoscaler.copies]
 charts:
   - { id: latency, kind: timeseries, x: time, y: clients.meanLatency, by: autoscaler.target }

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: parts/balancer
-title: What a balancer gains by looking at its servers
-question: How much sooner are requests served when the balancer knows how busy the servers are, and how many must it ask?
+title: Latency under four load-balancing policies
+question: How much does latency fall when the balancer knows the load of the servers, and how many servers must it sample?
 fix: { web.copies: 20 }
 vary:
   clients.rate: [400/s, 800/s, 1200/s, 1600/s, 1800/s]

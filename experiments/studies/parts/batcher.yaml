@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: parts/batcher
-title: How large a batch should be
-question: From which load on do batches make requests faster, and when do they only make them wait?
+title: Choosing a batch size
+question: Above which load does batching reduce latency, and when does it only add waiting time?
 fix: { batcher.wait: 100ms, database.work: 10ms }
 vary:
   clients.rate: [20/s, 50/s, 90/s, 150/s, 250/s, 400/s, 700/s]

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: parts/cache
-title: What room and policy of a cache are worth
-question: How much room does a cache need, and how much of it does a better policy save?
+title: Hit ratio by cache size and eviction policy
+question: How large must a cache be, and how much space does a better eviction policy save?
 fix: { cache.starts: full, clients.rate: 2000/s, clients.keys: 'zipf(10000, 0.8)', database.servers: 100, database.work: 1ms }
 vary:
   cache.size: [10, 30, 100, 300, 1000, 3000]

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: parts/circuit-breaker
-title: What a circuit breaker saves of an overloaded server
-question: How many requests are answered in time when more come than the 100/s that the server does?
+title: Goodput of an overloaded server with and without a circuit breaker
+question: How many requests are answered in time when the load exceeds the server's capacity of 100/s?
 vary:
   clients.rate: [60/s, 80/s, 100/s, 120/s, 160/s, 200/s]
   breaker.failures: [5, unlimited]

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: parts/fan-out
-title: What it costs to wait for everybody
-question: How much sooner is a search over 100 shards done when it leaves out the last answers?
+title: The cost of waiting for every shard
+question: How much faster is a search over 100 shards if it skips the slowest replies?
 fix: { shards.copies: 100, shards.work: 'lognormal(10ms, 1)' }
 vary:
   search.needs: [50, 70, 80, 90, 95, 98, 100]

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: parts/faults
-title: How long a server works off what an outage has left
-question: Requests wait while a server cannot be reached. For how long is it late after that, and what does its load do to it?
+title: How long a server takes to clear the backlog of an outage
+question: Requests queue while a server is unreachable. How long does it take to recover, and how does that depend on the load?
 fix: { faults: [{ kind: partition, part: web, at: 1min, for: 10s }], web.work: exponential(10ms) }
 vary:
   clients.rate: [20/s, 40/s, 60/s, 70/s, 80/s, 85/s, 90/s]
@@ -15,4 +15,4 @@ charts:
     y: web.recovery
     by: intensity
     band: ci
-    yLabel: Time until all is as before (s)
+    yLabel: Recovery time (s)

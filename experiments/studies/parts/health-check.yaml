@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: parts/health-check
-title: What a server that is down costs until it is noticed
-question: How many requests fail while one of four servers is down for five minutes, by how often it is asked?
+title: Requests lost until a health check detects a crash
+question: How many requests fail while one of four servers is down for five minutes, depending on the check interval?
 vary:
   check.every: [2s, 5s, 10s, 20s, 30s]
   check.misses: [1, 3]

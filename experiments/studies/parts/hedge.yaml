@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: parts/hedge
-title: What second calls take off the slowest answers
-question: Up to which load do hedged requests make the slowest answers faster, and not slower?
+title: Tail latency with hedged requests
+question: Up to which load do hedged requests reduce tail latency rather than increase it?
 fix: { hedge.cancels: nothing, web.work: exponential(10ms) }
 vary:
   clients.rate: [200/s, 500/s, 800/s, 1100/s, 1400/s]

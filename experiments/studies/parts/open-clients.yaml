@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: parts/open-clients
-title: What bursts cost at one mean load
-question: How much longer do requests take when as many come in bursts?
+title: The cost of bursts at the same mean load
+question: How much does latency rise when the same number of requests arrive in bursts?
 fix: { span: 10s }
 vary:
   rate: [40/s, "bursts(30/s, 80/s, 20s, 5s)", "bursts(20/s, 120/s, 20s, 5s)"]

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: parts/rate-limiter
-title: What a limit is worth that is a little too high
-question: How many of 200 requests a second are answered in time by a server that does 100/s?
+title: Goodput when a rate limit is slightly too high
+question: How many of 200 requests per second are answered in time by a server with a capacity of 100/s?
 vary:
   limiter.rate: [40/s, 60/s, 80/s, 95/s, 105/s, 120/s]
   limiter.policy: [token-bucket, adaptive]

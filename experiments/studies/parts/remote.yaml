@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: parts/remote
-title: What a lost message holds
-question: How many of a hundred threads wait for answers that never come?
+title: How lost messages tie up threads
+question: How many of 100 threads are waiting for replies that never arrive?
 vary:
   remote.loss: [0%, 0.1%, 0.2%, 0.3%, 0.4%, 0.5%]
   remote.brokenAfter: [1s, 10s, 1min]

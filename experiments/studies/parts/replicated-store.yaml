@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: parts/replicated-store
-title: What a quorum costs, and what it saves from
-question: How many reads miss the last write, and how long does a read take, by the number of answers that it waits for?
+title: Stale reads and latency by read quorum
+question: How do stale reads and read latency depend on the number of replies that a read waits for?
 fix: { store.writes: 1, nodes.work: 'lognormal(10ms, 1)', clients.keys: 'zipf(100, 0.9)' }
 vary:
   store.reads: [1, 2, 3]

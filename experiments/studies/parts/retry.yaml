@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: parts/retry
-title: What retries buy, and what they cost
-question: From which load on do retries do more harm than good, when 5 % of the messages are lost and a server does 100/s?
+title: When retries help and when they hurt
+question: Above which load do retries do more harm than good, with 5 % message loss and a server capacity of 100/s?
 fix: { server.servers: 4, server.work: exponential(40ms) }
 vary:
   clients.rate: [20/s, 40/s, 60/s, 80/s, 100/s, 120/s]
@@ -9,7 +9,7 @@ vary:
 run: { warmUp: 3min, horizon: 5min, replications: 5 }
 measure: [clients.success, server.utilisation]
 accept:
-  long-warm-up: a queue takes minutes to grow longer than its callers wait
-  overloaded-part: how far the load can rise is the question
+  long-warm-up: the queue takes minutes to grow beyond the time-out of its callers
+  overloaded-part: the study looks for the highest sustainable load
 charts:
   - { id: success, kind: line, x: clients.rate, y: clients.success, by: retry.attempts, band: ci }

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: parts/station
-title: What it costs to hold a server while it waits
-question: How much longer do requests take when a thread waits for the answer of the backend, and from which load on?
+title: The cost of holding a server during a downstream call
+question: How much does latency rise when a thread blocks on the backend, and above which load?
 fix: { station.work: exponential(10ms), station.servers: 8, backend.work: exponential(20ms), backend.servers: 50 }
 vary:
   clients.rate: [50/s, 100/s, 150/s, 200/s, 250/s]

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../study.schema.json
-title: What does an autoscaler do when servers wait instead of work?
-question: Services behind the web servers became slow. Why were web servers taken away just when all their threads were taken?
+title: What does a CPU-based autoscaler do when threads block on a slow backend?
+question: The backend of the web servers became slow. Why were web servers removed just when all their threads were in use?
 description: >-
-  A thread that waits does no work: with 30 ms of its own and 100 ms for others it is never seen busier than 23 %, so that an
-  autoscaler that follows the processors finds too many servers.
+  A blocked thread uses no CPU. With 30 ms of its own work and 100 ms of waiting for the backend, its CPU utilisation never
+  exceeds 23 %, so an autoscaler that follows CPU concludes that there are too many servers.
   Source: Slack Engineering, 2021, https://slack.engineering/slacks-outage-on-january-4th-2021/.
 system:
   clients: { part: open-clients, rate: 600/s, calls: balancer }
@@ -19,37 +19,37 @@ vary:
 together: [[autoscaler.follows, autoscaler.target]]
 run: { warmUp: 10min, horizon: 15min, replications: 5, series: { intervals: 30, replications: 3 } }
 accept:
-  long-warm-up: what is observed is where the autoscaler ends
-  overloaded-part: web servers that are taken away just when they are needed are the question
+  long-warm-up: the study measures the state in which the autoscaler settles
+  overloaded-part: the study is about web servers being removed just when they are needed
 measure: [clients.success, clients.throughput, autoscaler.copies]
 charts:
   - id: throughput
     kind: timeseries
-    title: Backends are slow from the third minute on
+    title: The backend slows down after three minutes
     x: time
     y: clients.throughput
     by: autoscaler.follows
-    yLabel: Requests that succeed (1/s)
+    yLabel: Successful requests (1/s)
   - id: copies
     kind: timeseries
-    title: Backends are slow from the third minute on
+    title: The backend slows down after three minutes
     x: time
     y: autoscaler.copies
     by: autoscaler.follows
     yLabel: Web servers
 claims:
-  - claim: Who looks at work done takes away what is needed.
+  - claim: Scaling on CPU utilisation removes servers that are needed.
     expect: clients.success[autoscaler.follows == 'working'] < 0.5
     source: Slack Engineering, 2021
-  - claim: Who looks at threads taken adds enough.
+  - claim: Scaling on busy threads adds enough servers.
     expect: clients.success[autoscaler.follows == 'utilisation'] > 0.99
-    source: 600/s for 130 ms take 78 threads, 60 % of those of 17 servers
+    source: 600/s for 130 ms each occupy 78 threads, 60 % of the threads of 17 servers
 lesson:
   story: >-
-    The threads of web servers wait for a backend, which has become five times slower. An autoscaler looks at how busy the
-    processors are, and takes half of the eight servers away. Six of ten requests fail.
-  try: Let it look at how many threads are taken, and aim at 60 % of them. What does it do now?
+    The threads of the web servers block on a backend that has become five times slower. The autoscaler follows CPU utilisation
+    and removes half of the eight servers. Six in ten requests fail.
+  try: Scale on busy threads instead, with a target of 60 %. What does the autoscaler do now?
   set: { autoscaler.follows: utilisation, autoscaler.target: 60% }
   answer: >-
-    It adds servers until there are 17, and everything succeeds. A thread that waits does no work: processors are never seen
-    busier than 23 %, which looks like too many servers just when there are too few.
+    It scales up to 17 servers, and all requests succeed. A blocked thread uses no CPU, so CPU utilisation never exceeds 23 %.
+    That looks like too many servers just when there are too few.

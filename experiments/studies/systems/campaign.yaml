@@ -1,10 +1,11 @@
 # yaml-language-server: $schema=../study.schema.json
 title: What breaks when a campaign triples the load for ten minutes, and for how long?
-question: A campaign triples the load of a shop for ten minutes. What breaks first, and when do its customers succeed again?
+question: A marketing campaign triples the load of a shop for ten minutes. What breaks first, and when do requests succeed again?
 description: >-
-  Two requests in five take the database for 200 ms. That keeps 0.8 servers busy, and 2.4 in the campaign. Where there are only two, requests
-  wait for longer than their callers do, who then ask again. With a budget b for retries the database gets 1 + b times the load, and works off
-  what is left over with what remains of its capacity. Without a budget it gets three times the load, more than it can do, for ever.
+  Two in five requests use the database for 200 ms. That keeps 0.8 servers busy, and 2.4 during the campaign. With only two
+  servers, requests time out and are retried. With a retry budget b the database gets 1 + b times the load, and clears the
+  backlog with its remaining capacity. Without a budget it gets three times the load, which exceeds its capacity, and never
+  recovers.
   Source: Huang et al., Metastable Failures in the Wild, OSDI 2022, https://www.usenix.org/conference/osdi22/presentation/huang-lexiang.
 system:
   clients: { part: open-clients, rate: 10/s, calls: retry }
@@ -20,38 +21,38 @@ vary:
 where: database.servers == 2 || retry.budget > 1
 run: { warmUp: 0s, horizon: 40min, replications: 10, series: { intervals: 80, replications: 3 } }
 accept:
-  no-warm-up: what happens from the beginning on is the question
-  overloaded-part: what an overload leaves behind is the question
+  no-warm-up: the study follows the system from the start
+  overloaded-part: the study is about the aftermath of an overload
 measure: [clients.success, database.utilisation, web.recovery]
 charts:
   - id: success
     kind: timeseries
-    title: Three times the load from the fifth to the fifteenth minute
+    title: Three times the load from minute 5 to minute 15
     x: time
     y: clients.success
     by: retry.budget
     facet: database.servers
-    yLabel: Requests that succeed
+    yLabel: Fraction of successful requests
 claims:
   - claim: The database needs as many servers as the campaign keeps busy.
     expect: clients.success > 0.999
     at: database.servers > 3 * 10 * 0.4 * 0.2
     source: "Traffic equations: three times 10/s, of which 40 % take 200 ms"
-  - claim: What is left over takes as long as the capacity that retries leave.
+  - claim: The recovery time is the backlog divided by the capacity that retries leave free.
     expect: web.recovery == 600 * (3 * 0.4 * (1 + retry.budget) - 1) / (1 - 0.4 * (1 + retry.budget))
     at: database.servers == 2 && retry.budget <= 0.5
     within: 20%
-    source: "Work that comes in 10 min beyond the capacity, over the capacity that is free afterwards: 0.4 of it is taken without retries"
-  - claim: Without a budget for retries the load of every day is too much.
+    source: "Work beyond capacity that arrives in 10 min, over the capacity that is free afterwards: the utilisation without retries is 0.4"
+  - claim: Without a retry budget, even the normal load keeps the database overloaded.
     expect: web.recovery > 24min
     at: database.servers == 2 && retry.budget > 1.5
     source: Three attempts are 1.2 times the capacity; Huang et al., OSDI 2022
 lesson:
   story: >-
-    A shop has a database for two and a half times its load. A campaign triples that for ten minutes. Twenty-five minutes after its end
-    nobody succeeds, and of all requests since the beginning one in eleven has.
-  try: Give the database a third server. How many succeed?
+    A shop has a database sized for 2.5 times its normal load. A campaign triples the load for ten minutes. Twenty-five minutes
+    after it ends, all requests still fail, and only one in eleven has succeeded since the start.
+  try: Give the database a third server. How many requests succeed?
   set: { database.servers: 3 }
   answer: >-
-    All. The campaign keeps 2.4 servers busy. With two, requests wait until their callers give up and ask again, three times each, so that
-    even the load of every day is more than the database can do.
+    All of them. The campaign keeps 2.4 servers busy. With two, requests time out and are sent three times each, so even the
+    normal load exceeds the capacity of the database.

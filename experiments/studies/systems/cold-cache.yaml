@@ -1,9 +1,8 @@
 # yaml-language-server: $schema=../study.schema.json
-title: Which load can a cache take when it has to begin empty?
-question: Servers of a cache were replaced by empty ones. Which load can the database behind them carry until they are full?
+title: How much load can a system take with a cold cache?
+question: Cache servers were replaced by empty ones. How much load can the database behind them take until they are warm?
 description: >-
-  Queries that the cache no longer answered made the database so slow that they timed out, and what times out never gets into
-  the cache.
+  Cache misses slowed the database so much that queries timed out, and a query that times out never fills the cache.
   Source: Slack Engineering, 2022, https://slack.engineering/slacks-incident-on-2-22-22/.
 system:
   clients: { part: open-clients, rate: 1200/s, keys: 'zipf(20000, 1)', calls: cache }
@@ -14,7 +13,7 @@ vary:
   clients.rate: [400/s, 800/s, 1200/s, 1600/s]
   cache.starts: [full, empty]
 run: { warmUp: 1min, horizon: 2min, replications: 5 }
-accept: { long-warm-up: what is observed is what the restart has left }
+accept: { long-warm-up: the study measures the state after the restart }
 measure: [clients.success, database.utilisation]
 charts:
   - id: success
@@ -25,23 +24,23 @@ charts:
     by: cache.starts
     band: ci
     xLabel: Load (requests/s)
-    yLabel: Requests that succeed
+    yLabel: Fraction of successful requests
 claims:
-  - claim: A full cache carries every load.
+  - claim: A warm cache sustains every load in the study.
     expect: clients.success[cache.starts == 'full'] > 0.99
-  - claim: An empty one carries half of it.
+  - claim: A cold cache sustains half of the highest load.
     expect: clients.success[cache.starts == 'empty'] > 0.99
     at: clients.rate <= 800
-  - claim: With more, the database is so late that nothing gets into the cache.
+  - claim: At higher loads, database queries time out and the cache does not fill.
     expect: clients.success[cache.starts == 'empty'] < 0.6
     at: clients.rate >= 1200
     source: Slack Engineering, 2022
 lesson:
   story: >-
-    Of 1200 requests a second a cache answers most, and a database that can do 400 the rest. What takes the database longer than
-    half a second is given up, and never gets into the cache. Everything succeeds.
-  try: Begin with an empty cache, as after a restart. How many requests succeed in the second minute?
+    A cache serves most of 1200 requests per second, and a database with a capacity of 400 serves the rest. A query that takes
+    longer than half a second times out and is not cached. All requests succeed.
+  try: Start with an empty cache, as after a restart. How many requests succeed in the second minute?
   set: { cache.starts: empty }
   answer: >-
-    Fewer than half. An empty cache sends everything to the database, which becomes so late that its answers are for nobody, and
-    so the cache hardly fills. With 800 requests a second it does fill.
+    Fewer than half. An empty cache sends everything to the database, which becomes so slow that queries time out, so the cache
+    hardly fills. At 800 requests per second it does fill.

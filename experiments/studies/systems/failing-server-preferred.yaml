@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../study.schema.json
 title: How many requests does one failing server of ten attract?
-question: A server answers every request with an error, at once. Who sends it more than its share?
+question: A server fails every request immediately. Which balancing policies send it more than its share?
 description: >-
-  What fails at once is never busy, so that a balancer that looks for the least loaded server finds the broken one.
+  A server that fails fast is never busy, so a least-loaded balancer prefers the broken one.
   Source: Google, Site Reliability Engineering, chapter 20, 2016, https://sre.google/sre-book/load-balancing-datacenter.
 system:
   clients: { part: open-clients, rate: 400/s, calls: balancer }
@@ -18,15 +18,15 @@ measure: [clients.success, web.utilisation]
 charts:
   - id: success
     kind: line
-    title: One of ten servers fails at once
+    title: One of ten servers fails every request immediately
     x: clients.rate
     y: clients.success
     by: balancer.policy
     band: ci
     xLabel: Load (requests/s)
-    yLabel: Requests that succeed
+    yLabel: Fraction of successful requests
 claims:
-  - claim: Chance loses one in ten.
+  - claim: Random balancing loses one request in ten.
     expect: clients.success[balancer.policy == 'random'] == 0.9
     within: 1%
     source: One server of ten
@@ -34,18 +34,18 @@ claims:
     expect: clients.success[balancer.policy == 'least-loaded'] == 0.3915
     at: clients.rate == 400
     within: 3%
-    source: Birth and death of busy servers, with ties at random
-  - claim: Looking at two servers loses about one in five.
+    source: Birth-death process of the busy servers, with ties broken at random
+  - claim: Best-of-2 balancing loses about one request in five.
     expect: clients.success[balancer.policy == 'best-of-2'] == 0.8
     at: clients.rate >= 400
     within: 3%
-    source: Two of ten servers are looked at, and the broken one is preferred
+    source: Two of ten servers are sampled, and the broken one is preferred
 lesson:
   story: >-
-    Ten servers share 400 requests a second, and one of them answers each with an error, at once. The balancer sends every request
-    to the server that has the least to do. Six of ten requests fail.
+    Ten servers share 400 requests per second, and one of them fails every request immediately. The balancer sends each request
+    to the least loaded server. Six in ten requests fail.
   try: Let the balancer choose at random. Do more requests succeed, or fewer?
   set: { balancer.policy: random }
   answer: >-
-    More: nine of ten. What fails at once is never busy, so that whoever looks for the least loaded server finds the broken one.
-    Chance sends it no more than its share.
+    More: nine in ten. A server that fails fast is never busy, so least-loaded balancing prefers it. Random balancing sends it
+    only its share.

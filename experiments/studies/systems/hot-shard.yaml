@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../study.schema.json
-title: Do more shards help when everybody wants the same key?
-question: Each of the shards does 100 requests a second, and a fifth of 1000 is for one key. How many shards are enough?
+title: Do more shards help with a hot key?
+question: Each shard serves 100 requests per second, and a fifth of 1000 per second are for one key. How many shards are enough?
 description: >-
-  A key lives on one shard, and takes all that it can do, however many others there are. Where every server can answer for every
-  key, more of them do help.
+  A hot key lives on one shard and saturates it, however many other shards there are. More servers help only if each can serve
+  every key.
   Source: Amazon DynamoDB developer guide, hot partitions, https://docs.aws.amazon.com/amazondynamodb/latest/developerguide/throttling-key-range-limit-exceeded-mitigation.html.
 system:
   clients: { part: open-clients, rate: 1000/s, keys: 'zipf(100, 1)', calls: router }
@@ -24,21 +24,21 @@ charts:
     band: ci
     xScale: log
     xLabel: Shards
-    yLabel: Requests that succeed
+    yLabel: Fraction of successful requests
 claims:
-  - claim: The shard of the most wanted key refuses what is beyond its 100/s, and others do not help.
+  - claim: The shard with the hottest key rejects everything beyond its 100/s, and more shards do not help.
     expect: clients.success[router.policy == 'hash'] < 0.908
-    source: Share of the first of 100 keys under Zipf's law, 1 / H(100) = 0.1928, so that 92.8 of 1000 are refused at least
-  - claim: Servers that can answer for every key are enough as soon as they can do the load.
+    source: Probability of the first of 100 keys under Zipf's law, 1 / H(100) = 0.1928, so at least 92.8 of 1000 are rejected
+  - claim: If every server can serve every key, enough total capacity is all that is needed.
     expect: clients.success[router.policy == 'random'] > 0.99
     at: shard.copies >= 12
     source: M/M/1 with room for 50 at a load of 5/6
 lesson:
   story: >-
-    Each of 16 shards can do 100 requests a second, and 1000 come. A fifth of these ask for the same key, which is kept on one
-    shard. Nearly a fifth are refused.
-  try: Take 128 shards, eight times as many. How many requests are refused now?
+    Each of 16 shards can serve 100 requests per second, and 1000 arrive. A fifth of them are for the same key, which is stored
+    on one shard. Nearly a fifth of all requests are rejected.
+  try: Use 128 shards, eight times as many. How many requests are rejected now?
   set: { shard.copies: 128 }
   answer: >-
-    Still one in eight. A key is kept on one shard, which takes what it can do and refuses the rest, however many others there
-    are. Servers that can all answer for every key would help: let the router choose at random.
+    Still one in eight. A key is stored on one shard, which serves what it can and rejects the rest, however many other shards
+    there are. It would help if every server could serve every key: let the router choose at random.

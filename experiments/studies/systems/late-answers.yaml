@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../study.schema.json
-title: Whom to serve first when there is no time for all?
-question: More requests come than a server can do, and nobody waits longer than a second. How many are answered in time?
+title: Which request should an overloaded server serve first?
+question: The load exceeds the capacity of a server, and clients time out after one second. How many requests are answered in time?
 description: >-
-  A queue in the order of arrival makes everybody wait too long, so that all the work is for those who have left. Who serves the
-  newest first disappoints the others, and as few as possible.
+  In a FIFO queue every request waits too long, so all work is wasted on clients that have timed out. LIFO serves the newest
+  request first, and fails as few as possible.
   Source: Maurer, Fail at Scale, ACM Queue, 2015, https://queue.acm.org/detail.cfm?id=2839461.
 system:
   clients: { part: open-clients, rate: 120/s, calls: patience }
@@ -13,35 +13,35 @@ vary:
   clients.rate: [60/s, 80/s, 90/s, 120/s, 150/s, 200/s]
   server.discipline: [fifo, lifo]
 run: { warmUp: 30s, horizon: 180s, replications: 5 }
-accept: { overloaded-part: what an overload does to those who wait is the question }
+accept: { overloaded-part: the study is about queueing under overload }
 measure: [clients.success, clients.throughput]
 charts:
   - id: success
     kind: line
-    title: A server for 100 requests a second, and callers who wait for 1 s
+    title: A capacity of 100 requests per second, and a time-out of 1 s
     x: clients.rate
     y: clients.success
     by: server.discipline
     band: ci
     xLabel: Load (requests/s)
-    yLabel: Requests answered in time
+    yLabel: Fraction of requests answered in time
 claims:
-  - claim: In the order of arrival everybody is served too late.
+  - claim: Under overload, FIFO serves every request too late.
     expect: clients.success[server.discipline == 'fifo'] < 0.01
     at: clients.rate >= 120
     source: A queue that grows by 20 requests a second or more
-  - claim: With the newest first nearly all that the server does is in time.
+  - claim: Under overload, LIFO completes nearly all of its work in time.
     expect: clients.success[server.discipline == 'lifo'] == 100 / clients.rate
     at: clients.rate >= 120
     within: 5%
-    source: Capacity over load; who is served at all has waited as long as a busy period of M/M/1 with both rates exchanged
+    source: Capacity over load; a request that is served at all waits for a busy period of M/M/1 with the two rates exchanged
 lesson:
   story: >-
-    A server can do 100 requests a second, and 120 come. Nobody waits longer than a second for an answer. Not a single request is
+    A server can serve 100 requests per second, and 120 arrive. Clients time out after one second. Not a single request is
     answered in time.
   try: >-
-    Serve whoever came last first: lifo. Is anybody better off?
+    Serve the newest request first (lifo). Does that help?
   set: { server.discipline: lifo }
   answer: >-
-    Yes: five of six are answered in time. In the order of arrival everybody waits too long, and all the work is for those who
-    have left. The newest first disappoints only as many as it has to.
+    Yes: five in six are answered in time. With FIFO every request waits too long, and all work is wasted on clients that have
+    timed out. LIFO fails only as many requests as it must.

@@ -1,12 +1,13 @@
 # yaml-language-server: $schema=../study.schema.json
-title: How often does a search over many servers meet a slow one?
-question: Each server is late once in a hundred times. How many searches are in time that need an answer from all of them?
+title: How often does a search over many servers hit a slow one?
+question: Each server is slow on 1 % of calls. How many searches finish in time if they need a reply from every server?
 description: >-
-  What is rare for one server is common for a hundred: 0.99 to the power of 100 is 0.37. The slowest answers decide.
+  What is rare for one server is common for a hundred: 0.99 to the power of 100 is 0.37. The slowest reply determines the
+  latency.
   Source: Dean and Barroso, The Tail at Scale, Communications of the ACM, 2013, https://doi.org/10.1145/2408776.2408794.
 system:
   clients: { part: open-clients, rate: 100/s, calls: patience }
-  # One exponential time of 10 ms in a hundred is longer than 10 ms times ln 100.
+  # The 99th percentile of an exponential time with mean 10 ms is 10 ms times ln 100.
   patience: { part: retry, attempts: 1, timeout: 46.0517ms, calls: search }
   search: { part: fan-out, picks: random, calls: shards }
   shards: { part: station, copies: 100, servers: 1000, work: exponential(10ms) }
@@ -17,28 +18,28 @@ measure: [clients.success]
 charts:
   - id: success
     kind: line
-    title: Each server is late once in a hundred times
+    title: Each server is slow on 1 % of calls
     x: search.width
     y: clients.success
     band: ci
     xLabel: Servers that must answer
-    yLabel: Searches that are in time
+    yLabel: Fraction of searches finished in time
 claims:
-  - claim: Of the searches over a hundred servers 63 % are late.
+  - claim: 63 % of the searches over 100 servers are late.
     expect: clients.success == 0.366
     at: search.width == 100
     within: 5%
     source: Dean and Barroso, CACM 56(2), 2013
-  - claim: Of those over ten it is one in ten.
+  - claim: One in ten searches over ten servers is late.
     expect: clients.success == 0.9044
     at: search.width == 10
     within: 2%
     source: 0.99 to the power of 10
 lesson:
   story: >-
-    Each server is late once in a hundred times. A search asks a hundred servers, and is in time when all of them are. More than
-    six of ten searches are late.
-  try: Let a search ask only ten servers. How many are late then?
+    Each server is slow on one call in a hundred. A search calls 100 servers, and finishes in time only if all of them do. More
+    than six in ten searches are late.
+  try: Let a search call only ten servers. How many searches are late then?
   set: { search.width: 10 }
   answer: >-
     One in ten. What is rare for one server is common for a hundred: 0.99 to the power of 100 is 0.37, and to the power of 10 it

@@ -1,14 +1,14 @@
 # yaml-language-server: $schema=../study.schema.json
-title: How often may a message come back that nobody can read?
-question: One message in a hundred makes its reader fail, every time. What do the others wait for?
+title: How often should a poison message be redelivered?
+question: One message in a hundred makes its consumer fail every time. How long do the other messages wait?
 description: >-
-  A message that is given out again until it succeeds comes back for ever, and the readers have more of them to do every minute.
-  Set aside after some deliveries, they take little.
+  A poison message that is redelivered until it succeeds comes back for ever, and the consumers have more of them every minute.
+  If it is dead-lettered after a few deliveries, it costs little.
   Source: Amazon SQS developer guide, dead-letter queues, https://docs.aws.amazon.com/AWSSimpleQueueService/latest/SQSDeveloperGuide/sqs-dead-letter-queues.html.
 system:
   clients: { part: open-clients, rate: 150/s, keys: 'uniform(0, 1000000000)', calls: queue }
   queue: { part: queue, consumers: 2, deliveries: 3, pause: 1s, calls: router }
-  # Equal keys meet the same one of a hundred readers: those of reader.1 fail whenever they are read.
+  # A key always goes to the same one of 100 readers, so the messages of reader.1 fail on every delivery.
   router: { part: balancer, policy: hash, points: 1000, calls: reader }
   reader: { part: station, copies: 100, servers: 2, work: 10ms }
 faults:
@@ -16,31 +16,32 @@ faults:
 vary:
   queue.deliveries: [1, 3, 10, 100, 1000, unlimited]
 run: { warmUp: 5min, horizon: 10min, replications: 5 }
-accept: { long-warm-up: what is observed is what has gathered in five minutes }
+accept: { long-warm-up: the study measures the backlog after five minutes }
 measure: [queue.meanWait, queue.done]
 charts:
   - id: wait
     kind: bar
-    title: Two readers of 100/s each, 150 messages a second
+    title: Two consumers of 100/s each, 150 messages per second
     x: queue.deliveries
     y: queue.meanWait
-    xLabel: Deliveries of a message at most
+    xLabel: Maximum deliveries per message
     yLabel: Mean wait of a message (s)
 claims:
   - claim: Ten deliveries are harmless.
     expect: queue.meanWait < 0.1
     at: queue.deliveries <= 10
-    source: A load of 150/s times (0.99 + 0.01 x 10) on readers for 200/s
-  - claim: Without an end the wait grows with the number of bad messages.
+    source: A load of 150/s times (0.99 + 0.01 x 10) on consumers with a capacity of 200/s
+  - claim: With 100 or more deliveries, the wait grows with the number of poison messages.
     expect: queue.meanWait > 5
     at: queue.deliveries >= 100
-    source: After t seconds 1.5 t of them come back, for which 50/s are left, each once in 1.5 t / 50 seconds
+    source: After t seconds 1.5 t poison messages share the spare 50/s, so each is delivered every 1.5 t / 50 seconds
 lesson:
   story: >-
-    One message in a hundred makes its reader fail, every time. A message is given out three times at most, and is then set aside.
-    The others wait for 7 milliseconds in the mean.
+    One message in a hundred makes its consumer fail every time. A message is delivered at most three times, and is then
+    dead-lettered. The other messages wait 7 milliseconds on average.
   try: >-
-    Give a message out again until it succeeds: unlimited deliveries. How long do the others wait after some minutes?
+    Redeliver a message until it succeeds: unlimited deliveries. How long do the others wait after a few minutes?
   set: { queue.deliveries: unlimited }
   answer: >-
-    10 seconds, and longer every minute. Bad messages never leave, more of them come, and in the end the readers do nothing else.
+    10 seconds, and longer every minute. Poison messages never leave and new ones keep arriving, until the consumers do nothing
+    else.

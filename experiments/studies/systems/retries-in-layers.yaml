@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../study.schema.json
-title: How often is a database asked when every layer tries again?
-question: A browser, a web server and a service each repeat what failed. What reaches the database that fails?
+title: How many calls reach a database when every layer retries?
+question: A browser, a web server and a service each retry failed calls. How much load reaches a failing database?
 description: >-
-  Attempts multiply from layer to layer: four at each of three layers are 64 for one click, just when the database can do least.
-  With a budget of a tenth, each layer adds a tenth at most.
+  Attempts multiply from layer to layer: four at each of three layers make 64 for one click, just when the database is weakest.
+  With a retry budget of 10 %, each layer adds at most 10 %.
   Source: Google, Site Reliability Engineering, chapter 22, 2016, https://sre.google/sre-book/addressing-cascading-failures/.
 system:
   clients: { part: open-clients, rate: 50/s, calls: browser }
@@ -26,7 +26,7 @@ measure: [database.calls]
 charts:
   - id: calls
     kind: line
-    title: A database that fails, for 50 clicks a second
+    title: A failing database, at 50 clicks per second
     x: browser.attempts
     y: database.calls
     by: browser.budget
@@ -35,22 +35,22 @@ charts:
     xLabel: Attempts at each of three layers
     yLabel: Calls to the database (1/s)
 claims:
-  - claim: The load is multiplied by the attempts once for each layer.
+  - claim: Each layer multiplies the load by its number of attempts.
     expect: database.calls[browser.budget == 'unlimited'] == 50 * browser.attempts * browser.attempts * browser.attempts
     within: 4%
     source: Google, Site Reliability Engineering, chapter 22 (2016)
-  - claim: With a budget each layer adds a tenth.
+  - claim: With a retry budget of 10 %, each layer adds 10 % to the load.
     expect: database.calls[browser.budget == 0.1] == 50 * 1.1 * 1.1 * 1.1
     at: browser.attempts >= 2
     within: 4%
-    source: Each call earns a tenth of another attempt
+    source: Each call earns a tenth of a retry
 lesson:
   story: >-
-    A browser, a web server and a service each try three times. The database behind them fails. 50 clicks a second become 1350
-    calls.
+    A browser, a web server and a service each make three attempts. The database behind them fails. 50 clicks per second become
+    1350 calls.
   try: >-
-    Give each of the three a budget of 0.1: for ten calls it may make one more attempt. How many calls reach the database?
+    Give each layer a retry budget of 0.1: one retry per ten calls. How many calls reach the database?
   set: { browser.budget: 0.1, web.budget: 0.1, service.budget: 0.1 }
   answer: >-
-    67 a second. Attempts multiply from layer to layer, three times three times three, just when the database can do least. With
-    the budget each layer adds no more than a tenth.
+    67 per second. Attempts multiply from layer to layer, three times three times three, just when the database is weakest. With
+    the budget each layer adds at most 10 %.

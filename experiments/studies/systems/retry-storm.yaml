@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../study.schema.json
-title: Which load comes back from a short outage when callers try again?
-question: A database is slow for 10 s. Why is it still full minutes later?
+title: Up to which load does a system with retries recover from a short outage?
+question: A database is slow for 10 s. Why is it still overloaded minutes later?
 description: >-
-  Callers who time out ask again, so that a database that works as before gets every request as often as they try. It does
-  300 a second: what survives is 300 over the attempts.
+  Callers that time out retry, so a database that is healthy again gets every request once per attempt. Its capacity is 300 per
+  second, so it recovers only at loads below 300 divided by the number of attempts.
   Source: Bronson, Aghayev, Charapko and Zhu, Metastable Failures in Distributed Systems, HotOS 2021, https://doi.org/10.1145/3458336.3465286.
 system:
   clients: { part: open-clients, rate: 120/s, calls: retry }
@@ -15,7 +15,7 @@ vary:
   clients.rate: [80/s, 120/s, 160/s, 200/s, 240/s]
   retry.attempts: [1, 2, 3]
 run: { warmUp: 2min, horizon: 150s, replications: 5 }
-accept: { long-warm-up: what is observed is what the outage has left }
+accept: { long-warm-up: the study measures the state after the outage }
 measure: [clients.success, clients.throughput, database.utilisation]
 charts:
   - id: success
@@ -26,23 +26,23 @@ charts:
     by: retry.attempts
     band: ci
     xLabel: Load (requests/s)
-    yLabel: Requests that succeed
+    yLabel: Fraction of successful requests
 claims:
-  - claim: The load that comes back from an outage is the capacity over the attempts.
+  - claim: The system recovers if the load is below the capacity divided by the number of attempts.
     expect: clients.success > 0.99
     at: clients.rate * retry.attempts <= 240
     source: Capacity of 12 servers with 40 ms each, 300/s, over the attempts
-  - claim: Beyond it nothing succeeds again.
+  - claim: If load times attempts exceeds the capacity, the system never recovers.
     expect: clients.success < 0.01
     at: clients.rate * retry.attempts >= 320
     source: Bronson, Aghayev, Charapko and Zhu, HotOS 2021
 lesson:
   story: >-
-    A database can do 300 requests a second, and gets 120. For ten seconds it is ten times slower, and whoever has waited for a
-    second asks once more. Two minutes later everything succeeds again.
-  try: Let callers ask three times, and not twice. Does it still recover?
+    A database can serve 300 requests per second, and gets 120. For ten seconds it is ten times slower. Callers time out after
+    one second and retry once. Two minutes later all requests succeed again.
+  try: Let callers make three attempts instead of two. Does the database still recover?
   set: { retry.attempts: 3 }
   answer: >-
-    No: two minutes after the outage nothing succeeds, and nothing ever will. 120 callers who ask three times are 360 requests a
-    second, more than the database can do, so that all of them wait too long and ask again. The load that comes back from an
-    outage is the capacity over the attempts.
+    No: two minutes after the outage nothing succeeds, and nothing ever will. 120 requests per second with three attempts each
+    are 360, more than the capacity, so all of them time out and are retried. The system recovers only at loads below the
+    capacity divided by the number of attempts.

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../study.schema.json
 title: How many threads may one slow dependency hold?
-question: A quarter of the requests ask a service that they could do without. What if it becomes slow?
+question: A quarter of the requests call an optional service. What happens if it becomes slow?
 description: >-
-  The threads that wait for the slow service are soon all there are, and requests that do not need it fail as well, unless only
-  so many may call it at a time.
+  Soon all threads are waiting for the slow service, and requests that do not need it fail too, unless a bulkhead limits the
+  concurrent calls to it.
   Source: Netflix Technology Blog, 2012, http://techblog.netflix.com/2012/02/fault-tolerance-in-high-volume.html.
 system:
   clients: { part: open-clients, rate: 400/s, calls: patience }
@@ -23,7 +23,7 @@ faults:
 vary:
   bulkhead.size: [10, 20, 40, 80, 100, 200]
 run: { warmUp: 1min, horizon: 2min, replications: 5 }
-accept: { long-warm-up: it is over when all threads wait that will }
+accept: { long-warm-up: the warm-up lasts until the number of blocked threads has settled }
 measure: [clients.success, api.utilisation]
 charts:
   - id: success
@@ -33,23 +33,23 @@ charts:
     y: clients.success
     band: ci
     xScale: log
-    xLabel: Calls to the slow service at a time, at most
-    yLabel: Requests that succeed
+    xLabel: Maximum concurrent calls to the slow service
+    yLabel: Fraction of successful requests
 claims:
-  - claim: A small bulkhead keeps a slow service out of the others' way.
+  - claim: A small bulkhead isolates the other requests from a slow service.
     expect: clients.success > 0.98
     at: bulkhead.size <= 20
     source: Netflix Technology Blog, 2012
-  - claim: One that can take all threads is none.
+  - claim: A bulkhead as large as the thread pool gives no protection.
     expect: clients.success < 0.01
     at: bulkhead.size >= 100
     source: The 100 threads of the API, of which the other requests need 12
 lesson:
   story: >-
-    A quarter of all requests ask for ratings that they could do without, and the service that has them is a hundred times slower
-    than before. Ten calls may wait for it at a time, and whoever comes then goes without. Nearly all requests succeed.
-  try: Let a hundred calls wait for it at a time. The API has a hundred threads; which requests suffer?
+    A quarter of all requests fetch optional ratings, and the ratings service has become 100 times slower. A bulkhead allows ten
+    concurrent calls to it, and further requests go without ratings. Nearly all requests succeed.
+  try: Allow 100 concurrent calls to the ratings service. The API has 100 threads; which requests suffer?
   set: { bulkhead.size: 100 }
   answer: >-
-    All of them, and nothing succeeds any more. Soon every thread waits for the slow service, and none is left for the requests
+    All of them: nothing succeeds any more. Soon every thread is waiting for the slow service, and none is left for the requests
     that do not need it.

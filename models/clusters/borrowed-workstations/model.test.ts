@@ -22,5 +22,5 @@ it('has nothing to tell while no job ends', () => {
 })
 
 it('refuses jobs without work', () => {
-  expect(() => run({ work: 0 })).toThrow('work is 0: expected some time')
+  expect(() => run({ work: 0 })).toThrow('work is 0: expected a duration > 0')
 })

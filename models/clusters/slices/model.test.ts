@@ -22,5 +22,5 @@ it('does nothing for a task without work', () => {
 })
 
 it('refuses tasks that are all without work', () => {
-  expect(() => run({ work: 0 })).toThrow('work is 0: expected some time')
+  expect(() => run({ work: 0 })).toThrow('work is 0: expected a duration > 0')
 })

@@ -86,7 +86,7 @@ describe('a list of faults', () => {
 
   it('tells who forgot the quotes around a law with a comma in YAML what YAML made of it', () => {
     expect(problem(parseYaml('[{ kind: churn, hosts: all, up: weibull(0.5, 1min), down: 1s }]'))).toBe(
-      '[0,"up"] "weibull(0.5" was cut off by YAML at a comma; expected the whole law in quotes, such as \'erlang(4, 10ms)\'',
+      '[0,"up"] "weibull(0.5" was cut off by YAML at a comma; expected the whole distribution in quotes, such as \'erlang(4, 10ms)\'',
     )
   })
 
@@ -99,11 +99,11 @@ describe('a list of faults', () => {
       '[{kind: crash, hots: 1}]',
       '[0,"hots"] "1": expected no such field: crash has hosts, pick, at, for, every, name (did you mean "hosts"?)',
     ],
-    ['[{kind: crash}]', '[0] {"kind":"crash"}: expected "hosts" too, which every crash has'],
+    ['[{kind: crash}]', '[0] {"kind":"crash"}: expected the field "hosts", which a crash fault requires'],
     ['[{kind: crash, host: 1, hosts: 2}]', '[0,"hosts"] "2": expected "hosts" once'],
     ['[{kind: crash, host: 1, at: -5s}]', '[0,"at"] "-5s": expected a time >= 0, in seconds'],
     ['[{kind: crash, host: 1, at: 5MB}]', '[0,"at"] "5MB" is a size; expected a duration in s, such as 10ms'],
-    ['[{kind: crash, host: -1}]', '[0,"host"] "-1": expected a number from 0 on'],
+    ['[{kind: crash, host: -1}]', '[0,"host"] "-1": expected a number >= 0'],
     [
       '[{kind: crash, host: 1, for: expo(5s)}]',
       '[0,"for"] "expo(5s)" cannot be read: Law "expo(5s)": there is no law "expo"',

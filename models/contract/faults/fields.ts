@@ -32,15 +32,15 @@ function time(given: unknown): number {
 function duration(given: unknown): Duration {
   if (typeof given === 'number') return given
   if (given === 'never') return Infinity
-  // Programs have laws as they are.
+  // Programs pass distribution objects.
   if (typeof given === 'object' && given !== null && 'sample' in given && typeof given.sample === 'function')
     return given as Law
-  const expected = 'a duration in s or a law of such, such as 10s or exponential(10s); or never'
+  const expected = 'a duration in s or a distribution, such as 10s or exponential(10s), or never'
   if (typeof given !== 'string') throw new ValueProblem(given, expected)
   if (/\([^)]*$/.test(given))
     throw new ValueProblem(
       given,
-      "the whole law in quotes, such as 'erlang(4, 10ms)'",
+      "the whole distribution in quotes, such as 'erlang(4, 10ms)'",
       'was cut off by YAML at a comma',
     )
   const law = readOrRefuse(given, expected, () => lawOf(withColumn(given, 's') ?? given, quantitiesOfOneKind('s')))
@@ -59,7 +59,7 @@ function numbers(oneOrList: unknown): number[] {
     if (range === null) return [wholeNumber(item, given.length > 1 ? [i] : [])]
     const [low, high] = [Number(range[1]), Number(range[2])]
     if (low > high || high - low >= LARGEST_RANGE)
-      throw new ValueProblem(item, `a range that ascends, of at most ${LARGEST_RANGE} numbers`, undefined, [i])
+      throw new ValueProblem(item, `an ascending range of at most ${LARGEST_RANGE} numbers`, undefined, [i])
     return Array.from({ length: high - low + 1 }, (_, k) => low + k)
   })
 }
@@ -69,7 +69,7 @@ const LARGEST_RANGE = 1_000_000
 function wholeNumber(given: unknown, at: readonly number[] = []): number {
   const value = typeof given === 'string' && /^\d+$/.test(given.trim()) ? Number(given) : given
   if (typeof value === 'number' && Number.isSafeInteger(value) && value >= 0) return value
-  throw new ValueProblem(given, 'a number from 0 on, a list such as [0, 2, 5..9], or all', undefined, at)
+  throw new ValueProblem(given, 'a number >= 0, a list such as [0, 2, 5..9], or all', undefined, at)
 }
 
 function count(given: unknown): number {

@@ -6,7 +6,7 @@ export interface AnyFault {
   readonly kind: string
 }
 
-/** The words in which faults are written: what goes wrong with hosts, or with the parts of a system. */
+/** A vocabulary of faults: those of hosts, or those of the parts of a system. */
 export interface FaultLanguage<F extends AnyFault> {
   /** The fields of each kind, in the order in which they are written. */
   readonly fields: Readonly<Record<string, readonly string[]>>
@@ -16,7 +16,7 @@ export interface FaultLanguage<F extends AnyFault> {
   readonly example: string
   /** Reads a field, with units. @throws {ValueProblem} */
   read(kind: string, field: string, given: unknown): unknown
-  /** Whether a field is a time or a law of times. */
+  /** Whether a field is a time or a distribution of times. */
   isTime(kind: string, field: string): boolean
   /** The first problem of faults whose fields could be read. */
   problem(faults: readonly F[]): FaultProblem | undefined

@@ -8,7 +8,7 @@ import { hint } from './read-faults.ts'
 /** When a fault of parts happens, and to which: names of parts, `web` for all copies and `web.3` for one. */
 interface Struck {
   readonly parts: readonly string[]
-  /** How many of them, copies counted, drawn anew for each window; default all. */
+  /** How many of them to pick at random for each window, counting copies; default all. */
   readonly pick?: number
   readonly at?: number
   readonly for?: Duration
@@ -41,13 +41,13 @@ export interface FaultOf {
 /** Faults of parts, or the same as text on one line. */
 export type FaultList = readonly (FaultOf | PartFault)[] | string
 
-/** The kinds of faults that a part can suffer, and whether it has copies. */
+/** The kinds of faults that a part supports, and whether it has copies. */
 export interface Sufferer {
   readonly kinds: readonly PartFault['kind'][]
   readonly hasCopies: boolean
 }
 
-/** What any part can suffer that others call. */
+/** The faults that every callable part supports. */
 export const ofAnyCalled: readonly PartFault['kind'][] = ['crash', 'churn', 'partition', 'delay', 'fail']
 
 const when = ['at', 'for', 'every', 'name']
@@ -56,23 +56,27 @@ const when = ['at', 'for', 'every', 'name']
 export const partFaultKinds: Readonly<
   Record<PartFault['kind'], { readonly doc: string; readonly must: readonly string[]; readonly may: readonly string[] }>
 > = {
-  crash: { doc: 'It is down, and the jobs inside are lost.', must: ['parts'], may: ['pick', 'silent', ...when] },
+  crash: {
+    doc: 'The part goes down, and the jobs inside it are lost.',
+    must: ['parts'],
+    may: ['pick', 'silent', ...when],
+  },
   churn: {
-    doc: 'Each copy for itself crashes and is repaired in turn.',
+    doc: 'Each copy crashes and is repaired repeatedly, independently of the others.',
     must: ['parts', 'up', 'down'],
     may: ['silent', 'at', 'for', 'name'],
   },
-  partition: { doc: 'Calls and answers wait until it is over.', must: ['parts'], may: ['pick', ...when] },
+  partition: { doc: 'Calls and replies are held until the partition ends.', must: ['parts'], may: ['pick', ...when] },
   loss: { doc: 'A network loses messages.', must: ['parts', 'probability'], may: ['pick', ...when] },
-  delay: { doc: 'Calls come later.', must: ['parts', 'by'], may: ['pick', ...when] },
+  delay: { doc: 'Calls are delayed.', must: ['parts', 'by'], may: ['pick', ...when] },
   slow: {
-    doc: 'Work that begins while it lasts takes so many times as long.',
+    doc: 'Service times that start during the fault are multiplied by a factor.',
     must: ['parts', 'by'],
     may: ['pick', ...when],
   },
-  load: { doc: 'Clients ask so many times as often.', must: ['parts', 'by'], may: ['pick', ...when] },
+  load: { doc: 'The request rate is multiplied by a factor.', must: ['parts', 'by'], may: ['pick', ...when] },
   fail: {
-    doc: 'It answers a share of the calls wrongly, without any work.',
+    doc: 'The part answers a fraction of the calls with an error, without serving them.',
     must: ['parts'],
     may: ['share', 'after', 'pick', ...when],
   },
@@ -118,7 +122,7 @@ const readers: Readonly<Record<string, (given: unknown) => unknown>> = {
 function factor(given: unknown): number {
   const value = typeof given === 'string' ? parseQuantity(given, '1') : given
   if (typeof value === 'number' && value > 0 && value < Infinity) return value
-  throw new ValueProblem(given, 'a number > 0: how many times as much')
+  throw new ValueProblem(given, 'a factor > 0')
 }
 
 type Found = Pick<FaultProblem, 'field' | 'given' | 'expected'>
@@ -166,6 +170,6 @@ function targetProblem(
   if (part.kinds.includes(kind)) return undefined
   const able = names.filter((other) => parts.get(other)!.kinds.includes(kind))
   return able.length === 0
-    ? `another kind: no part of the system can suffer "${kind}"`
-    : `a part that can suffer "${kind}": ${able.join(', ')}`
+    ? `another kind: no part of the system supports "${kind}"`
+    : `a part that supports "${kind}": ${able.join(', ')}`
 }

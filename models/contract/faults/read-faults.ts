@@ -9,7 +9,7 @@ export function faultsExpected({ example }: { readonly example: string }): strin
 }
 
 /**
- * Reads faults as a study file or a command line has them: times and laws with units, `host: 3` for `hosts: [3]`,
+ * Reads faults as a study file or a command line has them: times and distributions with units, `host: 3` for `hosts: [3]`,
  * `0..99` for the hundred hosts from 0 to 99.
  * @param input a list of maps, one map, or text that says the same on one line; `none` for no faults
  * @throws {ValueProblem} with the entry and field in its `at`
@@ -70,7 +70,7 @@ function readEntry<F extends AnyFault>(
   }
   for (const field of language.required[kind]!) {
     if (!Object.hasOwn(read, field))
-      throw new ValueProblem(entry, `"${field}" too, which every ${kind} has`, undefined, at)
+      throw new ValueProblem(entry, `the field "${field}", which a ${kind} fault requires`, undefined, at)
   }
   // Every field was read by the reader of its name; the check of them all follows.
   return read as unknown as F

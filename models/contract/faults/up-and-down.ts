@@ -1,13 +1,13 @@
 import { type FaultEffect, laws, openWindows, type Simulation } from '../../../engine/index.ts'
 
-/** Mean times that somebody is up and down, s. */
+/** Mean up and down times, s. */
 export interface UpAndDown {
   /** Infinity: for ever. */
   readonly up: number
   readonly down: number
 }
 
-/** Has somebody be up and down in turn, for exponential times, up at first: `effect` begins when he goes down, and ends when he is back. */
+/** Alternates exponential up and down times, starting up: `effect` begins at each failure and ends at each repair. */
 export function alternateUpAndDown(sim: Simulation, name: string, { up, down }: UpAndDown, effect: FaultEffect): void {
   if (up === Infinity) return
   const times = { every: laws.exponential(up), for: laws.exponential(down) }

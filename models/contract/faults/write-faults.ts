@@ -5,7 +5,7 @@ import type { AnyFault, FaultLanguage } from './language.ts'
 /**
  * Faults as text on one line, which `readFaults` reads back to the same faults: `none`, or
  * `[{kind: crash, hosts: [3], at: 10, for: 5}]`.
- * @param units write times as `10s` and `5min`; laws keep their base units
+ * @param units write times as `10s` and `5min`; distributions keep their base units
  */
 export function writeFaults<F extends AnyFault>(
   faults: readonly F[],

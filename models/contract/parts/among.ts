@@ -2,14 +2,14 @@ import { Copies } from './copies.ts'
 import type { Connections } from './part.ts'
 import type { Service } from './service.ts'
 
-/** Those among whom a part chooses. */
+/** The services from which a part chooses. */
 export interface Among {
-  /** At present: another list when somebody has come or gone. */
+  /** The current services; a new list whenever one joins or leaves. */
   readonly members: readonly Service[]
   readonly standIn?: Service | undefined
 }
 
-/** Whom a part calls that chooses among several. */
+/** The services of a part that chooses among several. */
 export function among(calls: Connections['calls']): Among {
   return calls instanceof Copies ? calls : { members: [calls ?? []].flat() as readonly Service[] }
 }

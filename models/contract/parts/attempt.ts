@@ -2,12 +2,12 @@ import type { Begun, EndListener, Simulation } from '../../../engine/index.ts'
 import { Job } from './job.ts'
 import type { Outcome, Service } from './service.ts'
 
-/** What becomes of the work for a caller who has given up: all goes on, what waits for a server is dropped, or all is. */
+/** What is cancelled when a caller gives up: nothing, work that waits for a server, or all work. */
 export const cancellations = ['nothing', 'queued', 'all'] as const
 export type Cancels = (typeof cancellations)[number]
 
 /**
- * A call whose caller may go away before it ends, and hears nothing of it any more. The work behind it goes on, as in most real systems,
+ * A call that its caller may abandon before it ends. The downstream work continues, as in most real systems,
  * unless something is cancelled.
  */
 export abstract class LeavableCall extends Job implements EndListener<Outcome> {
@@ -16,7 +16,7 @@ export abstract class LeavableCall extends Job implements EndListener<Outcome> {
   /** What has been begun for it. */
   work: Begun<Outcome> | undefined = undefined
 
-  /** @param onLate called when it ends well after its caller has left: that work was for nobody */
+  /** @param onLate called if it succeeds after its caller has left (wasted work) */
   constructor(sim: Simulation, job: Job, attempt: number, onLate: () => void) {
     super(job.number, job.enteredAt)
     this.describeAs(job)
@@ -55,7 +55,7 @@ export abstract class LeavableCall extends Job implements EndListener<Outcome> {
     }
   }
 
-  /** Whether nothing is of interest of it any more but that it ends well. */
+  /** Whether all that still matters is whether it succeeds. */
   get isOrphaned(): boolean {
     return this.isOver && this.served === undefined && this.frame === undefined
   }

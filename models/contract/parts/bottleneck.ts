@@ -12,12 +12,12 @@ export interface Findings extends Shown {
   readonly limiting: (part: string) => string[]
 }
 
-/** Share of its places from which on a part is full all the time. */
+/** Utilisation from which a part counts as always full. */
 const always = 0.98
 
 /**
- * Says which parts keep one from doing more: those that are full by themselves, not those whose places are taken by jobs that wait for
- * others. What is in a place counts for as long as it would be there if nobody behind had to wait.
+ * Finds the bottlenecks of a part: the parts saturated by their own work, not those whose slots are held by jobs waiting
+ * for others. A job counts for the time that it would hold its slot without downstream queueing.
  * @source Bottleneck law: Denning and Buzen, The operational analysis of queueing network models, ACM Computing Surveys 10(3), 1978
  */
 export function bottlenecks(
@@ -33,7 +33,7 @@ export function bottlenecks(
   const waitsFor = (name: string): string[] =>
     graph.get(name)!.calls.flatMap(({ to }) => (graph.get(to)!.flow.patience === 0 ? [] : [to]))
 
-  /** Those at the end of the calls that are full: who calls them is so because of them. */
+  /** The full parts furthest downstream, which are why their callers are full. */
   const fullFrom = (name: string, seen = new Set<string>()): string[] => {
     if (seen.has(name)) return []
     seen.add(name)
@@ -44,7 +44,7 @@ export function bottlenecks(
     if (!seen.has(name)) for (const to of waitsFor(name)) allFrom(to, seen.add(name))
     return seen.add(name)
   }
-  /** Share of its places that its own work takes, and what it calls where that is done at once. */
+  /** Its utilisation from its own work and from its calls without queueing. */
   const ownLoad = (name: string): number => {
     const places = graph.get(name)!.kind.places
     const { work = 0, holds = true, places: present = Infinity } = graph.get(name)!.flow

@@ -5,20 +5,20 @@ import type { Outcome } from './service.ts'
 
 /** The metrics of clients of any kind. */
 export const clientMetrics = {
-  meanLatency: { unit: 's', doc: 'Mean time from a request to its answer, of those that succeed.' },
-  p99Latency: { unit: 's', doc: '99th percentile of the latency of requests that succeed.', quantile: 0.99 },
-  success: { unit: '1', doc: 'Share of the requests that ended which succeeded.', best: 'largest' },
-  throughput: { unit: '1/s', doc: 'Requests that succeed per second.', best: 'largest' },
-  unfinished: { unit: 'requests', doc: 'Requests that are still inside at the end.' },
+  meanLatency: { unit: 's', doc: 'Mean latency of successful requests, from sending to receiving the response.' },
+  p99Latency: { unit: 's', doc: '99th percentile of the latency of successful requests.', quantile: 0.99 },
+  success: { unit: '1', doc: 'Fraction of finished requests that succeeded.', best: 'largest' },
+  throughput: { unit: '1/s', doc: 'Successful requests per second.', best: 'largest' },
+  unfinished: { unit: 'requests', doc: 'Number of requests still in flight at the end of the run.' },
 } as const
 
-/** What tells of trouble, of clients of any kind. */
+/** Symptoms of trouble, for clients of any kind. */
 export const clientSigns = {
   success: { below: 0.95, says: 'requests fail' },
   meanLatency: { timesUsual: 3, says: 'latency is high' },
 } as const
 
-/** What clients have seen of their requests, each counted when it ends. */
+/** Statistics of the requests of clients, each counted when it ends. */
 export class ClientsSeen extends Occupied {
   readonly p99Latency: Quantiles
   readonly succeeded: Counter
@@ -62,7 +62,7 @@ export class ClientsSeen extends Occupied {
   }
 }
 
-/** A job that tells its clients of its end. */
+/** A job that reports its end to its clients. */
 export class Request extends Job implements EndListener<Outcome> {
   private readonly clients: ClientsSeen
 

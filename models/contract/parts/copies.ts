@@ -1,13 +1,13 @@
 import type { Service } from './service.ts'
 
-/** Several parts of a kind that do the same work. What chooses among them reads `members` at each call. */
+/** A pool of identical parts. A part that chooses among them reads `members` at each call. */
 export class Copies<S extends Service = Service> {
   readonly name: string
   /** Takes the calls while there are no members; without it they fail. */
   standIn: Service | undefined = undefined
   readonly #make: (name: string) => S
   readonly #all: S[] = []
-  /** The same for whoever reads it: a new list after each change, made when it is asked for. */
+  /** A snapshot of `#all`, made on demand after each change. */
   #members: readonly S[] | undefined
   #made = 0
   readonly #told: ((joined: never) => void)[] = []
@@ -17,12 +17,12 @@ export class Copies<S extends Service = Service> {
     this.#make = make
   }
 
-  /** Those that take calls; another list once they have changed. */
+  /** The copies that accept calls; a new list after each change. */
   get members(): readonly S[] {
     return (this.#members ??= [...this.#all])
   }
 
-  /** Makes one more. */
+  /** Adds a copy. */
   add(): S {
     const made = this.#make(`${this.name}.${++this.#made}`)
     this.#all.push(made)
@@ -37,7 +37,7 @@ export class Copies<S extends Service = Service> {
     this.#told.push(tell)
   }
 
-  /** Takes the youngest out: it ends what it has begun and is not called any more. */
+  /** Removes the newest copy: it finishes its jobs and gets no more calls. */
   remove(): S | undefined {
     const last = this.#all.pop()
     this.#members = undefined
@@ -47,7 +47,7 @@ export class Copies<S extends Service = Service> {
 }
 
 /**
- * Some copies of a part, called `web.1`, `web.2` and so on: they share their random numbers and what they observe.
+ * Creates copies of a part, named `web.1`, `web.2` and so on: they share their random streams and statistics.
  * @example
  * const web = copies('web', 4, (name) => new Station(sim, { name, servers: 8, work: '30ms' }))
  */

@@ -2,7 +2,7 @@ import type { Parameters, PlainValue } from '../parameter.ts'
 import { type CallOf, callsOf, type PartOf, type System } from './description.ts'
 
 /**
- * Draws a system as text: each part below those that call it, with what is said of it.
+ * Draws a system as text: each part below those that call it, with its settings.
  * ```
  * clients  open-clients, rate 200/s
  * └─ balancer  balancer
@@ -40,7 +40,9 @@ function about(
     return `${key} ${parameter === undefined ? String(value) : parameter.format(value as PlainValue)}`
   })
   const kind = copies === undefined ? part : `${copies} x ${part}`
-  return [kind, ...said, ...(together === true ? ['all at once'] : []), ...(only ? ['copies differ'] : [])].join(', ')
+  return [kind, ...said, ...(together === true ? ['calls in parallel'] : []), ...(only ? ['copies differ'] : [])].join(
+    ', ',
+  )
 }
 
 function wordsOf({ times = 1, share = 1, optional = false }: Exclude<CallOf, string>): string {

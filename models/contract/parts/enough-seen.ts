@@ -5,12 +5,12 @@ import { enoughFor, mostOffered, mostTaken, withRoom } from './overload.ts'
 import { copiesOf } from './system-parts.ts'
 import { waves } from './waves.ts'
 
-/** What would be enough of a part. */
+/** A sufficient size of a part. */
 export type EnoughOf = Pick<Overload, 'places' | 'enough' | 'room' | 'isForAll'>
 
 /**
- * What would be enough of a part of which only a run tells how much comes; none where it has no places.
- * @param served share of the jobs for it that it has served
+ * A sufficient size for a part whose load only a run reveals; none if it has no slots.
+ * @param served fraction of its jobs that it has served
  */
 export function enoughSeen(part: string, findings: Findings, served: number): EnoughOf[] {
   const { graph, p, responses } = findings

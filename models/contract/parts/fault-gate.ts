@@ -3,15 +3,15 @@ import type { Job } from './job.ts'
 import { Occupied } from './occupied.ts'
 import { calling, type Failure, failure, type Outcome, type Service } from './service.ts'
 
-/** A part that is called, and what it may have for faults to tell it. */
+/** A callable part, with its optional hooks for faults. */
 export type Called = Service & {
-  /** Is told of a job that a fault kept it from serving, to count it. */
+  /** Called for a job that a fault kept it from serving, to count it. */
   missed?(failure: Failure): void
-  /** Is told that it is up again after a crash: what it had in memory is gone. */
+  /** Called when it is up again after a crash, having lost its memory. */
   restart?(): void
 }
 
-/** Stands before a part and lets its calls fail: it takes the place of `call` in this one object, so that others pay nothing. */
+/** Intercepts the calls of a part to inject faults. It replaces `call` on this one object, so others pay nothing. */
 export class FaultGate {
   private readonly sim: Simulation
   private readonly part: Called
@@ -55,8 +55,8 @@ export class FaultGate {
   }
 
   /**
-   * The part is down, and what is inside is lost. @param silent its callers hear so only when it is up again
-   * @returns how to take it back, as all that follow
+   * The part is down, and what is inside is lost. @param silent its callers get the failure only when it is up again
+   * @returns a function that undoes it, as do the methods below
    */
   crash(silent: boolean): () => void {
     if (silent) this.silences++

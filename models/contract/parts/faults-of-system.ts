@@ -19,19 +19,19 @@ export function faultsOf(parts: readonly SystemPart[], list: FaultList = 'none')
   })
   return faultsIn(ofParts(new Map(sufferers)), {
     default: typeof list === 'string' ? list : JSON.stringify(list),
-    doc: 'What happens to the parts, and when.',
+    doc: 'Faults to inject into the parts (crashes, slowdowns, load spikes and so on), and when.',
   })
 }
 
 const intensity = amount(
   1,
   '1',
-  'How much of it: faults by schedule last so many times as long, faults by law come so many times as often.',
+  'Fault intensity: multiplies the duration of scheduled faults and the frequency of recurring ones; 0: no faults.',
 )
 
 const recovery: Metric = {
   unit: 's',
-  doc: 'Time from the end of the last fault until no more jobs are inside than before the first; up to the end of the run, where that does not come.',
+  doc: 'Recovery time: from the end of the last fault until the part holds no more jobs than before the first fault, or until the run ends.',
 }
 
 /** The faults that happen at a design point: none at intensity 0. */
@@ -48,7 +48,7 @@ export function addedByFaults(parts: readonly SystemPart[], list: FaultList) {
     parameters: { faults: faultsOf(parts, list), intensity },
     metrics: Object.fromEntries(measured.map((name) => [`${name}.recovery`, recovery])),
     check: (p: Values) => missingCopy(p['faults'] as readonly PartFault[], parts, p),
-    /** Has them happen in a run. @returns what reads the metrics */
+    /** Injects them into a run. @returns a function that reads the metrics */
     begin(sim: Simulation, made: readonly (Faulty | Copies)[], p: Values): () => Record<string, number | undefined> {
       const happening = new Faults(sim, made)
       happening.install(p['faults'] as readonly PartFault[], { intensity: p['intensity'] as number })

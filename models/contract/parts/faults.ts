@@ -17,9 +17,9 @@ import { poolOf } from './seen.ts'
 
 /** What a part may have for faults to change. */
 interface Changed {
-  /** Makes work longer that begins from now on. */
+  /** Multiplies the service times that start from now on. */
   slowness: number
-  /** Has clients ask so many times as often. */
+  /** Multiplies the request rate of clients. */
   pace: number
   /** Share of the messages that get through. */
   passes: number
@@ -28,7 +28,7 @@ interface Changed {
 export type Faulty = (Measured | Called) & Partial<Changed>
 
 /**
- * What happens to parts.
+ * Injects faults into parts, and measures their recovery.
  * @example
  * const faults = new Faults(sim, [clients, web])
  * faults.install([{ kind: 'slow', part: 'web.3', by: 10, at: '1min', for: '20s' }])
@@ -48,10 +48,10 @@ export class Faults {
   }
 
   /**
-   * Has faults happen.
+   * Schedules faults.
    * @param faults a list, or the same as text on one line
-   * @param options.intensity faults by law come so many times as often, faults by schedule last so many times as long; 0: none
-   * @throws RangeError that says which of them cannot happen, and why
+   * @param options.intensity multiplies the frequency of recurring faults and the duration of scheduled ones; 0: no faults
+   * @throws RangeError that says which fault is invalid, and why
    */
   install(faults: FaultList, { intensity = 1 }: { readonly intensity?: number } = {}): void {
     if (!(intensity >= 0 && intensity < Infinity))
@@ -64,8 +64,8 @@ export class Faults {
   }
 
   /**
-   * Time from the end of the last fault until no more jobs were inside a part than before the first, s; so far where more still are.
-   * @returns undefined while a fault lasts, and where none has been
+   * Time from the end of the last fault until a part held no more jobs than before the first, s; until now if it still does.
+   * @returns undefined while a fault lasts, and if there has been none
    */
   recovery(part: string): number | undefined {
     return this.recoveries.of(part)
@@ -108,7 +108,7 @@ export class Faults {
     }
   }
 
-  /** @returns how to take it back */
+  /** @returns a function that undoes it */
   private strike(part: Faulty, fault: PartFault, draws: RandomStream): () => void {
     switch (fault.kind) {
       case 'slow':

@@ -2,15 +2,15 @@ import { largest, smallest } from '../extremes.ts'
 import type { Choice, Flow, Values } from './load.ts'
 import { copiesOf, ownValues, servicesOf, type SystemPart } from './system-parts.ts'
 
-/** Whom a part calls for each job that it passes on. */
+/** The calls that a part makes for each job that it forwards. */
 interface Route {
-  /** How often each is called in the mean. */
+  /** Mean number of calls to each part. */
   readonly to: readonly { readonly to: string; readonly calls: number }[]
-  /** For whom the job waits: all of them one after the other, or one of those that are called at once. */
+  /** What the job waits for: all calls in sequence, or one of several parallel calls. */
   readonly waitsFor: 'all' | Choice['waitsFor']
 }
 
-/** A part at one design point: how jobs pass it, and where they go on. */
+/** A part at one design point: how jobs flow through it, and where they go next. */
 export interface FlowNode extends SystemPart, Route {
   readonly flow: Flow
 }
@@ -48,7 +48,7 @@ function routeOf({ calls, given }: SystemPart, choice: Choice | undefined): Rout
   return { to, waitsFor: choice.waitsFor }
 }
 
-/** The parts in an order in which each comes after all that call it; those in a circle, and behind one, are left out. */
+/** The parts in topological order, callers first; those in or behind a cycle are left out. */
 export function callersFirst(graph: FlowGraph): string[] {
   const callers = new Map<string, number>()
   for (const { to: called } of graph.values()) for (const { to } of called) callers.set(to, (callers.get(to) ?? 0) + 1)
@@ -63,7 +63,7 @@ export function callersFirst(graph: FlowGraph): string[] {
   return order
 }
 
-/** Whether it is known how long the answers to a part take where nobody has to wait: of all whom they wait for it is known whom these call. */
+/** Whether the response time of a part without queueing is known, which needs the calls of all parts that it waits for. */
 export function isTimeKnown(part: string, graph: FlowGraph, seen = new Set<string>()): boolean {
   if (seen.has(part)) return true
   seen.add(part)
@@ -75,9 +75,9 @@ export function isTimeKnown(part: string, graph: FlowGraph, seen = new Set<strin
 }
 
 /**
- * Mean time that each part waits at least for what it calls, s. Each is computed once those that it calls are known; where calls go in a
- * circle, as often as there are parts.
- * @param waitFor how long a job waits for a place in a part, when it is known how long the part waits for others, s; default: not at all
+ * Lower bound on the mean time that each part waits for its calls, s. Computed from the leaves up; cycles are iterated
+ * once per part in them.
+ * @param waitFor the wait for a slot in a part, given the time that the part waits for its own calls, s; default 0
  */
 export function timesBehind(
   graph: FlowGraph,
@@ -121,8 +121,8 @@ export function sharesJobs(graph: FlowGraph, p: Values, part: string): boolean {
 }
 
 /**
- * How much longer than without any wait the callers of each part wait for it before they give up, s; Infinity where nobody does, or where
- * the work alone takes as long.
+ * The slack of each part: how much queueing delay its callers tolerate before they time out, s; Infinity without a time-out, or if
+ * the service time alone exceeds it.
  */
 export function sparesOf(graph: FlowGraph): ReadonlyMap<string, number> {
   const behind = timesBehind(graph)

@@ -20,7 +20,7 @@ function told(servers: number): string[] {
 it('tells of a part that has enough places in the mean and not when many jobs come at once', () => {
   const [text, ...others] = told(4)
   expect(others).toEqual([])
-  const [, enough] = /^database is full at times: .* database\.servers=(\d+) would be enough\.$/.exec(text!)!
+  const [, enough] = /^database is saturated during bursts: .* database\.servers=(\d+) would be enough\.$/.exec(text!)!
   // A hundred jobs of 1 s wait for half of 100 s / servers in the mean: 2 s with 25.
   expect(Number(enough)).toBeGreaterThan(20)
   expect(Number(enough)).toBeLessThan(32)

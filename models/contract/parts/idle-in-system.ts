@@ -3,25 +3,25 @@ import { type Idle, idleParameters, surplusEntries, type Trait } from '../depend
 import type { PlainValue } from '../parameter.ts'
 import { ownValues, servicesOf, type SystemPart } from './system-parts.ts'
 
-/** What jobs may differ in: the parameter of clients that says so, what that is called, and what to do where all are alike. */
+/** Attributes of requests: the client parameter that sets each, its name, and advice for when all are equal. */
 const traits = {
   key: {
     said: 'keys',
     noun: 'key',
     alike: 'are for the same key',
-    advice: 'Have clients ask for many: keys: "zipf(10000, 0.9)"',
+    advice: 'To spread them over many keys, set keys: "zipf(10000, 0.9)"',
   },
   priority: {
     said: 'priority',
     noun: 'priority',
     alike: 'have the same priority',
-    advice: 'Give some of them another one: priority: 1, which is less urgent than 0,',
+    advice: 'To make some less urgent than the default 0, set priority: 1',
   },
-  size: { said: 'size', noun: 'size', alike: 'have no size', advice: 'Give them one: size: 1KB' },
-  write: { said: 'writes', noun: 'kind', alike: 'read', advice: 'Have some of them write: writes: 10%' },
+  size: { said: 'size', noun: 'size', alike: 'have no size', advice: 'To give them a size, set size: 1KB' },
+  write: { said: 'writes', noun: 'kind', alike: 'are reads', advice: 'To add writes, set writes: 10%' },
 } as const satisfies Record<Trait, object>
 
-/** Settings of a system that are made in vain: without others of the same part, or without a part that goes by them. */
+/** Settings of a system that have no effect, because they need another setting or a part that uses them. */
 export function idleInSystem(parts: readonly SystemPart[], values: Readonly<Record<string, PlainValue>>): Idle[] {
   const all = parts.map((part) => {
     const { name, kind } = part
@@ -41,16 +41,14 @@ export function idleInSystem(parts: readonly SystemPart[], values: Readonly<Reco
         .filter(({ own, kind }) => own[said] !== kind.parameters[said]!.default)
         .map(({ name }) => ({
           name: `${name}.${said}`,
-          text: `"${name}.${said}" has no effect: no part goes by the ${noun} of a request.`,
+          text: `"${name}.${said}" has no effect: no part uses the ${noun} of a request.`,
         }))
     const asked = asking.map(({ p }) => p[said])
     if (asked.length === 0 || !areAlike(trait, asked)) return []
     const who = asking.map(({ name }) => name).join(' and ')
     return concerned.flatMap(({ name, looksAt }) => {
       const so = looksAt![trait]!
-      return so === true
-        ? []
-        : [{ name, trait, text: `All requests ${alike}, so that ${name} ${so}. ${advice} in ${who}.` }]
+      return so === true ? [] : [{ name, trait, text: `All requests ${alike}, so ${name} ${so}. ${advice} in ${who}.` }]
     })
   })
   const ofParts = all.flatMap(({ name, kind, own, called }) => {
@@ -62,7 +60,7 @@ export function idleInSystem(parts: readonly SystemPart[], values: Readonly<Reco
   return [...ofParts, ...ofTraits]
 }
 
-/** Whether all requests are the same in this. @param said by the clients of each kind: laws, or the share of those that write */
+/** Whether all requests are equal in an attribute. @param said per client part: a distribution, or the write fraction */
 function areAlike(trait: Trait, said: readonly unknown[]): boolean {
   if (trait === 'write') return said.every((share) => share === 0)
   const laws = said as readonly Law[]

@@ -7,21 +7,21 @@ import type { Values } from './load.ts'
 import { poolOf } from './seen.ts'
 import { copiesOf } from './system-parts.ts'
 
-/** A time in which nothing changes in what clients ask for, s. */
+/** A period of constant load, s. */
 export interface Stretch {
   readonly from: number
   readonly until: number
 }
 
-/** What makes the clients of one part ask more or less often than in the mean, or its work take longer. */
+/** Something that changes the request rate or the service times of one part. */
 interface Influence {
   /** When it changes, s, from 0 on. */
   readonly changes: readonly number[]
-  /** How many times as many as in the mean come at a time, or as long work takes; while what is drawn is at its highest. */
+  /** The factor on the rate or the service time at a time; for a random influence, its peak. */
   at(time: number): number
-  /** How often it begins over again, s; Infinity: never. */
+  /** Its period, s; Infinity if it does not repeat. */
   readonly period: number
-  /** Present where its times are drawn: how long the highest rate lasts in the mean, s. */
+  /** Present if its times are random: the mean duration of a peak, s. */
   readonly lasts?: number
 }
 
@@ -31,7 +31,7 @@ const most = 10_000
 export type LoadOverTime = ReturnType<typeof loadOverTime>
 
 /**
- * How what clients ask for changes in a run, and how long work takes: by patterns of arrivals and by faults.
+ * How request rates and service times change during a run, through arrival patterns and faults.
  * @param horizon end of the run, s; Infinity where that is not known
  */
 export function loadOverTime(graph: FlowGraph, p: Values, horizon: number) {
@@ -55,7 +55,7 @@ export function loadOverTime(graph: FlowGraph, p: Values, horizon: number) {
     repeats: end < horizon,
     /** How long the highest load lasts, s; Infinity where it is not drawn when it comes. */
     lasts: smallest(all.map(({ lasts = Infinity }) => lasts)),
-    /** How many times as many as in the mean come at a time. @param drawn whether what is drawn is at its highest, or in the mean */
+    /** The request rate at a time, relative to its mean. @param drawn whether random influences are at their peak or their mean */
     paceOf: (part: string, time: number, drawn: boolean): number => product(onClients.get(part), time, drawn),
     /** How many times as long as without faults work takes at a time, of the parts where that is another time. */
     slownessAt(time: number, drawn: boolean): ReadonlyMap<string, number> {

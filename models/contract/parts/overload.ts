@@ -6,30 +6,30 @@ import type { Flow, Overload, Values } from './load.ts'
 import { type LoadOverTime, loadOverTime, type Stretch } from './load-over-time.ts'
 import { type Demand, slowed, traffic } from './traffic.ts'
 
-/** What comes to one part in a time in which nothing changes. */
+/** The load of one part during a period of constant conditions. */
 interface Moment {
   readonly demand: Demand
   readonly stretch: Stretch
 }
 
-/** A time in which more comes to a part than it can do. */
+/** A period in which a part is overloaded. */
 interface Span extends Pick<Overload, 'from' | 'until'> {
-  /** When most places are needed. */
+  /** The moment that needs the most slots. */
   readonly worst: Demand
 }
 
 type Enough = Pick<Overload, 'enough' | 'room'>
 
-/** Share of its places that are taken in the mean where there are enough of them, at most. */
+/** Highest utilisation of a part that is large enough. */
 export const mostTaken = 0.9
-/** Share of the jobs that are refused where there is enough room, or given up where there are enough places, at most. */
+/** Highest fraction of rejected or timed-out jobs at a part that is large enough. */
 const mostLost = 0.01
-/** Mean wait where there are enough places, at most, in times that it takes without. */
+/** Highest mean wait at a part that is large enough, as a multiple of the time without waiting. */
 export const longestWait = 2
 
 /**
- * Parts that cannot bear what comes to them, all the time or while the load is highest. Such a time counts when more jobs are left over at
- * its end than the part has places.
+ * Parts that are overloaded, always or at peak load. A peak counts if it leaves a backlog of more jobs at
+ * its end than the part has slots.
  * @param horizon end of the run, s
  */
 export function overloads(graph: FlowGraph, p: Values, horizon = Infinity): Overload[] {
@@ -45,20 +45,20 @@ export function overloads(graph: FlowGraph, p: Values, horizon = Infinity): Over
     const known = worstSpan(usual.get(part)!, load)
     const most = worstSpan(highest.get(part)!, load, load.lasts) ?? known
     if (most === undefined) return []
-    const { wanted, does, held } = most.worst
+    const { wanted, capacity, held } = most.worst
     const { worst: _, ...when } = known ?? most
     const isAlways = load.repeats && isTooMuch(mean)
-    const isFull = highest.get(part)!.some(({ demand }) => demand.rate > demand.does)
-    const needs = (wanted * held) / copies
+    const isFull = highest.get(part)!.some(({ demand }) => demand.rate > demand.capacity)
+    const required = (wanted * held) / copies
     const asCopies = copies / mean.places
     return [
       {
         part,
         comes: wanted,
-        does,
+        does: capacity,
         ...(scaling === undefined
-          ? { places: `${part}.${kind.places}`, needs, ...withRoom(needs, enough.get(part)!, flow) }
-          : { places: scaling.most, needs: needs * asCopies, enough: Math.ceil(enough.get(part)! * asCopies) }),
+          ? { places: `${part}.${kind.places}`, needs: required, ...withRoom(required, enough.get(part)!, flow) }
+          : { places: scaling.most, needs: required * asCopies, enough: Math.ceil(enough.get(part)! * asCopies) }),
         ...(!isAlways && when),
         ...(known === undefined && { lasts: load.lasts }),
         ...(!isFull && { isHidden: true as const }),
@@ -69,13 +69,13 @@ export function overloads(graph: FlowGraph, p: Values, horizon = Infinity): Over
   })
 }
 
-/** Places of a part that would be taken at the highest load if there were any number; 0 where that is not known. */
+/** Peak offered load of a part, in slots; 0 if unknown. */
 export function mostOffered(graph: FlowGraph, p: Values, part: string): number {
   const moments = momentsIn(graph, p, loadOverTime(graph, p, Infinity), true).get(part)
   return moments === undefined ? 0 : taken(busiest(moments))
 }
 
-/** What comes to each part as time goes by. @param drawn see `LoadOverTime.paceOf` */
+/** The load of each part over time. @param drawn see `LoadOverTime.paceOf` */
 function momentsIn(graph: FlowGraph, p: Values, load: LoadOverTime, drawn: boolean): Map<string, Moment[]> {
   const moments = new Map<string, Moment[]>()
   // Of thousands of stretches most have the same parts slow.
@@ -90,19 +90,19 @@ function momentsIn(graph: FlowGraph, p: Values, load: LoadOverTime, drawn: boole
 }
 
 /**
- * Whether more comes than a part can do. Of clients who wait for their answers that is so where these take much longer than if nobody had to
- * wait: by what is left to them of the part, each asks so many times less often.
+ * Whether the load exceeds the capacity of a part. With closed-loop clients that means a response time far above that without
+ * queueing, which follows from how far they must slow down to fit the capacity left for them.
  */
 function isTooMuch(demand: Demand): boolean {
-  const { wanted, does, closed, awaited } = demand
-  if (wanted <= does || !isClosed(demand)) return wanted > does
-  return closed / (does - (wanted - closed)) - 1 > longestWait * (awaited / closed)
+  const { wanted, capacity, closed, awaited } = demand
+  if (wanted <= capacity || !isClosed(demand)) return wanted > capacity
+  return closed / (capacity - (wanted - closed)) - 1 > longestWait * (awaited / closed)
 }
 
-/** Whether it could do what comes if only those who wait for their answers asked less often. */
-const isClosed = ({ wanted, does, closed }: Demand): boolean => closed > 0 && wanted - closed < does
+/** Whether the part could keep up if only its closed-loop clients slowed down. */
+const isClosed = ({ wanted, capacity, closed }: Demand): boolean => closed > 0 && wanted - closed < capacity
 
-/** The time of overload in which most comes. @param lasts how long it lasts at most, s */
+/** The period of overload with the highest load. @param lasts its maximum length, s */
 function worstSpan(moments: readonly Moment[], { repeats }: LoadOverTime, lasts = Infinity): Span | undefined {
   const spans: [Moment, ...Moment[]][] = []
   for (const [i, moment] of moments.entries()) {
@@ -112,7 +112,8 @@ function worstSpan(moments: readonly Moment[], { repeats }: LoadOverTime, lasts 
   }
   const found = spans.flatMap((span): Span[] => {
     const leftOver = span.reduce(
-      (sum, { demand, stretch }) => sum + (demand.wanted - demand.does) * Math.min(lasts, stretch.until - stretch.from),
+      (sum, { demand, stretch }) =>
+        sum + (demand.wanted - demand.capacity) * Math.min(lasts, stretch.until - stretch.from),
       0,
     )
     const [{ demand, stretch }] = span
@@ -125,15 +126,15 @@ function worstSpan(moments: readonly Moment[], { repeats }: LoadOverTime, lasts 
   return found.length === 0 ? undefined : found.reduce((a, b) => (taken(b.worst) > taken(a.worst) ? b : a))
 }
 
-/** Places that would be taken in the mean if there were any number. */
+/** Offered load: the mean number of slots in use if they were unlimited. */
 const taken = ({ wanted, held }: Demand): number => wanted * held
 
 const busiest = (moments: readonly Moment[]): Demand =>
   moments.reduce((most, { demand }) => (taken(demand) > taken(most) ? demand : most), moments[0]!.demand)
 
 /**
- * How many places each copy of a part should have at the highest load, at least those that it has. The waits for a place are those of M/M/c,
- * as if each part were alone: jobs before it keep theirs for as long.
+ * The slots that each copy of a part needs at peak load, and at least those that it has. Waits are those of M/M/c,
+ * as if each part were alone; upstream jobs hold their slots during these waits.
  * @source Decomposition: Jackson, Jobshop-like queueing systems, Management Science 10(1), 1963
  */
 function enoughOf(graph: FlowGraph, moments: ReadonlyMap<string, Moment[]>): Map<string, number> {
@@ -143,13 +144,13 @@ function enoughOf(graph: FlowGraph, moments: ReadonlyMap<string, Moment[]>): Map
   timesBehind(graph, (part, behind) => {
     const all = moments.get(part)
     if (all === undefined) return 0
-    const { wanted, does, held, copies, places } = busiest(all)
-    if (does === Infinity) return 0
+    const { wanted, capacity, held, copies, places } = busiest(all)
+    if (capacity === Infinity) return 0
     const { holds = true, waits = Infinity } = graph.get(part)!.flow
     const time = held + (holds ? behind - withoutWaits.get(part)! : 0)
     const rate = wanted / copies
     const spare = Math.min(waits, spares.get(part) ?? Infinity) / time
-    const enough = Math.max(places, wanted > does ? enoughFor(rate * time, spare) : 0)
+    const enough = Math.max(places, wanted > capacity ? enoughFor(rate * time, spare) : 0)
     found.set(part, enough)
     return erlangWait(rate, time, enough) ?? 0
   })
@@ -157,8 +158,8 @@ function enoughOf(graph: FlowGraph, moments: ReadonlyMap<string, Moment[]>): Map
 }
 
 /**
- * Places that are enough, and the room with which hardly anybody is refused then, where a part has less.
- * @param offered places that would be taken in the mean if there were any number, fewer than are enough
+ * A sufficient number of slots and, if the part has less, the room at which hardly any job is rejected.
+ * @param offered offered load in slots, less than `enough`
  * @source M/M/c/K, one more place to wait at a time: Kleinrock, Queueing Systems vol. 1 (1975), section 3.8
  */
 export function withRoom(offered: number, enough: number, { room = Infinity }: Flow): Enough {
@@ -171,9 +172,9 @@ export function withRoom(offered: number, enough: number, { room = Infinity }: F
 }
 
 /**
- * Places with which hardly anybody waits for long, or longer than the caller does.
- * @param offered those that would be taken in the mean if there were any number
- * @param spare how long a job can wait for a place before it is refused or given up, in times that a job keeps one
+ * The number of slots at which hardly any job waits long, or beyond the time-out of its caller.
+ * @param offered offered load, in slots
+ * @param spare how long a job can wait before it is rejected or times out, in mean holding times
  * @source Cooper, Introduction to Queueing Theory (2nd ed. 1981), ch. 3: P(wait > t) = C exp(-(c mu - lambda) t).
  */
 export function enoughFor(offered: number, spare = Infinity): number {

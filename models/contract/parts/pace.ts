@@ -7,20 +7,20 @@ import { copiesOf, ownValues, type SystemPart } from './system-parts.ts'
 import { traffic } from './traffic.ts'
 
 /**
- * What is known whatever happens: nobody waits without end for one that refuses, nothing has to come to those behind it, and clients who wait
- * for their answers may hardly ever ask.
+ * A lower bound on the flow: a part that rejects has no unbounded queue, the parts behind it may get nothing, and closed-loop
+ * clients may send almost nothing.
  */
 const atLeast = ({ flow: { clients: _, ...flow } }: FlowNode): Flow =>
   flow.isLimited ? { ...flow, places: Infinity, passes: 0 } : flow
 
 /**
- * What is slow in a system: queues before its parts, as far as is known what comes to them, what its parts say of themselves, and parts that
- * fail and are repaired. Jobs are taken to keep a place for exponential times.
+ * The slow time scales of a system: the queues of its parts where their load is known, those that parts declare, and parts that
+ * fail and are repaired. Holding times are assumed to be exponential.
  */
 export function slowTimes(parts: readonly SystemPart[], p: Values): SlowTime[] {
   const demands = traffic(withFlows(flowGraph(parts, p), atLeast), p)
-  const queues = demands().flatMap(({ part, rate, does, held, copies, places }) => {
-    if (rate === 0 || does === Infinity) return []
+  const queues = demands().flatMap(({ part, rate, capacity, held, copies, places }) => {
+    if (rate === 0 || capacity === Infinity) return []
     const service = { mean: held, variance: held * held }
     return queueing(`the queue of ${part}`, { rate: rate / copies, service, servers: places, copies })
   })

@@ -24,7 +24,7 @@ describe('a part that is full and refuses jobs', () => {
     const server = (servers: number, room: number) => ({ part: 'station', servers, room, work: 'exponential(50ms)' })
     const [text, ...others] = told({ server: server(2, 4) })
     expect(others).toEqual([])
-    const [, share, servers, room] = /refuses (\d+) % of .* server\.servers=(\d) with server\.room=(\d+) would/.exec(
+    const [, share, servers, room] = /rejects (\d+) % of .* server\.servers=(\d) with server\.room=(\d+) would/.exec(
       text!,
     )!
     expect(Math.abs(Number(share) - 52)).toBeLessThan(3)
@@ -38,7 +38,7 @@ describe('a part that is full and refuses jobs', () => {
     const database = { part: 'station', servers: 20, work: 'exponential(50ms)' }
     const parts = { server: pool, database }
     expect(told(parts)).toEqual([
-      expect.stringMatching(/^server is overloaded: it refuses .* server\.size=[56] would be/),
+      expect.stringMatching(/^server is overloaded: it rejects .* server\.size=[56] would be/),
     ])
   })
 

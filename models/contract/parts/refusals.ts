@@ -3,12 +3,12 @@ import { type Findings, overloadedBy } from './bottleneck.ts'
 import { enoughSeen } from './enough-seen.ts'
 import { tellEnough } from './tell-overload.ts'
 
-/** Share of the jobs that a part refuses, and share of the requests of clients that fail, from which on it is told of. */
+/** Fraction of rejected jobs, and of failed client requests, above which a warning is given. */
 const many = 0.05
-/** Share of its places from which on a part refuses because it is too small, and not because many come at a time. */
+/** Utilisation above which a part rejects jobs because it is too small, and not because of bursts. */
 const full = 0.9
 
-/** Remarks on parts that are full and refuse many jobs, so that clients notice, where that is not known before the run. */
+/** Warnings about full parts that reject enough jobs for clients to notice, if only the run shows it. */
 export function partsThatRefuse(findings: Findings): Remark[] {
   const { graph, p, responses, limiting } = findings
   const parts = [...graph.values()]
@@ -16,18 +16,18 @@ export function partsThatRefuse(findings: Findings): Remark[] {
   if (!parts.some(({ name, kind }) => kind.isCalled === false && fails(name))) return []
   const known = new Set(findings.known.map(({ part }) => part))
   return parts.flatMap(({ name, flow: { places, isLimited = false } }): Remark[] => {
-    const comes = responses[`${name}.calls`] ?? 0
-    const refused = refusedBy(name, findings) / comes
+    const arrivalRate = responses[`${name}.calls`] ?? 0
+    const refused = refusedBy(name, findings) / arrivalRate
     if (places === undefined || !isLimited || !(refused > many)) return []
     const causes = limiting(name)
     if (causes.some((part) => known.has(part) || !((responses[`${part}.utilisation`] ?? 0) >= full))) return []
     const enough = causes.flatMap((part) => enoughSeen(part, findings, 1 - refused))
-    const text = `${overloadedBy(name, causes)}: it refuses ${Math.round(100 * refused)} % of ${Number(comes.toPrecision(3))}/s. ${tellEnough(enough, p)}`
+    const text = `${overloadedBy(name, causes)}: it rejects ${Math.round(100 * refused)} % of ${Number(arrivalRate.toPrecision(3))}/s. ${tellEnough(enough, p)}`
     return [{ kind: 'overloaded', subject: name, text, causes }]
   })
 }
 
-/** Jobs that a part refuses itself, 1/s, at least: whatever those behind it fail may be among what it does not serve. */
+/** Lower bound on the jobs that a part rejects itself, 1/s: its failures may include those of downstream parts. */
 function refusedBy(name: string, { graph, responses }: Findings): number {
   const rateOf = (part: string, metric: 'refused' | 'failed'): number | undefined => {
     const share = responses[`${part}.${metric}`]

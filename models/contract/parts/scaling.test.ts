@@ -37,7 +37,9 @@ describe('a part whose copies another one adds', () => {
       const run = { parameters, seed: 'scaling', replication: 0, warmUp: 60, horizon: 480 }
       return (simulate(model, run).remarks ?? []).map(({ text }) => text)
     }
-    expect(told({})).toEqual([expect.stringMatching(/^web is full at times: .* scaler\.min=6 would be enough\.$/)])
+    expect(told({})).toEqual([
+      expect.stringMatching(/^web is saturated during bursts: .* scaler\.min=6 would be enough\.$/),
+    ])
     expect(told({ 'scaler.min': 6 })).toEqual([])
   })
 })

@@ -12,13 +12,13 @@ const together = (a: Censored, b: Censored): Censored => ({
   longest: Math.max(a.longest, b.longest),
 })
 
-/** Remarks on jobs that still wait at the end of a run: one for each part, which says for whom they wait, and what would be enough. */
+/** Warnings about jobs still waiting at the end of a run: one per part, with its bottleneck and a sufficient size. */
 export function partsWithWaits(findings: Findings): Remark[] {
   const { graph, p, censored, known, limiting } = findings
   const names = [...graph.keys()]
   const isOf = (name: string) => (one: Censored) => one.statistic.startsWith(`${name}.`)
   const none = { waiting: 0, observed: 0, longest: 0 }
-  // As many wait there at all times, so that means miss none of them.
+  // In a closed loop the queue length is steady, so the means are not biased.
   const isClosed = (part: string): boolean => known.some((one) => one.part === part && one.isClosed === true)
   const waits = names.flatMap((name) => {
     // Copies wait as one.
@@ -31,7 +31,7 @@ export function partsWithWaits(findings: Findings): Remark[] {
     const before = known.find((one) => one.part === part)
     if (before !== undefined) return [before]
     const forIt = waits.filter(({ full }) => full.includes(part))
-    // As many more as there were jobs that nobody served, wherever most of those wait for it.
+    // Scale up by the unserved jobs, at the part where their fraction is largest.
     const served = smallest(forIt.map(({ all }) => all.observed / (all.observed + all.waiting)))
     return enoughSeen(part, findings, served)
   }
@@ -39,7 +39,7 @@ export function partsWithWaits(findings: Findings): Remark[] {
     const hidden = known.filter(({ part, isHidden = false }) => isHidden && !full.includes(part))
     const enough = [...full.flatMap(enoughOf), ...hidden]
     const advice = enough.length === 0 ? '' : ` ${tellEnough(enough, p)}`
-    const text = `${overloadedBy(name, full)}: ${all.waiting} jobs still wait at the end of the run, the longest for ${Number(all.longest.toPrecision(3))} s.${advice} Mean times leave these jobs out and are too low.`
+    const text = `${overloadedBy(name, full)}: ${all.waiting} jobs are still waiting at the end of the run, the oldest for ${Number(all.longest.toPrecision(3))} s.${advice} Mean times leave these jobs out and are too low.`
     return { kind: 'censored', subject: name, text, causes: full }
   })
   const others = censored.filter((one) => !names.some((name) => isOf(name)(one)))

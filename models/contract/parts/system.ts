@@ -35,7 +35,12 @@ export function modelOfSystem(system: System, kinds: ReadonlyMap<string, PartKin
   const signs: Record<string, Sign> = {}
   for (const { name: called, given, kind } of parts) {
     if (given.copies !== undefined)
-      parameters[`${called}.copies`] = integer({ default: given.copies, unit: 'copies', min: 1, doc: 'Copies of it.' })
+      parameters[`${called}.copies`] = integer({
+        default: given.copies,
+        unit: 'copies',
+        min: 1,
+        doc: 'Number of copies (instances) of the part.',
+      })
     for (const [key, parameter] of Object.entries(kind.parameters)) {
       const value = given[key] as PlainValue | undefined
       const usual = value === undefined ? parameter.default : parameter.parse(value)
@@ -50,7 +55,7 @@ export function modelOfSystem(system: System, kinds: ReadonlyMap<string, PartKin
   return defineModel({
     name,
     title,
-    source: 'Put together from parts.',
+    source: 'Built from parts.',
     system,
     signs,
     parameters: { ...parameters, ...ofFaults?.parameters },
@@ -87,7 +92,7 @@ export function modelOfSystem(system: System, kinds: ReadonlyMap<string, PartKin
 const firstCopy = (part: PartInstance | Copies): PartInstance =>
   part instanceof Copies ? (part.members[0] as unknown as PartInstance) : part
 
-/** What the parts say of their parameters, with the name of the first that is not content. */
+/** What the parts say of their parameters, with the name of the first that has a problem. */
 function problemOfParts(system: System, parts: readonly SystemPart[], p: Values): string | undefined {
   const kindsCalled = ({ calls }: SystemPart): string[] => calls.map(({ to }) => system.parts[to]!.part)
   for (const part of parts) {

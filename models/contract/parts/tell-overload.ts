@@ -3,9 +3,9 @@ import type { EnoughOf } from './enough-seen.ts'
 import type { Overload, Values } from './load.ts'
 
 /**
- * What there is to say of a part to which more comes than it can do, and what would be enough: the same words wherever it is told.
+ * Describes an overloaded part and the size that would be enough, in the same words for every command.
  * @param p of the design point
- * @param where design points at which it is so, and the one that is told of, where there are several
+ * @param where the design points concerned and the one that is described, if there are several
  */
 export function tellOverload(
   overload: Overload,
@@ -13,14 +13,14 @@ export function tellOverload(
   where: { readonly points: string; readonly worst: string } = { points: '', worst: '' },
 ): string {
   const { part, comes, does, places, isHidden, isClosed } = overload
-  const state = isClosed ? 'full' : 'overloaded'
+  const state = isClosed ? 'saturated' : 'overloaded'
   const is = isHidden ? `would be the next to be ${state}` : `is ${state}`
-  const arrive = isClosed ? `would arrive if nobody had to wait` : 'arrive'
+  const arrive = isClosed ? 'would arrive without queueing' : 'arrive'
   const has = `${places.startsWith(`${part}.`) ? places.slice(part.length + 1) : places}: ${String(p[places])}`
   return `${part} ${is}${timeOf(overload)}${where.points}: ${roundedQuantity(comes, '1/s')} ${arrive}${where.worst}, and it handles ${roundedQuantity(does, '1/s')} (${has}). ${tellEnough([overload], p)}`
 }
 
-/** Settings with which some parts together can do all that comes, as they could be typed. */
+/** Settings that give some parts enough capacity, as they would be typed. */
 export function tellEnough(parts: readonly EnoughOf[], p: Values): string {
   const settings = parts.map(({ places, enough, room, isForAll = false }) => {
     const part = places.slice(0, places.lastIndexOf('.'))
@@ -37,5 +37,5 @@ function timeOf({ from, until, lasts }: Pick<Overload, 'from' | 'until' | 'lasts
   const ends = until === undefined ? '' : `${from === undefined ? ' until' : ' to'} ${roundedQuantity(until, 's')}`
   return lasts === undefined
     ? `${begins}${ends}`
-    : `${begins}${ends} whenever most come, for ${roundedQuantity(lasts, 's')} in the mean`
+    : `${begins}${ends} during peaks, which last ${roundedQuantity(lasts, 's')} on average`
 }

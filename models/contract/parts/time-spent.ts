@@ -95,7 +95,7 @@ export function lookAtTime(sim: Simulation, from: number): TimeSpent {
     const latency = sim.now - since
     addOwn(frame, index, latency)
     job.frame = caller
-    // What is done for nobody is no part of any request.
+    // Wasted work belongs to no request.
     if (job.isOver) return outcome
     const place = spread(job.number)
     if (caller !== undefined) {

@@ -11,20 +11,18 @@ import { Starter } from './starter.ts'
 const parameters = {
   follows: choice(followed, {
     default: 'utilisation',
-    doc: 'What it looks at: this metric of the station, of each copy on average since the last decision.',
+    doc: 'Metric of the station that drives scaling, averaged over its copies since the last scaling decision.',
   }),
-  target: amount('60%', '1', 'What that is to be.', { above: 0 }),
-  startUp: durations('1min', 'Time until a copy that it adds takes calls.'),
-  coolDown: duration('1min', 'Time between decisions.', { above: 0 }),
-  min: count(1, 'copies', 'Copies at least; with 0 the job that finds none has one started, and waits for it.', {
-    min: 0,
-  }),
-  max: count('unlimited', 'copies', 'Copies at most.'),
+  target: amount('60%', '1', 'Target value per copy of the metric that drives scaling.', { above: 0 }),
+  startUp: durations('1min', 'Start-up time: how long a new copy takes until it accepts calls.'),
+  coolDown: duration('1min', 'Time between scaling decisions.', { above: 0 }),
+  min: count(1, 'copies', 'Minimum number of copies; 0: scale to zero, and start a copy on the next job.', { min: 0 }),
+  max: count('unlimited', 'copies', 'Maximum number of copies that the autoscaler may run.'),
 }
 
 const metrics = {
-  copies: { unit: 'copies', doc: 'Time-average number of copies, with those that are starting.' },
-  starts: { unit: '1/s', doc: 'Copies that it begins to start per second.' },
+  copies: { unit: 'copies', doc: 'Time-average number of copies, including those that are starting up.' },
+  starts: { unit: '1/s', doc: 'Copies launched per second.' },
 }
 
 const observe = observations(
@@ -129,7 +127,7 @@ export default definePart({
   isCalled: false,
   refersTo: {
     scales: {
-      doc: 'the station whose copies it adds and removes',
+      doc: 'the station to scale',
       part: 'station',
       hasCopies: true,
       keeps: { least: 'min', most: 'max', mean: 'copies' },

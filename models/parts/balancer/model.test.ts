@@ -90,7 +90,7 @@ describe('a balancer', () => {
       'balancer.weights is 3:1:2: expected 2 numbers, one for each service that it calls, or fewer.',
     )
     expect(() => spread({ weights: '3:0' }, 2, [])).toThrow(
-      'balancer.weights is "3:0": expected numbers > 0 with colons between them, such as 3:1.',
+      'balancer.weights is "3:0": expected numbers > 0 separated by colons, such as 3:1.',
     )
   })
 

@@ -15,17 +15,17 @@ import { type Choose, policies, type Policy, policyNames } from './policies.ts'
 const parameters = {
   policy: choice(policyNames, {
     default: 'least-loaded',
-    doc: 'Who is called next; ties of the least loaded go at random.',
+    doc: 'Load-balancing policy, which picks the service for each job; least-loaded breaks ties at random.',
   }),
   weights: weights({
     default: '1',
-    doc: 'How often each is called under the policy weighted, in their order, and from the first weight again where there are more.',
+    doc: 'Weights of the services under the weighted policy, in order; a list that is too short is repeated.',
   }),
-  points: count(100, 'points', 'Points of each on the ring of the policy hash: the more, the more even.'),
+  points: count(100, 'points', 'Virtual nodes per service on the consistent-hash ring; more balance the keys better.'),
 }
 
 const metrics = {
-  calls: { unit: '1/s', doc: 'Jobs that it has passed on per second.' },
+  calls: { unit: '1/s', doc: 'Jobs forwarded per second.' },
 }
 
 /** @param services that are named one by one; a single name may stand for any number of copies */
@@ -47,7 +47,7 @@ export class Balancer implements Service {
   private readonly passed: Counter
   private readonly nobody: Service
   private readonly avoided = new Set<Service>()
-  /** Among whom it chooses at present; another list when somebody has come or gone. */
+  /** The services that it picks from; replaced by a new list when one joins or leaves. */
   private known: readonly Service[] | undefined = undefined
   private choose: Choose
 
@@ -75,14 +75,14 @@ export class Balancer implements Service {
     return this.among.members.reduce((sum, { inside }) => sum + inside, this.among.standIn?.inside ?? 0)
   }
 
-  /** Calls a service no more, or again. When all are avoided it calls them all. */
+  /** Takes a service out of rotation, or puts it back. If all are out, all are called. */
   avoid(service: Service, avoids: boolean): void {
     if (avoids) this.avoided.add(service)
     else this.avoided.delete(service)
     this.known = undefined
   }
 
-  /** Whom it chooses for a job, for those who call by themselves. */
+  /** Picks the service for a job, for callers that make the call themselves. */
   pick(job: Job): Service {
     this.passed.increment()
     if (this.among.members !== this.known) this.meet(this.among.members)
@@ -111,7 +111,7 @@ export class Balancer implements Service {
 
 const { call: ownCall, pick: ownPick } = Balancer.prototype
 
-/** Who is called how often does not depend on what they do under some of the policies. */
+/** Under some policies the split of the calls does not depend on the state of the services. */
 function sharesOf(policy: (typeof policyNames)[number], weights: readonly number[]): Flow {
   if (policy !== 'random' && policy !== 'round-robin' && policy !== 'weighted') return {}
   return {

@@ -3,7 +3,7 @@ import type { Job } from '../../contract/parts/job.ts'
 import type { Service } from '../../contract/parts/service.ts'
 import { Ring } from '../../shared/hashing/ring.ts'
 
-/** One that can be chosen, and its weight. */
+/** A service that can be picked, and its weight. */
 export interface Candidate {
   readonly service: Service
   readonly weight: number
@@ -18,10 +18,10 @@ export interface PolicyOptions {
   readonly points: number
 }
 
-/** Chooses who is called for a job. */
+/** Picks the service for a job. */
 export type Choose = (job: Job) => Service
 
-/** Begins to choose among others: called whenever somebody has come or gone. @param candidates at least one */
+/** Sets up the choice; called whenever a service joins or leaves. @param candidates at least one */
 export type Policy = (candidates: readonly Candidate[]) => Choose
 
 export const policyNames = [
@@ -84,7 +84,7 @@ const streamOf = ({ sim, name }: PolicyOptions): RandomStream => sim.stream(`${n
 
 const servicesOf = (candidates: readonly Candidate[]): readonly Service[] => candidates.map(({ service }) => service)
 
-/** The least loaded of a few that are drawn, all different; the one drawn first where they are alike. */
+/** The least loaded of a few distinct services sampled at random; ties go to the first one sampled. */
 function bestOf(few: number, stream: RandomStream): Policy {
   return (candidates) => {
     const members = servicesOf(candidates)

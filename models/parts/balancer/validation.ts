@@ -10,31 +10,31 @@ const mitzenmacher = 'Mitzenmacher, IEEE TPDS 12(10), 2001: the limit for many s
 const claim = claimsWith({ source: mitzenmacher, run: { warmUp: 20, horizon: 520, replications: 20 } })
 
 export default [
-  claim('A random choice makes two queues that know nothing of each other.')
+  claim('Random balancing over two stations gives two independent M/M/1 queues.')
     .from('M/M/1 at half the rate: Kleinrock, Queueing Systems vol. 1 (1975), section 3.2')
     .with({ 'balancer.policy': 'random' })
     .gives({ 'clients.meanLatency': 0.01 * 5, 'balancer.calls': 160 }),
-  claim('Two stations that take turns meet more regular arrivals.')
+  claim('Round robin gives each of two stations more regular (Erlang-2) arrivals.')
     .from('E2/M/1 each: Kleinrock, Queueing Systems vol. 1 (1975), section 6.3')
     .with({ 'balancer.policy': 'round-robin' })
     .gives({ 'clients.meanLatency': 0.01 * takingTurns(1.6) }),
-  claim('Whoever joins the shorter of two queues waits hardly longer than in one for both.')
+  claim('Joining the shorter of two queues is almost as fast as one shared queue.')
     .from('The Markov chain of both queues, solved in theory.ts')
     .gives({ 'clients.meanLatency': 0.01 * joiningTheShorter(1.6) }),
-  claim('Weights of 3 to 1 send three quarters one way.')
-    .from('M/M/1 at 75/s and at 25/s, for a random part of Poisson arrivals is Poisson')
+  claim('Weights of 3:1 send three quarters of the jobs to the first station.')
+    .from('M/M/1 at 75/s and at 25/s, since a random split of Poisson arrivals is Poisson')
     .with({ 'clients.rate': 100, 'balancer.policy': 'weighted', 'balancer.weights': '3:1' })
     .gives({ 'clients.meanLatency': 0.75 / 25 + 0.25 / 75, 'web.busiest': 0.75 }),
-  claim('Of a hundred stations it is enough to look at two.')
+  claim('With 100 stations, two random choices give most of the gain in latency.')
     .with({ ...hundred, 'balancer.policy': 'best-of-2' })
     .run(short)
     .gives({ 'clients.meanLatency': 0.01 * bestOf(2, 0.9) }),
-  claim('A third one adds less.')
+  claim('A third random choice gains less than the second.')
     .with({ ...hundred, 'balancer.policy': 'best-of-3' })
     .run(short)
-    .tolerance({ relative: 0.02, reason: 'a hundred stations are not infinitely many' })
+    .tolerance({ relative: 0.02, reason: 'the formula is the limit for infinitely many stations' })
     .gives({ 'clients.meanLatency': 0.01 * bestOf(3, 0.9) }),
-  claim('The more of a hundred stations one looks at, the shorter is the time.')
+  claim('The more of 100 stations the balancer samples, the lower the latency.')
     .from('Mitzenmacher, IEEE TPDS 12(10), 2001, table 1')
     .with(hundred)
     .run({ warmUp: 2, horizon: 7, replications: 5 })
@@ -45,7 +45,7 @@ export default [
         })),
       },
     }),
-  claim('With one point each on the ring, the largest of eight shares of the keys is nearly three times the mean.')
+  claim('With one virtual node each, the busiest of eight stations owns nearly three times the mean number of keys.')
     .from('Longest of n pieces of a circle cut at random, H(n) / n: Holst, Journal of Applied Probability 17(3), 1980')
     .with({
       'clients.rate': 1000,

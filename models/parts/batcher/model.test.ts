@@ -58,7 +58,7 @@ describe('a batcher', () => {
 
   it('asks for one limit at least', () => {
     expect(() => callsAt(batcher({ size: 'unlimited', wait: 'unlimited' }), [])).toThrow(
-      'batcher.size and batcher.wait are unlimited: expected one that has a batch sent.',
+      'batcher.size and batcher.wait are both unlimited: limit one, or no batch is ever sent.',
     )
   })
 })

@@ -8,14 +8,14 @@ import { calling, type Outcome, type Service } from '../../contract/parts/servic
 import { count, duration } from '../../definition.ts'
 
 const parameters = {
-  size: count(10, 'jobs', 'Jobs in a batch at most.', { unlimited: true }),
-  wait: duration('100ms', 'How long the first job of a batch waits for others at most.', { unlimited: true }),
+  size: count(10, 'jobs', 'Maximum number of jobs in a batch.', { unlimited: true }),
+  wait: duration('100ms', 'Maximum time that the first job of a batch waits for more jobs.', { unlimited: true }),
 }
 
 const metrics = {
-  meanWait: { unit: 's', doc: 'Mean time from a call until its batch is sent.' },
+  meanWait: { unit: 's', doc: 'Mean time that a job waits until its batch is sent.' },
   meanSize: { unit: 'jobs', doc: 'Mean number of jobs in a batch.' },
-  batches: { unit: '1/s', doc: 'Batches that it sends per second.' },
+  batches: { unit: '1/s', doc: 'Batches sent per second.' },
 }
 
 const observe = observations(
@@ -32,7 +32,7 @@ export class Batcher extends CalledPart<typeof parameters> implements Service {
   readonly seen: ReturnType<typeof observe>
   private readonly next: Service
   private readonly batch: Batch<Job>
-  /** What became of each batch, for as long as somebody waits for it. */
+  /** The outcome of each batch, kept while a job waits for it. */
   private readonly sent = new WeakMap<Batched<Job>, Process<Outcome>>()
 
   constructor(sim: Simulation, options: Options<typeof parameters>) {
@@ -40,7 +40,7 @@ export class Batcher extends CalledPart<typeof parameters> implements Service {
     const { name } = options
     const { size, wait } = this.p
     if (size === Infinity && wait === Infinity)
-      throw new RangeError(`${name}.size and ${name}.wait are unlimited: expected one that has a batch sent.`)
+      throw new RangeError(`${name}.size and ${name}.wait are both unlimited: limit one, or no batch is ever sent.`)
     this.next = calledBy(sim, options)
     this.batch = new Batch(sim, { name, size, timeout: wait })
     this.seen = observe(sim, name)
@@ -60,7 +60,7 @@ export class Batcher extends CalledPart<typeof parameters> implements Service {
     }
   }
 
-  /** A batch is nobody's own: it goes on when some of those who wait for it give up. */
+  /** A batch belongs to no caller: it continues even if some of them give up. */
   private send(batch: Batched<Job>): Process<Outcome> {
     const { members } = batch
     const [first] = members as [Job]

@@ -8,18 +8,18 @@ import { answer, type Failure, failure, type Outcome, type Service } from '../..
 import { count, duration, durations } from '../../definition.ts'
 
 const parameters = {
-  size: count(10, 'calls', 'Calls that it lets out at a time: connections of a pool.'),
-  wait: duration('unlimited', 'How long a call waits at most for others to end, before it is refused.'),
-  setUp: durations('0s', 'Time that it takes to open a connection, which is then used again.'),
-  keeps: duration('unlimited', 'How long a connection stays open that nobody uses.'),
+  size: count(10, 'calls', 'Maximum number of concurrent calls, such as a connection pool size.', { unlimited: true }),
+  wait: duration('unlimited', 'Maximum time that a call waits for a free slot before it is rejected.'),
+  setUp: durations('0s', 'Time to open a connection; open connections are reused.'),
+  keeps: duration('unlimited', 'Idle time-out: how long an unused connection stays open.'),
 }
 
 const metrics = {
-  utilisation: { unit: '1', doc: 'Calls that are out over the size.' },
-  meanWait: { unit: 's', doc: 'Mean time from a call to its turn, of those that had one.' },
-  refused: { unit: '1', doc: 'Share of the calls that waited in vain.' },
-  calls: { unit: '1/s', doc: 'Calls that come per second.' },
-  setUps: { unit: '1/s', doc: 'Connections that are opened per second.' },
+  utilisation: { unit: '1', doc: 'Time-average fraction of the slots (connections) that are in use.' },
+  meanWait: { unit: 's', doc: 'Mean waiting time for a slot (connection), over the calls that got one.' },
+  refused: { unit: '1', doc: 'Fraction of calls rejected because no slot (connection) became free in time.' },
+  calls: { unit: '1/s', doc: 'Incoming calls per second.' },
+  setUps: { unit: '1/s', doc: 'Connections opened per second.' },
 }
 
 const sum = (pools: readonly Resource[], of: (pool: Resource) => number): number =>
@@ -29,7 +29,7 @@ const observe = observations(
   (sim, name) => ({
     pools: [] as Resource[],
     made: sim.counter(`${name}.calls`),
-    /** Calls whose wait is over, and those of them that waited in vain. */
+    /** Calls whose wait is over, and those of them that were rejected. */
     decided: sim.counter(`${name}.decided`),
     turnedAway: sim.counter(`${name}.refused`),
     opened: sim.counter(`${name}.set-ups`),
@@ -50,7 +50,7 @@ export class Bulkhead extends CalledPart<typeof parameters> implements Service {
   private readonly next: Service
   private readonly turn: { readonly patience: number }
   private readonly stream: RandomStream
-  /** Until when each open connection that is idle stays so, s, the last one first to be used. */
+  /** When each idle connection expires, s; the last one is reused first. */
   private readonly idle: number[] = []
   private readonly full: Failure
 
@@ -122,10 +122,10 @@ export default definePart({
   metrics,
   dependsOn: { keeps: { setUp: { not: 'deterministic(0)' } } },
   looksAt: () => ({}),
-  signs: { utilisation: { above: 0.98, says: 'all places are taken' } },
+  signs: { utilisation: { above: 0.98, says: 'all slots are in use' } },
   places: 'size',
   always: ({ wait }, _, { dropsWaiting }) => (wait === Infinity && !dropsWaiting ? { refused: 0 } : {}),
-  // Where nobody waits for a place it is meant to refuse what others are too slow for.
+  // Without waiting, it is meant to reject the calls that the services behind it are too slow for.
   flow: ({ size, wait }) => (wait === 0 ? { passes: 0 } : { places: size, waits: wait, isLimited: wait < Infinity }),
   calls: 'required',
   make: (sim, options) => new Bulkhead(sim, options),

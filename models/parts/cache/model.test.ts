@@ -56,7 +56,7 @@ describe('a cache', () => {
     const often = Array.from({ length: 11 }, () => 3)
     expect(hits({ starts: 'full', policy: 'lfu' }, [...often, 3, 1, 2]).slice(-3)).toEqual([hit, hit, miss])
     expect(() => hits({ starts: 'full', size: 'unlimited' }, [1])).toThrow(
-      'cache.starts is full and its size unlimited: expected a size that can be filled.',
+      'cache.starts is full but size is unlimited: expected a finite size to fill.',
     )
   })
 

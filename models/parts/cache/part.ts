@@ -13,36 +13,30 @@ import { SharedFetches } from '../../shared/fetching/shared-fetches.ts'
 import { Contents, type Entry, policies } from './contents.ts'
 
 const parameters = {
-  size: count(1000, 'keys', 'Keys that it has room for; with 0 it keeps nothing, as if there were no cache.', {
-    min: 0,
-    unlimited: true,
-  }),
+  size: count(1000, 'keys', 'Capacity of the cache in keys; 0 disables caching.', { min: 0, unlimited: true }),
   policy: choice(policies, {
     default: 'lru',
     doc: 'Eviction policy: LRU, FIFO, random or LFU.',
   }),
-  timeToLive: duration('unlimited', 'How long a key may be used after it was fetched or written.', { above: 0 }),
-  renews: boolean('Whether the time to live begins again when a key is asked for.'),
-  starts: choice(
-    ['empty', 'full'],
-    'What it has at the beginning: nothing, or the keys from 1 on, as many as there is room for.',
-  ),
-  sharesFetch: boolean('Whether those who miss a key that is being fetched wait for that fetch.'),
-  hitRatio: orWord('by keys', share('90%', 'Share of the reads that it answers; by keys: those of keys that it has.')),
-  writes: choice(['through', 'back'], 'When a write is passed on: at once, or when its key makes room for another.'),
+  timeToLive: duration('unlimited', 'Time to live (TTL) of a key after it is fetched or written.', { above: 0 }),
+  renews: boolean('Whether a cache hit resets the time to live of its key (sliding expiration).'),
+  starts: choice(['empty', 'full'], 'Initial state of the cache: cold, or filled with the keys 1, 2, 3 and so on.'),
+  sharesFetch: boolean('Whether concurrent misses for the same key share one fetch (request coalescing).'),
+  hitRatio: orWord('by keys', share('90%', 'Fixed hit ratio of reads; "by keys": hits depend on the cached keys.')),
+  writes: choice(['through', 'back'], 'Write policy: write-through, or write-back when the key is evicted.'),
 }
 
 const metrics = {
-  hits: { unit: '1', doc: 'Share of the reads that it answers itself.' },
-  calls: { unit: '1/s', doc: 'Reads and writes that come per second.' },
-  fetches: { unit: '1/s', doc: 'Reads that it passes on per second.' },
-  writesOn: { unit: '1/s', doc: 'Writes that it passes on per second.' },
-  kept: { unit: 'keys', doc: 'Keys inside at the end, those too that are too old.' },
+  hits: { unit: '1', doc: 'Hit ratio: fraction of reads served from the cache.' },
+  calls: { unit: '1/s', doc: 'Incoming reads and writes per second.' },
+  fetches: { unit: '1/s', doc: 'Reads forwarded to the next service per second, after a cache miss.' },
+  writesOn: { unit: '1/s', doc: 'Writes forwarded to the next service per second.' },
+  kept: { unit: 'keys', doc: 'Number of keys in the cache at the end of the run, including expired ones.' },
 }
 
 const check = ({ starts, size }: Resolved<typeof parameters>): string | undefined =>
   starts === 'full' && size === Infinity
-    ? 'starts is full and its size unlimited: expected a size that can be filled.'
+    ? 'starts is full but size is unlimited: expected a finite size to fill.'
     : undefined
 
 const observe = observations(
@@ -68,7 +62,7 @@ export class Cache extends CalledPart<typeof parameters> implements Service {
   readonly seen: ReturnType<typeof observe>
   readonly contents: Contents
   private readonly next: Service
-  /** Draws whether it has what is asked for; undefined where its contents say so. */
+  /** Draws hit or miss at a fixed ratio; undefined if the contents decide. */
   private readonly drawsHit: (() => boolean) | undefined
   private readonly fetches: SharedFetches<Outcome> | undefined
 
@@ -82,14 +76,14 @@ export class Cache extends CalledPart<typeof parameters> implements Service {
     this.fetches = sharesFetch ? new SharedFetches(sim) : undefined
     const stream = sim.stream(`${poolOf(name)}.contents`)
     this.contents = new Contents(size, policy, stream)
-    // Fetched at any time before: what is there at the beginning does not get too old all at once.
+    // Random ages, so that the initial keys do not all expire at once.
     if (starts === 'full')
       this.contents.fill(() => sim.expiry(timeToLive === Infinity ? Infinity : timeToLive * stream.uniform01()))
     this.seen = observe(sim, name)
     this.seen.members.push(this.contents)
   }
 
-  /** After a crash it has nothing, and what only it had is lost. */
+  /** Empties the cache after a crash; writes not yet written back are lost. */
   restart(): void {
     this.contents.clear()
   }
@@ -110,7 +104,7 @@ export class Cache extends CalledPart<typeof parameters> implements Service {
     return this.fetches.get(job.key, () => this.passOn(this.copyOf(job), seen.fetched))
   }
 
-  /** Has what is behind it read or write, and keeps what was well. */
+  /** Forwards a read or write, and caches the key if that succeeds. */
   private *passOn(job: Job, counter: Counter): ProcessBody<Outcome> {
     counter.increment()
     this.inside++
@@ -135,7 +129,7 @@ export class Cache extends CalledPart<typeof parameters> implements Service {
     return this.contents.put(key, sim.expiry(this.p.timeToLive), sim.now, this.onOut)
   }
 
-  /** Passes on what was written to a key that makes room: nobody waits for that. */
+  /** Writes an evicted dirty key back; no caller waits for that. */
   private readonly onOut = ({ writtenBy }: Entry): void => {
     if (writtenBy === undefined) return
     this.seen.written.increment()
@@ -156,7 +150,7 @@ export default definePart({
   title: 'Serves hits itself, and fetches misses from the next service',
   parameters,
   metrics,
-  slow: ({ timeToLive }) => [keptFor('the time for which keys are kept', timeToLive)],
+  slow: ({ timeToLive }) => [keptFor('the time to live of the cache', timeToLive)],
   added: { hitRatio: 'by keys' },
   dependsOn: {
     size: { hitRatio: 'by keys' },
@@ -166,8 +160,8 @@ export default definePart({
     starts: { hitRatio: 'by keys' },
   },
   looksAt: ({ writes, hitRatio }) => ({
-    key: hitRatio === undefined ? 'has nearly always what is asked for, unless its hitRatio says how often' : true,
-    write: writes === 'back' ? 'has no writes to keep back' : true,
+    key: hitRatio === undefined ? 'nearly always hits, unless its hitRatio is set' : true,
+    write: writes === 'back' ? 'has nothing to write back' : true,
   }),
   always: ({ hitRatio }) => (hitRatio === 0 || hitRatio === 1 ? { hits: hitRatio } : {}),
   signs: { hits: { below: 0.02, says: 'the hit ratio is near zero' } },

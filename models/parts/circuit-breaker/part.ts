@@ -12,19 +12,19 @@ import { Breaker, type Step } from '../../shared/circuit-breaker/breaker.ts'
 import { Streak, Window } from '../../shared/circuit-breaker/trips.ts'
 
 const parameters = {
-  trips: choice(['in-a-row', 'rate'], 'What opens it: so many failures in a row, or so many of the last calls.'),
-  failures: count(5, 'calls', 'Failures that open it; unlimited: it never does.', { unlimited: true }),
-  window: count(20, 'calls', 'Last calls that are looked at where the rate counts.'),
-  opensFor: duration('10s', 'How long it lets no call pass.', { above: 0 }),
-  probes: count(1, 'calls', 'Calls that it lets pass then, all of which have to succeed before it closes.'),
+  trips: choice(['in-a-row', 'rate'], 'What opens the breaker: consecutive failures, or failures in a sliding window.'),
+  failures: count(5, 'calls', 'Failures needed to open the breaker; unlimited: it never opens.', { unlimited: true }),
+  window: count(20, 'calls', 'Size of the sliding window of recent calls in which failures count, with trips: rate.'),
+  opensFor: duration('10s', 'How long the breaker stays open before it sends probes (half-open).', { above: 0 }),
+  probes: count(1, 'calls', 'Number of trial calls in the half-open state; all must succeed to close the breaker.'),
 }
 
 const metrics = {
-  calls: { unit: '1/s', doc: 'Calls that come per second.' },
-  open: { unit: '1', doc: 'Share of the time in which it is not closed.' },
-  refused: { unit: '1', doc: 'Share of the calls that it does not let pass.' },
-  openings: { unit: '1/s', doc: 'How often it opens per second, after a probe that fails too.' },
-  callsToOpen: { unit: 'calls', doc: 'Mean number of calls that end between closing and opening.' },
+  calls: { unit: '1/s', doc: 'Incoming calls per second.' },
+  open: { unit: '1', doc: 'Fraction of time that the breaker is open or half-open.' },
+  refused: { unit: '1', doc: 'Fraction of calls that the breaker rejects.' },
+  openings: { unit: '1/s', doc: 'Times per second that the breaker opens, including after a failed probe.' },
+  callsToOpen: { unit: 'calls', doc: 'Mean number of calls completed from when the breaker closes until it opens.' },
 }
 
 const check = ({ trips, failures, window }: Resolved<typeof parameters>): string | undefined =>

@@ -71,18 +71,18 @@ const claim = claimsWith({
 })
 
 export default [
-  claim('Where every second call fails, five failures in a row take 62 calls.')
+  claim('If half of the calls fail, five consecutive failures take 62 calls on average.')
     .with(failing(0.5))
     .gives(cycle(untilStreak(5, 0.5), 0.5)),
-  claim('It opens four times until two probes in a row succeed.')
+  claim('If half of the calls fail, the breaker opens four times on average before two probes in a row succeed.')
     .from('A geometric number: 1 / (1 - p)^2')
     .with({ ...failing(0.5), 'breaker.opensFor': '2s', 'breaker.probes': 2 })
     .gives(cycle(untilStreak(5, 0.5), 0.5, 2, 2)),
-  claim('Where every fifth fails, three in a row take 155.')
+  claim('If a fifth of the calls fail, three consecutive failures take 155 calls on average.')
     .with({ ...failing(0.2), 'breaker.failures': 3 })
     .run({ ...run, replications: 20 })
     .gives({ 'breaker.callsToOpen': untilStreak(3, 0.2) }),
-  claim('Six failures among the last eight calls come sooner than six in a row.')
+  claim('Six failures among the last eight calls occur sooner than six in a row.')
     .from('Markov chain of the outcomes of the last eight calls, solved in validation.ts')
     .with({ ...failing(0.5), 'breaker.trips': 'rate', 'breaker.window': 8, 'breaker.failures': 6 })
     .gives({ 'breaker.callsToOpen': untilRate(8, 6, 0.5) }),

@@ -4,7 +4,7 @@ import { system } from '../index.ts'
 
 const model = system({
   name: 'parts/closed-clients',
-  title: 'Part: clients who wait for an answer',
+  title: 'Part: closed-loop clients',
   parts: {
     clients: { part: 'closed-clients', number: 20, calls: 'web' },
     web: { part: 'station', work: 'exponential(20ms)', holds: false, calls: 'database' },

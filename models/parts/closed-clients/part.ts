@@ -7,15 +7,12 @@ import { choice, count } from '../../definition.ts'
 import { ThinkingClients, thinkingParameters } from '../../shared/clients/thinking.ts'
 
 const parameters = {
-  number: count(10, 'clients', 'Clients, N.'),
+  number: count(10, 'clients', 'Number of clients, N.'),
   ...thinkingParameters,
-  starts: choice(
-    ['thinking', 'calling'],
-    'What they do at the beginning: think, each for itself, or ask, all at once.',
-  ),
+  starts: choice(['thinking', 'calling'], 'How clients start: with a think time, or all sending a request at once.'),
 }
 
-/** Closed-loop clients with think time: a slow system has fewer requests. */
+/** Closed-loop clients with think time: a slow system receives fewer requests. */
 export class ClosedClients {
   readonly name: string
   readonly seen: ClientsSeen
@@ -31,7 +28,7 @@ export class ClosedClients {
     this.clients = clients
   }
 
-  /** What `think` is divided by, from the next answer on. */
+  /** Divides the think time, from the next response on. */
   get pace(): number {
     return this.clients.pace
   }
@@ -49,7 +46,7 @@ export default definePart({
   metrics: clientMetrics,
   looksAt: () => ({}),
   signs: clientSigns,
-  // Those who do not think are there to keep a system busy, and it is meant to be full.
+  // Clients without think time are meant to saturate the system.
   flow: ({ number, think }) => (think.mean > 0 ? { clients: { number, think: think.mean } } : {}),
   calls: 'required',
   isCalled: false,

@@ -11,21 +11,21 @@ import { Ring } from '../../shared/hashing/ring.ts'
 import { Vote } from '../../shared/voting/vote.ts'
 
 const parameters = {
-  width: count('unlimited', 'services', 'Services that each job goes to; unlimited: all.'),
-  needs: count('unlimited', 'answers', 'Good answers that are enough; unlimited: from all that it goes to.'),
-  picks: choice(['hash', 'random'], 'Where it does not go to all: by its key, to the same ones each time, or to any.'),
-  points: count(100, 'points', 'Points of each service on the ring of hashes.'),
+  width: count('unlimited', 'services', 'Number of services that each job is sent to; unlimited: all.'),
+  needs: count('unlimited', 'answers', 'Number of successful replies to wait for (quorum); unlimited: all.'),
+  picks: choice(['hash', 'random'], 'How to pick a subset of the services: by hash of the key, or at random.'),
+  points: count(100, 'points', 'Virtual nodes per service on the consistent-hash ring.'),
   cancels: choice(cancellations, {
     default: 'nothing',
-    doc: 'Work that ends when enough have answered: none, what waits for a server, or all.',
+    doc: 'Which outstanding calls are cancelled once enough replies have arrived: none, those still queued, or all.',
   }),
 }
 
 const metrics = {
-  calls: { unit: '1/s', doc: 'Jobs that leave it per second, well or not.' },
-  failed: { unit: '1', doc: 'Share of these that too few services answered well.' },
-  meanTime: { unit: 's', doc: 'Mean time until enough have answered, or too many have failed.' },
-  wasted: { unit: '1/s', doc: 'Answers per second that arrive after their job had enough replies (wasted work).' },
+  calls: { unit: '1/s', doc: 'Jobs finished per second, successful or failed.' },
+  failed: { unit: '1', doc: 'Fraction of jobs that failed because too few services replied successfully.' },
+  meanTime: { unit: 's', doc: 'Mean time until a job has enough successful replies, or too many failures.' },
+  wasted: { unit: '1/s', doc: 'Replies per second that arrive after their job had enough replies (wasted work).' },
 }
 
 const observe = observations(
@@ -44,7 +44,7 @@ const observe = observations(
   },
 )
 
-/** Sends each job to several services at once, and goes on when enough of them have answered. */
+/** Sends each job to several services in parallel, and waits for enough replies. */
 export class FanOut extends CalledPart<typeof parameters> implements Service {
   readonly seen: ReturnType<typeof observe>
   private readonly among: Among
@@ -108,7 +108,7 @@ export default definePart({
   metrics,
   dependsOn: { picks: { width: { not: 'unlimited' } }, points: { width: { not: 'unlimited' }, picks: 'hash' } },
   looksAt: ({ width, picks }) =>
-    width < Infinity && picks === 'hash' ? { key: 'asks the same services each time' } : {},
+    width < Infinity && picks === 'hash' ? { key: 'calls the same services each time' } : {},
   flow: ({ width, needs, picks, cancels }) => ({
     chooses(services) {
       const goesTo = Math.min(width, services)

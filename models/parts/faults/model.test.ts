@@ -199,11 +199,11 @@ describe('a fault', () => {
     ],
     [
       { kind: 'slow', part: 'clients', by: 2 },
-      'faults[0].part is "clients": expected a part that can suffer "slow": web.',
+      'faults[0].part is "clients": expected a part that supports "slow": web.',
     ],
     [{ kind: 'crash', parts: ['web', 'web.2'] }, 'faults[0].parts[1] is "web.2": expected web, which has no copies.'],
-    [{ kind: 'slow', part: 'web' }, 'expected "by" too, which every slow has.'],
-    [{ kind: 'slow', part: 'web', by: 0 }, 'faults[0].by is 0: expected a number > 0: how many times as much.'],
+    [{ kind: 'slow', part: 'web' }, 'expected the field "by", which a slow fault requires.'],
+    [{ kind: 'slow', part: 'web', by: 0 }, 'faults[0].by is 0: expected a factor > 0.'],
     [{ kind: 'fail', part: 'web', share: '120%' }, 'faults[0].share is "120%": expected a number from 0 to 1.'],
     [
       { kind: 'fail', part: 'web', after: -1 },

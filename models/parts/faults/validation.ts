@@ -44,7 +44,7 @@ const recovery = (80 * 10 - 4) / 20
 const claim = claimsWith({ run: long })
 
 export default [
-  claim('Servers that are up for 90 s and down for 10 s in the mean answer 90 % of the calls.')
+  claim('Servers that are up for 90 s and down for 10 s on average serve 90 % of the calls.')
     .from(`${renewal}: mean time to failure over the sum of it and the mean time to repair`)
     .with({
       'clients.rate': 5,
@@ -53,7 +53,7 @@ export default [
       faults: '[{kind: churn, part: web, up: exponential(90s), down: exponential(10s)}]',
     })
     .gives({ 'clients.success': 0.9, 'web.failed': 0.1 }),
-  claim('When they crash three times as often, 75 %.')
+  claim('Servers that are up for 30 s and down for 10 s on average (intensity 3) serve 75 % of the calls.')
     .from(`${renewal}: 30 s over 40 s`)
     .with({
       'clients.rate': 5,
@@ -63,10 +63,8 @@ export default [
       intensity: 3,
     })
     .gives({ 'clients.success': 0.75 }),
-  claim('A crash takes the jobs with it that are inside.')
-    .from(
-      `${renewal}; work of 5 s ends before a crash after 20 s in the mean with probability 20 / 25, both exponential`,
-    )
+  claim('A crash loses the jobs in progress.')
+    .from(`${renewal}; work of 5 s ends before a crash after a mean of 20 s with probability 20 / 25, both exponential`)
     .with({
       'clients.rate': 2,
       'web.copies': 4,
@@ -75,7 +73,7 @@ export default [
       faults: '[{kind: churn, part: web, up: exponential(20s), down: exponential(20s)}]',
     })
     .gives({ 'clients.success': 0.4 }),
-  claim('The least loaded of ten servers is the one that fails: it gets most of the calls.')
+  claim('Least-loaded balancing sends most calls to the one server of ten that fails fast.')
     .from(
       'A birth and death process, solved in validation.ts. The case: Beyer and others, Site Reliability Engineering (2016), ch. 20',
     )
@@ -89,8 +87,8 @@ export default [
     })
     .run({ warmUp: 5, horizon: 65, replications: 20 })
     .gives({ 'clients.success': successBesideFailing(400, 0.05) }),
-  claim('Where a third of the time three times as many come, a server with room for three refuses more.')
-    .from('A Markov chain of the jobs inside and of whether many come, solved in validation.ts')
+  claim('If the load triples for a third of the time, a server with a capacity of three jobs rejects more.')
+    .from('A Markov chain of the number of jobs and the burst state, solved in validation.ts')
     .with({
       'clients.rate': 1,
       'web.room': 3,
@@ -98,7 +96,7 @@ export default [
       faults: '[{kind: load, part: clients, by: 3, every: exponential(10s), for: exponential(5s)}]',
     })
     .gives({ 'clients.success': 1 - refusedInBursts() }),
-  claim('Work that begins while a server is slow takes so many times as long.')
+  claim('Service times that start during a slowdown are multiplied by its factor.')
     .from('Arithmetic: a quarter of the calls, each five times as long, make the mean work twice as long')
     .with({
       'clients.rate': 10,
@@ -106,7 +104,7 @@ export default [
       faults: '[{kind: slow, part: web, by: 5, every: exponential(30s), for: exponential(10s)}]',
     })
     .gives({ 'clients.meanLatency': 0.02 }),
-  claim('At a load of 80 % a server takes four times the length of an outage to work off what has come meanwhile.')
+  claim('At 80 % load a server needs four times the length of an outage to clear the backlog.')
     .from(
       'Kleinrock, Queueing Systems vol. 1 (1975), section 5.8: an M/M/1 queue has one job fewer after a busy period, of mean 1 / (mu - lambda)',
     )

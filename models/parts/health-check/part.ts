@@ -10,15 +10,15 @@ import { type Failure, failure, type Outcome, type Service } from '../../contrac
 import { count, duration } from '../../definition.ts'
 
 const parameters = {
-  every: duration('10s', 'Time between the beginnings of two checks of a service.', { above: 0 }),
-  timeout: duration('1s', 'How long it waits for an answer; at most as long as that.', { above: 0 }),
-  misses: count(3, 'checks', 'Checks in a row that fail before a service is avoided.'),
-  passes: count(1, 'checks', 'Checks in a row that go well before it is called again.'),
+  every: duration('10s', 'Interval between the starts of two health checks of a service.', { above: 0 }),
+  timeout: duration('1s', 'Time-out of a health check; cannot exceed the interval between checks.', { above: 0 }),
+  misses: count(3, 'checks', 'Consecutive failed checks that take a service out of rotation.', { unlimited: true }),
+  passes: count(1, 'checks', 'Consecutive successful checks that put a service back into rotation.'),
 }
 
 const metrics = {
-  avoided: { unit: 'services', doc: 'Time-average number of services that the balancer is told to avoid.' },
-  failed: { unit: '1', doc: 'Share of the checks that fail.' },
+  avoided: { unit: 'services', doc: 'Time-average number of services taken out of rotation as unhealthy.' },
+  failed: { unit: '1', doc: 'Fraction of health checks that fail.' },
 }
 
 const observe = observations(
@@ -39,11 +39,11 @@ type Options = PartOptions<typeof parameters> & {
 /** How the checks of one service went. */
 interface Record {
   isAvoided: boolean
-  /** Checks in a row that say otherwise. */
+  /** Consecutive checks that contradict `isAvoided`. */
   against: number
 }
 
-/** Asks services again and again whether they answer, and has a balancer avoid those that do not. */
+/** Probes services periodically, and takes those that fail out of a balancer. */
 export class HealthCheck {
   readonly name: string
   readonly seen: ReturnType<typeof observe>
@@ -109,7 +109,7 @@ export class HealthCheck {
     else if (++record.against >= (isWell ? passes : misses)) this.avoid(service, record)
   }
 
-  /** Has it avoided, or no longer. */
+  /** Takes a service out of rotation, or puts it back. */
   private avoid(service: Service, record: Record): void {
     record.isAvoided = !record.isAvoided
     record.against = 0
@@ -127,8 +127,8 @@ export default definePart({
   calls: 'nobody',
   isCalled: false,
   refersTo: {
-    watches: { doc: 'the part that it asks, with all its copies' },
-    tells: { doc: 'the balancer that is to avoid those that do not answer', part: 'balancer' },
+    watches: { doc: 'the part to check, with all its copies' },
+    tells: { doc: 'the balancer that should avoid unhealthy services', part: 'balancer' },
   },
   make: (sim, { others, ...options }) =>
     new HealthCheck(sim, { ...options, ...(others as unknown as Pick<Options, 'watches' | 'tells'>) }),

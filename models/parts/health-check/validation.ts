@@ -12,11 +12,11 @@ const calm = { 'clients.rate': 10, 'web.copies': 2, 'web.work': '1ms' }
 const claim = claimsWith({ parameters: calm, run: { warmUp: 60, horizon: 120, replications: 300 } })
 
 export default [
-  claim('A server that is silent is noticed after half a period, the periods between the misses, and a time-out.')
+  claim('A silent server is detected after half an interval, the intervals between failed checks, and one time-out.')
     .from(source)
     .with({ faults: crash(true), 'check.every': 10, 'check.misses': 3, 'check.timeout': 5 })
     .gives({ 'check.avoided': 1 - noticed(10, 3, 5) / 60 }),
-  claim('One that refuses is noticed without the time-out, and only who is sent to it meanwhile fails.')
+  claim('A server that refuses calls is detected without a time-out; only requests sent to it until then fail.')
     .from(`${source}; half of the requests go there until then`)
     .with({ faults: crash(false), 'check.every': 20, 'check.misses': 2 })
     .gives({
@@ -24,10 +24,8 @@ export default [
       'check.failed': 0.5,
       'clients.success': 1 - noticed(20, 2, 0) / 60 / 2,
     }),
-  claim('It is called again after as many good checks as are asked for.')
-    .from(
-      'Arithmetic: it is avoided for as long as it is down, less the time until it is noticed, and until the last good check',
-    )
+  claim('A server returns to rotation after the required number of successful checks.')
+    .from('Arithmetic: its downtime, minus the time to detect the crash, plus the time until the last required check')
     .with({
       faults: '[{kind: crash, part: web.1, at: 60, for: 22}]',
       'check.every': 5,

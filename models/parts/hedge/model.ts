@@ -2,7 +2,7 @@ import { system } from '../index.ts'
 
 export default system({
   name: 'parts/hedge',
-  title: 'Part: asking a second server',
+  title: 'Part: hedged requests',
   parts: {
     clients: { part: 'open-clients', rate: '200/s', calls: 'hedge' },
     hedge: { part: 'hedge', calls: 'web' },

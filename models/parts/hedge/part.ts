@@ -10,25 +10,23 @@ import { choice, count, duration } from '../../definition.ts'
 import { Race } from './race.ts'
 
 const parameters = {
-  after: duration('100ms', 'How long it waits for an answer before it asks a second time; unlimited: it never does.', {
+  after: duration('100ms', 'Time without a reply before a hedged request is sent; unlimited: never.', {
     unlimited: true,
   }),
-  more: count(1, 'calls', 'How many more it asks at most, each after that time without an answer.', {
-    unlimited: true,
-  }),
+  more: count(1, 'calls', 'Maximum number of hedged requests per job, besides the first call.', { unlimited: true }),
   picks: choice(
     ['random', 'first', 'last-good'],
-    'Whom it asks first: any, always the first one, or who answered last. Then come any others, or those that follow.',
+    'Which service is called first: a random one, the first listed, or the last to succeed. Hedges go to random others (random) or to the next in the list.',
   ),
   cancels: choice(cancellations, {
     default: 'queued',
-    doc: 'What ends of the slower calls when one is answered: nothing, what waits for a server, or all.',
+    doc: 'Which slower calls are cancelled once one call succeeds: none, those still queued, or all.',
   }),
 }
 
 const metrics = {
-  calls: { unit: '1/s', doc: 'Jobs that come per second.' },
-  hedged: { unit: '1', doc: 'Share of the jobs for which it asks a second time.' },
+  calls: { unit: '1/s', doc: 'Incoming jobs per second.' },
+  hedged: { unit: '1', doc: 'Fraction of jobs for which a hedged (second) request is sent.' },
   wasted: { unit: '1/s', doc: 'Calls per second that succeed after another call of the same job did (wasted work).' },
 }
 
@@ -48,7 +46,7 @@ const observe = observations(
   },
 )
 
-/** Asks further servers when the first one takes long, and takes the answer that comes first. */
+/** Sends further requests when the first is slow, and takes the first successful reply. */
 export class Hedge extends CalledPart<typeof parameters> implements Service {
   readonly seen: ReturnType<typeof observe>
   private readonly among: Among

@@ -31,7 +31,7 @@ export class Race {
     call.send(service)
   }
 
-  /** Asks another one after each so many seconds without an answer, until there is none left. */
+  /** Calls another service every `seconds` without a reply, until none is left. */
   askLater(seconds: number, another: () => Service | undefined): void {
     this.timer = this.sim.timeOut(seconds, () => {
       this.timer = undefined
@@ -51,7 +51,7 @@ export class Race {
     this.over.succeed(outcome)
   }
 
-  /** Nobody waits for the calls any more that are still out. */
+  /** Abandons the calls that are still in flight. */
   leave(cancels: Cancels): void {
     this.endTimer()
     for (const call of this.calls) call.leave(cancels)

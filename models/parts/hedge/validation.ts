@@ -6,13 +6,13 @@ const idle = { 'clients.rate': 50, 'web.servers': 1000, 'web.work': 'exponential
 const slow = math.exp(-1)
 
 const claim = claimsWith({
-  source: 'Little: so many calls times their mean work',
+  source: "Little's law: call rate times mean service time",
   parameters: idle,
   run: { warmUp: 10, horizon: 510, replications: 10 },
 })
 
 export default [
-  claim('A second call after the mean time of work takes a fifth off the mean latency, for a third more calls.')
+  claim('Hedging after the mean service time cuts the mean latency by a fifth, for a third more calls.')
     .from('The faster of two exponential times has half their mean: 1 - exp(-d) / 2, and exp(-d) further calls')
     .with({ 'hedge.cancels': 'all' })
     .gives({
@@ -22,17 +22,17 @@ export default [
       // Both work until the first of them has ended.
       'web.utilisation': (50 * (1 - slow + 2 * (slow / 2))) / 20_000,
     }),
-  claim('Where nothing is cancelled, each second call costs a server all of its work.')
+  claim('Without cancellation, each hedged request costs a full service time.')
     .with({ 'hedge.cancels': 'nothing' })
     .gives({ 'web.utilisation': (50 * (1 + slow)) / 20_000, 'hedge.wasted': 50 * slow }),
-  claim('A third call, as long after the second one, takes hardly more off.')
+  claim('A second hedged request, after the same delay, gains little more.')
     .from('With k of them at work, an exponential time ends k times as soon: integral of P(T > t) from call to call')
     .with({ 'hedge.more': 2, 'hedge.cancels': 'nothing' })
     .gives({
       'clients.meanLatency': 1 - slow + (slow - math.pow(slow, 3)) / 2 + math.pow(slow, 3) / 3,
       'web.utilisation': (50 * (1 + slow + math.pow(slow, 3))) / 20_000,
     }),
-  claim('Who always asks the same server first gives it a call for each job.')
+  claim('If the same server is always called first, it gets a call for every job.')
     .with({ 'hedge.picks': 'first', 'hedge.cancels': 'nothing' })
     .gives({ 'web.busiest': 50 / 1000 }),
 ]

@@ -3,20 +3,20 @@ import { OpenClients, type Service, Station } from '../index.ts'
 
 export default defineModel({
   name: 'parts/open-clients',
-  title: 'Part: open clients',
+  title: 'Part: open-loop clients',
   source: 'Heffes and Lucantoni, IEEE Journal on Selected Areas in Communications 4 (1986), for arrivals in bursts',
   parameters: {
-    rate: arrivalPattern({ default: 20, doc: 'Requests per second.' }),
-    span: duration('10s', 'Time in which requests are counted.', { above: 0 }),
-    work: duration('10ms', 'Time that each of them takes at one server.'),
+    rate: arrivalPattern({ default: 20, doc: 'Arrival rate of requests: constant (Poisson) or varying over time.' }),
+    span: duration('10s', 'Length of the intervals in which requests are counted.', { above: 0 }),
+    work: duration('10ms', 'Service time of a request at the single server.'),
   },
   metrics: {
     dispersion: {
       unit: '1',
-      doc: 'Variance of the number of requests in a span, over its mean: 1 for a Poisson process.',
+      doc: 'Index of dispersion: variance over mean of the number of requests per interval; 1 for a Poisson process.',
     },
-    meanLatency: { unit: 's', doc: 'Mean time from a request to its answer.' },
-    throughput: { unit: '1/s', doc: 'Requests that succeed per second.' },
+    meanLatency: { unit: 's', doc: 'Mean latency: time from sending a request to receiving its response.' },
+    throughput: { unit: '1/s', doc: 'Successful requests per second.' },
   },
   theory: { dispersion: (p) => (p.rate.isPoisson ? 1 : undefined) },
   run: { warmUp: 100, horizon: 10_100, replications: 10 },

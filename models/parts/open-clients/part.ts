@@ -8,7 +8,7 @@ import { Arrivals, arrivingParameters } from '../../shared/clients/arriving.ts'
 import { askingParameters, describer } from '../../shared/clients/asking.ts'
 
 const parameters = {
-  rate: arrivalPattern({ default: 100, doc: 'Requests per second.' }),
+  rate: arrivalPattern({ default: 100, doc: 'Arrival rate of requests: constant (Poisson) or varying over time.' }),
   ...arrivingParameters,
   ...askingParameters,
 }
@@ -33,7 +33,7 @@ export class OpenClients {
     })
   }
 
-  /** How many times as often they ask as `rate` says. */
+  /** Factor by which `rate` is multiplied. */
   get pace(): number {
     return this.source.pace
   }

@@ -1,7 +1,7 @@
 import { math } from '../../../engine/index.ts'
 import { claimsWith } from '../../claim.ts'
 
-/** Index of dispersion of the counts in spans of t seconds, of a Poisson process with two rates a and b that last s and u in the mean. */
+/** Index of dispersion of the counts in spans of t seconds, of a Poisson process with two rates a and b that last s and u on average. */
 function dispersion(a: number, b: number, s: number, u: number, t: number): number {
   const [leaveA, leaveB] = [1 / s, 1 / u]
   const sum = leaveA + leaveB
@@ -15,21 +15,21 @@ const changingRate =
 const claim = claimsWith({ source: changingRate, run: { warmUp: 0, horizon: 20_000, replications: 20 } })
 
 export default [
-  claim('The requests of clients who do not know of each other are as many as their mean, give or take its root.')
+  claim('With Poisson arrivals, the variance of the number of requests per interval equals its mean.')
     .from('Poisson process: the variance of its counts is their mean')
     .with({ rate: 20, span: 5 })
     .gives({ dispersion: 1, throughput: 20, meanLatency: 0.01 + (20 * 0.01 * 0.01) / (2 * (1 - 0.2)) }),
-  claim('Bursts of 5 s in 25 make the counts in 10 s vary 37 times as much.')
+  claim('Bursts of 5 s in every 25 s make the variance of 10 s counts 37 times their mean.')
     .from(
       'Heffes and Lucantoni, IEEE Journal on Selected Areas in Communications 4 (1986), eq. 2 and its form for a finite time',
     )
     .with({ rate: 'bursts(5/s, 25/s, 20s, 5s)', span: 10, work: 0 })
     .gives({ dispersion: dispersion(5, 25, 20, 5, 10), throughput: 9 }),
-  claim('Where the rate jumps within a span, as many come as its integral says.')
+  claim('If the rate jumps within an interval, the mean count is the integral of the rate.')
     // In each second span of 10 s come 5 s x 40/s: 0 and 200 in turn, so that the variance is 100^2 + 100.
     .with({ rate: 'steps(0/s for 15s, 40/s for 5s, repeat)', span: 10, work: 0 })
     .gives({ dispersion: 101, throughput: 10 }),
-  claim('A ramp from 0 to 40/s brings 20, 60, 100 ... 380 requests in spans of 10 s.')
+  claim('A ramp from 0 to 40/s brings 20, 60, 100 ... 380 requests in intervals of 10 s.')
     // Their variance is 40^2 (10^2 - 1) / 12 beside that of a Poisson number of mean 200.
     .with({ rate: 'ramp(0/s to 40/s in 100s, repeat)', span: 10, work: 0 })
     .gives({ dispersion: 1 + (1600 * 99) / 12 / 200, throughput: 20 }),

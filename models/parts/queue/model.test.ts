@@ -104,7 +104,7 @@ describe('a queue', () => {
     }
     expect(times({ visibility: '4s' })).toEqual([0, 1])
     expect(times({ visibility: '4s', pause: 'unlimited' })).toEqual([0, 4])
-    expect(() => times({ pause: 'unlimited' })).toThrow('queue.pause is unlimited, as is visibility')
+    expect(() => times({ pause: 'unlimited' })).toThrow('queue.pause and visibility are both unlimited')
   })
 
   it('lets a poisoned job hold up those of its key until it is dead', () => {

@@ -2,7 +2,7 @@ import { system } from '../index.ts'
 
 export default system({
   name: 'parts/queue',
-  title: 'Part: a queue of messages',
+  title: 'Part: a message queue',
   parts: {
     clients: { part: 'open-clients', rate: '50/s', calls: 'queue' },
     queue: { part: 'queue', consumers: 1, calls: 'worker' },

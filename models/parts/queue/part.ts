@@ -11,36 +11,30 @@ import { Line } from '../../shared/queue/line.ts'
 import { metrics, observe, type QueueSeen } from './seen.ts'
 
 const parameters = {
-  consumers: count(
-    1,
-    'consumers',
-    'Jobs that are given out at a time: one to each consumer. Servers behind it beyond these have nothing to do.',
-    { unlimited: true },
-  ),
-  visibility: duration('unlimited', 'How long a consumer may take before its job is given to another.', { above: 0 }),
-  late: choice(['ignored', 'counts'], 'Whether a job counts as done when its consumer says so later than that.'),
-  deliveries: count('unlimited', 'deliveries', 'How often a job is given out at most; then it is a dead letter.'),
+  consumers: count(1, 'consumers', 'Number of consumers, one job each; any further servers behind them stay idle.', {
+    unlimited: true,
+  }),
+  visibility: duration('unlimited', 'Visibility time-out, after which an unfinished job is redelivered.', { above: 0 }),
+  late: choice(['ignored', 'counts'], 'Whether an acknowledgement after the visibility time-out completes the job.'),
+  deliveries: count('unlimited', 'deliveries', 'Maximum number of deliveries of a job before it is dead-lettered.'),
   pause: duration(
     '1s',
-    'Time until a job that failed is given out again; unlimited: nobody tells of failures, and `visibility` has to end.',
+    'Time until a failed job is redelivered; unlimited: only when the visibility time-out expires.',
     { above: 0, unlimited: true },
   ),
-  order: choice(
-    ['none', 'key'],
-    'Whether jobs of the same key are done one after the other, each when the one before it is done or dead.',
-  ),
-  room: count('unlimited', 'jobs', 'Jobs that it keeps at most, those with consumers too; one more is refused.'),
-  starts: count(0, 'jobs', 'Jobs that wait at the beginning.', { min: 0 }),
+  order: choice(['none', 'key'], 'Ordering guarantee: none, or jobs with the same key run one at a time, in order.'),
+  room: count('unlimited', 'jobs', 'Capacity of the queue, including jobs in progress; further jobs are rejected.'),
+  starts: count(0, 'jobs', 'Initial backlog: number of jobs in the queue at the start.', { min: 0 }),
 }
 
 function check({ pause, visibility }: Resolved<typeof parameters>): string | undefined {
   if (pause < Infinity || visibility < Infinity) return undefined
-  return 'pause is unlimited, as is visibility: expected one of them to end, or a job that fails is never given out again.'
+  return 'pause and visibility are both unlimited: limit one of them, or a failed job is never redelivered.'
 }
 
-/** What a program can ask for beside the parameters. */
+/** Options for programs, besides the parameters. */
 interface Told {
-  /** Is told of each job that is done, or dead. */
+  /** Called for each job that is completed or dead-lettered. */
   readonly ends?: (job: Job, isDone: boolean) => void
 }
 
@@ -52,7 +46,7 @@ export class Queue extends CalledPart<typeof parameters> implements Service {
   private readonly next: Service
   private readonly full: Failure
   private readonly line = new Line<Message>()
-  /** By key, those who wait for one before them; undefined where the order is of no interest. */
+  /** By key, the messages that wait for an earlier one; undefined without ordering. */
   private readonly behind: Map<number, Line<Message>> | undefined
   private readonly ends: Told['ends']
   private consumers: number
@@ -83,13 +77,13 @@ export class Queue extends CalledPart<typeof parameters> implements Service {
     return answered
   }
 
-  /** From now on so many jobs are given out at a time, an integer >= 0; those that are out stay out. */
+  /** Sets the number of consumers, an integer >= 0; deliveries in progress continue. */
   setConsumers(consumers: number): void {
     this.consumers = consumers
     this.giveOut()
   }
 
-  /** Jobs that no consumer has had yet. */
+  /** Jobs that have never been delivered. */
   *untouched(): Generator<Message> {
     for (const line of [this.line, ...(this.behind?.values() ?? [])])
       for (const message of line) if (message.deliveries === 0) yield message
@@ -121,7 +115,7 @@ export class Queue extends CalledPart<typeof parameters> implements Service {
     }
   }
 
-  /** A consumer has time again. */
+  /** A consumer is free again. */
   free(): void {
     this.busy--
     this.seen.busy.add(-1)
@@ -144,12 +138,12 @@ export class Queue extends CalledPart<typeof parameters> implements Service {
     this.giveOut()
   }
 
-  /** A job is done, or dead. */
+  /** A job is completed or dead-lettered. */
   end(message: Message, isDone: boolean): void {
     if (message.isOver) return
     message.isOver = true
     this.inside--
-    // It has been given back, and is done all the same.
+    // It was requeued, but a late acknowledgement completed it.
     if (message.waits) this.seen.waiting.add(-1)
     this.seen.given.record(message.deliveries)
     if (isDone) {
@@ -173,7 +167,7 @@ export default definePart({
   parameters,
   metrics,
   dependsOn: { late: { visibility: { not: 'unlimited' } } },
-  looksAt: ({ order }) => (order === 'key' ? { key: 'does one after the other' } : {}),
+  looksAt: ({ order }) => (order === 'key' ? { key: 'processes them one at a time' } : {}),
   signs: { utilisation: { above: 0.98, says: 'all consumers are busy' } },
   always: ({ consumers }) => (consumers === Infinity ? { utilisation: 0 } : {}),
   places: 'consumers',

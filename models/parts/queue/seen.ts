@@ -4,16 +4,16 @@ import { observations } from '../../contract/parts/seen.ts'
 import type { Message } from './delivery.ts'
 
 export const metrics = {
-  utilisation: { unit: '1', doc: 'Consumers that have a job, over all consumers; 0 where these are unlimited.' },
-  queueLength: { unit: 'jobs', doc: 'Time-average number of jobs that wait for a consumer.' },
-  meanWait: { unit: 's', doc: 'Mean time from the acceptance of a job until a consumer has it for the first time.' },
-  meanTime: { unit: 's', doc: 'Mean time from the acceptance of a job until it is done.' },
-  done: { unit: '1/s', doc: 'Jobs done per second.' },
-  tries: { unit: 'deliveries', doc: 'Mean number of times that a job was given out, of those done or dead.' },
-  dead: { unit: '1/s', doc: 'Dead letters per second: jobs given out as often as allowed, and not done.' },
+  utilisation: { unit: '1', doc: 'Time-average fraction of busy consumers; 0 if consumers are unlimited.' },
+  queueLength: { unit: 'jobs', doc: 'Time-average number of jobs waiting for a consumer (backlog).' },
+  meanWait: { unit: 's', doc: 'Mean waiting time: from when a job is enqueued until its first delivery.' },
+  meanTime: { unit: 's', doc: 'Mean time in system: from when a job is enqueued until it is completed.' },
+  done: { unit: '1/s', doc: 'Jobs completed per second.' },
+  tries: { unit: 'deliveries', doc: 'Mean number of deliveries per completed or dead-lettered job.' },
+  dead: { unit: '1/s', doc: 'Jobs dead-lettered per second, after their last allowed delivery failed.' },
 }
 
-/** What a queue has seen. */
+/** The statistics of a queue. */
 export type QueueSeen = ReturnType<typeof observe>
 
 export const observe = observations(

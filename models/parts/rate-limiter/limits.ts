@@ -42,13 +42,13 @@ export class Bucket implements Limit {
     return this.spaces ? due : now
   }
 
-  /** Whether so many calls may have come since the bucket was full, if all come at the rate. */
+  /** Whether the rate allows this many calls since the bucket was full. */
   private isDue(calls: number, now: number): boolean {
     return calls <= 0 || hasCome(this.since + (calls / this.rate) * (1 - rounding), now)
   }
 }
 
-/** At most so many calls in any time of a given length. */
+/** At most `burst` calls in any interval of length `burst / rate`. */
 export class SlidingWindow implements Limit {
   private readonly length: number
   /** When the last ones passed, s, in a ring. */
@@ -69,8 +69,8 @@ export class SlidingWindow implements Limit {
 }
 
 /**
- * A number of calls that may be out at a time, which follows their answers: each in time adds a share q to it, each late one takes 1 - q
- * away. So it settles where a share q of them is late.
+ * A concurrency limit that adapts to the responses: each timely one adds q to it, and each late one subtracts 1 - q.
+ * So it settles where a fraction q of them is late.
  * @source Robbins and Monro, A stochastic approximation method, Annals of Mathematical Statistics 22 (1951), for a quantile.
  */
 export class Adaptive {
@@ -87,7 +87,7 @@ export class Adaptive {
     return out < Math.floor(this.limit)
   }
 
-  /** @param out calls that are out with this one: a limit that nobody reaches says nothing about more */
+  /** @param out calls in flight, including this one: a limit that is far from reached is not raised */
   learn(isLate: boolean, out: number): void {
     if (isLate) this.limit = Math.max(1, this.limit - (1 - this.late))
     else if (2 * out > this.limit) this.limit += this.late

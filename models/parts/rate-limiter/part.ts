@@ -11,24 +11,26 @@ import { Adaptive, Bucket, type Limit, SlidingWindow } from './limits.ts'
 const parameters = {
   policy: choice(
     ['token-bucket', 'leaky-bucket', 'sliding-window', 'adaptive'],
-    'What it limits: the rate, in one of three ways, or the calls that are out, by how long they take.',
+    'Limiting algorithm: three that limit the rate, or an adaptive concurrency limit driven by latency.',
   ),
-  rate: rate(100, 'Calls per second that may pass in the long run.'),
-  burst: count(10, 'calls', 'Calls that may come at once; where it adapts, those that may be out at the beginning.'),
-  target: duration('200ms', 'Where it adapts, the time that answers should take.', { above: 0 }),
-  late: share('5%', 'Where it adapts, the share that may take longer.', { above: 0, below: 1 }),
+  rate: rate(100, 'Sustained rate of calls that the limiter admits.', { unlimited: true }),
+  burst: count(10, 'calls', 'Maximum burst size; with the adaptive policy, the initial concurrency limit.', {
+    unlimited: true,
+  }),
+  target: duration('200ms', 'Latency target of the adaptive concurrency limit.', { above: 0 }),
+  late: share('5%', 'Fraction of calls that the adaptive policy lets miss its latency target.', { above: 0, below: 1 }),
 }
 
 const metrics = {
-  calls: { unit: '1/s', doc: 'Calls that come per second.' },
-  passed: { unit: '1/s', doc: 'Calls that it lets pass per second.' },
-  refused: { unit: '1', doc: 'Share of the calls that it does not let pass.' },
-  meanWait: { unit: 's', doc: 'Mean time that it holds back a call that passes.' },
-  lateAnswers: {
-    unit: '1',
-    doc: 'Where it adapts, the share of the calls that failed or took longer than the target.',
-  },
+  calls: { unit: '1/s', doc: 'Incoming calls per second.' },
+  passed: { unit: '1/s', doc: 'Calls admitted per second.' },
+  refused: { unit: '1', doc: 'Fraction of calls that the limiter rejects.' },
+  meanWait: { unit: 's', doc: 'Mean time that the limiter delays an admitted call (leaky bucket only).' },
+  lateAnswers: { unit: '1', doc: 'Fraction of admitted calls that failed or missed the latency target (adaptive).' },
 }
+
+const check = ({ policy, burst }: { policy: string; burst: number }): string | undefined =>
+  burst === Infinity && !policy.endsWith('bucket') ? `burst is unlimited: expected a number with ${policy}.` : undefined
 
 const observe = observations(
   (sim, name) => ({
@@ -59,12 +61,12 @@ export class RateLimiter implements Service {
   private readonly limited: Failure
   /** Calls that it holds back. */
   private waiting = 0
-  /** Calls that have passed and have no answer yet, where it adapts. */
+  /** Admitted calls in flight, under the adaptive policy. */
   private out = 0
 
   constructor(sim: Simulation, options: PartOptions<typeof parameters> & Connections) {
     const { name } = options
-    const { policy, rate, burst, target, late } = readOptions(name, parameters, options)
+    const { policy, rate, burst, target, late } = readOptions(name, parameters, options, check)
     this.name = name
     this.sim = sim
     this.next = calledBy(sim, options)
@@ -144,5 +146,6 @@ export default definePart({
   },
   looksAt: () => ({}),
   calls: 'required',
+  check,
   make: (sim, options) => new RateLimiter(sim, options),
 })

@@ -25,38 +25,36 @@ function gapOfTwo(w: number, r: number): number {
 const claim = claimsWith({ run })
 
 export default [
-  claim('A bucket of one token refuses two of three calls when two come for each token.')
+  claim('A bucket of one token rejects two thirds of the calls if they arrive at twice the token rate.')
     .from('Erlang B with one server: the time until the next token is a service')
     .with({ ...demand, 'limiter.burst': 1 })
     .gives({ 'limiter.refused': 2 / 3, 'limiter.calls': 2 }),
-  claim('Room for two tokens lets more of them pass, as a waiting room would.')
+  claim('A bucket of two tokens admits more calls, as a waiting room would.')
     .from('M/D/1/2: Gross and Harris, Fundamentals of Queueing Theory (1998), section 5.1')
     .with({ ...demand, 'limiter.burst': 2 })
     .gives({ 'limiter.refused': refusedOfTwo(2) }),
-  claim('A leaky bucket refuses the same calls, and has the others wait.')
-    .from("M/D/1/2 and Little's law: as many wait on average as find it full")
+  claim('A leaky bucket rejects the same calls as a token bucket, and delays the others.')
+    .from("M/D/1/2 and Little's law: the mean queue length equals the probability that it is full")
     .with({ ...demand, 'limiter.policy': 'leaky-bucket', 'limiter.burst': 2 })
     .gives({ 'limiter.refused': refusedOfTwo(2), 'limiter.meanWait': refusedOfTwo(2) / (2 * (1 - refusedOfTwo(2))) }),
-  claim('Two calls in any two seconds are fewer than a bucket of two tokens lets pass.')
+  claim('A sliding window of two calls in 2 s admits fewer calls than a bucket of two tokens.')
     .from('Renewal argument, given in validation.ts')
     .with({ ...demand, 'limiter.policy': 'sliding-window', 'limiter.burst': 2 })
     .gives({ 'limiter.passed': 1 / gapOfTwo(2, 2) }),
-  claim('However many come, no more than the rate pass in the long run.')
-    .from('A bucket gets so many tokens')
+  claim('Under any overload, calls are admitted at no more than the rate in the long run.')
+    .from('Tokens are added at that rate')
     .with({ 'clients.rate': 500, 'limiter.rate': 20, 'server.work': '0s' })
     .run({ warmUp: 10, horizon: 110, replications: 10 })
     .gives({ 'limiter.passed': 20 }),
-  claim(
-    'A limit that adapts, and is always reached, lets so many calls out that the share of late answers is the one asked for.',
-  )
+  claim('A saturated adaptive limit settles where the fraction of late responses is the one configured.')
     .from(
-      'Robbins and Monro, Annals of Mathematical Statistics 22 (1951): the limit only stays where it is when they balance',
+      'Robbins and Monro, Annals of Mathematical Statistics 22 (1951): the limit is steady only if increases and decreases balance',
     )
     .with({ 'clients.rate': 400, 'limiter.policy': 'adaptive', 'limiter.late': 0.1 })
     .run({ warmUp: 60, horizon: 660, replications: 10 })
     .gives({ 'limiter.lateAnswers': 0.1 }),
-  claim('Where answers may take longer it lets more calls out, which wait for one another.')
-    .from("Little's law: the server is always busy, so that a call waits as much longer as there are more")
+  claim('A higher latency target admits more concurrent calls, which then queue longer.')
+    .from("Little's law: the server is always busy, so the wait grows with the number of calls in flight")
     .with({ 'clients.rate': 400, 'limiter.policy': 'adaptive' })
     .run({ warmUp: 60, horizon: 160, replications: 5 })
     .order({

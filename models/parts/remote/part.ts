@@ -10,21 +10,20 @@ import { Way } from './way.ts'
 import { largest } from '../../contract/extremes.ts'
 
 const parameters = {
-  latency: durations('1ms', 'Time that a message is on the way, drawn for each direction.'),
-  bandwidth: bandwidth('unlimited', 'Bandwidth of each direction; messages wait for one another.'),
-  replySize: law({ default: 'deterministic(0)', unit: 'B', doc: 'Size of a reply.' }),
-  loss: share(0, 'Share of the messages that are lost, each way.'),
-  brokenAfter: duration(
-    '1min',
-    'Time after which a caller whom no answer can reach any more finds his connection broken.',
-    { above: 0, unlimited: true },
-  ),
+  latency: durations('1ms', 'One-way network delay, sampled for each message.'),
+  bandwidth: bandwidth('unlimited', 'Bandwidth in each direction; messages queue for the link.'),
+  replySize: law({ default: 'deterministic(0)', unit: 'B', doc: 'Size of a reply message.' }),
+  loss: share(0, 'Probability that a message is lost, in each direction.'),
+  brokenAfter: duration('1min', 'Connection time-out: how long after a message is lost its call fails.', {
+    above: 0,
+    unlimited: true,
+  }),
 }
 
 const metrics = {
-  calls: { unit: '1/s', doc: 'Requests that are sent per second.' },
-  lost: { unit: '1', doc: 'Share of the calls of which the request or the reply was lost.' },
-  utilisation: { unit: '1', doc: 'Share of the time in which the busier direction sends.' },
+  calls: { unit: '1/s', doc: 'Requests sent per second.' },
+  lost: { unit: '1', doc: 'Fraction of calls whose request or reply was lost.' },
+  utilisation: { unit: '1', doc: 'Fraction of time that the link is transmitting, in the busier direction.' },
 }
 
 const observe = observations(
@@ -88,7 +87,7 @@ export class Remote extends CalledPart<typeof parameters> implements Service {
     return this.passes < 1 && this.losses.uniform01() >= this.passes
   }
 
-  /** Nobody tells the caller that a message was lost. */
+  /** The caller is not notified of a lost message. */
   private *wait(): ProcessBody<Outcome> {
     this.seen.gone.increment()
     if (this.p.brokenAfter === Infinity) yield* this.sim.signal(`answer to a message that ${this.name} has lost`)

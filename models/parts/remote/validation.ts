@@ -4,7 +4,7 @@ import { erlangWait } from '../../contract/formulas/erlang.ts'
 const claim = claimsWith({ run: { warmUp: 10, horizon: 110, replications: 10 } })
 
 export default [
-  claim('The server behind it is free again when it has answered, not when the answer has arrived.')
+  claim('A remote server is free once it has sent its reply, before the reply arrives.')
     .from('M/M/1 and twice the latency')
     .with({ 'clients.rate': 400, 'remote.latency': '10ms' })
     .gives({
@@ -12,7 +12,7 @@ export default [
       'backend.utilisation': 0.8,
       'remote.calls': 400,
     }),
-  claim('Messages wait for one another where the bandwidth is limited.')
+  claim('Messages queue when the bandwidth is limited.')
     .from('Burke, Operations Research 4 (1956): M/M/1 each way; messages of 1250 B on average take 1 ms at 10 Mbit/s')
     .with({
       'clients.rate': 800,
@@ -24,14 +24,14 @@ export default [
       'backend.work': '0s',
     })
     .gives({ 'clients.meanLatency': 2 * (0.001 + erlangWait(800, 0.001, 1)!), 'remote.utilisation': 0.8 }),
-  claim('A lost message holds the server of its sender until the connection is found broken.')
+  claim('A lost message ties up a server of its sender until the connection times out.')
     .from("Little's law: 1.99 % of 200 calls a second last for 10 s, the others for 2 ms and a service")
     .with({ 'remote.loss': 0.01, 'remote.brokenAfter': '10s', 'backend.servers': 100, 'clients.rate': 200 })
     .run({ warmUp: 50, horizon: 850, replications: 10 })
     .gives({
       'remote.lost': 0.0199,
       'clients.success': 0.9801,
-      // A lost request has been on no way, a lost reply on one and at the server.
+      // A lost request has had no delay; a lost reply has had one delay and a service.
       'web.utilisation': (200 * (0.0199 * 10 + 0.9801 * 0.004 + 0.0099 * 0.003)) / 100,
     }),
 ]

@@ -84,7 +84,7 @@ describe('a replicated store', () => {
   })
 
   it('refuses a quorum that there are no nodes for', () => {
-    expect(() => new Trial({ reads: 4 })).toThrow('store.reads is 4 and store.replicas 3: expected no more.')
+    expect(() => new Trial({ reads: 4 })).toThrow('store.reads is 4 and store.replicas 3: expected reads <= replicas.')
     expect(new Trial({}, 2).at(0, false)).toEqual([0, 'down'])
   })
 })

@@ -12,22 +12,20 @@ import { metrics, observe, type StoreSeen } from './seen.ts'
 import { Versions } from './versions.ts'
 
 const parameters = {
-  replicas: count(3, 'nodes', 'Nodes that keep each key, N.'),
-  reads: count(2, 'answers', 'Answers that a read waits for, R.'),
-  writes: count(2, 'answers', 'Answers that a write waits for, W.'),
-  leader: boolean(
-    'Whether a write goes to the first node of its key, and from there to the others; reads then go to any R of them.',
-  ),
+  replicas: count(3, 'nodes', 'Replication factor: number of nodes that store each key, N.'),
+  reads: count(2, 'answers', 'Read quorum: number of replies that a read waits for, R.'),
+  writes: count(2, 'answers', 'Write quorum: number of acknowledgements that a write waits for, W.'),
+  leader: boolean("Whether writes go through a leader, the key's first replica; reads then go to a random quorum."),
   asks: choice(
     ['all', 'quorum'],
-    'Whom a request is sent to: all nodes of its key, or only as many as must answer, any of them; the others never hear of a write.',
+    'Which replicas get a request: all, or only a random quorum, in which case the others never see a write.',
   ),
   handOff: duration(
     'unlimited',
-    'Time between tries to hand a node the writes that another took for it; unlimited: no other takes them.',
+    'Hinted hand-off: interval between attempts to deliver missed writes to a node; unlimited: no hand-off.',
     { above: 0 },
   ),
-  points: count(100, 'points', 'Points of each node on the ring of hashes.'),
+  points: count(100, 'points', 'Virtual nodes per storage node on the consistent-hash ring.'),
 }
 
 /** Replicates each key on several nodes, with read and write quorums. */
@@ -46,7 +44,9 @@ export class ReplicatedStore extends CalledPart<typeof parameters> implements Se
     const { name, p } = this
     for (const key of ['reads', 'writes'] as const)
       if (p[key] > p.replicas)
-        throw new RangeError(`${name}.${key} is ${p[key]} and ${name}.replicas ${p.replicas}: expected no more.`)
+        throw new RangeError(
+          `${name}.${key} is ${p[key]} and ${name}.replicas ${p.replicas}: expected ${key} <= replicas.`,
+        )
     this.among = among(options.calls)
     this.ring = new Ring(sim, name, p.points)
     this.stream = sim.stream(`${name}.choice`)
@@ -100,7 +100,7 @@ export class ReplicatedStore extends CalledPart<typeof parameters> implements Se
     let homes = nodes.slice(0, replicas)
     const others = nodes.slice(replicas)
     const version = versions.next()
-    /** For whom some have taken it. */
+    /** For each stand-in node, the replica whose write it took. */
     const absent = new Map<Service, Service>()
     const replace = (failed: Service): Service | undefined => {
       const other = others.shift()
@@ -139,7 +139,7 @@ export default definePart({
   parameters,
   metrics,
   looksAt: () => ({ key: true, write: true }),
-  // Who reads asks somebody who has every write that is done, unless another keeps it for him or the nodes of a key change.
+  // With R + W > N a read meets every completed write, unless a stand-in holds it or the replicas of a key change.
   always: ({ replicas, reads, writes, handOff }, _, { changesCopies }) =>
     reads + writes > replicas && handOff === Infinity && !changesCopies ? { staleReads: 0 } : {},
   calls: 'choice',

@@ -1,14 +1,14 @@
 import { observations } from '../../contract/parts/seen.ts'
 
 export const metrics = {
-  staleReads: { unit: '1', doc: 'Share of the reads that miss a write that was done before they began.' },
-  readTime: { unit: 's', doc: 'Mean time of a read that succeeds.' },
-  writeTime: { unit: 's', doc: 'Mean time of a write that succeeds.' },
-  failedReads: { unit: '1', doc: 'Share of the reads that too few nodes answered.' },
-  failedWrites: { unit: '1', doc: 'Share of the writes that too few nodes took.' },
+  staleReads: { unit: '1', doc: 'Fraction of reads that miss a write that completed before they began.' },
+  readTime: { unit: 's', doc: 'Mean latency of successful reads.' },
+  writeTime: { unit: 's', doc: 'Mean latency of successful writes.' },
+  failedReads: { unit: '1', doc: 'Fraction of reads that failed to reach a quorum.' },
+  failedWrites: { unit: '1', doc: 'Fraction of writes that failed to reach a quorum.' },
 }
 
-/** What a replicated store has seen. */
+/** The statistics of a replicated store. */
 export type StoreSeen = ReturnType<typeof observe>
 
 export const observe = observations(

@@ -16,26 +16,24 @@ const behind = 2 * 0.01
 const claim = claimsWith({ run: { warmUp: 5, horizon: 305, replications: 20 } })
 
 export default [
-  claim('Reads and writes take as long as the answers that make their quorum, and no read misses a write.')
+  claim('With R + W > N no read is stale, and the latency is that of the slowest reply in the quorum.')
     .from(`${orderStatistics}; R + W > N: Gifford, Weighted voting for replicated data, SOSP 1979`)
     .with({ ...calm, 'store.replicas': 5, 'store.reads': 2, 'store.writes': 4 })
     .run(run)
     .gives({ 'store.readTime': until(2, 5), 'store.writeTime': until(4, 5), 'store.staleReads': 0 }),
-  claim('With one answer of two each, a read misses the last write when the node that is behind answers it first.')
+  claim('With N = 2 and R = W = 1, a read is stale if the lagging replica replies first.')
     .from(
       'Race of three exponential times, a third each: the missing write, the read of the one node, and that of the other; as in Bailis et al., PVLDB 5(8), 2012',
     )
     .with({ ...oneKey, 'store.replicas': 2, 'store.reads': 1, 'store.writes': 1 })
     .tolerance(overlap)
     .gives({ 'store.staleReads': behind / 3 }),
-  claim(
-    'With a leader, a read of any of three nodes misses the last write in a third of the time that they are behind.',
-  )
+  claim('With a leader and three replicas, a read from any one is stale for a third of the replication lag.')
     .from('Two of three nodes are behind, and the read of one of these comes before the write half of the times')
     .with({ ...oneKey, 'store.leader': true, 'store.reads': 1, 'store.writes': 1 })
     .tolerance(overlap)
     .gives({ 'store.staleReads': behind / 3, 'store.writeTime': 0.01 }),
-  claim('Where a write goes to one of three nodes alone, a read of one misses it in two thirds of the cases.')
+  claim('If a write goes to only one of three replicas, a read from one is stale two times in three.')
     .from('Bailis et al., PVLDB 5(8), 2012: C(N - W, R) / C(N, R)')
     .with({ ...oneKey, 'store.asks': 'quorum', 'store.reads': 1, 'store.writes': 1, 'nodes.work': '1us' })
     .run({ warmUp: 5, horizon: 205, replications: 10 })
@@ -45,7 +43,7 @@ export default [
     .with({ 'clients.rate': 300, 'nodes.copies': 3, 'store.reads': 3, 'store.writes': 3 })
     .run({ warmUp: 10, horizon: 70, replications: 5 })
     .gives({ 'store.failedWrites': 1 / 6, 'store.failedReads': 1 / 6 }),
-  claim('When another takes the writes of a node that is down, and hands them over later, fewer reads miss a write.')
+  claim('Hinted hand-off reduces stale reads when a node goes down.')
     .from('DeCandia et al., Dynamo, SOSP 2007, section 4.6')
     .with({ 'clients.rate': 300, 'store.reads': 1, 'store.writes': 1 })
     .run({ warmUp: 10, horizon: 70, replications: 5 })

@@ -2,7 +2,7 @@ import { system } from '../index.ts'
 
 export default system({
   name: 'parts/retry',
-  title: 'Part: trying again',
+  title: 'Part: retries and time-outs',
   parts: {
     clients: { part: 'open-clients', rate: '100/s', calls: 'retry' },
     retry: { part: 'retry', timeout: '1s', calls: 'remote' },

@@ -14,26 +14,31 @@ import { RetryBudget } from '../../shared/retry/budget.ts'
 import { Tries } from './tries.ts'
 
 const parameters = {
-  attempts: count(3, 'attempts', 'Attempts at most, the first one included.'),
-  timeout: duration('unlimited', 'How long the caller waits for the answer to an attempt.', { above: 0 }),
-  deadline: duration('unlimited', 'How long it waits in all, pauses included.', { above: 0 }),
+  attempts: count(3, 'attempts', 'Maximum number of attempts per call, including the first.', { unlimited: true }),
+  timeout: duration('unlimited', 'Time-out of each attempt.', { above: 0 }),
+  deadline: duration('unlimited', 'Overall time-out of a call, across all attempts and back-offs.', { above: 0 }),
   ...backoffParameters('100ms', 0),
-  budget: amount('unlimited', '1', 'Attempts beyond the first, as a share of all requests in the long run.'),
+  budget: amount('unlimited', '1', 'Retry budget: long-run maximum of retries as a fraction of requests.'),
   cancels: choice(cancellations, {
     default: 'nothing',
-    doc: 'Work that ends when the caller gives up: none, what waits for a server, or all.',
+    doc: 'Which downstream work is cancelled when the caller times out: none, work still queued, or all.',
   }),
 }
 
 const metrics = {
-  calls: { unit: '1/s', doc: 'Jobs that leave it per second, served or not.' },
-  tries: { unit: 'attempts', doc: 'Mean number of attempts for a job.' },
-  timedOut: { unit: '1', doc: 'Share of the attempts whose caller did not wait for the answer.' },
+  calls: { unit: '1/s', doc: 'Jobs finished per second, successful or failed.' },
+  tries: { unit: 'attempts', doc: 'Mean number of attempts per job.' },
+  timedOut: { unit: '1', doc: 'Fraction of attempts that timed out.' },
   wasted: { unit: '1/s', doc: 'Attempts per second that succeed after the caller timed out (wasted work).' },
-  gaveUp: { unit: '1', doc: 'Share of the jobs that no attempt served.' },
+  gaveUp: { unit: '1', doc: 'Fraction of jobs that failed because no attempt succeeded.' },
 }
 
-/** Attempts that a client may save up for, so that a few failures in a row are no question of the budget. */
+const check = (p: Resolved<typeof parameters>): string | undefined =>
+  p.attempts === Infinity && p.budget === Infinity && (p.backoff === 'none' || p.backoffBase === 0)
+    ? 'attempts is unlimited: expected a back-off or a budget, or a call that fails at once is retried in an endless loop.'
+    : undefined
+
+/** Retries that a client can save up, so that a few failures in a row do not exhaust the budget. */
 const savings = 10
 
 /** Jobs and attempts, each counted when it ends. */
@@ -65,7 +70,7 @@ export class Retry extends Occupied implements Service {
   readonly p: Resolved<typeof parameters>
   /** Draws the next back-off, s. */
   readonly pause: (who: BackingOff) => number
-  /** What a caller has instead of an answer that comes too late. */
+  /** The failure that a caller gets on a time-out. */
   readonly late: Failure
   readonly cancels: Cancels
   /** Counts work that succeeds after its caller has timed out. */
@@ -77,7 +82,7 @@ export class Retry extends Occupied implements Service {
     const { name } = options
     this.name = name
     this.sim = sim
-    this.p = readOptions(name, parameters, options)
+    this.p = readOptions(name, parameters, options, check)
     this.next = calledBy(sim, options)
     this.pause = backoffLaw(sim.stream(`${name}.backoff`), this.p)
     this.budget = new RetryBudget(this.p.budget, savings)
@@ -109,5 +114,6 @@ export default definePart({
   // Work that is cancelled is not done.
   flow: ({ timeout, cancels }) => ({ patience: timeout, isLimited: timeout < Infinity && cancels !== 'nothing' }),
   calls: 'required',
+  check,
   make: (sim, options) => new Retry(sim, options),
 })

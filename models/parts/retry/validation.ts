@@ -30,36 +30,32 @@ const late = math.exp(-1)
 const claim = claimsWith({ run })
 
 export default [
-  claim(
-    'Three attempts, of which each fails with probability q, serve 1 - q^3, with (1 - q^3) / (1 - q) requests each.',
-  )
-    .from('Geometric law, cut off: Feller, An Introduction to Probability Theory, vol. 1 (1968), VI.8')
+  claim('Three attempts that each fail with probability q serve 1 - q^3 of jobs, in (1 - q^3) / (1 - q) tries.')
+    .from('Truncated geometric distribution: Feller, An Introduction to Probability Theory, vol. 1 (1968), VI.8')
     .with({ ...lossy, 'retry.backoff': 'none' })
     .gives({ 'retry.tries': served / (1 - q), 'clients.success': served, 'retry.gaveUp': 1 - served }),
-  claim('A failed attempt costs its time-out and half of a pause that doubles.')
+  claim('With full jitter, a failed attempt costs its time-out plus half of a back-off that doubles.')
     .from(`${brooker}: full jitter is uniform from 0 to the pause`)
     .with(lossy)
     .run({ ...run, replications: 20 })
     .gives({ 'clients.meanLatency': latencyWith(0.05, 0.1) }),
-  claim('Pauses that neither grow nor vary cost what they last.')
+  claim('A fixed back-off without jitter adds exactly its length to each retry.')
     .from('Arithmetic')
     .with({ ...lossy, 'retry.backoff': 'fixed', 'retry.backoffBase': '200ms', 'retry.jitter': 'none' })
     .run(short)
     .gives({ 'clients.meanLatency': latencyWith(0.2, 0.2) }),
-  claim(
-    'Those that grow fourfold, though not beyond a limit, and keep half of their length, cost three quarters of it.',
-  )
+  claim('With equal jitter, a capped back-off that grows fourfold costs three quarters of its length.')
     .from(`${brooker}: equal jitter is uniform from half of the pause to all of it`)
     .with({ ...lossy, 'retry.backoffFactor': 4, 'retry.backoffCap': '300ms', 'retry.jitter': 'equal' })
     .run(short)
     .gives({ 'clients.meanLatency': latencyWith(0.075, 0.225) }),
-  claim('Those that go by the last one are twice the first pause long on average, and then three and a half times.')
+  claim('With decorrelated jitter, the first two back-offs average 2 and 3.5 times the base.')
     .from(`${brooker}: decorrelated jitter is uniform from the first pause to three times the last one`)
     .with({ ...lossy, 'retry.jitter': 'decorrelated' })
     .run(short)
     .gives({ 'clients.meanLatency': latencyWith(0.2, 0.35) }),
-  claim('A deadline of two and a half time-outs is enough for three attempts, however many are allowed.')
-    .from('Geometric law, cut off: Feller, An Introduction to Probability Theory, vol. 1 (1968), VI.8')
+  claim('A deadline of 2.5 time-outs permits three attempts, however many are configured.')
+    .from('Truncated geometric distribution: Feller, An Introduction to Probability Theory, vol. 1 (1968), VI.8')
     .with({
       ...lossy,
       'remote.loss': 1 - Math.sqrt(0.5),
@@ -70,21 +66,19 @@ export default [
     .run(short)
     // Every second attempt fails.
     .gives({ 'retry.tries': 1.75, 'clients.success': 7 / 8, 'retry.calls': 100 }),
-  claim('When nothing succeeds, a budget of a tenth adds a tenth to the load, however many attempts are allowed.')
+  claim('If every attempt fails, a retry budget of 10 % adds 10 % to the load, however many attempts are allowed.')
     .from('Each request earns a tenth of an attempt')
     .with({ ...lossy, 'remote.loss': 1, 'retry.attempts': 10, 'retry.budget': 0.1 })
     .gives({ 'remote.calls': 110 }),
-  claim('Who gives up leaves his work behind, which is done for nobody.')
-    .from('Exponential times of work: exp(-T/S) of them last longer than the time-out')
+  claim('Without cancellation, the server finishes attempts that have timed out (wasted work).')
+    .from('Exponential service times: a fraction exp(-T/S) outlasts the time-out')
     .with(slow)
     .gives({ 'retry.timedOut': late, 'retry.wasted': 20 * late, 'server.utilisation': 0.1 }),
-  claim('Work that is cancelled ends with the patience of its caller.')
+  claim('With cancellation, service ends when the caller times out.')
     .from('Mean of an exponential time that is cut off: S (1 - exp(-T/S))')
     .with({ ...slow, 'retry.cancels': 'all' })
     .gives({ 'retry.wasted': 0, 'server.utilisation': 0.1 * (1 - late) }),
-  claim(
-    'Where only those are cancelled who still wait for a server, it is as much less busy as customers leave the queue.',
-  )
+  claim('If only queued work is cancelled, utilisation falls by the fraction of jobs that renege.')
     .from('Barrer, Operations Research 5 (1957): M/M/c with impatient customers')
     .with({
       ...slow,

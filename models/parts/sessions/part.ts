@@ -9,23 +9,23 @@ import { Arrivals, arrivingParameters } from '../../shared/clients/arriving.ts'
 import { ThinkingClients, thinkingParameters } from '../../shared/clients/thinking.ts'
 
 const parameters = {
-  rate: arrivalPattern({ default: 1, doc: 'Sessions that begin per second.' }),
+  rate: arrivalPattern({ default: 1, doc: 'Arrival rate of new sessions.' }),
   ...arrivingParameters,
   requests: law({
     default: 'geometric(0.1)',
     unit: 'requests',
-    doc: 'Requests in a session, rounded, at least one.',
+    doc: 'Number of requests per session; samples are rounded, and at least 1.',
   }),
   ...thinkingParameters,
 }
 
 const metrics = {
   ...clientMetrics,
-  sessions: { unit: 'sessions', doc: 'Time-average number of sessions under way.' },
-  meanSession: { unit: 's', doc: 'Mean time from the first request of a session to its last answer.' },
+  sessions: { unit: 'sessions', doc: 'Time-average number of active sessions.' },
+  meanSession: { unit: 's', doc: 'Mean duration of a session, from its first request to its last response.' },
 }
 
-/** Clients who come, ask some things one after the other with time to think between, and leave. */
+/** User sessions: clients arrive, send a series of requests with think times between them, and leave. */
 export class Sessions {
   readonly name: string
   readonly seen: SessionsSeen
@@ -46,7 +46,7 @@ export class Sessions {
     })
   }
 
-  /** How many times as often sessions begin as `rate` says. */
+  /** Factor by which `rate` is multiplied. */
   get pace(): number {
     return this.source.pace
   }

@@ -21,11 +21,11 @@ function expected(requests: number): Readonly<Record<string, number>> {
 const claim = claimsWith({ source })
 
 export default [
-  claim('Requests of sessions wait as long as requests of clients who come once.')
+  claim('Requests in sessions wait as long as independent Poisson requests.')
     .run(run)
     // The time in M/M/1 is exponential.
     .gives({ ...expected(10), 'clients.p99Latency': response * math.ln(100) }),
-  claim('So they do when each session has five requests, and each pause is one second.')
+  claim('Sessions of exactly five requests with constant think times also give M/M/1 waits.')
     .with({ 'clients.rate': 1, 'clients.pace': 4, 'clients.requests': 5, 'clients.think': '1s' })
     .run({ ...run, horizon: 2200 })
     .gives(expected(5)),

@@ -94,7 +94,9 @@ describe('a station', () => {
       const web = { part: 'station', blocks: true, calls: 'between' }
       const parts = { clients, web, between: { part: 'retry', calls: 'next' }, next: { part: 'station' } }
       const model = system({ name: 'test/blocks', title: 'Blocks', parts })
-      expect(() => resolveParameters(model, {})).toThrow('web.blocks is true: expected one station that it calls')
+      expect(() => resolveParameters(model, {})).toThrow(
+        'web.blocks is true: expected it to call exactly one part, a station',
+      )
       expect(() => new Station(new Simulation({ seed: '1' }), { name: 'web', blocks: true })).toThrow('web.blocks is')
     })
   })
@@ -135,7 +137,7 @@ describe('a station', () => {
   it('says which option cannot be used', () => {
     const sim = new Simulation({ seed: '1' })
     expect(() => new Station(sim, { name: 'web', servers: 0 })).toThrow(
-      'web.servers is 0: expected an integer >= 1 (unit servers).',
+      'web.servers is 0: expected an integer >= 1 (unit servers), or unlimited.',
     )
     expect(() => new Station(sim, { name: 'web', serves: 2 } as object as { name: string })).toThrow(
       'web has no "serves". Did you mean "servers"? It has: servers, work, room, discipline, holds, blocks, crowding.',

@@ -23,15 +23,13 @@ import { metrics, StationSeen } from './seen.ts'
 import { Visit } from './visit.ts'
 
 const parameters = {
-  servers: count(1, 'servers', 'Jobs that it works on at a time.'),
-  work: durations('exponential(10ms)', 'Time that a server works on a job.'),
-  room: count('unlimited', 'jobs', 'Jobs inside at most, those in service too; one more is refused.'),
-  discipline: choice(['fifo', 'lifo', 'priority'], 'Who is served next.'),
-  holds: boolean({ default: true, doc: 'Whether a server is held while its job calls on.' }),
-  blocks: boolean(
-    'Whether a job that is done stays on its server until the station that it calls has room, and then leaves for good.',
-  ),
-  crowding: amount(0, '1', 'Share by which work is longer for every other job inside when it begins.'),
+  servers: count(1, 'servers', 'Number of servers (threads, workers); each serves one job.', { unlimited: true }),
+  work: durations('exponential(10ms)', 'Service time of a job, excluding calls to other parts.'),
+  room: count('unlimited', 'jobs', 'Maximum number of jobs, waiting or in service; further jobs are rejected.'),
+  discipline: choice(['fifo', 'lifo', 'priority'], 'Queue discipline: the order in which waiting jobs are served.'),
+  holds: boolean({ default: true, doc: 'Whether a server stays occupied while its job calls other parts.' }),
+  blocks: boolean('Whether a finished job keeps its server until the next station has room (blocking after service).'),
+  crowding: amount(0, '1', 'Fraction by which a service time grows for each other job present when it starts.'),
 }
 
 /** Behind so many a call is parked: in a shorter queue most are served in time, and need their objects after all. */
@@ -40,23 +38,23 @@ const longQueue = 32
 /** @param called kinds of the parts that it calls, where these are known beforehand */
 function check({ blocks }: Resolved<typeof parameters>, called?: readonly string[]): string | undefined {
   if (!blocks || called === undefined || (called.length === 1 && called[0] === 'station')) return undefined
-  return `blocks is true: expected one station that it calls, whose room it can wait for.`
+  return `blocks is true: expected it to call exactly one part, a station.`
 }
 
-/** Servers and the queue before them; what they call is a part of the service. */
+/** Servers with a queue. Calls to other parts count as part of the service. */
 export class Station extends Occupied implements Service {
   readonly name: string
   readonly sim: Simulation
   readonly seen: StationSeen
   readonly servers: Resource
-  /** Servers that work themselves; undefined where all that are busy do, for it calls nobody. */
+  /** Servers doing their own work; undefined if the station calls nothing, as all busy ones then do. */
   readonly workers: TimeWeighted | undefined
-  /** Makes work longer that begins from now on. */
+  /** Multiplies the service times that start from now on. */
   slowness = 1
-  /** Jobs inside at most. */
+  /** Maximum number of jobs, waiting or in service. */
   readonly room: number
   readonly byPriority: boolean
-  /** What one more is told. */
+  /** The failure that a rejected job gets. */
   readonly full: Failure
   private readonly work: Law
   private readonly inversion: ((uniform: number) => number) | undefined
@@ -176,13 +174,12 @@ const { call: ownCall, draw: ownDraw } = Station.prototype
 
 export default definePart({
   name: 'station',
-  title: 'Servers and the queue before them',
+  title: 'Servers with a queue, such as a web server, a database or a disk',
   parameters,
   metrics,
   added: { blocks: false },
   dependsOn: { holds: { blocks: false } },
-  looksAt: ({ discipline }) =>
-    discipline === 'priority' ? { priority: 'serves them in the order in which they come' } : {},
+  looksAt: ({ discipline }) => (discipline === 'priority' ? { priority: 'serves them in order of arrival' } : {}),
   signs: { utilisation: { above: 0.98, says: 'all servers are busy' } },
   places: 'servers',
   flow: ({ servers, work, room, holds, blocks }) => ({

@@ -4,24 +4,24 @@ import type { Outcome } from '../../contract/parts/service.ts'
 import { largest } from '../../contract/extremes.ts'
 
 export const metrics = {
-  utilisation: { unit: '1', doc: 'Busy servers over all servers; one that waits for an answer is busy.' },
-  working: { unit: '1', doc: 'Servers that work themselves over all servers.' },
-  meanWait: { unit: 's', doc: 'Mean time from a call to the beginning of service.' },
-  queueLength: { unit: 'jobs', doc: 'Time-average number of jobs that wait for a server.' },
-  meanTime: { unit: 's', doc: 'Mean time that a job is inside, what it calls included.' },
-  calls: { unit: '1/s', doc: 'Jobs that leave it per second, well or not.' },
-  failed: { unit: '1', doc: 'Share of these that it or what it calls did not serve.' },
-  busiest: { unit: '1', doc: 'Utilisation of the busiest copy.' },
+  utilisation: { unit: '1', doc: 'Time-average fraction of busy servers, including those waiting for another part.' },
+  working: { unit: '1', doc: 'Time-average fraction of servers doing their own work, not waiting for another part.' },
+  meanWait: { unit: 's', doc: 'Mean waiting time, from arrival to start of service.' },
+  queueLength: { unit: 'jobs', doc: 'Time-average number of jobs waiting for a server.' },
+  meanTime: { unit: 's', doc: 'Mean time in system, from arrival to departure, including calls to other parts.' },
+  calls: { unit: '1/s', doc: 'Jobs finished per second, successful or failed.' },
+  failed: { unit: '1', doc: 'Fraction of jobs that were rejected or failed, at the station or downstream.' },
+  busiest: { unit: '1', doc: 'Utilisation of the busiest copy (instance) of the station.' },
 }
 
-/** One station, as those that count see it. */
+/** What the statistics need of one station. */
 interface Member {
   readonly servers: Resource
-  /** Servers that work themselves; undefined where all that are busy do. */
+  /** Servers doing their own work; undefined if all busy ones do. */
   readonly workers: TimeWeighted | undefined
 }
 
-/** What a station, or all copies of one together, have seen. */
+/** The statistics of a station, or of all its copies together. */
 export class StationSeen implements Responses<typeof metrics> {
   readonly members: Member[] = []
   readonly time: Tally

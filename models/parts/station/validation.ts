@@ -38,7 +38,7 @@ const tandem = birthDeath(
 const claim = claimsWith({ run: { warmUp: 50, horizon: 1050, replications: 20 } })
 
 export default [
-  claim('Four servers at 90 % load make jobs wait as M/M/c says.')
+  claim('Four servers at 90 % load have the waiting time of M/M/c.')
     .from('Erlang C: Kleinrock, Queueing Systems vol. 1 (1975), section 3.5')
     .with({ 'clients.rate': 36, 'station.servers': 4, 'station.work': 'exponential(100ms)' })
     .gives({
@@ -49,30 +49,28 @@ export default [
       'station.utilisation': 0.9,
       'station.busiest': 0.9,
     }),
-  claim(
-    'Where nobody waits, as many are inside as come in the time of a service, and one in a hundred takes 4.6 times as long.',
-  )
+  claim('Without queueing, jobs in service equal rate times service time, and p99 is 4.6 times the mean.')
     .from("Little's law, and the 99th percentile of an exponential time: ln(100) times its mean")
     .with({ 'clients.rate': 100, 'station.servers': 1000, 'station.work': 'exponential(1s)' })
     .run({ warmUp: 20, horizon: 60, replications: 40 })
     .gives({ 'clients.unfinished': 100, 'clients.p99Latency': math.ln(100) }),
-  claim('A station with room for five refuses as M/M/c/K does.')
+  claim('A station with a capacity of five jobs rejects them as M/M/c/K does.')
     .from('M/M/c/K: Kleinrock, Queueing Systems vol. 1 (1975), chapter 3')
     .with({ 'clients.rate': 2, 'station.servers': 2, 'station.room': 5, 'station.work': 'exponential(1s)' })
     .run({ warmUp: 100, horizon: 10_100, replications: 20 })
     .gives({ 'station.failed': limited.blocking, 'clients.success': 1 - limited.blocking }),
-  claim('One server with work that varies much makes jobs wait as M/G/1 says.')
+  claim('One server with highly variable service times has the waiting time of M/G/1.')
     .from('Pollaczek and Khinchine: Kleinrock, Queueing Systems vol. 1 (1975), eq. 5.113')
     .with({ 'clients.rate': 6, 'station.work': 'hyperexponential(100ms, 2)' })
     .run({ warmUp: 100, horizon: 3100, replications: 20 })
     .gives({ 'station.meanWait': pollaczekKhinchine(6, 0.1, 0.04)! }),
-  claim('A server that is held while its job calls on serves one job for the time of both.')
+  claim('A server that is held during a downstream call is busy for the sum of both service times.')
     .from(
       'M/G/1 with the sum of two exponential times as service: Kleinrock, Queueing Systems vol. 1 (1975), eq. 5.113',
     )
     .with({ 'clients.rate': 50, 'station.work': 'exponential(5ms)', 'backend.work': 'exponential(5ms)' })
     .gives({ 'clients.meanLatency': 0.0175, 'station.utilisation': 0.5, 'station.working': 0.25 }),
-  claim('One that is let go makes two queues in a row.')
+  claim('A server that is released before the downstream call gives two queues in tandem.')
     .from('Burke, The output of a queuing system, Operations Research 4 (1956): each is M/M/1')
     .with({
       'clients.rate': 50,
@@ -81,12 +79,12 @@ export default [
       'backend.work': 'exponential(5ms)',
     })
     .gives({ 'clients.meanLatency': 2 / 150 }),
-  claim('Where every other job inside makes work half as long again, a station with room for three refuses more.')
+  claim('If each other job present adds 50 % to a service time, a station with a capacity of three rejects more.')
     .from('A Markov chain of the jobs inside and of those inside when the service began, solved in validation.ts')
     .with({ 'clients.rate': 1, 'station.work': 'exponential(1s)', 'station.room': 3, 'station.crowding': 0.5 })
     .run({ warmUp: 100, horizon: 10_100, replications: 20 })
     .gives({ 'station.failed': refusedByCrowd() }),
-  claim('A server that has always work, and is blocked while the next station is full, does what that has room for.')
+  claim('A saturated server that blocks while the next station is full has the throughput of a blocking tandem.')
     .from(
       'Jobs at the second station and the one that is blocked before it are a birth-death chain: Kleinrock, Queueing Systems vol. 1 (1975), eq. 3.11',
     )

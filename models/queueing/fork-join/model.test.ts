@@ -39,7 +39,7 @@ describe('fork and join', () => {
   })
 
   it('needs tasks that take time', () => {
-    expect(() => run({ task: '0s' })).toThrow('task is 0: expected some time')
+    expect(() => run({ task: '0s' })).toThrow('task is 0: expected a duration > 0')
   })
 })
 

@@ -38,7 +38,7 @@ describe('machines and repairmen', () => {
   })
 
   it('rejects repairs without duration', () => {
-    expect(() => run({ repair: '0s' })).toThrow('repair is 0: expected some time')
+    expect(() => run({ repair: '0s' })).toThrow('repair is 0: expected a duration > 0')
   })
 })
 

@@ -42,7 +42,7 @@ describe('a queue with general service', () => {
   })
 
   it.each([
-    ['0s', 'service is 0: expected some time'],
+    ['0s', 'service is 0: expected a duration > 0'],
     ['pareto(0.9, 1s)', 'no finite mean'],
   ])('rejects service by %s', (service, message) => {
     expect(() => run({ service })).toThrow(message)

@@ -46,5 +46,5 @@ describe('who picks the replica', () => {
 })
 
 it('refuses requests that take no time', () => {
-  expect(() => run({ service: 0 })).toThrow('service is 0: expected some time')
+  expect(() => run({ service: 0 })).toThrow('service is 0: expected a duration > 0')
 })
