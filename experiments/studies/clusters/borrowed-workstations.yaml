@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: clusters/borrowed-workstations
-title: How many checkpoints on a borrowed workstation
-question: How long does a job of an hour take when the owner comes back every hour, by the number of checkpoints and what each takes?
+title: Optimal number of checkpoints on a borrowed workstation
+question: How long does a one-hour job take if the owner returns once an hour, by the number and cost of checkpoints?
 fix: { onReturn: checkpoint }
 vary:
   checkpointTime: [30s, 1min, 2min, 4min]
@@ -11,7 +11,7 @@ measure: [completion, lostWork]
 charts:
   - id: time
     kind: line
-    title: Time until the job is done
+    title: Job completion time
     x: checkpoints
     y: completion
     by: checkpointTime
@@ -19,9 +19,9 @@ charts:
     overlay: theory
     caption: The owner stays for half an hour each time.
 claims:
-  - claim: Four checkpoints are better than one, whatever they take.
+  - claim: Four checkpoints are better than one at every checkpoint cost.
     expect: completion[checkpoints == 4] < completion[checkpoints == 1]
     at: checkpointTime > 0
-  - claim: If each takes two minutes or more, four are better than sixteen.
+  - claim: If a checkpoint takes two minutes or more, four are better than sixteen.
     expect: completion[checkpoints == 4] < completion[checkpoints == 16]
     at: checkpointTime >= 120

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: clusters/fan-out
 title: One slow request in a hundred
-question: How long do users wait when their query needs the answers of many leaves, each of which is slow once in a hundred requests?
+question: How many queries are slow if each waits for many leaf servers, and each leaf is slow on one request in a hundred?
 fix: { rate: 100/s }
 vary:
   hedgeAfter: [unlimited, 10ms]
@@ -15,11 +15,11 @@ charts:
     x: leaves
     xScale: log
     y: slow
-    yLabel: Share of slow queries
+    yLabel: Fraction of slow queries
     by: hedgeAfter
     band: ci
-    caption: A leaf takes 5 ms, and 1 s once in a hundred requests.
+    caption: A leaf responds in 5 ms, but takes 1 s on one request in a hundred.
 claims:
-  - claim: Second requests keep almost all queries of a hundred leaves fast, for one more request in a hundred.
+  - claim: With a hundred leaves, hedging keeps almost all queries fast for 1 % more requests.
     expect: slow[hedgeAfter == 10ms] < 0.05 * slow[hedgeAfter == 'unlimited']
     at: leaves == 100

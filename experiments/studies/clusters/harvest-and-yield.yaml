@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: clusters/harvest-and-yield
-title: Fewer answers, or poorer ones
-question: What do users notice when some of ten nodes are dead, at 70 % load?
+title: Harvest and yield under node failures
+question: What do users notice when some of ten nodes are down, at 70 % load?
 fix: { nodes: 10, load: 0.7, dqPerNode: 10/s, admission: bound, queueBound: 100, mtbf: unlimited }
 vary:
   layout: [replicated, partitioned]
@@ -11,15 +11,15 @@ measure: [yield, harvest]
 charts:
   - id: users
     kind: line
-    title: What users get
+    title: Yield and harvest
     x: dead
-    xLabel: Dead nodes of ten
+    xLabel: Failed nodes out of ten
     y: [yield, harvest]
-    yLabel: Share
+    yLabel: Fraction
     facet: layout
     band: ci
-    caption: Yield is the share of the queries that are answered, harvest the share of the data that an answer comes from.
+    caption: Yield is the fraction of queries answered; harvest is the fraction of the data that a response reflects.
 claims:
-  - claim: Replicas lose answers, and only where the others cannot do all the work; partitions lose data from the first dead node on.
+  - claim: Replicas lose yield, but only once the remaining nodes are overloaded; partitions lose harvest from the first failure.
     expect: yield[layout == 'replicated'] < 0.9 * yield[layout == 'partitioned']
     at: dead > 4

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: clusters/map-reduce
 title: What stragglers cost
-question: How long does the sort of a terabyte take, by the share of its tasks that take five times as long?
+question: How long does a terabyte sort take, by the fraction of tasks that run five times as long?
 fix: { workers: 1746, workerMtbf: unlimited }
 vary:
   backup: [true, false]
@@ -11,14 +11,14 @@ measure: [makespan, copies]
 charts:
   - id: makespan
     kind: line
-    title: Time of the job
+    title: Job completion time
     x: slowFraction
-    xLabel: Share of slow tasks
+    xLabel: Fraction of straggler tasks
     y: makespan
     by: backup
     band: ci
-    caption: 15 000 map tasks and 4000 reduce tasks on 1746 workers. With backup, idle workers run copies of the tasks that still run.
+    caption: 15 000 map tasks and 4000 reduce tasks on 1746 workers. With backup, idle workers run copies of the remaining tasks.
 claims:
-  - claim: Without copies one slow task in a thousand is enough to make the job much longer.
+  - claim: Without backup tasks, two stragglers per thousand tasks are enough to make the job much longer.
     expect: makespan[backup == false] > 1.3 * makespan[backup == true]
     at: slowFraction == 0.002

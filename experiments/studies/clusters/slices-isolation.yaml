@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: clusters/slices
-title: What a greedy neighbour does
-question: How much slower is a slice beside one that runs many processes, when slices or processes share the CPU?
+title: CPU isolation from a noisy neighbour
+question: How much does a neighbour with many processes slow a slice down, under per-slice and per-process CPU sharing?
 fix: { machines: 1, slices: 2, active: 100% }
 vary:
   scheduler: [per-slice, per-process]
@@ -11,7 +11,7 @@ measure: [slowdown, wait]
 charts:
   - id: slowdown
     kind: line
-    title: Slow-down beside a greedy neighbour
+    title: Slowdown next to a noisy neighbour
     x: processes
     xScale: log
     y: slowdown
@@ -19,6 +19,6 @@ charts:
     by: scheduler
     overlay: theory
 claims:
-  - claim: Where slices share the CPU a neighbour takes half of it at most.
+  - claim: Under per-slice sharing a neighbour takes at most half of the CPU.
     expect: slowdown <= 2
     at: scheduler == 'per-slice'

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: clusters/slices
-title: How slow the slowest machine of a slice is
-question: How much slower is a task than alone, when it has a part on each of many machines that a hundred slices share?
+title: Slowdown of a parallel task on shared machines
+question: What is the slowdown of a task that is spread over many machines, each shared by a hundred slices?
 vary:
   active: [2%, 5%, 10%, 20%]
   machines: [1, 3, 10, 30, 100]
@@ -10,7 +10,7 @@ measure: [slowest, slowdown]
 charts:
   - id: slowest
     kind: line
-    title: Slow-down of a task
+    title: Slowdown of a task
     x: machines
     xScale: log
     y: slowest
@@ -18,6 +18,6 @@ charts:
     band: ci
     overlay: theory
 claims:
-  - claim: A task on a hundred machines is more than half as slow again as on one.
+  - claim: The slowdown of a task on a hundred machines is more than 1.5 times that on one.
     expect: slowest[machines == 100] > 1.5 * slowest[machines == 1]
     at: active <= 0.1

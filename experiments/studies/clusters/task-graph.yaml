@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: clusters/task-graph
-title: What more machines are worth to a build
-question: How much faster are 96 tasks on more machines, alone, in stages, and joined two at a time?
+title: Speed-up of a parallel build
+question: What speed-up do more machines give for 96 tasks that are independent, in fork-join stages, or in a reduction tree?
 vary:
   graph: [independent, fork-join, reduction-tree]
   machines: [1, 2, 4, 8, 16, 32, 64]
@@ -11,7 +11,7 @@ measure: [speedUp, idle]
 charts:
   - id: speed
     kind: line
-    title: Times as fast as one machine
+    title: Speed-up over one machine
     x: machines
     xScale: log
     y: speedUp
@@ -19,6 +19,6 @@ charts:
     by: graph
     band: ci
 claims:
-  - claim: Tasks that wait for others gain less from the same machines.
+  - claim: Fork-join stages gain less from the same machines than independent tasks.
     expect: speedUp[graph == 'fork-join'] < speedUp[graph == 'independent']
     at: machines > 4

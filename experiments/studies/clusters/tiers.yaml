@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: clusters/tiers
-title: The price of threads that wait
-question: How many web threads does it take to use a web server whose application and database need twice its own time?
+title: The cost of blocking threads
+question: How many threads does it take to saturate a web server if application and database together need 1.6 times its own service time?
 fix:
   clients: 50
   front.work: 0s
@@ -16,16 +16,16 @@ measure: [throughput, waitingThreads]
 charts:
   - id: throughput
     kind: line
-    title: Requests answered
+    title: Throughput
     x: web.threads
     xScale: log
-    xLabel: Threads of the web server
+    xLabel: Web server threads
     y: throughput
     by: holds
     band: ci
     overlay: theory
-    caption: Fifty users who do not think. The web server alone can do 100 requests per second.
+    caption: Fifty closed-loop clients with no think time. The web server alone can handle 100 requests per second.
 claims:
-  - claim: A thread that waits for the next tier leaves more than half of the web server idle; one that goes on uses nearly all of it.
+  - claim: One blocking thread leaves the web server idle more than half of the time; one non-blocking thread nearly saturates it.
     expect: throughput[holds == true] < 0.5 * throughput[holds == false]
     at: web.threads == 1

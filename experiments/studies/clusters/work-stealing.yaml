@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: clusters/work-stealing
-title: What idle machines gain that steal
-question: How long do tasks take when machines without any ask others, by the number that they ask?
+title: The gain from work stealing
+question: How long do tasks take when idle machines steal work, by the number of steal attempts?
 fix: { machines: 100 }
 vary:
   attempts: [0, 1, 3]
@@ -11,13 +11,13 @@ measure: [meanResponse, steals]
 charts:
   - id: response
     kind: line
-    title: Mean response
+    title: Mean time in system
     x: load
     y: meanResponse
     by: attempts
     band: ci
     overlay: theory
 claims:
-  - claim: At a load of 0.9 one question takes away more than half of the time.
+  - claim: At load 0.9, one steal attempt more than halves the time in system.
     expect: meanResponse[attempts == 1] < 0.5 * meanResponse[attempts == 0]
     at: load == 0.9

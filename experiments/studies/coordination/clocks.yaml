@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: coordination/clocks
-title: How often to set clocks
-question: How far are ten clocks apart before they are set again, by how often and how that is done?
+title: How often to synchronise clocks
+question: What is the skew of ten clocks just before they are synchronised, by interval and algorithm?
 fix: { drift: 0.00001, machines: 10 }
 vary:
   algorithm: [ntp, berkeley, average]
@@ -11,15 +11,15 @@ measure: [meanSkew]
 charts:
   - id: skew
     kind: line
-    title: Largest difference between two of ten clocks
+    title: Largest skew among ten clocks
     x: resync
     y: meanSkew
     by: algorithm
     xScale: log
     yScale: log
-    caption: Clocks gain or lose up to 10 microseconds in a second; messages take 10 ms on average, exponential.
+    caption: Clocks drift by up to 10 microseconds per second; message delays are exponential with a mean of 10 ms.
 claims:
-  - claim: Clocks that are set every hour in place of every ten hours are five times as exact.
+  - claim: Synchronising every hour instead of every ten hours cuts the skew by a factor of more than five.
     expect: 5 * meanSkew[resync == 3600] < meanSkew[resync == 36000]
-  - claim: Setting them every 72 s in place of every 18 minutes gains less than a factor of three.
+  - claim: Synchronising every 72 s instead of every 18 minutes gains less than a factor of three.
     expect: meanSkew[resync == 1080] < 3 * meanSkew[resync == 72]

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: coordination/concurrency
-title: Locks or optimism
-question: How many transactions should be let in, with locks or without, where resources are plenty and where they are scarce?
+title: Locking or optimistic concurrency control
+question: How many transactions should run concurrently under each scheme, with plentiful and with scarce resources?
 fix: { writeLocks: at-write }
 vary:
   units: [1, unlimited]
@@ -12,7 +12,7 @@ measure: [throughput]
 charts:
   - id: plenty
     kind: line
-    title: Transactions a second, with processors and disks for all
+    title: Throughput with unlimited processors and disks
     x: multiprogramming
     y: throughput
     by: control
@@ -20,17 +20,17 @@ charts:
     band: ci
   - id: scarce
     kind: line
-    title: Transactions a second, with one processor and two disks
+    title: Throughput with one processor and two disks
     x: multiprogramming
     y: throughput
     by: control
     where: { units: [1] }
     band: ci
 claims:
-  - claim: With processors and disks for all, optimism does more than locks.
+  - claim: With unlimited processors and disks, optimistic control has more throughput than locking.
     expect: throughput[control == 'optimistic'] > throughput[control == 'locking']
     at: units > 1 && multiprogramming >= 75
-  - claim: With one processor and two disks, locks do more.
+  - claim: With one processor and two disks, locking has more throughput than optimistic control.
     expect: throughput[control == 'locking'] > throughput[control == 'optimistic']
     at: units == 1 && multiprogramming >= 25
-accept: { wide-intervals: near its optimum a system of locks is restless }
+accept: { wide-intervals: throughput under locking varies widely near its optimum }

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: coordination/failure-detection
-title: Soon or sure
-question: How many false alarms does it cost to know of a crash a second sooner, where a tenth of the heartbeats get lost?
+title: Detection time against false alarms
+question: How many false alarms does it cost to detect a crash one second sooner, when 10 % of the heartbeats are lost?
 fix: { interval: "normal(1s, 200ms)", loss: 10%, meanUp: 10min, meanDown: 1min }
 vary:
   detector: [misses, phi]
@@ -12,16 +12,16 @@ measure: [detection, alarmRate]
 charts:
   - id: trade
     kind: line
-    title: False alarms against the time until a crash is noticed
+    title: False alarms against detection time
     x: detection
     y: alarmRate
     by: detector
     yScale: log
-    xLabel: Time until a crash is noticed (s)
+    xLabel: Detection time (s)
     yLabel: False alarms (1/s)
-    caption: From left to right 2 to 5 missed heartbeats, and thresholds of 4, 9, 16 and 25.
+    caption: 'From left to right: 2 to 5 missed heartbeats, and phi thresholds of 4, 9, 16 and 25.'
 claims:
-  - claim: Each missed heartbeat more that one waits for makes false alarms at least five times as rare.
+  - claim: Waiting for one more missed heartbeat cuts false alarms by a factor of at least five.
     expect: 125 * alarmRate[misses == 5] < 25 * alarmRate[misses == 4] < 5 * alarmRate[misses == 3] < alarmRate[misses == 2]
     at: detector == 'misses'
 accept: { wide-intervals: the chart spans three powers of ten }

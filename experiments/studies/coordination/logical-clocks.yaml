@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: coordination/logical-clocks
-title: What clocks know of causes
-question: How often does a message seem to arrive before it was sent, by how far clocks are off?
+title: Physical and Lamport clocks against causality
+question: How often does a message seem to arrive before it was sent, by clock offset?
 vary:
   stamps: [physical, lamport]
   offset: [0.1ms, 0.3ms, 1ms, 3ms, 10ms, 30ms, 100ms, 300ms]
@@ -16,9 +16,9 @@ charts:
     by: stamps
     xScale: log
     band: ci
-    caption: Five machines, whose clocks are up to so much ahead or behind; messages take 10 ms on average, exponential.
+    caption: Five machines with clocks up to this far ahead or behind; message delays are exponential with a mean of 10 ms.
 claims:
-  - claim: Clocks that are off by more than messages take mislead in a third of the cases.
+  - claim: Physical clocks whose offset far exceeds the message delay misorder more than a third of the messages.
     expect: early[offset == 0.1] > 0.33
     at: stamps == 'physical'
-accept: { no-warm-up: nothing has to settle }
+accept: { no-warm-up: there is no initial transient }

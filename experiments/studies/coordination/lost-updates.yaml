@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: coordination/lost-updates
-title: What goes wrong without control
-question: How many updates are lost, and how many totals are wrong, the longer transactions and audits take?
+title: Anomalies without concurrency control
+question: How many updates are lost, and how many totals are wrong, as transactions and audits get longer?
 fix: { control: none, rate: 10/s, audits: 1/s }
 vary:
   accounts: [2, 10, 100]
@@ -19,17 +19,17 @@ charts:
     xScale: log
     band: ci
     xLabel: Time between reading and writing (s)
-    caption: Ten transfers a second between any two accounts, and nothing that keeps them apart.
+    caption: Ten transfers per second between two random accounts, without concurrency control.
   - id: totals
     kind: line
-    title: Totals that are wrong
+    title: Audits with a wrong total
     x: compute
     y: wrongTotals
     by: accounts
     xScale: log
     band: ci
-    xLabel: Time that adding up takes (s)
-    caption: Audits that take as long to read all accounts as each transfer takes to compute.
+    xLabel: Duration of an audit (s)
+    caption: An audit takes as long to read all accounts as a transfer takes to compute.
 claims:
   - claim: The fewer accounts there are, the more updates are lost.
     expect: surviving[accounts == 2] < surviving[accounts == 10] < surviving[accounts == 100]

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: coordination/redundancy
-title: What a spare machine is good for
-question: How long are too few machines up, by how many there are and how many are needed?
+title: The value of a spare machine
+question: What is the unavailability of a system, by the number of machines and the number required?
 fix: { meanUp: 19h, meanDown: 1h }
 vary:
   needed: [1, 2, 3]
@@ -12,15 +12,15 @@ measure: [unavailable, mttf]
 charts:
   - id: unavailable
     kind: line
-    title: Time in which too few are up
+    title: Unavailability
     x: machines
     y: unavailable
     by: needed
     yScale: log
-    yLabel: Share of the time
+    yLabel: Fraction of time
     overlay: theory
     caption: Each machine is down for 5 % of the time.
 claims:
-  - claim: A spare machine makes it at least five times shorter.
+  - claim: A fourth machine cuts unavailability by a factor of at least five.
     expect: unavailable[machines == 4] < 0.2 * unavailable[machines == 3]
 accept: { wide-intervals: the chart spans six powers of ten }

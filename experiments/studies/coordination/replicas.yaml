@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../study.schema.json
 model: coordination/replicas
-title: What more replicas are good for
+title: Availability and latency by number of replicas
 question: How often does a write fail, and how long does it take, when more replicas are added?
 fix: { rate: 2/s, writeShare: 50%, meanUp: 19s, meanDown: 1s, serviceTime: exponential(1ms) }
 vary:
@@ -11,24 +11,24 @@ measure: [unwritable, writeTime]
 charts:
   - id: unwritable
     kind: line
-    title: Writes that fail
+    title: Failed writes
     x: replicas
     y: unwritable
     by: quorum
     yScale: log
-    yLabel: Share of the writes
+    yLabel: Fraction of writes
     overlay: theory
     caption: Each replica is down for 5 % of the time. A majority of an even number is one more than half.
   - id: time
     kind: line
-    title: How long a write takes
+    title: Write latency
     x: replicas
     y: writeTime
     by: quorum
     band: ci
-    caption: A replica answers within 1 ms on average.
+    caption: The mean response time of a replica is 1 ms.
 claims:
-  - claim: More replicas keep writes going where a majority is enough, and stop them more often where all must take them.
+  - claim: With three or more replicas, writes fail less often with a majority quorum than with write-all.
     expect: unwritable[quorum == 'majority'] < unwritable[quorum == 'write-all']
     at: replicas >= 3
 accept: { wide-intervals: the chart spans three powers of ten }

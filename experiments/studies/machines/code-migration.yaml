@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: machines/code-migration
-title: Take it along, or call it from afar
-question: What should a program do about a resource of 100 MB when it moves, by how often it uses it?
+title: Move a resource, or access it remotely
+question: What should a migrating program do with a resource of 100 MB, by its number of accesses?
 fix: { binding: type }
 vary:
   action: [rebind, move, refer]
@@ -11,17 +11,17 @@ measure: [total, away, perAccess]
 charts:
   - id: total
     kind: line
-    title: Time until the program has ended
+    title: Time until the program finishes
     x: accesses
     y: total
     by: action
     xScale: log
     overlay: theory
-    caption: 100 Mbit/s and 5 ms between the machines; a quarter of a program of one minute is done, and the new machine is four times as fast.
+    caption: The link has 100 Mbit/s and 5 ms delay; a one-minute program is a quarter done, and the target machine is four times as fast.
 claims:
-  - claim: To call a resource from afar is cheap for who seldom uses it.
+  - claim: Remote access is cheaper than moving a rarely used resource.
     expect: total[action == 'refer'] < total[action == 'move']
     at: accesses <= 300
-  - claim: And dear for who often does.
+  - claim: Remote access to a frequently used resource more than doubles the run time.
     expect: total[action == 'refer'] > 2 * total[action == 'move']
     at: accesses >= 10000

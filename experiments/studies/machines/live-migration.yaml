@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: machines/live-migration
-title: Away for milliseconds or for seconds
-question: How long is a machine away, by how fast it writes and to how much of its memory?
+title: Downtime of a live migration
+question: What is the downtime of a migrating VM, by its dirty rate and the size of its hot memory?
 fix: { resume: 9ms }
 vary:
   hot: [8MB, 32MB, 128MB]
@@ -11,13 +11,13 @@ measure: [downtime, total, sent, rounds]
 charts:
   - id: downtime
     kind: line
-    title: Time for which the machine is away
+    title: Downtime
     x: dirtyRate
     y: downtime
     by: hot
     yScale: log
-    caption: 800 MB of memory, rounds of 100 to 500 Mbit/s.
+    caption: 800 MB of memory; pre-copy rounds run at 100 to 500 Mbit/s.
 claims:
-  - claim: A machine that writes faster than the network sends is away for as long as its hot memory takes.
+  - claim: A VM that dirties memory faster than the network sends it is down for as long as its hot memory takes to transfer.
     expect: downtime[hot == 8000000] < downtime[hot == 32000000] < downtime[hot == 128000000]
     at: dirtyRate >= 500000000

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: machines/load-sharing
-title: When to look elsewhere
-question: How many processes should be at a machine before a new one looks for another, by load?
+title: The best threshold for load sharing
+question: At what queue length should a new process probe for another machine, by load?
 fix: { nodes: 200 }
 vary:
   threshold: [1, 2, 3]
@@ -11,7 +11,7 @@ measure: [meanResponse, placed]
 charts:
   - id: response
     kind: line
-    title: Mean time of a process
+    title: Mean time in system
     x: arrivalRate
     y: meanResponse
     by: threshold
@@ -19,6 +19,6 @@ charts:
     overlay: theory
     caption: 200 machines, exponential work of 1 s, three probes.
 claims:
-  - claim: With three probes idle machines are worth a look at once, up to a load of 60 %.
+  - claim: With three probes, a threshold of 1 is best up to a load of 60 %.
     expect: meanResponse[threshold == 1] < meanResponse[threshold == 2] < meanResponse[threshold == 3]
     at: arrivalRate <= 0.6

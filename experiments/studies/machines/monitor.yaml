@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: machines/monitor
 title: Trap, translate or compile
-question: Which virtual machine costs a program least, by how often it does what a guest may not?
+question: Which virtualisation technique has the least overhead, by the fraction of sensitive instructions?
 fix: { length: 1000000000, blockLength: 10000 }
 vary:
   monitor: [traps, translation, process]
@@ -11,7 +11,7 @@ measure: [slowdown]
 charts:
   - id: slowdown
     kind: line
-    title: Time over that on the bare machine
+    title: Slowdown against native execution
     x: sensitive
     y: slowdown
     by: monitor
@@ -19,9 +19,9 @@ charts:
     yScale: log
     caption: A trap takes 1 us, an instruction 1 ns; the program has a million instructions and executes a billion.
 claims:
-  - claim: Traps cost least while they are rare, and most when they are not.
+  - claim: Trap-and-emulate is cheaper than translation when sensitive instructions are rare.
     expect: slowdown[monitor == 'traps'] < slowdown[monitor == 'translation']
     at: sensitive <= 0.00003
-  - claim: Translated code hardly minds them.
+  - claim: With frequent sensitive instructions, translation is cheapest and trap-and-emulate most expensive.
     expect: slowdown[monitor == 'translation'] < slowdown[monitor == 'process'] < slowdown[monitor == 'traps']
     at: sensitive >= 0.001 and sensitive <= 0.003

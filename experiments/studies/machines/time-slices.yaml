@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: machines/time-slices
-title: How fair time slices are
-question: How far is a process with twice the weight off its share, by the time over which one counts and by who gives out time slices?
+title: Fairness of proportional-share schedulers
+question: How far does a process with twice the weight deviate from its CPU share, by window length and scheduler?
 vary:
   turns: [lottery, stride, round-robin]
   window: [10, 31, 100, 310, 1000, 3100]
@@ -18,6 +18,6 @@ charts:
     band: ci
     overlay: theory
 claims:
-  - claim: Strides are never off by more than a time slice, and a lottery by more the longer one counts.
+  - claim: Stride scheduling is never off by more than one time slice; the error of a lottery grows with the window.
     expect: deviation[turns == 'stride'] < 0.2 * deviation[turns == 'lottery']
     at: window >= 100

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: messaging/data-space
-title: Room that kinds of tuples share
-question: How many tuples find a space full that keeps so many, and has places for as many consumers?
+title: Tuple types that share a bounded space
+question: What fraction of tuples is rejected, by the limit on stored tuples and on waiting consumers?
 vary:
   kinds: [1, 10, 100]
   room: [1, 2, 5, 10, 20, 50]
@@ -15,18 +15,18 @@ measure: [outRefused, meanWait]
 charts:
   - id: refused
     kind: line
-    title: Tuples that find no room
+    title: Rejected tuples
     x: room
     xScale: log
-    xLabel: Tuples, and consumers who wait, at most
+    xLabel: Limit on stored tuples and on waiting consumers
     y: outRefused
-    yLabel: Share of the tuples that are refused
+    yLabel: Fraction of tuples rejected
     yScale: log
     by: kinds
     band: ci
     overlay: theory
-    caption: As many consumers come as tuples; each takes the kind that it asks for alone.
+    caption: Consumers and tuples arrive at the same rate; each consumer takes only its own type.
 claims:
-  - claim: The more kinds share it, the more often a space is full.
+  - claim: The more tuple types share a space, the more often it is full.
     expect: outRefused[kinds == 1] < outRefused[kinds == 10] < outRefused[kinds == 100]
     at: room >= 5

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: messaging/mail
-title: What storing and forwarding buys
-question: How long is a message under way when both ends are there for so many hours of a day, at random?
+title: The gain from store-and-forward
+question: What is the delivery delay, by the hours per day that each end is online, at random times?
 vary:
   transfer: [direct, store-and-forward]
   receiverUp: [30min, 1h, 2h, 4h, 8h, 12h, 16h, 20h]
@@ -17,17 +17,17 @@ measure: [meanDelay, canSend]
 charts:
   - id: delay
     kind: line
-    title: Mean time from writing to receipt
+    title: Mean delivery delay
     x: receiverUp
     xScale: log
-    xLabel: Time that each end is there per day (h)
+    xLabel: Time online per day (h)
     y: meanDelay
     yScale: log
     by: transfer
     band: ci
     overlay: theory
-    caption: Both ends come and go once a day in the mean, at exponential times; messages are written while the sender is there.
+    caption: Each end goes online once a day on average, with exponential periods; messages are written while the sender is online.
 claims:
-  - claim: A server saves more the rarer people are there.
+  - claim: For users online at most an hour a day, a server cuts the delay by a factor of more than ten.
     expect: meanDelay[transfer == 'store-and-forward'] < 0.1 * meanDelay[transfer == 'direct']
     at: receiverUp <= 3600

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: messaging/publish-subscribe
-title: To be told or to ask
-question: How soon do twenty subscribers among two hundred nodes know of an event, when events become more frequent?
+title: Push or poll
+question: How soon do twenty subscribers among two hundred nodes learn of an event, as the event rate rises?
 fix:
   nodes: 200
   subscribers: 20
@@ -18,7 +18,7 @@ measure: [staleness, messageRate]
 charts:
   - id: staleness
     kind: line
-    title: Mean time until a subscriber knows of an event
+    title: Mean time until a subscriber receives an event
     x: eventRate
     xScale: log
     y: staleness
@@ -26,7 +26,7 @@ charts:
     by: style
     band: ci
     overlay: theory
-    caption: The sender needs 5 ms for each message. Broadcasts take all of its time at 1 event per second, an event service at 10.
+    caption: The sender needs 5 ms per message. Broadcast saturates it at 1 event per second, an event service at 10.
   - id: messages
     kind: line
     title: Messages per second
@@ -38,9 +38,9 @@ charts:
     band: ci
     overlay: theory
 claims:
-  - claim: Who asks is later at any rate that the event service can bear.
+  - claim: Polling is slower than push at every rate that the event service sustains.
     expect: staleness[style == 'event-service'] < staleness[style == 'polling']
     at: eventRate < 10
-  - claim: Who is told takes more messages than who asks once there are more than two events between two questions.
+  - claim: Push needs more messages than polling with more than two events per poll interval.
     expect: messageRate[style == 'event-service'] > messageRate[style == 'polling']
     at: eventRate >= 0.5 && eventRate < 10

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: messaging/queue
-title: Lost, or done twice
-question: How often does a message have its effect under each promise, when deliveries and deletes get lost?
+title: Lost or duplicated messages
+question: How often does a message take effect under each delivery guarantee, when deliveries and acknowledgements are lost?
 fix: { rate: 400/s, visibility: 1s, maxReceives: unlimited, retention: unlimited }
 vary:
   promise: [at-most-once, at-least-once, exactly-once]
@@ -12,14 +12,14 @@ measure: [effects, executed, sent]
 charts:
   - id: effects
     kind: line
-    title: Effects of a message
+    title: Effects per message
     x: loss
     y: effects
     by: promise
     band: ci
     overlay: theory
-    caption: As many deletes get lost as deliveries.
+    caption: Acknowledgements (deletes) are lost at the same rate as deliveries.
 claims:
-  - claim: At most once loses messages, at least once does some twice, and only consumers who know what they have processed do neither.
+  - claim: At-most-once loses messages, at-least-once duplicates some, and only deduplication avoids both.
     expect: effects[promise == 'at-most-once'] < effects[promise == 'exactly-once'] < effects[promise == 'at-least-once']
     at: loss > 0

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: messaging/stream
-title: How long should a stream be held back?
-question: How many packets are missing when a stream is played, by the play-out delay and the jitter of the network?
+title: How large should a jitter buffer be?
+question: What fraction of packets is not played, by play-out delay and network jitter?
 vary:
   playoutDelay: { range: 0ms..100ms, step: 10ms }
   jitter: [exponential(5ms), exponential(10ms), exponential(20ms)]
@@ -17,8 +17,8 @@ charts:
     by: jitter
     band: ci
     overlay: theory
-    caption: The network loses 1 % of the packets; no buffer brings these back.
+    caption: The network loses 1 % of the packets, which no buffer can recover.
 claims:
-  - claim: Held back for five times the largest mean jitter, a stream misses little more than what the network loses.
+  - claim: With a play-out delay of five times the largest mean jitter, a stream misses little more than the network loses.
     expect: gaps <= 0.02
     at: playoutDelay >= 0.1

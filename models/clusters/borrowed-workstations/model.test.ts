@@ -12,12 +12,12 @@ it('takes as long as its work, and its checkpoints, if the owner never comes bac
   expect(run({ ...alone, onReturn: 'checkpoint' })).toEqual({ completion: expect.closeTo(14, 9), lostWork: 0 })
 })
 
-it('loses time, and no work, where a job goes on where it was', () => {
+it('loses time but no work if a job resumes', () => {
   const { completion, lostWork } = run({ onReturn: 'resume', ownerReturns: '10/h', ownerStays: 0 })
   expect([completion, lostWork]).toEqual([expect.closeTo(3600, 6), 0])
 })
 
-it('has nothing to tell while no job ends', () => {
+it('reports no values while no job has finished', () => {
   expect(run({ work: '1000h' })).toEqual({ completion: null, lostWork: null })
 })
 

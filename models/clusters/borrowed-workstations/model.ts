@@ -5,13 +5,13 @@ import { formulas } from './theory.ts'
 
 export default defineModel({
   name: 'clusters/borrowed-workstations',
-  title: 'Jobs on workstations whose owners come back',
+  title: 'Cycle stealing: jobs on idle workstations',
   source: 'Litzkow, Livny, Mutka, Condor: a hunter of idle workstations, ICDCS 1988',
   parameters,
   dependsOn,
   metrics: {
-    completion: { unit: 's', doc: 'Mean time from the beginning of a job to its end.' },
-    lostWork: { unit: 's', doc: 'Work of a job that is done again because the owner came back, on average.' },
+    completion: { unit: 's', doc: 'Mean job completion time, from start to finish.' },
+    lostWork: { unit: 's', doc: 'Mean work per job that is lost and redone because the owner returned.' },
   },
   theory: formulas,
   run: { horizon: 3_600_000, replications: 10 },
@@ -22,7 +22,7 @@ export default defineModel({
     const returns = sim.stream('returns')
     const stays = sim.stream('stays')
 
-    /** So much work, of which all is lost when the owner comes back, unless it is resumed. @returns how much was lost */
+    /** Runs `seconds` of work; when the owner returns, progress is lost unless the job resumes. @returns the lost work, s */
     function* stretch(seconds: number): ProcessBody<number> {
       let left = seconds
       let lost = 0

@@ -1,10 +1,10 @@
 import { math } from '../../../engine/index.ts'
 import type { Settings } from './parameters.ts'
 
-/** The closed forms of the metrics, for jobs that all take as long. */
+/** Closed forms of the metrics, for jobs of constant length. */
 export const formulas = { completion, lostWork }
 
-/** @source Renewal argument: a stretch x that begins again takes (exp(g x) - 1) (1 / g + D), one that goes on x (1 + g D). */
+/** @source Renewal argument: a segment x that restarts takes (exp(g x) - 1) (1 / g + D), one that resumes x (1 + g D). */
 function completion(p: Settings): number | undefined {
   const { work, ownerReturns, ownerStays, onReturn } = p
   if (onReturn === 'resume') return work.mean * (1 + ownerReturns * ownerStays.mean)
@@ -15,7 +15,7 @@ function completion(p: Settings): number | undefined {
     : parts * math.expm1(ownerReturns * part) * (1 / ownerReturns + ownerStays.mean)
 }
 
-/** What the machine works in all, without the work that counts. */
+/** Total time worked minus the useful work. */
 function lostWork(p: Settings): number | undefined {
   const { work, ownerReturns, onReturn } = p
   if (onReturn === 'resume' || ownerReturns === 0) return 0
@@ -24,7 +24,7 @@ function lostWork(p: Settings): number | undefined {
   return parts * (math.expm1(ownerReturns * part) / ownerReturns - part)
 }
 
-/** Stretches of a job, and the time of each with its checkpoint, s. */
+/** Number of segments of a job, and the time of each including its checkpoint, s. */
 function partsOf({ work, onReturn, checkpoints, checkpointTime }: Settings): { parts: number; part: number } {
   return onReturn === 'checkpoint'
     ? { parts: checkpoints, part: work.mean / checkpoints + checkpointTime }

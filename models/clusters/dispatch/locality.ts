@@ -1,25 +1,25 @@
 import { type ProcessBody, Resource, type Simulation } from '../../../engine/index.ts'
 import { Balancer, type Job, type Outcome, type Service } from '../../parts/index.ts'
 
-/** When a file moves to another server, by requests at its own and at the other one. */
+/** Load thresholds for moving a file to another server, in requests per server. */
 interface Marks {
   readonly tLow: number
   readonly tHigh: number
 }
 
 /**
- * Sends requests for a file to the same server each time, so that the memories of all servers together hold more files: locality-aware
- * request distribution. A file moves to the least loaded server when its own is busy and some other hardly is, or when its own is twice
- * as busy. It lets so many in at a time that never all servers are busy: one has fewer than `tLow` when all others have `tHigh`.
+ * Locality-aware request distribution (LARD): requests for a file go to the same server, so the caches together hold more files. A file
+ * moves to the least loaded server when its own is above `tHigh` and another is below `tLow`, or when its own reaches twice `tHigh`.
+ * Admission is limited so that one server is below `tLow` when all others are at `tHigh`.
  * @source Pai et al., Locality-aware request distribution in cluster-based network servers, ASPLOS 1998.
  */
 export function localityAware(sim: Simulation, servers: readonly Service[], { tLow, tHigh }: Marks): Service {
   const name = 'dispatcher'
   const leastLoaded = new Balancer(sim, { name, policy: 'least-loaded', calls: servers })
-  /** Places for requests that are at the servers; others wait for one. */
+  /** Limits the requests at the servers; the rest wait at the dispatcher. */
   const capacity = Math.max(1, (servers.length - 1) * tHigh + tLow - 1)
   const places = new Resource(sim, { name: 'places', capacity })
-  /** Whose each file is. */
+  /** The server assigned to each file. */
   const owners = new Map<number, Service>()
 
   function isTooBusy({ inside }: Service): boolean {

@@ -5,12 +5,12 @@ import { Job, type Outcome, Station } from '../../parts/index.ts'
 import { localityAware } from './locality.ts'
 import model from './model.ts'
 
-it('takes limits that are equal, and no lower one above the higher one', () => {
+it('accepts tLow equal to tHigh, but not above it', () => {
   expect(() => resolveParameters(model, { tLow: 30, tHigh: 30 })).not.toThrow()
   expect(() => resolveParameters(model, { tLow: 31, tHigh: 30 })).toThrow('expected tLow <= tHigh')
 })
 
-it('has no files where servers have no queues of their own', () => {
+it('rejects files with a central queue', () => {
   expect(() => resolveParameters(model, { policy: 'central-queue', files: 0 })).not.toThrow()
   expect(() => resolveParameters(model, { policy: 'central-queue', files: 1 })).toThrow('set files to 0')
 })
@@ -43,7 +43,7 @@ it.each([
   expect(asked[1] === asked[0] ? 'stays' : 'goes').toBe(expected)
 })
 
-it('sends servers that know their files no more than leaves one of them room', () => {
+it('limits locality-aware admission so that one server stays below tLow', () => {
   const sim = new Simulation({ seed: '1' })
   const servers = [1, 2].map((i) => new Station(sim, { name: `server ${i}`, work: 1 }))
   const dispatcher = localityAware(sim, servers, { tLow: 2, tHigh: 3 })

@@ -11,14 +11,14 @@ const run = (parameters: Given, horizon = 500, warmUp = 0) =>
   simulate(model, { parameters, seed: '1', replication: 0, warmUp, horizon }).responses
 
 describe('a dispatcher', () => {
-  it('makes nobody wait while a server is free, if it knows of that', () => {
+  it('makes no request wait while it knows of a free server', () => {
     const calm = { servers: 50, rate: 5, work: '1s' }
     expect(run({ ...calm, policy: 'least-loaded' })['meanTime']).toBeCloseTo(1, 12)
     expect(run({ ...calm, policy: 'central-queue' })['meanTime']).toBeCloseTo(1, 12)
     expect(run({ ...calm, policy: 'random' })['meanTime']).toBeGreaterThan(1.01)
   })
 
-  it('sends the crowd to one server after the other when its news is old', () => {
+  it('herds requests onto one server after another when load reports are stale', () => {
     // Another simulation of the same rules found 6.15 service times, here within a tenth.
     const { meanTime } = run({ servers: 8, rate: 7.2, loadPeriod: 2 }, 10_000, 500)
     expect(Math.abs(meanTime! / 6.15 - 1)).toBeLessThan(0.1)
@@ -31,7 +31,7 @@ describe('a dispatcher', () => {
     expect(hits('round-robin')).toBeLessThan(0.9)
   })
 
-  it('does more than in proportion with more servers, where these have more of the files in memory', () => {
+  it('scales superlinearly when more servers cache more of the files', () => {
     const full = { policy: 'locality-aware', files: 200, cacheSize: 50, work: '10ms', disk: '100ms' }
     const most = (servers: number) => run({ ...full, servers, rate: 100 * servers }, 30, 10)['throughput']!
     expect(most(4)).toBeGreaterThan(8 * most(1))
@@ -40,7 +40,7 @@ describe('a dispatcher', () => {
     )
   })
 
-  it('moves a file only when its server has more requests than the mark says', () => {
+  it('moves a file only when its server exceeds the threshold', () => {
     const hot = { policy: 'locality-aware', files: 1, rate: 2, work: '1s' }
     // One server of ten has all the work until a hundred wait, which takes more than a minute.
     expect(run({ ...hot, tHigh: 100 }, 60)['utilisation']).toBeCloseTo(0.1, 2)
@@ -50,13 +50,13 @@ describe('a dispatcher', () => {
 
 it.each([
   [{ policy: 'locality-aware' }, /set files to 1 or more/],
-  [{ policy: 'central-queue', files: 10 }, /have no files of their own/],
+  [{ policy: 'central-queue', files: 10 }, /central-queue does not support files/],
   [{ tLow: 70 }, /expected tLow <= tHigh/],
 ])('refuses %o', (parameters, message) => {
   expect(() => resolveParameters(model, parameters)).toThrow(message)
 })
 
-it('knows the long run of queues that are alone or in turn', () => {
+it('has closed forms for random and round-robin dispatch', () => {
   const time = (parameters: Given) => formulas.meanTime(resolveParameters(model, parameters).resolved)
   expect(time({ policy: 'round-robin', servers: 2, rate: 1 })).toBeCloseTo((1 + Math.sqrt(5)) / 2, 9)
   expect(time({ policy: 'round-robin', servers: 1, rate: 0.5 })).toBeCloseTo(2, 9)

@@ -8,17 +8,17 @@ import { formulas, load, queues } from './theory.ts'
 
 export default defineModel({
   name: 'clusters/dispatch',
-  title: 'Which server of a cluster gets a request',
+  title: 'Load balancing policies in a server cluster',
   source: 'Pai et al., Locality-aware request distribution in cluster-based network servers, ASPLOS 1998',
   parameters,
   dependsOn,
   metrics: {
-    meanTime: { unit: 's', doc: 'Mean time from a request to its answer.' },
+    meanTime: { unit: 's', doc: 'Mean response time.' },
     p99Time: { unit: 's', doc: '99th percentile of the response time.', quantile: 0.99 },
-    throughput: { unit: '1/s', doc: 'Requests that are answered per second.' },
-    utilisation: { unit: '1', doc: 'Time-average share of the servers that are busy.' },
-    busiest: { unit: '1', doc: 'Share of the time for which the busiest server is.' },
-    hits: { unit: '1', doc: 'Share of the requests for a file that find it in the memory of their server.' },
+    throughput: { unit: '1/s', doc: 'Number of requests completed per second.' },
+    utilisation: { unit: '1', doc: 'Time-average fraction of busy servers.' },
+    busiest: { unit: '1', doc: 'Utilisation of the busiest server.' },
+    hits: { unit: '1', doc: 'Cache hit ratio: fraction of requests that find their file in memory.' },
   },
   theory: formulas,
   laws: { load, queues },
@@ -57,7 +57,7 @@ function dispatcher(sim: Simulation, servers: readonly Service[], { policy, tLow
   return new Balancer(sim, { name: 'dispatcher', policy, calls: servers })
 }
 
-/** The memory of a server and the disk behind it. */
+/** The file cache of a server and the disk behind it. */
 function memoryOf(sim: Simulation, name: string, { cacheSize, disk }: Settings): Cache {
   const calls = new Station(sim, { name: name.replace('memory', 'disk'), work: disk })
   return new Cache(sim, { name, size: cacheSize, calls })

@@ -15,37 +15,37 @@ export const parameters = {
     ],
     {
       default: 'least-loaded',
-      doc: 'Who gets a request: anybody; each in turn; the least loaded of some that are drawn, or of all; who is free first; whose share of the files it is; or who has the file (LARD).',
+      doc: 'Load balancing policy: random; round robin; least loaded of 2, 3 or 5 random servers, or of all; one central queue; hash of the requested file; or locality-aware request distribution (LARD).',
     },
   ),
-  servers: count(10, 'servers', 'Servers, each for one request at a time, n.', { max: 10_000 }),
-  rate: rate(8, 'Requests per second to all servers together, a Poisson process.'),
-  work: times('exponential(1s)', 'Time that a server works on a request, 1/mu on average.'),
-  loadPeriod: duration(0, 'Time between two reports of the load of each server; 0: the dispatcher always knows it.'),
-  files: count(0, 'files', 'Files that requests ask for, one each; 0: servers need none.'),
-  skew: amount(0.8, '1', 'Exponent of the Zipf law of their popularity; 0: all are as popular.'),
-  cacheSize: count(100, 'files', 'Files that fit in the memory of each server; the policy is LRU.', { min: 0 }),
-  disk: times('28ms', 'Time of the one disk of a server for a file that is not in its memory.'),
-  tLow: count(25, 'requests', 'locality-aware: load below which a server may take over files of others.', { min: 0 }),
+  servers: count(10, 'servers', 'Number of servers, n; each serves one request at a time.', { max: 10_000 }),
+  rate: rate(8, 'Total arrival rate of requests (Poisson process).'),
+  work: times('exponential(1s)', 'Service time of a request, mean 1/mu.'),
+  loadPeriod: duration(0, 'Interval between load reports from each server; 0: the dispatcher is always up to date.'),
+  files: count(0, 'files', 'Number of distinct files; each request reads one. 0: requests read no files.'),
+  skew: amount(0.8, '1', 'Zipf exponent of file popularity; 0: all files are equally popular.'),
+  cacheSize: count(100, 'files', 'Number of files that fit in the LRU cache of each server.', { min: 0 }),
+  disk: times('28ms', 'Time to read a file from the single disk of a server after a cache miss.'),
+  tLow: count(25, 'requests', 'locality-aware: load below which a server takes over files of others.', { min: 0 }),
   tHigh: count(
     65,
     'requests',
-    'locality-aware: load above which a server gives files to one below tLow; at twice it, any.',
+    'locality-aware: load above which a server hands files to a server below tLow; at twice this load, to any server.',
   ),
 }
 
 export type Settings = Resolved<typeof parameters>
 
-/** A sentence saying what is wrong with a combination of parameters, or undefined when it is sound. */
+/** An error message for an invalid combination of parameters, or undefined. */
 export function parameterProblem({ policy, files, tLow, tHigh }: Settings): string | undefined {
   if ((policy === 'locality-aware' || policy === 'hash') && files === 0)
-    return `a dispatcher with the policy ${policy} looks at the file that a request asks for: set files to 1 or more.`
+    return `the policy ${policy} routes by the requested file: set files to 1 or more.`
   if (policy === 'central-queue' && files > 0)
-    return 'servers with a central queue have no files of their own: set files to 0, or choose another policy.'
+    return 'the policy central-queue does not support files: set files to 0, or choose another policy.'
   return tLow > tHigh ? `tLow is ${tLow} and tHigh ${tHigh}: expected tLow <= tHigh.` : undefined
 }
 
-/** Which of them have an effect only with others. */
+/** Parameters that take effect only with certain values of others. */
 export const dependsOn = {
   skew: { files: { not: 0 } },
   cacheSize: { files: { not: 0 } },

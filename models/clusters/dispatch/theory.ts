@@ -11,7 +11,7 @@ export const formulas = {
   utilisation: (p: Settings) => (p.files > 0 || load(p) >= 1 ? undefined : load(p)),
 }
 
-/** Work that comes over what the servers can do, without that of their disks. */
+/** Offered load per server, excluding disk time. */
 export function load({ rate, work, servers }: Settings): number {
   return (rate * work.mean) / servers
 }
@@ -28,7 +28,7 @@ function meanTime(p: Settings): number | undefined {
 }
 
 /**
- * Mean time at a server that gets every n-th request of a Poisson process, in mean service times.
+ * Mean time in system at a server that receives every n-th request of a Poisson process, in mean service times.
  * @param load below 1
  * @source E(n)/M/1: Kleinrock, Queueing Systems vol. 1 (1975), section 6.4: 1 / (1 - s), where s is the transform of the time between
  *   arrivals at mu (1 - s).
@@ -42,7 +42,7 @@ export function inTurn(servers: number, load: number): number {
   return 1 / (1 - waits)
 }
 
-/** Each server has a queue of its own, or nearly one with the others where the dispatcher looks for the shortest. */
+/** One queue per server, or approximately one shared queue when the dispatcher picks the shortest. */
 export function queues({ policy, rate, work, servers }: Settings): readonly OpenQueue[] {
   const isApart = policy === 'random' || policy === 'round-robin'
   return [

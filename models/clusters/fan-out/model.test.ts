@@ -17,13 +17,13 @@ describe('a root', () => {
     expect([slow, extraRequests]).toEqual([0, 0])
   })
 
-  it('gains nothing by asking servers again that are all slow', () => {
+  it('gains nothing by hedging when all servers are slow', () => {
     const { meanTime, extraRequests } = run({ leafTime: '1s' })
     expect(meanTime).toBeCloseTo(1, 12)
     expect(extraRequests).toBe(1)
   })
 
-  it('asks nobody any more when it has its answer', () => {
+  it('sends no hedged requests after it has responded', () => {
     expect(run({ needed: 50 })['extraRequests']).toBe(0)
     expect(run({ needed: 50 })['meanTime']).toBeCloseTo(0.005, 12)
   })
@@ -33,7 +33,7 @@ describe('a root', () => {
   })
 })
 
-it('knows how many answers are slow with and without second requests', () => {
+it('has a closed form for slow queries with and without hedging', () => {
   const slow = (parameters: Given) =>
     formulas.slow(resolveParameters(model, { leafTime: 'exponential(10ms)', ...parameters }).resolved)
   expect(slow({ leaves: 1, hedgeAfter: 'unlimited' })).toBeCloseTo(Math.exp(-10), 12)

@@ -7,17 +7,17 @@ import { formulas } from './theory.ts'
 
 export default defineModel({
   name: 'clusters/fan-out',
-  title: 'A query that many servers answer together',
+  title: 'Fan-out and tail latency',
   source: 'Dean and Barroso, The tail at scale, Communications of the ACM 56(2), 2013',
   parameters,
   metrics: {
-    meanTime: { unit: 's', doc: 'Mean time from the query of a user to the answer of the root.' },
+    meanTime: { unit: 's', doc: 'Mean response time of a query.' },
     p50Time: { unit: 's', doc: 'Median response time.', quantile: 0.5 },
     p99Time: { unit: 's', doc: '99th percentile of the response time.', quantile: 0.99 },
     p999Time: { unit: 's', doc: '99.9th percentile of the response time.', quantile: 0.999 },
-    slow: { unit: '1', doc: 'Share of the queries that take longer than users call fast.' },
-    extraRequests: { unit: '1', doc: 'Second requests to a leaf over first ones.' },
-    harvest: { unit: '1', doc: 'Share of the leaves whose data is in the answer.' },
+    slow: { unit: '1', doc: 'Fraction of queries whose response time exceeds `slowFrom`.' },
+    extraRequests: { unit: '1', doc: 'Number of hedged (duplicate) requests per original leaf request.' },
+    harvest: { unit: '1', doc: 'Fraction of the leaf servers whose data is included in a response.' },
   },
   theory: formulas,
   run: { warmUp: 2, horizon: 52, replications: 10 },

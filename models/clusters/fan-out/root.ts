@@ -2,8 +2,8 @@ import type { Simulation } from '../../../engine/index.ts'
 import { answersNeeded, type Settings } from './parameters.ts'
 
 /**
- * Asks all leaves at once, slow ones a second time, and answers when enough of them have. No request waits for another one, so the times
- * of the leaves are drawn with the query and need no events of their own: that is what makes a million of rare events affordable.
+ * Queries all leaves in parallel, hedges the slow ones, and responds once enough have. Requests never queue, so leaf times are drawn with
+ * the query and need no events of their own, which makes a million rare events affordable.
  */
 export function rootOf(sim: Simulation, p: Settings) {
   const needed = answersNeeded(p)
@@ -29,7 +29,7 @@ export function rootOf(sim: Simulation, p: Settings) {
     }
     const end = needed === leaves ? longest : times.toSorted()[needed - 1]!
     requests.increment(leaves)
-    // With its answer the root asks nobody any more.
+    // No hedged requests are sent after the root has responded.
     if (end > hedgeAfter) repeats.increment(late)
     return end
   }

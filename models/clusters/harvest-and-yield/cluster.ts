@@ -5,28 +5,28 @@ import type { Settings } from './parameters.ts'
 
 const refused = failure('cluster', 'refused')
 
-/** Nodes that answer queries, and what is done when they cannot answer all of them. */
+/** The nodes that serve queries, and their admission control. */
 export function clusterOf(sim: Simulation, p: Settings) {
   const isReplicated = p.layout === 'replicated'
   const seen = {
-    /** Data that the answers come from, over all data. */
+    /** Fraction of the data that responses reflect. */
     harvest: sim.tally('harvest'),
     offered: sim.counter('offered'),
-    /** Queries that are answered while their user still waits. */
+    /** Queries answered before their deadline. */
     answered: sim.counter('answered'),
-    /** Work that comes for a living node over what it can do, and that beyond it for all of them over what the cluster can, over time. */
+    /** Offered load per live node, and the load above the live nodes' capacity as a fraction of the cluster's, over time. */
     nodeLoad: sim.timeWeighted('load of a node', p.load),
     excess: sim.timeWeighted('excess', Math.max(0, p.load - 1)),
-    /** When the last query came that was answered in time, s. */
+    /** Arrival time of the last query that met its deadline, s. */
     lastInTime: NaN,
   }
   const costs = sim.stream('costs')
-  // Partitions work on the same queries at the same time: one server stands for all of them. Whoever loses his node goes on at another.
+  // Partitions work on the same queries in lockstep, so one server represents them all. A query whose node fails resumes on another.
   const capacity = isReplicated ? p.nodes : 1
   const servers = new Resource(sim, { name: 'nodes', capacity, discipline: 'preemptive' })
-  /** Queries inside, cheap and dear. */
+  /** Queries in the system: cheap and expensive. */
   const present: [number, number] = [0, 0]
-  /** Share of the data that living nodes have. */
+  /** Fraction of the data on live nodes. */
   let data = 1
 
   function* call(job: Job): ProcessBody<Outcome> {
@@ -48,7 +48,7 @@ export function clusterOf(sim: Simulation, p: Settings) {
     return undefined
   }
 
-  /** Nodes have gone or come back. */
+  /** Called when nodes go down or recover. */
   function follow(alive: number): void {
     const able = isReplicated ? alive / p.nodes : Math.min(1, alive)
     servers.setCapacity(isReplicated ? alive : able)

@@ -28,18 +28,18 @@ describe('a cluster', () => {
     expect(queriesLost).toBeCloseTo(0.7 * 599, 9)
   })
 
-  it('loses as much work by each plan, with an odd number of nodes too', () => {
+  it('loses the same capacity under each upgrade strategy, also with an odd number of nodes', () => {
     const lost = (upgrade: string) => run({ upgrade, nodes: 3, dqPerNode: 0.1 }, 3600)['dqLost']
     for (const plan of ['rolling', 'big-flip', 'fast-reboot']) expect(lost(plan)).toBeCloseTo(600, 9)
   })
 
-  it('has the queries of a node that goes down done by the others', () => {
+  it('fails the queries of a node over to the others', () => {
     // Two queries of 100 s each at most are inside; nobody is left behind.
     const { yield: answered } = run({ nodes: 2, dqPerNode: 0.01, cost: 1, load: 0.05, upgrade: 'rolling' }, 100_000)
     expect(answered).toBeGreaterThan(0.98)
   })
 
-  it('loses nothing while its nodes can do what comes', () => {
+  it('loses nothing while its live nodes can handle the load', () => {
     expect(run({ load: 0.5 })).toMatchObject({ queriesLost: 0, dqLost: 0 })
     // Twice what it can do: as much again is lost in 600 s.
     expect(run({ load: 2, admission: 'bound' })['queriesLost']).toBeCloseTo(600, 9)
@@ -52,7 +52,7 @@ describe('a cluster', () => {
 })
 
 it('refuses more dead nodes than there are, and repairs that never end', () => {
-  expect(() => resolveParameters(model, { dead: 5 })).toThrow(/no more can be dead than there are/)
+  expect(() => resolveParameters(model, { dead: 5 })).toThrow(/expected dead <= nodes/)
   for (const mttr of ['1000h', '2000h'])
     expect(() => resolveParameters(model, { mtbf: '1000h', mttr })).toThrow(/repaired before it fails again/)
 })

@@ -3,8 +3,8 @@ import { alternateUpAndDown } from '../../contract/faults/up-and-down.ts'
 import type { Settings } from './parameters.ts'
 
 /**
- * Nodes that are down, over time: some are dead, some fail and are repaired, and all are upgraded.
- * @param onChange called whenever one has gone or come back
+ * Number of nodes down over time: permanently dead, under repair, or being upgraded.
+ * @param onChange called whenever a node goes down or recovers
  */
 export function nodesDown(sim: Simulation, p: Settings, onChange: (alive: number) => void): TimeWeighted {
   const down = sim.timeWeighted('down')

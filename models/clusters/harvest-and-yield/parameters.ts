@@ -2,33 +2,33 @@ import { durationProblem } from '../../contract/durations.ts'
 import { amount, choice, count, duration, law, rate, type Resolved } from '../../definition.ts'
 
 export const parameters = {
-  nodes: count(4, 'nodes', 'Nodes of the cluster, n.', { max: 10_000 }),
-  dqPerNode: rate(1, 'Queries per second that a node can answer from all data: the more data, the fewer queries.'),
-  layout: choice(['replicated', 'partitioned'], 'Nodes have all data, and one answers a query; or a part, and all do.'),
-  load: amount(0.7, '1', 'Work that comes over what all nodes can do.', { above: 0 }),
-  cost: law({ default: 'exponential(1)', unit: 'queries', doc: 'Work of a query; dqPerNode is for those of 1.' }),
+  nodes: count(4, 'nodes', 'Number of nodes in the cluster, n.', { max: 10_000 }),
+  dqPerNode: rate(1, 'Capacity of a node in queries per second over the full data; less data allows more queries.'),
+  layout: choice(['replicated', 'partitioned'], 'Each node holds all data, or one shard that all queries read.'),
+  load: amount(0.7, '1', 'Offered load as a fraction of the capacity of the whole cluster.', { above: 0 }),
+  cost: law({ default: 'exponential(1)', unit: 'queries', doc: 'Relative cost of a query; dqPerNode assumes 1.' }),
   admission: choice(
     ['none', 'bound', 'cheap-first', 'less-data'],
-    'What is done when too many come: nothing; refuse who finds too many inside; serve the cheap first and refuse the dear; or answer from a part of the data.',
+    'Admission control under overload: none; reject at queueBound queries in the system; serve cheap queries first and reject expensive ones; or answer from part of the data.',
   ),
-  queueBound: count(10, 'queries', 'Queries inside from which on that is done; cheap and dear ones are counted apart.'),
-  patience: duration('unlimited', 'Time after which an answer is of no use; work on it goes on.', { above: 0 }),
+  queueBound: count(10, 'queries', 'Queries in the system at which admission control acts; cheap-first: per class.'),
+  patience: duration('unlimited', 'Deadline of a query; late queries are still served but do not count.', { above: 0 }),
   upgrade: choice(
     ['none', 'rolling', 'big-flip', 'fast-reboot'],
-    'Which nodes are upgraded at a time, from the beginning of the run on: one after the other, each half, or all.',
+    'Upgrade strategy, starting at time 0: none, one node at a time, half of the nodes at a time, or all at once.',
   ),
-  upgradeTime: duration('10min', 'Time for which a node is down for its upgrade, u.', { above: 0 }),
-  dead: count(0, 'nodes', 'Nodes that are dead all the time, k.'),
+  upgradeTime: duration('10min', 'Downtime of a node during its upgrade, u.', { above: 0 }),
+  dead: count(0, 'nodes', 'Number of nodes that are down for the whole run, k.'),
   mtbf: duration('1000h', 'Mean time between failures of a node, repair included.', { above: 0, unlimited: true }),
   mttr: duration('1h', 'Mean time to repair a node.'),
 }
 
 export type Settings = Resolved<typeof parameters>
 
-/** A sentence saying what is wrong with a combination of parameters, or undefined when it is sound. */
+/** An error message for an invalid combination of parameters, or undefined. */
 export function parameterProblem({ nodes, dead, mtbf, mttr, cost }: Settings): string | undefined {
-  if (dead > nodes) return `dead is ${dead} and nodes ${nodes}: no more can be dead than there are.`
+  if (dead > nodes) return `dead is ${dead} and nodes ${nodes}: expected dead <= nodes.`
   if (mttr >= mtbf) return `mttr is ${mttr} s and mtbf ${mtbf} s: a node has to be repaired before it fails again.`
-  if (cost.mean === 0) return 'cost is 0: queries without work load no cluster.'
+  if (cost.mean === 0) return 'cost is 0: expected a positive mean.'
   return durationProblem({ cost })
 }

@@ -5,7 +5,7 @@ export const formulas = {
   uptime: (p: Settings) => (p.upgrade === 'none' && p.dead === 0 ? uptimeOfNode(p) : undefined),
 }
 
-/** Share of the time for which a node that may fail is up. @source Brewer, Lessons from giant-scale services (2001), equation 1. */
+/** Availability of a node. @source Brewer, Lessons from giant-scale services (2001), equation 1. */
 function uptimeOfNode({ mtbf, mttr }: Settings): number {
   return mtbf === Infinity ? 1 : (mtbf - mttr) / mtbf
 }

@@ -5,7 +5,7 @@ import model from './model.ts'
 import { Line } from '../../shared/queue/line.ts'
 import { Phase, type Task, Worker } from './phase.ts'
 
-it('gives maps to those that have their blocks, and then to whoever asks', () => {
+it('assigns data-local maps first, and then any others', () => {
   const maps = new Phase(5)
   const blocks = new Line<Task>()
   for (const i of [3, 1]) blocks.push(maps.tasks[i]!)
@@ -18,7 +18,7 @@ it('gives maps to those that have their blocks, and then to whoever asks', () =>
   expect(maps.remote).toBe(3)
 })
 
-it('lays blocks on all workers alike', () => {
+it('spreads blocks evenly over the workers', () => {
   const job = { workers: 4, mapTasks: 4000, reduceTasks: 0, replicas: 1, blockSize: 1 }
   // If all lay on one, the others would fetch 3000.
   expect(run(job)['network']).toBeLessThan(300)
@@ -50,7 +50,7 @@ const run = (parameters: Record<string, PlainValue>, replication = 0) =>
   simulate(model, { parameters: { ...plain, ...parameters }, seed: '1', replication, warmUp: 0, horizon: 1e6 })
     .responses
 
-it('copies a task once, though it has begun twice', () => {
+it('backs up a task only once, even if it has started twice', () => {
   // Two end at 10 s and leave two workers idle; the third task was killed, and runs from 5 to 15 s.
   const killed = { workers: 3, mapTasks: 3, reduceTasks: 0, killed: 1, killedAt: '5s', backup: true }
   expect(run(killed)).toMatchObject({ copies: 1, makespan: 15 })
@@ -62,7 +62,7 @@ it('fetches all again for a reduce task that was killed while it waited for the 
   expect(run(killed)).toMatchObject({ mapsDone: 30, makespan: 51 })
 })
 
-it('does maps again that were lost, and holds up nobody who has fetched them', () => {
+it('re-executes lost maps without blocking reduce tasks that have fetched them', () => {
   const killed = { workers: 4, mapTasks: 4, reduceTasks: 1, fetchTime: '5s', killed: 1, killedAt: '15s' }
   const found = Array.from({ length: 10 }, (_, replication) => run(killed, replication))
   for (const { mapsDone } of found) expect(mapsDone).toBe(25)

@@ -26,7 +26,7 @@ describe('a job', () => {
     expect(run({ fetchTime: '30s' })['makespan']).toBe(51)
   })
 
-  it('is as slow as its slowest task, unless an idle worker does that too', () => {
+  it('is as slow as its slowest task, unless that gets a backup', () => {
     const slow = { mapTasks: 5, reduceTasks: 0, slowFraction: 0.2 }
     const spans = (backup: boolean) => Array.from({ length: 20 }, (_, i) => run({ ...slow, backup }, i)['makespan']!)
     const [alone, copied] = [spans(false), spans(true)]
@@ -34,7 +34,7 @@ describe('a job', () => {
     expect(Math.min(...copied.map((span, i) => span - alone[i]!))).toBeLessThan(-20)
   })
 
-  it('copies nothing that ends when the others do', () => {
+  it('starts no backup of a task that ends with the others', () => {
     expect(run({ mapTasks: 4, reduceTasks: 0 })['copies']).toBe(0)
     expect(run({ mapTasks: 3, reduceTasks: 0 })['copies']).toBe(1)
   })
@@ -60,5 +60,5 @@ it('knows the makespan of one wave', () => {
   // Nobody is idle who could copy the only task.
   expect(span({ ...wave, workers: 1, mapTasks: 1 })).toBeUndefined()
   expect(span({})).toBeUndefined()
-  expect(() => span({ killed: 5 })).toThrow(/no more can be killed than there are/)
+  expect(() => span({ killed: 5 })).toThrow(/expected killed <= workers/)
 })

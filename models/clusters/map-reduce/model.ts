@@ -6,18 +6,18 @@ import { formulas } from './theory.ts'
 
 export default defineModel({
   name: 'clusters/map-reduce',
-  title: 'Stragglers of a map-reduce job',
+  title: 'Stragglers in a MapReduce job',
   source: 'Dean and Ghemawat, MapReduce: simplified data processing on large clusters, OSDI 2004',
   parameters,
   dependsOn,
   metrics: {
-    makespan: { unit: 's', doc: 'Time from the beginning of the job to its end.' },
-    mapsDone: { unit: 's', doc: 'Time from the beginning of the job until the last map ends, repeated ones included.' },
-    tail: { unit: 's', doc: 'Time for which the last hundredth of the tasks takes longer than all others.' },
-    copies: { unit: 'tasks', doc: 'Second copies of tasks that idle workers have begun.' },
-    deaths: { unit: 'workers', doc: 'Workers that have died during the job.' },
-    undisturbed: { unit: '1', doc: 'Share of the jobs during which no worker has died.', proportion: true },
-    network: { unit: 'B', doc: 'Bytes that have gone from one machine to another.' },
+    makespan: { unit: 's', doc: 'Time from the start of the job to its completion.' },
+    mapsDone: { unit: 's', doc: 'Time from job start until the last map task ends, re-executions included.' },
+    tail: { unit: 's', doc: 'Time from when 99 % of the tasks are complete until the job ends.' },
+    copies: { unit: 'tasks', doc: 'Number of backup tasks (speculative copies) started.' },
+    deaths: { unit: 'workers', doc: 'Number of worker failures during the job.' },
+    undisturbed: { unit: '1', doc: 'Fraction of jobs with no worker failure.', proportion: true },
+    network: { unit: 'B', doc: 'Total bytes transferred between machines.' },
   },
   theory: formulas,
   run: { warmUp: 0, horizon: 100_000, replications: 10 },
@@ -31,7 +31,7 @@ export default defineModel({
     const mapsAreDone = sim.gate('maps are done')
     const times = sim.stream('task times')
 
-    /** Gives idle workers what waits, and when nothing does, copies of what runs. */
+    /** Assigns pending tasks to idle workers, or backup copies of running tasks if none is pending. */
     function assign(phase: Phase): void {
       for (let worker = phase.idle.at(-1); worker !== undefined; worker = phase.idle.at(-1)) {
         const task = phase.next(phase === maps ? worker.blocks : undefined, p.backup)
@@ -43,7 +43,7 @@ export default defineModel({
         worker.attempts.set(phase, attempt)
       }
     }
-    /** Once all has ended that ends at this instant: nobody copies that. */
+    /** Assigns after all completions of this instant, so that a task that is finishing gets no backup. */
     const assignSoon = (): void => void sim.schedule(0, () => [maps, reduces].forEach(assign), Order.late)
 
     function* work(phase: Phase, task: Task, worker: Worker): ProcessBody {
@@ -56,7 +56,7 @@ export default defineModel({
         }
         task.isDone = true
       } finally {
-        // The worker may have died, or another one have been sooner.
+        // The worker may have failed, or another copy may have finished first.
         task.attempts.delete(worker)
         phase.idle.push(worker)
         if (!task.isDone && task.attempts.size === 0) phase.repeat(task)
@@ -69,7 +69,7 @@ export default defineModel({
       if (phase === last) sim.stop()
     }
 
-    /** A worker is gone with what it works on and what is on its disk; another one takes its place. */
+    /** A failed worker loses its running tasks and its local output, and is replaced. */
     function die(worker: Worker): void {
       deaths.increment()
       for (const attempt of worker.attempts.values()) attempt.cancel()
@@ -93,7 +93,7 @@ export default defineModel({
     return () => {
       const makespan = last.left === 0 ? last.doneAt.at(-1)! : NaN
       const doneAt = [...maps.doneAt, ...reduces.doneAt].toSorted((a, b) => a - b)
-      // Shares of all data. Of what a reduce task reads, its own machine has a part.
+      // Fractions of all data. Part of a reduce task's input is already on its own machine.
       const fetched = (reduces.remote / Math.max(1, p.reduceTasks)) * (1 - 1 / p.workers)
       const copied = (p.replicas - 1) * (last.doneAt.length / last.tasks.length)
       return {

@@ -1,17 +1,17 @@
 import type { Begun } from '../../../engine/index.ts'
 import { Line } from '../../shared/queue/line.ts'
 
-/** A part of the job. */
+/** A map or reduce task. */
 export interface Task {
   isDone: boolean
-  /** Who works on it. */
+  /** The running copies, by worker. */
   readonly attempts: Map<Worker, Begun<void>>
 }
 
 /** A machine for one map and one reduce task at a time. */
 export class Worker {
   readonly attempts = new Map<Phase, Begun<void>>()
-  /** Maps whose blocks are on its disk, and those whose output is. */
+  /** Map tasks whose input block is on this worker's disk, and those whose output is. */
   readonly blocks = new Line<Task>()
   readonly finished: Task[] = []
 }
@@ -21,13 +21,13 @@ export class Phase {
   readonly tasks: readonly Task[]
   /** Tasks that are not done. */
   left = 0
-  /** When tasks were done, s; some are done again. */
+  /** Completion times of tasks, s, including re-executions. */
   readonly doneAt: number[] = []
-  /** Tasks that were begun where their blocks are not. */
+  /** Number of tasks started on a worker that does not hold their block. */
   remote = 0
   readonly idle: Worker[] = []
   private readonly waiting = new Line<Task>()
-  /** In the order in which they are copied. */
+  /** Started tasks, in the order in which they get backups. */
   private readonly begun = new Line<Task>()
 
   constructor(count: number) {
@@ -35,14 +35,14 @@ export class Phase {
     for (const task of this.tasks) this.repeat(task)
   }
 
-  /** Has a task wait that was lost with its worker; and all of them at the beginning. */
+  /** Queues a task: every task at the start, and later those lost with their worker. */
   repeat(task: Task): void {
     if (task.isDone) this.left++
     task.isDone = false
     this.waiting.push(task)
   }
 
-  /** What is done next: a task whose block is at hand, any other that waits, or a copy of one that runs. */
+  /** The next task to run: a data-local one, any other pending one, or a backup of a running one. */
   next(blocks: Line<Task> | undefined, copies: boolean): Task | undefined {
     const local = first(blocks, 0)
     const task = local ?? first(this.waiting, 0) ?? (copies ? first(this.begun, 1) : undefined)
@@ -53,7 +53,7 @@ export class Phase {
   }
 }
 
-/** The first task of a line on which so many work; those before it are done or taken, and go. */
+/** The first unfinished task in `line` with `attempts` running copies; tasks ahead of it are dropped. */
 function first(line: Line<Task> | undefined, attempts: number): Task | undefined {
   for (let task = line?.shift(); task !== undefined; task = line?.shift())
     if (!task.isDone && task.attempts.size === attempts) return task

@@ -6,7 +6,7 @@ import type { Settings } from './parameters.ts'
 export const formulas = { makespan: oneWave }
 
 /**
- * Mean time of maps that all run at the same time, s, with a worker for each and none to spare.
+ * Mean makespan of a single wave of map tasks, s, with exactly one worker per task.
  * @source Counting: the last ends late with probability 1 - (1 - p)^n, and with copies only where some task is slow twice.
  */
 function oneWave(p: Settings): number | undefined {
@@ -17,7 +17,7 @@ function oneWave(p: Settings): number | undefined {
   const slow = anySlow(slowFraction)
   const extra = slowFactor - 1
   if (!backup) return startup + taskTime.mean * (1 + slow * extra)
-  // Copies begin when the others are done, who have to be as many as the slow ones.
+  // Backups start when the normal tasks finish, so these must be at least as many as the stragglers.
   if (atLeast(mapTasks, Math.floor(mapTasks / 2) + 1, slowFraction) > 0.0001) return undefined
   const twice = anySlow(slowFraction * slowFraction)
   return startup + taskTime.mean * (1 + (slow - twice) * Math.min(1, extra) + twice * extra)

@@ -3,19 +3,19 @@ import type { Settings } from './parameters.ts'
 
 const day = 86_400
 
-/** More than anybody sends: slices do not come to an end. */
+/** More than any slice can send, so transfers never finish. */
 const endless = 1e30
 
-/** A slice that sends what it may, among others that share its link. @returns what reads its metrics */
+/** A slice that sends as fast as its limits allow on a shared link. @returns a function that reads its metrics */
 export function watchSlice(sim: Simulation, p: Settings) {
   const seen = {
-    /** What it sends, bit/s. */
+    /** Sending rate, bit/s. */
     rate: sim.timeWeighted('rate'),
-    /** When the first day's budget was nearly spent, s, and the rates before and after that, bit/s; NaN as long as it is not. */
+    /** When throttling began on the first day, s, and the rates before and after, bit/s; NaN until then. */
     cappedAfter: NaN,
     firstRate: NaN,
     cappedRate: NaN,
-    /** The most that it has sent beyond its rate in the long run, bits. */
+    /** Largest amount sent above the long-run rate limit, bits. */
     excess: 0,
   }
   const fluid = new Fluid(sim)
@@ -26,7 +26,7 @@ export function watchSlice(sim: Simulation, p: Settings) {
   })
   const activity = fluid.start({ constraints, amount: endless, share: p.weight, bound: p.wants })
 
-  /** The bucket is full in the morning: whoever has spent his budget has sent little since. */
+  /** The bucket is full each morning: a slice that used up its quota has sent little since. */
   function* sendForDay(): ProcessBody {
     const midnight = sim.now + day
     const budget = 8 * p.dailyBytes

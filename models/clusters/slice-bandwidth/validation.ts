@@ -1,7 +1,7 @@
 import { claimsWith, type Claim } from '../../claim.ts'
 
 const filling =
-  'Max-min fairness: Bertsekas and Gallager, Data Networks, 2nd ed. (1992), section 6.5.2: who wants less than an equal share gets it'
+  'Max-min fairness: Bertsekas and Gallager, Data Networks, 2nd ed. (1992), section 6.5.2: a demand below an equal share is met in full'
 const manager = 'PlanetLab node manager, bwmon.py, 2007: rule and defaults; arithmetic'
 const bucket = 'Token bucket: at most sigma + rho t in any time t; full speed until it is empty'
 
@@ -12,7 +12,7 @@ const claim = claimsWith({ source: manager, run: { horizon: 86_400, replications
 
 const shared = (wants: number, others: string, rate: number, weights: Claim['parameters'] = {}): Claim =>
   claim(
-    `A slice that wants ${wants} of 100 Mb/s beside others that want ${others.replaceAll(':', ', ')} gets ${rate.toFixed(rate % 1 === 0 ? 0 : 2)}${'weight' in weights ? ' with twice their weight' : 'otherWeights' in weights ? ' if the last of them has twice the weight' : ''}.`,
+    `A slice that demands ${wants} of 100 Mb/s, while others demand ${others.replaceAll(':', ', ')}, gets ${rate.toFixed(rate % 1 === 0 ? 0 : 2)}${'weight' in weights ? ' with twice their weight' : 'otherWeights' in weights ? ' if the last of them has twice the weight' : ''}.`,
   )
     .from(filling)
     .with({ ...free, wants: `${wants}Mbps`, others, ...weights })
@@ -26,16 +26,16 @@ export default [
   shared(80, '5:10:40', 45),
   shared(40, '5:10:80', 85 / 3, { otherWeights: '1:1:2' }),
   shared(80, '5:10:40', 170 / 3, { weight: 2 }),
-  claim('A slice that always sends has its 10 Mb/s for an hour, and a modem for the rest of the day.')
+  claim('A slice that always sends gets 10 Mb/s for an hour, then modem speed for the rest of the day.')
     .tolerance({ relative: 0.001, reason: 'four digits' })
     .gives({ firstRate: 1e7, cappedAfter: 3711, cappedRate: 112_200, rate: 536_900, sent: 5_662_310 * 1024 }),
-  claim('With a budget for research networks of three times that it has them for three hours.')
+  claim('With the research network quota, three times as large, a slice gets 10 Mb/s for three hours.')
     .with({ dailyBytes: '17196646KiB' })
     .gives({ cappedAfter: (0.8 * 17_196_646 * 1024 * 8) / 1e7 }),
-  claim('A threshold of 90 % leaves it half as much for the rest of the day.')
+  claim('A threshold of 90 % instead of 80 % halves the rate for the rest of the day.')
     .with({ threshold: 0.9 })
     .gives({ cappedRate: (0.1 * 5_662_310 * 1024 * 8) / (86_400 - (0.9 * 5_662_310 * 1024 * 8) / 1e7) }),
-  claim('After a pause it may send a burst at full speed: never more than that beyond its rate.')
+  claim('After a pause a slice may send one burst at full speed, and never more than that above its rate limit.')
     .from(bucket)
     .with({ burst: '100MB', dailyBytes: 'unlimited', link: '1Gbps' })
     .run(run)

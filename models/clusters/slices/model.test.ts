@@ -17,7 +17,7 @@ describe('a slice of a machine', () => {
   })
 })
 
-it('does nothing for a task without work', () => {
+it('skips a task without work', () => {
   expect(run({ active: 0, work: 'empirical(0 1, 1 1)' })).toMatchObject({ slowdown: 1, slowest: 1 })
 })
 

@@ -6,15 +6,15 @@ import { formulas } from './theory.ts'
 
 export default defineModel({
   name: 'clusters/slices',
-  title: 'Slices of machines that many share',
+  title: 'CPU sharing among PlanetLab slices (tenants)',
   source: 'Bavier et al., Operating system support for planetary-scale network services, NSDI 2004',
   parameters,
   metrics: {
-    slowdown: { unit: '1', doc: 'Time that the part of a task takes on a machine over what it would take alone.' },
-    share: { unit: '1', doc: 'Share of the CPU that the watched slice gets meanwhile, on average over machines.' },
-    slowest: { unit: '1', doc: 'Slow-down of a task: that of its slowest part.' },
-    wait: { unit: 's', doc: 'Mean time until the slice runs when it wakes up.' },
-    crowded: { unit: '1', doc: 'Share of the machines on which more slices want the CPU than have a guarantee.' },
+    slowdown: { unit: '1', doc: 'Mean time a subtask takes on a shared machine divided by its time alone.' },
+    share: { unit: '1', doc: 'Mean fraction of a CPU that the observed slice (tenant) gets while it is active.' },
+    slowest: { unit: '1', doc: 'Mean slowdown of a parallel task, which is that of its slowest subtask.' },
+    wait: { unit: 's', doc: 'Mean time from when the observed slice (tenant) wakes up until it runs.' },
+    crowded: { unit: '1', doc: 'Fraction of machines with more active slices (tenants) than `guarantees`.' },
   },
   theory: formulas,
   run: { horizon: 300, replications: 10 },
@@ -28,7 +28,7 @@ export default defineModel({
     const wishes = sim.stream('wishes')
     const phases = sim.stream('phases')
 
-    /** The part of a task on one machine, beside those who want the CPU there now. @returns how long it takes */
+    /** Runs a subtask on one machine, competing with the slices active there. @returns its duration, s */
     function part(work: number): number {
       const others = successes(p.slices - 1, p.active, wishes)
       crowded.record(others + successes(1, p.active, wishes) > p.guarantees ? 1 : 0)
@@ -55,7 +55,7 @@ export default defineModel({
   },
 })
 
-/** How many of so many succeed, each with a probability of its own. */
+/** Number of successes in independent trials: a binomial sample. */
 function successes(trials: number, probability: number, stream: RandomStream): number {
   if (probability === 0 || probability === 1) return trials * probability
   let count = -1

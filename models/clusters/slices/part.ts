@@ -3,12 +3,12 @@ import { turnsOf } from '../../shared/cores/turns.ts'
 import type { Settings } from './parameters.ts'
 
 /**
- * Runs so many seconds of work beside rivals who are busy all the time.
+ * Runs `work` seconds of CPU time against rivals that are always runnable.
  * @returns the times from its wake-up until it runs, and until it ends, s
  */
 export function run(work: number, rivals: number, p: Settings, stream: RandomStream): { waited: number; took: number } {
   if (rivals === 0) return { waited: 0, took: work }
-  // One of the rivals runs when the slice wakes up, and has a part of his time slice left.
+  // When the slice wakes up, a rival is partway through its quantum.
   let time = p.quantum * stream.uniform01()
   const isNext = turnsOf({ ...p, turns: 'round-robin' }, rivals, stream)
   let waited: number | undefined

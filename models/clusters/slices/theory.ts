@@ -2,10 +2,10 @@ import { math } from '../../../engine/index.ts'
 import { atLeast } from '../../shared/formulas/binomial.ts'
 import type { Settings } from './parameters.ts'
 
-/** Slices up to which sums over all numbers of busy ones are worth their time. */
+/** Largest number of slices for which the binomial sums are computed. */
 const few = 1000
 
-/** The closed forms of the metrics, for work that takes many time slices; each undefined where it does not apply. */
+/** Closed forms of the metrics, for work of many quanta; each undefined where it does not apply. */
 export const formulas = {
   slowdown: (p: Settings) => mean(p, (rivals) => 1 / shareOf(p, rivals)),
   share: (p: Settings) => mean(p, (rivals) => shareOf(p, rivals)),
@@ -16,14 +16,14 @@ export const formulas = {
     guarantees >= slices ? 0 : atLeast(slices, guarantees + 1, active),
 }
 
-/** What the watched slice gets beside so many rivals: its reservation, and its part of the rest. */
+/** CPU share of the observed slice against `rivals`: its reservation plus its weighted part of the rest. */
 function shareOf({ reservation, weight }: Settings, rivals: number): number {
   return reservation + ((1 - reservation) * weight) / (weight + rivals)
 }
 
 /**
- * Mean of what grows or falls with the number of rivals on a machine; of several machines, of the one with most of them.
- * @source Binomial law of the busy slices: Feller, vol. 1 (1968), VI.2.
+ * Expected value of a monotonic function of the number of rivals; with several machines, on the most crowded one.
+ * @source Binomial distribution of the busy slices: Feller, vol. 1 (1968), VI.2.
  */
 function mean(p: Settings, of: (rivals: number) => number, machines = 1): number | undefined {
   const { slices, active, scheduler, processes } = p

@@ -1,6 +1,6 @@
 import { claimsWith, pairs, type Claim } from '../../claim.ts'
 
-const binomial = 'Binomial law of the busy slices: Feller, vol. 1 (1968), VI.2'
+const binomial = 'Binomial distribution of the busy slices: Feller, vol. 1 (1968), VI.2'
 const mechanism = 'By mechanism'
 
 /** One other slice, which is always busy. */
@@ -11,23 +11,23 @@ const claim = claimsWith({ run: { horizon: 4000, replications: 5 } })
 
 const isolated = (processes: number, scheduler: string, slowdown: number): Claim =>
   claim(
-    `Beside a slice with ${processes} busy process${processes > 1 ? 'es' : ''} another one is ${slowdown} times as slow when the CPU is shared among ${scheduler === 'per-slice' ? 'slices' : 'processes'}.`,
+    `Next to a slice with ${processes} busy process${processes > 1 ? 'es' : ''}, the slowdown is ${slowdown} when the CPU is shared among ${scheduler === 'per-slice' ? 'slices' : 'processes'}.`,
   )
     .from(mechanism)
     .with({ ...neighbour, processes, scheduler })
     .gives({ slowdown })
 
 export default [
-  claim('Among a hundred slices of which a tenth is busy one gets a tenth of the CPU, and is 10.9 times as slow.')
+  claim('Among 100 slices, each active 10 % of the time, a slice gets a tenth of the CPU; its slowdown is 10.9.')
     .from(`${binomial}: 1 + (N - 1) p; (1 - (1 - p)^N) / N p`)
     .gives({ slowdown: 10.9, share: 0.1, slowest: 18.12 }),
-  claim('With parts on ten machines a task is 15.7 times as slow: the slowest one counts.')
+  claim('A task spread over ten machines has a slowdown of 15.7, that of its slowest subtask.')
     .from(`${binomial}, the largest of m`)
     .with({ machines: 10 })
     .run({ horizon: 20_000, replications: 5 })
     .gives({ slowest: 15.69 }),
   ...pairs({ 10: 0.4168, 15: 0.0399, 20: 0.00081 }).map(([guarantees, crowded]) =>
-    claim(`More than ${guarantees} of a hundred slices want the CPU ${(crowded * 100).toFixed(2)} % of the time.`)
+    claim(`More than ${guarantees} of a hundred slices are active ${(crowded * 100).toFixed(2)} % of the time.`)
       .from(`${binomial}: its tail`)
       .with({ guarantees, work: '10ms' })
       .run({ horizon: guarantees === 20 ? 1000 : 100, replications: 10 })
@@ -37,7 +37,7 @@ export default [
   ...[1, 10, 100].map((processes) => isolated(processes, 'per-slice', 2)),
   ...[1, 10, 100].map((processes) => isolated(processes, 'per-process', processes + 1)),
   claim('A slice that wakes up among fifty busy ones waits for half a second.')
-    .from('Arithmetic: (k - 1/2) q, for one of them is in the middle of its time slice')
+    .from('Arithmetic: (k - 1/2) q, as one of them is halfway through its quantum')
     .with({ machines: 10, slices: 51, active: 1 })
     .gives({ wait: 0.495 }),
   ...[10, 50].map((slices) =>
@@ -52,7 +52,7 @@ export default [
     .with({ machines: 10, slices: 10, active: 1, weight: 3, work: '10s' })
     .run(run)
     .gives({ share: 0.25, slowdown: 4 }),
-  claim('Longer time slices leave the shares as they are, and let a slice that wakes up wait for longer.')
+  claim('A longer quantum leaves CPU shares unchanged but makes a waking slice wait longer.')
     .from('Arithmetic: (k - 1/2) q')
     .with({ machines: 10, slices: 11, active: 1, quantum: '100ms', work: '10s' })
     .gives({ wait: 0.95, slowdown: 11 }),

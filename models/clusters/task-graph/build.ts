@@ -2,10 +2,10 @@ import { Order, type ProcessBody, type Simulation, Store } from '../../../engine
 import type { Task } from './graphs.ts'
 import type { Settings } from './parameters.ts'
 
-/** Does all tasks: a free machine takes the first ready one of the list, and is never idle while one is ready. */
+/** List scheduling: a free machine takes the first ready task of the list, and never idles while one is ready. */
 export function* build(sim: Simulation, p: Settings, tasks: readonly Task[], list: readonly number[]): ProcessBody {
   const done = sim.once('build')
-  /** By task: its place in the list, those that need it, and how much it still needs, the preparation by the master included. */
+  /** Per task: position in the list, successors, and number of unmet dependencies (preparation by the master counts as one). */
   const places: number[] = []
   const followers: number[][] = tasks.map(() => [])
   const missing = tasks.map(({ needs }) => needs.length + 1)
@@ -13,11 +13,11 @@ export function* build(sim: Simulation, p: Settings, tasks: readonly Task[], lis
     places[task] = place
     for (const need of tasks[task]!.needs) followers[need]!.push(task)
   }
-  /** Places of the tasks that are ready. */
+  /** List positions of the ready tasks. */
   const ready = new Store<number>(sim, { name: 'ready tasks', order: (a, b) => a - b })
   let [free, left] = [p.machines, list.length]
 
-  /** A task has something that it needs. */
+  /** One dependency of a task is met. */
   function supply(task: number): void {
     if (--missing[task]! === 0) ready.offer(places[task]!)
   }
@@ -33,7 +33,7 @@ export function* build(sim: Simulation, p: Settings, tasks: readonly Task[], lis
     free++
     for (const next of followers[task]!) supply(next)
     if (--left === 0) done.succeed()
-    // All that ends at this instant has ended before machines choose.
+    // Machines choose only after all completions of this instant.
     else sim.schedule(0, choose, Order.late)
   }
 

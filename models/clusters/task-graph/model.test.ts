@@ -31,7 +31,7 @@ describe('list scheduling', () => {
     expect(listed('last 1 first\nother 2\nfirst 2', { machines: 1 })).toMatchObject({ makespan: 5, longestChain: 3 })
   })
 
-  it('begins with the longest task, or with the one that most work waits for', () => {
+  it('starts with the longest task, or with the head of the critical path', () => {
     const graph = 'first 1\nsecond 6 first\nother 3\nanother 3'
     const on = (order: string) => listed(graph, { machines: 2, order })['makespan']
     // Both others run until 3 s, and the chain of 7 s after them; or the chain runs beside both others.
@@ -45,9 +45,9 @@ describe('list scheduling', () => {
 
   it.each([
     ['a 1\nb x', 'line 2: the time is "x"'],
-    ['a 1 c', 'line 1: it needs "c", which no line names'],
-    ['c 1\na 1 b\nb 1 a', 'some tasks need each other in a circle'],
-    ['c 1\na 1\n\na 2', 'line 2: "a" stands on another line too'],
+    ['a 1 c', 'line 1: the dependency "c" is not defined'],
+    ['c 1\na 1 b\nb 1 a', 'the dependencies form a cycle'],
+    ['c 1\na 1\n\na 2', 'line 2: "a" is defined more than once'],
     ['a 0\n', 'has no task that takes time'],
   ])('says what is wrong with the list %j', (text, problem) => {
     expect(() => listed(text)).toThrow(problem)

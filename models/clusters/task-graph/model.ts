@@ -7,16 +7,16 @@ import { formulas } from './theory.ts'
 
 export default defineModel({
   name: 'clusters/task-graph',
-  title: 'Tasks that need each other, on many machines',
+  title: 'List scheduling of a task graph (DAG)',
   source: 'Graham, Bounds on multiprocessing timing anomalies, SIAM Journal on Applied Mathematics 17(2), 1969',
   parameters,
   dependsOn,
   metrics: {
     makespan: { unit: 's', doc: 'Time until all tasks are done.' },
-    work: { unit: 's', doc: 'Time of all tasks together, W.' },
-    speedUp: { unit: '1', doc: 'How many times faster that is than one machine.', ratio: ['work', 'makespan'] },
-    idle: { unit: '1', doc: 'Share of the time of the machines in which they have no task.' },
-    longestChain: { unit: 's', doc: 'Longest chain of tasks of which each needs the one before, L.' },
+    work: { unit: 's', doc: 'Total run time of all tasks, W.' },
+    speedUp: { unit: '1', doc: 'Speed-up over one machine: work divided by makespan.', ratio: ['work', 'makespan'] },
+    idle: { unit: '1', doc: 'Fraction of machine time spent idle.' },
+    longestChain: { unit: 's', doc: 'Length of the critical path, the longest chain of dependent tasks, L.' },
   },
   theory: formulas,
   run: { horizon: Infinity, replications: 500 },

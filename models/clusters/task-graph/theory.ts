@@ -14,13 +14,13 @@ function makespan(p: Settings): number {
   return stageTime(p, Math.min(tasks, machines)) * (graph === 'fork-join' ? stages : 1) + link
 }
 
-/** @source Lack of memory: all machines are busy for the first n - m ends, then one fewer after each (Feller, vol. 2 (1971), I.6). */
+/** @source Memorylessness: all machines are busy for the first n - m completions, then one fewer after each (Feller, vol. 2 (1971), I.6). */
 function stageTime({ tasks, machines, taskTime }: Settings, used: number): number {
   if (taskTime.variance === 0) return Math.ceil(tasks / machines) * taskTime.mean
   return isExponential(taskTime) ? ((tasks - used) / used + harmonic(used)) * taskTime.mean : NaN
 }
 
-/** Levels of a tree, one after the other; NaN where machines begin with a level before the one below is done. */
+/** Makespan of a tree, level by level; NaN if a level would start before the one below is done. */
 function reduction({ tasks, machines, taskTime }: Settings): number {
   let steps = 0
   for (let level = tasks; level > 1; level /= 2) {

@@ -3,20 +3,20 @@ import type { Layer, Settings } from './parameters.ts'
 
 export type Machine = ReturnType<typeof machineOf>
 
-/** Cores that calls use one after the other, or all at once, and the threads that they need to be inside: `most` of them. */
+/** A machine: cores under FIFO or processor sharing, and a pool of `most` threads. */
 export function machineOf(sim: Simulation, name: string, cores: number, most: number, p: Settings) {
   const capacity = Math.min(most, Number.MAX_SAFE_INTEGER)
   const threads = new Resource(sim, { name: `${name} threads`, capacity })
   const processor = new ProcessorSharing(sim, { name, cores, limit: p.discipline === 'fifo' ? cores : Infinity })
-  /** Calls that have work to do here, over time. */
+  /** Number of calls that are running or waiting for a core here, over time. */
   const working = sim.timeWeighted(`${name}.working`)
   return {
     threads,
-    /** Time-average share of the cores that are busy. */
+    /** Time-average fraction of busy cores. */
     utilisation: (): number => processor.busy.mean / cores,
-    /** Time-average number of threads whose calls have no work to do here; equal means are a rounding error apart. */
+    /** Time-average number of threads blocked on the next tier; clamped at 0 against rounding errors. */
     waiting: (): number => Math.max(0, threads.busy.mean - working.mean),
-    /** Does the work of one call, by the law of a parameter. */
+    /** Serves one call, with a time drawn from the named parameter. */
     *work(parameter: `${Layer | 'front'}.work`): ProcessBody {
       if (p[parameter].mean === 0) return
       working.add(1)

@@ -7,14 +7,14 @@ import { formulas } from './theory.ts'
 
 type Given = Record<string, PlainValue>
 
-/** Work without chance: 1, 2 and 4 ms. */
+/** Constant service times: 1, 2 and 4 ms. */
 const exact = { 'front.work': '0s', 'web.work': '1ms', 'application.work': '2ms', 'database.work': '4ms' }
 
 const run = (parameters: Given, horizon = 10) =>
   simulate(model, { parameters: { ...exact, ...parameters }, seed: '1', replication: 0, warmUp: 0, horizon }).responses
 
 describe('a request', () => {
-  it('takes the work of all tiers where nobody is in its way, on however many machines', () => {
+  it('takes the sum of the service times without contention, on any number of machines', () => {
     for (const tiers of [1, 2, 3]) expect(run({ clients: 1, tiers })['meanTime']).toBeCloseTo(0.007, 12)
   })
 
@@ -50,7 +50,7 @@ it('refuses tiers without any work', () => {
   expect(() => resolveParameters(model, uncalled)).toThrow(/give a tier some work/)
 })
 
-it('knows the long run where threads are not missing, or are all that is', () => {
+it('has closed forms if threads are unlimited, or are the only limit', () => {
   const rate = (parameters: Given) => formulas.throughput(resolveParameters(model, parameters).resolved)
   expect(rate({ clients: 1 })).toBeCloseTo(43.821, 3)
   expect(rate({ 'front.work': 0, 'web.threads': 1 })).toBeCloseTo(1 / 0.01302, 9)

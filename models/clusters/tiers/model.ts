@@ -7,25 +7,25 @@ import { tiersOf } from './tiers.ts'
 
 export default defineModel({
   name: 'clusters/tiers',
-  title: 'One, two or three tiers',
+  title: 'Web application on one, two or three tiers',
   source: 'Gunther, Analyzing Computer System Performance with Perl::PDQ (2nd ed. 2011): the e-business example',
   parameters,
   metrics: {
-    throughput: { unit: '1/s', doc: 'Requests answered per second, X.' },
-    meanTime: { unit: 's', doc: 'Mean time from a request to its answer, R.' },
+    throughput: { unit: '1/s', doc: 'Number of requests completed per second, X.' },
+    meanTime: { unit: 's', doc: 'Mean response time, R.' },
     p99Time: { unit: 's', doc: '99th percentile of the response time.', quantile: 0.99 },
-    frontBusy: { unit: '1', doc: 'Time-average share of the time for which the dispatcher before the tiers is busy.' },
-    webBusy: { unit: '1', doc: 'Time-average share of the cores of the web tier that are busy.' },
-    applicationBusy: { unit: '1', doc: 'Utilisation of the application tier, where it has a machine of its own.' },
-    databaseBusy: { unit: '1', doc: 'Utilisation of the database, where it has a machine of its own.' },
-    waitingThreads: { unit: 'threads', doc: 'Time-average number of threads that only wait for the next tier.' },
+    frontBusy: { unit: '1', doc: 'Utilisation of the dispatcher in front of the tiers.' },
+    webBusy: { unit: '1', doc: 'Utilisation of the web tier: time-average fraction of busy cores.' },
+    applicationBusy: { unit: '1', doc: 'Utilisation of the application tier, if it has a machine of its own.' },
+    databaseBusy: { unit: '1', doc: 'Utilisation of the database, if it has a machine of its own.' },
+    waitingThreads: { unit: 'threads', doc: 'Time-average number of threads blocked on the next tier.' },
   },
   theory: formulas,
   laws: { slow: (p) => [rounds({ population: p.clients, think: p.think.mean, demands: demandsOf(p) })] },
   run: { warmUp: 5, horizon: 35, replications: 10 },
   check: (p) =>
     demandsOf(p).reduce((sum, demand) => sum + demand, p.think.mean) === 0
-      ? 'nothing takes any time: give a tier some work.'
+      ? 'all service and think times are 0: give a tier some work.'
       : undefined,
   build(sim, p) {
     const tiers = tiersOf(sim, p)

@@ -15,7 +15,7 @@ function callsOf(p: Settings): Readonly<Record<Layer, number>> {
   return { web: 1, application, database: application * p['database.calls'] }
 }
 
-/** Work of each request on the dispatcher and on the machines of the tiers, s. */
+/** Service demand per request at the dispatcher and at each tier's machine, s. */
 export function demandsOf(p: Settings): readonly number[] {
   const calls = callsOf(p)
   const demands = { front: p['front.work'].mean, web: 0, application: 0, database: 0 }
@@ -24,14 +24,14 @@ export function demandsOf(p: Settings): readonly number[] {
 }
 
 /**
- * Requests that are inside the tiers at most. Where users do not think and nothing is before the tiers, threads of the first one are
- * all that a request waits for outside: as if there were so many users.
+ * Maximum number of requests in the tiers. Without think time and dispatcher, requests outside wait only for a web thread, so the system
+ * behaves as if it had one client per thread.
  */
 function insideAtMost(p: Settings): number | undefined {
   const hosts = layers.filter((layer) => hostOf(layer, p.tiers) === layer)
   const limits = hosts.filter((host) => p[`${host}.threads`] < p.clients)
   if (limits.length === 0) return p.clients
-  // A thread that goes on at once is missed by nobody where one core is all that there is, and the order does not matter.
+  // A non-blocking thread is never the bottleneck on a single core, if the service order does not matter.
   if (!p.holds) return p.tiers === 3 && lawsOf(p).every(isExponential) ? p.clients : undefined
   const first = p['web.threads']
   const isFirst = hosts.every((host) => host === 'web' || p[`${host}.threads`] >= first)
@@ -42,8 +42,8 @@ const lawsOf = (p: Settings) =>
   [p['front.work'], p['web.work'], p['application.work'], p['database.work']].filter((law) => !isConstant(law, 0))
 
 /**
- * Long-run values; undefined without a product form. One machine with the work of several tiers has one only if it shares its cores.
- * @source Reiser and Lavenberg, JACM 27(2), 1980; which laws matter: Baskett, Chandy, Muntz, Palacios, JACM 22(2), 1975.
+ * Steady-state values; undefined without a product form. A machine that hosts several tiers has one only under processor sharing.
+ * @source Reiser and Lavenberg, JACM 27(2), 1980; which distributions matter: Baskett, Chandy, Muntz, Palacios, JACM 22(2), 1975.
  */
 function equilibrium(p: Settings): ClosedEquilibrium | undefined {
   const population = insideAtMost(p)

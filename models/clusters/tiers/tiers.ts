@@ -5,9 +5,9 @@ import { hostOf, type Layer, layers, type Settings } from './parameters.ts'
 
 /** Web server, application server and database, each of which calls the next, on one to three machines. */
 export function tiersOf(sim: Simulation, p: Settings) {
-  /** The dispatcher before them. */
+  /** The dispatcher in front of the tiers. */
   const front = machineOf(sim, 'front', 1, Infinity, p)
-  /** By tier; none where it is on the machine of the tier before. */
+  /** Per tier; absent if the tier shares the previous tier's machine. */
   const machines = new Map<Layer, Machine>()
   for (const layer of layers.filter((each) => hostOf(each, p.tiers) === each))
     machines.set(layer, machineOf(sim, layer, p[`${layer}.cores`], p[`${layer}.threads`], p))
@@ -18,7 +18,7 @@ export function tiersOf(sim: Simulation, p: Settings) {
     return undefined
   }
 
-  /** A thread is held for the whole call; or, where it goes on meanwhile, for the work. That of the tier before does for both on its machine. */
+  /** A blocking thread is held for the whole call, a non-blocking one only for the work. Tiers on one machine share a thread. */
   function* visit(layer: Layer): ProcessBody {
     const host = hostOf(layer, p.tiers)
     const machine = machines.get(host)!

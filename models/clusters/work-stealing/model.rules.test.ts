@@ -4,7 +4,7 @@ import { resolveParameters } from '../../contract/resolve.ts'
 import { simulate } from '../../simulate.ts'
 import model from './model.ts'
 
-it('knows machines that steal nothing as queues of their own', () => {
+it('treats machines without stealing as independent queues', () => {
   const said = (parameters: Record<string, PlainValue>) => {
     const { resolved } = resolveParameters(model, { attempts: 0, taskTime: 'exponential(2s)', ...parameters })
     return [
@@ -18,7 +18,7 @@ it('knows machines that steal nothing as queues of their own', () => {
   for (const load of [1, 1.5, 2]) expect(said({ load })).toEqual([undefined, 0, 0, 1])
 })
 
-it('does all tasks, those too that are on their way for some time', () => {
+it('completes all tasks, including those in transit', () => {
   const run = { seed: '1', replication: 0, warmUp: 20, horizon: 100 }
   const parameters = { machines: 500, load: 0.5, stealTime: '1s' }
   const { utilisation, steals } = simulate(model, { ...run, parameters }).responses

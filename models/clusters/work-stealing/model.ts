@@ -10,15 +10,15 @@ interface Task {
 
 export default defineModel({
   name: 'clusters/work-stealing',
-  title: 'Idle machines that take work from others',
+  title: 'Work stealing',
   source: 'Mitzenmacher, Analyses of load stealing models based on differential equations, SPAA 1998',
   parameters,
   dependsOn: { stealFrom: { attempts: { not: 0 } }, stealTime: { attempts: { not: 0 } } },
   metrics: {
-    meanResponse: { unit: 's', doc: 'Mean time from the arrival of a task to its end.' },
-    steals: { unit: 'steals', doc: 'How often a task is stolen, on average.' },
-    failedAttempts: { unit: 'attempts', doc: 'Machines that are asked and have nothing to give, per task.' },
-    utilisation: { unit: '1', doc: 'Time-average share of the machines that work.' },
+    meanResponse: { unit: 's', doc: 'Mean time in system of a task, from arrival to completion.' },
+    steals: { unit: 'steals', doc: 'Mean number of times a task is stolen.' },
+    failedAttempts: { unit: 'attempts', doc: 'Number of failed steal attempts per completed task.' },
+    utilisation: { unit: '1', doc: 'Time-average fraction of busy machines.' },
   },
   theory: formulas,
   laws: { load: (p) => p.load, slow },
@@ -47,7 +47,7 @@ export default defineModel({
       if (queue.length > 0) begin(machine)
       else steal(machine)
     }
-    /** Takes the task that would have waited longest from now on: the last one. */
+    /** Steals the task at the tail of a victim's queue, which has the longest wait ahead. */
     const steal = (thief: number): void => {
       for (let attempt = 0; attempt < p.attempts && p.machines > 1; attempt++) {
         const other = victims.integer(0, p.machines - 2)

@@ -19,15 +19,15 @@ function apart({ load, taskTime: { mean, variance } }: Settings) {
 }
 
 /**
- * Very many machines, exponential tasks, one attempt, and no time lost: the share of the machines with at least i tasks
- * falls by the same factor from the second on.
- * @source Mitzenmacher, SPAA 1998: what comes and goes at each level is equal.
+ * Mean-field limit for exponential tasks, one attempt and instant steals: the fraction of machines with at least i tasks falls
+ * geometrically from i = 2.
+ * @source Mitzenmacher, SPAA 1998: flow balance at each queue length.
  */
 function fluidLimit({ machines, load, taskTime, attempts, stealFrom, stealTime }: Settings) {
   if (machines < 100 || !isExponential(taskTime) || attempts !== 1 || stealFrom !== 2 || stealTime > 0 || load >= 1)
     return undefined
   const { two, factor } = tail(load)
-  // A machine runs out of tasks as often as one with a single task ends it.
+  // A machine becomes idle whenever it completes its only task.
   const attemptsPerTask = (load - two) / load
   return {
     meanResponse: taskTime.mean * (1 + two / (load * (1 - factor))),
@@ -36,13 +36,13 @@ function fluidLimit({ machines, load, taskTime, attempts, stealFrom, stealTime }
   }
 }
 
-/** Share of the machines with two tasks, and the factor by which those with more become fewer, where each idle machine asks one other. */
+/** Fraction of machines with at least two tasks, and the ratio of the geometric tail, for one steal attempt. */
 function tail(load: number): { readonly two: number; readonly factor: number } {
   const two = (1 + load - Math.sqrt((1 + load) * (1 + load) - 4 * load * load)) / 2
   return { two, factor: load / (1 + load - two) }
 }
 
-/** The queue of each machine; where tasks are stolen it empties as quickly as one with the same tail and a lower load. */
+/** Each machine's queue; with stealing it relaxes like a queue with the same tail and a lower load. */
 export function slow({ machines, load, taskTime, attempts }: Settings): readonly SlowTime[] {
   const own = attempts === 0 || load >= 1 ? load : tail(load).factor
   const queue = { rate: own / taskTime.mean, service: taskTime, servers: 1, copies: machines }

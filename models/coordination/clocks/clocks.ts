@@ -4,7 +4,7 @@ import { largest, smallest } from '../../contract/extremes.ts'
 
 export type Clocks = ReturnType<typeof startClocks>
 
-/** Starts the clocks of all machines, and observes how far they are off. */
+/** Starts the clocks of all machines and records their errors. */
 export function startClocks(sim: Simulation, p: Settings) {
   const all = Array.from({ length: p.machines }, (_, i) => {
     const place = (2 * i) / (p.machines - 1) - 1
@@ -21,7 +21,7 @@ export function startClocks(sim: Simulation, p: Settings) {
     skew.record(difference)
     return difference
   }
-  /** Sets a clock. Between two settings clocks part evenly, so it is enough to look before and after each. */
+  /** Adjusts a clock. Skew grows linearly between adjustments, so sampling before and after each is enough. */
   function adjust(clock: LocalClock, by: number): void {
     look()
     clock.adjust(by)
@@ -29,7 +29,7 @@ export function startClocks(sim: Simulation, p: Settings) {
   }
   /** How far the mean of all clocks is ahead of true time, s. */
   const meanAhead = (): number => all.reduce((sum, { ahead }) => sum + ahead, 0) / all.length
-  /** A clock has been set. @param error how far it is off, s */
+  /** Records the error of a clock that has just been set. @param error its signed error, s */
   function judge(error: number): void {
     errors.record(Math.abs(error))
     errorQuantiles.record(Math.abs(error))

@@ -8,7 +8,7 @@ const run = (parameters: Record<string, PlainValue>, horizon = 200) =>
   simulate(model, { parameters, seed: '1', replication: 0, warmUp: 0, horizon }).responses
 
 describe('clocks', () => {
-  it('are never further off than the machine reckons with, whatever messages do', () => {
+  it('stay within their error bound, whatever the delays', () => {
     const rough = { drift: 0, resync: '1s', minDelay: '1ms', requestDelay: 'pareto(1.5, 1ms)', samples: 3 }
     for (const algorithm of ['cristian', 'ntp'])
       for (const processing of [0, '5ms']) {
@@ -39,19 +39,19 @@ describe('clocks', () => {
     expect(caughtUp['meanSkew']).toBeCloseTo(0, 3)
   })
 
-  it('end up no further apart than u (1 - 1/n) where each goes by the mean of all', () => {
+  it('end up at most u (1 - 1/n) apart under distributed averaging', () => {
     const close = { algorithm: 'average', drift: 0, resync: '1s', machines: 4 }
     const ways = { requestDelay: 'uniform(10ms, 30ms)', answerDelay: 'uniform(10ms, 30ms)' }
     expect(run({ ...close, ...ways, offset: 0 })['maxSkew']).toBeLessThan(0.02 * (1 - 1 / 4))
   })
 
-  it('of a master go by those that are close together: 3:00 and 2:50, not 3:25', () => {
+  it('under Berkeley follow the largest close group: 3:00 and 2:50, not 3:25', () => {
     expect(meanOfMost([0, 25, -10], Infinity)).toBe(5)
     expect(meanOfMost([0, 25, -10], 10)).toBe(-5)
     expect(meanOfMost([7], 0)).toBe(7)
   })
 
-  it('of a master go by those behind where as many are ahead', () => {
+  it('under Berkeley follow the earlier group in a tie', () => {
     expect(meanOfMost([10, 11, 0, 1], 1)).toBe(0.5)
   })
 })

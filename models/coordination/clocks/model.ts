@@ -7,21 +7,21 @@ import { formulas } from './theory.ts'
 
 export default defineModel({
   name: 'coordination/clocks',
-  title: 'Clocks: how far they run apart, and how well they can be set',
+  title: 'Clock drift and synchronisation (Cristian, NTP, Berkeley)',
   source: 'Cristian, Probabilistic clock synchronization, Distributed Computing 3, 1989',
   parameters,
   dependsOn,
   metrics: {
-    error: { unit: 's', doc: 'Mean distance of a clock just set from the server, or without one from the mean clock.' },
-    p95Error: { unit: 's', doc: '95th percentile of the error of a clock just set.', quantile: 0.95 },
-    bound: { unit: 's', doc: 'Mean of what a machine knows of it: at most half the round trip less the least delay.' },
-    worstShare: { unit: '1', doc: 'Largest distance as a share of its known bound.' },
-    maxSkew: { unit: 's', doc: 'Largest difference between two clocks.' },
-    meanSkew: { unit: 's', doc: 'Mean over the rounds of the largest difference between two clocks just before.' },
-    ahead: { unit: 's', doc: 'How far the mean of all clocks is ahead of true time at the end.' },
+    error: { unit: 's', doc: 'Mean clock error just after synchronisation, against the server or mean clock.' },
+    p95Error: { unit: 's', doc: '95th percentile of the clock error after synchronisation.', quantile: 0.95 },
+    bound: { unit: 's', doc: 'Mean error bound known to a client: half the round-trip time minus minDelay.' },
+    worstShare: { unit: '1', doc: "Largest ratio of a clock's actual error to its known error bound." },
+    maxSkew: { unit: 's', doc: 'Largest clock skew: difference between any two clocks during the run.' },
+    meanSkew: { unit: 's', doc: 'Mean of the largest skew between two clocks just before each synchronisation.' },
+    ahead: { unit: 's', doc: 'Offset of the mean of all clocks from true time at the end of the run.' },
   },
   theory: formulas,
-  laws: { slow: (p) => [fading('the rounds in which clocks are set', 0, p.resync)] },
+  laws: { slow: (p) => [fading('the synchronisation rounds', 0, p.resync)] },
   run: { warmUp: 0, horizon: 1200, replications: 10 },
   build(sim, p) {
     const clocks = startClocks(sim, p)

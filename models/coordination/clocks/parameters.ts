@@ -3,25 +3,25 @@ import { choice, count, duration, real, type Resolved, share, times } from '../.
 export const parameters = {
   algorithm: choice(['none', 'cristian', 'ntp', 'berkeley', 'average'], {
     default: 'ntp',
-    doc: 'Who sets the clocks: nobody; each machine itself, by a server (cristian, ntp); the first machine, by the mean of all (berkeley); each by the mean of all (average).',
+    doc: 'Clock synchronisation algorithm: none; each machine queries a time server (cristian, ntp); a master averages all clocks (berkeley); or each machine averages all clocks (average).',
   }),
-  machines: count(5, 'machines', 'Machines with a clock each, n.', { min: 2, max: 1000 }),
-  drift: share(1e-5, 'Largest drift of a clock, rho; clocks are spread evenly from -rho to rho.', { max: 0.1 }),
-  offset: duration(0, 'How far clocks are off at first at most, evenly spread from so much behind to so much ahead.'),
-  resync: duration('1min', 'Time between two rounds in which clocks are set, R.', { above: 0 }),
-  samples: count(1, 'exchanges', 'Exchanges of a round, of which the quickest counts (not average).'),
-  requestDelay: times('exponential(10ms)', 'Time above minDelay of a request, or a message to a lower number, d1.'),
-  answerDelay: times('exponential(10ms)', 'Time above minDelay of an answer, or a message to a higher number, d2.'),
-  minDelay: duration(0, 'Least time of a message, which all know, min.'),
-  processing: duration(0, 'Time from a request to its answer at who is asked.'),
-  tolerance: duration('unlimited', 'berkeley: clocks within so much of one another count, as many as can be.'),
-  stepEvery: duration('unlimited', 'Mean time between two jumps of a clock, exponential.', { above: 0 }),
-  step: real({ default: '1s', unit: 's', doc: 'How far a clock jumps ahead.' }),
+  machines: count(5, 'machines', 'Number of machines, each with its own clock, n.', { min: 2, max: 1000 }),
+  drift: share(1e-5, 'Maximum clock drift rate, rho; rates are spread evenly from -rho to rho.', { max: 0.1 }),
+  offset: duration(0, 'Maximum initial clock offset; offsets are spread evenly from minus to plus this value.'),
+  resync: duration('1min', 'Interval between clock synchronisation rounds, R.', { above: 0 }),
+  samples: count(1, 'exchanges', 'Number of time queries per round; the one with the shortest round trip is used.'),
+  requestDelay: times('exponential(10ms)', 'Request delay above minDelay, d1; average: to lower-numbered machines.'),
+  answerDelay: times('exponential(10ms)', 'Response delay above minDelay, d2; average: to higher-numbered machines.'),
+  minDelay: duration(0, 'Minimum one-way message delay, known to all machines, min.'),
+  processing: duration(0, 'Time that a queried machine takes to answer a time request.'),
+  tolerance: duration('unlimited', 'berkeley: only the largest group of clocks within this spread is averaged.'),
+  stepEvery: duration('unlimited', 'Mean time between sudden jumps of a clock, exponential.', { above: 0 }),
+  step: real({ default: '1s', unit: 's', doc: 'Amount by which a clock jumps ahead when it jumps.' }),
 }
 
 export type Settings = Resolved<typeof parameters>
 
-/** Which of them have an effect only with others. */
+/** Parameters that take effect only with certain values of others. */
 export const dependsOn = {
   tolerance: { algorithm: 'berkeley' },
   samples: { algorithm: ['cristian', 'ntp', 'berkeley'] },

@@ -2,10 +2,10 @@ import { compareClocks, LocalClock, type Process, type ProcessBody, type Simulat
 import type { Clocks } from './clocks.ts'
 import type { Settings } from './parameters.ts'
 
-/** Sets clocks, round after round. */
+/** Synchronises the clocks in periodic rounds. */
 export function synchronise(sim: Simulation, p: Settings, clocks: Clocks) {
   const bounds = sim.tally('bounds')
-  /** How much of its bound each error is. */
+  /** Each error as a fraction of its bound. */
   const shares = sim.tally('shares')
   const before = sim.tally('before')
   const exchange = {
@@ -24,11 +24,11 @@ export function synchronise(sim: Simulation, p: Settings, clocks: Clocks) {
     clocks.adjust(clock, offset)
     clocks.judge(clock.ahead)
     bounds.record(bound)
-    // Where the bound is nothing but rounding, so is the error.
+    // A bound of rounding size makes the ratio meaningless.
     if (bound > 1e-9) shares.record(Math.abs(clock.ahead) / bound)
   }
 
-  /** The first machine asks all others, and tells each by how much to change its clock. @source Gusella and Zatti 1989 */
+  /** The first machine polls the others and sends each its correction. @source Gusella and Zatti 1989 */
   function* berkeley(): ProcessBody {
     const [master, ...others] = clocks.all as [LocalClock, ...LocalClock[]]
     const readings = yield* sim.allOf(others.map((clock) => compareClocks(sim, master, clock, exchange)))
@@ -38,8 +38,7 @@ export function synchronise(sim: Simulation, p: Settings, clocks: Clocks) {
   }
 
   /**
-   * Each machine tells all others what its clock shows, and goes by the mean of what it hears, each message taken to be on its way for as
-   * long as messages are on average.
+   * Each machine broadcasts its clock and adjusts by the mean of the offsets it receives, assuming that each message took the mean delay.
    * @source Lundelius and Lynch 1984
    */
   function* average(): ProcessBody {
@@ -70,7 +69,7 @@ export function synchronise(sim: Simulation, p: Settings, clocks: Clocks) {
   const settings: Process<void>[] = []
   function round(): void {
     if (sim.now > 0) before.record(clocks.look())
-    // Who is not done with the round before leaves this one out: a clock that is set while it is read shows nonsense.
+    // A machine still busy with the previous round skips this one: setting a clock while it is being read corrupts the reading.
     setters[p.algorithm].forEach((set, i) => {
       if (settings[i]?.done !== false) settings[i] = sim.spawn(set())
     })

@@ -17,12 +17,12 @@ export const formulas = {
 
 const asksServer = ({ algorithm }: Settings): boolean => algorithm === 'cristian' || algorithm === 'ntp'
 
-/** The part of a round trip in which the server works, if the client does not know it, s. */
+/** Server processing time that the client cannot tell from network delay, s. */
 const hidden = ({ algorithm, processing }: Settings): number => (algorithm === 'cristian' ? processing : 0)
 
 /**
- * A clock is off by half the difference of the two ways; that of two exponential times with one mean m follows a law of Laplace, and its
- * half has the scale m / 2. Drift within a round trip is left out.
+ * The error is half the difference of the two one-way delays. For exponential delays of equal mean m it is Laplace distributed with scale m
+ * / 2. Drift within a round trip is ignored.
  * @source Feller, vol. 2 (1971), II.4
  */
 function laplaceScale(p: Settings): number | undefined {
@@ -38,7 +38,7 @@ function constantError(p: Settings): number | undefined {
   return Math.abs(requestDelay.mean + hidden(p) - answerDelay.mean) / 2
 }
 
-/** Two clocks that are set right part by 2 rho in each second. */
+/** Two synchronised clocks diverge by 2 rho per second. */
 function drifted(p: Settings): number | undefined {
   const isExact = isConstant(p.requestDelay, 0) && isConstant(p.answerDelay, 0) && p.minDelay + p.processing === 0
   return p.algorithm === 'none' || !isExact || p.stepEvery < Infinity || p.offset > 0

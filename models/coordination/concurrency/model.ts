@@ -17,7 +17,7 @@ import { demandsOf, parameterProblem, parameters } from './parameters.ts'
 
 const aborted = failure('database', 'refused')
 
-/** Does the same whenever it begins again. */
+/** Keeps its read and write sets across restarts. */
 class Transaction extends Job {
   reads: readonly number[] = []
   writes: ReadonlySet<number> = new Set()
@@ -25,15 +25,15 @@ class Transaction extends Job {
 
 export default defineModel({
   name: 'coordination/concurrency',
-  title: 'Concurrent transactions: locks, optimism or nothing at all',
+  title: 'Concurrency control: locking, optimistic or timestamp ordering',
   source: 'Agrawal, Carey and Livny, Concurrency control performance modeling, ACM TODS 12(4), 1987',
   parameters,
   dependsOn: { writeLocks: { control: 'locking' }, restartDelay: { control: { not: 'none' } } },
   metrics: {
-    throughput: { unit: '1/s', doc: 'Transactions that commit per second.' },
-    response: { unit: 's', doc: 'Mean time of a transaction from its first beginning to its end.' },
-    committed: { unit: '1', doc: 'Share of the attempts at a transaction that commit.' },
-    waiting: { unit: 'transactions', doc: 'Mean number of transactions that wait for a lock.' },
+    throughput: { unit: '1/s', doc: 'Number of transactions committed per second.' },
+    response: { unit: 's', doc: 'Mean response time of a transaction, restarts included.' },
+    committed: { unit: '1', doc: 'Fraction of transaction attempts that commit.' },
+    waiting: { unit: 'transactions', doc: 'Time-average number of transactions waiting for a lock.' },
     utilisation: { unit: '1', doc: 'Utilisation of the processors.' },
   },
   laws: { slow: (p) => [rounds({ population: p.terminals, think: p.think.mean, demands: demandsOf(p) })] },

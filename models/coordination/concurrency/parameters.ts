@@ -5,33 +5,33 @@ export const parameters = {
   control: controlKind,
   writeLocks: choice(
     ['at-read', 'at-write'],
-    'When a transaction locks an object that it will write against all others: when it reads it, or only when it writes (locking).',
+    'locking: when a transaction takes the exclusive lock on an object that it will write: when it reads the object, or only when it writes it.',
   ),
-  restartDelay: duration(0, 'Time until a transaction begins again that has given way.'),
-  terminals: count(200, 'terminals', 'Terminals, each of which waits for its transaction.'),
-  think: times('exponential(1s)', 'Time from an answer to the next transaction of a terminal.'),
-  multiprogramming: count('unlimited', 'transactions', 'Transactions that are let in at a time; the others wait.'),
-  objects: count(1000, 'objects', 'Objects of the database.', { max: 1_000_000 }),
-  reads: count(8, 'objects', 'Objects that a transaction reads, on average.'),
-  spread: count(4, 'objects', 'By how many that is more or less at most; each number is as likely.', { min: 0 }),
-  writes: share(0.25, 'Share of the objects read that a transaction writes too.'),
-  cpu: times('15ms', 'Time of a processor for each object that is read, and for each that is written.'),
-  disk: times('35ms', 'Time of a disk for the same.'),
-  units: count(1, 'units', 'Resource units, each a processor and two disks; unlimited: no queue.', { unlimited: true }),
+  restartDelay: duration(0, 'Delay before an aborted transaction restarts.'),
+  terminals: count(200, 'terminals', 'Number of terminals: closed-loop clients with one transaction at a time.'),
+  think: times('exponential(1s)', 'Think time of a terminal between a response and its next transaction.'),
+  multiprogramming: count('unlimited', 'transactions', 'Maximum number of concurrent transactions; the others wait.'),
+  objects: count(1000, 'objects', 'Number of objects in the database.', { max: 1_000_000 }),
+  reads: count(8, 'objects', 'Mean number of objects that a transaction reads.'),
+  spread: count(4, 'objects', "Maximum deviation of a transaction's size from `reads`, uniform.", { min: 0 }),
+  writes: share(0.25, 'Fraction of the objects read that a transaction also writes.'),
+  cpu: times('15ms', 'CPU time per object read, and per object written.'),
+  disk: times('35ms', 'Disk time per object read, and per object written.'),
+  units: count(1, 'units', 'Resource units (one CPU, two disks each); unlimited: no queueing.', { unlimited: true }),
 }
 
 export type Settings = Resolved<typeof parameters>
 
-/** Work of a transaction that never gives way, for the processors and for each disk, s. */
+/** Service demand of a transaction without restarts, at the processors and at each disk, s. */
 export function demandsOf({ reads, writes, cpu, disk, units }: Settings): readonly number[] {
   const accesses = (reads * (1 + writes)) / units
   return [accesses * cpu.mean, (accesses * disk.mean) / 2, (accesses * disk.mean) / 2]
 }
 
-/** A sentence saying what is wrong with a combination of parameters, or undefined when it is sound. */
+/** An error message for an invalid combination of parameters, or undefined. */
 export function parameterProblem({ reads, spread, objects }: Settings): string | undefined {
   if (spread >= reads)
-    return `spread = ${spread}: expected less than reads = ${reads}, for each transaction reads something.`
+    return `spread = ${spread}: expected less than reads = ${reads}, so that each transaction reads an object.`
   return reads + spread > objects
     ? `reads + spread = ${reads + spread}: expected at most objects = ${objects}.`
     : undefined

@@ -3,12 +3,12 @@ import { alternateUpAndDown } from '../../contract/faults/up-and-down.ts'
 import type { Settings } from './parameters.ts'
 import type { Watcher } from './watcher.ts'
 
-/** Intervals after which the heartbeats that are due by then are sent together: what each of them does follows from when it is due. */
+/** Heartbeats are processed in batches of this many intervals: the fate of each follows from its send time. */
 const MANY = 1000
 
 /**
- * Has a node send heartbeats while it is up, over a link that loses some, and all of them while it is down.
- * @returns what sends those that are due by now
+ * Sends heartbeats while the node is up, over a link that loses some of them, and all during an outage.
+ * @returns a function that sends the heartbeats due by now
  */
 export function sendHeartbeats(sim: Simulation, p: Settings, watcher: Watcher): () => void {
   const { detector, interval, delay, loss } = p
@@ -19,10 +19,10 @@ export function sendHeartbeats(sim: Simulation, p: Settings, watcher: Watcher): 
   const pause = (): number => Math.max(0, interval.sample(intervals))
   /** When the next heartbeat is sent, s; never while the node is down. */
   let due = Infinity
-  /** Which of the next heartbeats is the first to get lost: 1 for the next one. */
+  /** Position of the next lost heartbeat: 1 is the next one. */
   let untilLost = loss === 0 ? Infinity : losses.geometric(loss)
   let isCut = false
-  /** When the latest one arrives, s: none overtakes another. */
+  /** Arrival time of the latest heartbeat, s; they are never reordered. */
   let arrival = 0
 
   function send(): void {

@@ -13,8 +13,8 @@ const run = (parameters: Given, horizon = 10_000) =>
 const calm = { loss: 0, delay: 0, meanUp: 'unlimited' }
 const crashes = { ...calm, meanUp: '100s', meanDown: '100s' }
 
-describe('a detector of failures', () => {
-  it('suspects nobody whose heartbeats come when they are due', () => {
+describe('a failure detector', () => {
+  it('never suspects a node whose heartbeats are on time', () => {
     for (const misses of [1, 2]) expect(run({ ...calm, misses, interval: '100ms' })['falseAlarms']).toBe(0)
     expect(run({ ...calm, detector: 'phi', minDeviation: 0 })['falseAlarms']).toBe(0)
   })
@@ -35,7 +35,7 @@ describe('a detector of failures', () => {
     expect(run({ ...crashes, misses: 100, meanDown: '1s' })['unnoticed']).toBe(1)
   })
 
-  it('sees the same whether or not it looks at each heartbeat', () => {
+  it('gives the same results with and without batching of heartbeats', () => {
     // A delay that varies, however little, has every heartbeat arrive in an event of its own.
     const lossy = { ...crashes, loss: 0.3, linkUp: '50s', linkDown: '5s' }
     const [few, all] = ['1ms', 'uniform(1ms, 1.000001ms)'].map((delay) => run({ ...lossy, delay }, 30_000))
@@ -43,7 +43,7 @@ describe('a detector of failures', () => {
       expect(few![metric]! / all![metric]!).toBeCloseTo(1, 1)
   })
 
-  it('grows more patient when heartbeats become irregular, if it looks at them', () => {
+  it('lengthens its phi time-out when heartbeats become irregular', () => {
     const patience = (interval: string): number => Number(run({ ...calm, detector: 'phi', interval })['patience'])
     expect(patience('normal(1s, 400ms)')).toBeGreaterThan(patience('normal(1s, 200ms)') + 1)
   })
@@ -69,11 +69,11 @@ describe('a detector of failures', () => {
   })
 
   it('needs time between heartbeats', () => {
-    expect(() => run({ interval: 0 })).toThrow('interval is 0 on average: expected a time between heartbeats.')
+    expect(() => run({ interval: 0 })).toThrow('interval is 0 on average: expected a positive time between heartbeats.')
   })
 })
 
-it('the closed forms are silent where links go down or delays vary', () => {
+it('has no closed forms if links fail or delays vary', () => {
   const theory = (name: keyof typeof formulas, parameters: Given) =>
     formulas[name](resolveParameters(model, parameters).resolved)
   expect(theory('untilAlarm', { ...calm, loss: 0.1 })).toBeCloseTo(1110, 6)

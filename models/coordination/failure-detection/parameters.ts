@@ -2,34 +2,34 @@ import { durationProblem } from '../../contract/durations.ts'
 import { amount, choice, count, duration, durations, type Resolved, share } from '../../definition.ts'
 
 export const parameters = {
-  detector: choice(['misses', 'phi'], 'By what the node is suspected: missed heartbeats, or how regular they were.'),
-  misses: count(3, 'heartbeats', 'Heartbeats in a row that may be missed, k (misses).'),
+  detector: choice(['misses', 'phi'], 'Failure detector: a count of missed heartbeats, or phi accrual.'),
+  misses: count(3, 'heartbeats', 'misses: consecutive missed heartbeats until the node is suspected, k.'),
   threshold: amount(
     10,
     '1',
-    'Suspicion from which a node is suspected: minus the logarithm, to base 10, of the probability that a heartbeat still comes (phi).',
+    'phi: suspicion level at which the node is suspected; phi is -log10 of the probability that the next heartbeat is still to arrive.',
     { above: 0, max: 300 },
   ),
-  samples: count(200, 'gaps', 'Latest gaps that mean and deviation are taken from (phi).', { min: 2, max: 1_000_000 }),
-  minDeviation: duration('100ms', 'Least standard deviation of the gaps that is assumed (phi).'),
-  interval: durations('1s', 'Time between two heartbeats of a node, eta; a normal law is cut off at 0.'),
-  delay: durations('10ms', 'Time that a heartbeat takes to the detector, delta.'),
-  loss: share(0.01, 'Share of the heartbeats that get lost, p.', { below: 1 }),
+  samples: count(200, 'gaps', 'phi: window of heartbeat inter-arrival times.', { min: 2, max: 1_000_000 }),
+  minDeviation: duration('100ms', 'phi: lower bound on the standard deviation of heartbeat inter-arrival times.'),
+  interval: durations('1s', 'Interval between heartbeats, eta; a normal distribution is truncated at 0.'),
+  delay: durations('10ms', 'Network delay of a heartbeat to the detector, delta.'),
+  loss: share(0.01, 'Probability that a heartbeat is lost, p.', { below: 1 }),
   meanUp: duration('1h', 'Mean time until a node crashes, exponential.', { above: 0, unlimited: true }),
-  meanDown: duration('5min', 'Mean time until it is up again, exponential.', { above: 0 }),
+  meanDown: duration('5min', 'Mean time until a crashed node recovers, exponential.', { above: 0 }),
   linkUp: duration('unlimited', 'Mean time between outages of the link to the detector, exponential.', { above: 0 }),
-  linkDown: duration('10s', 'Mean time that such an outage lasts, exponential.', { above: 0 }),
+  linkDown: duration('10s', 'Mean duration of an outage of the link to the detector, exponential.', { above: 0 }),
 }
 
 export type Settings = Resolved<typeof parameters>
 
-/** A sentence saying what is wrong with a combination of parameters, or undefined when it is sound. */
+/** An error message for an invalid combination of parameters, or undefined. */
 export function parameterProblem({ interval, delay }: Settings): string | undefined {
-  if (!(interval.mean > 0)) return 'interval is 0 on average: expected a time between heartbeats.'
+  if (!(interval.mean > 0)) return 'interval is 0 on average: expected a positive time between heartbeats.'
   return durationProblem(interval.name === 'normal' ? { delay } : { interval, delay })
 }
 
-/** Which of them have an effect only with others. */
+/** Parameters that take effect only with certain values of others. */
 export const dependsOn = {
   misses: { detector: 'misses' },
   threshold: { detector: 'phi' },

@@ -5,26 +5,26 @@ import type { Settings } from './parameters.ts'
 export const formulas = { detection, patience, untilAlarm }
 
 /**
- * Standard deviations after the mean at which the phi of normal gaps is so large: P(Z > z) = 10^-phi.
+ * Standard deviations above the mean at which normal inter-arrival times reach `phi`: P(Z > z) = 10^-phi.
  * @source Hayashibara, Défago, Yared and Katayama, The phi accrual failure detector, SRDS 2004
  */
 function deviations(phi: number): number {
   return Math.SQRT2 * math.erfcinv(2 * math.pow(10, -phi))
 }
 
-/** Time after a heartbeat at which the node is suspected unless another comes, s. */
+/** Time after a heartbeat at which the node is suspected unless another arrives, s. */
 function patience(p: Settings): number | undefined {
   const { mean, variance, name } = p.interval
   if (p.detector === 'misses') return p.misses * mean
   const isKnown =
     p.loss === 0 && p.linkUp === Infinity && p.delay.variance === 0 && ['normal', 'deterministic'].includes(name)
-  // Near the least deviation that is assumed, the larger of two is, and it is larger than both on average.
+  // Near minDeviation the detector uses the larger of the two deviations, whose mean exceeds both.
   const sd = Math.sqrt(variance)
   if (!isKnown || (variance > 0 && sd < 1.3 * p.minDeviation) || sd > 0.4 * mean) return undefined
   return mean + Math.max(sd, p.minDeviation) * deviations(p.threshold)
 }
 
-/** A crash comes at any time between two heartbeats: the last one is (mean^2 + variance) / (2 mean) old. @source renewal theory */
+/** A crash falls at random between two heartbeats: the last is (mean^2 + variance) / (2 mean) old. @source renewal theory */
 function detection(p: Settings): number | undefined {
   const { mean, variance } = p.interval
   const after = patience(p)

@@ -3,11 +3,11 @@ import type { Settings } from './parameters.ts'
 
 export type Watcher = ReturnType<typeof watch>
 
-/** Has a failure detector hear heartbeats, and compares what it makes of them with the truth. */
+/** Feeds heartbeats to a failure detector, and compares its verdicts with the node's true state. */
 export function watch(sim: Simulation, p: Settings) {
   const heard = sim.counter('heard')
   const trusted = sim.counter('trusted')
-  /** How long the node is suspected each time that it is up, s. */
+  /** Duration of each false suspicion, s. */
   const mistakes = sim.tally('mistakes')
   const patience = sim.tally('patience')
   const detection = sim.tally('detection')
@@ -22,7 +22,7 @@ export function watch(sim: Simulation, p: Settings) {
   let crashedAt = 0
 
   return {
-    /** Some heartbeats arrive, an interval after one another. @param first when the first one does, s */
+    /** `many` heartbeats arrive, one interval apart. @param first arrival time of the first, s */
     hear(first: number, many: number): void {
       const isSuspected = detector.suspects(first)
       if (isSuspected) mistakes.record(first - detector.deadline)
@@ -31,7 +31,7 @@ export function watch(sim: Simulation, p: Settings) {
       detector.hear(first + (many - 1) * interval)
       patience.record(detector.patience)
     },
-    /** A heartbeat that would have arrived now does not. */
+    /** A heartbeat due to arrive now is lost. */
     miss(now: number): void {
       if (!detector.suspects(now)) trusted.increment()
     },
@@ -40,7 +40,7 @@ export function watch(sim: Simulation, p: Settings) {
       up.set(0)
       crashedAt = sim.now
     },
-    /** The node begins to work. @param heardAt when the detector hears so, as it does for certain, s */
+    /** The node starts. @param heardAt when the detector learns so; this message is never lost, s */
     begin(heardAt: number): void {
       if (up.level === 0) {
         detection.record(Math.max(0, detector.deadline - crashedAt))
@@ -49,7 +49,7 @@ export function watch(sim: Simulation, p: Settings) {
       }
       detector.welcome(heardAt)
     },
-    /** Forgets what it has counted. @param send has it hear first what was sent before */
+    /** Resets the statistics. @param send first delivers the heartbeats sent so far */
     startAnew(send: () => void): void {
       send()
       for (const monitor of [heard, trusted, mistakes, patience]) monitor.reset()

@@ -10,32 +10,32 @@ import {
 } from '../../../engine/index.ts'
 import type { Settings } from './parameters.ts'
 
-/** Events in a row that are compared with one another. */
+/** Number of consecutive events that are compared pairwise. */
 const WINDOW = 64
 
-/** Something that happens on a machine. */
+/** An event on a machine. */
 interface Happening {
   readonly stamp: Stamp
   /** The events that it is compared with. */
   readonly window: readonly Happening[]
-  /** Which of them can have influenced it, itself included. */
+  /** Which of them are in its causal past, itself included. */
   readonly past: Uint8Array
 }
 
 /**
- * Machines on which things happen, and that send one another messages. What can have influenced what is followed event by
- * event, whatever the stamps say.
+ * Machines that have local events and exchange messages. The true happened-before relation is tracked event by event, independently of the
+ * timestamps.
  * @source Lamport, Time, clocks, and the ordering of events in a distributed system, CACM 21(7), 1978
  */
 export function followCauses(sim: Simulation, p: Settings) {
   const seen = {
-    /** 1 for each pair of events without influence on each other, else 0. */
+    /** 1 for each pair of concurrent events, else 0. */
     concurrent: sim.tally('concurrent'),
-    /** Of the other pairs: 1 where the stamps do not say which came first. */
+    /** Per causally related pair: 1 if the timestamps do not put the cause first. */
     wrongOrder: sim.tally('wrong'),
-    /** Of the pairs without influence: 1 where the stamps put one first. */
+    /** Per concurrent pair: 1 if the timestamps order it. */
     falseOrder: sim.tally('invented'),
-    /** 1 for each message whose receipt has no later stamp than its sending. */
+    /** 1 for each message whose receive timestamp is not later than its send timestamp. */
     early: sim.tally('early'),
   }
   const stamping = Array.from({ length: p.machines }, (_, machine) => stampingOf(sim, p, machine))

@@ -6,27 +6,27 @@ import model from './model.ts'
 const run = (parameters: Record<string, PlainValue>, horizon = 200) =>
   simulate(model, { parameters, seed: '1', replication: 0, warmUp: 0, horizon }).responses
 
-describe('stamps', () => {
+describe('timestamps', () => {
   const messages = { offset: '1s', sending: 0.7, machines: 4 }
 
-  it('of Lamport never have an effect before its cause', () => {
+  it('from Lamport clocks never put an effect before its cause', () => {
     const { wrongOrder, early, falseOrder } = run({ ...messages, stamps: 'lamport' })
     expect([wrongOrder, early]).toEqual([0, 0])
     expect(falseOrder).toBeGreaterThan(0.5)
   })
 
-  it('that are vectors tell causes from coincidence without a mistake', () => {
+  it('from vector clocks distinguish causal from concurrent events exactly', () => {
     const { wrongOrder, early, falseOrder, concurrent } = run({ ...messages, stamps: 'vector' })
     expect([wrongOrder, early, falseOrder]).toEqual([0, 0, 0])
     expect(concurrent).toBeGreaterThan(0.1)
   })
 
-  it('that are times mislead where clocks are off by more than messages take', () => {
+  it('from physical clocks mislead if offsets exceed message delays', () => {
     expect(run(messages)['early']).toBeGreaterThan(0.4)
     expect(run({ ...messages, offset: 0 })['wrongOrder']).toBe(0)
   })
 
-  it('that are times put one first of any two events, whether or not it can have influenced the other', () => {
+  it('from physical clocks order any two events, concurrent or not', () => {
     expect(run(messages)['falseOrder']).toBe(1)
   })
 })

@@ -5,14 +5,14 @@ import { formulas } from './theory.ts'
 
 export default defineModel({
   name: 'coordination/logical-clocks',
-  title: 'What the stamps of events know of causes',
+  title: 'Causal order under physical, Lamport and vector clocks',
   source: 'Lamport, Time, clocks, and the ordering of events in a distributed system, CACM 21(7), 1978',
   parameters,
   metrics: {
-    early: { unit: '1', doc: 'Share of the messages that were received before they were sent, as the stamps have it.' },
-    concurrent: { unit: '1', doc: 'Share of the pairs of events that cannot have influenced each other.' },
-    wrongOrder: { unit: '1', doc: 'Share of the other pairs of which the stamps do not say which came first.' },
-    falseOrder: { unit: '1', doc: 'Share of the pairs without influence of which the stamps put one first.' },
+    early: { unit: '1', doc: 'Fraction of messages whose timestamps show them received before they were sent.' },
+    concurrent: { unit: '1', doc: 'Fraction of event pairs that are concurrent (not causally related).' },
+    wrongOrder: { unit: '1', doc: 'Fraction of causally related event pairs that the timestamps fail to order.' },
+    falseOrder: { unit: '1', doc: 'Fraction of concurrent event pairs that the timestamps nevertheless order.' },
   },
   theory: formulas,
   run: { warmUp: 0, horizon: 1200, replications: 10 },

@@ -2,11 +2,11 @@ import { choice, count, duration, rate, type Resolved, share, times } from '../.
 
 export const parameters = {
   stamps: choice(['physical', 'lamport', 'vector'], 'Timestamps of events: physical, Lamport or vector clocks.'),
-  machines: count(5, 'machines', 'Machines on which things happen, n.', { min: 2, max: 1000 }),
-  offset: duration('5ms', 'How far their clocks are off at most, evenly spread from so much behind to so much ahead.'),
-  eventRate: rate(2, 'Events of a machine per second, receipts aside, Poisson.'),
-  sending: share(0.5, 'Share of these that send a message to any other machine.'),
-  messageDelay: times('exponential(10ms)', 'Time of such a message.'),
+  machines: count(5, 'machines', 'Number of machines, n.', { min: 2, max: 1000 }),
+  offset: duration('5ms', 'Maximum physical clock offset; offsets are spread evenly from minus to plus this value.'),
+  eventRate: rate(2, 'Rate of local events per machine (Poisson process), not counting message receipts.'),
+  sending: share(0.5, 'Fraction of local events that send a message to a random other machine.'),
+  messageDelay: times('exponential(10ms)', 'One-way network delay of a message.'),
 }
 
 export type Settings = Resolved<typeof parameters>

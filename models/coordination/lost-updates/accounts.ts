@@ -2,21 +2,21 @@ import type { Simulation } from '../../../engine/index.ts'
 
 /** What an account holds. */
 export interface Version {
-  /** Which of all writes made it, from 1. */
+  /** Sequence number of the write that created it, from 1. */
   readonly written: number
   /** How many updates it contains. */
   readonly updates: number
   readonly balance: number
 }
 
-/** The accounts. A write puts in place what follows from the version that was read, whatever has come since. */
+/** The accounts. A write is based on the version that was read, and overwrites any later one. */
 export function openAccounts(sim: Simulation, count: number) {
-  /** By how many updates more an account contains after each write. */
+  /** Change in the number of updates that an account contains, per write. */
   const gained = sim.tally('gained')
-  /** Updates that somebody overwrites who has not seen them. */
+  /** Updates overwritten by a transaction that had not seen them. */
   const overwritten = sim.counter('overwritten')
   const versions: Version[] = Array.from({ length: count }, () => ({ written: 0, updates: 0, balance: 0 }))
-  /** For each account, the writes that nobody has overwritten yet without having seen them. */
+  /** Per account: the writes that have not been overwritten unseen. */
   const respected = versions.map((): number[] => [])
   let writes = 0
   return {

@@ -12,7 +12,7 @@ const run = (parameters: Record<string, PlainValue>, horizon = 500) =>
 const crowded = { accounts: 10, changes: 3, rate: 20, compute: 'exponential(20ms)', audits: 5, auditTime: '20ms' }
 
 describe('transactions', () => {
-  it('lose updates and money when nothing keeps them apart', () => {
+  it('lose updates and money without concurrency control', () => {
     const { surviving, overwritten, wrongTotals, committed } = run({ ...crowded, control: 'none' }, 50)
     expect(surviving).toBeLessThan(0.97)
     expect(overwritten).toBeGreaterThan(0.03)
@@ -28,13 +28,13 @@ describe('transactions', () => {
     }
   })
 
-  it('of a single account each have no total go wrong, whatever else they lose', () => {
+  it('on a single account each never cause a wrong total, even if they lose updates', () => {
     const { surviving, wrongTotals } = run({ ...crowded, changes: 1, control: 'none' }, 50)
     expect(surviving).toBeLessThan(0.99)
     expect(wrongTotals).toBe(0)
   })
 
-  it('commit more often by optimism where their times to compute differ', () => {
+  it('commit more often under optimistic control if compute times vary', () => {
     // No closed form: figures of another simulation, where equal times give 0.667 and 0.333.
     const alone = { accounts: 1, changes: 1, audits: 0, control: 'optimistic', restarts: 'never' }
     for (const [mean, expected] of [
@@ -51,7 +51,7 @@ describe('transactions', () => {
   })
 })
 
-it('an update is overwritten by whoever has not seen it, be it the first of all', () => {
+it('an update counts as overwritten if the next writer has not seen it, even the very first', () => {
   const accounts = openAccounts(new Simulation({ seed: '1' }), 1)
   const empty = accounts.read(0)
   accounts.write(0, empty, 5)

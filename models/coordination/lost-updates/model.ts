@@ -8,7 +8,7 @@ import { formulas } from './theory.ts'
 
 const aborted = failure('accounts', 'refused')
 
-/** One attempt at a transaction. @returns whether it has committed, or has to give way */
+/** One attempt at a transaction. @returns true if it committed, false if it aborted */
 type Execute = (job: Job) => ProcessBody<boolean>
 
 export default defineModel({
@@ -18,15 +18,15 @@ export default defineModel({
   parameters,
   dependsOn,
   metrics: {
-    surviving: { unit: '1', doc: 'Share of the updates that the accounts contain in the end.' },
-    overwritten: { unit: '1', doc: 'Share of the updates that somebody overwrites who has not seen them.' },
-    wrongTotals: { unit: '1', doc: 'Share of the audits that find another total than there is.' },
-    throughput: { unit: '1/s', doc: 'Transactions that commit per second.' },
-    response: { unit: 's', doc: 'Mean time of a transaction from its first beginning to its end.' },
-    committed: { unit: '1', doc: 'Share of the attempts at a transaction that commit.' },
-    waiting: { unit: 'transactions', doc: 'Mean number of transactions and audits that wait for a lock.' },
-    auditsDone: { unit: '1', doc: 'Share of the attempts at an audit that commit.' },
-    auditResponse: { unit: 's', doc: 'Mean time of an audit from its first beginning to its end.' },
+    surviving: { unit: '1', doc: 'Fraction of updates that the final balances reflect; the rest are lost updates.' },
+    overwritten: { unit: '1', doc: 'Fraction of updates overwritten by a transaction that had not seen them.' },
+    wrongTotals: { unit: '1', doc: 'Fraction of audits (scans that sum all accounts) that find a wrong total.' },
+    throughput: { unit: '1/s', doc: 'Number of transactions committed per second.' },
+    response: { unit: 's', doc: 'Mean response time of a transaction, restarts included.' },
+    committed: { unit: '1', doc: 'Fraction of transaction attempts that commit.' },
+    waiting: { unit: 'transactions', doc: 'Mean number of transactions and audits waiting for a lock.' },
+    auditsDone: { unit: '1', doc: 'Fraction of attempts at an audit (a scan of all accounts) that commit.' },
+    auditResponse: { unit: 's', doc: 'Mean response time of an audit (a scan of all accounts), restarts included.' },
   },
   theory: formulas,
   run: { warmUp: 100, horizon: 10_100, replications: 10 },
@@ -39,7 +39,7 @@ export default defineModel({
     const computing = sim.stream('compute')
     const all = Array.from({ length: p.accounts }, (_, account) => account)
 
-    /** @returns what to do at each attempt to move money between the same accounts */
+    /** @returns the body of a transfer; each attempt uses the same accounts */
     function transfer(): Execute {
       const chosen = choices.sampleIndices(p.accounts, p.changes)
       const amount = choices.integer(1, 1_000_000)
@@ -52,7 +52,7 @@ export default defineModel({
         yield* sim.delay(p.compute.sample(computing))
         for (const account of chosen) if (!(yield* control.write(job, account))) return false
         if (!control.commit(job, chosen, chosen)) return false
-        // The first gives as much to each of the others.
+        // The first account pays the same amount to each of the others.
         chosen.forEach((account, i) => accounts.write(account, seen[i]!, i === 0 ? (1 - p.changes) * amount : amount))
         return true
       }
@@ -68,7 +68,7 @@ export default defineModel({
       wrongTotals.record(found === accounts.total() ? 0 : 1)
       return true
     }
-    /** Clients whose requests are transactions. @param begin has one begin, and tells what it does at each attempt */
+    /** Clients whose requests are transactions. @param begin creates a transaction and returns the body of an attempt */
     function clients(name: string, rate: number, begin: () => Execute) {
       const attempts = sim.tally(`attempts of ${name}`)
       function* call(job: Job): ProcessBody<Outcome> {

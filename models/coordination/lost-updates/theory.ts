@@ -13,12 +13,12 @@ export const formulas = whereKnown({
   wrongTotals,
 })
 
-/** Mean number of transactions at work on an account, lambda tau / n, where each changes a single one and nobody adds them up; NaN elsewhere. */
+/** Mean number of concurrent transactions per account, lambda tau / n; NaN unless each updates one account and there are no audits. */
 function overlap({ changes, audits, rate, compute, accounts }: Settings): number {
   return changes === 1 && audits === 0 ? (rate * compute.mean) / accounts : NaN
 }
 
-/** Transactions that come while a lock is held wait for it, in order. @source Pollaczek and Khinchin; Kleinrock, Queueing Systems vol. 1 (1975), ch. 5 */
+/** Transactions that arrive while a lock is held wait for it, in order. @source Pollaczek and Khinchin; Kleinrock, Queueing Systems vol. 1 (1975), ch. 5 */
 function lockedResponse(p: Settings): number {
   const tasks = overlap(p)
   if (tasks >= 1 || p.control !== 'locking') return NaN
@@ -27,8 +27,8 @@ function lockedResponse(p: Settings): number {
 }
 
 /**
- * Optimistic: who commits has all fail that began before, a counter with a dead time. Timestamp: whoever begins later has read what is
- * to be written.
+ * Optimistic: a commit aborts all transactions in progress, like a counter with a dead time. Timestamp: a transaction aborts if a later one
+ * has read what it wants to write.
  * @source Feller, vol. 2 (1971), XI.1: counters of type I
  */
 function committed(p: Settings): number {
@@ -41,8 +41,8 @@ function committed(p: Settings): number {
 }
 
 /**
- * An audit is wrong when it sees one half of a transfer: when that comes between the reads of its two accounts, which are (n + 1) / 3 steps
- * apart on average.
+ * An audit is wrong if it sees half of a transfer: one that falls between the reads of its two accounts, which are (n + 1) / 3 steps apart
+ * on average.
  */
 function wrongTotals(p: Settings): number {
   if (p.audits === 0) return NaN

@@ -1,16 +1,16 @@
 import { math } from '../../../engine/index.ts'
 import { claimsWith, percent, type Claim } from '../../claim.ts'
 
-/** Each transaction changes the only account; they come once a second. */
+/** One transaction per second, each updating the only account. */
 const updates = { accounts: 1, changes: 1, audits: 0 }
 const run = { warmUp: 10, horizon: 4010, replications: 10 }
 
 const claim = claimsWith({ run })
 
 const lost = (compute: string, mean: number): Claim =>
-  claim(`Without control ${percent(1 / (1 + mean))} of one update a second survive that compute for ${compute}.`)
+  claim(`Without control, ${percent(1 / (1 + mean))} of updates survive at 1/s and a compute time of ${compute}.`)
     .from(
-      'Backwards from a write: its read was tau ago, and the write that it read an exponential time before that, for departures of M/G/infinity are Poisson; others are at work with probability 1 - exp(-lambda tau)',
+      'Backwards from a write: its read was tau ago, and the write that it read an exponential time before that, as departures of M/G/infinity are Poisson; others are in progress with probability 1 - exp(-lambda tau)',
     )
     .with({ ...updates, control: 'none', compute })
     .run(mean < 0.5 ? { ...run, horizon: 8010 } : run)
@@ -18,13 +18,13 @@ const lost = (compute: string, mean: number): Claim =>
     .gives({ surviving: 1 / (1 + mean), overwritten: 1 - math.exp(-mean) })
 
 const counter = (compute: number): Claim =>
-  claim(`Without retries ${percent(1 / (1 + compute))} of one optimistic transaction a second of ${compute} s commit.`)
+  claim(`Without restarts, ${percent(1 / (1 + compute))} of optimistic transactions of ${compute} s commit at 1/s.`)
     .from('Counter with a dead time after each count: Feller, vol. 2 (1971), XI.1: 1 / (1 + lambda tau)')
     .with({ ...updates, control: 'optimistic', restarts: 'never', compute })
     .precision(0.05)
     .gives({ committed: 1 / (1 + compute) })
 
-/** An audit takes a second, in which one transfer comes on average. */
+/** An audit takes one second, the mean time between transfers. */
 const transfers = { changes: 2, compute: 0, audits: 1, restarts: 'never' }
 const repeatedAudits = { ...transfers, restarts: 'again', restartDelay: '1s' }
 const wrong = (accounts: number, expected: number): Claim =>
@@ -40,7 +40,7 @@ export default [
   lost('1s', 1),
   lost('exponential(1s)', 1),
   ...[0.1, 0.5, 1, 2].map(counter),
-  claim('Locks lose nothing, and have transactions wait in order: half a lock time each at a load of a half.')
+  claim('Locking loses no updates; at 50 % load a transaction waits half a lock holding time on average.')
     .from('M/D/1: Kleinrock, Queueing Systems vol. 1 (1975), ch. 5')
     .with({ ...updates, compute: '500ms' })
     .gives({ surviving: 1, response: 0.75, waiting: 0.25 }),
@@ -49,7 +49,7 @@ export default [
     .with({ ...updates, rate: 2, compute: '800ms' })
     .run({ warmUp: 10, horizon: 1010, replications: 3 })
     .gives({ throughput: 1.25 }),
-  claim('In order of their beginning only those commit after whom nobody has begun.')
+  claim('Under timestamp ordering a transaction commits only if no other starts while it runs.')
     .from('Poisson process: exp(-lambda tau); rules: Bernstein, Hadzilacos and Goodman (1987), section 4.2')
     .with({ ...updates, control: 'timestamp', restarts: 'never', compute: '500ms' })
     .precision(0.05)
@@ -57,17 +57,17 @@ export default [
   wrong(2, 0.63212),
   wrong(10, 0.33463),
   wrong(50, 0.29315),
-  claim('An optimistic audit is never wrong, and comes to its end only when nobody transfers anything meanwhile.')
+  claim('An optimistic audit is never wrong, and commits only if no transfer happens during it.')
     .from('Poisson process: exp(-lambda t)')
     .with({ ...transfers, control: 'optimistic', accounts: 10 })
     .precision(0.05)
     .gives({ wrongTotals: 0, auditsDone: math.exp(-1) }),
-  claim('Optimistic audits that begin again until they succeed take e times as long, and the pauses between.')
-    .from('Geometric number of attempts: t exp(lambda t), and a pause less than there are attempts')
+  claim('Optimistic audits that restart until they commit take e times as long, plus the restart delays.')
+    .from('Geometric number of attempts: t exp(lambda t), plus a delay before each restart')
     .with({ ...repeatedAudits, control: 'optimistic', accounts: 4, rate: 0.5, audits: 0.5, auditTime: '2s' })
     .run({ ...run, horizon: 10_010 })
     .gives({ auditResponse: 2 * math.exp(1) + math.exp(1) - 1 }),
-  claim('In order of their beginning an audit bears transfers between accounts that it has read already.')
+  claim('Under timestamp ordering an audit tolerates transfers between accounts that it has already read.')
     .from('Poisson process of the other transfers: exp(-lambda t (1 - (n - 2) / (3 (n - 1))))')
     .with({ ...transfers, control: 'timestamp', accounts: 10 })
     .precision(0.05)

@@ -4,21 +4,21 @@ import { formulas } from './theory.ts'
 
 export default defineModel({
   name: 'coordination/redundancy',
-  title: 'Several machines, of which some are enough',
+  title: 'Availability of k-out-of-n redundancy',
   source: 'Gray, Why do computers stop and what can be done about it?, Tandem Technical Report 85.7, 1985',
   parameters: {
-    machines: count(3, 'machines', 'Machines that do the same, such as replicas of data, n.', { max: 1000 }),
+    machines: count(3, 'machines', 'Number of redundant machines, such as replicas, n.', { max: 1000 }),
     needed: count(2, 'machines', 'Machines that must be up, k: 1 to read any replica, a majority, or all to write.'),
-    meanUp: duration('10min', 'Mean time that a machine works before it fails, exponential: its MTBF.', { above: 0 }),
-    meanDown: duration('30s', 'Mean time of its repair, exponential: its MTTR.', { above: 0 }),
+    meanUp: duration('10min', 'Mean time that a machine runs until it fails (MTBF), exponential.', { above: 0 }),
+    meanDown: duration('30s', 'Mean time to repair a machine (MTTR), exponential.', { above: 0 }),
   },
   metrics: {
-    unavailable: { unit: '1', doc: 'Share of the time in which too few are up.' },
-    survived: { unit: 's', doc: 'Time from when all are up until too few are, in sum.' },
-    losses: { unit: 'losses', doc: 'How often too few are up after all have been.' },
+    unavailable: { unit: '1', doc: 'Unavailability: fraction of time with fewer than `needed` machines up.' },
+    survived: { unit: 's', doc: 'Sum of all times to system failure, each measured from when all machines are up.' },
+    losses: { unit: 'losses', doc: 'Number of system failures; one counts only after a full repair.' },
     mttf: {
       unit: 's',
-      doc: 'Mean time from when all are up until too few are: the MTTF of all of them together.',
+      doc: 'Mean time to failure (MTTF) of the system: from all machines up until fewer than `needed` are.',
       ratio: ['survived', 'losses'],
     },
   },
@@ -41,8 +41,8 @@ export default defineModel({
         sim.schedule(change, () => become(isFailure ? up - 1 : up + 1))
         return
       }
-      // One that is down does no harm: a single event stands for all failures until one comes before the repair of another, so that
-      // centuries can be observed.
+      // A single failure is harmless, so one event covers all of them until a second machine fails during a repair. This makes runs of
+      // centuries affordable.
       const [another, mended] = [(machines - 1) / meanUp, 1 / meanDown]
       const failures = lives.geometric(another / (another + mended))
       const time = lives.gamma(failures, meanUp / machines) + lives.gamma(failures, 1 / (another + mended))

@@ -1,14 +1,16 @@
 import { claim, type Claim } from '../../claim.ts'
 
-const binomial = 'Binomial law of the machines that are up: Feller, vol. 1 (1968), VI.2'
+const binomial = 'Binomial distribution of the machines that are up: Feller, vol. 1 (1968), VI.2'
 const passage =
   'First passage of a birth and death process: Barlow and Proschan, Mathematical Theory of Reliability (1965), ch. 5'
 
 const hour = 3600
 
-/** @param failing share of the time that a machine is down @param hours as many that there are some thousand outages in all */
+/** @param failing fraction of time that a machine is down @param hours run length, enough for a few thousand outages in total */
 const available = (machines: number, needed: number, failing: number, unavailable: number, hours: number): Claim =>
-  claim(`Of ${machines} machines down ${failing} of the time, fewer than ${needed} are up ${unavailable} of it.`)
+  claim(
+    `If ${machines} machines are each down ${failing} of the time, a quorum of ${needed} has an unavailability of ${unavailable}.`,
+  )
     .from(binomial)
     .with({ machines, needed, meanUp: hour * (1 / failing - 1), meanDown: hour })
     .run({ warmUp: 20 * hour, horizon: (20 + hours) * hour, replications: 40 })

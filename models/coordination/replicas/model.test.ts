@@ -25,7 +25,7 @@ describe('replicas', () => {
     expect(run({ ...failing, writeShare: 0 })['success']).toBeGreaterThan(0.95)
   })
 
-  it('lose what they are at work on when they fail', () => {
+  it('lose their requests in progress when they fail', () => {
     const long = { replicas: 1, serviceTime: '10s', meanUp: '10s', meanDown: '1ms', rate: 0.1 }
     expect(run(long, 10_000)['success']).toBeCloseTo(Math.exp(-1), 1)
   })
@@ -42,7 +42,7 @@ describe('replicas', () => {
   })
 })
 
-it('the closed forms are silent where time overlaps', () => {
+it('there are no closed forms if operations overlap in time', () => {
   const theory = (name: keyof typeof formulas, parameters: Given) =>
     formulas[name](resolveParameters(model, parameters).resolved)
   expect(

@@ -10,18 +10,18 @@ const notFound = failure('directory', 'down')
 
 export default defineModel({
   name: 'coordination/replicas',
-  title: 'Quorums of replicas: how available, how stale, how slow',
+  title: 'Replica quorums: availability, staleness and latency',
   source: 'Gifford, Weighted voting for replicated data, SOSP 1979',
   parameters,
   dependsOn: { reads: { quorum: 'chosen' }, writes: { quorum: 'chosen' }, pause: { attempts: { not: 1 } } },
   metrics: {
-    unreadable: { unit: '1', doc: 'Share of the attempts to read that too few replicas answer.' },
-    unwritable: { unit: '1', doc: 'Share of the attempts to write that too few replicas answer.' },
-    staleReads: { unit: '1', doc: 'Share of the reads that miss a write that was done before they began.' },
-    readTime: { unit: 's', doc: 'Mean time until enough replicas have answered a read.' },
-    writeTime: { unit: 's', doc: 'Mean time until enough have answered a write.' },
-    latency: { unit: 's', doc: 'Mean time of a request that succeeds, as its client sees it.' },
-    success: { unit: '1', doc: 'Share of the requests that succeed, as clients see it.' },
+    unreadable: { unit: '1', doc: 'Fraction of read attempts that fail to reach a quorum.' },
+    unwritable: { unit: '1', doc: 'Fraction of write attempts that fail to reach a quorum.' },
+    staleReads: { unit: '1', doc: 'Fraction of reads that miss a write completed before they started.' },
+    readTime: { unit: 's', doc: 'Mean time until a quorum of replicas has answered a read.' },
+    writeTime: { unit: 's', doc: 'Mean time until a quorum of replicas has acknowledged a write.' },
+    latency: { unit: 's', doc: 'Mean response time of successful requests, retries included.' },
+    success: { unit: '1', doc: 'Fraction of requests that succeed, retries included.' },
   },
   theory: formulas,
   laws: { slow: (p) => [failures('failures of replicas', { up: p.meanUp, down: p.meanDown, of: p.replicas })] },
@@ -32,7 +32,7 @@ export default defineModel({
     const quorum = { replicas: p.replicas, ...quorums(p), asks: p.asks }
     const store = new ReplicatedStore(sim, { name: 'store', ...quorum, calls: replicas })
     const lookups = sim.stream('lookups')
-    /** One attempt, through all layers that hide something from the client. */
+    /** One attempt, through all transparency layers. */
     function* attempt(job: Job): ProcessBody<Outcome> {
       if (p.lookup > 0) yield* sim.delay(p.lookup)
       if (p.directory < 1 && !lookups.bernoulli(p.directory)) return notFound

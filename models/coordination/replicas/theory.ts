@@ -13,8 +13,8 @@ export const formulas = {
 }
 
 /**
- * Probability that too few of those asked are up, each on its own; undefined where many may fail while they answer.
- * @source binomial law
+ * Probability that too few of the contacted replicas are up; undefined if failures during a request are not negligible.
+ * @source binomial distribution
  */
 function tooFew({ replicas, asks, meanUp, meanDown, serviceTime }: Settings, needed: number): number | undefined {
   if (meanUp === Infinity) return 0
@@ -32,8 +32,8 @@ function answerTime(p: Settings, needed: number): number | undefined {
 }
 
 /**
- * Share of the reads that ask none of the replicas that took the last write, where writes reach no others and come long after one
- * another; 0 where a read and a write always have a replica in common.
+ * Fraction of reads that contact none of the replicas with the last write, if writes reach only their quorum and are far apart; 0 if read
+ * and write quorums always overlap.
  * @source Bailis et al., Probabilistically bounded staleness for practical partial quorums, PVLDB 5(8), 2012
  */
 function staleReads(p: Settings): number | undefined {

@@ -1,15 +1,15 @@
 import { claimsWith } from '../../claim.ts'
 
-const binomial = 'Binomial law of the replicas that are up: Feller, vol. 1 (1968), VI.2'
+const binomial = 'Binomial distribution of the replicas that are up: Feller, vol. 1 (1968), VI.2'
 const orders = 'Order statistics of exponential times: Feller, vol. 2 (1971), I.6'
 
 const calm = { meanUp: 'unlimited' }
-/** A write is long done when the next one comes. */
+/** Each write completes long before the next. */
 const seldom = { ...calm, quorum: 'chosen', asks: 'quorum', rate: 1, writeShare: 0.1, serviceTime: '1ms' }
 
 const busy = { ...calm, rate: 100, writeShare: 0.5 }
 const short = { warmUp: 10, horizon: 110, replications: 10 }
-/** All that stands between a client and a request that takes 10 ms. */
+/** A request of 10 ms behind all transparency layers. */
 const hidden = { ...calm, serviceTime: '10ms', lookup: '5ms', directory: 0.99, conversion: '2ms' }
 /** Replicas that are down half of the time, and so is a majority. */
 const often = { meanUp: '10s', meanDown: '10s', serviceTime: '1ms' }
@@ -23,42 +23,42 @@ export default [
     .with(failing)
     .precision(0.1)
     .gives({ unreadable: 0.028, unwritable: 0.028 }),
-  claim('Where all of them must take a write, 27 % of the writes fail.')
+  claim('With write-all, 27 % of the writes to three replicas that are each down 10 % of the time fail.')
     .with({ ...failing, quorum: 'write-all' })
     .gives({ unwritable: 0.271 }),
-  claim('Who asks only a majority of them lacks one of it for 19 % of the requests.')
+  claim('Contacting only two of three replicas that are each down 10 % of the time fails 19 % of the requests.')
     .with({ ...failing, asks: 'quorum' })
     .gives({ unreadable: 0.19, unwritable: 0.19 }),
-  claim('A read of one of three replicas misses the last write of one other in two thirds of the cases.')
+  claim('With R = W = 1 of three replicas, two thirds of the reads are stale.')
     .from('Bailis et al., PVLDB 5(8), 2012: C(N - W, R) / C(N, R)')
     .with({ ...seldom, reads: 1, writes: 1 })
     .gives({ staleReads: 2 / 3 }),
-  claim('With two of three written it is a third.')
+  claim('With R = 1 and W = 2 of three replicas, a third of the reads are stale.')
     .from('Bailis et al., PVLDB 5(8), 2012: C(N - W, R) / C(N, R)')
     .with({ ...seldom, reads: 1, writes: 2 })
     .gives({ staleReads: 1 / 3 }),
-  claim('Reads and writes that have a replica in common miss nothing, and take as long as the answers that they need.')
+  claim('With overlapping quorums no read is stale, and a request takes until its quorum has answered.')
     .from(`${orders}; R + W > N: Gifford, Weighted voting for replicated data, SOSP 1979`)
     .with({ ...busy, quorum: 'chosen', replicas: 5, reads: 2, writes: 4 })
     .run(short)
     .gives({ staleReads: 0, readTime: 0.01 * (1 / 5 + 1 / 4), writeTime: 0.01 * (1 / 5 + 1 / 4 + 1 / 3 + 1 / 2) }),
-  claim('Who asks no more replicas than must answer waits for the slowest of them.')
+  claim('A request sent only to a quorum waits for its slowest member.')
     .from(orders)
     .with({ ...busy, replicas: 5, asks: 'quorum' })
     .run(short)
     .gives({ readTime: 0.01 * (1 + 1 / 2 + 1 / 3) }),
-  claim('Each transparency adds its time: the directory, and the conversion on both ways.')
+  claim('Each transparency layer adds latency: the directory look-up, and conversion in both directions.')
     .from('Arithmetic: 5 + 2 + 10 + 2 ms; a failed look-up and a pause before the second attempt of one in a hundred')
     .with({ ...hidden, attempts: 2, pause: '1s' })
     .run({ warmUp: 0, horizon: 10_000, replications: 10 })
     .gives({ latency: (0.99 * 0.019 + 0.0099 * (0.005 + 1 + 0.019)) / 0.9999 }),
-  claim('A second attempt right after the first finds the same replicas down.')
+  claim('An immediate retry finds the same replicas down.')
     .with({ ...often, attempts: 2, pause: 0 })
     .gives({ success: 0.5 }),
-  claim('A second attempt after repairs succeeds as often as the first did.')
+  claim('A retry after repairs succeeds as often as a first attempt.')
     .with({ ...often, attempts: 2, pause: '100s' })
     .gives({ success: 0.75 }),
-  claim('A directory that answers four questions of five loses every fifth request.')
+  claim('A directory that answers four look-ups in five fails every fifth request.')
     .from('Arithmetic')
     .with({ ...calm, directory: 0.8 })
     .gives({ success: 0.8 }),

@@ -17,5 +17,5 @@ export function readMeasurements({ name, text }: { readonly name: string; readon
     })
   const sizes = new Set(measurements.map(({ processors }) => processors)).size
   if (sizes >= 3) return measurements
-  throw new Error(`${name}: ${sizes} numbers of processors: expected at least 3, for the law has three parameters`)
+  throw new Error(`${name}: ${sizes} distinct processor counts: expected at least 3, as the law has three parameters`)
 }

@@ -10,7 +10,7 @@ function run(parameters: Readonly<Record<string, PlainValue>>) {
 }
 
 describe('processors', () => {
-  it('are as fast as there are many where they have nothing in common', () => {
+  it('scale linearly if they share nothing', () => {
     for (const pace of ['together', 'apart'])
       expect(run({ pace, processors: 7, contention: 0, coherency: 0 })['speedUp']).toBeCloseTo(7, 9)
   })
@@ -20,7 +20,7 @@ describe('processors', () => {
       expect(run({ pace, processors: 7, contention: 1, coherency: 0 })['speedUp']).toBeCloseTo(1, 9)
   })
 
-  it('have no peak where nobody has to be told', () => {
+  it('have no peak without coherency cost', () => {
     expect(run({ coherency: 0 })['peak']).toBeNull()
   })
 
@@ -44,11 +44,11 @@ describe('measurements', () => {
     expect(run({ law: 'measured', measurements, processors: 2 })['measured']).toBe(18)
   })
 
-  it('are refused with the line, or the reason, where no law follows from them', () => {
+  it('are rejected with the line or the reason if no law fits them', () => {
     const given = (text: string) => () => run({ law: 'measured', measurements: fileValue({ name: 'x.csv', text }) })
     expect(given('1,10\n2,fast\n')).toThrow(/measurements: x\.csv, line 2: "2,fast": expected a number of processors/)
     expect(given('0,10\n')).toThrow(/x\.csv, line 1: "0,10": expected a number of processors/)
-    expect(given('1,10\n2,18\n')).toThrow(/x\.csv: 2 numbers of processors: expected at least 3/)
+    expect(given('1,10\n2,18\n')).toThrow(/x\.csv: 2 distinct processor counts: expected at least 3/)
     expect(given('1,10\n2,30\n4,90\n')).toThrow(/fit gives a contention of -/)
   })
 })

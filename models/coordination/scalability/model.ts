@@ -8,18 +8,18 @@ import { formulas } from './theory.ts'
 
 export default defineModel({
   name: 'coordination/scalability',
-  title: 'One more processor',
+  title: 'Universal Scalability Law (USL): contention and coherency',
   source: 'Gunther, Guerrilla Capacity Planning (2007), chapter 4: the universal scalability law',
   parameters,
   dependsOn,
   metrics: {
-    throughput: { unit: 'jobs', doc: 'Jobs that all processors do in a unit of time, that of the measurements.' },
+    throughput: { unit: 'jobs', doc: 'Number of jobs completed per unit of time, in the unit of the measurements.' },
     speedUp: { unit: '1', doc: 'Throughput relative to that of a single processor.' },
-    measured: { unit: 'jobs', doc: 'Throughput in the measurements, where they have this number of processors.' },
-    fittedRate: { unit: 'jobs', doc: 'Jobs that a processor alone does under the law that holds, gamma.' },
-    fittedContention: { unit: '1', doc: 'Contention under this law, sigma.' },
-    fittedCoherency: { unit: '1', doc: 'Coherency under this law, kappa.' },
-    peak: { unit: 'processors', doc: 'Number of processors from which on one more slows things down, by this law.' },
+    measured: { unit: 'jobs', doc: 'Measured throughput at this number of processors, if `measurements` has it.' },
+    fittedRate: { unit: 'jobs', doc: 'Single-processor throughput in the Universal Scalability Law, gamma.' },
+    fittedContention: { unit: '1', doc: 'Contention coefficient of the Universal Scalability Law, sigma.' },
+    fittedCoherency: { unit: '1', doc: 'Coherency coefficient of the Universal Scalability Law, kappa.' },
+    peak: { unit: 'processors', doc: 'Number of processors at which the Universal Scalability Law peaks.' },
   },
   theory: formulas,
   run: { warmUp: 20, horizon: 520, replications: 10 },
@@ -36,7 +36,7 @@ export default defineModel({
     const jobs = new ClosedClients(sim, {
       name: 'processors',
       think: own === 0 ? laws.deterministic(0) : time(own),
-      // Those who keep pace are one client, whose round is over when all are done.
+      // Processors in lockstep are one client, whose round ends when all are done.
       ...(p.pace === 'together'
         ? { number: 1, calls: Array.from({ length: p.processors }, () => shared), together: true }
         : { number: p.processors, calls: shared }),
@@ -44,7 +44,7 @@ export default defineModel({
     const measured = readMeasurements(p.measurements).filter(({ processors }) => processors === p.processors)
 
     return () => {
-      // Response time law: everybody is either at work alone or at what is shared.
+      // Response time law: each processor is either working alone or at the shared resource.
       const speedUp = p.processors / (own + jobs.seen.meanLatency)
       return {
         throughput: law.rate * speedUp,

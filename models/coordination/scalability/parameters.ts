@@ -14,30 +14,30 @@ const specsdm91 = `processors,throughput
 `
 
 export const parameters = {
-  processors: count(36, 'processors', 'Processors, N.', { max: 100_000 }),
-  law: choice(['measured', 'given'], 'Whether the law is fitted to `measurements`, or given by the parameters below.'),
+  processors: count(36, 'processors', 'Number of processors (or concurrent users), N.', { max: 100_000 }),
+  law: choice(['measured', 'given'], 'Whether the scalability law is fitted to `measurements` or given directly.'),
   measurements: file({
     default: { name: 'specsdm91.csv', text: specsdm91 },
-    doc: 'A table of processors and their throughput.',
+    doc: 'Table of measured throughput by number of processors.',
     columns: ['processors', 'throughput'],
   }),
-  rate: amount(1, 'jobs', 'given: jobs that a processor alone does in a unit of time, gamma.', { above: 0 }),
-  contention: share(0.02, 'given: share of a job that needs what all have in common, sigma (or alpha).'),
-  coherency: share(0.0001, 'given: time to tell each other processor, as a share of a job, kappa (or beta).'),
-  medium: choice(['bus', 'switched'], 'What processors share: a bus for one at a time, or a switch with `paths`.'),
-  paths: count(16, 'paths', 'switched: processors that can use the switch at a time: its bisection.'),
-  pace: choice(['together', 'apart'], 'Whether all begin their next jobs when the last is done, or each for itself.'),
-  times: choice(['exponential', 'constant'], 'Law of the times of each job.'),
+  rate: amount(1, 'jobs', 'law = given: jobs per unit of time on a single processor, gamma.', { above: 0 }),
+  contention: share(0.02, 'law = given: serial fraction of a job, spent on the shared resource, sigma (or alpha).'),
+  coherency: share(0.0001, 'law = given: time to update each other processor as a fraction of a job, kappa (or beta).'),
+  medium: choice(['bus', 'switched'], 'Shared interconnect: a single bus, or a switch with parallel `paths`.'),
+  paths: count(16, 'paths', 'switched: number of processors that can use the switch at once (its bisection).'),
+  pace: choice(['together', 'apart'], 'Whether processors wait at a barrier after each job or run independently.'),
+  times: choice(['exponential', 'constant'], 'Distribution of the private and shared times of a job.'),
 }
 
 export type Settings = Resolved<typeof parameters>
 
-/** The law that holds. */
+/** The fitted or given coefficients. */
 export function lawOf(p: Settings): UniversalLaw {
   return p.law === 'given' ? p : fitUniversalLaw(readMeasurements(p.measurements))
 }
 
-/** Times of a job, of a processor's own and on the bus or a path of the switch; a processor alone takes a second in all. */
+/** Private and shared (bus or switch) time of a job; on a single processor they add up to one second. */
 export function timesOf({ processors }: Settings, { contention, coherency }: UniversalLaw) {
   return { own: 1 - contention, common: contention + coherency * (processors - 1) }
 }
@@ -52,7 +52,7 @@ export function parameterProblem(p: Settings): string | undefined {
   }
 }
 
-/** Which of them have an effect only with others. */
+/** Parameters that take effect only with certain values of others. */
 export const dependsOn = {
   measurements: { law: 'measured' },
   rate: { law: 'given' },

@@ -4,7 +4,7 @@ import { lawOf, type Settings, timesOf } from './parameters.ts'
 
 export const formulas = whereKnown({ throughput: (p: Settings) => speedUp(p) * lawOf(p).rate, speedUp })
 
-/** Jobs per second, of which a processor alone does one. */
+/** Jobs per second; a single processor completes one. */
 function speedUp(p: Settings): number {
   const { processors: n, medium, pace, times } = p
   const { own, common } = timesOf(p, lawOf(p))

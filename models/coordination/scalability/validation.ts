@@ -6,7 +6,7 @@ const amdahl = 'Amdahl, AFIPS Spring Joint Computer Conference 1967: 1 / (s + (1
 const bounds = 'Denning and Buzen, Computing Surveys 10(3), 1978: X = min(N / (Z + S), c / S)'
 const repair = 'Machine repair: Kleinrock, Queueing Systems vol. 1 (1975), section 3.8'
 
-/** Nothing is random: each round takes as long. */
+/** Deterministic: all rounds take the same time. */
 const exact: RunLength = { warmUp: 50, horizon: 500, replications: 3 }
 const random: RunLength = { warmUp: 50, horizon: 3050, replications: 20 }
 const given = { law: 'given', times: 'constant' }
@@ -16,24 +16,24 @@ const apart = { law: 'given', contention: 0.1, coherency: 0, pace: 'apart' }
 const claim = claimsWith({ run: exact })
 
 export default [
-  claim('By its law the SPEC SDM91 benchmark is fastest with 96 or 97 users at a time.')
+  claim('The law fitted to the SPEC SDM91 benchmark peaks at 96 or 97 concurrent users.')
     .from('R package usl, its data set specsdm91: gamma 89.995, sigma 0.027728, kappa 0.00010437, peak at 96.52')
     .with({ times: 'constant' })
     .tolerance({ relative: 0.0001, reason: 'printed with five digits' })
     .gives({ fittedRate: 89.995, fittedContention: 0.027728, fittedCoherency: 0.00010437, peak: 96.51956 }),
-  claim('The benchmark did 1853 scripts per hour with 72 users, and its law says 1850.')
+  claim('The benchmark measured 1853 scripts per hour with 72 users; the fitted law gives 1850.')
     .from('R package usl, its data set specsdm91, and the law with the fitted values')
     .with({ processors: 72, times: 'constant' })
     .tolerance({ relative: 0.0001, reason: 'fitted values with five digits' })
     .gives({ measured: 1853.2, throughput: 1850.1 }),
   ...pairs({ 1: 1, 2: 1.8868, 4: 3.0769, 6: 3.5294, 8: 3.5398, 10: 3.3557 }).map(([processors, speedUp]) =>
-    claim(`With contention and coherency of 2 %, ${processors} processors in step do ${speedUp} times what one does.`)
+    claim(`With 2 % contention and coherency, ${processors} processors in lockstep have a speed-up of ${speedUp}.`)
       .from(`${usl}, its tests`)
       .with({ ...given, coherency: 0.02, processors })
       .tolerance({ relative: 0.0001, reason: 'printed with five digits' })
       .gives({ speedUp }),
   ),
-  claim('From these speeds the law is found again.')
+  claim('Fitting the law to speed-ups computed from it recovers its coefficients.')
     .from(`${usl}, its tests`)
     .with({
       times: 'constant',
@@ -47,7 +47,7 @@ export default [
     .with({ ...given, contention: 0.001, coherency: 0.00001 })
     .tolerance({ relative: 0.000001, reason: 'printed with seven digits' })
     .gives({ peak: 316.0696 }),
-  claim('More processors than at the peak are slower, as fewer are.')
+  claim('Throughput is lower on both sides of the peak.')
     .from(usl)
     .with({ ...given, contention: 0.02, coherency: 0.005 })
     .order({ speedUp: { with: { processors: 14 }, is: 'greater', than: [{ processors: 10 }, { processors: 20 }] } }),
@@ -58,31 +58,31 @@ export default [
       .tolerance({ relative: 0.0001, reason: 'printed with five digits' })
       .gives({ speedUp, throughput: 3 * speedUp }),
   ),
-  claim('Random times leave the law as it is, as long as all wait for the last one.')
+  claim('The law also holds for random times if all processors wait at a barrier.')
     .from(`${usl}: the mean time of a round is the same`)
     .run({ warmUp: 50, horizon: 1050, replications: 20 })
     .precision(0.01)
     .gives({ throughput: 1541.3 }),
   ...rows(
-    [5, 5, 'are five times as fast as one: nobody waits'],
-    [20, 10, 'are ten times as fast as one: the bus is full'],
+    [5, 5, 'are five times as fast as one: none waits'],
+    [20, 10, 'are ten times as fast as one: the bus is saturated'],
   ).map(([processors, speedUp, what]) =>
-    claim(`${processors} processors that each go their own pace, a tenth of it on a bus, ${what}.`)
+    claim(`${processors} independent processors that spend a tenth of each job on a bus ${what}.`)
       .from(bounds)
       .with({ ...apart, times: 'constant', processors })
-      .tolerance({ relative: 0.01, reason: 'they all begin at once' })
+      .tolerance({ relative: 0.01, reason: 'all processors start at the same time' })
       .gives({ speedUp }),
   ),
-  claim('Random times cost ten such processors a sixth of that.')
+  claim('Random times cost ten independent processors on a bus a sixth of their speed-up.')
     .from(repair)
     .with({ ...apart, processors: 10 })
     .run(random)
     .gives({ speedUp: 8.3204 }),
   ...pairs({ 20: 20, 60: 40 }).map(([processors, speedUp]) =>
-    claim(`A switch with four paths is ${speedUp === processors ? 'no limit' : 'full'} for ${processors} processors.`)
+    claim(`A four-path switch is ${speedUp === processors ? 'no limit' : 'saturated'} with ${processors} processors.`)
       .from(`${bounds}: linear up to the bisection`)
       .with({ ...apart, times: 'constant', medium: 'switched', paths: 4, processors })
-      .tolerance({ relative: 0.01, reason: 'they all begin at once' })
+      .tolerance({ relative: 0.01, reason: 'all processors start at the same time' })
       .gives({ speedUp }),
   ),
 ]

@@ -1,8 +1,8 @@
 import type { RandomStream } from '../../../engine/index.ts'
 
-/** Time of a message in one direction, s: most follow a Pareto law, those of the tail an exponential one. */
+/** One-way message delay, s: a Pareto body mixed with an exponential tail. */
 interface Fit {
-  /** Share of the messages that the Pareto law is for. */
+  /** Fraction of messages drawn from the Pareto body. */
   readonly body: number
   /** Smallest time, s. */
   readonly least: number
@@ -15,9 +15,9 @@ interface Fit {
 export interface Delays {
   /** Until a replica has a write. */
   readonly write: Fit
-  /** Until it has a read, and until its answers to both are back. */
+  /** Delay of read requests, and of all responses. */
   readonly others: Fit
-  /** What the way to a replica in another data centre adds in each direction, s; undefined: all replicas are in one. */
+  /** Extra one-way delay to a replica in another data centre, s; undefined: a single data centre. */
   readonly far?: number
 }
 
@@ -26,7 +26,7 @@ const network: Fit = { body: 0.9122, least: 0.235 * ms, shape: 10, tail: ms / 1.
 const disk: Fit = { body: 0.38, least: 1.05 * ms, shape: 1.51, tail: ms / 0.183 }
 
 /**
- * What was measured of stores in production.
+ * Delays measured in production stores.
  * @source Bailis et al., Probabilistically bounded staleness for practical partial quorums, PVLDB 5(8), 2012: table 3, and section 5.5 for
  * `wan`, which is `lnkd-disk` with 75 ms between data centres.
  */

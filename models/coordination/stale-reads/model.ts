@@ -3,27 +3,27 @@ import { choice, count, defineModel, duration } from '../../definition.ts'
 import { Job, ReplicatedStore, type Service } from '../../parts/index.ts'
 import { type Delays, draw, measured } from './delays.ts'
 
-/** Writes per second, each with its read; replicas answer as if they had nothing else to do. */
+/** Writes per second, each followed by a read; replicas never queue. */
 const pairs = 1000
 
 export default defineModel({
   name: 'coordination/stale-reads',
-  title: 'Reads that miss the last write',
+  title: 'Stale reads with partial quorums',
   source: 'Bailis et al., Probabilistically bounded staleness for practical partial quorums, PVLDB 5(8), 2012',
   parameters: {
     delays: choice(
       ['lnkd-disk', 'lnkd-ssd', 'ymmr', 'wan'],
-      'Whose messages were measured: LinkedIn with hard disks or with SSDs, Yammer, or LinkedIn with a data centre for each replica.',
+      'Measured message delays to use: LinkedIn with hard disks or with SSDs, Yammer, or LinkedIn with one data centre per replica.',
     ),
-    replicas: count(3, 'replicas', 'Replicas that keep each key, N.', { max: 100 }),
-    reads: count(1, 'answers', 'Answers that a read waits for, R.'),
-    writes: count(1, 'answers', 'Answers that a write waits for, W.'),
-    after: duration(0, 'Time from the end of a write to the beginning of the read that follows it, t.'),
+    replicas: count(3, 'replicas', 'Number of replicas of each key, N.', { max: 100 }),
+    reads: count(1, 'answers', 'Read quorum: number of replica responses that a read waits for, R.'),
+    writes: count(1, 'answers', 'Write quorum: number of acknowledgements that a write waits for, W.'),
+    after: duration(0, 'Time from the completion of a write to the start of the following read, t.'),
   },
   metrics: {
-    staleReads: { unit: '1', doc: 'Share of the reads that miss the write before them.' },
-    p999ReadTime: { unit: 's', doc: '99.9th percentile of the time that a read takes.', quantile: 0.999 },
-    p999WriteTime: { unit: 's', doc: '99.9th percentile of the time that a write takes.', quantile: 0.999 },
+    staleReads: { unit: '1', doc: 'Fraction of reads that miss the preceding write.' },
+    p999ReadTime: { unit: 's', doc: '99.9th percentile of the read latency.', quantile: 0.999 },
+    p999WriteTime: { unit: 's', doc: '99.9th percentile of the write latency.', quantile: 0.999 },
   },
   always: ({ replicas, reads, writes }) => (reads + writes > replicas ? { staleReads: 0 } : {}),
   run: { warmUp: 0, horizon: 20, replications: 10 },
@@ -36,7 +36,7 @@ export default defineModel({
     const { replicas, reads, writes, after } = p
     const delays: Delays = measured[p.delays]
     const stream = sim.stream('delays')
-    /** Writes begin in each data centre in turn, and the reads that follow those of one data centre as well. */
+    /** Writes start in each data centre in turn, and so do the reads that follow the writes of one data centre. */
     const begins = ({ key, write }: Job): number => (write ? key : Math.floor(key / replicas)) % replicas
     const replica = (place: number): Service => ({
       name: `replica${place}`,
@@ -63,7 +63,7 @@ export default defineModel({
       yield* sim.delay(after)
       yield* request(key, 'read')
     }
-    /** Each key is written and read once: no other write is in the way. */
+    /** Each key is written and read once, so writes never interfere. */
     function* clients(): ProcessBody {
       for (let key = 0; ; key++) {
         sim.spawn(writeAndRead(key))

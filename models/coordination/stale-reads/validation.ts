@@ -2,12 +2,12 @@ import { claimsWith, type Claim } from '../../claim.ts'
 
 const paper = 'Bailis et al., PVLDB 5(8), 2012'
 
-/** Of one in a thousand there are a hundred. */
+/** Gives a hundred observations beyond the 99.9th percentile. */
 const run = { warmUp: 0, horizon: 10, replications: 10 }
 
 /**
- * Times that one in a thousand exceeds, ms, by the answers that are waited for: one, two or three of three replicas; and the time after a
- * write from which on no more than one in a thousand reads miss it, by the answers that a read waits for where a write waits for one.
+ * 99.9th percentiles of latency, ms, for quorums of one, two and three of three replicas; and the time after a write (W = 1) at which
+ * 99.9 % of the reads see it, by read quorum.
  */
 interface Row {
   readonly reads: readonly number[]
@@ -26,19 +26,19 @@ const table: Readonly<Record<string, Row>> = {
 const claim = claimsWith({ source: `${paper}, table 4`, run })
 
 const latency = (delays: string, answers: number, readTime: number, writeTime: number): Claim =>
-  claim(`Under ${delays}, one of 1000 reads by ${answers} of three takes ${readTime} ms, writes ${writeTime} ms.`)
+  claim(`Under ${delays} with R = W = ${answers} of 3, p99.9 is ${readTime} ms for reads, ${writeTime} ms for writes.`)
     .with({ delays, reads: answers, writes: answers })
     .precision(0.3)
-    .tolerance({ relative: 0.05, reason: 'sampled there, from laws that table 3 rounds' })
+    .tolerance({ relative: 0.05, reason: 'the paper samples distributions that table 3 rounds' })
     .gives({ p999ReadTime: readTime / 1000, p999WriteTime: writeTime / 1000, ...(answers > 1 && { staleReads: 0 }) })
 
 const visibility = (delays: string, reads: number, visible: number): Claim =>
-  claim(`Under ${delays}, one read in 1000 with ${reads} of three answers misses a write of ${visible} ms before.`)
+  claim(`Under ${delays} with R = ${reads} of 3, one read in 1000 is stale ${visible} ms after a write.`)
     .with({ delays, reads, after: `${visible}ms` })
     .run({ ...run, horizon: 20 })
     .precision(0.5)
     // 3.29 standard deviations of a count of 50.
-    .tolerance({ relative: 0.47, reason: 'found there with 50 000 reads, of which 50 were stale' })
+    .tolerance({ relative: 0.47, reason: 'the paper used 50 000 reads, of which 50 were stale' })
     .gives({ staleReads: 0.001 })
 
 const atOnce = (replicas: number, delays: string, consistent: number, section: string): Claim =>
@@ -47,7 +47,7 @@ const atOnce = (replicas: number, delays: string, consistent: number, section: s
   )
     .from(`${paper}, section ${section}`)
     .with({ delays, replicas })
-    .tolerance({ relative: 0.07, reason: 'from laws that table 3 rounds' })
+    .tolerance({ relative: 0.07, reason: 'table 3 rounds the parameters of the distributions' })
     .gives({ staleReads: 1 - consistent })
 
 export default [

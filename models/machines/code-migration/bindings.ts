@@ -1,14 +1,14 @@
-/** How a program is bound to a resource that it uses: to this very one, to one with the same content, or to any of its kind. */
+/** Process-to-resource binding: to that very resource, to one with the same content, or to any of its type. */
 export const bindings = ['identifier', 'value', 'type'] as const
-/** How a resource is bound to its machine: not at all, so that it could only go at a high cost, or for good. */
+/** Resource-to-machine binding: free to move, movable at a high cost, or immovable. */
 export const attachments = ['unattached', 'fastened', 'fixed'] as const
-/** What can be done about a resource when the program goes: take it along, take a copy, call the old one, or find another. */
+/** How a resource is handled on migration: move it, copy it, access it remotely, or rebind to a local one. */
 export const actions = ['move', 'copy', 'refer', 'rebind'] as const
 
 export type Action = (typeof actions)[number]
 
 /**
- * What can be done, the best first.
+ * The possible actions, best first.
  * @source Fuggetta, Picco and Vigna, "Understanding code mobility", IEEE TSE 24(5), 1998; as a matrix: Tanenbaum and van Steen, Distributed
  * Systems (2007), section 3.5
  */

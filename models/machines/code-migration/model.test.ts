@@ -43,7 +43,7 @@ describe('a program that moves', () => {
     expect(run({ done: 1, mobility: 'none' })['total']).toBe(0)
   })
 
-  it('cannot take along what is fixed', () => {
+  it('cannot move a fixed resource', () => {
     const fixed = { attachment: 'fixed', action: 'move' }
     expect(() => resolveParameters(model, fixed)).toThrow('bound by identifier: expected refer')
   })

@@ -6,16 +6,16 @@ import { actionOf, formulas, shareLeft } from './theory.ts'
 
 export default defineModel({
   name: 'machines/code-migration',
-  title: 'Moving a program and what it is bound to',
+  title: 'Code migration and resource bindings',
   source:
     'Fuggetta, Picco and Vigna, "Understanding code mobility", IEEE TSE 24(5), 1998; Tanenbaum and van Steen, Distributed Systems (2007), section 3.5',
   parameters,
   dependsOn: { state: { mobility: 'strong' } },
   metrics: {
-    total: { unit: 's', doc: 'Time from the decision until the program has ended.' },
-    away: { unit: 's', doc: 'Time from the decision until it runs at the other machine.' },
-    sent: { unit: 'B', doc: 'What goes over the network until then.' },
-    perAccess: { unit: 's', doc: 'Mean time of a use of the resource from then on.' },
+    total: { unit: 's', doc: 'Time from the decision whether to migrate until the program finishes.' },
+    away: { unit: 's', doc: 'Migration time: from the decision to migrate until the program runs on the target.' },
+    sent: { unit: 'B', doc: 'Total bytes transferred during the migration.' },
+    perAccess: { unit: 's', doc: "Mean time of an access to the program's resource after the migration." },
   },
   theory: formulas,
   run: { horizon: Infinity, replications: 3 },
@@ -24,7 +24,7 @@ export default defineModel({
     const resource = new Station(sim, { name: 'resource', work: p.access })
     const { latency, bandwidth } = p
     const reference = new Remote(sim, { name: 'reference', latency, calls: resource })
-    // Whoever receives has nothing to say: what is sent takes the latency once.
+    // The receiver sends no response, so a transfer pays the latency once.
     const receiver = new Station(sim, { name: 'receiver', work: latency })
     const network = new Remote(sim, { name: 'network', latency: 0, bandwidth, calls: receiver })
     const perAccess = sim.tally('access')
@@ -40,7 +40,7 @@ export default defineModel({
       yield* call(network, size)
     }
 
-    /** @returns where the program finds its resource from now on */
+    /** @returns the service through which the program reaches its resource afterwards */
     function* migrate(): ProcessBody<Service> {
       yield* send(p.code + (p.mobility === 'strong' ? p.state : 0))
       const action = actionOf(p)

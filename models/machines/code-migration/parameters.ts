@@ -4,38 +4,38 @@ import { actions, allowed, attachments, bindings } from './bindings.ts'
 export const parameters = {
   mobility: choice(['none', 'weak', 'strong'], {
     default: 'strong',
-    doc: 'What goes to the other machine: nothing, the code, which begins again there, or the code with the state of its execution, which goes on.',
+    doc: 'What migrates: nothing; only the code, which restarts (weak); or the code and its execution state, which resumes (strong).',
   }),
   binding: choice(
     bindings,
-    'What the program needs of its resource: this very one, one with the same content, or any of its kind.',
+    'How the program is bound to its resource: to that very one, to one with the same content, or to any of its type.',
   ),
   attachment: choice(
     attachments,
-    'How the resource is tied to its machine: not at all, so that it goes at a price, or for good.',
+    'How the resource is bound to its machine: free to move, movable at a cost, or immovable.',
   ),
   action: choice(
     ['first', ...actions, 'cheapest'],
-    'What is done about the resource: the first choice of the matrix, one of the four by name, or the one of the matrix that takes least time.',
+    'How the resource is handled on migration: the preferred action for its binding; move; copy; remote reference; rebind to a local one; or the fastest permitted action.',
   ),
-  code: amount('1MB', 'B', 'Size of the code.'),
-  state: amount('10MB', 'B', 'Size of the state of its execution (strong).'),
-  resource: amount('100MB', 'B', 'Size of the resource, for who moves or copies it.'),
-  detach: duration('30s', 'Time to detach a fastened resource that moves.'),
-  lookup: duration('50ms', 'Time to find another resource of its kind (rebind).'),
-  restart: duration('100ms', 'Time to start the program on the other machine.'),
-  bandwidth: bandwidth('100Mbps', 'Bandwidth between the machines.'),
-  latency: duration('5ms', 'Time between them, one way.'),
-  work: duration('60s', 'Time that the whole program takes of the old machine.'),
-  done: share(0.25, 'Share of it that is done when the program may go.'),
-  speedup: amount(4, '1', 'How many times as fast the other machine is.', { above: 0 }),
-  accesses: count(1000, 'accesses', 'How often the whole program uses the resource, evenly.', { min: 0 }),
-  access: times('exponential(0.1ms)', 'Time of each use, at the machine of the resource.'),
+  code: amount('1MB', 'B', 'Size of the code of the migrating program.'),
+  state: amount('10MB', 'B', 'Size of the execution state, which strong mobility transfers with the code.'),
+  resource: amount('100MB', 'B', "Size of the program's resource, transferred if it is moved or copied."),
+  detach: duration('30s', 'Time to detach a fastened resource from its machine before it moves.'),
+  lookup: duration('50ms', 'Time to find a local resource of the same type on the target (rebind).'),
+  restart: duration('100ms', 'Time to start the program on the target machine.'),
+  bandwidth: bandwidth('100Mbps', 'Bandwidth between the source and target machines.'),
+  latency: duration('5ms', 'One-way network delay between the source and target machines.'),
+  work: duration('60s', 'Total CPU time of the program on the source machine.'),
+  done: share(0.25, 'Fraction of the program already executed at the time of migration.'),
+  speedup: amount(4, '1', 'Speed of the target machine relative to the source machine.', { above: 0 }),
+  accesses: count(1000, 'accesses', 'Number of resource accesses of the whole program, evenly spaced.', { min: 0 }),
+  access: times('exponential(0.1ms)', "Time of one local access to the program's resource."),
 }
 
 export type Settings = Resolved<typeof parameters>
 
-/** A sentence saying what is wrong with a combination of parameters, or undefined when it is sound. */
+/** An error message for an invalid combination of parameters, or undefined. */
 export function parameterProblem({ action, binding, attachment }: Settings): string | undefined {
   const choices = allowed[binding][attachment]
   if (action === 'first' || action === 'cheapest' || choices.includes(action)) return undefined

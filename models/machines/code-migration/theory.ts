@@ -2,7 +2,7 @@ import { type Action, allowed } from './bindings.ts'
 import type { Settings } from './parameters.ts'
 import { smallest } from '../../contract/extremes.ts'
 
-/** Sums of times, which the run goes through one by one. */
+/** Closed forms: sums of the steps of a run. */
 export const formulas = {
   away: (p: Settings) => (p.mobility === 'none' ? 0 : sending(p) + preparing(p, actionOf(p)) + p.restart),
   total: (p: Settings) => {
@@ -14,12 +14,12 @@ export const formulas = {
   },
 }
 
-/** Share of the program that is to be executed from now on: all of it where it begins again. */
+/** Fraction of the program still to execute: all of it after a restart. */
 export function shareLeft({ mobility, done }: Settings): number {
   return mobility === 'weak' ? 1 : 1 - done
 }
 
-/** What is done about the resource. */
+/** The action taken for the resource. */
 export function actionOf(p: Settings): Action {
   const choices = allowed[p.binding][p.attachment]
   if (p.action === 'first') return choices[0]!
@@ -28,12 +28,12 @@ export function actionOf(p: Settings): Action {
   return choices[costs.indexOf(smallest(costs))]!
 }
 
-/** Time until code and state are there, s. */
+/** Time to transfer code and state, s. */
 function sending({ code, state, mobility, bandwidth, latency }: Settings): number {
   return ((code + (mobility === 'strong' ? state : 0)) * 8) / bandwidth + latency
 }
 
-/** Time that it takes to have the resource ready, s. */
+/** Time to make the resource available on the target, s. */
 function preparing(p: Settings, action: Action): number {
   if (action === 'refer') return 0
   if (action === 'rebind') return p.lookup
@@ -41,7 +41,7 @@ function preparing(p: Settings, action: Action): number {
   return detach + (p.resource * 8) / p.bandwidth + p.latency
 }
 
-/** Time that its uses take longer for it, s. */
+/** Extra time of all remote accesses, s. */
 function using(p: Settings, action: Action): number {
   return action === 'refer' ? Math.round(shareLeft(p) * p.accesses) * 2 * p.latency : 0
 }

@@ -6,7 +6,7 @@ import model from './model.ts'
 const migrate = (parameters: Record<string, PlainValue>) =>
   simulate(model, { parameters, seed: '1', replication: 0, warmUp: 0, horizon: Infinity }).responses
 
-it('has nothing to leave out where nothing is written', () => {
+it('has nothing to skip if nothing is written', () => {
   expect(migrate({ dirtyRate: 0, skipsDirty: true })).toEqual(migrate({ dirtyRate: 0, skipsDirty: false }))
 })
 

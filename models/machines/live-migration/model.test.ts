@@ -8,7 +8,7 @@ const migrate = (parameters: Record<string, PlainValue>) =>
   simulate(model, { parameters, seed: '1', replication: 0, warmUp: 0, horizon: Infinity }).responses
 
 describe('a machine that moves while it runs', () => {
-  it('is away for its start alone when it writes nothing', () => {
+  it('is down only for its resume time if it writes nothing', () => {
     expect(migrate({ dirtyRate: 0, resume: '9ms' })).toMatchObject({ rounds: 1, total: 64.009, lastRate: 1e8 })
     expect(migrate({ dirtyRate: 0, resume: '9ms' })['downtime']).toBeCloseTo(0.009, 12)
   })
@@ -28,7 +28,7 @@ describe('a machine that moves while it runs', () => {
     expect(migrate({ dirtyRate: '90Mbps', maxRounds: 3 })['rounds']).toBe(3)
   })
 
-  it('sends no more than once what changes again and again, where rounds leave it out', () => {
+  it('sends repeatedly dirtied memory at most once if rounds skip it', () => {
     const busy = { memory: '100MB', hot: '50MB', dirtyRate: '1Tbps', skipsDirty: true }
     expect(migrate(busy)['sent']).toBeCloseTo(100e6, -5)
     expect(migrate({ ...busy, skipsDirty: false })['sent']).toBeGreaterThan(500e6)
@@ -39,7 +39,7 @@ describe('a machine that moves while it runs', () => {
     expect(downtime).toBeCloseTo((99 * 8) / 500, 9)
   })
 
-  it('takes its lowest rate for the highest at most', () => {
+  it('rejects a minRate above maxRate', () => {
     expect(() => resolveParameters(model, { minRate: '1Gbps' })).toThrow('minRate is above maxRate')
   })
 })

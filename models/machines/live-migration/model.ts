@@ -6,20 +6,20 @@ import { writerOf } from './writer.ts'
 
 export default defineModel({
   name: 'machines/live-migration',
-  title: 'Moving a virtual machine while it runs',
+  title: 'Live migration of a virtual machine',
   source: 'Clark et al., "Live migration of virtual machines", NSDI 2005',
   parameters,
   added: { pause: 0 },
   dependsOn,
   metrics: {
-    downtime: { unit: 's', doc: 'Time for which the machine is away: the last copy, and its start at the new place.' },
-    total: { unit: 's', doc: 'Time from the first byte sent until the machine runs at its new place.' },
-    rounds: { unit: 'rounds', doc: 'Rounds while the machine runs.' },
-    sent: { unit: 'B', doc: 'Memory sent in all rounds and the last copy.' },
-    firstRound: { unit: 's', doc: 'Time of the first round.' },
-    lastRate: { unit: 'bit/s', doc: 'Rate of the last round while the machine runs.' },
-    firstServed: { unit: 'bit/s', doc: 'What the machine serves during the first round.' },
-    laterServed: { unit: 'bit/s', doc: 'What it serves during the later rounds, on average.' },
+    downtime: { unit: 's', doc: 'Time for which the VM is stopped: the final copy plus its pause and resume.' },
+    total: { unit: 's', doc: 'Total migration time: from the first byte sent until the VM runs on the target.' },
+    rounds: { unit: 'rounds', doc: 'Number of pre-copy rounds while the VM runs.' },
+    sent: { unit: 'B', doc: 'Total memory transferred, in all pre-copy rounds and the final copy.' },
+    firstRound: { unit: 's', doc: 'Duration of the first pre-copy round.' },
+    lastRate: { unit: 'bit/s', doc: 'Transfer rate of the last pre-copy round.' },
+    firstServed: { unit: 'bit/s', doc: 'Throughput that the VM serves to its clients in the first pre-copy round.' },
+    laterServed: { unit: 'bit/s', doc: 'Mean throughput that the VM serves to clients in later pre-copy rounds.' },
   },
   theory: formulas,
   run: { horizon: Infinity, replications: 3 },
@@ -51,7 +51,7 @@ export default defineModel({
         if (changed <= p.stopBelow || seen.rounds >= p.maxRounds) return changed
         const next = isConstant ? rate : Math.max(p.minRate, (8 * changed) / lasts + p.rateStep)
         const isLastTry = next > p.maxRate && p.triesMaxRate && rate < p.maxRate
-        // A round that is no faster and has no less to send changes nothing any more.
+        // A further round that is neither faster nor smaller would make no progress.
         if ((next > p.maxRate && !isLastTry) || (next <= rate && changed >= left)) return changed
         left = changed
         rate = Math.min(next, p.maxRate)

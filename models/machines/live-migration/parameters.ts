@@ -3,55 +3,55 @@ import { amount, bandwidth, boolean, choice, count, duration, law, type Resolved
 export const parameters = {
   approach: choice(
     ['pre-copy', 'stop-and-copy'],
-    'pre-copy: memory is sent in rounds while the machine runs, and it stops for the last one; stop-and-copy: it stops for all of it.',
+    'pre-copy: memory is sent in rounds while the VM runs, and it stops only for the final copy; stop-and-copy: it stops for the whole transfer.',
   ),
-  memory: amount('800MB', 'B', 'Memory that the first round sends, M.', { above: 0 }),
+  memory: amount('800MB', 'B', 'Memory of the VM, all sent in the first round, M.', { above: 0 }),
   writes: choice(
     ['steady', 'recorded'],
-    'Where the machine writes: to one page of its hot memory after the other at a steady rate, or as `recorded` says.',
+    'How the VM dirties memory: cyclically through its hot set at a steady rate, or by the amounts in `recorded`.',
   ),
-  dirtyRate: bandwidth('40Mbps', 'Memory that steady writes change per second, D.', { min: 0 }),
-  hot: amount('unlimited', 'B', 'Memory that steady writes go to, H, over and over; unlimited: all of it.', {
+  dirtyRate: bandwidth('40Mbps', "Rate at which steady writes dirty the VM's hot memory, D.", { min: 0 }),
+  hot: amount('unlimited', 'B', 'Writable working set that steady writes cycle through, H; unlimited: all memory.', {
     above: 0,
   }),
-  elsewhere: bandwidth(0, 'Memory outside the hot part that steady writes change per second besides.', { min: 0 }),
+  elsewhere: bandwidth(0, 'Rate at which steady writes dirty VM memory outside the hot set.', { min: 0 }),
   recorded: law({
     default: 'exponential(20MB)',
     unit: 'B',
-    doc: 'Memory that recorded writes change during each round.',
+    doc: 'Memory dirtied during each pre-copy round, if writes is recorded.',
   }),
-  minRate: bandwidth('100Mbps', 'Rate of the first round, and the least.'),
-  maxRate: bandwidth('500Mbps', 'Highest rate of a round, and that of the copy while the machine is stopped.'),
-  rateStep: bandwidth('50Mbps', 'What a round adds to the rate at which memory changed during the one before.', {
+  minRate: bandwidth('100Mbps', 'Transfer rate of the first pre-copy round, and the minimum for later ones.'),
+  maxRate: bandwidth('500Mbps', 'Maximum transfer rate of a pre-copy round, and the rate of the final copy.'),
+  rateStep: bandwidth('50Mbps', "Margin by which a pre-copy round's rate exceeds the last round's dirty rate.", {
     min: 0,
   }),
-  stopBelow: amount('256KiB', 'B', 'So little left is sent with the machine stopped.'),
-  maxRounds: count('unlimited', 'rounds', 'Rounds after which the machine stops, whatever is left.'),
+  stopBelow: amount('256KiB', 'B', 'Amount of dirty memory at or below which pre-copy ends and the VM stops.'),
+  maxRounds: count('unlimited', 'rounds', 'Maximum number of pre-copy rounds before the VM is stopped.'),
   skipsDirty: boolean(
-    'Whether a round leaves out what has changed again before its turn comes: the next one has to send it anyway.',
+    'Whether a pre-copy round skips pages that are already dirty again, since the next round must send them anyway.',
   ),
-  triesMaxRate: boolean('Whether one more round is made at `maxRate` when memory changes faster than that.'),
+  triesMaxRate: boolean('Whether pre-copy tries one last round at `maxRate` when the dirty rate is too high.'),
   pause: duration(
     0,
-    'Time of the last copy beside that of its memory: to stop the machine, and to send what else it is made of.',
+    'Fixed part of the downtime on the source host: time to stop the VM and send its state other than memory.',
   ),
-  resume: duration(0, 'Time to start the machine at its new place.'),
+  resume: duration(0, 'Time to start the VM on the target host.'),
   service: law({
     default: 'uniform(800Mbps, 900Mbps)',
     unit: 'bit/s',
-    doc: 'What the machine would serve over the same link if it had that for itself, drawn for each round.',
+    doc: 'Throughput that the VM would serve to clients if the migration did not share its link; drawn per round.',
   }),
 }
 
 export type Settings = Resolved<typeof parameters>
 
-/** A sentence saying what is wrong with a combination of parameters, or undefined when it is sound. */
+/** An error message for an invalid combination of parameters, or undefined. */
 export function parameterProblem({ minRate, maxRate, recorded }: Settings): string | undefined {
   if (minRate > maxRate) return 'minRate is above maxRate: expected minRate <= maxRate.'
-  return recorded.mean < 0 ? 'recorded is negative: expected sizes of memory.' : undefined
+  return recorded.mean < 0 ? 'recorded is negative: expected amounts of memory.' : undefined
 }
 
-/** Which of them have an effect only with others. */
+/** Parameters that take effect only with certain values of others. */
 export const dependsOn = {
   dirtyRate: { writes: 'steady' },
   hot: { writes: 'steady' },

@@ -2,11 +2,11 @@ import { math } from '../../../engine/index.ts'
 import { closedForms } from '../../shared/formulas/closed-forms.ts'
 import type { Settings } from './parameters.ts'
 
-/** Closed forms where each round sends at one rate B, and the machine writes r B to memory that it has not written to yet. */
+/** Closed forms for a constant transfer rate B and a dirty rate r B to pages that are not yet dirty. */
 export const formulas = closedForms(['rounds', 'total', 'downtime'], steady)
 
 /**
- * Round k sends M r^(k - 1), a geometric series, until M r^n is little enough.
+ * Round k sends M r^(k - 1), a geometric series, until M r^n is small enough.
  * @source Clark et al., NSDI 2005: each round sends what has changed during the one before
  */
 function steady(p: Settings): { rounds: number; total: number; downtime: number } | undefined {

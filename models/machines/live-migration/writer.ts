@@ -2,8 +2,8 @@ import { math, type Simulation } from '../../../engine/index.ts'
 import type { Settings } from './parameters.ts'
 
 /**
- * The machine that moves, as far as it writes. Memory is divided as finely as one likes.
- * @returns how long a round takes that sends so many bytes, at a rate in bytes per second, s; and the bytes that change meanwhile
+ * The write behaviour of the migrating VM. Memory is treated as a fluid.
+ * @returns a function from bytes to send and rate (B/s) to the round's duration, s, and the bytes dirtied meanwhile
  */
 export function writerOf(
   sim: Simulation,
@@ -16,8 +16,7 @@ export function writerOf(
   let hotLeft = hot
 
   /**
-   * Time of a round that leaves out hot memory which has changed again before its turn: the share of it that has grows evenly, until
-   * all has changed.
+   * Duration of a round that skips hot memory dirtied again before its turn. The dirty fraction grows linearly until it reaches 1.
    */
   function skipping(bytes: number, rate: number): number {
     const share = hotLeft / bytes

@@ -1,7 +1,7 @@
 import { type ProcessBody, Resource, type Simulation } from '../../../engine/index.ts'
 import type { Settings } from './parameters.ts'
 
-/** Machines that ask one another at random whether they have room. */
+/** Machines that probe one another at random for spare capacity. */
 export function clusterOf(sim: Simulation, p: Settings) {
   const machines = Array.from({ length: p.nodes }, (_, i) => new Resource(sim, { name: `machine ${i}`, capacity: 1 }))
   const asked = sim.stream('probes')
@@ -12,7 +12,7 @@ export function clusterOf(sim: Simulation, p: Settings) {
     return busy.level + queue.level
   }
 
-  /** Another machine where fewer than so many processes are, if one of those asked has that few. */
+  /** The first probed machine with fewer than `fewerThan` processes, if any. */
   function find(from: number, fewerThan: number): number | undefined {
     for (let i = 0; i < p.probes && p.nodes > 1; i++) {
       const other = asked.integer(0, p.nodes - 2)
@@ -22,15 +22,15 @@ export function clusterOf(sim: Simulation, p: Settings) {
     return undefined
   }
 
-  /** An idle machine, where the process is old enough: who has run for long will run as long again, and saves that to all who wait. */
+  /** An idle machine, if the process is old enough: it will likely run as long again, which all waiting processes would save. */
   function better(at: number, age: number): number | undefined {
     const waiting = inside(at) - 1
     return waiting > 0 && age > p.transfer / waiting ? find(at, 1) : undefined
   }
 
   /**
-   * Has a process run to its end, and go on elsewhere when it has run for long, others wait for it, and another machine is idle.
-   * @returns how often it has moved
+   * Runs a process to completion, migrating it if it is old, others wait behind it, and another machine is idle.
+   * @returns the number of migrations
    */
   function* run(machine: number, work: number): ProcessBody<number> {
     const stays = p.moves === 'none' || p.moves === 'new'

@@ -20,7 +20,7 @@ describe('machines that share their load', () => {
     expect(run({ nodes: 1 })).toEqual(run({ moves: 'none', nodes: 1 }))
   })
 
-  it('do not move a process that is younger than a move is worth', () => {
+  it('do not migrate a process that is too young to repay the transfer', () => {
     const slow = { moves: 'running', nodes: 10, transfer: '1000s' }
     expect(run(slow)['moved']).toBe(0)
   })
@@ -30,7 +30,7 @@ describe('machines that share their load', () => {
     expect(sharedResponse(0.8, 1, 1)).toBeCloseTo(25 / 9, 9)
   })
 
-  it('know how long a process has still to live by how long it has lived', () => {
+  it('predict the residual lifetime of a process from its age', () => {
     const left = (work: string, age: number) => formulas.residual(resolveParameters(model, { work, age }).resolved)
     expect(left('pareto(1, 1s)', 7)).toBe(7)
     expect(left('pareto(1, 1s)', 0.5)).toBeUndefined()

@@ -6,16 +6,16 @@ import { formulas, queues } from './theory.ts'
 
 export default defineModel({
   name: 'machines/load-sharing',
-  title: 'Load that is shared by moving processes',
+  title: 'Load sharing by remote execution and process migration',
   source:
     'Eager, Lazowska and Zahorjan, "Adaptive load sharing in homogeneous distributed systems", IEEE TSE 12(5), 1986; Harchol-Balter and Downey, "Exploiting process lifetime distributions for dynamic load balancing", ACM TOCS 15(3), 1997',
   parameters,
   dependsOn,
   metrics: {
-    meanResponse: { unit: 's', doc: 'Mean time from the begin of a process to its end, R.' },
-    placed: { unit: '1', doc: 'Share of the processes that begin at another machine.' },
-    moved: { unit: 'moves', doc: 'Moves of a running process, on average.' },
-    residual: { unit: 's', doc: 'Median of what a process still needs that has run for `age`.', quantile: 0.5 },
+    meanResponse: { unit: 's', doc: 'Mean time in system of a process, from arrival to completion, R.' },
+    placed: { unit: '1', doc: 'Fraction of new processes that are sent to another machine.' },
+    moved: { unit: 'moves', doc: 'Mean number of migrations per process after it has started running.' },
+    residual: { unit: 's', doc: 'Median remaining CPU time of processes that have run for `age`.', quantile: 0.5 },
   },
   theory: formulas,
   laws: { load: (p) => p.arrivalRate * p.work.mean, queues },

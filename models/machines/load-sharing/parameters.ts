@@ -2,37 +2,37 @@ import { durationProblem, isConstant } from '../../contract/durations.ts'
 import { choice, count, duration, durations, rate, type Resolved } from '../../definition.ts'
 
 export const parameters = {
-  nodes: count(50, 'machines', 'Machines, N, each with one processor.', { max: 100_000 }),
-  arrivalRate: rate('0.8/s', 'Processes that begin at each machine per second, a Poisson process, lambda.'),
-  work: durations('exponential(1s)', 'Time that a process needs of a processor.'),
+  nodes: count(50, 'machines', 'Number of single-processor machines, N.', { max: 100_000 }),
+  arrivalRate: rate('0.8/s', 'Arrival rate of processes at each machine (Poisson process), lambda.'),
+  work: durations('exponential(1s)', 'CPU time that a process needs.'),
   moves: choice(['none', 'new', 'running', 'both'], {
     default: 'new',
-    doc: 'Which processes go to another machine: those that have not begun, those that have run for long, or both.',
+    doc: 'Which processes may move to another machine: none, new ones, long-running ones, or both.',
   }),
   threshold: count(
     2,
     'processes',
-    'A new process looks for another machine where so many are, and goes to one where fewer are, T.',
+    'Queue length threshold, T: a new process that finds at least T processes probes for a machine with fewer.',
   ),
-  probes: count(3, 'machines', 'Machines that are asked at most, at random, L.', { min: 0 }),
+  probes: count(3, 'machines', 'Maximum number of random machines probed for a move, L.', { min: 0 }),
   age: duration(
     '1s',
-    'Time for which a process has run when others first look whether it can go; again each time that it is twice as old.',
+    'CPU time after which a running process is first considered for migration, and again each time its age doubles.',
     { above: 0 },
   ),
-  transfer: duration(0, 'Time to move a process.'),
+  transfer: duration(0, 'Time to move a process to another machine.'),
 }
 
 export type Settings = Resolved<typeof parameters>
 
-/** A sentence saying what is wrong with a combination of parameters, or undefined when it is sound. */
+/** An error message for an invalid combination of parameters, or undefined. */
 export function parameterProblem({ work }: Settings): string | undefined {
-  // Lifetimes without a mean are what was measured: nothing settles, but single processes can be looked at.
+  // Measured lifetimes have no mean: there is no steady state, but individual processes can be studied.
   if (work.name === 'pareto') return undefined
-  return isConstant(work, 0) ? 'work is 0: expected some time.' : durationProblem({ work })
+  return isConstant(work, 0) ? 'work is 0: expected a positive time.' : durationProblem({ work })
 }
 
-/** Which of them have an effect only with others. */
+/** Parameters that take effect only with certain values of others. */
 export const dependsOn = {
   threshold: { moves: ['new', 'both'] },
   probes: { moves: { not: 'none' } },

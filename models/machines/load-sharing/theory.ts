@@ -4,10 +4,10 @@ import { isExponential } from '../../contract/durations.ts'
 import { bisect } from '../../shared/formulas/bisection.ts'
 import type { Settings } from './parameters.ts'
 
-/** Machines from which on the limit of many is within a percent: with 50 a process takes 2 % longer. */
+/** Number of machines above which the mean-field limit is within 1 %; with 50, a process takes 2 % longer. */
 const many = 200
 
-/** Closed forms: of times for exponential work and moves that take none, in the limit of many machines. */
+/** Closed forms; those of times assume exponential work, instant moves and many machines. */
 export const formulas = {
   residual,
   meanResponse: (p: Settings) => {
@@ -22,7 +22,7 @@ export const formulas = {
 const isAlone = ({ moves, probes, nodes }: Settings): boolean => moves === 'none' || probes === 0 || nodes === 1
 
 /**
- * Median of what is left of a life at an age: always the same of exponential ones, and in proportion to the age where 1 in T^shape lasts T.
+ * Median residual lifetime at an age: constant if exponential, and proportional to the age if P(lifetime > T) = T^-shape.
  * @source Conditional probability: Feller, vol. 2 (1971), I.3 and II.4
  */
 function residual({ work, age }: Settings): number | undefined {
@@ -32,17 +32,17 @@ function residual({ work, age }: Settings): number | undefined {
 }
 
 /**
- * Mean time of a process over its work, where one that finds T processes or more asks L other machines for one with fewer.
+ * Mean time in system in units of the mean work, if a process that finds T or more probes L machines for one with fewer.
  * @param load of each machine, in (0, 1)
  * @source Eager, Lazowska and Zahorjan, IEEE TSE 12(5), 1986: each machine is a birth and death process, with more arrivals below the
- * threshold and fewer above it; the share of machines at the threshold follows from itself.
+ * threshold and fewer above it; the fraction of machines at the threshold is a fixed point.
  */
 export function sharedResponse(load: number, threshold: number, probes: number): number {
   const { low } = bisect(0, 1, (full) => machine(load, threshold, probes, full).full > full)
   return machine(load, threshold, probes, low).mean / load
 }
 
-/** Share of the time with T processes or more, and their mean number, where that share of the other machines has as many. */
+/** Probability of T or more processes, and the mean number, given that a fraction `full` of the other machines has T or more. */
 function machine(load: number, threshold: number, probes: number, full: number): { full: number; mean: number } {
   const nobody = math.pow(full, probes)
   const below = load * (1 + (full * (1 - nobody)) / (1 - full))
@@ -54,14 +54,14 @@ function machine(load: number, threshold: number, probes: number, full: number):
     sum += n * weight
     weight *= below
   }
-  // From the threshold on a geometric tail.
+  // A geometric tail from the threshold up.
   const isFull = weight / (1 - above)
   total += isFull
   sum += isFull * (threshold + above / (1 - above))
   return { full: isFull / total, mean: sum / total }
 }
 
-/** A process that asks others waits about as long as one that has a queue with so many machines. */
+/** With L probes, a process waits about as long as in one queue shared by L + 1 machines. */
 export function queues(p: Settings): readonly OpenQueue[] {
   const together = isAlone(p) ? 1 : Math.min(p.nodes, 1 + p.probes)
   return [{ rate: together * p.arrivalRate, service: p.work, servers: together, copies: p.nodes / together }]

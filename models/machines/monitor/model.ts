@@ -6,16 +6,16 @@ import { formulas } from './theory.ts'
 
 export default defineModel({
   name: 'machines/monitor',
-  title: 'What a virtual machine costs its programs',
+  title: 'Virtualisation overhead: traps, binary translation and JIT compilation',
   source:
     'Popek and Goldberg, "Formal requirements for virtualizable third generation architectures", CACM 17(7), 1974; Barham et al., "Xen and the art of virtualization", SOSP 2003',
   parameters,
   dependsOn,
   metrics: {
-    time: { unit: 's', doc: 'Time that the program takes.' },
-    slowdown: { unit: '1', doc: 'That over its time on the bare machine.' },
-    traps: { unit: 'instructions', doc: 'Sensitive instructions that it executes.' },
-    translations: { unit: 'blocks', doc: 'Pieces of code that are translated or compiled.' },
+    time: { unit: 's', doc: 'Run time of the program on the virtual machine.' },
+    slowdown: { unit: '1', doc: 'Run time on the virtual machine divided by the native run time.' },
+    traps: { unit: 'instructions', doc: 'Number of sensitive (privileged) instructions executed.' },
+    translations: { unit: 'blocks', doc: 'Number of code blocks translated or compiled.' },
   },
   theory: formulas,
   run: { horizon: Infinity, replications: 10 },

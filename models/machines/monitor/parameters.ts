@@ -3,32 +3,32 @@ import { amount, choice, count, duration, type Resolved, share } from '../../def
 export const parameters = {
   monitor: choice(['traps', 'translation', 'process'], {
     default: 'process',
-    doc: 'What runs the program: a monitor that sensitive instructions trap to; one that translates code before it runs; or a process machine, which interprets code and compiles what runs often.',
+    doc: 'Virtualisation technique: trap-and-emulate; binary translation; or a process VM that interprets code and compiles hot blocks (JIT).',
   }),
-  length: count(10_000_000, 'instructions', 'Instructions that the program executes in all.'),
-  instruction: duration('1ns', 'Time of an instruction on the bare machine, c.', { above: 0 }),
-  sensitive: share(0.001, 'Share of the instructions that a guest may not execute itself, f: every 1 / f-th is one.'),
-  trap: duration('1us', 'Time of a sensitive instruction that traps (traps).'),
-  inlined: duration('50ns', 'Time of the code that stands for a sensitive instruction (translation).'),
-  blocks: count(100, 'blocks', 'Pieces of code that the program is made of.'),
-  blockLength: count(1000, 'instructions', 'Instructions in each.'),
-  popularity: amount(1, '1', 'Exponent of the Zipf law by which the program goes from piece to piece; 0: all alike.'),
-  translate: duration('50ns', 'Time to translate or compile an instruction, once.'),
-  interpreted: amount(20, '1', 'How many times as long an instruction takes that is interpreted (process).', {
+  length: count(10_000_000, 'instructions', 'Total number of instructions that the program executes.'),
+  instruction: duration('1ns', 'Native execution time of an instruction, c.', { above: 0 }),
+  sensitive: share(0.001, 'Fraction of instructions that are sensitive (privileged), f; they are evenly spaced.'),
+  trap: duration('1us', 'traps: time to trap and emulate a sensitive instruction.'),
+  inlined: duration('50ns', 'translation: time of the code that replaces a sensitive instruction.'),
+  blocks: count(100, 'blocks', 'Number of code blocks in the program.'),
+  blockLength: count(1000, 'instructions', 'Number of instructions per code block.'),
+  popularity: amount(1, '1', 'Zipf exponent of how often each code block runs; 0: all equally often.'),
+  translate: duration('50ns', 'One-off time per instruction to translate or compile code.'),
+  interpreted: amount(20, '1', 'process: factor by which interpreted code is slower than native code.', {
     above: 0,
   }),
-  compiled: amount(1.2, '1', 'How many times as long it takes when it is compiled (process).', { above: 0 }),
+  compiled: amount(1.2, '1', 'process: factor by which compiled code is slower than native code.', { above: 0 }),
   threshold: count(
     10,
     'executions',
-    'Executions after which a piece of code is compiled (process); unlimited: never.',
+    'process: number of executions after which a code block is compiled; unlimited: never.',
     { min: 0, unlimited: true },
   ),
 }
 
 export type Settings = Resolved<typeof parameters>
 
-/** Which of them have an effect only with others. */
+/** Parameters that take effect only with certain values of others. */
 export const dependsOn = {
   trap: { monitor: 'traps' },
   inlined: { monitor: 'translation' },

@@ -17,8 +17,8 @@ function slowdown(p: Settings): number | undefined {
 }
 
 /**
- * Executions of a program: all, those before a piece has run as often as it takes to be compiled, and the pieces that get beyond that.
- * @source Of many executions those of each piece are a Poisson number: Feller, vol. 1 (1968), VI.5
+ * Block executions: the total, those before a block reaches the threshold, and the number of blocks that pass it.
+ * @source The executions of each block are approximately Poisson: Feller, vol. 1 (1968), VI.5
  */
 function often(p: Settings): { all: number; early: number; translated: number } | undefined {
   const { length, blockLength, blocks, popularity } = p

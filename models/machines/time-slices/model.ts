@@ -3,27 +3,27 @@ import { turnsOf } from '../../shared/cores/turns.ts'
 
 export default defineModel({
   name: 'machines/time-slices',
-  title: 'Who has the next time slice',
+  title: 'Proportional-share CPU scheduling: round robin, lottery and stride',
   source: 'Waldspurger and Weihl, Lottery scheduling: flexible proportional-share resource management, OSDI 1994',
   parameters: {
     turns: choice(['round-robin', 'lottery', 'stride'], {
       default: 'lottery',
-      doc: 'Who is next: each in turn, for as many time slices as its weight; whoever a lottery picks; or who has had least for its weight.',
+      doc: 'CPU scheduler: weighted round robin, lottery scheduling, or stride scheduling (least CPU time per weight runs next).',
     }),
-    weight: amount(2, '1', 'Weight of the watched process, w; that of the others is 1.', { above: 0 }),
-    others: count(1, 'processes', 'Other processes, which are busy all the time too, n.', { max: 1_000_000 }),
-    quantum: duration('10ms', 'Length of a time slice.', { above: 0 }),
-    window: count(100, 'quanta', 'Time slices among which those of the watched process are counted, k.', {
+    weight: amount(2, '1', 'Scheduling weight of the observed process, w; all others have weight 1.', { above: 0 }),
+    others: count(1, 'processes', 'Number of competing processes, all CPU-bound, n.', { max: 1_000_000 }),
+    quantum: duration('10ms', 'Length of a CPU time slice (quantum).', { above: 0 }),
+    window: count(100, 'quanta', 'Number of consecutive time slices over which the CPU share is measured, k.', {
       max: 1_000_000,
     }),
   },
   metrics: {
-    received: { unit: 'quanta', doc: 'Time slices of the watched process, of k in a row, on average.' },
-    deviation: { unit: 'quanta', doc: 'Standard deviation of that number.' },
+    received: { unit: 'quanta', doc: 'Mean number of time slices that the observed process gets per window.' },
+    deviation: { unit: 'quanta', doc: 'Standard deviation of the time slices received per window.' },
   },
   theory: {
     received: ({ window, weight, others }) => (window * weight) / (weight + others),
-    /** @source Binomial law of independent draws: Feller, vol. 1 (1968), VI.2. */
+    /** @source Binomial distribution of independent draws: Feller, vol. 1 (1968), VI.2. */
     deviation: ({ turns, window, weight, others }) =>
       turns === 'lottery' ? Math.sqrt(window * weight * others) / (weight + others) : undefined,
   },

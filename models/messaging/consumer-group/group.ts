@@ -1,39 +1,39 @@
 import { arrivals, type Counter, type EventHandle, type Simulation } from '../../../engine/index.ts'
 import type { Settings } from './parameters.ts'
 
-/** Messages that are accounted for at a time, at most: these, and this share of those that wait, of which nobody misses a few. */
+/** Upper limits on the messages accounted for in one step: a count, and a fraction of the backlog too small to matter. */
 const TOGETHER = { most: 500, share: 0.01 }
 
-/** A member that has something to do: partitions. These are written to in turn and read in turn, so their messages count together. */
+/** A member that owns partitions. They are written and read round robin, so their messages are counted together. */
 interface Member {
   readonly partitions: number
   readonly count: Counter
   written: number
-  /** How far it has processed them, and how far somebody else would know. */
+  /** The processed offset, and the committed offset at which a successor would resume. */
   read: number
   committed: number
-  /** What it has fetched: from which message on, when, and when it will be done with it. */
+  /** The batch in progress: its first offset, its start time, and its completion event. */
   fetched: { readonly from: number; readonly at: number; readonly end: EventHandle } | undefined
 }
 
-/** Members who share the partitions of a log. */
+/** A consumer group that shares the partitions of a log. */
 export function groupOf(sim: Simulation, p: Settings) {
   const seen = {
-    /** Messages that nobody has processed. */
+    /** Messages not yet processed. */
     lag: sim.timeWeighted('lag'),
-    /** Messages that are processed, those again too. */
+    /** Messages processed, including reprocessing. */
     processed: sim.counter('processed'),
-    /** Messages that are processed again, by death, and of all deaths. */
+    /** Messages reprocessed, per failure and in total. */
     repeated: sim.tally('repeated'),
     again: sim.counter('again'),
-    /** When everything that had been written was processed for the first time, s. */
+    /** When the lag first reached 0, s. */
     caughtUpAt: p.backlog === 0 ? 0 : NaN,
   }
   const members = Array.from({ length: Math.min(p.members, p.partitions) }, (_, i): Member => {
     const partitions = Math.ceil((p.partitions - i) / p.members)
     return { partitions, count: sim.counter(`member.${i}`), written: 0, read: 0, committed: 0, fetched: undefined }
   })
-  /** Undefined while all members stop. */
+  /** Undefined during a rebalance. */
   let nextCommit: EventHandle | undefined
 
   function write(partition: number, messages: number): void {
@@ -43,7 +43,7 @@ export function groupOf(sim: Simulation, p: Settings) {
     if (nextCommit !== undefined) fetch(member)
   }
 
-  /** All work until the next commit, and then until the one after that. */
+  /** Runs all members, committing periodically. */
   function goOn(): void {
     for (const member of members) fetch(member)
     nextCommit = sim.schedule(p.commitEvery, () => {
@@ -52,7 +52,7 @@ export function groupOf(sim: Simulation, p: Settings) {
     })
   }
 
-  /** Has a member process what there is, if it has nothing to do. */
+  /** Starts an idle member on its next batch. */
   function fetch(member: Member): void {
     const messages = Math.min(TOGETHER.most, Math.ceil(TOGETHER.share * (member.written - member.read)))
     if (member.fetched !== undefined || messages === 0) return
@@ -82,7 +82,7 @@ export function groupOf(sim: Simulation, p: Settings) {
     if (seen.lag.level === 0 && Number.isNaN(seen.caughtUpAt)) seen.caughtUpAt = sim.now
   }
 
-  /** A member dies: all stop until another has its partitions, who does again what it has not committed. */
+  /** A member fails: the group pauses to rebalance, and its successor reprocesses the uncommitted messages. */
   function lose(dead: Member | undefined, commitToCome: EventHandle): void {
     sim.cancel(commitToCome)
     nextCommit = undefined

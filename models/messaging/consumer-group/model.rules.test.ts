@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { simulate } from '../../simulate.ts'
 import model from './model.ts'
 
-it('is sent messages however few they are', () => {
+it('receives messages even at a very low rate', () => {
   const throughput = (rate: number) =>
     simulate(model, { parameters: { rate, batch: 1 }, seed: '1', replication: 0, warmUp: 0, horizon: 400 }).responses[
       'throughput'

@@ -32,7 +32,7 @@ describe('a group of consumers', () => {
     expect(run({ rate: 0, backlog: 7, partitions: 3, members: 3, memberRate: 1 })['catchUp']).toBeCloseTo(3, 12)
   })
 
-  it('does again what a dead member has done since its last commit, and stops meanwhile', () => {
+  it('reprocesses the uncommitted messages of a failed member, and pauses to rebalance', () => {
     const dying = { rate: 0, members: 1, backlog: 1_000_000, life: '50s', rebalance: '5s' }
     const seldom = run(dying, 1000)
     expect(seldom['mostRepeated']).toBeLessThanOrEqual(5000)
@@ -42,18 +42,18 @@ describe('a group of consumers', () => {
     expect(often['throughput']).toBeGreaterThan(seldom['throughput']!)
   })
 
-  it('has those who are alive commit when another dies', () => {
+  it('commits the offsets of the survivors when a member fails', () => {
     const dying = { rate: 0, members: 12, backlog: 12_000_000, life: '300s', rebalance: '1s' }
     expect(run(dying, 1000)['mostRepeated']).toBeLessThanOrEqual(5000)
   })
 
-  it('is behind with each partition for itself', () => {
+  it('measures lag per partition', () => {
     // After 2.5 s there are two requests in the log, each in a partition of another member, one of whom has two partitions.
     const two = { rate: 'unlimited', batch: 1_000_000, perRequest: 0, perMessage: '1us', partitions: 3, members: 2 }
     expect(run(two, 2.5)['largestLag']).toBeGreaterThan(990_000)
   })
 
-  it('loses no message by all that', () => {
+  it('loses no message through failures', () => {
     const { catchUp, largestLag } = run({ rate: 0, backlog: 120_000, life: '30s', rebalance: '1s' }, 1000)
     expect(largestLag).toBe(0)
     expect(catchUp).toBeGreaterThan(30)

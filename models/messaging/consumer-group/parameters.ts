@@ -1,17 +1,17 @@
 import { count, duration, rate, type Resolved } from '../../definition.ts'
 
 export const parameters = {
-  rate: rate(3000, 'Messages written a second, in Poisson batches; unlimited: nonstop.', { min: 0, unlimited: true }),
-  batch: count(1, 'messages', 'Messages that the producer sends in one request, k.'),
-  perRequest: duration('17.9us', 'Time that a request takes the producer, a.'),
-  perMessage: duration('2.14us', 'Time that each message in it takes the producer besides, b.', { above: 0 }),
-  partitions: count(12, 'partitions', 'Partitions of the log, which are written to in turn.', { max: 100_000 }),
-  members: count(5, 'members', 'Members of the group, c, among whom the partitions are dealt out.', { max: 100_000 }),
-  memberRate: rate(1000, 'Messages that a member processes per second.'),
-  commitEvery: duration('5s', 'Time between two commits of how far members have come.', { above: 0 }),
-  life: duration('unlimited', 'Mean time until a member dies, exponential; another one takes its place.', { above: 0 }),
-  rebalance: duration('10s', 'Time for which all members stop when one dies, until its partitions have another.'),
-  backlog: count(0, 'messages', 'Messages in the log at the beginning, as many in each partition.'),
+  rate: rate(3000, 'Messages produced per second (Poisson); unlimited: at full speed.', { min: 0, unlimited: true }),
+  batch: count(1, 'messages', 'Number of messages per produce request, k.'),
+  perRequest: duration('17.9us', 'Fixed time that the producer spends on each request, a.'),
+  perMessage: duration('2.14us', 'Time that the producer spends on each message of a batch, b.', { above: 0 }),
+  partitions: count(12, 'partitions', 'Number of log partitions, written to round robin.', { max: 100_000 }),
+  members: count(5, 'members', 'Number of consumers in the group, c, which share the partitions.', { max: 100_000 }),
+  memberRate: rate(1000, 'Number of messages that one consumer can process per second.'),
+  commitEvery: duration('5s', 'Interval between offset commits of the consumers.', { above: 0 }),
+  life: duration('unlimited', 'Mean time to failure of a consumer, exponential; it is then replaced.', { above: 0 }),
+  rebalance: duration('10s', 'Time for which the whole group pauses to reassign partitions after a consumer fails.'),
+  backlog: count(0, 'messages', 'Number of messages in the log at the start, spread evenly over the partitions.'),
 }
 
 export type Settings = Resolved<typeof parameters>

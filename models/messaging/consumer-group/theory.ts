@@ -5,14 +5,14 @@ export function producerRate({ batch, perRequest, perMessage }: Settings): numbe
   return batch / (perRequest + perMessage * batch)
 }
 
-/** Share of the messages that the member with most partitions has to process. @source The pigeonhole principle: one has ceil(n/c) of n. */
+/** Fraction of the messages for the member with the most partitions. @source The pigeonhole principle: one has ceil(n/c) of n. */
 export function largestShare({ partitions, members }: Settings): number {
   return Math.ceil(partitions / members) / partitions
 }
 
-/** What comes to the busiest member over what it can process. */
+/** Offered load of the busiest member. */
 export function load(p: Settings): number {
-  // A member that is stopped part of the time has to process the same in the rest.
+  // Rebalancing pauses leave less time for the same work.
   const stopped = (p.members / p.life) * p.rebalance
   return (Math.min(p.rate, producerRate(p)) * largestShare(p) * (1 + stopped)) / p.memberRate
 }

@@ -38,7 +38,7 @@ describe('a data space', () => {
     ).toEqual(['out of 1 ends at 1', 'in of 5 ends at 5'])
   })
 
-  it('has those who come too early wait, in the order in which they came', () => {
+  it('makes early consumers wait in arrival order', () => {
     expect(
       story(limits, [
         [1, 'in'],
@@ -98,7 +98,7 @@ describe('the closed forms', () => {
     expect(formulas.blocked(of({ kinds: 2, room: 1, places: 1 }))).toBeCloseTo(1 / 2, 12)
   })
 
-  it('bear ratios of any size, and say nothing where there is no limit', () => {
+  it('handle any ratio of rates, and are undefined without limits', () => {
     expect(formulas.outRefused(of({ outRate: 1e9, room: 1000 }))).toBeCloseTo(1, 6)
     expect(formulas.stored(of({ outRate: 1e9, room: 1000 }))).toBeCloseTo(1000, 6)
     expect(formulas.stored(of({ room: 'unlimited' }))).toBeUndefined()

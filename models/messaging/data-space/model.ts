@@ -9,23 +9,23 @@ import { formulas } from './theory.ts'
 
 export default defineModel({
   name: 'messaging/data-space',
-  title: 'A shared data space',
+  title: 'Shared data space (Linda tuple space)',
   source:
     'Gelernter, "Generative communication in Linda", ACM Transactions on Programming Languages and Systems 7(1), 1985',
   parameters,
   metrics: {
-    matchRate: { unit: '1/s', doc: 'Tuples that are taken per second.' },
-    meanWait: { unit: 's', doc: 'Mean time that a consumer waits for a tuple, of those who get one.' },
-    blocked: { unit: '1', doc: 'Share of the consumers let in who find no match and wait.' },
-    meanRead: { unit: 's', doc: 'Mean time that a reader waits for a tuple.' },
+    matchRate: { unit: '1/s', doc: 'Number of tuples taken by consumers per second.' },
+    meanWait: { unit: 's', doc: 'Mean waiting time for a matching tuple, over the consumers that get one.' },
+    blocked: { unit: '1', doc: 'Fraction of admitted consumers that find no matching tuple and block.' },
+    meanRead: { unit: 's', doc: 'Mean time that a non-destructive read (rd) waits for a matching tuple.' },
     stored: { unit: 'tuples', doc: 'Time-average number of tuples in the space.' },
-    waiting: { unit: 'consumers', doc: 'Time-average number of consumers who wait.' },
-    outRefused: { unit: '1', doc: 'Share of the tuples that find no room.' },
-    inRefused: { unit: '1', doc: 'Share of the consumers who may not wait.' },
+    waiting: { unit: 'consumers', doc: 'Time-average number of consumers waiting for a tuple.' },
+    outRefused: { unit: '1', doc: 'Fraction of tuples rejected because the space is full.' },
+    inRefused: { unit: '1', doc: 'Fraction of consumers rejected because too many are already waiting.' },
   },
   theory: formulas,
   laws: {
-    slow: (p) => [fading('what is stored', relaxationWithin(p.room + p.places + 1, p.outRate, p.inRate))],
+    slow: (p) => [fading('the number of stored tuples', relaxationWithin(p.room + p.places + 1, p.outRate, p.inRate))],
     little: [{ number: 'waiting', rate: 'matchRate', time: 'meanWait' }],
   },
   run: { warmUp: 1000, horizon: 51_000, replications: 10 },

@@ -3,7 +3,7 @@ import { answer, answered } from '../../contract/parts/service.ts'
 import { failure, type Job, type Outcome, type Service } from '../../parts/index.ts'
 import type { Settings } from './parameters.ts'
 
-/** What there is of one kind: tuples, or those who wait for one, and never both. */
+/** The state of one tuple type: stored tuples or waiting consumers, never both. */
 interface Shelf {
   tuples: number
   readonly takers: Once[]
@@ -12,12 +12,12 @@ interface Shelf {
 
 const full = failure('space', 'refused')
 
-/** A space of tuples, in the words of Linda: `out` leaves one, `in` takes one that matches, `rd` reads one. */
+/** A Linda tuple space: `out` writes a tuple, `in` takes a matching one, `rd` reads one. */
 export function dataSpace(sim: Simulation, { room, places }: Pick<Settings, 'room' | 'places'>) {
-  /** Tuples in it, and who waits to take one, over time. */
+  /** Stored tuples and waiting consumers, over time. */
   const stored = sim.timeWeighted('stored')
   const waiting = sim.timeWeighted('waiting')
-  /** Who came to take one and was let in, and those of them who had to wait. */
+  /** Admitted consumers, and those of them that had to wait. */
   const takers = sim.counter('takers')
   const blocked = sim.counter('blocked')
   const shelves = new Map<number, Shelf>()
@@ -31,7 +31,7 @@ export function dataSpace(sim: Simulation, { room, places }: Pick<Settings, 'roo
     return shelf
   }
 
-  /** Who leaves a tuple never waits. */
+  /** `out` never blocks. */
   function leave(job: Job): ProcessBody<Outcome> {
     const shelf = shelfOf(job)
     const taker = shelf.takers.shift()

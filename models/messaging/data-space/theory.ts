@@ -6,14 +6,14 @@ import type { Settings } from './parameters.ts'
 /** More states than this take too long to sum. */
 const mostStates = 200_000
 
-/** The states of the space in groups that look alike, with the kinds of which there are tuples and the logarithm of their weight. */
+/** Groups of equivalent states, each with the number of types that have tuples and its log weight. */
 function* groups({ outRate, inRate, kinds, room, places }: Settings) {
   const ratio = math.ln(outRate / inRate)
   for (let stored = 0; stored <= room; stored++) {
     for (let kindsStored = Math.min(1, stored); kindsStored <= Math.min(kinds, stored); kindsStored++) {
       const others = kinds - kindsStored
       const ways = lnBinomial(kinds, kindsStored) + (stored === 0 ? 0 : lnBinomial(stored - 1, kindsStored - 1))
-      // Those who wait are spread over the other kinds.
+      // Waiting consumers are spread over the other types.
       for (let waiting = 0; waiting <= (others === 0 ? 0 : places); waiting++) {
         const weight = (stored - waiting) * ratio + ways + lnBinomial(others + waiting - 1, waiting)
         yield { stored, waiting, kindsStored, weight }
@@ -23,10 +23,9 @@ function* groups({ outRate, inRate, kinds, room, places }: Settings) {
 }
 
 /**
- * The space in the long run. The tuples of a kind less those who wait for one are a birth-death process n with weights (lambda / mu)^n.
- * It is reversible, and so are those of all kinds together: limits that they share cut off the product of their weights, and change
- * nothing else.
- * @returns undefined without a limit, and where too many states matter
+ * Steady state. For each type, tuples minus waiting consumers is a birth-death process n with weights (lambda / mu)^n. It is reversible,
+ * and so is the joint process: shared limits merely truncate the product of the weights.
+ * @returns undefined without a limit, or if there are too many states
  * @source Kelly, Reversibility and Stochastic Networks (1979), section 1.6
  */
 function equilibrium(p: Settings) {
@@ -44,7 +43,7 @@ function equilibrium(p: Settings) {
     if (waiting === p.places) sums.refused += unmatched
   }
   const waiting = sums.waiting / sums.all
-  /** Share of the time in which there is no tuple of a kind. */
+  /** Fraction of time with no tuple of a given type. */
   const unmatched = sums.unmatched / sums.all
   const inRefused = sums.refused / sums.all
   const matchRate = p.inRate * (1 - inRefused)
@@ -54,10 +53,10 @@ function equilibrium(p: Settings) {
     blocked: (unmatched - inRefused) / (1 - inRefused),
     stored: sums.stored / sums.all,
     waiting,
-    // As many tuples are let in as are taken.
+    // Tuples are admitted at the rate at which they are taken.
     outRefused: Math.max(0, 1 - matchRate / p.outRate),
     inRefused,
-    // A tuple of the only kind is never refused while there is none. Of several kinds others may have taken the room.
+    // With one type, a tuple is never rejected while none is stored. With several, other types may fill the space.
     meanRead: p.kinds === 1 ? unmatched / p.outRate : undefined,
   }
 }

@@ -1,13 +1,13 @@
 import type { EventHandle, Simulation } from '../../../engine/index.ts'
 import { alternateUpAndDown } from '../../contract/faults/up-and-down.ts'
 
-/** Somebody who comes and goes, and who is told of that. */
+/** A party that goes online and offline, and the listeners for these changes. */
 interface Party {
   isHere: boolean
   readonly onChange: (() => void)[]
 }
 
-/** A party that is there at first, and stays and is away for exponential times of these means, s; `up` Infinity: it never goes. */
+/** A party that starts online and alternates with exponential times of these means, s; `up` Infinity: always online. */
 export function partyOf(sim: Simulation, name: string, up: number, down: number): Party {
   const party: Party = { isHere: true, onChange: [] }
   const turn = (isHere: boolean) => (): void => {
@@ -19,14 +19,14 @@ export function partyOf(sim: Simulation, name: string, up: number, down: number)
 }
 
 /**
- * Where messages wait until both who have to be there for it are there: `yield* handOver.gate`.
- * @param pollInterval time between two questions of the receiver, s; undefined: he need not ask
+ * Where messages wait until both parties are online: `yield* handOver.gate`.
+ * @param pollInterval time between polls of the receiver, s; undefined: push
  */
 export function handOver(sim: Simulation, name: string, from: Party, to: Party, pollInterval?: number) {
   const gate = sim.gate(name, { open: pollInterval === undefined })
-  /** 1 while both are there, else 0. */
+  /** 1 while both are online, else 0. */
   const possible = sim.timeWeighted(`${name}.possible`, 1)
-  /** Questions of a receiver who asks. */
+  /** Polls by the receiver. */
   const polls = sim.counter(`${name}.polls`)
 
   function look(): void {
@@ -39,12 +39,12 @@ export function handOver(sim: Simulation, name: string, from: Party, to: Party, 
   from.onChange.push(look)
   to.onChange.push(look)
 
-  /** The receiver asks when he comes, and then again and again until he goes. */
+  /** The receiver polls when it comes online, and then periodically until it goes offline. */
   function havePolled(interval: number): void {
     let next: EventHandle
     const ask = (): void => {
       polls.increment()
-      // Who waits now may pass, and nobody who comes later.
+      // Only the messages that are waiting now may pass.
       if (from.isHere) gate.open()
       gate.close()
       next = sim.schedule(interval, ask)

@@ -54,25 +54,25 @@ describe('a message', () => {
   })
 })
 
-describe('a receiver who asks', () => {
-  it('has each message at the next question at the latest', () => {
+describe('a receiver that polls', () => {
+  it('gets each message by the next poll', () => {
     const { p99Delay, polls } = run({ ...present, delivery: 'pull', pollInterval: '1h' })
     expect(p99Delay).toBeLessThanOrEqual(hour)
     expect(polls).toBeCloseTo(1 / hour, 6)
   })
 
-  it('does not ask while away', () => {
+  it('does not poll while offline', () => {
     expect(run({ delivery: 'pull', pollInterval: '1min' })['polls']).toBeLessThan(0.4 / 60)
   })
 
-  it('can ask a sender who keeps his messages himself', () => {
+  it('can poll the sender directly', () => {
     const { meanDelay } = run({ transfer: 'direct', delivery: 'pull', pollInterval: '30min' }, 20_000)
     expect(meanDelay).toBeGreaterThan(5.6 * hour)
   })
 })
 
 describe('the closed forms', () => {
-  it('tend to those of a receiver who is told when questions come often', () => {
+  it('approach those of push as polls become frequent', () => {
     const pushed = formulas.meanDelay(theory({}))!
     expect(formulas.meanDelay(theory({ delivery: 'pull', pollInterval: '1s' }))).toBeCloseTo(pushed + 0.5, 3)
   })

@@ -9,26 +9,26 @@ import { formulas, load } from './theory.ts'
 
 export default defineModel({
   name: 'messaging/mail',
-  title: 'Mail between people who are often away',
+  title: 'Store-and-forward mail between intermittently online users',
   source:
     'Saito, Bershad and Levy, "Manageability, availability and performance in Porcupine", SOSP 1999, for the servers; the rest is a continuous-time Markov chain',
   parameters,
   dependsOn,
   metrics: {
-    meanDelay: { unit: 's', doc: 'Mean time from writing a message to its receipt.' },
+    meanDelay: { unit: 's', doc: 'Mean delivery delay, from when a message is written until it is received.' },
     p99Delay: { unit: 's', doc: '99th percentile of the delivery delay.', quantile: 0.99 },
-    delivered: { unit: '1', doc: 'Share of the messages that are received before they are too old.' },
-    throughput: { unit: '1/s', doc: 'Messages that are received per second.' },
-    canSend: { unit: '1', doc: 'Share of the time in which the sender can hand a message on at once.' },
-    canReceive: { unit: '1', doc: 'Share of the time in which the receiver can be handed one at once.' },
-    polls: { unit: '1/s', doc: 'Times per second that the receiver asks for messages.' },
+    delivered: { unit: '1', doc: 'Fraction of messages that are received before they expire.' },
+    throughput: { unit: '1/s', doc: 'Number of messages received per second.' },
+    canSend: { unit: '1', doc: 'Fraction of time that the sender and its next hop are both online.' },
+    canReceive: { unit: '1', doc: 'Fraction of time that the receiver and its previous hop are both online.' },
+    polls: { unit: '1/s', doc: 'Number of times per second that the receiver polls for messages.' },
   },
   theory: formulas,
   laws: {
     load,
     slow: (p) => [
-      failures('absences of senders', { up: p.senderUp, down: p.senderDown }),
-      failures('absences of receivers', { up: p.receiverUp, down: p.receiverDown }),
+      failures('offline periods of senders', { up: p.senderUp, down: p.senderDown }),
+      failures('offline periods of receivers', { up: p.receiverUp, down: p.receiverDown }),
       failures('failures of the server', { up: p.serverUp, down: p.serverDown }),
     ],
   },

@@ -1,22 +1,22 @@
 import { bandwidth, bytes, choice, count, duration, rate, type Resolved } from '../../definition.ts'
 
 const up = (who: string, standard: string) =>
-  duration(standard, `Mean time that the ${who} stays, exponential, U.`, { above: 0, unlimited: true })
+  duration(standard, `Mean time that the ${who} stays online, exponential, U.`, { above: 0, unlimited: true })
 const down = (who: string, standard: string) =>
-  duration(standard, `Mean time until the ${who} is back, exponential, D.`, { above: 0 })
+  duration(standard, `Mean time that the ${who} stays offline, exponential, D.`, { above: 0 })
 
 export const parameters = {
   transfer: choice(['direct', 'store-and-forward'], {
     default: 'store-and-forward',
-    doc: 'Whether the sender hands messages to the receiver, or to a server that keeps them for the receiver.',
+    doc: 'Whether the sender delivers messages directly to the receiver, or to a server that stores and forwards them.',
   }),
   delivery: choice(
     ['push', 'pull'],
-    'Whether a message goes to the receiver as soon as both ends are there, or when the receiver asks.',
+    'Whether a message is pushed to the receiver as soon as both ends are online, or the receiver polls for it.',
   ),
   pollInterval: duration(
     '10min',
-    'Time from question to question of a receiver who pulls; the first comes when he does, tau.',
+    'Interval between polls of a pulling receiver, tau; it also polls when it comes online.',
     { above: 0 },
   ),
   senderUp: up('sender', '1h'),
@@ -25,19 +25,19 @@ export const parameters = {
   receiverDown: down('receiver', '3h'),
   serverUp: up('mail server', 'unlimited'),
   serverDown: down('mail server', '10min'),
-  written: choice(['online', 'anytime'], 'Whether messages are written only while the sender is there.'),
-  messageRate: rate('2/h', 'Messages per second while any can be written, a Poisson process, lambda.'),
-  timeToLive: duration('unlimited', 'Age at which a message that nobody has received is thrown away.', { above: 0 }),
+  written: choice(['online', 'anytime'], 'Whether messages are written only while the sender is online.'),
+  messageRate: rate('2/h', 'Rate of new messages (Poisson process) while the sender is able to write, lambda.'),
+  timeToLive: duration('unlimited', 'Age at which an undelivered message is discarded.', { above: 0 }),
   messageSize: bytes('4.7kB', 'Size of a message.'),
-  nodes: count(1, 'nodes', 'Machines that the mail server consists of.'),
-  nodeRate: rate('105/s', 'Messages that a node can store per second.'),
-  bandwidth: bandwidth('1Gbps', 'Bandwidth of the network between the nodes.'),
-  crossings: count(4, 'crossings', 'How often a message crosses that network until it is stored.', { min: 0 }),
+  nodes: count(1, 'nodes', 'Number of nodes in the mail server cluster.'),
+  nodeRate: rate('105/s', 'Number of messages that one mail server node can store per second.'),
+  bandwidth: bandwidth('1Gbps', "Bandwidth of the mail cluster's internal network."),
+  crossings: count(4, 'crossings', 'Number of times a message crosses the cluster network to be stored.', { min: 0 }),
 }
 
 export type Settings = Resolved<typeof parameters>
 
-/** Which of them have an effect only with others. */
+/** Parameters that take effect only with certain values of others. */
 export const dependsOn = {
   pollInterval: { delivery: 'pull' },
   serverUp: { transfer: 'store-and-forward' },

@@ -2,7 +2,7 @@ import { math } from '../../../engine/index.ts'
 import { shareUp } from '../../shared/formulas/availability.ts'
 import type { Settings } from './parameters.ts'
 
-/** Mean times that somebody stays and is away, s. */
+/** Mean online and offline times, s. */
 interface Presence {
   readonly up: number
   readonly down: number
@@ -12,18 +12,18 @@ const sender = (p: Settings): Presence => ({ up: p.senderUp, down: p.senderDown 
 const receiver = (p: Settings): Presence => ({ up: p.receiverUp, down: p.receiverDown })
 const server = (p: Settings): Presence => ({ up: p.serverUp, down: p.serverDown })
 
-/** Whom the sender hands messages to, and who hands them to the receiver. */
+/** The sender's next hop, and the receiver's previous hop. */
 const firstTo = (p: Settings): Presence => (p.transfer === 'direct' ? receiver(p) : server(p))
 const lastFrom = (p: Settings): Presence => (p.transfer === 'direct' ? sender(p) : server(p))
 
 /**
- * Mean time until two are there together, s, from a moment at which the second is there or not as in the long run.
- * @param isHere whether the first is there at that moment, or also as in the long run
- * @source Mean hitting times of a Markov chain of three states, from the equations of the first step (Norris, Markov Chains (1997), theorem 3.3.3)
+ * Mean time until both parties are online, s, starting with the second in steady state.
+ * @param isHere whether the first starts online; otherwise it starts in steady state too
+ * @source Mean hitting times of a Markov chain of three states, by first-step analysis (Norris, Markov Chains (1997), theorem 3.3.3)
  */
 function untilTogether(a: Presence, b: Presence, isHere: boolean): number {
   const [leavesA, leavesB, comesA, comesB] = [1 / a.up, 1 / b.up, 1 / a.down, 1 / b.down]
-  // With x, z and y the means when only a, only b and nobody is there:
+  // With x, z and y the means when only a, only b and neither is online:
   // x = (1 + leavesA y) / (leavesA + comesB), z = (1 + leavesB y) / (leavesB + comesA), y = (1 + comesA x + comesB z) / (comesA + comesB)
   const onlyA = leavesA + comesB
   const onlyB = leavesB + comesA
@@ -37,14 +37,15 @@ function untilTogether(a: Presence, b: Presence, isHere: boolean): number {
 }
 
 /**
- * Mean time that a message waits longer, s, because its receiver asks every so often and is not told at once.
- * @source Lack of memory: a question finds a stay of mean U still to come, which ends before the next with probability 1 - exp(-tau / U)
+ * Mean extra delay of a message, s, because the receiver polls instead of being notified.
+ * @source Memorylessness: at each poll the remaining online time has mean U, and ends before the next poll with probability 1 - exp(-tau /
+ *   U)
  */
 function pollingDelay(up: number, interval: number): number {
   return up === Infinity ? interval / 2 : up - interval / math.expm1(interval / up)
 }
 
-/** Messages per second that the servers can store: as many as the nodes or the network between them let pass. */
+/** Messages per second that the cluster can store: limited by its nodes or by its network. */
 function capacity({ nodes, nodeRate, bandwidth, messageSize, crossings }: Settings): number {
   return Math.min(nodes * nodeRate, bandwidth / (8 * messageSize * crossings))
 }
@@ -52,13 +53,13 @@ function capacity({ nodes, nodeRate, bandwidth, messageSize, crossings }: Settin
 /** Messages that are written per second. */
 const writtenRate = (p: Settings): number => p.messageRate * (p.written === 'online' ? shareUp(sender(p)) : 1)
 
-/** Messages that are written over those that the servers can store; from 1 on ever more of them wait. */
+/** Offered load of the servers; at 1 or more the queue grows without bound. */
 export const load = (p: Settings): number => (p.transfer === 'direct' ? 0 : writtenRate(p) / capacity(p))
 
-/** Whether what the servers need is nothing beside the time that people are away. */
+/** Whether the time to store a message is negligible against the offline times. */
 const isStoredAtOnce = (p: Settings): boolean => p.transfer === 'direct' || p.messageRate < 0.01 * capacity(p)
 
-/** Whether messages wait for the receiver alone, who is told at once when there is one. */
+/** Whether messages wait only for the receiver, and are pushed to it. */
 const waitsForReceiverAlone = (p: Settings): boolean =>
   p.transfer === 'store-and-forward' && p.serverUp === Infinity && p.written === 'online' && p.delivery === 'push'
 
@@ -84,7 +85,7 @@ export const formulas = {
   },
   canSend: (p: Settings) => shareUp(sender(p)) * shareUp(firstTo(p)),
   canReceive: (p: Settings) => shareUp(lastFrom(p)) * shareUp(receiver(p)),
-  /** Questions of a stay: one, and another for each interval that it lasts. */
+  /** Polls per online period: one, plus one for each full interval. */
   polls(p: Settings): number {
     if (p.delivery === 'push') return 0
     if (p.receiverUp === Infinity) return 1 / p.pollInterval

@@ -26,21 +26,21 @@ describe('an event', () => {
   })
 })
 
-describe('a subscriber who asks', () => {
+describe('a subscriber that polls', () => {
   const given = { style: 'polling', subscribers: 1, pollInterval: '10s', latency: '1s' }
 
-  it('knows of an event after an interval and the way of the reply at the latest', () => {
+  it('learns of an event within an interval plus the delay of the reply', () => {
     const { untilAll } = run({ ...given, eventRate: '0.01/s' }, 1e5)
     expect(untilAll).toBeGreaterThan(1)
     expect(untilAll).toBeLessThan(11)
   })
 
-  it('asks for the first time within an interval', () => {
+  it('first polls within one interval', () => {
     // A question and its reply in ten seconds.
     expect(run(given, 10)['messageRate']).toBeCloseTo(0.2, 12)
   })
 
-  it('asks in vain when nothing has happened', () => {
+  it('gets an empty reply when nothing has happened', () => {
     expect(run({ ...given, eventRate: '0.001/s' }, 1e5)['useless']).toBeGreaterThan(0.98)
     expect(run({ ...given, eventRate: '10/s' })['useless']).toBe(0)
   })

@@ -7,16 +7,16 @@ import { formulas, load, queues } from './theory.ts'
 
 export default defineModel({
   name: 'messaging/publish-subscribe',
-  title: 'Publishers and subscribers',
+  title: 'Publish-subscribe, broadcast and polling',
   source: 'Tanenbaum and van Steen, Distributed Systems (2007), section 2.1: event-based architectures',
   parameters,
   dependsOn: { nodes: { style: 'broadcast' }, pollInterval: { style: 'polling' } },
   metrics: {
-    staleness: { unit: 's', doc: 'Mean time from an event until a subscriber knows of it.' },
-    untilAll: { unit: 's', doc: 'Mean time from an event until all whom it is meant for or sent to have it.' },
-    messageRate: { unit: '1/s', doc: 'Messages per second, questions of subscribers included.' },
-    messagesPerEvent: { unit: 'messages', doc: 'Messages per event, polls of subscribers included.' },
-    useless: { unit: '1', doc: 'Share of the messages to nodes that bring nothing that the node wants.' },
+    staleness: { unit: 's', doc: 'Mean time from an event until a subscriber receives it.' },
+    untilAll: { unit: 's', doc: 'Mean time from an event until the last of its recipients has received it.' },
+    messageRate: { unit: '1/s', doc: 'Number of messages per second, polls included.' },
+    messagesPerEvent: { unit: 'messages', doc: 'Number of messages per event, polls included.' },
+    useless: { unit: '1', doc: 'Fraction of messages to nodes that carry no event the node subscribes to.' },
   },
   theory: formulas,
   laws: { load, queues },

@@ -3,14 +3,14 @@ import { choice, count, duration, rate, type Resolved } from '../../definition.t
 export const parameters = {
   style: choice(
     ['event-service', 'broadcast', 'polling'],
-    'An event is sent to its subscribers, or to all nodes, or subscribers ask for what there is.',
+    'How events are disseminated: pushed to subscribers, broadcast to all nodes, or polled by subscribers.',
   ),
-  nodes: count(100, 'nodes', 'Nodes that a broadcast reaches, N.'),
-  subscribers: count(10, 'nodes', 'Nodes that want the events, m.'),
-  eventRate: rate('1/s', 'Events per second, a Poisson process, lambda.'),
-  pollInterval: duration('10s', 'Time from question to question of a subscriber who polls, tau.', { above: 0 }),
-  latency: duration('10ms', 'Time that a message is on the way, d.'),
-  sendTime: duration(0, 'Time that the sender of events works on each message; the next one waits.'),
+  nodes: count(100, 'nodes', 'Number of nodes that a broadcast reaches, N.'),
+  subscribers: count(10, 'nodes', 'Number of nodes that subscribe to the events, m.'),
+  eventRate: rate('1/s', 'Rate of published events (Poisson process), lambda.'),
+  pollInterval: duration('10s', 'Interval between the polls of a subscriber, tau.', { above: 0 }),
+  latency: duration('10ms', 'One-way network delay of a message, d.'),
+  sendTime: duration(0, 'Time that the publisher needs to send each message; it sends one at a time.'),
 }
 
 export type Settings = Resolved<typeof parameters>

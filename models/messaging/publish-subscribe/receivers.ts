@@ -3,19 +3,19 @@ import { answered } from '../../contract/parts/service.ts'
 import { Job, type Outcome, type Service, Station } from '../../parts/index.ts'
 import type { Settings } from './parameters.ts'
 
-/** What it takes until nodes know of events. */
+/** The delivery of events to nodes, by push or by polling. */
 export function receiversOf(sim: Simulation, { latency, sendTime }: Settings) {
   /** Time from event to each subscriber, s. */
   const staleness = sim.tally('staleness')
-  /** Messages to nodes, and those of them that bring nothing that the node wants. */
+  /** Messages to nodes, and those that carry nothing the node wants. */
   const sent = sim.counter('sent')
   const useless = sim.counter('useless')
-  /** Questions of nodes. */
+  /** Polls by nodes. */
   const questions = sim.counter('questions')
-  /** Who sends one message after the other; undefined where that takes no time. */
+  /** The sender, which sends one message at a time; undefined if sending takes no time. */
   const desk = sendTime === 0 ? undefined : new Station(sim, { name: 'desk', work: sendTime })
 
-  /** Has a message sent as soon as those before it are. */
+  /** Queues a message at the sender. */
   function send(job: Job, isUseful: boolean): ProcessBody<Outcome> {
     sent.increment()
     if (!isUseful) useless.increment()
@@ -28,7 +28,7 @@ export function receiversOf(sim: Simulation, { latency, sendTime }: Settings) {
     return undefined
   }
 
-  /** A node that is told of each event, whether it wants it or not. */
+  /** A node to which every event is pushed, subscribed or not. */
   function told(name: string, isSubscriber: boolean): Service {
     function* call(job: Job): ProcessBody<Outcome> {
       yield* send(job, isSubscriber)
@@ -39,7 +39,7 @@ export function receiversOf(sim: Simulation, { latency, sendTime }: Settings) {
 
   function* answer(question: Job, next: Signal<Once>): ProcessBody<Outcome> {
     const isUseful = next.waiting > 0
-    // What waits now is in the reply, and nothing that comes while it is sent.
+    // The reply contains the events pending now, and none published while it is sent.
     const isSent = sim.once('reply')
     next.fire(isSent)
     yield* send(question, isUseful)
@@ -47,7 +47,7 @@ export function receiversOf(sim: Simulation, { latency, sendTime }: Settings) {
     return undefined
   }
 
-  /** A subscriber who asks every so many seconds: events wait for the next question. */
+  /** A subscriber that polls periodically: events wait for its next poll. */
   function asking(name: string, interval: number): Service {
     const next = sim.signal<Once>(`question of ${name}`)
     const first = sim.stream(`${name}.phase`).uniform(0, interval)
@@ -65,7 +65,7 @@ export function receiversOf(sim: Simulation, { latency, sendTime }: Settings) {
   return { told, asking, staleness, sent, useless, questions }
 }
 
-/** Times at equal distances. */
+/** Evenly spaced times. */
 function* every(interval: number, first: number): Generator<number> {
   for (let i = 0; ; i++) yield first + i * interval
 }

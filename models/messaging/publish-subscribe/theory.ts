@@ -5,7 +5,7 @@ import type { Settings } from './parameters.ts'
 /** Nodes that an event is sent to. */
 const receivers = (p: Settings): number => (p.style === 'broadcast' ? p.nodes : p.subscribers)
 
-/** Share of the time in which the sender of messages is busy; from 1 on it cannot keep up. */
+/** Utilisation of the sender; at 1 or more it cannot keep up. */
 export function load(p: Settings): number {
   return p.sendTime * (p.style === 'polling' ? p.subscribers / p.pollInterval : p.eventRate * receivers(p))
 }
@@ -22,12 +22,12 @@ export function queueing(p: Settings): number {
 export const formulas = {
   staleness(p: Settings): number | undefined {
     if (p.style === 'polling') return p.sendTime === 0 ? p.pollInterval / 2 + p.latency : undefined
-    // A subscriber is as often the first as the last of those whom the event is sent to.
+    // A subscriber is equally likely to be at any position among the recipients.
     return load(p) < 1 ? queueing(p) + (p.sendTime * (receivers(p) + 1)) / 2 + p.latency : undefined
   },
   untilAll(p: Settings): number | undefined {
     const { subscribers: m } = p
-    // The last of m questions that come at random within an interval: m / (m + 1) of it.
+    // The last of m polls at random times within an interval is at m / (m + 1) of it.
     if (p.style === 'polling') return p.sendTime === 0 ? (p.pollInterval * m) / (m + 1) + p.latency : undefined
     return load(p) < 1 ? queueing(p) + p.sendTime * receivers(p) + p.latency : undefined
   },
@@ -40,7 +40,7 @@ export const formulas = {
   },
 }
 
-/** The sender, for whom the messages of an event are one job. */
+/** The sender's queue, with all messages of an event as one job. */
 export function queues(p: Settings): readonly OpenQueue[] {
   const service = { mean: p.sendTime * receivers(p), variance: 0 }
   return p.style === 'polling' || p.sendTime === 0 ? [] : [{ rate: p.eventRate, service, servers: 1 }]

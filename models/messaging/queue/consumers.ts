@@ -2,29 +2,29 @@ import type { ProcessBody, Simulation } from '../../../engine/index.ts'
 import { failure, type Job, type Outcome, Station } from '../../parts/index.ts'
 import type { Settings } from './parameters.ts'
 
-/** The kind of a message that crashes whoever processes it. */
+/** The kind of a poison message, which crashes every consumer. */
 export const POISON = 'poison'
 
 const lost = failure('consumers', 'lost')
 const crashed = failure('consumers', 'failed')
 
-/** What becomes of messages between the queue and its consumers. */
+/** Delivery and processing of messages, with losses, crashes and deduplication. */
 export function consumersOf(sim: Simulation, p: Settings) {
   const workers = new Station(sim, { name: 'workers', servers: p.consumers, work: p.processing })
   const seen = {
-    /** Messages that were sent for the first time. */
+    /** First deliveries. */
     messages: sim.counter('messages'),
     deliveries: sim.counter('deliveries'),
     executions: sim.counter('executions'),
     effects: sim.counter('effects'),
-    /** When a message first found a consumer free, and when one last did, s. */
+    /** The first and the last time that a message found an idle consumer, s. */
     firstFree: NaN,
     lastFree: NaN,
   }
   const losses = sim.stream('losses')
   const ackLosses = sim.stream('lost deletes')
   const crashes = sim.stream('crashes')
-  /** When each message had its last effect, by number, s; empty where it had none. */
+  /** Time of each message's latest effect, by number, s; empty if it had none. */
   const processedAt: number[] = []
 
   function knows({ number }: Job): boolean {
@@ -40,7 +40,7 @@ export function consumersOf(sim: Simulation, p: Settings) {
     if (Number.isNaN(seen.firstFree)) seen.firstFree = sim.now
   }
 
-  /** @returns nothing where the queue hears that the message is processed */
+  /** @returns undefined if the queue receives the acknowledgement */
   function* call(job: Job): ProcessBody<Outcome> {
     count(job)
     if (losses.bernoulli(p.loss)) return lost
@@ -48,7 +48,7 @@ export function consumersOf(sim: Simulation, p: Settings) {
       seen.executions.increment()
       yield* workers.call(job)
       if (crashes.bernoulli(p.crash) || job.kind === POISON) return crashed
-      // The effect and its entry in the table are one transaction: who is second at the same message has none.
+      // The effect and its deduplication entry are one transaction, so a concurrent duplicate has no effect.
       if (!knows(job)) {
         seen.effects.increment()
         processedAt[job.number] = sim.now

@@ -29,14 +29,14 @@ describe('a message queue', () => {
     expect(run(lossy, 60)['sent']).toBeGreaterThan(1.1)
   })
 
-  it('has at most once lose what a crash interrupts, and no dead letters', () => {
+  it('under at-most-once loses crashed messages and has no dead letters', () => {
     const { effects, executed, deadLetters } = run({ ...calm, promise: 'at-most-once', crash: 0.2 }, 100)
     expect(executed).toBe(1)
     expect(effects).toBeCloseTo(0.8, 1)
     expect(deadLetters).toBe(0)
   })
 
-  it('lets no message have two effects where consumers know what they have processed, even two at a time', () => {
+  it('with deduplication lets no message take effect twice, even if processed concurrently', () => {
     const late = { ...calm, processing: '3s', consumers: 1000, visibility: '2s' }
     expect(run(late)['effects']).toBeGreaterThan(1)
     const once = run({ ...late, promise: 'exactly-once' })
@@ -50,14 +50,14 @@ describe('a message queue', () => {
     expect(goodDead).toBe(0)
   })
 
-  it('has all wait for a lost message in strict order', () => {
+  it('blocks all messages behind a lost one in strict order', () => {
     const strict = { ...calm, rate: 5, loss: 0.1, order: 'fifo' }
     expect(run({ ...strict, visibility: '100ms' }, 100)['meanWait']).toBeLessThan(1)
     expect(run({ ...strict, visibility: '10s' }, 100)['meanWait']).toBeGreaterThan(10)
     expect(load(settings({ ...strict, visibility: '10s' }))).toBeGreaterThan(5)
   })
 
-  it('keeps what comes while all consumers are away', () => {
+  it('keeps the messages that arrive during a consumer outage', () => {
     const { backlog, oldest, catchUp, processed } = run({ ...calm, outage: '10s' }, 30)
     expect(backlog).toBeGreaterThan(400)
     expect(oldest).toBeCloseTo(10, 0)

@@ -8,27 +8,27 @@ import { formulas, load, queues } from './theory.ts'
 
 export default defineModel({
   name: 'messaging/queue',
-  title: 'A message queue and its promises',
+  title: 'Delivery guarantees of a message queue',
   source: 'Amazon SQS Developer Guide: visibility time-out and dead-letter queues',
   parameters,
   dependsOn: { retention: { promise: 'exactly-once' } },
   metrics: {
-    sent: { unit: 'deliveries', doc: 'Deliveries per message.' },
-    executed: { unit: 'executions', doc: 'How often a message is processed, crashes included, on average.' },
-    effects: { unit: 'effects', doc: 'How often a message has an effect, on average.' },
-    processed: { unit: '1', doc: 'Share of the messages that have an effect at least once, of those done with.' },
-    deadLetters: { unit: '1', doc: 'Share of the messages that end in the dead-letter queue.' },
-    goodDead: { unit: '1', doc: 'Share of the messages without poison that end there.' },
-    refused: { unit: '1', doc: 'Share of the messages sent for which the queue has no room.' },
-    utilisation: { unit: '1', doc: 'Time-average share of the consumers that have a message.' },
-    meanWait: { unit: 's', doc: 'Mean time from the sending of a message to its first delivery.' },
-    oldest: { unit: 's', doc: 'Longest such time.' },
-    backlog: { unit: 'messages', doc: 'Largest number of messages that wait for a consumer.' },
-    catchUp: { unit: 's', doc: 'How long the backlog of an outage lasts: until a message finds a consumer free.' },
-    lastFree: { unit: 's', doc: 'When a message last found one free: long ago where the queue grows for good.' },
+    sent: { unit: 'deliveries', doc: 'Mean number of deliveries per message.' },
+    executed: { unit: 'executions', doc: 'Mean number of times a message is processed, crashes included.' },
+    effects: { unit: 'effects', doc: 'Mean number of times a message takes effect; 1 is exactly once.' },
+    processed: { unit: '1', doc: 'Fraction of the finished messages that took effect at least once.' },
+    deadLetters: { unit: '1', doc: 'Fraction of messages that end in the dead-letter queue.' },
+    goodDead: { unit: '1', doc: 'Fraction of non-poison messages that end in the dead-letter queue.' },
+    refused: { unit: '1', doc: 'Fraction of messages rejected because the queue is full.' },
+    utilisation: { unit: '1', doc: 'Time-average fraction of busy consumers.' },
+    meanWait: { unit: 's', doc: 'Mean waiting time of a message, from when it is sent to its first delivery.' },
+    oldest: { unit: 's', doc: 'Longest waiting time of a message until its first delivery.' },
+    backlog: { unit: 'messages', doc: 'Largest number of messages waiting for a consumer.' },
+    catchUp: { unit: 's', doc: 'Time to drain the backlog after an outage: until a message finds an idle consumer.' },
+    lastFree: { unit: 's', doc: 'Last time a message found an idle consumer; an early one means overload.' },
   },
   theory: formulas,
-  laws: { slow: (p) => [fading('messages that come again', p.visibility, 0)], load, queues },
+  laws: { slow: (p) => [fading('redelivered messages', p.visibility, 0)], load, queues },
   run: { warmUp: 180, horizon: 300, replications: 10 },
   build(sim, p) {
     const consumers = consumersOf(sim, p)
@@ -84,9 +84,9 @@ export default defineModel({
   },
 })
 
-/** When the queue forgets a message, in the words of the part. */
+/** The delivery guarantee as options of the `queue` part. */
 function promised({ promise, visibility, maxReceives, lateDelete }: Settings) {
-  // The queue hears nothing of failures: a message that is not deleted is visible again after a time.
+  // The queue is not told of failures: an unacknowledged message reappears after the visibility time-out.
   return promise === 'at-most-once'
     ? { deliveries: 1 }
     : { visibility, deliveries: maxReceives, late: lateDelete, pause: Infinity }

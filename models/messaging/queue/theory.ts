@@ -26,7 +26,7 @@ function powers(x: number, n: number): number {
   return (1 - (n === Infinity ? 0 : math.pow(x, n))) / (1 - x)
 }
 
-/** A message without poison. @source Geometric numbers of trials, cut off at R deliveries: Feller, vol. 1 (1968), VI.8. */
+/** A non-poison message. @source Geometric numbers of trials, truncated at R deliveries: Feller, vol. 1 (1968), VI.8. */
 function goodFate({ promise, loss, ackLoss, crash, maxReceives, retention, visibility }: Settings): Fate {
   const works = (1 - loss) * (1 - crash)
   if (promise === 'at-most-once') return { sent: 1, executed: 1 - loss, effects: works, processed: works, dead: 0 }
@@ -34,7 +34,7 @@ function goodFate({ promise, loss, ackLoss, crash, maxReceives, retention, visib
   const sent = powers(fails, maxReceives)
   const untilProcessed = powers(1 - works, maxReceives)
   const processed = works * untilProcessed
-  // Consumers know a message for longer than it can come again, or have forgotten it each time.
+  // Deduplication either outlasts all redeliveries, or has expired before each.
   const isKnown = promise === 'exactly-once' && retention > visibility
   return {
     sent,
@@ -56,21 +56,21 @@ function mean(p: Settings, what: keyof Fate): number {
   return p.poison === 0 ? good : (1 - p.poison) * good + p.poison * poisonFate(p)[what]
 }
 
-/** Consumers that are busy on average where they keep up. */
+/** Mean number of busy consumers, if they keep up. */
 function work(p: Settings): number {
   return p.rate * mean(p, 'executed') * p.processing.mean
 }
 
-/** Work that comes over what the consumers can do; in strict order, time that messages keep the next one waiting over all time. */
+/** Offered load per consumer; under fifo, the fraction of time that a message blocks the next one. */
 export function load(p: Settings): number {
   if (p.order === 'any') return work(p) / p.consumers
   const processed = 1 - mean(p, 'dead')
-  // Each delivery that fails holds up all others until the message is visible again.
+  // Each failed delivery blocks all others until its visibility time-out.
   const failed = p.promise === 'at-most-once' ? 0 : mean(p, 'sent') - processed
   return p.rate * (processed * p.processing.mean + (failed === 0 ? 0 : failed * p.visibility))
 }
 
-/** A value of the long run where that is as if each message were alone: no time-out in vain, room for all, and consumers who keep up. */
+/** A steady-state value, valid if messages are independent: no premature time-outs, no limit on the queue, and no overload. */
 function settled(p: Settings, value: number): number | undefined {
   const { processing, visibility, capacity, promise, retention, maxReceives } = p
   if (capacity < Infinity || load(p) >= 1) return undefined
@@ -78,25 +78,25 @@ function settled(p: Settings, value: number): number | undefined {
   const longest =
     processing.variance === 0 ? processing.mean : isExponential(processing) ? 15 * processing.mean : Infinity
   if (longest >= visibility) return undefined
-  // Between these it hangs on how many deliveries ago a message was processed.
+  // In this range, deduplication depends on how many deliveries ago a message was processed.
   const isHalfKnown = retention > visibility - longest && retention <= maxReceives * visibility && retention < Infinity
   return promise === 'exactly-once' && isHalfKnown ? undefined : value
 }
 
-/** M/M/c, where each message is sent once: repeats do not come at random. */
+/** M/M/c, only if each message is delivered once: redeliveries are not Poisson. */
 function meanWait(p: Settings): number | undefined {
   const { rate, processing, consumers, order } = p
   if (p.outage > 0 || p.loss > 0 || mean(p, 'sent') > 1 || !isExponential(processing)) return undefined
   return settled(p, erlangWait(rate, processing.mean, order === 'fifo' ? 1 : consumers) ?? NaN)
 }
 
-/** Fluid, so the backlog has to be large against its fluctuations: what has come in the outage over the spare capacity. */
+/** Fluid limit, for a backlog much larger than its fluctuations: the arrivals during the outage divided by the spare capacity. */
 function catchUp(p: Settings): number | undefined {
   if (p.outage * p.rate < 1000 || mean(p, 'sent') > 1) return undefined
   return settled(p, (p.outage * load(p)) / (1 - load(p)))
 }
 
-/** The consumers, where messages do not have to wait for one another. */
+/** The consumers' queue, if it is unordered and unbounded. */
 export function queues(p: Settings): readonly OpenQueue[] {
   const isOpen = p.order === 'any' && p.capacity === Infinity
   return isOpen ? [{ rate: p.rate * mean(p, 'executed'), service: p.processing, servers: p.consumers }] : []

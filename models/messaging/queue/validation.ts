@@ -2,20 +2,20 @@ import { math } from '../../../engine/index.ts'
 import { claimsWith, type Claim } from '../../claim.ts'
 
 const geometric = 'Geometric numbers of trials: Feller, vol. 1 (1968), VI.8'
-const fluid = 'Fluid: what has come in the outage is served by the spare capacity'
+const fluid = 'Fluid: the spare capacity serves the arrivals of the outage'
 
-/** Nothing goes wrong but what a claim adds. */
+/** No losses unless a claim adds them. */
 const calm = { loss: 0, ackLoss: 0 }
-/** Repeats soon, and consumers enough for all. */
+/** Quick redelivery, and no dead-letter queue. */
 const brisk = { visibility: '1s', maxReceives: 'unlimited' }
-/** Consumers who take a second, and never lack. */
+/** Processing takes a second, and a consumer is always free. */
 const slow = { ...calm, rate: 50, consumers: 1000, processing: 'exponential(1s)', maxReceives: 'unlimited' }
 
 const claim = claimsWith({ source: geometric, run: { warmUp: 10, horizon: 40, replications: 10 } })
 
 const hidden = (ratio: number, lateDelete: string, sent: number, formula: string): Claim =>
   claim(
-    `A time-out of ${ratio === 1 ? 'one mean processing time' : `${ratio} mean processing times`} has messages sent ${sent.toFixed(3)} times${lateDelete === 'counts' ? '' : ' where late deletes are ignored'}.`,
+    `A visibility time-out of ${ratio === 1 ? 'one mean processing time' : `${ratio} mean processing times`} causes ${sent.toFixed(3)} deliveries per message${lateDelete === 'counts' ? '' : ' if late deletes are ignored'}.`,
   )
     .from(formula)
     .with({ ...slow, visibility: ratio, lateDelete })
@@ -23,64 +23,63 @@ const hidden = (ratio: number, lateDelete: string, sent: number, formula: string
     .precision(0.01)
     .gives({ sent })
 
-/** Expected where after each time-out none of the deliveries so far has been processed: exp(-r (1 + 2 + ... + k)). */
+/** Expected deliveries: after k time-outs, no delivery has finished with probability exp(-r (1 + 2 + ... + k)). */
 const untilFirst = (ratio: number): number =>
   [0, 1, 2, 3, 4, 5].reduce((sum, k) => sum + math.exp((-ratio * k * (k + 1)) / 2), 0)
-const nobodyYet =
-  'Exponential times without memory: after k time-outs nobody is done with probability exp(-(V/m) k (k + 1) / 2)'
+const nobodyYet = 'Memorylessness: after k time-outs no consumer is done with probability exp(-(V/m) k (k + 1) / 2)'
 
-/** One consumer who is away for ten minutes, until its backlog is gone. */
+/** One consumer with an outage of ten minutes, run until its backlog is gone. */
 const outage = (rate: number): Claim => {
   const lasts = (600 * rate) / (100 - rate)
   return claim(
-    `The backlog of an outage of 10 minutes at a load of ${rate} % is gone after ${lasts / 60} more, and those delayed waited 5 minutes on average.`,
+    `At ${rate} % load the backlog of a 10-minute outage drains in ${lasts / 60} more minutes, and delayed messages wait 5 minutes on average.`,
   )
-    .from(`${fluid}: lambda D / (mu - lambda); waits fall from D to 0, evenly`)
+    .from(`${fluid}: lambda D / (mu - lambda); waiting times fall linearly from D to 0`)
     .with({ ...calm, rate, consumers: 1, processing: '10ms', outage: '600s' })
     .run({ warmUp: 0, horizon: 600 + lasts, replications: 6 })
     .gives({ backlog: rate * 600, catchUp: lasts, oldest: 600, meanWait: 300 })
 }
 
 export default [
-  claim('At most once: of ten messages one is lost, and none is processed twice.')
+  claim('At most once: one message in ten is lost, and none is processed twice.')
     .with({ promise: 'at-most-once' })
     .gives({ sent: 1, executed: 0.9, effects: 0.9, processed: 0.9 }),
-  claim('At least once: all messages are processed, a ninth of them once more than they should.')
+  claim('At least once: all messages are processed, with one duplicate for every nine messages.')
     .from(`${geometric}: 1 / ((1 - p) (1 - q)) deliveries, 1 / (1 - q) executions`)
     .with({ ...brisk, promise: 'at-least-once' })
     .gives({ sent: 1.2346, executed: 1.1111, effects: 1.1111, processed: 1 }),
-  claim('Consumers who know what they have processed do nothing twice, and messages are sent as often.')
+  claim('Deduplication prevents repeated processing, but does not reduce deliveries.')
     .with({ ...brisk, promise: 'exactly-once', retention: 'unlimited' })
     .gives({ sent: 1.2346, executed: 1, effects: 1, processed: 1 }),
-  claim('A table that forgets before a message comes again is of no use.')
+  claim('Deduplication is useless if its entries expire before the redelivery.')
     .with({ ...brisk, promise: 'exactly-once', retention: '100ms' })
     .gives({ sent: 1.2346, executed: 1.1111, effects: 1.1111 }),
   hidden(1, 'counts', untilFirst(1), nobodyYet),
   hidden(3, 'counts', untilFirst(3), nobodyYet),
   hidden(1, 'ignored', 1 / (1 - math.exp(-1)), `${geometric}: each takes longer than V with probability exp(-V/m)`),
-  claim('Of the good messages 1 in 1000 is a dead letter after 3 deliveries, where a tenth of the processings crash.')
+  claim('If 10 % of the attempts crash, 1 good message in 1000 is dead-lettered after 3 deliveries.')
     .from(`${geometric}: c^R`)
     .with({ ...calm, crash: 0.1, maxReceives: 3, visibility: '1s' })
     .run({ warmUp: 5, horizon: 50, replications: 40 })
     .precision(0.1)
     .gives({ goodDead: 0.001 }),
   claim(
-    'Of the good messages half as many are dead letters with each delivery more, where every second processing crashes.',
+    'If half of the attempts crash, each additional delivery halves the number of good messages that are dead-lettered.',
   )
     .from(`${geometric}: c^R`)
     .with({ ...calm, rate: 400, crash: 0.5, maxReceives: 5, visibility: '1s' })
     .run({ warmUp: 10, horizon: 60, replications: 10 })
     .gives({ goodDead: 1 / 32, sent: 31 / 16 }),
-  claim('Crashes and poison cause 15 % more deliveries, and hardly a good message is a dead letter.')
+  claim('Crashes and poison messages cause 15 % more deliveries, but almost no good message is dead-lettered.')
     .from(`${geometric}: (1 - f) (1 - c^R) / (1 - c) + f R deliveries; c^R = 0.00001 of the good messages`)
     .with({ ...calm, crash: 0.1, poison: 0.01, visibility: '1s' })
     .run({ warmUp: 10, horizon: 110, replications: 25 })
-    // Some twenty dead letters among two million messages.
+    // About twenty dead letters among two million messages.
     .precision(1)
     .gives({ sent: 1.15, deadLetters: 0.01 + 0.99 * 1e-5, goodDead: 1e-5 }),
-  claim('Without a dead-letter queue one poisoned message in a hundred takes all spare capacity within 750 s.')
+  claim('Without a dead-letter queue, 1 % poison messages use up all spare capacity within 750 s.')
     .from(
-      'Fluid: lambda f t / V repeats per second are as many as the spare mu - lambda after (mu - lambda) V / (lambda f)',
+      'Fluid: lambda f t / V redeliveries per second reach the spare mu - lambda after (mu - lambda) V / (lambda f)',
     )
     .with({ ...calm, rate: 80, consumers: 1, processing: '10ms', poison: 0.01, maxReceives: 'unlimited' })
     .run({ warmUp: 0, horizon: 1000, replications: 6 })
@@ -88,13 +87,13 @@ export default [
     .gives({ lastFree: 750 }),
   outage(80),
   outage(50),
-  claim('A queue in strict order keeps one of its ten consumers busy.')
+  claim('A strict FIFO queue uses only one of its ten consumers at a time.')
     .from('M/M/1: Kleinrock, Queueing Systems vol. 1 (1975), section 3.2')
     .with({ ...calm, rate: 60, order: 'fifo' })
     .run({ warmUp: 10, horizon: 510, replications: 10 })
     .gives({ meanWait: 0.015, utilisation: 0.06 }),
-  claim('With room for five messages a queue at full load refuses every sixth.')
-    .from('A birth and death process: at a load of 1, each number of messages from 0 to 5 is as likely')
+  claim('With a capacity of five messages, a queue at 100 % load rejects one message in six.')
+    .from('A birth and death process: at a load of 1, each number of messages from 0 to 5 is equally likely')
     .with({ ...calm, rate: 100, consumers: 1, capacity: 5 })
     .run({ warmUp: 10, horizon: 310, replications: 10 })
     .gives({ refused: 1 / 6 }),

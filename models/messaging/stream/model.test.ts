@@ -50,11 +50,11 @@ describe('a token bucket', () => {
     expect([0.7, 0.7, 0.7].map(isDropped)).toEqual([false, false, true])
   })
 
-  it('keeps nobody waiting for a token that has come', () => {
+  it('does not delay a packet whose token is due', () => {
     expect(new TokenBucket(10, 1).take(0.15, Infinity)).toBe(0)
   })
 
-  it('has who waits take the next tokens in turn', () => {
+  it('gives waiting packets the next tokens in order', () => {
     const bucket = new TokenBucket(10, 2)
     const waits = [0, 0, 0, 0, 0.05].map((now) => bucket.take(now, Infinity))
     for (const [i, wait] of [0, 0, 0.1, 0.2, 0.25].entries()) expect(waits[i]).toBeCloseTo(wait, 12)
@@ -72,7 +72,7 @@ describe('a token bucket', () => {
 })
 
 describe('the closed forms', () => {
-  it('have a bucket of one drop whoever is not the first between two tokens', () => {
+  it('make a bucket of depth 1 drop all but the first packet between two tokens', () => {
     expect(policed(0.8, 1)).toBeCloseTo(1 - (1 - Math.exp(-0.8)) / 0.8, 12)
   })
 

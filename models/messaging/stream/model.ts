@@ -10,21 +10,21 @@ const RTP_WEIGHT = 1 / 16
 
 export default defineModel({
   name: 'messaging/stream',
-  title: 'Playing a stream without gaps',
-  source: 'RFC 3550 (2003), section 6.4.1, for the jitter; a play-out buffer and a token bucket as textbooks have them',
+  title: 'Media streaming: jitter buffer and token bucket',
+  source: 'RFC 3550 (2003), section 6.4.1, for the jitter; textbook play-out buffer and token bucket',
   parameters,
   dependsOn,
   metrics: {
-    gaps: { unit: '1', doc: 'Share of the packets that are not played, for whatever reason.' },
-    late: { unit: '1', doc: 'Share of the packets that come, and come too late.' },
-    lost: { unit: '1', doc: 'Share of the packets sent that the network loses.' },
-    dropped: { unit: '1', doc: 'Share of the packets that find no token and are dropped (policing).' },
-    meanDelay: { unit: 's', doc: 'Mean time from the making of a packet until it is played.' },
-    needed: { unit: 's', doc: 'Play-out delay d that 99 % of the packets that come would meet.', quantile: 0.99 },
-    rtpJitter: { unit: 's', doc: 'Mean of the jitter that the receiver reports.' },
-    firstLate: { unit: 's', doc: 'When a packet first came too late, since the beginning.' },
-    fullRate: { unit: 's', doc: 'When a packet first found no token, since the beginning.' },
-    lastSent: { unit: 's', doc: 'When the latest packet left the sender.' },
+    gaps: { unit: '1', doc: 'Fraction of packets that are not played: dropped, lost or late.' },
+    late: { unit: '1', doc: 'Fraction of received packets that miss their play-out time.' },
+    lost: { unit: '1', doc: 'Fraction of sent packets that the network loses.' },
+    dropped: { unit: '1', doc: 'Fraction of packets dropped by the token bucket (policing).' },
+    meanDelay: { unit: 's', doc: 'Mean time from the generation of a packet until it is played.' },
+    needed: { unit: 's', doc: 'Play-out delay d at which 99 % of received packets are in time.', quantile: 0.99 },
+    rtpJitter: { unit: 's', doc: 'Mean interarrival jitter reported by the receiver, as in RTP.' },
+    firstLate: { unit: 's', doc: 'Time from the start of the run until the first late packet arrives.' },
+    fullRate: { unit: 's', doc: 'Time from the start of the run until a packet first finds the token bucket empty.' },
+    lastSent: { unit: 's', doc: 'Time at which the last packet left the sender.' },
   },
   theory: formulas,
   run: { warmUp: 60, horizon: 660, replications: 10 },
@@ -70,7 +70,7 @@ export default defineModel({
       const pace = 1 + p.clockDrift
       const isAdaptive = p.playout === 'adaptive'
       const due = madeAt + (isAdaptive ? delays.mean + p.deviations * delays.deviation : p.delay + p.playoutDelay)
-      // Times that only rounding sets apart are the same.
+      // Ignore differences of rounding size.
       if (now * pace > due + 1e-12 * now) {
         late.increment()
         if (Number.isNaN(firstLate)) firstLate = now
@@ -84,7 +84,7 @@ export default defineModel({
       const came = late.count + played.count
       const sent = came + lost.count
       return {
-        // Of the packets whose fate is known: others are still on their way.
+        // Only packets whose fate is known count; the others are still in flight.
         gaps: 1 - played.count / (sent + dropped.count),
         late: late.count / came,
         lost: lost.count / sent,

@@ -1,4 +1,4 @@
-/** Follows the mean of some numbers, and their mean distance from it. */
+/** Exponentially weighted moving average and mean deviation. */
 export class MovingAverage {
   mean = 0
   deviation = 0
@@ -11,7 +11,7 @@ export class MovingAverage {
   }
 
   record(value: number): void {
-    // The plain mean of the first ones: else the beginning would count for long.
+    // A plain mean for the first values, so that the initial state does not linger.
     const weight = Math.max(this.weight, 1 / ++this.count)
     this.mean += weight * (value - this.mean)
     this.deviation += weight * (Math.abs(value - this.mean) - this.deviation)

@@ -15,11 +15,11 @@ export const formulas = whereKnown({
   rtpJitter,
 })
 
-/** Share of the packets that come too late, for exponential jitter of mean j. @source exp(-d/j); the mean deviation of that law is 2j/e. */
+/** Fraction of late packets, for exponential jitter of mean j. @source exp(-d/j); the mean deviation of that distribution is 2j/e. */
 function late(p: Settings): number {
   if (!isExponential(p.jitter) || p.clockDrift !== 0 || p.bucket === 'shaping') return NaN
   if (p.playout === 'fixed') return math.exp(-p.playoutDelay / p.jitter.mean)
-  // Estimates that follow the latest packets are off now and then, which makes more of them late.
+  // Estimates with a high weight are noisy, which makes more packets late.
   return p.weight > 0.002 ? NaN : math.exp(-(1 + (p.deviations * 2) / math.exp(1)))
 }
 
@@ -30,9 +30,9 @@ function dropped(p: Settings): number {
 }
 
 /**
- * Share of Poisson packets that find no token.
- * @param packets that come per token, > 0 @param depth tokens that the bucket holds
- * @source Markov chain of the tokens that there are after each new one, from 1 to the depth.
+ * Fraction of Poisson packets that find no token.
+ * @param packets arriving per token, > 0 @param depth tokens that the bucket holds
+ * @source Markov chain of the token count after each refill, from 1 to the depth.
  */
 export function policed(packets: number, depth: number): number {
   /** Probability of k packets between two tokens, and of k or more. */
@@ -54,10 +54,10 @@ export function policed(packets: number, depth: number): number {
   return 1 - served / packets
 }
 
-/** Mean distance of two delays. @source RFC 3550, section 6.4.1: J follows |D|, whose mean is j for exponential delays, 2 sigma / sqrt(pi) for normal ones. */
+/** Mean absolute difference of two delays. @source RFC 3550, section 6.4.1: J follows |D|, whose mean is j for exponential delays, 2 sigma / sqrt(pi) for normal ones. */
 function rtpJitter({ jitter, delay }: Settings): number {
   if (isExponential(jitter)) return jitter.mean
   const sd = Math.sqrt(jitter.variance)
-  // Nearly no packet would come before it is sent.
+  // Valid only if a negative total delay is very unlikely.
   return jitter.name === 'normal' && delay + jitter.mean > 4 * sd ? (2 * sd) / Math.sqrt(Math.PI) : NaN
 }

@@ -1,8 +1,8 @@
-/** Gets a token every 1/r seconds as long as it has room for it, and is full at first. */
+/** Starts full, and gains a token every 1/r seconds unless it is full. */
 export class TokenBucket {
   private readonly rate: number
   private readonly depth: number
-  /** With how many tokens since the beginning it is full again, if nobody takes another. */
+  /** Number of tokens generated since the start at which the bucket is full again, if no more are taken. */
   private fullWith = 0
 
   /** @param rate tokens per second @param depth tokens that it holds, an integer >= 1 */
@@ -12,12 +12,12 @@ export class TokenBucket {
   }
 
   /**
-   * Takes a token, or the first one to come that nobody waits for.
-   * @param patience seconds that it may take to come; otherwise none is taken
-   * @returns seconds until it is there, or undefined
+   * Takes a token, or reserves the next unreserved one.
+   * @param patience longest acceptable wait, s; beyond it no token is taken
+   * @returns seconds until the token is available, or undefined
    */
   take(now: number, patience: number): number | undefined {
-    // A token that is due now is there, whatever rounding says.
+    // A token due now counts as available despite rounding.
     const come = Math.floor(now * this.rate * (1 + 1e-14))
     const fullWith = Math.max(this.fullWith, come) + 1
     const token = fullWith - this.depth

@@ -3,8 +3,8 @@ import type { Job } from '../../contract/parts/job.ts'
 import type { Service } from '../../contract/parts/service.ts'
 
 /**
- * Services that say how busy they are every so many seconds, all at once: others know each with as many jobs inside as it last said.
- * @param period 0: whoever looks sees it @param onReport called each time, from the beginning on
+ * Views of services whose load (`inside`) is refreshed periodically, all at once, and is stale in between.
+ * @param period seconds between reports; 0: always up to date @param onReport called at each report, starting at time 0
  */
 export function reported(
   sim: Simulation,

@@ -2,9 +2,9 @@ import { type Law, laws, type Simulation } from '../../../engine/index.ts'
 import { copies, Faults, Station } from '../../parts/index.ts'
 
 /**
- * Equal stations that crash and come back, each on its own.
- * @param p their number, the time of a request, and the means of the exponential times up and down, s; meanUp Infinity: none crashes
- * @param servers of each; by default so many that requests do not wait for one another
+ * Identical stations that crash and recover independently.
+ * @param p their number, the service time, and the mean exponential up and down times, s; meanUp Infinity: no crashes
+ * @param servers per replica; by default enough that requests never queue
  */
 export function crashingReplicas(
   sim: Simulation,

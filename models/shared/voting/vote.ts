@@ -3,17 +3,17 @@ import { type Cancels, LeavableCall } from '../../contract/parts/attempt.ts'
 import type { Job } from '../../contract/parts/job.ts'
 import type { Outcome, Service } from '../../contract/parts/service.ts'
 
-/** What may be of interest beside the result. */
+/** Optional callbacks of a vote. */
 export interface VoteOptions {
-  /** Is told of each good answer, of those too that come when all is decided. */
+  /** Called for each successful response, including those that arrive after the decision. */
   readonly onGood?: (service: Service, isLate: boolean) => void
-  /** Is told when a service has done it that is behind a network, before its answer is on the way, and whether or not it comes. */
+  /** Called when a remote service has done the work, before its response is sent and whether or not it arrives. */
   readonly onServed?: (service: Service) => void
-  /** Names another service that is asked in place of one that has failed. */
+  /** Returns a substitute to call for a service that has failed. */
   readonly replace?: (failed: Service) => Service | undefined
 }
 
-/** Services that are asked at once: it is decided when enough have answered well, or so many have failed that this cannot be any more. */
+/** A parallel call to several services, decided once a quorum has succeeded or can no longer be reached. */
 export class Vote {
   private readonly sim: Simulation
   private readonly options: VoteOptions
@@ -22,7 +22,7 @@ export class Vote {
   private lacking: number
   private spare = 0
 
-  /** @param enough good answers; 0: nobody waits for any */
+  /** @param enough successful responses needed; 0: do not wait */
   constructor(sim: Simulation, enough: number, options: VoteOptions = {}) {
     this.sim = sim
     this.lacking = enough
@@ -32,14 +32,14 @@ export class Vote {
   }
 
   /**
-   * Asks services, and waits until it is decided.
-   * @param services as many as answers are needed, or more
-   * @param cancels what becomes of those who have not answered by then
+   * Calls the services and waits for the decision.
+   * @param services at least as many as responses are needed
+   * @param cancels what happens to calls still outstanding at the decision
    */
   *ask(services: readonly Service[], job: Job, cancels: Cancels = 'nothing'): ProcessBody<Outcome> {
     this.spare = services.length - this.lacking
     for (const service of services) this.begin(service, job)
-    // Whoever cancels this call cancels what it calls.
+    // Cancelling this call cancels its subcalls.
     let left: Cancels = 'all'
     try {
       const outcome = yield* this.decided
@@ -72,7 +72,7 @@ export class Vote {
   }
 }
 
-/** The job as one of the services has it. */
+/** The call to one of the services. */
 class Leg extends LeavableCall {
   readonly service: Service
   private readonly vote: Vote
@@ -84,7 +84,7 @@ class Leg extends LeavableCall {
   }
 
   override ended(outcome: Outcome): void {
-    // A late failure is of interest too: another may be asked in its place.
+    // A late failure matters too: a substitute may be called.
     if (this.isOver && outcome !== undefined) this.vote.hear(this, outcome)
     else super.ended(outcome)
   }
