@@ -5,11 +5,11 @@ it('a lesson lets one try, and tells its answer to whoever asks', async ({ page,
   await page.goto(`${address}#systems/thundering-herd`)
   await settled(page)
   expect(await estimateOf(page, 'Retry: tries')).toBe('5.5 attempts')
-  expect(await page.getByText('Chance spreads them').isVisible()).toBe(false)
+  expect(await page.getByText('Jitter spreads them out').isVisible()).toBe(false)
   await page.getByRole('button', { name: 'Set it for me' }).click()
   await expect.poll(() => estimateOf(page, 'Retry: tries'), { timeout: 60_000 }).toMatch(/^3\.\d/)
   await page.getByText('The answer', { exact: true }).click()
-  expect(await page.getByText('Chance spreads them').isVisible()).toBe(true)
+  expect(await page.getByText('Jitter spreads them out').isVisible()).toBe(true)
   // The address brings back both the lesson and what was tried.
   await page.reload()
   await page.getByRole('button', { name: 'Back to before' }).click()
