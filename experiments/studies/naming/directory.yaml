@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: naming/directory
-title: What a look-up costs as the system grows
-question: How many nodes can one directory serve, and what do copies, several servers and an overlay cost instead?
+title: Scalability of name lookups
+question: How many nodes can a central directory serve, and what do full replication, sharding and an overlay cost instead?
 vary:
   strategy: [everywhere, central, servers, overlay]
   nodes: [100, 300, 1000, 3000, 6000, 8000, 9000, 9500, 9800, 20000, 50000]
@@ -14,7 +14,7 @@ measure: [meanLookup, updateTraffic, lookupTraffic]
 charts:
   - id: time
     kind: line
-    title: One directory is quick until it is full
+    title: A central directory is fast until it saturates
     x: nodes
     y: meanLookup
     by: strategy
@@ -23,10 +23,10 @@ charts:
     band: ci
     overlay: theory
     size: acm-column
-    caption: Each node asks 0.1 and changes 0.001 names a second; all who keep names handle 1000 requests a second; messages take no time. The strategy servers has ten.
+    caption: Each node makes 0.1 lookups and 0.001 updates per second; each name server handles 1000 requests per second; there is no network delay. The strategy servers uses ten shards.
   - id: changes
     kind: line
-    title: Names everywhere cost the square of the nodes
+    title: Update traffic of full replication grows quadratically
     x: nodes
     y: updateTraffic
     by: strategy
@@ -36,8 +36,8 @@ charts:
     overlay: theory
     size: acm-column
 claims:
-  - claim: An overlay is slower than one directory, until that is nearly full.
+  - claim: An overlay is slower than a central directory until the directory nears saturation.
     expect: meanLookup[strategy == 'central'] < meanLookup[strategy == 'overlay']
     at: nodes <= 6000
-  - claim: Names everywhere cost the most messages for changes.
+  - claim: Full replication sends the most update messages.
     expect: updateTraffic[strategy == 'everywhere'] > updateTraffic[strategy == 'overlay']

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: naming/dns-resolution
-title: Ask one server after the other, or have the root ask
-question: From which distance on is recursive resolution quicker, when resolvers remember whom they were referred to?
+title: Iterative versus recursive DNS resolution
+question: Above what round-trip time is recursive resolution faster, with and without cached referrals?
 fix:
   serverRoundTrip: 20ms
   resolvers: 3
@@ -11,20 +11,20 @@ vary:
   resolution: [iterative, recursive]
   nsTtl: [0s, 1d]
   roundTrip: [10ms, 100ms, 200ms, 300ms]
-# As long as the referrals ask for.
+# The run length follows from the TTL of referrals.
 run: { replications: 5 }
 measure: [meanLookup, rootQueries, topQueries, zoneQueries]
 charts:
   - id: time
     kind: line
-    title: Who remembers referrals needs no recursion
+    title: Cached referrals make recursion unnecessary
     x: roundTrip
     y: meanLookup
     by: resolution
     facet: nsTtl
     band: ci
-    caption: Three resolvers, each asked every 10 s; servers are 20 ms from one another. A resolver with an nsTtl of 0 begins at the root each time.
+    caption: Three resolvers, each with a lookup every 10 s; the round trip between servers is 20 ms. With nsTtl = 0 a resolver always starts at the root.
 claims:
-  - claim: Who begins at the root each time does better to have the root ask, if it is far away.
+  - claim: Without cached referrals, recursive resolution is faster for a distant resolver.
     expect: meanLookup[resolution == 'recursive'] < meanLookup[resolution == 'iterative']
     at: nsTtl == 0 && roundTrip >= 0.1

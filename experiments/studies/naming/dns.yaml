@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: naming/dns
-title: What a shared cache of names finds
-question: How long must addresses be kept, and how many clients share a cache, until it answers most look-ups?
+title: Hit ratio of a shared DNS cache
+question: What TTL, and how many clients per cache, are needed for most lookups to hit?
 vary:
   clients: [10, 50, 250]
   ttl: [10s, 30s, 2min, 5min, 20min, 1h]
@@ -13,7 +13,7 @@ measure: [hits, stale, queries]
 charts:
   - id: hits
     kind: line
-    title: Five times the time, or five times the clients, is the same
+    title: Five times the TTL equals five times the clients
     x: ttl
     y: hits
     by: clients
@@ -21,7 +21,7 @@ charts:
     band: ci
     overlay: theory
     size: acm-column
-    caption: Each client looks a name up every 100 s; 100,000 names under a Zipf law of 0.91.
+    caption: Each client looks up a name every 100 s; 100,000 names with Zipf exponent 0.91.
 claims:
-  - claim: The more clients share a cache, the more it finds.
+  - claim: The more clients share a cache, the higher its hit ratio.
     expect: hits[clients == 10] < hits[clients == 50] < hits[clients == 250]

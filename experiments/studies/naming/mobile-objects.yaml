@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: naming/mobile-objects
-title: How to find what moves
-question: When do forwarding pointers, a home or a tree of directories find a moving object soonest?
+title: Locating mobile objects
+question: When are forwarding pointers, a home agent or a directory tree the fastest way to find a mobile object?
 vary:
   strategy: [forwarding, home, tree]
   moveRate: [0.001, 0.003, 0.01, 0.02, 0.03, 0.05]
@@ -15,7 +15,7 @@ measure: [meanLookup, asked, meanUpdate]
 charts:
   - id: moves
     kind: line
-    title: Pointers are good for objects that are looked up more often than they move
+    title: Forwarding pointers suit objects that are looked up more often than they move
     x: moveRate
     y: meanLookup
     by: strategy
@@ -26,7 +26,7 @@ charts:
     caption: Each object is looked up every 100 s, from anywhere; a message takes 100 ms along one side of the world.
   - id: distance
     kind: line
-    title: Over a tree those who are near have a short way
+    title: A directory tree is fast for nearby callers
     x: callersWithin
     y: meanLookup
     by: strategy
@@ -34,11 +34,11 @@ charts:
     band: ci
     overlay: theory
     size: acm-column
-    caption: Callers are in the domain of the object so many levels above its site; each level has twice the side. The object moves anywhere, once for each look-up.
+    caption: Callers share a domain with the object callersWithin levels up; each level doubles the side of the domain. The object moves anywhere, once per lookup.
 claims:
-  - claim: Pointers are quicker than a home for objects that move less than once for each look-up.
+  - claim: Forwarding pointers are faster than a home agent for objects that move less than once per lookup.
     expect: meanLookup[strategy == 'forwarding'] < meanLookup[strategy == 'home']
     at: callersWithin == 5 && moveRate < 0.01
-  - claim: For callers in the neighbourhood the tree is the quickest.
+  - claim: For nearby callers the directory tree is the fastest.
     expect: meanLookup[strategy == 'tree'] < meanLookup[strategy == 'home']
     at: callersWithin <= 3

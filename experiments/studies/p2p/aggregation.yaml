@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: p2p/aggregation
-title: How fast nodes agree on their mean
-question: How much of the variance is left after so many cycles, and how much does it matter who meets whom?
+title: Convergence of gossip averaging
+question: How fast does the variance fall with the number of cycles, and how much does partner selection matter?
 fix:
   nodes: 10000
   start: uniform
@@ -14,7 +14,7 @@ measure: [variance, convergenceFactor, mean]
 charts:
   - id: variance
     kind: line
-    title: Variance that is left
+    title: Remaining variance
     x: cycles
     y: variance
     yScale: log
@@ -22,7 +22,7 @@ charts:
     band: ci
   - id: factor
     kind: line
-    title: What a cycle leaves of the variance
+    title: Convergence factor per cycle
     x: cycles
     y: convergenceFactor
     by: pairing

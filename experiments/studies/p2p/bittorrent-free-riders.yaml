@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: p2p/bittorrent
-title: Free riders under three ways of choosing whom to serve
-question: What do free riders cost those who upload, and what does each rule leave them?
+title: Free riders under three choking policies
+question: How much do free riders slow down contributors, and how fast do they download under each policy?
 fix:
   leechers: 200
   fileSize: 10MB
@@ -22,7 +22,7 @@ run:
 measure: [contributorTime, freeRiderTime, uploadUse, originShare]
 charts:
   - id: contributors
-    title: Those who upload
+    title: Download time of contributors
     kind: line
     x: freeRiderShare
     y: contributorTime
@@ -30,7 +30,7 @@ charts:
     band: ci
     size: acm-column
   - id: free-riders
-    title: Free riders
+    title: Download time of free riders
     kind: line
     x: freeRiderShare
     y: freeRiderTime
@@ -38,7 +38,7 @@ charts:
     band: ci
     size: acm-column
   - id: origin-share
-    title: What the seed has to send
+    title: Fraction of data sent by the seed
     kind: line
     x: freeRiderShare
     y: originShare

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: p2p/bittorrent
-title: The missing piece, from a crowd that lacks it
-question: Up to which arrival rate does a swarm recover when nearly all lack one piece, and what does lingering change?
+title: Missing piece syndrome
+question: Up to what arrival rate does a swarm recover when nearly all peers lack the same piece, and how much do lingering seeds help?
 fix:
   arrivals: poisson
   oneClub: 600

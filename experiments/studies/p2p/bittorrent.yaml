@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: p2p/bittorrent
-title: A flash crowd served by a swarm and by a server alone
-question: How does the time to serve everybody grow with the crowd, and how far is a swarm from the best possible?
+title: "Flash crowd: swarm versus a single server"
+question: How does the makespan grow with the size of the crowd, and how close is a swarm to the lower bound?
 fix:
   fileSize: 25.6MB
   pieces: 100
@@ -18,7 +18,7 @@ run:
 measure: [makespan, lowerBound, meanDownload, p95Download, uploadUse, maxServed]
 charts:
   - id: makespan
-    title: Time until everybody has the file
+    title: Time until all have the file
     kind: line
     x: leechers
     y: makespan
@@ -39,7 +39,7 @@ charts:
     band: ci
     size: acm-column
   - id: upload-use
-    title: Use of the leechers' uplinks
+    title: Utilisation of the leechers' uplinks
     kind: line
     x: leechers
     y: uploadUse

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: p2p/can
-title: Path length and state of a CAN
-question: How do path length and the number of neighbours grow with the network, by dimensions, and what do uneven zones change?
+title: Path length and routing state in CAN
+question: How do path length and the number of neighbours grow with network size and dimension, and what is the effect of uneven zones?
 fix:
   lookups: 1000
 vary:

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: p2p/chord
-title: What Chord pays under churn, and what it gets
-question: How fast are lookups, and how many fail, for the bytes that a node spends on stabilisation and fingers?
+title: "Chord under churn: cost versus performance"
+question: How do lookup latency and failures depend on the bandwidth that a node spends on stabilisation and finger refreshes?
 fix:
   protocol: running
   nodes: 1024
@@ -28,7 +28,7 @@ run:
 measure: [bandwidth, maintenanceBandwidth, meanLatency, p50Latency, meanHops, timeouts, failedShare, deadShare, misledShare]
 charts:
   - id: latency
-    title: Latency of a lookup against bandwidth
+    title: Lookup latency against bandwidth
     kind: line
     x: bandwidth
     y: meanLatency
@@ -46,7 +46,7 @@ charts:
     overlay: none
     size: acm-column
   - id: dead
-    title: Fingers that name a node which has left
+    title: Fingers that point to departed nodes
     kind: line
     x: maintenanceBandwidth
     y: deadShare

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: p2p/client-server-distribution
 title: A flash crowd served by one server
-question: How does the time to serve a crowd grow with it, and does it help to serve a few at a time?
+question: How does download time grow with the size of the crowd, and does it help to limit concurrent downloads?
 fix:
   arrivals: flash-crowd
   fileSize: 25.6MB
@@ -15,7 +15,7 @@ run:
 measure: [meanDownload, makespan, lowerBound, uploadUse]
 charts:
   - id: mean
-    title: Mean time from arrival to the last bit
+    title: Mean download time
     kind: line
     x: clients
     y: meanDownload
@@ -25,7 +25,7 @@ charts:
     overlay: theory
     size: acm-column
   - id: makespan
-    title: Time until everybody has the file
+    title: Time until all have the file
     kind: line
     x: clients
     y: [makespan, lowerBound]

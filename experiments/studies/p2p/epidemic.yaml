@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: p2p/epidemic
-title: What it costs to tell everybody
-question: How many sites never hear of an update when sites lose interest after k contacts, and what do they pay?
+title: "Rumour mongering: residue versus traffic"
+question: If sites stop spreading after k contacts, how many never receive an update, and how many messages are sent?
 fix:
   sites: 1000
 vary:
@@ -14,7 +14,7 @@ measure: [residue, traffic, lastDelay]
 charts:
   - id: residue
     kind: line
-    title: Sites that never hear of it
+    title: Sites that never receive the update
     x: k
     y: residue
     yScale: log
@@ -24,7 +24,7 @@ charts:
     overlay: theory
   - id: traffic
     kind: line
-    title: Messages a site
+    title: Messages per site
     x: k
     y: traffic
     by: interest

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: p2p/kademlia
-title: What Kademlia pays under churn, and what it gets
-question: How fast are lookups, and how many fail, for the bytes that a node spends on refreshes, buckets and parallel requests?
+title: "Kademlia under churn: cost versus performance"
+question: How do lookup latency and failures depend on the bandwidth that a node spends on refreshes, larger buckets and parallel requests?
 fix:
   protocol: running
   nodes: 1024
@@ -24,7 +24,7 @@ run:
 measure: [bandwidth, maintenanceBandwidth, meanLatency, p50Latency, meanHops, timeouts, failedShare, deadShare]
 charts:
   - id: latency
-    title: Latency of a lookup against bandwidth
+    title: Lookup latency against bandwidth
     kind: line
     x: bandwidth
     y: meanLatency
@@ -44,7 +44,7 @@ charts:
     overlay: none
     size: acm-wide
   - id: dead
-    title: Contacts that name a node which has left
+    title: Contacts that point to departed nodes
     kind: line
     x: maintenanceBandwidth
     y: deadShare

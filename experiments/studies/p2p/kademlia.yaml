@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: p2p/kademlia
 title: Path length, latency and messages of Kademlia lookups
-question: How does the path grow with the network, what do larger buckets save, and what do parallel requests buy?
+question: How does path length grow with network size, and how much do larger buckets and parallel requests help?
 fix:
   lookups: 1000
   latency: exponential(50ms)
@@ -38,7 +38,7 @@ charts:
     band: ci
     size: acm-column
   - id: messages
-    title: Messages of a lookup with buckets of 8
+    title: Messages per lookup with buckets of 8
     kind: line
     x: nodes
     y: messages

@@ -1,14 +1,14 @@
 # yaml-language-server: $schema=../study.schema.json
 model: p2p/mix
-title: What delay buys in a mix
-question: At 10 messages per second, among how many is a sender hidden for a given mean delay?
+title: Anonymity versus delay in a mix
+question: At 10 messages per second, how large is the anonymity set for a given mean delay?
 fix:
   rate: 10/s
 vary:
   kind: [threshold, pool, stop-and-go]
   meanDelay: [2s, 5s, 10s, 15s, 20s, 25s, 30s]
 derive:
-  # Batch and pool that give this mean delay; a sixth of the messages of a full pool stay.
+  # Batch and pool sizes that give this mean delay; a flush retains a sixth of the messages.
   pool: "kind == 'pool' ? round((rate * meanDelay + 0.5) / 3.5) : 0"
   batch: "kind == 'pool' ? 5 * pool : round(2 * rate * meanDelay + 1)"
 run:
@@ -19,15 +19,15 @@ measure: [entropy, effectiveSet, delay]
 charts:
   - id: hidden
     kind: line
-    title: Members among whom a sender is hidden
+    title: Effective size of the anonymity set
     x: meanDelay
     xLabel: Mean delay (s)
     y: effectiveSet
-    yLabel: Effective set (members)
+    yLabel: Anonymity set (members)
     by: kind
     band: ci
     overlay: theory
-    caption: Two to the power of the entropy of the sender, for an observer who sees every message that comes and goes.
+    caption: Two to the power of the sender entropy, for an adversary that sees every message enter and leave the mix.
 claims:
-  - claim: For the same mean delay those mixes hide most in which some messages wait for long.
+  - claim: For the same mean delay, mixes with more variable delays give more anonymity.
     expect: entropy[kind == 'stop-and-go'] > entropy[kind == 'pool'] > entropy[kind == 'threshold']

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: p2p/onion-routing
-title: Why onion routers keep to a guard
-question: An observer runs a tenth of the relays. How likely has he both ends of some circuit of a sender?
+title: Why Tor uses entry guards
+question: An adversary runs 10 % of the relays. How likely is it to control both ends of at least one circuit of a sender?
 fix:
   hops: 3
 vary:
@@ -14,16 +14,16 @@ measure: [found]
 charts:
   - id: found
     kind: line
-    title: Senders of whom a circuit was lost
+    title: Senders with a compromised circuit
     x: circuits
     xScale: log
     y: found
-    yLabel: Share of the senders found
+    yLabel: Fraction of senders identified
     by: guards
     band: ci
     overlay: theory
-    caption: 100 of 1000 relays belong to the observer. 0 guards stands for any relay in the first place, chosen anew for each circuit.
+    caption: The adversary controls 100 of 1000 relays. With 0 guards, each circuit picks a new random first relay.
 claims:
-  - claim: One guard keeps nine senders in ten safe for ever, and exposes the tenth soon.
+  - claim: One guard keeps nine senders in ten safe indefinitely, but exposes the tenth quickly.
     expect: found[guards == 1] < 0.5 * found[guards == 0]
     at: circuits >= 100

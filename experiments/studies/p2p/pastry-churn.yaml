@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: p2p/pastry
-title: What Pastry pays under churn, and what it gets
-question: How fast are lookups, and how many fail, for the bytes that a node spends on its leaf set and its routing table?
+title: "Pastry under churn: cost versus performance"
+question: How do lookup latency and failures depend on the bandwidth that a node spends on maintaining its leaf set and routing table?
 fix:
   protocol: running
   nodes: 1024
@@ -23,11 +23,11 @@ run:
   seed: 1
   confidence: 0.95
 accept:
-  missed-theory: the closed form is an upper bound, as lookups and routing tables find dead members of leaf sets too
+  missed-theory: the closed form is an upper bound, because lookups and table maintenance also detect dead leaf set members
 measure: [bandwidth, maintenanceBandwidth, meanLatency, p50Latency, meanHops, timeouts, failedShare, deadShare, deadLeafShare]
 charts:
   - id: latency
-    title: Latency of a lookup against bandwidth
+    title: Lookup latency against bandwidth
     kind: line
     x: bandwidth
     y: meanLatency
@@ -45,7 +45,7 @@ charts:
     overlay: none
     size: acm-column
   - id: dead
-    title: Entries of routing tables that name a node which has left
+    title: Routing table entries that point to departed nodes
     kind: line
     x: maintenanceBandwidth
     y: deadShare

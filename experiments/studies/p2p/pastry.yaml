@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: p2p/pastry
-title: Path length, state and stretch of Pastry
-question: What does a longer digit buy and cost, and how much time do near entries save?
+title: Path length, routing state and stretch in Pastry
+question: How does digit size trade path length against table size, and how much latency does proximity neighbour selection save?
 fix:
   lookups: 1000
   underlay: transit-stub
@@ -27,7 +27,7 @@ charts:
     band: ci
     size: acm-column
   - id: table
-    title: Entries of a routing table
+    title: Entries per routing table
     kind: line
     x: nodes
     y: tableEntries

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: p2p/peer-sampling
-title: How many views a node is in
-question: With thirty peers in each view, how are in-degrees spread by two protocols and by chance?
+title: In-degree distribution of peer-sampling overlays
+question: With views of 30, how are in-degrees distributed under Newscast, under Cyclon and in a random graph?
 fix:
   nodes: 3000
   cycles: 50
@@ -16,7 +16,7 @@ measure: [shareAtDegree]
 charts:
   - id: in-degree
     kind: line
-    title: Share of the nodes
+    title: Fraction of nodes by in-degree
     x: countedDegree
     y: shareAtDegree
     by: protocol

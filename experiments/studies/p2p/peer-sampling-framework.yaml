@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: p2p/peer-sampling
-title: What to drop from a view that is too full
-question: Half of the nodes crash after cycle 20. How soon do views forget them that drop what is old, what was just sent, or any?
+title: "View selection policies: healer, swapper and blind"
+question: Half of the nodes crash after cycle 20. How fast do dead links disappear if a full view drops its oldest, just-sent or random entries?
 fix:
   nodes: 3000
   protocol: framework-2007
@@ -20,7 +20,7 @@ measure: [deadLinks, inDegreeSd]
 charts:
   - id: dead-links
     kind: line
-    title: Dead links in a view
+    title: Dead links per view
     x: cycles
     y: deadLinks
     by: healer

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: p2p/peer-sampling
-title: How many nodes can go before the rest falls apart
-question: So many nodes are taken out at once. How many of those left lose touch with most others, and what would they in a random graph?
+title: Connectivity after massive node removal
+question: When many nodes are removed at once, what fraction of the rest is disconnected, compared with a random graph?
 fix:
   nodes: 10000
   cycles: 50

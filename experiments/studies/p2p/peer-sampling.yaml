@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: p2p/peer-sampling
-title: How views forget the dead
-question: Half of the nodes crash after cycle 20. How long do the views of the others still hold them?
+title: Self-healing of Newscast and Cyclon
+question: Half of the nodes crash after cycle 20. How long do they remain in the views of the others?
 fix:
   nodes: 10000
   view: 20
@@ -18,14 +18,14 @@ measure: [deadLinks, inDegreeSd]
 charts:
   - id: dead-links
     kind: line
-    title: Dead links in a view
+    title: Dead links per view
     x: cycles
     y: deadLinks
     by: protocol
     band: ci
   - id: in-degree
     kind: line
-    title: Spread of the in-degree
+    title: Standard deviation of the in-degree
     x: cycles
     y: inDegreeSd
     by: protocol

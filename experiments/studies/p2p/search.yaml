@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: p2p/search
-title: How many nodes a search must ask
-question: One node in 800 has the object. What do a flood, growing rings and random walkers pay on graphs with and without hubs?
+title: Cost of search in unstructured overlays
+question: One node in 800 has the object. How many messages do flooding, an expanding ring and random walks need on random and power-law graphs?
 fix:
   nodes: 9836
   meanDegree: 4.0868
@@ -28,7 +28,7 @@ charts:
     band: ci
   - id: messages
     kind: line
-    title: Messages a query
+    title: Messages per query
     x: ttl
     y: messages
     yScale: log
@@ -37,7 +37,7 @@ charts:
     band: ci
   - id: busiest
     kind: line
-    title: Messages a query at the busiest node
+    title: Messages per query at the busiest node
     x: ttl
     y: busiest
     yScale: log

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: p2p/super-peers
-title: What a second super-peer is for
-question: A super-peer that fails is replaced within a minute. How many queries find none, with so many to a cluster?
+title: Availability with redundant super-peers
+question: A failed super-peer is replaced in a minute on average. How many queries find none up, with one, two or three per cluster?
 fix:
   peers: 5000
   clusterSize: 25

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: p2p/super-peers
-title: How large a cluster should be
-question: What do all peers send, and what does one super-peer bear, in clusters of so many, with one or two super-peers each?
+title: Choosing the cluster size of a super-peer network
+question: How do total traffic and the load per super-peer depend on cluster size, with one or two super-peers per cluster?
 fix:
   peers: 10000
   overlay: complete
@@ -16,7 +16,7 @@ measure: [aggregateLoad, superPeerLoad, clientLoad]
 charts:
   - id: aggregate
     kind: line
-    title: What all peers send
+    title: Total traffic
     x: clusterSize
     xScale: log
     y: aggregateLoad
@@ -26,7 +26,7 @@ charts:
     overlay: theory
   - id: super-peer
     kind: line
-    title: What a super-peer sends and receives
+    title: Load per super-peer, sent plus received
     x: clusterSize
     xScale: log
     y: superPeerLoad

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 model: p2p/t-man
-title: How fast a topology forms by gossip
-question: How many links of a ring or a torus do nodes lack after so many cycles, and what do random peers in the messages help?
+title: Convergence of T-Man
+question: How many links of a ring or torus are missing after each cycle, and how much do random peers in the messages help?
 fix:
   nodes: 16384
 vary:
@@ -14,7 +14,7 @@ measure: [missing, growth]
 charts:
   - id: missing
     kind: line
-    title: Links that are missing
+    title: Missing links
     x: cycles
     y: missing
     yScale: log

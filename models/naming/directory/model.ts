@@ -9,17 +9,17 @@ import { load, lookupTraffic, meanLookup, messages, queues, updateTraffic, utili
 
 export default defineModel({
   name: 'naming/directory',
-  title: 'Names that everybody keeps, or one directory, or many',
+  title: 'Name service: full replication, central directory, sharded servers or DHT',
   source: 'Kleinrock, Queueing Systems vol. 1 (1975), section 3.2; Stoica et al., Chord, SIGCOMM 2001',
   parameters,
   dependsOn,
   metrics: {
-    meanLookup: { unit: 's', doc: 'Mean time from question to answer, W.' },
-    p99Lookup: { unit: 's', doc: '99th percentile of the lookup time.', quantile: 0.99 },
-    messages: { unit: 'messages', doc: 'Mean number of messages for a look-up, its answer included.' },
-    lookupTraffic: { unit: '1/s', doc: 'Messages for look-ups per second and node.' },
-    updateTraffic: { unit: '1/s', doc: 'Messages for changes per second, of all nodes together.' },
-    utilisation: { unit: '1', doc: 'Work that comes to those who keep names, as a share of what they can do, rho.' },
+    meanLookup: { unit: 's', doc: 'Mean response time of a lookup, W.' },
+    p99Lookup: { unit: 's', doc: '99th percentile of the lookup response time.', quantile: 0.99 },
+    messages: { unit: 'messages', doc: 'Mean number of messages per lookup, including the reply.' },
+    lookupTraffic: { unit: '1/s', doc: 'Lookup messages per second per node.' },
+    updateTraffic: { unit: '1/s', doc: 'Update messages per second in the whole system.' },
+    utilisation: { unit: '1', doc: 'Mean utilisation of the name servers: offered load divided by capacity, rho.' },
   },
   theory: { meanLookup, messages, lookupTraffic, updateTraffic, utilisation },
   laws: { load, queues },
@@ -33,7 +33,7 @@ export default defineModel({
     const seen = new ClientsSeen(sim, 'look-ups')
     const caches = sim.stream('caches')
 
-    /** Passes a request from one to the next until it is where the name is. */
+    /** Forwards a request along its route to the server that holds the name. */
     function* pass({ visits, messages: sent }: Route, counter: Counter): ProcessBody {
       counter.increment(sent)
       for (const server of visits) {
@@ -52,7 +52,7 @@ export default defineModel({
       return undefined
     }
 
-    /** Calls for a node and a name, each of them any. */
+    /** Calls `act` as a Poisson process, with a random node and a random name. */
     function anybody(stream: string, rate: number, act: (node: number, name: number) => void): void {
       const draws = sim.stream(stream)
       arrivals(sim, { rate: nodes * rate, stream: draws }, () =>

@@ -1,12 +1,12 @@
 import type { Settings } from './parameters.ts'
 
-/** Whom a request visits, by number, until one has the name; no messages are sent where a node asks itself. */
+/** The servers that a request visits, up to the one with the name; a local request sends no messages. */
 export interface Route {
   readonly visits: readonly number[]
   readonly messages: number
 }
 
-/** How many keep names, and how a request of a node finds the one who has a name. */
+/** The number of name servers, and the route of a request from a node to the server of a name. */
 export function keepersOf({ strategy, nodes, servers }: Settings): {
   readonly count: number
   route(node: number, name: number): Route
@@ -17,7 +17,7 @@ export function keepersOf({ strategy, nodes, servers }: Settings): {
   return { count, route: (_node, name) => ({ visits: [name % count], messages: 1 }) }
 }
 
-/** Each asks the farthest node that it knows and that is not beyond the one with the name. */
+/** Each node forwards to its farthest finger that does not pass the node with the name. */
 function overRing(from: number, to: number, nodes: number): Route {
   if (from === to) return { visits: [from], messages: 0 }
   const visits = []
@@ -26,7 +26,7 @@ function overRing(from: number, to: number, nodes: number): Route {
   return { visits, messages: visits.length }
 }
 
-/** How far ahead the farthest node is that a node knows, up to a distance >= 1: half of the ring, a quarter, ..., the next. */
+/** Longest finger within a distance >= 1: half of the ring, a quarter, ..., or the next node. */
 export function longestFinger(nodes: number, distance: number): number {
   let finger = nodes / 2
   while (Math.floor(finger) > distance) finger /= 2

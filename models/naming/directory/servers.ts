@@ -1,15 +1,14 @@
 import type { Simulation, Waitable } from '../../../engine/index.ts'
 
 /**
- * Servers with a queue each, first come, first served. One takes a number and no object: there may be a million nodes, and a
- * change of a name may be work for each of them.
- * @param rate requests that one of them handles per second, > 0
+ * FIFO servers, each stored as one number: there may be a million, and an update may be work for all of them.
+ * @param rate service rate of one server, 1/s, > 0
  */
 export function serversOf(sim: Simulation, count: number, rate: number) {
-  /** When each has done all that has come, s. */
+  /** When each server will have finished its queued work, s. */
   const freeAt = new Float64Array(count)
   const stream = sim.stream('work')
-  /** Seconds of work that came since the warm-up. */
+  /** Seconds of work that have arrived since the warm-up. */
   let work = 0
   let since = 0
   sim.onWarmUpEnd(() => {
@@ -17,9 +16,9 @@ export function serversOf(sim: Simulation, count: number, rate: number) {
     since = sim.now
   })
   return {
-    /** Work that has come, as a share of what all could do. */
+    /** Offered load as a fraction of the total capacity of the name servers. */
     utilisation: (): number => work / (count * (sim.now - since)),
-    /** One of them handles a request: `yield* servers.serve(3)`. */
+    /** Serves a request at one server: `yield* servers.serve(3)`. */
     serve(server: number): Waitable<void> {
       const seconds = stream.exponential(1 / rate)
       work += seconds
@@ -27,7 +26,7 @@ export function serversOf(sim: Simulation, count: number, rate: number) {
       freeAt[server] = end
       return sim.until(end)
     },
-    /** Has all of them take in a change, which is as much work for one as for another. */
+    /** Applies an update at all servers, with the same service time at each. */
     serveAll(): void {
       const { now } = sim
       const seconds = stream.exponential(1 / rate)

@@ -3,34 +3,35 @@ import type { OpenQueue } from '../../contract/open-queue.ts'
 import type { Settings } from './parameters.ts'
 import { longestFinger } from './routes.ts'
 
-/** Look-ups per second and node that its own cache does not answer. */
+/** Lookups per second and node that miss its cache. */
 function asked({ strategy, lookupRate, cached }: Settings): number {
   return strategy === 'everywhere' ? lookupRate : lookupRate * (1 - cached)
 }
 
-/** Requests per second at one who keeps names; for the strategy servers at one that has so many of them. */
+/** Requests per second at one name server; for the strategy servers, at one that holds `names` names. */
 function requestRate(p: Settings, names = p.nodes / p.servers): number {
   const { strategy, nodes, updateRate } = p
   if (strategy === 'everywhere') return asked(p) + nodes * updateRate
   const rate = asked(p) + updateRate
-  // One who looks for a name of its own asks itself.
+  // A node serves lookups of its own name itself.
   if (strategy === 'overlay') return rate * (meanHops(nodes) + 1 / nodes)
   return rate * (strategy === 'central' ? nodes : names)
 }
 
-/** Work that comes, as a share of what all who keep names can do. */
+/** Offered load as a fraction of the total capacity of the name servers. */
 export function utilisation(p: Settings): number {
   return requestRate(p) / p.serviceRate
 }
 
-/** The same for the one who has most to do. */
+/** Utilisation of the busiest name server. */
 export function load(p: Settings): number {
   return requestRate(p, Math.ceil(p.nodes / p.servers)) / p.serviceRate
 }
 
 /**
- * Mean time from question to answer, s; undefined when the load is not below 1.
- * @source M/M/1 queues, in a row where requests are passed on: Kleinrock, Queueing Systems vol. 1 (1975), sections 3.2 and 4.8.
+ * Mean response time of a lookup, s; undefined when the load is not below 1.
+ * @source M/M/1 queues, in tandem where requests are forwarded: Kleinrock, Queueing Systems vol. 1 (1975), sections 3.2
+ * and 4.8.
  */
 export function meanLookup(p: Settings): number | undefined {
   if (load(p) >= 1) return undefined
@@ -47,18 +48,18 @@ export function meanLookup(p: Settings): number | undefined {
   return share * (withMore * visit(fewer + 1) + (1 - withMore) * visit(fewer)) + onTheWay
 }
 
-/** Messages for a look-up: nobody asks where all have everything; else the question, each time that it is passed on, and the answer. */
+/** Messages per lookup: none with full replication, otherwise one per hop and the reply. */
 export function messages({ strategy, nodes, cached }: Settings): number {
   if (strategy === 'everywhere') return 0
   return (1 - cached) * (strategy === 'overlay' ? meanHops(nodes) + 1 - 1 / nodes : 2)
 }
 
-/** Messages for look-ups per second and node. */
+/** Lookup messages per second and node. */
 export function lookupTraffic(p: Settings): number {
   return p.lookupRate * messages(p)
 }
 
-/** Messages for changes per second, of all nodes together: to every other node, or to the one who keeps the name. */
+/** Update messages per second in total: to every other node, or to the server of the name. */
 export function updateTraffic({ strategy, nodes, updateRate }: Settings): number {
   const each = { everywhere: nodes - 1, central: 1, servers: 1, overlay: strategy === 'overlay' ? meanHops(nodes) : 0 }
   return nodes * updateRate * each[strategy]
@@ -67,7 +68,7 @@ export function updateTraffic({ strategy, nodes, updateRate }: Settings): number
 /** Mean number of hops to a name, over all distances on such a ring: about half of the binary logarithm of its size. */
 export function meanHops(nodes: number): number {
   const known = new Map<number, number>()
-  /** Hops to all that are less than so far ahead: from the longest finger on it is one, and the way from there. */
+  /** Total hops to all nodes less than `distance` ahead: beyond the longest finger, one hop plus the rest. */
   const hopsBelow = (distance: number): number => {
     if (distance <= 1) return 0
     const before = known.get(distance)
@@ -80,7 +81,7 @@ export function meanHops(nodes: number): number {
   return hopsBelow(nodes) / nodes
 }
 
-/** One at each who keeps names. */
+/** One queue per name server. */
 export function queues(p: Settings): readonly OpenQueue[] {
   const { strategy, nodes, servers, serviceRate } = p
   const copies = { central: 1, servers, everywhere: nodes, overlay: nodes }[strategy]

@@ -2,12 +2,12 @@ import { math } from '../../../engine/index.ts'
 import { claim, type Claim } from '../../claim.ts'
 
 const queue = 'M/M/1: Kleinrock, Queueing Systems vol. 1 (1975), section 3.2: W = 1 / (mu - N (q + u))'
-const copies = 'Each of N nodes tells N - 1 others of u changes a second: N u (N - 1)'
-const chord = 'Stoica et al., Chord, SIGCOMM 2001, section 6.3: half of log2 N hops; and the answer'
+const copies = 'Each of N nodes sends u updates per second to N - 1 others: N u (N - 1)'
+const chord = 'Stoica et al., Chord, SIGCOMM 2001, section 6.3: half of log2 N hops, plus the reply'
 
 const central = (nodes: number, meanLookup: number, horizon: number): Claim =>
   claim(
-    `One directory that handles 1000 requests a second answers ${nodes} nodes after ${(1000 * meanLookup).toPrecision(3)} ms.`,
+    `A central directory with a capacity of 1000 requests/s answers ${nodes} nodes in ${(1000 * meanLookup).toPrecision(3)} ms.`,
   )
     .from(queue)
     .with({ nodes })
@@ -15,14 +15,14 @@ const central = (nodes: number, meanLookup: number, horizon: number): Claim =>
     .gives({ meanLookup })
 
 const everywhere = (nodes: number, updateTraffic: number, horizon: number): Claim =>
-  claim(`To keep all names at ${nodes} nodes takes ${updateTraffic} messages a second, and none for a look-up.`)
+  claim(`Full replication on ${nodes} nodes costs ${updateTraffic} update messages/s and none for lookups.`)
     .from(copies)
     .with({ strategy: 'everywhere', nodes, lookupRate: 0.001 })
     .run({ warmUp: 0, horizon, replications: 10 })
     .gives({ updateTraffic, messages: 0, lookupTraffic: 0 })
 
 const overlay = (nodes: number, lookupTraffic: number): Claim =>
-  claim(`In an overlay of ${nodes} nodes each sends ${lookupTraffic.toFixed(3)} messages a second for look-ups.`)
+  claim(`In an overlay of ${nodes} nodes each sends ${lookupTraffic.toFixed(3)} lookup messages per second.`)
     .from(chord)
     .with({ strategy: 'overlay', nodes })
     .run({ warmUp: 1, horizon: 101, replications: 10 })
@@ -37,33 +37,33 @@ export default [
   central(9000, 1 / 91, 500),
   {
     ...central(9800, 1 / 10.2, 800),
-    // Queues at a load of 99 % forget so slowly that eight million look-ups tell no more.
+    // At 99 % load the queue is so autocorrelated that eight million lookups give no better precision.
     precision: 0.4,
   },
-  claim('One directory cannot serve more than 9901 nodes.')
-    .from('Its load N (q + u) / mu is 1 there')
+  claim('A central directory saturates at 9901 nodes.')
+    .from('Its utilisation N (q + u) / mu is 1 at that size')
     .with({ nodes: 9901 })
     .run({ warmUp: 0, horizon: 60, replications: 10 })
     .gives({ utilisation: 1 }),
-  claim('One look-up in a hundred takes 4.6 times the mean.')
+  claim('The 99th percentile of the lookup time is 4.6 times the mean.')
     .from(`${queue}, exponential: ln 100`)
     .with({ nodes: 5000 })
     .run({ warmUp: 5, horizon: 65, replications: 10 })
     .gives({ p99Lookup: math.ln(100) / 495 }),
   overlay(1000, 0.598),
   overlay(9000, 0.757),
-  claim('Each node of an overlay of 1024 passes on 5 questions for each look-up, and takes 5 services and 6 messages.')
-    .from(`${chord}; queues in a row: Kleinrock vol. 1, section 4.8`)
+  claim('In an overlay of 1024 nodes, a lookup visits 5 nodes and takes 6 messages on average.')
+    .from(`${chord}; tandem queues: Kleinrock vol. 1, section 4.8`)
     .with({ strategy: 'overlay', nodes: 1024, lookupRate: 1, updateRate: 1, serviceRate: 20, latency: '10ms' })
     .run({ warmUp: 5, horizon: 35, replications: 10 })
     .gives({ meanLookup: (5 + 1 / 1024) / (20 - 2 * (5 + 1 / 1024)) + 0.01 * (6 - 1 / 1024), updateTraffic: 5120 }),
-  claim('Four servers answer four times as many nodes as one, and twice as many again when caches answer half.')
-    .from('M/M/1 with a share of the requests each: rho = N (q (1 - h) + u) / (S mu)')
+  claim('Four servers support four times as many nodes as one, and a 50 % cache hit ratio doubles that.')
+    .from('M/M/1 at each shard: rho = N (q (1 - h) + u) / (S mu)')
     .with({ strategy: 'servers', nodes: 60_000, servers: 4, cached: 0.5, latency: '1ms' })
     .run({ warmUp: 2, horizon: 32, replications: 10 })
     .gives({ utilisation: 0.765, meanLookup: 0.5 * (1 / 235 + 0.002), messages: 1 }),
   claim(
-    'With names everywhere each node works on the changes of all: 10,000 nodes that change fifty times as much take half of it.',
+    'With full replication every node processes all updates: 10,000 nodes at 0.05 updates/s each use half its capacity.',
   )
     .from('M/M/1 at each node: W = 1 / (mu - q - N u)')
     .with({ strategy: 'everywhere', nodes: 10_000, updateRate: 0.05 })

@@ -8,27 +8,24 @@ import { hits } from './theory.ts'
 
 export default defineModel({
   name: 'naming/dns-resolution',
-  title: 'Names in domains: who asks whom',
+  title: 'DNS resolution: iterative or recursive',
   source: 'Mockapetris and Dunlap, Development of the domain name system, SIGCOMM 1988',
   parameters,
   dependsOn,
   metrics: {
-    meanLookup: { unit: 's', doc: 'Mean time of a look-up.' },
-    p95Lookup: { unit: 's', doc: '95th percentile of the lookup time.', quantile: 0.95 },
-    hits: { unit: '1', doc: 'Share of the look-ups for which a resolver asks nobody.' },
-    rootQueries: { unit: '1/s', doc: 'Questions to the root per second.' },
-    topQueries: { unit: '1/s', doc: 'Questions to the servers of top-level domains per second.' },
-    zoneQueries: { unit: '1/s', doc: 'Questions to the servers of zones per second.' },
-    serverHits: { unit: '1', doc: 'Share of the questions to the root that are answered from the cache of a server.' },
-    rootErrors: { unit: '1', doc: 'Share of the questions to the root that are for names that do not exist.' },
-    packets: { unit: 'packets', doc: 'Mean number of packets for a look-up, questions and answers.' },
+    meanLookup: { unit: 's', doc: 'Mean response time of a lookup.' },
+    p95Lookup: { unit: 's', doc: '95th percentile of the lookup response time.', quantile: 0.95 },
+    hits: { unit: '1', doc: 'Cache hit ratio of the resolvers: fraction of lookups that trigger no query.' },
+    rootQueries: { unit: '1/s', doc: 'Number of queries per second to the root servers.' },
+    topQueries: { unit: '1/s', doc: 'Number of queries per second to the top-level domain servers.' },
+    zoneQueries: { unit: '1/s', doc: 'Number of queries per second to the authoritative servers of zones.' },
+    serverHits: { unit: '1', doc: 'Fraction of root queries answered from a root or top-level server cache.' },
+    rootErrors: { unit: '1', doc: 'Fraction of root queries that are for non-existent names (NXDOMAIN).' },
+    packets: { unit: 'packets', doc: 'Mean number of packets per lookup, counting queries and replies.' },
   },
   theory: { hits },
   laws: {
-    slow: (p) => [
-      keptFor('the time for which addresses are kept', p.ttl),
-      keptFor('the time for which referrals are kept', p.nsTtl),
-    ],
+    slow: (p) => [keptFor('the TTL of addresses', p.ttl), keptFor('the TTL of referrals', p.nsTtl)],
   },
   run: { warmUp: 3600, horizon: 39_600, replications: 10 },
   build(sim, p) {

@@ -3,20 +3,20 @@ import { SharedFetches } from '../../shared/fetching/shared-fetches.ts'
 import type { Settings } from './parameters.ts'
 import { type Kept, type Servers, ZONE } from './servers.ts'
 
-/** Finds an address for a client. @returns whether nobody was asked: the answer was there, or on its way already */
+/** Resolves a name for a client. @returns whether it was a hit: the answer was cached or already requested */
 export type Resolver = (name: number) => ProcessBody<boolean>
 
-/** A resolver that keeps what it has heard. */
+/** A caching resolver. */
 export function resolverOf(sim: Simulation, p: Settings, servers: Servers): Resolver {
   const answers: Kept = new Map()
-  /** Who serves each top-level domain, and each zone. */
+  /** Cached referrals to the servers of top-level domains and of zones. */
   const referrals: readonly Kept[] = [new Map(), new Map()]
   const searches = new SharedFetches<void>(sim)
 
-  /** Goes from server to server, from the lowest one that it knows. */
+  /** Follows referrals, starting at the deepest cached one. */
   function* follow(name: number): ProcessBody<number> {
     const zone = name % p.zones
-    /** What the servers of the level below are known by. */
+    /** Cache keys of the referrals at each level. */
     const places = [zone % p.topLevels, zone]
     let level = name < 0 ? 0 : ZONE
     while (level > 0 && !(referrals[level - 1]!.get(places[level - 1]!)! > sim.now)) level--

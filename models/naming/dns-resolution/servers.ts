@@ -1,7 +1,7 @@
 import type { ProcessBody, Simulation } from '../../../engine/index.ts'
 import type { Settings } from './parameters.ts'
 
-/** Until when something may be kept, s, by number; names that do not exist have the negative number of the name that was meant. */
+/** Expiry times by name, s; a non-existent name is the negative number of the intended one. */
 export type Kept = Map<number, number>
 
 /** The level of the zones, which know addresses; above them are the root, 0, and the top-level domains, 1. */
@@ -9,23 +9,23 @@ export const ZONE = 2
 
 export type Servers = ReturnType<typeof serversOf>
 
-/** All servers of the world, those of a level as one. */
+/** All name servers, with each level modelled as one. */
 export function serversOf(sim: Simulation, p: Settings) {
-  /** Questions to the servers of each level. */
+  /** Queries to the servers of each level. */
   const asked = ['root', 'top', 'zone'].map((level) => sim.counter(`questions to ${level}`))
-  /** Questions to the root for names that do not exist. */
+  /** Queries to the root for non-existent names. */
   const errors = sim.counter('errors of the root')
-  /** Questions that a server has answered with what it had kept. */
+  /** Queries that a server answered from its cache. */
   const spared = sim.counter('answers kept by servers')
-  /** Answers that the root and the top-level domains have passed on. */
+  /** Caches of the root and of the top-level domains. */
   const passedOn: readonly Kept[] = [new Map(), new Map()]
 
   /**
-   * One answers for itself: the root knows which domains there are, and a zone its names.
-   * @returns until when the answer may be kept, s; undefined where it says whom to ask next
+   * A non-recursive query: the root knows which domains exist, and a zone knows its names.
+   * @returns expiry time of the answer, s; undefined for a referral
    */
   function* ask(level: number, name: number, roundTrip = p.roundTrip): ProcessBody<number | undefined> {
-    // The time counts from the question, so that nobody keeps an answer for too long.
+    // The TTL counts from the query, so that an answer is never cached for too long.
     const since = sim.now
     asked[level]!.increment()
     yield* sim.delay(roundTrip)
@@ -34,7 +34,7 @@ export function serversOf(sim: Simulation, p: Settings) {
     return since + p.negativeTtl
   }
 
-  /** The root answers for all: each server asks the next one, and keeps what it hears. */
+  /** A recursive query: each server queries the next one and caches the answer. */
   function* askOn(name: number, level = 0): ProcessBody<number> {
     const own = yield* ask(level, name, level === 0 ? p.roundTrip : p.serverRoundTrip)
     if (own !== undefined) return own

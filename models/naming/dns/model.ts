@@ -6,36 +6,38 @@ import { dependsOn, parameters } from './parameters.ts'
 import { hits, queries, stale } from './theory.ts'
 
 interface Address {
-  /** Until when it may be kept, s. */
+  /** Expiry time, s. */
   readonly until: number
-  /** When the name has another one, s. */
+  /** When the address of the name changes, s. */
   readonly changesAt: number
 }
 
 export default defineModel({
   name: 'naming/dns',
-  title: 'Names that a resolver remembers',
+  title: 'DNS resolver cache: TTL, hit ratio and stale answers',
   source:
     'Jung, Sit, Balakrishnan, Morris, DNS performance and the effectiveness of caching, IEEE/ACM Transactions on Networking 10(5), 2002',
   parameters,
   dependsOn,
   metrics: {
-    hits: { unit: '1', doc: 'Share of the look-ups for which nobody is asked: the address is there, or on its way.' },
+    hits: { unit: '1', doc: 'Cache hit ratio: fraction of lookups served from the cache or a pending query.' },
     stale: {
       unit: '1',
-      doc: 'Share of these, and of old addresses given out, whose name has another address by then.',
+      doc: 'Fraction of answers from the cache, including expired ones, whose address has since changed.',
     },
-    answered: { unit: '1', doc: 'Share of the look-ups that end with an address.' },
-    meanLookup: { unit: 's', doc: 'Mean time of a look-up, with or without an address.' },
-    queries: { unit: '1/s', doc: 'Questions of the resolver per second.' },
-    packets: { unit: 'packets', doc: 'Mean number of packets for a look-up, questions and answers.' },
-    lostPackets: { unit: '1', doc: 'Share of the packets that are for questions without an answer.' },
+    answered: { unit: '1', doc: 'Fraction of lookups that return an address.' },
+    meanLookup: { unit: 's', doc: 'Mean response time of a lookup, successful or not.' },
+    queries: { unit: '1/s', doc: 'Number of queries per second that the resolver sends upstream.' },
+    packets: { unit: 'packets', doc: 'Mean number of packets per lookup, counting queries and replies.' },
+    lostPackets: { unit: '1', doc: 'Fraction of packets that belong to unanswered queries.' },
   },
   theory: { hits, stale, queries },
-  laws: { slow: (p) => [keptFor('the time for which addresses are kept', p.ttl)] },
+  laws: { slow: (p) => [keptFor('the TTL of addresses', p.ttl)] },
   run: { warmUp: 3600, horizon: 39_600, replications: 10 },
   check: ({ gaps }) =>
-    gaps.mean > 0 && gaps.mean < Infinity ? undefined : 'gaps has no mean: expected a law with a finite mean > 0.',
+    gaps.mean > 0 && gaps.mean < Infinity
+      ? undefined
+      : 'gaps has no mean: expected a distribution with a finite mean > 0.',
   build(sim, p) {
     const cache = new Map<number, Address>()
     const searches = new SharedFetches<Address | undefined>(sim)
@@ -63,7 +65,7 @@ export default defineModel({
       packets.increment(2)
       yield* sim.delay(p.roundTrip)
       const changesAt = p.changeRate > 0 ? since + changes.exponential(1 / p.changeRate) : Infinity
-      // Its time counts from the question, so that nobody keeps it for too long.
+      // The TTL counts from the query, so that an address is never cached for too long.
       const address = { until: since + p.ttl, changesAt }
       cache.set(name, address)
       return address

@@ -1,24 +1,32 @@
 import { amount, count, duration, law, rate, type Resolved, share } from '../../definition.ts'
 
 export const parameters = {
-  names: count(100_000, 'names', 'Names that there are.', { max: 10_000_000 }),
-  exponent: amount(0.91, '1', 'How popular they are: exponent of a Zipf law.'),
-  clients: count(10, 'clients', 'Clients of the resolver, who share its cache.'),
-  requestRate: rate(0.01, 'Look-ups of a client per second.'),
-  gaps: law({ default: 'exponential(1)', unit: '1', doc: 'Law of the time between clients who ask, over its mean.' }),
-  burst: count(1, 'look-ups', 'Look-ups of one name that a client makes one right after the other.'),
-  ttl: duration('5min', 'How long the address of a name may be kept, T.'),
-  changeRate: rate(0.0001, 'Changes of an address per second, Poisson, u.', { min: 0 }),
-  roundTrip: duration('100ms', 'Time from the resolver to the server of a name and back.'),
-  silent: share(0, 'Share of the questions that no server answers.'),
-  attempts: count(3, 'attempts', 'How often the resolver sends such a question.'),
-  timeout: duration('2s', 'How long it waits for an answer each time.', { above: 0 }),
-  staleFor: duration(0, 'How long after its time an address is still given out when no server answers; 0: never.'),
+  names: count(100_000, 'names', 'Number of distinct domain names.', { max: 10_000_000 }),
+  exponent: amount(0.91, '1', 'Exponent of the Zipf distribution of name popularity.'),
+  clients: count(10, 'clients', 'Number of clients that share the cache of the resolver.'),
+  requestRate: rate(0.01, 'Lookup rate per client.'),
+  gaps: law({
+    default: 'exponential(1)',
+    unit: '1',
+    doc: 'Distribution of the time between bursts of lookups; rescaled to requestRate.',
+  }),
+  burst: count(1, 'look-ups', 'Number of back-to-back lookups of the same name by a client.'),
+  ttl: duration('5min', 'Time to live (TTL) of a cached address, T.'),
+  changeRate: rate(0.0001, 'Poisson rate at which the address of a name changes, u.', { min: 0 }),
+  roundTrip: duration('100ms', 'Round-trip time between the resolver and the authoritative server.'),
+  silent: share(0, 'Fraction of upstream queries that are never answered.'),
+  attempts: count(3, 'attempts', 'Number of times the resolver sends an unanswered query.'),
+  timeout: duration('2s', 'Time-out of each attempt of an upstream query.', { above: 0 }),
+  staleFor: duration(
+    0,
+    'How long past its TTL an address is served if no server answers (serve-stale); 0: never; unlimited: no limit.',
+    { unlimited: true },
+  ),
 }
 
 export type Settings = Resolved<typeof parameters>
 
-/** Which of them have an effect only with others. */
+/** Parameters that have an effect only for certain values of others. */
 export const dependsOn = {
   attempts: { silent: { not: 0 } },
   timeout: { silent: { not: 0 } },

@@ -8,22 +8,22 @@ import { worldOf } from './world.ts'
 
 export default defineModel({
   name: 'naming/mobile-objects',
-  title: 'Finding things that move: forwarding pointers, a home, a tree of directories',
+  title: 'Locating mobile objects: forwarding pointers, home agent or hierarchical directory',
   source: 'Tanenbaum and van Steen, Distributed Systems (2007), section 5.2',
   parameters,
   dependsOn,
   metrics: {
-    meanLookup: { unit: 's', doc: 'Mean time from question to answer of the object.' },
-    directLookup: { unit: 's', doc: 'Mean lookup time if the caller knew where the object is.' },
+    meanLookup: { unit: 's', doc: 'Mean response time of a lookup, until the reply of the object arrives.' },
+    directLookup: { unit: 's', doc: 'Mean lookup time if the caller already knew the location of the object.' },
     asked: {
       unit: 'places',
-      doc: 'Mean number of places and directories that a look-up asks on its way to the object.',
+      doc: 'Mean number of intermediate sites or directories that a lookup visits on its way to the object.',
     },
-    meanUpdate: { unit: 's', doc: 'Mean time that the messages of a move are on the way, one after the other.' },
+    meanUpdate: { unit: 's', doc: 'Mean total network delay of the location update messages of one move.' },
   },
   theory: { meanLookup, directLookup, asked, meanUpdate },
   laws: {
-    slow: (p) => [goneAfter('the time between two look-ups of an object', p.lookupRate === 0 ? 0 : 3 / p.lookupRate)],
+    slow: (p) => [goneAfter('the time between lookups of an object', p.lookupRate === 0 ? 0 : 3 / p.lookupRate)],
   },
   run: { warmUp: 500, horizon: 5500, replications: 10 },
   build(sim, p) {
@@ -32,13 +32,13 @@ export default defineModel({
     const [places, looks, moves] = [sim.stream('places'), sim.stream('look-ups'), sim.stream('moves')]
     const homes = Int32Array.from({ length: objects }, () => places.integer(0, world.sites - 1))
     const at = homes.map((home) => world.near(home, p.movesWithin, places))
-    /** Where each caller begins to look for each object. */
+    /** Where each caller starts looking for each object. */
     const remembered = Int32Array.from({ length: objects * callers }, (_, i) => at[Math.floor(i / callers)]!)
-    /** Where each object went from the sites that it was at. */
+    /** Forwarding pointers of each object, by site. */
     const pointers = Array.from({ length: objects }, () => new Map<number, number>())
     const seen = { directLookup: sim.tally('direct'), asked: sim.tally('asked'), meanUpdate: sim.tally('update') }
 
-    /** The way from a site to where an object is said to be: how long it takes, and how many are asked. */
+    /** Route from a site to the registered location of an object: its delay and the directories visited. */
     function way(object: number, from: number): { to: number; seconds: number; asks: number } {
       const to = at[object]!
       if (strategy === 'home') {
@@ -66,7 +66,7 @@ export default defineModel({
         }
         if (p.remembers) remembered[caller] = place
       } else {
-        // It may move on while the question is on its way; then that is asked again from where it was.
+        // If the object moves while the lookup is in flight, the lookup restarts from its previous site.
         do {
           const { to, seconds, asks } = way(object, place)
           yield* sim.delay(seconds)

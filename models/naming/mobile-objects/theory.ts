@@ -1,21 +1,21 @@
 import type { Settings } from './parameters.ts'
 
-/** Mean distance of two places of a square of n x n places, each any on its own, in steps between neighbours. */
+/** Mean distance between two independent random sites of an n x n grid, in grid steps. */
 export function meanDistance(n: number): number {
   let sum = 0
-  // By how many columns and rows they differ, each way, and how many pairs do.
+  // Number of pairs that are `apart` columns (or rows) apart, in either direction.
   const pairs = (apart: number): number => (apart === 0 ? 1 : 2) * (n - apart)
   for (let across = 0; across < n; across++)
     for (let down = 0; down < n; down++) sum += pairs(across) * pairs(down) * Math.sqrt(across * across + down * down)
   return sum / (n * n * n * n)
 }
 
-/** Mean time of a message between two sites, each any of a domain of some level. */
+/** Mean delay between two random sites of a domain at this level. */
 function within(level: number, { levels, side }: Settings): number {
   return (side * meanDistance(1 << Math.min(level, levels))) / (1 << levels)
 }
 
-/** Whether look-ups hardly ever meet moves, or one another, on their way: then they take as long as the closed forms say. */
+/** Whether lookups rarely overlap with moves or each other, as the closed forms assume. */
 function isQuiet({ moveRate, lookupRate, side }: Settings): boolean {
   return (moveRate + lookupRate) * side <= 0.02
 }
@@ -25,10 +25,7 @@ function places({ levels, movesWithin }: Settings): number {
   return 1 << (2 * Math.min(levels, movesWithin))
 }
 
-/**
- * Probabilities of the level of the smallest domain that has two sites, each any of a domain of some level: three quarters are in
- * different quarters of it, and so on below.
- */
+/** Distribution of the level of the smallest common domain of two random sites: at each level 3/4 of pairs split. */
 function commonLevels(level: number): number[] {
   return Array.from({ length: level + 1 }, (_, j) => (j === 0 ? 1 : 0.75 * (1 << (2 * j))) / (1 << (2 * level)))
 }
@@ -37,7 +34,7 @@ function meanCommon(level: number, valueAt: (level: number) => number): number {
   return commonLevels(level).reduce((sum, chance, j) => sum + chance * valueAt(j), 0)
 }
 
-/** Time up from a site to the middle of its domain of some level and down to another: each part of the way is half of a diagonal. */
+/** Delay from a site up to the centre of its domain at this level and down to another: half a diagonal per step. */
 function overTree(level: number, { levels, side }: Settings): number {
   return (side / (1 << levels)) * Math.SQRT2 * ((1 << level) - 1)
 }
@@ -48,10 +45,10 @@ export function directLookup(p: Settings): number {
 }
 
 /**
- * Places between that where a caller last found an object and its present one: how many there are in the mean, and how often none. With many
- * places as many as there are moves between two look-ups. Where an object comes back to a place, its pointer there is the latest, and those in
- * between are by-passed.
- * @source A walk on a complete graph without its loops: of n + 1 places a chain of k loses its end to any of its own with probability k / n.
+ * Length of the pointer chain from a caller's cached site: its mean, and the probability of 0. With many sites the mean
+ * is the number of moves per lookup. Returning to a site overwrites its pointer and bypasses the loop.
+ * @source Loop-erased walk on a complete graph: among n + 1 sites, a chain of k returns into itself with probability k
+ * / n.
  */
 export function chain(places: number, movesPerLookup: number): { readonly mean: number; readonly none: number } {
   const another = movesPerLookup / (1 + movesPerLookup)
@@ -70,7 +67,7 @@ function chainOf(p: Settings): { readonly mean: number; readonly none: number } 
   return p.remembers ? chain(places(p), (p.moveRate * p.callers) / p.lookupRate) : undefined
 }
 
-/** Mean number of places and directories that a look-up asks. */
+/** Mean number of intermediate sites and directories that a lookup visits. */
 export function asked(p: Settings): number | undefined {
   if (!isQuiet(p)) return undefined
   if (p.strategy === 'forwarding') return chainOf(p)?.mean
@@ -78,7 +75,8 @@ export function asked(p: Settings): number | undefined {
 }
 
 /**
- * Mean time from question to answer, s: for a home the three sides of a triangle, for a tree the way up and down and the answer.
+ * Mean response time of a lookup, s: for a home the three sides of a triangle, for a tree the path up and down plus the
+ * reply.
  * @source Means over all pairs of sites.
  */
 export function meanLookup(p: Settings): number | undefined {
@@ -86,7 +84,7 @@ export function meanLookup(p: Settings): number | undefined {
   const { strategy, levels, callersWithin, movesWithin } = p
   const answer = within(callersWithin, p)
   if (strategy === 'tree') return meanCommon(Math.min(callersWithin, levels), (level) => overTree(level, p)) + answer
-  /** To a place where the object may have been at any time. */
+  /** Delay to a site that the object may have occupied at any time. */
   const toAnyPlace = within(Math.max(callersWithin, movesWithin), p)
   if (strategy === 'home') return toAnyPlace + within(movesWithin, p) + answer
   const pointers = chainOf(p)
@@ -102,7 +100,7 @@ function betweenMoves(p: Settings): number {
   return within(p.movesWithin, p) / (1 - 1 / places(p))
 }
 
-/** Mean time of the messages of a move, s: none, to the home, or up to the domain that has both places and down to the old one. */
+/** Mean update delay of a move, s: none, to the home, or up to the common domain and down to the old site. */
 export function meanUpdate(p: Settings): number | undefined {
   if (p.moveRate === 0) return undefined
   if (p.strategy === 'forwarding') return 0

@@ -23,7 +23,7 @@ export function worldOf(levels: number, side: number) {
     commonLevel: (a: number, b: number): number => 32 - Math.clz32((column(a) ^ column(b)) | (row(a) ^ row(b))),
     /** Time of a message up from a site to the directory in the middle of its domain of some level, or down again, s. */
     upTo: (level: number): number => step * Math.SQRT1_2 * ((1 << level) - 1),
-    /** Any site of the domain of some level around a site. */
+    /** A random site of the domain at this level around a site. */
     near(site: number, level: number, stream: RandomStream): number {
       const size = 1 << Math.min(level, levels)
       const around = (place: number): number => place - (place % size) + stream.integer(0, size - 1)

@@ -7,10 +7,7 @@ export interface AveragingStreams {
   readonly failures: RandomStream
 }
 
-/**
- * Push-pull averaging: pairs of nodes replace their values by the mean of both. Values lie in one typed array; nodes that
- * crash leave the list of the living.
- */
+/** Push-pull averaging: pairs of nodes replace their values with the mean of both. Crashed nodes leave `alive`. */
 export class Averaging {
   readonly value: Float64Array
   /** Nodes alive: `alive[0]` to `alive[living - 1]`. */
@@ -45,7 +42,7 @@ export class Averaging {
     if (crash > 0) this.crashSome(crash)
     if (this.living < 2) return
     if (pairing === 'each calls once') {
-      // In a new order each cycle: whoever calls late calls with a value that has been averaged already.
+      // A new order each cycle, because late callers use values that have already been averaged.
       this.shuffle(this.order, nodes)
       for (let i = 0; i < nodes; i++) if (this.place[this.order[i]!]! >= 0) this.call(this.order[i]!)
     } else if (pairing === 'random pairs') {
@@ -81,7 +78,7 @@ export class Averaging {
     const { partners } = this.streams
     if (neighbours === Infinity) return this.exchange(node, this.other(node, partners))
     const partner = this.views[node * neighbours + partners.integer(0, neighbours - 1)]!
-    // Who calls a crashed node waits in vain.
+    // An exchange with a crashed node fails.
     if (this.place[partner]! >= 0) this.exchange(node, partner)
   }
 
@@ -98,7 +95,7 @@ export class Averaging {
     this.value[caller] = mean
   }
 
-  /** A random living node but this one. */
+  /** A random live node other than this one. */
   private other(node: number, stream: RandomStream): number {
     const i = stream.integer(0, this.living - 2)
     return this.alive[i < this.place[node]! ? i : i + 1]!

@@ -5,7 +5,7 @@ import { parameters } from './parameters.ts'
 import * as theory from './theory.ts'
 import { showValues } from './view.ts'
 
-/** Below this share of the variance at the start, rounding of the values says more than the protocol. */
+/** Below this fraction of the initial variance, rounding errors dominate. */
 const RESOLUTION = 1e-20
 
 export default defineModel({
@@ -16,21 +16,21 @@ export default defineModel({
   metrics: {
     convergenceFactor: {
       unit: '1',
-      doc: 'Geometric mean, over the cycles, of the variance after a cycle over that before.',
+      doc: 'Factor by which one cycle multiplies the variance of the node values (geometric mean over cycles).',
     },
-    variance: { unit: '1', doc: 'Variance of the values at the end over that at the start.' },
-    mean: { unit: '1', doc: 'Mean value at the end; 1 at the start.' },
+    variance: { unit: '1', doc: 'Final variance of the node values divided by their initial variance.' },
+    mean: { unit: '1', doc: 'Mean of the node values at the end of the run; initially 1.' },
     sizeEstimate: {
       unit: '1',
-      doc: 'What the nodes take for the number of nodes, over the number: one over the mean value.',
+      doc: 'Estimated network size divided by the true size, computed as 1 / (mean node value).',
     },
-    exchanges: { unit: 'exchanges', doc: 'Exchanges per living node and cycle.' },
+    exchanges: { unit: 'exchanges', doc: 'Number of gossip exchanges per live node and cycle.' },
   },
   theory: { convergenceFactor: theory.convergenceFactor },
   check: ({ pairing, neighbours }) =>
     pairing === 'each calls once' || neighbours === Infinity
       ? undefined
-      : 'pairs and matchings are drawn among all nodes: neighbours needs pairing = each calls once.',
+      : 'random pairs and matchings are drawn from all nodes: neighbours needs pairing = each calls once.',
   run: { horizon: Infinity, replications: 20 },
   build(sim, p) {
     const values = sim.stream('values')
@@ -45,7 +45,7 @@ export default defineModel({
     showValues(sim, averaging)
     const first = averaging.variance
     let last = first
-    /** Cycles whose effect on the variance could be told. */
+    /** Cycles whose effect on the variance was measurable. */
     let measured = 0
     let sinceStart = 1
     let cycles = 0

@@ -1,22 +1,27 @@
 import { choice, count, type Resolved, share } from '../../definition.ts'
 
 export const parameters = {
-  nodes: count(10_000, 'nodes', 'Nodes, each with a value.', { min: 2, max: 10_000_000 }),
-  cycles: count(20, 'cycles', 'Cycles of an epoch.', { max: 1000 }),
+  nodes: count(10_000, 'nodes', 'Number of nodes; each holds one value to be averaged.', { min: 2, max: 10_000_000 }),
+  cycles: count(20, 'cycles', 'Number of gossip cycles in a run (one epoch).', { max: 1000 }),
   start: choice(
     ['peak', 'uniform'],
-    'Values at the start: one node has the number of nodes and all others 0, or uniform between 0 and 2. The mean is 1.',
+    'Initial values, with mean 1: one node holds the node count and the others 0 (peak), or uniform between 0 and 2.',
   ),
   pairing: choice(
     ['each calls once', 'random pairs', 'matching twice'],
-    'Who meets whom in a cycle: each node calls one other; as many random pairs as nodes; two perfect matchings.',
+    'Partner selection per cycle: each node contacts a random one; N random pairs for N nodes; or two perfect matchings.',
   ),
-  neighbours: count('unlimited', 'nodes', 'Random nodes that a node knows and calls, drawn once; unlimited: all.', {
-    max: 1000,
-  }),
-  linkFailure: share(0, 'Probability that an exchange does not begin.'),
+  neighbours: count(
+    'unlimited',
+    'nodes',
+    'Number of fixed random neighbours that a node gossips with; unlimited: all.',
+    {
+      max: 1000,
+    },
+  ),
+  linkFailure: share(0, 'Probability that a gossip exchange fails before it starts.'),
   messageLoss: share(0, 'Probability that a request or a reply is lost.'),
-  crash: share(0, 'Probability that a node crashes before a cycle.'),
+  crash: share(0, 'Probability that a node crashes, per cycle.'),
 }
 
 export type Aggregation = Resolved<typeof parameters>

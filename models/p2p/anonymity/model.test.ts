@@ -40,6 +40,6 @@ describe('a crowd', () => {
   })
 
   it('has an honest member at least', () => {
-    expect(() => resolveParameters(model, { corrupt: 1000 })).toThrow(/the sender is not corrupt/)
+    expect(() => resolveParameters(model, { corrupt: 1000 })).toThrow(/the sender is honest/)
   })
 })

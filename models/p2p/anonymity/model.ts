@@ -7,19 +7,22 @@ import { formulas, trustInLogs } from './theory.ts'
 
 export default defineModel({
   name: 'p2p/anonymity',
-  title: 'Crowds: members who ask for one another',
+  title: 'Crowds: sender anonymity by random forwarding',
   source: 'Reiter and Rubin, "Crowds: anonymity for web transactions", TISSEC 1(1), 1998',
   parameters,
   metrics: {
     ...pathMetrics,
-    otherExposed: { unit: '1', doc: 'Share of the paths that point at a given other member.' },
+    otherExposed: {
+      unit: '1',
+      doc: 'Fraction of paths on which the adversary suspects one given member other than the sender.',
+    },
   },
   theory: formulas,
   run: { horizon: 10_000, replications: 10 },
   check: ({ corrupt, members }) =>
     corrupt < members
       ? undefined
-      : `corrupt = ${corrupt} of ${members} members: expected fewer, for the sender is not corrupt`,
+      : `corrupt = ${corrupt} of ${members} members: expected fewer, because the sender is honest`,
   build(sim, p) {
     const { members, corrupt } = p
     const paths = new Paths(sim, p, p.rounds)
@@ -27,18 +30,18 @@ export default defineModel({
     const misled = sim.tally('paths that point at others')
     const transfer = (8 * p.page) / p.bandwidth
     const others = members - corrupt - 1
-    // Bits that the observer lacks when he has seen nothing, when he suspects the sender, and when he suspects another.
+    // The adversary's uncertainty in bits when it sees nothing, suspects the sender, or suspects another member.
     const trust = trustInLogs(p)
     const bits = { none: math.log2(others + 1), right: -math.log2(trust), wrong: -math.log2((1 - trust) / others) }
 
-    /** The sender asks over a new path. Members of the observer have the highest numbers. */
+    /** Sends a request over a new path. Corrupt members have the highest numbers. */
     function send(): void {
       let suspect: number | undefined
       let last = sender
       let links = 1
       do {
         const next = choices.integer(0, members - 1)
-        // The first of them on the path logs the member before it.
+        // The first corrupt member on the path logs its predecessor.
         if (suspect === undefined && next >= members - corrupt) suspect = last
         last = next
         links++

@@ -3,13 +3,13 @@ import { pathParameters } from '../../shared/anonymity/paths.ts'
 
 export const parameters = {
   ...pathParameters,
-  corrupt: count(100, 'members', 'Members who belong to the observer, c.', { min: 0 }),
+  corrupt: count(100, 'members', 'Number of members controlled by the adversary, c.', { min: 0 }),
   forwardProbability: share(
     0.75,
-    'Probability that a member passes a request on to another one and not to the server, p.',
+    'Probability that a member forwards a request to another member instead of the server, p.',
     { below: 1 },
   ),
-  rounds: count(1, 'paths', 'Paths of one sender after which the observer names somebody.'),
+  rounds: count(1, 'paths', 'Number of paths of one sender that the adversary observes before guessing.'),
 }
 
 export type Settings = Resolved<typeof parameters>

@@ -21,7 +21,7 @@ const watched = ({ members: n, corrupt: c, forwardProbability: p }: Settings): n
 
 const exposed = (p: Settings): number => watched(p) * trustInLogs(p)
 
-/** Entropy of a choice between two, bits. */
+/** Binary entropy, bits. */
 const ofTwo = (share: number): number =>
   share <= 0 || share >= 1 ? 0 : -share * log2(share) - (1 - share) * log2(1 - share)
 
@@ -45,8 +45,8 @@ export const formulas = {
     const others = p.members - p.corrupt - 1
     return others > 0 ? (watched(p) * (1 - trustInLogs(p))) / others : undefined
   },
-  // With one path that points at a single member, that one is ahead.
+  // After one path, the member it points at is the top suspect.
   found: (p: Settings) => (p.rounds === 1 ? exposed(p) : undefined),
-  /** Negative binomial: the paths of a sender point at him with the same probability. */
+  /** Negative binomial: each path exposes the sender with the same probability. */
   roundsToExpose: (p: Settings) => (p.corrupt > 0 ? p.sightings / exposed(p) : undefined),
 }

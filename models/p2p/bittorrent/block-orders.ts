@@ -7,11 +7,10 @@ import type { Rules } from './derived-parameters.ts'
 import type { Tables } from './tables.ts'
 
 /**
- * Blocks of pieces: a peer has up to `pipeline` requests open with each neighbour that serves it, and always goes on
- * with a piece it has begun. When it has asked for everything it asks others again (end-game); what arrives is
- * cancelled everywhere else. A block that is broken off is lost.
- * @param stream chooses what is asked for again
- * @param wasted told of bits that were received in vain
+ * Block transfers: a peer has up to `pipeline` outstanding requests per uploader and finishes started pieces first. In
+ * the end-game it duplicates requests and cancels them on arrival. An interrupted block is lost.
+ * @param stream chooses the blocks to request again
+ * @param wasted called with the number of wasted bits
  */
 export function blockOrders(
   sim: Simulation,
@@ -31,7 +30,7 @@ export function blockOrders(
   /** Pending start of the oldest request, -1 for none. */
   let waiting = new Float64Array(0)
   const actions: (() => void)[] = []
-  const blocks = new Blocks(peers, pieces, rules.blocksPerPiece, rules.mostServers)
+  const blocks = new Blocks(peers, pieces, rules.blocksPerPiece, rules.maxUploaders)
   const blockBits = rules.pieceBits / rules.blocksPerPiece
   connections.follow((capacity) => {
     const before = open.length
@@ -75,7 +74,7 @@ export function blockOrders(
     return giveUp(half, 0)
   }
 
-  /** Closes the open requests of a half but for the oldest `kept`; returns whether the receiver lacks one of them now. */
+  /** Cancels all requests of a half except the oldest `kept`; returns whether the receiver must request one again. */
   function giveUp(half: number, kept: number): boolean {
     const sender = connections.end[half ^ 1]!
     const receiver = connections.end[half]!
@@ -106,7 +105,7 @@ export function blockOrders(
     }
   }
 
-  /** Asks for any block of the sender's that is awaited from others; -1 when there is none. */
+  /** Requests a random block of the sender that is outstanding elsewhere; -1 if there is none. */
   function askAgain(half: number, sender: number, receiver: number): number {
     const { words, have, taken } = pieces
     let found = 0
@@ -130,7 +129,7 @@ export function blockOrders(
     return queue.subarray(half * rules.pipeline, half * rules.pipeline + open[half]!).indexOf(block)
   }
 
-  /** A block has arrived that others have been asked for too: they need not send it. */
+  /** Cancels the duplicate requests for a block that has arrived. */
   function cancel(receiver: number, block: number): void {
     const { lists, degree, end } = connections
     const list = lists[receiver]!
@@ -146,7 +145,7 @@ export function blockOrders(
     }
   }
 
-  /** Has the oldest open request of an idle half sent, as soon as its first bit can arrive. */
+  /** Sends the oldest outstanding request of an idle half, as soon as its first bit can arrive. */
   function sendNext(half: number): void {
     const next = half * rules.pipeline
     const piece = pieceOf(queue[next]!)
@@ -159,7 +158,7 @@ export function blockOrders(
     waiting[half] = sim.schedule(readyAt[next]! - sim.now, action)
   }
 
-  /** Makes a half idle: what is on its way is lost, unless it has arrived. */
+  /** Makes a half idle: the block in flight is lost unless it has arrived. */
   function breakOff(half: number, arrived: boolean): void {
     if (waiting[half]! >= 0) sim.cancel(waiting[half]!)
     waiting[half] = -1

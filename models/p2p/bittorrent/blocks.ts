@@ -3,32 +3,32 @@ import type { Peers } from './peers.ts'
 import type { Pieces } from './pieces.ts'
 
 /**
- * Which blocks each peer has asked for and received. A piece counts as begun while some of its blocks have been asked
+ * Which blocks each peer has requested and received. A piece counts as begun while some of its blocks have been asked
  * for, and as taken when all have; what `Pieces` calls missing is here the number of blocks that have not arrived.
  * Blocks are numbered through the file: `piece * perPiece + place`.
  */
 export class Blocks {
   readonly perPiece: number
   private readonly pieces: Pieces
-  /** How often a block has been asked for and is awaited, or `arrived`; `peer * pieces * perPiece + block`. */
+  /** How often a block has been requested and is awaited, or `arrived`; `peer * pieces * perPiece + block`. */
   private asked: Uint8Array | Uint32Array
   private readonly arrived: number
-  /** Blocks of a begun piece that are neither asked for nor there, `peer * pieces + piece`. */
+  /** Blocks of a begun piece that are neither requested nor there, `peer * pieces + piece`. */
   private left = new Uint16Array(0)
 
-  /** @param mostServers as often a block may be asked for at once */
-  constructor(peers: Peers, pieces: Pieces, perPiece: number, mostServers: number) {
+  /** @param maxUploaders maximum number of outstanding requests for one block */
+  constructor(peers: Peers, pieces: Pieces, perPiece: number, maxUploaders: number) {
     this.perPiece = perPiece
     this.pieces = pieces
-    this.arrived = mostServers < 255 ? 255 : 4_294_967_295
-    this.asked = mostServers < 255 ? new Uint8Array(0) : new Uint32Array(0)
+    this.arrived = maxUploaders < 255 ? 255 : 4_294_967_295
+    this.asked = maxUploaders < 255 ? new Uint8Array(0) : new Uint32Array(0)
     peers.follow((capacity) => {
       this.asked = enlarge(this.asked, capacity * pieces.count * perPiece)
       this.left = enlarge(this.left, capacity * pieces.count)
     })
   }
 
-  /** Asks for the first block of a piece that has not been asked for: there must be one. */
+  /** Asks for the first block of a piece that has not been requested: there must be one. */
   ask(peer: number, piece: number): number {
     const { pieces, perPiece, asked } = this
     const at = peer * pieces.count + piece
@@ -45,12 +45,12 @@ export class Blocks {
     return piece * perPiece + place
   }
 
-  /** Asks once more for a block that somebody else has been asked for. */
+  /** Duplicates the request for a block (end-game). */
   askAgain(peer: number, block: number): void {
     this.asked[peer * this.pieces.count * this.perPiece + block]!++
   }
 
-  /** How many neighbours a peer has asked for a block that has not arrived. */
+  /** How many neighbours a peer has requested a block that has not arrived. */
   timesAsked(peer: number, block: number): number {
     const times = this.asked[peer * this.pieces.count * this.perPiece + block]!
     return times === this.arrived ? 0 : times
@@ -63,7 +63,7 @@ export class Blocks {
     return --pieces.missing[peer * pieces.count + Math.floor(block / perPiece)]! === 0
   }
 
-  /** A block that was asked for will not be sent; returns whether nobody else has been asked. */
+  /** Cancels a request for a block; returns whether no other request for it is outstanding. */
   giveUp(peer: number, block: number): boolean {
     const { pieces, perPiece } = this
     const piece = Math.floor(block / perPiece)
@@ -71,7 +71,7 @@ export class Blocks {
     if (--this.asked[at * perPiece + (block % perPiece)]! > 0) return false
     const left = ++this.left[at]!
     if (left === 1) pieces.askedInPart(peer, piece)
-    // Nothing of it has arrived or is awaited: it has no more claim to be finished than any other.
+    // No block of the piece has arrived or is outstanding, so it loses its priority.
     if (left === perPiece) pieces.forget(peer, piece)
     return true
   }

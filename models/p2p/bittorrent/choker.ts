@@ -15,8 +15,8 @@ const NO_CREDIT = 1
 
 /**
  * Decides whom a peer uploads to. A leecher gives its regular slots to the neighbours it receives most from, measured
- * over the last two choke intervals, and each optimistic slot to a random other one. Only neighbours who would ask for a
- * piece at once are considered; those who snub it only for optimistic slots.
+ * over the last two choke intervals, and each optimistic slot to a random other one. Only interested neighbours are
+ * considered, and snubbing ones only for optimistic slots.
  */
 export class Choker extends Slots {
   /** Bits counted on a half by the last choke round and by the one before. */
@@ -31,7 +31,7 @@ export class Choker extends Slots {
   chosen = new Int32Array(16)
   chosenSlots = new Uint8Array(16)
   private chosenCount = 0
-  /** Those who could use a slot, and how much speaks for them: the first `found` entries. */
+  /** Candidates for a slot and their scores: the first `found` entries. */
   private candidates = new Int32Array(16)
   private scores = new Float64Array(16)
   private found = 0
@@ -61,12 +61,12 @@ export class Choker extends Slots {
   /** A leecher has become a seed: from now on it is what it sends that counts. */
   becomeSeed(peer: number): void {
     const list = this.connections.lists[peer]!
-    for (let i = this.connections.degree[peer]! - 1; i >= 0; i--) this.transfers.stirred[list[i]!] = 1
+    for (let i = this.connections.degree[peer]! - 1; i >= 0; i--) this.transfers.recentlyUsed[list[i]!] = 1
     this.mark(peer)
     this.mark(peer)
   }
 
-  /** Who gets a slot that has become free between two rounds; -1 when nobody would use it. */
+  /** The half that gets a slot freed between rounds; -1 if none would use it. */
   successor(peer: number, slot: Slot): number {
     this.gather(peer, false)
     if (this.found === 0) return -1
@@ -111,7 +111,7 @@ export class Choker extends Slots {
     return at >= 0 && at < count
   }
 
-  /** Whether a leecher that serves strictly in return may begin to send one thing more over a half. */
+  /** Whether the pairwise credit allows one more piece or block over a half. */
   affords(half: number): boolean {
     const { creditBits } = this.rules
     if (creditBits === Infinity || this.peers.role[this.connections.end[half ^ 1]!] !== Role.leecher) return true
@@ -131,9 +131,8 @@ export class Choker extends Slots {
   }
 
   /**
-   * Collects the neighbours of a peer that could use a slot, with their scores: the bits that came back on the half or,
-   * for a seed, that went out. Starts at a random one so that no place in the list is favoured.
-   * @param served whether those being served count too
+   * Collects the candidates for a slot, from a random start for fairness. Scores are bits received (seeds: sent).
+   * @param served whether unchoked neighbours count too
    */
   private gather(peer: number, served: boolean): void {
     const { pieces, slot } = this
@@ -180,14 +179,14 @@ export class Choker extends Slots {
     return first
   }
 
-  /** Goes on with those who hold an optimistic slot. */
+  /** Keeps the holders of optimistic slots. */
   private keepOptimistic(limit: number): void {
     for (let i = this.found - 1; i >= 0 && this.chosenCount < limit; i--) {
       if (this.slot[this.candidates[i]!] === Slot.optimistic) this.take(i)
     }
   }
 
-  /** Keeps all who are served, but for the one served longest when all slots are taken and somebody waits. */
+  /** Keeps all unchoked neighbours, except the one served longest if all slots are taken and another is waiting. */
   private takeTurns(limit: number): void {
     const { candidates, slot, unchokedAt, chosen } = this
     for (let i = this.found - 1; i >= 0; i--) if (slot[candidates[i]!] !== Slot.none) this.take(i)
@@ -213,29 +212,29 @@ export class Choker extends Slots {
     this.chosenSlots = new Uint8Array(length)
   }
 
-  /** Bits counted since the choke round before the last. Of most neighbours there is nothing new, and no more to read than that. */
+  /** Bits counted since the choke round before the last; `recentlyUsed` skips the many idle neighbours. */
   private score(half: number, counted: number): number {
-    return this.transfers.stirred[half] === 0 ? 0 : this.counted(half, counted) - this.markBefore[half]!
+    return this.transfers.recentlyUsed[half] === 0 ? 0 : this.counted(half, counted) - this.markBefore[half]!
   }
 
   /** Remembers what has been counted, so that older bits count no more. */
   private mark(peer: number): void {
     const { lastMark, markBefore } = this
-    const { stirred, piece } = this.transfers
+    const { recentlyUsed, piece } = this.transfers
     const list = this.connections.lists[peer]!
     const counted = this.peers.role[peer] === Role.leecher ? 1 : 0
     for (let i = this.connections.degree[peer]! - 1; i >= 0; i--) {
       const half = list[i]!
-      if (stirred[half] === 0) continue
+      if (recentlyUsed[half] === 0) continue
       const before = lastMark[half]!
       const now = this.counted(half, counted)
       markBefore[half] = before
       lastMark[half] = now
-      if (now === before && piece[half ^ counted]! < 0) stirred[half] = 0
+      if (now === before && piece[half ^ counted]! < 0) recentlyUsed[half] = 0
     }
   }
 
-  /** What speaks for a neighbour: bits received from it (`back` = 1) or, for a seed, sent to it. */
+  /** Basis of a neighbour's score: bits received from it (`back` = 1) or, for a seed, sent to it. */
   private counted(half: number, back: number): number {
     if (this.rules.rateCount === 'continuous') return this.transfers.sentSoFar(half ^ back)
     return back === 1 ? this.transfers.delivered[half ^ 1]! : this.transfers.begun[half]!

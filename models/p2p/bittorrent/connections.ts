@@ -2,8 +2,8 @@ import { enlarge } from '../../shared/overlay/growing.ts'
 import type { Peers } from './peers.ts'
 
 /**
- * Who knows whom. A connection is two directed halves, ids 2j and 2j + 1: half e leads from `end[e ^ 1]` to `end[e]`
- * and carries what is uploaded in that direction. Every attribute of a half is a column, ids are used again.
+ * The neighbour graph. A connection is two directed halves, ids 2j and 2j + 1: half e leads from `end[e ^ 1]` to
+ * `end[e]` and carries what is uploaded in that direction. Every attribute of a half is a column; ids are reused.
  */
 export class Connections {
   /** Halves allocated. */
@@ -14,7 +14,7 @@ export class Connections {
   wanted = new Int32Array(1024)
   /** Halves that lead away from a peer; the first `degree[peer]` entries are in use. */
   readonly lists: Int32Array[] = []
-  /** The peers they lead to, in the same order: going through all neighbours then reads memory in one line. */
+  /** The peers they lead to, in the same order, so that iterating over neighbours reads contiguous memory. */
   readonly neighbours: Int32Array[] = []
   degree = new Int32Array(0)
   private position = new Int32Array(1024)
@@ -32,7 +32,7 @@ export class Connections {
     })
   }
 
-  /** Has `resize` called now and whenever the number of halves grows. */
+  /** Calls `resize` now and whenever the number of halves grows. */
   follow(resize: (capacity: number) => void): void {
     this.followers.push(resize)
     resize(this.capacity)

@@ -1,6 +1,6 @@
 import type { BitTorrent } from './parameters.ts'
 
-/** The parameters, and what follows from them for a swarm. */
+/** The parameters and the values derived from them. */
 export type Rules = ReturnType<typeof rulesOf>
 
 export function rulesOf(p: BitTorrent) {
@@ -11,13 +11,13 @@ export function rulesOf(p: BitTorrent) {
     fileBits,
     pieceBits,
     endGame: p.transferUnit === 'block' && p.endGame,
-    /** What a leecher sends a neighbour beyond what it has received from it, at most, bit; Infinity: no limit. */
+    /** Maximum that a leecher sends a neighbour beyond what it has received from it, bit; Infinity: no limit. */
     creditBits: p.leecherChoking === 'pairwise' ? p.pairwiseCredit * pieceBits : Infinity,
-    /** Whether leechers serve anybody, as if all their slots were optimistic. */
+    /** Whether leechers unchoke at random, as if all their slots were optimistic. */
     blindLeechers: p.leecherChoking === 'random',
-    /** Most neighbours that may serve a peer at once. */
-    mostServers: Math.max(p.maxNeighbours, p.initialSeeds),
-    /** Leechers know the initial seeds alone, upload nothing, and each is served by all of these at once. */
+    /** Maximum number of neighbours that may upload to a peer at once. */
+    maxUploaders: Math.max(p.maxNeighbours, p.initialSeeds),
+    /** Leechers know only the initial seeds, upload nothing, and download from all of them at once. */
     clientServer: p.distribution === 'client-server',
   }
 }

@@ -2,17 +2,15 @@ import type { Simulation } from '../../../engine/index.ts'
 import type { Connections } from './connections.ts'
 import { enlarge } from '../../shared/overlay/growing.ts'
 import type { Peers } from './peers.ts'
-import { type Told, Transfers } from './transfers.ts'
+import { type TransferCallbacks, Transfers } from './transfers.ts'
 
 /**
- * Rates by what the two ends of a transfer know. An uplink is split equally among its transfers. A downlink either does
- * the same, and a transfer gets the smaller of the two shares; or it gives each transfer what the uplink offers when the
- * offers fit, and otherwise shares its capacity max-min fairly among them. What one end declines is not offered to others.
- *
- * Rates change only when a transfer starts or ends without another one following at once on the same half. Such
- * changes are collected and applied by `flush` at the end of an event: the cost is that of the transfers at both ends,
- * whatever the size of the swarm. Each transfer has one pending event; it is left in place when the transfer slows down
- * and finds out, when it happens, that there is more to wait for.
+ * Rates computed locally from the two ends of a transfer. An uplink is split equally among its transfers. A downlink is
+ * either split equally too (a transfer gets the smaller share) or shared max-min fairly among the uplink offers.
+ * Capacity that one end cannot use is not reassigned.
+ * Rates change only when a transfer starts or ends without a successor on the same half. `flush` applies the changes at
+ * the end of an event, at a cost independent of swarm size. Each transfer has one pending event, which stays in place
+ * when the transfer slows down and reschedules itself when it fires early.
  */
 export class LastMileTransfers extends Transfers {
   private readonly equal: boolean
@@ -30,8 +28,8 @@ export class LastMileTransfers extends Transfers {
   private offers = new Float64Array(16)
 
   /** @param equal whether downlinks too are split equally, without regard to what uplinks offer */
-  constructor(sim: Simulation, peers: Peers, connections: Connections, told: Told, equal: boolean) {
-    super(sim, peers, connections, told)
+  constructor(sim: Simulation, peers: Peers, connections: Connections, callbacks: TransferCallbacks, equal: boolean) {
+    super(sim, peers, connections, callbacks)
     this.equal = equal
     peers.follow((capacity) => {
       this.changedSender = enlarge(this.changedSender, capacity)

@@ -2,7 +2,7 @@ import type { Simulation } from '../../../engine/index.ts'
 import { quantileOfSorted } from '../../shared/formulas/quantile.ts'
 import { type Peers, Role, Speed } from './peers.ts'
 
-/** What a swarm achieved: counts and times of leechers, and the use of the links of those present. */
+/** Statistics of a swarm: counts and times of leechers, and the utilisation of their links. */
 export function openLedger(sim: Simulation, peers: Peers, fileBits: number) {
   let lastEnd: number | undefined = undefined
   const leechers = sim.timeWeighted('leechers')
@@ -21,7 +21,7 @@ export function openLedger(sim: Simulation, peers: Peers, fileBits: number) {
     /** Download times by class of those who completed, s. */
     downloads: [[], [], []] as number[][],
     squaresGiven: 0,
-    /** Bits that leechers and origins have sent, that all have received, and that were received in vain. */
+    /** Bits sent by leechers and by origins, received by all, and wasted. */
     uploaded: 0,
     fromOrigins: 0,
     downloaded: 0,
@@ -32,7 +32,7 @@ export function openLedger(sim: Simulation, peers: Peers, fileBits: number) {
   })
   let seen = nothingYet()
 
-  /** A leecher comes (1) or is one no more (-1). */
+  /** Counts a leecher in (1) or out (-1). */
   function count(peer: number, change: 1 | -1): void {
     leechers.add(change)
     upCapacity.add(change * peers.up[peer]!)
@@ -95,10 +95,10 @@ export function openLedger(sim: Simulation, peers: Peers, fileBits: number) {
     leecherJoined: (peer: number) => count(peer, 1),
     leecherEnded,
     moved,
-    /** Bits have been received in vain. */
+    /** Reports wasted bits. */
     wasted: (bits: number) => void (seen.vain += bits),
     read,
-    /** Forgets all that has been observed, not who is present. */
+    /** Resets the statistics, but not the current population. */
     reset: () => void (seen = nothingYet()),
   }
 }

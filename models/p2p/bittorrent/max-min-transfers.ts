@@ -2,30 +2,27 @@ import { Fluid, type ActivityId, type Simulation } from '../../../engine/index.t
 import type { Connections } from './connections.ts'
 import { enlarge } from '../../shared/overlay/growing.ts'
 import type { Peers } from './peers.ts'
-import { type Told, Transfers } from './transfers.ts'
+import { type TransferCallbacks, Transfers } from './transfers.ts'
 
-/** What is left of a piece that was interrupted in the instant of its arrival is nothing; it takes as long as a bit. */
+/** A piece interrupted at the instant of its arrival has nothing left; it is resumed as one bit. */
 const LEAST = 1
 
-/**
- * Rates that are max-min fair over all links of the swarm: no transfer could have more without another one, that has no
- * more than it, having less. A change at one peer can reach any other, so the cost of an event may grow with the swarm.
- */
+/** Max-min fair rates over all links. A change can affect any peer, so an event's cost may grow with the swarm. */
 export class MaxMinTransfers extends Transfers {
   private readonly fluid: Fluid
   /** Capacity of each link as the fluid model knows it, bit/s: the uplink of a peer is constraint 2 p, its downlink 2 p + 1. */
   private known = new Float64Array(0)
   private activity = new Float64Array(0)
-  /** Bits of the piece on its way that have not been counted. */
+  /** Bits of the piece in flight that have not been counted. */
   private uncounted = new Float64Array(0)
-  /** Ends still to be told of transfers that were stopped in the instant of their end. */
+  /** Pending completion callbacks of transfers that were stopped at the instant they completed. */
   private stale = new Uint8Array(0)
-  /** 1 where the end of the transfer has been told. */
+  /** 1 where the completion has been reported. */
   private over = new Uint8Array(0)
   private readonly actions: (() => void)[] = []
 
-  constructor(sim: Simulation, peers: Peers, connections: Connections, told: Told) {
-    super(sim, peers, connections, told)
+  constructor(sim: Simulation, peers: Peers, connections: Connections, callbacks: TransferCallbacks) {
+    super(sim, peers, connections, callbacks)
     this.fluid = new Fluid(sim)
     peers.follow((capacity) => {
       for (let i = this.known.length; i < 2 * capacity; i++) this.fluid.addConstraint(0)
@@ -39,7 +36,7 @@ export class MaxMinTransfers extends Transfers {
     })
   }
 
-  /** The fluid model finds all rates anew at the end of the instant. */
+  /** The fluid model recomputes all rates at the end of the instant. */
   override flush(): void {}
 
   protected override begin(half: number, bits: number): void {
@@ -58,7 +55,7 @@ export class MaxMinTransfers extends Transfers {
 
   protected override end(half: number): number {
     this.settle(half)
-    // One that is complete already, and stopped before it was told, will be told all the same.
+    // A transfer that completed just before it was stopped still gets its callback.
     if (this.over[half] === 0 && !this.fluid.cancel(this.activity[half] as ActivityId)) this.stale[half]!++
     return this.uncounted[half]!
   }

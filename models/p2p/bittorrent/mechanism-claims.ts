@@ -18,7 +18,7 @@ const club = {
   seedUpload: '1Mbps',
   chokeInterval: '20s',
 } as const
-/** Whoever has the whole file sends pieces, whole or not at all, for a mean time of .8 s. */
+/** A peer with the whole file uploads whole pieces for a mean time of 0.8 s. */
 const passOn = {
   afterDownload: 'linger',
   meanLinger: 0.8,
@@ -27,7 +27,7 @@ const passOn = {
   regularSlots: 0,
   optimisticSlots: 1,
 } as const
-/** How often the missing piece is sent in a second, when each who gets it passes it on 1 / (e^(1 / .8) - 1) times. */
+/** Uploads of the missing piece per second, when each receiver passes it on 1 / (e^(1 / .8) - 1) times. */
 const helped = 1 / (1 - 1 / math.expm1(1 / 0.8))
 
 const claim = claimsWith({ source: hajek, run: { warmUp: 50, horizon: 450, replications: 10 } })
@@ -48,7 +48,7 @@ const pipelined = (pipeline: number, sentence: string): Claim =>
     .run({ horizon: 1000, replications: 3 })
     .gives({ makespan: theory.pipelinedTime({ blocks: 64, pipeline, service: 0.125, roundTrip: 0.5 }) })
 
-/** Arrivals at 0.1/s of a file that a contributor needs 800 s to send, with the upload of two more from the start. */
+/** Arrivals at 0.1/s; a contributor needs 800 s to send the file, and the initial seed equals two contributors. */
 const open = {
   arrivals: 'poisson',
   arrivalRate: 0.1,
@@ -60,12 +60,12 @@ const open = {
 } as const
 const shared = (freeRiderShare: number): number =>
   theory.contributorTime({ arrivalRate: 0.1, upload: 0.00125, originUpload: 0.0025 }, freeRiderShare)
-const busy = 'the balance takes every uplink as used; a newcomer waits for a slot and its first piece'
+const busy = 'the balance assumes that every uplink is busy; a newcomer waits for a slot and its first piece'
 
 export const mechanismClaims: readonly Claim[] = [
-  pipelined(1, 'A block that is asked for when the last has arrived waits a round trip each time.'),
-  pipelined(3, 'Three requests at a time fill three fifths of a link on which five blocks fit into the round trip.'),
-  pipelined(5, 'Five requests at a time keep a link busy when a round trip takes as long as four blocks.'),
+  pipelined(1, 'Without pipelining, every block waits for a full round trip.'),
+  pipelined(3, 'Three outstanding requests use 60 % of a link that needs five to stay busy.'),
+  pipelined(5, 'Five outstanding requests keep a link busy when a round trip takes as long as four blocks.'),
   claim('A swarm that lacks one piece grows when peers arrive faster than the seed sends pieces.')
     .with({ ...club, arrivalRate: 1.5 })
     .precision(0.2)
@@ -74,20 +74,20 @@ export const mechanismClaims: readonly Claim[] = [
     .with({ ...club, arrivalRate: 0.5 })
     .precision(0.2)
     .gives({ growth: -0.5 }),
-  claim('Peers that pass on less than half a piece each, when they have all, make a swarm recover that would grow.')
+  claim('Lingering peers that upload less than half a piece each stabilise a swarm that would otherwise grow.')
     .from(zhu)
     .with({ ...club, ...passOn, arrivalRate: 1.2 })
     .run({ warmUp: 50, horizon: 500, replications: 14 })
     .precision(0.25)
     .gives({ growth: 1.2 - helped }),
-  claim('Where leechers serve anybody, a free rider has the file as soon as those who upload, and makes all wait.')
+  claim('With random unchoking, free riders finish as fast as contributors and slow everyone down.')
     .from('Conservation of bits and Little: theory.ts, contributorTime')
     .with({ ...open, freeRiderShare: 0.3, leecherChoking: 'random' })
     .run({ warmUp: 4000, horizon: 9000, replications: 6 })
     .precision(0.08)
     .tolerance({ relative: 0.08, reason: busy })
     .gives({ contributorTime: shared(0.3), freeRiderTime: shared(0.3) }),
-  claim('Tit-for-tat does not shorten the time of contributors as long as free riders come to an end at all.')
+  claim('Tit-for-tat does not shorten the download time of contributors as long as free riders eventually finish.')
     .from('Conservation of bits and Little: theory.ts, contributorTime')
     .with({ ...open, freeRiderShare: 0.1, snubAfter: 60 })
     .run({ warmUp: 10_000, horizon: 16_000, replications: 5 })

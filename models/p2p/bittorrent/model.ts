@@ -31,11 +31,11 @@ export default defineModel({
     if (p.fastShare + p.slowShare > 1)
       return `fastShare + slowShare is ${p.fastShare + p.slowShare}: expected at most 1.`
     if (p.regularSlots + p.optimisticSlots === 0)
-      return 'regularSlots and optimisticSlots are both 0: nobody would upload.'
+      return 'regularSlots and optimisticSlots are both 0: no peer would upload.'
     if (p.oneClub > 0 && (p.arrivals !== 'poisson' || p.pieces === 1))
       return `oneClub is ${p.oneClub}, with arrivals=${p.arrivals} and ${p.pieces} pieces: expected 0, or poisson and 2 pieces or more.`
     if (p.transferUnit === 'piece' && p.roundTrip > 0)
-      return `roundTrip is ${p.roundTrip} s: only requests for blocks take time, so set transferUnit=block.`
+      return `roundTrip is ${p.roundTrip} s, but applies only to block requests: set transferUnit=block.`
     if (p.roundTrip >= p.chokeInterval)
       return `roundTrip is ${p.roundTrip} s and chokeInterval ${p.chokeInterval} s: expected a shorter round trip, or nothing arrives before the next choke.`
     return undefined
@@ -53,7 +53,7 @@ export default defineModel({
       swarm.settle()
       ledger.reset()
     })
-    // Nothing limits what a seed downloads, because it downloads nothing.
+    // The downlink of a seed is irrelevant: it downloads nothing.
     for (let i = 0; i < p.initialSeeds; i++)
       swarm.join(Role.origin, Speed.typical, { up: p.seedUpload, down: p.seedUpload })
     population.start()

@@ -7,8 +7,8 @@ import type { Tables } from './tables.ts'
 import type { Tracker } from './tracker.ts'
 
 /**
- * Who gets to know whom: what the tracker is asked for, and what a connection that begins or ends means to both ends.
- * @param couldServe told of a peer with a free slot that has got a new neighbour
+ * Neighbour management: tracker requests, and opening and closing connections.
+ * @param couldServe called for a peer with a free slot that has a new neighbour
  */
 export function makeNeighbourhood(
   tables: Tables & { readonly choker: Choker },

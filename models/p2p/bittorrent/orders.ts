@@ -1,24 +1,24 @@
-/** What a peer asks those for that serve it, and has sent: whole pieces, or blocks of them. */
+/** The requests of peers to their uploaders, for whole pieces or for blocks. */
 export interface Orders {
-  /** The half has just got a slot: asks for something and has it sent. There must be something to ask for. */
+  /** Starts requesting on a half that has just been unchoked. There must be something to request. */
   begin(half: number): void
   /**
-   * What was on its way has arrived.
+   * What was in flight has arrived.
    * @returns the piece that is complete by it, -1 when none is
    */
   arrived(half: number): number
-  /** After an arrival: asks for more and has it sent. False when there is nothing; then `stop` the half. */
+  /** Requests more after an arrival. False if there is nothing left; then `stop` the half. */
   proceed(half: number): boolean
-  /** Gives up what has been asked for on a half but is not on its way; returns as `stop` does. */
+  /** Cancels the requests on a half that are not yet in flight; returns as `stop` does. */
   refuse(half: number): boolean
   /**
-   * Gives up all that has been asked for on a half, on its way or not.
-   * @param arrived whether what was on its way has just arrived
-   * @returns whether the receiver now lacks something that it had asked for
+   * Cancels all requests on a half, in flight or not.
+   * @param arrived whether the data in flight has just arrived
+   * @returns whether the receiver must request something again
    */
   stop(half: number, arrived: boolean): boolean
   /** Halves that have nothing left to wait for, because others sent it: `stop` them. Emptied by the reader. */
   readonly done: number[]
-  /** Whether a half with a slot may have nothing on its way, because what it has asked for takes a round trip. */
+  /** Whether an unchoked half may be idle because requests take a round trip. */
   readonly pauses: boolean
 }

@@ -10,7 +10,7 @@ testCombinations(model, {
   ],
   refuses: [
     [{ fastShare: 0.5, slowShare: 0.6 }, 'expected at most 1'],
-    [{ regularSlots: 0, optimisticSlots: 0 }, 'nobody would upload'],
+    [{ regularSlots: 0, optimisticSlots: 0 }, 'no peer would upload'],
     [{ oneClub: 5, arrivals: 'poisson', pieces: 1 }, 'expected 0, or poisson and 2 pieces'],
     [{ oneClub: 5, pieces: 2 }, 'expected 0, or poisson'],
     [{ transferUnit: 'piece', roundTrip: '100ms' }, 'set transferUnit=block'],

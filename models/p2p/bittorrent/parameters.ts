@@ -11,123 +11,125 @@ import {
   share,
 } from '../../definition.ts'
 
-/** What goes in: the file, the crowd, its links, and the rules of the protocol. */
+/** The file, the leechers, their links, and the rules of the protocol. */
 export const parameters = {
   distribution: choice(
     ['swarm', 'client-server'],
-    'Everybody uploads, or only the initial seeds do, to all leechers at once.',
+    'Who uploads: all peers (swarm), or only the initial seeds, to all leechers at once (client-server).',
   ),
   fileSize: bytes('102.4MB', 'Size of the file, F.', { min: 1 }),
-  pieces: count(400, 'pieces', 'Equal pieces the file is cut into.', { max: 65_535 }),
+  pieces: count(400, 'pieces', 'Number of equal pieces that the file is split into.', { max: 65_535 }),
 
   arrivals: choice(
     ['flash-crowd', 'poisson'],
-    'A given number of leechers at the start, or a Poisson process until the horizon.',
+    'Arrivals of leechers (downloading peers): a flash crowd at the start, or a Poisson process.',
   ),
-  leechers: count(100, 'leechers', 'Size of the flash crowd, N.'),
-  joinWindow: duration(0, 'The flash crowd joins at random times within this window.'),
-  arrivalRate: rate(0.1, 'Rate of Poisson arrivals, lambda.'),
+  leechers: count(100, 'leechers', 'Number of leechers (downloading peers) in the flash crowd, N.'),
+  joinWindow: duration(0, 'Period within which the leechers of the flash crowd join, at uniformly random times.'),
+  arrivalRate: rate(0.1, 'Poisson arrival rate of leechers (downloading peers), lambda.'),
   oneClub: count(
     0,
     'leechers',
-    'Leechers that are there when Poisson arrivals begin, and lack the first piece alone: the one club.',
+    'Number of leechers present at the start that lack only the first piece (the "one club"); Poisson arrivals only.',
     { min: 0 },
   ),
   afterDownload: choice(
     ['leave', 'linger', 'stay'],
-    'What a leecher does when it has the file: leave at once, seed for an exponential time, or seed for ever.',
+    'What a peer does after its download: leave at once, seed for an exponential time (linger), or seed for ever (stay).',
   ),
   departure: choice(
     ['at-once', 'uploads-end'],
-    'A leecher that leaves with the file breaks its uploads off, or offers its last piece to whom it serves and lets the pieces on their way arrive.',
+    'How a finished leecher leaves: it aborts its uploads, or announces its last piece and completes the pieces in flight.',
   ),
-  meanLinger: duration('10min', 'Mean time a finished peer seeds when it lingers, 1/gamma.', { above: 0 }),
-  abortRate: rate(0, 'Rate at which each leecher gives up, theta.', { min: 0 }),
+  meanLinger: duration('10min', 'Mean time a peer keeps seeding after its download, 1/gamma.', { above: 0 }),
+  abortRate: rate(0, 'Rate at which each leecher aborts its download, theta.', { min: 0 }),
 
-  initialSeeds: count(1, 'seeds', 'Peers that have the file from the start and stay.'),
-  seedUpload: bandwidth('6Mbps', 'Uplink of each initial seed, us.'),
-  upload: bandwidth('400kbps', 'Uplink of a typical leecher, u; 0 is a free rider.', { min: 0 }),
-  download: bandwidth('1500kbps', 'Downlink of a typical leecher, d.'),
-  fastShare: share(0, 'Fraction of the leechers that have fast links.'),
-  fastUpload: bandwidth('3Mbps', 'Uplink of a fast leecher.', { min: 0 }),
-  fastDownload: bandwidth('6Mbps', 'Downlink of a fast leecher.'),
-  slowShare: share(0, 'Fraction of the leechers that have slow links.'),
-  slowUpload: bandwidth('128kbps', 'Uplink of a slow leecher.', { min: 0 }),
-  slowDownload: bandwidth('784kbps', 'Downlink of a slow leecher.'),
+  initialSeeds: count(1, 'seeds', 'Number of peers that have the whole file from the start and never leave.'),
+  seedUpload: bandwidth('6Mbps', 'Upload bandwidth of each initial seed, us.'),
+  upload: bandwidth('400kbps', 'Upload bandwidth of a typical leecher, u; 0 makes it a free rider.', { min: 0 }),
+  download: bandwidth('1500kbps', 'Download bandwidth of a typical leecher, d.'),
+  fastShare: share(0, 'Fraction of leechers with fast links (fastUpload, fastDownload).'),
+  fastUpload: bandwidth('3Mbps', 'Upload bandwidth of a fast leecher.', { min: 0 }),
+  fastDownload: bandwidth('6Mbps', 'Download bandwidth of a fast leecher.'),
+  slowShare: share(0, 'Fraction of leechers with slow links (slowUpload, slowDownload).'),
+  slowUpload: bandwidth('128kbps', 'Upload bandwidth of a slow leecher.', { min: 0 }),
+  slowDownload: bandwidth('784kbps', 'Download bandwidth of a slow leecher.'),
   freeRiderShare: share(
     0,
-    'Fraction of the leechers, whatever their links, that upload nothing and leave as soon as they have the file.',
+    'Fraction of leechers that are free riders: they upload nothing and leave as soon as they have the file.',
   ),
 
   bandwidth: choice(
     ['uplink-share', 'equal-share', 'max-min'],
-    'Rates: max-min fair over all links; or uplinks split equally, and downlinks max-min fair among what they are offered (uplink-share) or split equally too (equal-share).',
+    'Bandwidth sharing: uplinks split equally and downlinks max-min fairly (uplink-share), both split equally (equal-share), or max-min fair over all links (max-min).',
   ),
   pieceSelection: choice(
     ['rarest', 'random', 'in-order'],
-    'The piece to ask for next: the one fewest neighbours have, any, or the first.',
+    'Which piece a peer requests next: the rarest among its neighbours, a random one, or the first it lacks.',
   ),
   strictPriority: boolean({
     default: true,
-    doc: 'A piece that has been begun is finished before another one is begun.',
+    doc: 'Whether a peer finishes a partly downloaded piece before it starts another.',
   }),
-  randomFirst: count(4, 'pieces', 'Pieces picked at random before rarest first sets in.', { min: 0 }),
+  randomFirst: count(4, 'pieces', 'Number of pieces a new peer picks at random before using rarest first.', { min: 0 }),
   transferUnit: choice(
     ['piece', 'block'],
-    'What is asked for and moves as a whole: a piece, from one neighbour; or a block, so that several neighbours send parts of one piece.',
+    'Unit of transfer: a whole piece from one neighbour, or a block, so that several neighbours can send parts of a piece.',
   ),
-  blocksPerPiece: count(16, 'blocks', 'Equal blocks a piece is cut into; transferUnit=block only.', { max: 65_535 }),
+  blocksPerPiece: count(16, 'blocks', 'Number of blocks per piece; transferUnit=block only.', { max: 65_535 }),
   pipeline: count(
     5,
     'requests',
-    'Blocks that a peer has asked each neighbour for and not yet received; transferUnit=block only.',
+    'Maximum number of outstanding block requests per neighbour; transferUnit=block only.',
     { max: 1000 },
   ),
-  roundTrip: duration(0, 'Time from asking for a block until its first bit can arrive; transferUnit=block only.'),
+  roundTrip: duration(0, 'Round-trip time from requesting a block to its first bit; transferUnit=block only.'),
   endGame: boolean({
     default: true,
-    doc: 'When all blocks that a peer lacks have been asked for, it asks others for them too, and cancels when one arrives; transferUnit=block only.',
+    doc: 'End-game mode: once all missing blocks are requested, a peer also requests them from other neighbours and cancels duplicates; transferUnit=block only.',
   }),
   seedChoking: choice(
     ['fastest', 'round-robin'],
-    'Whom a seed serves: who downloads fastest from it (original), or everybody in turn (mainline 4).',
+    'Which peers a seed uploads to: the fastest downloaders (original client), or all in turn (mainline 4).',
   ),
   leecherChoking: choice(
     ['rate', 'pairwise', 'random'],
-    'Whom a leecher serves: who sends it most; the same, but nobody gets more than pairwiseCredit ahead of what it sent; or anybody.',
+    'Which neighbours a leecher uploads to: those that send it most (rate, tit-for-tat), likewise but limited by pairwiseCredit (pairwise), or random ones.',
   ),
   pairwiseCredit: amount(
     2,
     'pieces',
-    'A leecher sends a neighbour so many pieces more than it has received from it, at most; leecherChoking=pairwise only.',
+    'Maximum number of pieces a leecher sends a neighbour beyond what it received from it; leecherChoking=pairwise only.',
     { above: 0 },
   ),
   snubAfter: duration(
     'unlimited',
-    'A neighbour that has sent a leecher nothing for so long gets no regular slot of it; clients take 60 s.',
+    'Anti-snubbing: a neighbour that has sent nothing for this long gets no regular upload slot; real clients use 60 s.',
     { above: 0 },
   ),
-  smartSeed: boolean('Initial seeds repeat no piece before each has sent all of them once.'),
-  regularSlots: count(4, 'slots', 'Uploads to the best neighbours, k.', { min: 0 }),
-  optimisticSlots: count(1, 'slots', 'Uploads to random other neighbours.', { min: 0 }),
-  chokeInterval: duration('10s', 'Time between two choices of whom to serve.', { above: 0 }),
+  smartSeed: boolean('Whether an initial seed sends every piece once before it repeats any.'),
+  regularSlots: count(4, 'slots', 'Number of upload slots a peer gives to its best neighbours, k.', { min: 0 }),
+  optimisticSlots: count(1, 'slots', 'Number of upload slots for optimistic unchokes of random neighbours.', {
+    min: 0,
+  }),
+  chokeInterval: duration('10s', 'Time between choke rounds, in which a peer picks whom to upload to.', { above: 0 }),
   chokeAt: choice(
     ['piece-end', 'at-once', 'leechers-at-once'],
-    'A choke lets the piece (or block) on its way arrive, or interrupts it at once, or does so unless a seed chokes; the rest of an interrupted piece is resumed later, an interrupted block is lost.',
+    'When a choke stops an upload: after the current piece or block, at once, or at once for leechers only. An interrupted piece is resumed later; an interrupted block is lost.',
   ),
   rateCount: choice(
     ['continuous', 'by-piece'],
-    'Bits count for the rate of a neighbour as they move, or by whole pieces: sent ones when they begin, received ones at their end.',
+    'How the rate of a neighbour is measured for choking: continuously, or in whole pieces (sent ones count when they start, received ones when they end).',
   ),
-  optimisticRounds: count(3, 'rounds', 'Choke rounds between two rotations of the optimistic slots.'),
-  trackerList: count(50, 'peers', 'Random peers the tracker names when asked.'),
-  minNeighbours: count(20, 'peers', 'With fewer neighbours a peer asks the tracker again.', { min: 0 }),
-  maxNeighbours: count(80, 'peers', 'Largest number of neighbours, d.', { max: 65_534 }),
+  optimisticRounds: count(3, 'rounds', 'Number of choke rounds between rotations of the optimistic unchokes.'),
+  trackerList: count(50, 'peers', 'Number of random peers that the tracker returns per request.'),
+  minNeighbours: count(20, 'peers', 'Number of neighbours below which a peer asks the tracker for more.', { min: 0 }),
+  maxNeighbours: count(80, 'peers', 'Maximum number of neighbours of a peer, d.', { max: 65_534 }),
 }
 
 export type BitTorrent = Resolved<typeof parameters>
 
-/** Which of them have an effect only with others. */
+/** Parameters that have an effect only for certain values of others. */
 export const dependsOn = {
   leechers: { arrivals: 'flash-crowd' },
   joinWindow: { arrivals: 'flash-crowd' },

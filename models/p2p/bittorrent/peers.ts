@@ -1,9 +1,6 @@
 import { enlarge } from '../../shared/overlay/growing.ts'
 
-/**
- * What a peer is. An origin is an initial seed: it has the whole file from the start and never leaves. One that is
- * leaving has the whole file, is known to nobody but those it still sends a piece to, and begins no more.
- */
+/** Role of a peer. An origin is an initial seed and never leaves. A leaving peer only finishes its current uploads. */
 export const Role = { leecher: 0, seed: 1, origin: 2, leaving: 3 } as const
 export type Role = (typeof Role)[keyof typeof Role]
 
@@ -17,10 +14,7 @@ export interface Links {
   readonly down: number
 }
 
-/**
- * State of the peers, one column per attribute, indexed by peer id. Ids are small integers and are used again after a
- * peer has left, so that memory follows the swarm's size and not the number of arrivals.
- */
+/** Peer state in columns indexed by peer id. Ids are reused, so memory follows swarm size, not total arrivals. */
 export class Peers {
   /** Rows allocated; every other table with a row per peer follows it. */
   capacity = 64
@@ -51,7 +45,7 @@ export class Peers {
   private next = 0
   private readonly followers: ((capacity: number) => void)[] = []
 
-  /** Has `resize` called now and whenever the number of rows grows. */
+  /** Calls `resize` now and whenever the number of rows grows. */
   follow(resize: (capacity: number) => void): void {
     this.followers.push(resize)
     resize(this.capacity)
@@ -72,7 +66,7 @@ export class Peers {
     return peer
   }
 
-  /** Gives the id of a peer that has left back. */
+  /** Frees the id of a peer that has left. */
   remove(peer: number): void {
     this.present[peer] = 0
     this.free.push(peer)

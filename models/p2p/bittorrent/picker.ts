@@ -2,7 +2,7 @@ import type { RandomStream } from '../../../engine/index.ts'
 import type { Pieces } from './pieces.ts'
 import type { Rules } from './derived-parameters.ts'
 
-/** Chooses the piece that is asked for next. */
+/** Chooses the piece that is requested next. */
 export class Picker {
   private readonly pieces: Pieces
   private readonly rules: Rules
@@ -32,7 +32,7 @@ export class Picker {
     return rarest || smart ? this.least(sender, receiver, rarest, smart) : this.any(sender, receiver)
   }
 
-  /** `sender` is asked for a piece, or a block of it; or will not send it. */
+  /** Counts a request to `sender` for a piece or one of its blocks (1), or its cancellation (-1). */
   countSent(sender: number, piece: number, change: 1 | -1): void {
     if (this.isSmart(sender)) this.timesSent[sender * this.pieces.count + piece]! += change
   }

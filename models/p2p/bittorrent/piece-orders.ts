@@ -2,13 +2,13 @@ import type { Orders } from './orders.ts'
 import type { Picker } from './picker.ts'
 import type { Tables } from './tables.ts'
 
-/** Whole pieces: a peer asks each neighbour that serves it for one at a time, and nobody for what another one sends. */
+/** Whole pieces: one request at a time per uploader, and never the same piece from two. */
 export function pieceOrders(
   { connections, pieces, transfers }: Omit<Tables, 'peers'>,
   picker: Picker,
   pieceBits: number,
 ): Orders {
-  /** Has the next piece sent; false when there is none. @param follows whether another one has just arrived */
+  /** Starts the next piece; false if there is none. @param follows whether another one has just arrived */
   function ask(half: number, follows: boolean): boolean {
     const sender = connections.end[half ^ 1]!
     const receiver = connections.end[half]!

@@ -1,13 +1,10 @@
 import { enlarge } from '../../shared/overlay/growing.ts'
 import type { Peers } from './peers.ts'
 
-/** In place of an availability: more than a peer can have neighbours. */
+/** Marks a held piece in `availability`: more than the maximum number of neighbours. */
 export const HELD = 65_535
 
-/**
- * Which peer has which piece. Three bitfields per peer (one row of 32-bit words each) and, for pieces that were
- * interrupted half-way, how much of them is missing.
- */
+/** Pieces by peer: three bitfields (rows of 32-bit words), and the amount missing of each interrupted piece. */
 export class Pieces {
   readonly count: number
   private readonly endGame: boolean
@@ -15,19 +12,19 @@ export class Pieces {
   readonly words: number
   /** Pieces held. */
   have = new Uint32Array(0)
-  /** Pieces held or on their way from somebody: nothing of them is left to ask for. */
+  /** Pieces held or fully requested. */
   taken = new Uint32Array(0)
-  /** Pieces begun of which something is left to ask for: interrupted ones, or some of whose blocks have been asked for. */
+  /** Started pieces that are not fully requested: interrupted, or with only some blocks requested. */
   begun = new Uint32Array(0)
   /** Bits, or blocks, missing of a begun piece, `peer * count + piece`. */
   missing = new Float64Array(0)
-  /** Number of pieces held, and of pieces all of which is on its way or asked for, by peer. */
+  /** Number of pieces held, and of pieces all of which is in flight or requested, by peer. */
   held = new Int32Array(0)
   private inFlight = new Int32Array(0)
   /** Neighbours that hold the piece, `peer * count + piece`; `HELD` where the peer holds it itself. */
   availability = new Uint16Array(0)
 
-  /** @param endGame whether what is on its way is asked for again when nothing else is left to ask for */
+  /** @param endGame whether requests are duplicated once everything has been requested */
   constructor(peers: Peers, count: number, endGame: boolean) {
     this.count = count
     this.endGame = endGame
@@ -69,10 +66,7 @@ export class Pieces {
     return this.held[peer] === this.count
   }
 
-  /**
-   * Whether `receiver` lacks a piece of `sender` that is not on its way already; in the end-game, whether it lacks a
-   * piece of `sender`.
-   */
+  /** Whether `receiver` lacks a piece of `sender` that is not in flight; in the end-game, any piece of `sender`. */
   couldServe(sender: number, receiver: number): boolean {
     const { words, have } = this
     const unwanted = this.endGame && this.inEndGame(receiver) ? have : this.taken
@@ -82,13 +76,13 @@ export class Pieces {
     return false
   }
 
-  /** Whether a peer has begun a piece and not yet asked for all of it. */
+  /** Whether a peer has begun a piece and not yet requested all of it. */
   isBegun(peer: number, piece: number): boolean {
     return (this.begun[peer * this.words + (piece >>> 5)]! & (1 << (piece & 31))) !== 0
   }
 
   /**
-   * The piece is on its way to `peer`.
+   * The piece is in flight to `peer`.
    * @param whole bits of a whole piece
    * @returns bits still to be sent
    */
@@ -98,18 +92,18 @@ export class Pieces {
     return bits
   }
 
-  /** The piece is no longer on its way; what has arrived of it is kept. */
+  /** The piece is no longer in flight; what has arrived of it is kept. */
   interrupt(peer: number, piece: number, missing: number): void {
     this.askedInPart(peer, piece)
     this.missing[peer * this.count + piece] = missing
   }
 
-  /** A part of the piece is asked for, and a part is not. */
+  /** A part of the piece is requested, and a part is not. */
   begin(peer: number, piece: number): void {
     this.begun[peer * this.words + (piece >>> 5)]! |= 1 << (piece & 31)
   }
 
-  /** What was left of a piece has been asked for. */
+  /** What was left of a piece has been requested. */
   askedWhole(peer: number, piece: number): void {
     const word = peer * this.words + (piece >>> 5)
     this.begun[word]! &= ~(1 << (piece & 31))
@@ -117,7 +111,7 @@ export class Pieces {
     this.inFlight[peer]!++
   }
 
-  /** Of a piece that had been asked for as a whole, a part will not come. */
+  /** Part of a fully requested piece has been cancelled. */
   askedInPart(peer: number, piece: number): void {
     const word = peer * this.words + (piece >>> 5)
     this.taken[word]! &= ~(1 << (piece & 31))
@@ -125,12 +119,12 @@ export class Pieces {
     this.inFlight[peer]!--
   }
 
-  /** Nothing of a begun piece is there or asked for any more. */
+  /** Nothing of a begun piece is there or requested any more. */
   forget(peer: number, piece: number): void {
     this.begun[peer * this.words + (piece >>> 5)]! &= ~(1 << (piece & 31))
   }
 
-  /** Whether all that a peer lacks has been asked for. */
+  /** Whether all that a peer lacks has been requested. */
   inEndGame(peer: number): boolean {
     return this.held[peer]! + this.inFlight[peer]! === this.count && this.inFlight[peer]! > 0
   }
@@ -143,10 +137,7 @@ export class Pieces {
     this.held[peer]!++
   }
 
-  /**
-   * Counts the pieces `sender` has and `receiver` lacks, and adds `change` to their availability at `receiver`: what a
-   * new neighbour (+1) or the loss of one (-1) means.
-   */
+  /** Counts the pieces `sender` has and `receiver` lacks, and adds `change` (+1 or -1) to their availability. */
   countNews(sender: number, receiver: number, change: number): number {
     const { words, have, availability } = this
     const base = receiver * this.count

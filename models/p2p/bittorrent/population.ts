@@ -5,7 +5,7 @@ import { Role, Speed } from './peers.ts'
 import type { Swarm } from './swarm.ts'
 import { distributionBound } from './theory.ts'
 
-/** Has leechers join, give up, complete and depart. A flash crowd ends the simulation with its last leecher. */
+/** Makes leechers join, abort, complete and depart. A flash crowd ends the simulation with its last leecher. */
 export function makePopulation(sim: Simulation, crowd: BitTorrent, swarm: Swarm, ledger: Ledger) {
   /** Leechers so far, the upload rate of them all, and their slowest downlink, bit/s. */
   const joined = { count: 0, uploads: 0, slowest: Infinity }
@@ -51,13 +51,13 @@ export function makePopulation(sim: Simulation, crowd: BitTorrent, swarm: Swarm,
     departureEvent[peer] = sim.schedule(lingering.exponential(crowd.meanLinger), () => leave(peer))
   }
 
-  /** The least makespan of the flash crowd as it has turned out; undefined before all have joined or when some gave up. */
+  /** Lower bound on the makespan of the actual flash crowd; undefined before all have joined or with aborts. */
   function lowerBound(fileBits: number, serverRate: number): number | undefined {
     if (joined.count < crowd.leechers || crowd.abortRate > 0) return undefined
     return distributionBound({ fileBits, serverRate, clients: joined.count }, joined.uploads, joined.slowest)
   }
 
-  /** Has some join, each without all pieces, or without one only. */
+  /** Admits `count` leechers that lack all pieces, or only the piece `lacking`. */
   function admit(count: number, lacking = -1): void {
     for (let i = 0; i < count; i++) join(lacking)
     swarm.settleUp()

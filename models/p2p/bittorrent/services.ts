@@ -4,10 +4,10 @@ import type { Orders } from './orders.ts'
 import { Slot } from './slots.ts'
 import type { Tables } from './tables.ts'
 
-/** Who is being served: services begin and end on halves, and slots that become free are filled at the end of an event. */
+/** Starts and ends uploads on halves; freed slots are filled at the end of an event. */
 export function makeServices(sim: Simulation, tables: Tables & { readonly choker: Choker }, orders: Orders) {
   const { peers, connections, pieces, transfers, choker } = tables
-  /** Peers that may have a slot to fill, and peers that somebody with a free slot could serve now. */
+  /** Peers that may have a slot to fill, and peers that a neighbour with a free slot could serve now. */
   const idle: number[] = []
   const waiting: number[] = []
 
@@ -16,12 +16,12 @@ export function makeServices(sim: Simulation, tables: Tables & { readonly choker
     idle.push(peer)
   }
 
-  /** Somebody with a free slot may have something for a peer. */
+  /** A neighbour with a free slot may have something for a peer. */
   function mayBeServed(peer: number): void {
     waiting.push(peer)
   }
 
-  /** Fills free slots: the last thing in an event but for the rates. */
+  /** Fills free slots: the last step of an event before rates are updated. */
   function fill(): void {
     const { present } = peers
     for (const peer of waiting) if (present[peer] === 1) findServers(peer)
@@ -36,13 +36,13 @@ export function makeServices(sim: Simulation, tables: Tables & { readonly choker
     orders.begin(half)
   }
 
-  /** From now on a neighbour is sent no more than what is on its way; or, when `closed` is false, as before. */
+  /** Chokes a neighbour after the data in flight or, if `closed` is false, undoes that. */
   function close(half: number, closed: boolean): void {
     choker.closing[half] = closed ? 1 : 0
     if (closed && orders.refuse(half)) waiting.push(connections.end[half]!)
   }
 
-  /** What was on its way has arrived, and nothing follows: the slot is free. */
+  /** What was in flight has arrived, and nothing follows: the slot is free. */
   function end(half: number): void {
     const { end } = connections
     if (orders.stop(half, true)) waiting.push(end[half]!)
@@ -50,7 +50,7 @@ export function makeServices(sim: Simulation, tables: Tables & { readonly choker
     idle.push(end[half ^ 1]!)
   }
 
-  /** Ends a service before what is on its way has arrived. */
+  /** Ends a service before what is in flight has arrived. */
   function interrupt(half: number): void {
     orders.stop(half, false)
     choker.vacate(half)
@@ -58,8 +58,8 @@ export function makeServices(sim: Simulation, tables: Tables & { readonly choker
   }
 
   /**
-   * Ends the services of a peer that have nothing on its way, because what was asked for takes a round trip.
-   * @param kept the first entries of `choker.chosen` go on
+   * Ends the uploads of a peer that are idle while a request makes its round trip.
+   * @param kept this many first entries of `choker.chosen` continue
    */
   function interruptPaused(peer: number, kept: number): void {
     if (!orders.pauses) return
@@ -70,7 +70,7 @@ export function makeServices(sim: Simulation, tables: Tables & { readonly choker
     }
   }
 
-  /** Ends the services to a peer that have nothing on its way. */
+  /** Ends the idle uploads to a peer. */
   function dropPaused(peer: number): void {
     if (!orders.pauses) return
     const list = connections.lists[peer]!
@@ -82,7 +82,7 @@ export function makeServices(sim: Simulation, tables: Tables & { readonly choker
     }
   }
 
-  /** Serves those who are next, until no slot is free or nobody could use it. */
+  /** Unchokes the next candidates until no slot is free or none could use it. */
   function fillSlots(peer: number): void {
     for (let slot = choker.freeSlot(peer); slot !== Slot.none; slot = choker.freeSlot(peer)) {
       const half = choker.successor(peer, slot)

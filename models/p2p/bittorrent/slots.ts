@@ -10,7 +10,7 @@ export type Slot = (typeof Slot)[keyof typeof Slot]
 export class Slots {
   /** Which slot a half occupies. */
   slot = new Uint8Array(0)
-  /** 1 where a half has been choked and gives its slot back when the piece on its way has arrived. */
+  /** 1 where a half has been choked and gives its slot back when the piece in flight has arrived. */
   closing = new Uint8Array(0)
   /** When a half was last given a slot, s. */
   protected unchokedAt = new Float64Array(0)

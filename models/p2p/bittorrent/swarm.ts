@@ -14,25 +14,22 @@ import type { Rules } from './derived-parameters.ts'
 import { makeServices, type Services } from './services.ts'
 import { Slot } from './slots.ts'
 import { makeTracker, type Tracker } from './tracker.ts'
-import type { Told, Transfers } from './transfers.ts'
+import type { TransferCallbacks, Transfers } from './transfers.ts'
 
-/** Who is told what happens in a swarm. */
+/** Callbacks for what happens in a swarm. */
 export interface Observer {
   /** The last piece has arrived. Now the peer either leaves or becomes a seed: call one of the two. */
   completed(peer: number): void
-  /** Bits have been uploaded; told at irregular times, see `Swarm.settle`. */
+  /** Reports uploaded bits, at irregular times: see `Swarm.settle`. */
   readonly moved: (sender: number, bits: number) => void
-  /** Bits have been received in vain. */
+  /** Reports wasted bits. */
   readonly wasted: (bits: number) => void
 }
 
 /** Slots of a server, which has no choke rounds: more than there can be clients. */
 const UNLIMITED = 1_000_000_000
 
-/**
- * The swarm: who joins and leaves, who is told what, who serves whom. Each event ends with `settleUp`, which fills the
- * slots that have become free and then adapts the rates.
- */
+/** Joins, departures and uploads. Each event ends with `settleUp`, which fills freed slots and updates the rates. */
 export class Swarm {
   readonly peers = new Peers()
   readonly connections = new Connections(this.peers)
@@ -54,11 +51,11 @@ export class Swarm {
     this.rules = rules
     this.observer = observer
     this.pieces = new Pieces(this.peers, rules.pieces, rules.endGame)
-    const told: Told = { arrived: (half) => this.arrived(half), moved: observer.moved }
+    const callbacks: TransferCallbacks = { arrived: (half) => this.arrived(half), moved: observer.moved }
     this.transfers =
       rules.bandwidth === 'max-min'
-        ? new MaxMinTransfers(sim, this.peers, this.connections, told)
-        : new LastMileTransfers(sim, this.peers, this.connections, told, rules.bandwidth === 'equal-share')
+        ? new MaxMinTransfers(sim, this.peers, this.connections, callbacks)
+        : new LastMileTransfers(sim, this.peers, this.connections, callbacks, rules.bandwidth === 'equal-share')
     const choice = sim.stream('piece choice')
     const picker = new Picker(this.pieces, rules, choice)
     this.orders =
@@ -116,18 +113,18 @@ export class Swarm {
     this.peers.role[peer] = Role.seed
     this.giveSlots(peer)
     this.choker.becomeSeed(peer)
-    // Two complete peers have nothing to tell each other: the connection is worth more to somebody else.
+    // Two seeds have nothing to exchange, so the connection is freed for others.
     const list = lists[peer]!
     for (let i = degree[peer]! - 1; i >= 0; i--) {
       if (this.pieces.isComplete(end[list[i]!]!)) this.neighbourhood.disconnect(list[i]!)
     }
   }
 
-  /** A leecher that has the whole file goes: at once, or when what it sends has arrived. */
+  /** A finished leecher leaves: at once, or when its current uploads have arrived. */
   depart(peer: number): void {
     if (this.rules.departure === 'at-once') return this.leave(peer)
     const { peers, transfers, connections, services } = this
-    // Whoever it serves has heard of the last piece before it goes.
+    // Announce the last piece to its downloaders before it leaves.
     this.services.fillSlots(peer)
     if (transfers.uploads[peer] === 0) return this.leave(peer)
     this.sim.cancel(peers.roundEvent[peer]!)
@@ -170,7 +167,7 @@ export class Swarm {
     this.transfers.flush()
   }
 
-  /** Tells the observer of everything that has moved until now. */
+  /** Reports all bits moved so far to the observer. */
   settle(): void {
     for (let peer = 0; peer < this.peers.capacity; peer++) this.transfers.settleUploads(peer)
   }

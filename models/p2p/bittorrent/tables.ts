@@ -3,7 +3,7 @@ import type { Peers } from './peers.ts'
 import type { Pieces } from './pieces.ts'
 import type { Transfers } from './transfers.ts'
 
-/** The tables of a swarm that say who knows whom, what each has, and what is on its way. */
+/** The state of a swarm: peers, connections, pieces and transfers in flight. */
 export interface Tables {
   readonly peers: Peers
   readonly connections: Connections

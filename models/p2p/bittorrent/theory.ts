@@ -30,10 +30,7 @@ export function sharedServerTime(arrivalRate: number, fileBits: number, serverRa
   return load < 1 ? service / (1 - load) : undefined
 }
 
-/**
- * Download time of every leecher of a flash crowd, or the mean one of Poisson arrivals, when one server does all the
- * uploading, s; undefined where no closed form applies.
- */
+/** Client-server download time, s: of each leecher of a flash crowd, or the Poisson mean; undefined if not known. */
 export function clientServerDownload(p: BitTorrent): number | undefined {
   if (p.distribution !== 'client-server' || p.initialSeeds !== 1 || p.abortRate > 0) return undefined
   const slowest = Math.min(
@@ -62,7 +59,7 @@ export function clientServerFlashCrowd(p: BitTorrent): number | undefined {
 }
 
 /**
- * No way of distributing the file brings it to everybody sooner, s.
+ * Lower bound on the time to distribute the file to all clients, s.
  * @param uploads upload rates of all clients together, bit/s.
  * @param slowest slowest downlink, bit/s.
  * @source Kurose and Ross, Computer Networking (6th ed. 2013), eq. 2.2: max(F / us, F / dmin, N F / (us + sum u)).
@@ -169,7 +166,7 @@ export function constantSizeState(swarm: OpenSwarm): SteadyState {
 /** One peer that is sent a file block by block over one connection; times in s. */
 export interface BlockTransfer {
   readonly blocks: number
-  /** Blocks asked for and not received, at most. */
+  /** Maximum number of outstanding requests. */
   readonly pipeline: number
   /** Time to send one block. */
   readonly service: number
@@ -178,8 +175,8 @@ export interface BlockTransfer {
 }
 
 /**
- * Time until the last block has arrived, s: the link is never idle when the blocks asked for cover a round trip, else
- * `pipeline` blocks come every round trip and service.
+ * Time until the last block has arrived, s: the link is never idle when the blocks requested cover a round trip, else
+ * `pipeline` blocks arrive per round trip plus service time.
  * @source sliding-window flow control, Stallings, Data and Computer Communications (8th ed. 2007), section 7.1.
  */
 export function pipelinedTime({ blocks, pipeline, service, roundTrip }: BlockTransfer): number {
@@ -189,9 +186,9 @@ export function pipelinedTime({ blocks, pipeline, service, roundTrip }: BlockTra
 }
 
 /**
- * Mean download time when contributors bring what everybody receives and upload all the time, s: arriving files are
- * sent by x contributors and the initial seeds, and x = (1 - f) lambda T. It holds for all who are served alike, and for
- * contributors however little free riders get, as long as these come to an end too.
+ * Mean download time when contributors upload continuously, s: all data is sent by x contributors and the initial
+ * seeds, and x = (1 - f) lambda T. It holds for all peers if they are served equally, and for contributors as long as
+ * free riders eventually finish.
  * @param freeRiderShare f, below 1
  * @source conservation of bits and Little's law.
  */

@@ -1,6 +1,6 @@
 import type { RandomStream } from '../../../engine/index.ts'
 
-/** Knows who is in the swarm and names random members to those who ask. */
+/** Knows the members of the swarm and returns random ones on request. */
 export function makeTracker(stream: RandomStream) {
   /** Members in no particular order, and where each stands there. */
   const members: number[] = []

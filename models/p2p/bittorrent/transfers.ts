@@ -3,17 +3,17 @@ import type { Connections } from './connections.ts'
 import { enlarge } from '../../shared/overlay/growing.ts'
 import type { Peers } from './peers.ts'
 
-/** Who is told of transfers. */
-export interface Told {
+/** Callbacks for transfers. */
+export interface TransferCallbacks {
   /** A piece is complete: must call `proceed` or `stop` for the half. */
   readonly arrived: (half: number) => void
-  /** Bits have moved; all are told, as often as they are counted. */
+  /** Reports all moved bits, whenever they are counted. */
   readonly moved: (sender: number, bits: number) => void
 }
 
-/** Pieces, or blocks of them, on their way, at most one a half-connection, and what has been sent. How fast they go is left to subclasses. */
+/** Pieces or blocks in flight, at most one per half-connection, and the bits sent. Subclasses set the rates. */
 export abstract class Transfers {
-  /** Piece on its way, -1 when the half is idle. */
+  /** Piece in flight, -1 when the half is idle. */
   piece = new Int32Array(0)
   /** The transfers from a peer are `firstOut[peer]`, then `nextOut[half]`, up to -1. */
   nextOut = new Int32Array(0)
@@ -28,23 +28,23 @@ export abstract class Transfers {
   /** Bits of the pieces that were begun on the half, and of those that have arrived, since it was connected. */
   begun = new Float64Array(0)
   delivered = new Float64Array(0)
-  /** 1 where something has been on its way over the half or back since this was last set to 0, by whoever counts. */
-  stirred = new Uint8Array(0)
+  /** 1 where the half or its twin has carried data since the reader last cleared this flag. */
+  recentlyUsed = new Uint8Array(0)
   /** When something last arrived over the half; when it was connected if nothing has, s. */
   lastAt = new Float64Array(0)
   protected readonly sim: Simulation
   protected readonly peers: Peers
   protected readonly connections: Connections
-  private readonly told: Told
+  private readonly callbacks: TransferCallbacks
   private previousOut = new Int32Array(0)
   private previousIn = new Int32Array(0)
   private sent = new Float64Array(0)
 
-  constructor(sim: Simulation, peers: Peers, connections: Connections, told: Told) {
+  constructor(sim: Simulation, peers: Peers, connections: Connections, callbacks: TransferCallbacks) {
     this.sim = sim
     this.peers = peers
     this.connections = connections
-    this.told = told
+    this.callbacks = callbacks
     peers.follow((capacity) => {
       const before = this.firstOut.length
       this.firstOut = enlarge(this.firstOut, capacity).fill(-1, before)
@@ -58,7 +58,7 @@ export abstract class Transfers {
       for (const name of ['nextOut', 'previousOut', 'nextIn', 'previousIn'] as const)
         this[name] = enlarge(this[name], capacity)
       for (const name of ['sent', 'begun', 'delivered', 'lastAt'] as const) this[name] = enlarge(this[name], capacity)
-      this.stirred = enlarge(this.stirred, capacity)
+      this.recentlyUsed = enlarge(this.recentlyUsed, capacity)
     })
   }
 
@@ -90,7 +90,7 @@ export abstract class Transfers {
     this.sent[half] = 0
     this.begun[half] = 0
     this.delivered[half] = 0
-    this.stirred[half] = 0
+    this.recentlyUsed[half] = 0
     this.lastAt[half] = this.sim.now
   }
 
@@ -101,8 +101,8 @@ export abstract class Transfers {
     const receiver = end[half]!
     this.piece[half] = piece
     this.begun[half]! += bits
-    this.stirred[half] = 1
-    this.stirred[half ^ 1] = 1
+    this.recentlyUsed[half] = 1
+    this.recentlyUsed[half ^ 1] = 1
     const out = this.firstOut[sender]!
     this.firstOut[sender] = half
     this.nextOut[half] = out
@@ -154,17 +154,17 @@ export abstract class Transfers {
     for (let half = this.firstOut[peer]!; half >= 0; half = this.nextOut[half]!) this.settle(half)
   }
 
-  /** The piece on its way has arrived, all its bits counted. */
+  /** The piece in flight has arrived, all its bits counted. */
   protected complete(half: number): void {
     this.delivered[half] = this.sent[half]!
     this.lastAt[half] = this.sim.now
-    this.told.arrived(half)
+    this.callbacks.arrived(half)
   }
 
   protected count(half: number, bits: number): void {
     const sender = this.connections.end[half ^ 1]!
     this.sent[half]! += bits
     this.peers.served[sender]! += bits
-    this.told.moved(sender, bits)
+    this.callbacks.moved(sender, bits)
   }
 }

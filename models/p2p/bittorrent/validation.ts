@@ -38,8 +38,8 @@ const claim = claimsWith({ run: { horizon: 10_000, replications: 5 } })
 const slowSeed = (seed: 'smart' | 'plain', seedUpload: string, relative = 0.05): ClaimDraft =>
   claim(
     seed === 'smart'
-      ? `A smart seed of ${seedUpload} leaves uplinks idle only as long as it has not sent the file once.`
-      : `A plain seed of ${seedUpload} that repeats pieces and breaks them off keeps a flash crowd waiting.`,
+      ? `With a smart seed of ${seedUpload}, uplinks are idle only until the seed has sent the file once.`
+      : `A plain seed of ${seedUpload} that repeats and interrupts pieces slows down a flash crowd.`,
   )
     .from('Bharambe, Herley and Padmanabhan, INFOCOM 2006, figures 3 and 4: their own simulator, repeated')
     .with({ ...octo, seedUpload })
@@ -55,7 +55,7 @@ const crowd = claimsWith({
 })
 const baseRun = { meanDownload: 1974, uploadUse: 0.955 }
 
-/** One piece of 1 Mbit, everybody knows everybody, sends to one at a time and stays: a round is 1 s. */
+/** One piece of 1 Mbit in a full mesh; each peer uploads to one at a time and stays: a round takes 1 s. */
 const onePiece = {
   pieces: 1,
   fileSize: '125kB',
@@ -81,7 +81,8 @@ const open = { arrivals: 'poisson', afterDownload: 'linger', ...file, initialSee
 function openSwarm(arrivalRate: number, download: number, meanLinger: number, abortRate = 0): theory.OpenSwarm {
   return { arrivalRate, upload: 0.00125, originUpload: 0.0025, download, abortRate, seedLeaveRate: 1 / meanLinger }
 }
-const effectiveness = 'the fluid limit takes every uplink as used; a newcomer waits for a slot and its first piece'
+const effectiveness =
+  'the fluid limit assumes that every uplink is busy; a newcomer waits for a slot and its first piece'
 
 const crowdTime = theory.clientServerTime({ fileBits, serverRate: 8e6, clients: 200 }, 1.5e6)
 const bound = theory.distributionBound({ fileBits: 819.2e6, serverRate: 1.2e6, clients: 63 }, 63 * 400e3, 1.5e6)
@@ -89,12 +90,12 @@ const bound = theory.distributionBound({ fileBits: 819.2e6, serverRate: 1.2e6, c
 export default [
   doubling(6),
   doubling(8),
-  claim('A server alone serves a crowd of 200 in 200 times the time it takes to send the file once.')
+  claim('A single server takes 200 times as long to serve 200 clients as to send the file once.')
     .from(`${kurose}: N F / us`)
     .with({ distribution: 'client-server', leechers: 200, ...file, seedUpload: '8Mbps', pieces: 20 })
     .run({ horizon: 10_000, replications: 10 })
     .gives({ meanDownload: crowdTime, makespan: crowdTime }),
-  claim('Clients of a very fast server wait for nothing but their own downlinks.')
+  claim('Clients of a very fast server are limited only by their own downlinks.')
     .from(`${kurose}: F / d`)
     .with({
       distribution: 'client-server',
@@ -111,7 +112,7 @@ export default [
       typicalTime: theory.clientServerTime({ fileBits, serverRate: 1e9, clients: 60 }, 1.5e6),
       slowTime: theory.clientServerTime({ fileBits, serverRate: 1e9, clients: 60 }, 784e3),
     }),
-  claim('A server that is half busy with random arrivals takes twice as long as an idle one.')
+  claim('With Poisson arrivals at 50 % utilisation, a download takes twice as long as from an idle server.')
     .from('Kleinrock, Queueing Systems vol. 2 (1976), section 4.4: processor sharing, T = S / (1 - rho)')
     .with({
       distribution: 'client-server',
@@ -125,7 +126,7 @@ export default [
     .run({ warmUp: 1000, horizon: 401_000, replications: 10 })
     .gives({ meanDownload: theory.sharedServerTime(0.05, fileBits, 8e6)!, meanLeechers: 1 }),
   claim(
-    'A swarm with a fast seed comes within 6 % of the best possible time, a twentieth of what the server alone needs.',
+    'A swarm with a fast seed finishes within 6 % of the lower bound, in a twentieth of the time the server alone needs.',
   )
     .from(`${kurose}: max(F / us, F / dmin, N F / (us + sum u))`)
     .with({ leechers: 63, seedUpload: '1200kbps', smartSeed: true, afterDownload: 'stay' })
@@ -140,23 +141,25 @@ export default [
     .gives({ meanDownload: 4231, uploadUse: 0.483 }),
   slowSeed('smart', '400kbps', 0.07).gives({ meanDownload: 2452, uploadUse: 0.827 }),
   slowSeed('plain', '400kbps').gives({ meanDownload: 2949, uploadUse: 0.692 }),
-  crowd('A flash crowd of equal peers is as fast with links that are shared max-min fairly.')
+  crowd('A flash crowd of identical peers is just as fast with max-min fair bandwidth sharing.')
     .with({ bandwidth: 'max-min' })
     .gives(baseRun),
-  crowd('Equal shares of downlinks, whoever sends, cost a flash crowd of equal peers about a twentieth.')
+  crowd('Splitting downlinks equally slows a flash crowd of identical peers by about 5 %.')
     .with({ bandwidth: 'equal-share' })
     .tolerance({
       relative: 0.08,
-      reason: `${oneRun} (5 %), and what equal shares leave unused of downlinks that the seed would fill`,
+      reason: `${oneRun} (5 %), and equal shares leave downlink capacity unused that the seed could fill`,
     })
     .gives(baseRun),
-  claim('When downlinks limit, nobody waits for anything else: T = 1 / c.')
+  claim('When downlinks are the bottleneck, they alone determine the download time: T = 1 / c.')
     .from(qiu)
     .with({ ...open, arrivalRate: 0.05, download: '80kbps', meanLinger: 1000, pieces: 200, maxNeighbours: 30 })
     .run({ warmUp: 2500, horizon: 4300, replications: 8 })
     .tolerance({ relative: 0.06, reason: effectiveness })
     .gives({ meanStay: theory.qiuSrikant(openSwarm(0.05, 0.001, 1000)).stay }),
-  claim('When downlinks limit, those who give up shorten the mean time as a leecher to (1 - exp(-theta / c)) / theta.')
+  claim(
+    'When downlinks are the bottleneck, aborts shorten the mean time as a leecher to (1 - exp(-theta / c)) / theta.',
+  )
     .from('Conservation of bits and Little: theory.ts, constantSizeState; Qiu and Srikant for a file of one size')
     .with({
       ...open,
@@ -172,7 +175,7 @@ export default [
     .tolerance({ relative: 0.08, reason: effectiveness })
     .gives({ meanStay: theory.constantSizeState(openSwarm(0.1, 0.001, 1000, 0.001)).stay }),
   claim(
-    'When uplinks limit, lingering seeds shorten the download: T = 1 / mu - 1 / gamma, less what the initial seeds give.',
+    "When uplinks are the bottleneck, lingering seeds shorten downloads: T = 1 / mu - 1 / gamma, less the initial seeds' part.",
   )
     .from(`${qiu}, with the upload of the initial seeds in the balance of bits`)
     .with({
@@ -188,9 +191,7 @@ export default [
     .precision(0.06)
     .tolerance({ relative: 0.08, reason: effectiveness })
     .gives({ meanStay: theory.constantSizeState(openSwarm(0.05, 0.01, 200)).stay }),
-  claim(
-    'Peers who all ask for the pieces in order have little to give to one another: rare or random ones are done sooner.',
-  )
+  claim('In-order piece selection leaves peers little to trade: rarest first and random selection finish sooner.')
     .from('Cohen, Incentives build robustness in BitTorrent, P2PEcon 2003, section 2.4')
     .run({ horizon: 20_000, replications: 4 })
     .order({

@@ -31,7 +31,7 @@ const relativeStep = 0.02
 const spareDepths = 10
 /** Enough for 2^23 zones. */
 const depths = 34
-/** A zone that has expected half as many joins is not there any more; one that expects more would need shorter steps. */
+/** Zones that expect more hits are dropped: half as many have surely split them, and they would need shorter steps. */
 const surelyHit = 60
 
 /** Probability that a join meets a zone, by its depth. */
@@ -116,7 +116,7 @@ function changeOf(state: Float64Array, dimensions: number, zones: number): Float
   return change
 }
 
-/** One step of Runge and Kutta. */
+/** One Runge-Kutta step. */
 function advance(state: Float64Array, dimensions: number, zones: number, step: number): void {
   // What must have been hit is taken out, so that its fast decay does not limit the step.
   for (let a = 0; a < shallowest(zones); a++) {

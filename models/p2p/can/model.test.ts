@@ -85,7 +85,7 @@ describe('a CAN', () => {
   })
 
   it('refuses failures that leave nobody, and equal zones for a number that is no power of two', () => {
-    expect(() => responses({ nodes: 3, failedFraction: 0.99 })).toThrow('nobody alive')
+    expect(() => responses({ nodes: 3, failedFraction: 0.99 })).toThrow('no live node')
     expect(() => responses({ nodes: 1000, placement: 'even' })).toThrow('power of two')
   })
 })

@@ -79,10 +79,7 @@ export class Partition {
     return added
   }
 
-  /**
-   * Lists the zones that abut on a zone in one dimension and overlap it in the others, each once, in place of what `found`
-   * held.
-   */
+  /** Fills `found` with the distinct zones that abut on a zone in one dimension and overlap it in the others. */
   neighbours(zone: number, found: number[]): void {
     const { boxes } = this
     const from = zone * this.dimensions * 2
@@ -101,8 +98,7 @@ export class Partition {
   }
 
   /**
-   * Numbers zones and tree nodes anew in the order of the tree, so that zones that are near in space are so in memory, too:
-   * who goes from neighbour to neighbour then finds what it needs in the cache. Zones that were removed come last.
+   * Renumbers zones and tree nodes in tree order, for cache locality between neighbours. Removed zones come last.
    * @returns the new number of each zone
    */
   arrange(): Int32Array {
@@ -144,7 +140,7 @@ export class Partition {
     return numbers
   }
 
-  /** Takes the zones that `found` lists from `first` on and that begin at a bound out again: they abut above, too. */
+  /** Removes from `found`, from `first` on, the zones that begin at `bound`: they are already listed as above. */
   private dropRepeated(found: number[], first: number, dimension: number, bound: number): void {
     let kept = first
     for (let k = first; k < found.length; k++) {
@@ -176,17 +172,17 @@ export class Partition {
   }
 
   /**
-   * Takes a zone out whose owner has left. Its heir looks for two siblings that are both whole, from its own zone on into
-   * ever smaller subtrees; one takes the zone of the other, who moves to the vacant zone.
-   * @param heir zone where the search begins, another than `zone`
-   * @returns requests that the search took; 0 when the heir is the sibling of the vacant zone and just merges the two
+   * Removes a zone whose owner has left. Its heir searches ever smaller subtrees for two unsplit siblings; one absorbs
+   * the zone of the other, which moves to the vacant zone.
+   * @param heir zone where the search starts, not `zone`
+   * @returns number of requests of the search; 0 if the heir is the sibling of the vacant zone and just merges the two
    */
   remove(zone: number, heir: number): number {
     const vacant = this.nodeOf[zone]!
     let requests = 0
     let taker = this.nodeOf[heir]!
     if (sibling(taker) !== vacant) {
-      // A depth-first search that never turns back: who is asked lies in the half across the last cut of who asks.
+      // Depth-first search without backtracking: each request goes across the last split of its sender.
       let asked = this.acrossLastCut(taker)
       for (requests = 1; asked !== sibling(taker); requests++) {
         taker = asked

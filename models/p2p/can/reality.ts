@@ -3,7 +3,7 @@ import type { Latency } from '../../shared/overlay/underlay.ts'
 import type { Can } from './parameters.ts'
 import { Partition } from './partition.ts'
 
-/** One coordinate space and who owns which zone of it. */
+/** One coordinate space and the members of its zones. */
 export class Reality {
   readonly partition: Partition
   /** Zone of each node. */
@@ -35,7 +35,7 @@ export class Reality {
     else this.joinSplit(node, uniformPartitioning ? this.largestAround(asked) : asked)
   }
 
-  /** A node joins a zone of its choice, which is split when it is full. */
+  /** A node joins a given zone, which is split if it is full. */
   joinSplit(node: number, zone: number): void {
     const { peersPerZone } = this.p
     const count = this.counts[zone]!
@@ -59,14 +59,14 @@ export class Reality {
     return this.partition.remove(zone, this.smallestAround(zone))
   }
 
-  /** Whether nobody is left of those who own a zone. */
+  /** Whether all members of a zone have failed. */
   allFailed(zone: number, failed: Uint8Array): boolean {
     const first = zone * this.p.peersPerZone
     for (let k = first; k < first + this.counts[zone]!; k++) if (failed[this.members[k]!] === 0) return false
     return true
   }
 
-  /** Works out who abuts on whom, and numbers zones anew for it. To be called once, when all have joined or left. */
+  /** Renumbers the zones and computes their neighbours. Call once, after all joins and departures. */
   link(): void {
     const { partition, near } = this
     this.renumber(partition.arrange())
@@ -121,7 +121,7 @@ export class Reality {
   }
 }
 
-/** The member of a zone that a node reaches soonest among the live, and what it lost on the way there. */
+/** The nearest live member of a zone, and the number of dead members tried first. */
 export class Contact {
   /** The member, -1 when all are dead. */
   node = -1
@@ -142,7 +142,7 @@ export class Contact {
     this.single = peersPerZone === 1 && !dead.includes(1)
   }
 
-  /** Looks for the nearest member; those that turn out dead are tried in vain, the nearest first. */
+  /** Finds the nearest live member; nearer dead ones count as tried. */
   find(from: number, { members, counts }: Reality, zone: number): void {
     if (this.single) {
       this.node = members[zone]!

@@ -2,10 +2,7 @@ import type { Latency } from '../../shared/overlay/underlay.ts'
 import type { Can } from './parameters.ts'
 import { Contact, type Reality } from './reality.ts'
 
-/**
- * Forwards messages from neighbour to neighbour. Nothing changes while a message travels, so that its whole path is walked
- * at once; the fields tell how the last one went.
- */
+/** Routes a message over the static space in one step; the fields describe the last message. */
 export class Router {
   hops = 0
   /** Delays of all hops, s. */
@@ -65,13 +62,10 @@ export class Router {
     this.arrived = left === 0
   }
 
-  /**
-   * Forwards to the best neighbour, the next-best when that one is dead; -1 if there is none. Greedy: to the one closest to the
-   * point; or where the ratio of progress to round-trip time is best.
-   */
+  /** Forwards to the best live neighbour, by distance (greedy) or progress per round-trip time; -1 if there is none. */
   private forward(node: number, point: Float64Array, left: number): number {
     const greedy = this.p.routing === 'greedy'
-    // Of zones one is always closer; of centres perhaps none, and greedily the best is taken all the same.
+    // Some zone is always closer, but maybe no centre; greedy routing then takes the best anyway.
     const within = greedy && this.p.measuredTo === 'centre' ? Infinity : left
     const here = Math.sqrt(left)
     this.avoid.length = 0

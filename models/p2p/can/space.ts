@@ -10,7 +10,7 @@ export interface Space {
   readonly failed: Uint8Array
   /** 1 for each node that is down while its neighbours still rely on it. */
   readonly dead: Uint8Array
-  /** Share of sampled keys of which no copy was left. */
+  /** Fraction of sampled keys of which no copy was left. */
   readonly lostShare: number
   /** Mean requests of the take-overs that needed a search for siblings; NaN without any. */
   readonly takeOverRequests: number
@@ -19,7 +19,7 @@ export interface Space {
 /** Keys by which the share that is lost is estimated. */
 const sampledKeys = 10_000
 
-/** Has everybody join one after the other in each reality, lets nodes fail all at once, and has zones taken over. */
+/** Joins all nodes one by one in each reality, then applies simultaneous failures and take-overs. */
 export function populate(sim: Simulation, p: Can): Space {
   const points = sim.stream('joins')
   const realities = Array.from({ length: p.realities }, () => joined(p, points))
@@ -59,7 +59,7 @@ function joined(p: Can, points: RandomStream): Reality {
   return reality
 }
 
-/** A key is lost when everybody who owns its point, in any reality, has failed. */
+/** A key is lost when the owners of its point have failed in every reality. */
 function lost(realities: readonly Reality[], failed: Uint8Array, dimensions: number, keys: RandomStream): number {
   const point = new Float64Array(dimensions)
   let count = 0

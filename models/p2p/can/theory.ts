@@ -45,7 +45,7 @@ export function neighbours(p: Can): number | undefined {
 }
 
 /**
- * Share of the zones whose volume is 2^countedVolume times the mean, to the nearest power of two.
+ * Fraction of the zones whose volume is 2^countedVolume times the mean, to the nearest power of two.
  * @source `growth` for random joins
  */
 export function shareAtVolume(p: Can): number | undefined {
@@ -60,8 +60,8 @@ export function shareAtVolume(p: Can): number | undefined {
 }
 
 /**
- * Share of the keys of which no copy is left, when a key is stored once in each of r realities: of n nodes f have failed,
- * and the r owners are different nodes (but for a share of 1/n). Undefined where several nodes share a zone, since a zone
+ * Fraction of the keys of which no copy is left, when a key is stored once in each of r realities: of n nodes f have failed,
+ * and the r owners are different nodes (but for a fraction of 1/n). Undefined where several nodes share a zone, since a zone
  * holds fewer of them the smaller it is.
  */
 export function lostShare(p: Can): number | undefined {
@@ -72,7 +72,7 @@ export function lostShare(p: Can): number | undefined {
   return share
 }
 
-/** Volume of a zone after so many halvings, as a power of two times the mean of `zones` zones, to the nearest. */
+/** log2 of the volume of a zone at this depth over the mean volume of `zones` zones, rounded. */
 export function octave(depth: number, zones: number): number {
   return Math.round(math.log2(zones) - depth)
 }

@@ -22,13 +22,11 @@ const joined = ([bits, meanHops]: [number, number]): Claim =>
     .with({ nodes: 1 << bits, lookups: 3000 })
     .run({ ...run, replications: 8 })
     .precision(0.03)
-    .tolerance({ relative: 0.02, reason: 'the reference is a simulation, too' })
+    .tolerance({ relative: 0.02, reason: 'the reference is also a simulation' })
     .gives({ meanHops })
 
 const neighbours = ([dimensions, count]: [number, number]): Claim =>
-  claim(
-    `After random joins in ${dimensions} dimensions a node has ${count} neighbours, of which none is counted twice.`,
-  )
+  claim(`After random joins in ${dimensions} dimensions a node has ${count} distinct neighbours on average.`)
     .from(`${independent}; the exact mean (growth-theory.ts) is ${growth(1 << 14, dimensions).neighbours.toFixed(3)}`)
     .with({ ...noTraffic, nodes: 1 << 14, dimensions })
     .run({ ...run, replications: 5 })
@@ -54,7 +52,7 @@ const volumes: Claim[] = [-3, -2, -1, 0, 1, 2].map((countedVolume) => {
 
 const roundTrips = ([dimensions, hopLatency]: [number, number]): Claim =>
   claim(
-    `Weighing progress against round-trip time brings a hop in ${dimensions} dimensions down to ${(1000 * hopLatency).toFixed(1)} ms.`,
+    `RTT-weighted routing reduces the delay per hop in ${dimensions} dimensions to ${(1000 * hopLatency).toFixed(1)} ms.`,
   )
     .from(`${paper}, table 1`)
     .with({ nodes: 8192, dimensions, routing: 'RTT-weighted', lookups: 300 })
@@ -62,23 +60,23 @@ const roundTrips = ([dimensions, hopLatency]: [number, number]): Claim =>
     .precision(0.1)
     .tolerance({
       relative: 0.05,
-      reason: 'of the internet below only the link delays and the mean delay are published',
+      reason: 'only the link delays and the mean delay of the underlay are published',
     })
     .gives({ hopLatency })
 
 const takeOvers = ([dimensions, takeOverRequests]: [number, number]): Claim =>
   claim(
-    `In ${dimensions} dimensions the search for two siblings that can merge takes ${takeOverRequests} requests, and nobody gets stuck after it.`,
+    `In ${dimensions} dimensions finding two sibling zones to merge takes ${takeOverRequests} requests, and no lookup gets stuck afterwards.`,
   )
     .from(`${paper}, table 6`)
     .with({ nodes: 4096, dimensions, failedFraction: 0.1, takenOver: true })
     .run({ ...run, replications: 20 })
-    .tolerance({ relative: 0.02, reason: 'printed with three digits, for a number of nodes that is not stated' })
+    .tolerance({ relative: 0.02, reason: 'printed with three digits, for an unstated number of nodes' })
     .gives({ takeOverRequests, stuckShare: 0, timeouts: 0 })
 
 const lost = ([realities, lostShare]: [number, number]): Claim =>
   claim(
-    `With a copy in each of ${realities} realities, 30 % of the nodes take ${100 * lostShare} % of the keys with them.`,
+    `With a copy in each of ${realities} realities, failure of 30 % of the nodes loses ${100 * lostShare} % of the keys.`,
   )
     .from(`The owners in different realities are independent: 0.3^${realities}`)
     .with({ ...noTraffic, nodes: 2000, realities, failedFraction: 0.3 })
@@ -98,15 +96,15 @@ export default [
     .with({ nodes: 1 << 18, lookups: 2000 })
     .run({ ...run, replications: 5 })
     .precision(0.05)
-    .tolerance({ relative: 0.02, reason: 'the reference is a simulation, too' })
+    .tolerance({ relative: 0.02, reason: 'the reference is also a simulation' })
     .gives({ meanHops: 198, neighbours: 4.57 }),
-  claim('When neighbours are judged by the centres of their zones, 3.5 % of the lookups go round in circles.')
+  claim('When distance is measured to zone centres, 3.5 % of lookups end in a routing loop.')
     .from(independent)
     .with({ nodes: 1024, measuredTo: 'centre', lookups: 20_000 })
     .precision(0.1)
-    .tolerance({ relative: 0.08, reason: 'the reference is printed with two digits, for a number of nodes not stated' })
+    .tolerance({ relative: 0.08, reason: 'the reference is printed with two digits, for an unstated number of nodes' })
     .gives({ stuckShare: 0.035 }),
-  claim('Over equal hops of 50 ms, 4096 equal zones answer within 1.6 s on average.')
+  claim('With 50 ms per hop, a lookup among 4096 equal zones takes 1.6 s on average.')
     .from(`${paper}, routing: (d/4) n^(1/d) hops`)
     .with({ placement: 'even', nodes: 4096, underlay: 'pairs', latency: 'constant(50ms)', lookups: 5000 })
     .precision(0.02)

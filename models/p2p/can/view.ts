@@ -4,7 +4,7 @@ import type { Latency } from '../../shared/overlay/underlay.ts'
 import type { Router } from './router.ts'
 import type { Space } from './space.ts'
 
-/** Shows the first two dimensions of the first reality: whose is which zone, and the way of each message. */
+/** Shows the zones in the first two dimensions of the first reality, and the path of each message. */
 export function showZones(sim: Simulation, { realities, failed }: Space, router: Router, between: Latency): void {
   const spectator = spectatorOf(sim)
   if (spectator === undefined) return
@@ -29,7 +29,7 @@ export function showZones(sim: Simulation, { realities, failed }: Space, router:
   })
   const tell = spectator.message
   if (tell === undefined) return
-  // They stand before the router's own, which walks the whole way at once.
+  // Wraps the methods of the router, which computes the whole path in one step.
   const { walk, enter } = router
   let way: number[] = []
   router.enter = (node, reality, zone) => {

@@ -16,7 +16,7 @@ export function atRest({ routed: ring, dead }: Pick<Population, 'routed' | 'dead
     finger: (node, exponent) => ring.finger(node, exponent),
     successor: (node, step) => ring.successor(node, step),
     fetch: (node, key) => ring.fetch(node, key) + dead[node]!,
-    // Not needed: successors are up to date, so that nobody unknown stands between a key and its owner.
+    // Not needed: successors are up to date, so no unknown node lies between a key and its owner.
     predecessor: () => -1,
     isDead: (node) => dead[node] !== 0,
     // The first live entry of a correct list is the owner.

@@ -20,7 +20,7 @@ import { memoized } from '../../shared/formulas/memoized.ts'
  * costs a few operations, so a million nodes are twenty doublings away from the table of T.
  */
 
-/** Laws of T(n, m) for 0 <= m <= n <= points, each an array of probabilities by number of hops. */
+/** Distributions of T(n, m) for 0 <= m <= n <= points, each an array of probabilities by number of hops. */
 interface ShortStretches {
   readonly points: number
   law(n: number, m: number): Float64Array
@@ -97,7 +97,7 @@ function longRing(start: number, doublings: number, { points, law }: ShortStretc
   return area.map((value) => value / c)
 }
 
-/** Probabilities of 0..limit under the Poisson law. */
+/** Probabilities of 0..limit under the Poisson distribution. */
 function poisson(mean: number, limit: number): Float64Array {
   return Float64Array.from({ length: limit + 1 }, (_, k) => math.exp(k * math.ln(mean) - mean - math.gammaln(k + 1)))
 }

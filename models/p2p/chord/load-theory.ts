@@ -10,7 +10,7 @@ export function harmonic(n: number): number {
 /**
  * Probability that none of `trials` falls on a host whose share of the ring is Beta(a, b): (N - 1) / (N + K - 1) for
  * a = 1, b = N - 1.
- * @source beta-binomial law: B(a, b + trials) / B(a, b)
+ * @source beta-binomial distribution: B(a, b + trials) / B(a, b)
  */
 export function betaBinomialZero(trials: number, a: number, b: number): number {
   if (b === 0) return trials === 0 ? 1 : 0

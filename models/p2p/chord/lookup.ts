@@ -9,7 +9,7 @@ import type { Chord } from './parameters.ts'
 export type Travel = Pick<Chord, 'lookups' | 'style' | 'routing' | 'destination' | 'timeout' | 'atDead'>
 
 class ChordLookup extends LookupUnderWay {
-  /** What was read to be fetched, kept so that no compiler leaves it out. */
+  /** Result of the prefetch, stored so that the compiler does not eliminate the read. */
   next = 0
   private readonly overlay: Overlay
 
@@ -18,7 +18,7 @@ class ChordLookup extends LookupUnderWay {
     this.overlay = overlay
   }
 
-  /** Read by the kernel a little before the event: where it arrives the tables are far from the processor in a large ring. */
+  /** Read by the kernel shortly before the event, to prefetch tables that miss the cache in a large ring. */
   get processBody(): this {
     this.next = this.overlay.fetch(this.at, this.key)
     return this
@@ -64,7 +64,7 @@ export class ChordLookups extends Lookups<ChordLookup, Overlay, Travel> {
     this.conclude(lookup, owner, known)
   }
 
-  /** Who was to have the request has left before it came there: whoever sent it waits in vain, and looks further. */
+  /** The next hop left before the request arrived: the sender times out and tries another. */
   private stepBack(lookup: ChordLookup): void {
     const { at, before, origin, avoid } = lookup
     const back = this.network.isDead(before) ? origin : before
@@ -75,11 +75,11 @@ export class ChordLookups extends Lookups<ChordLookup, Overlay, Travel> {
     else this.sim.schedule(delay, lookup)
   }
 
-  /** The answer is known where the lookup stands: the owner may have to be asked, and the origin be told. */
+  /** The current node knows the answer; the owner may still have to be contacted, and the origin informed. */
   private conclude(lookup: ChordLookup, found: number, known: number): void {
     let delay = this.waited(lookup, known)
     let owner = found
-    // A node that has joined lately may stand between: the owner knows it as its predecessor before others do.
+    // A recently joined node may lie in between: the owner learns of it, as its predecessor, before others do.
     while (owner >= 0 && !ownsAsFarAsItKnows(this.network, owner, lookup.key)) {
       delay += this.contact(lookup, owner)
       lookup.at = owner

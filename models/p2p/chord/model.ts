@@ -24,30 +24,30 @@ export default defineModel({
   dependsOn,
   metrics: {
     meanHops: { unit: 'hops', doc: 'Mean path length of answered lookups.' },
-    p1Hops: { unit: 'hops', doc: '1st percentile of the path length.' },
-    p99Hops: { unit: 'hops', doc: '99th percentile of the path length.' },
-    shareAtHops: { unit: '1', doc: 'Share of answered lookups with a path of exactly countedHops hops.' },
-    meanLatency: { unit: 's', doc: 'Mean time from start to answer of answered lookups.' },
-    p50Latency: { unit: 's', doc: 'Median time from start to answer.' },
-    p99Latency: { unit: 's', doc: '99th percentile of the time from start to answer.' },
-    timeouts: { unit: 'timeouts', doc: 'Dead nodes contacted per lookup.' },
-    messages: { unit: 'messages', doc: 'Messages sent per lookup: requests, replies, and requests to dead nodes.' },
-    unansweredShare: { unit: '1', doc: 'Share of lookups that got stuck among dead nodes.' },
-    wrongShare: { unit: '1', doc: 'Share of lookups whose answer was not the owner of the key at that moment.' },
+    p1Hops: { unit: 'hops', doc: '1st percentile of the lookup path length.' },
+    p99Hops: { unit: 'hops', doc: '99th percentile of the lookup path length.' },
+    shareAtHops: { unit: '1', doc: 'Fraction of answered lookups that took exactly countedHops hops.' },
+    meanLatency: { unit: 's', doc: 'Mean lookup latency, from the start until the origin has the answer.' },
+    p50Latency: { unit: 's', doc: 'Median lookup latency.' },
+    p99Latency: { unit: 's', doc: '99th percentile of the lookup latency.' },
+    timeouts: { unit: 'timeouts', doc: 'Mean number of dead nodes contacted per lookup.' },
+    messages: { unit: 'messages', doc: 'Messages per lookup: requests, including to dead nodes, and replies.' },
+    unansweredShare: { unit: '1', doc: 'Fraction of lookups that got no answer because of dead nodes.' },
+    wrongShare: { unit: '1', doc: 'Fraction of lookups that returned a node other than the current key owner.' },
     lostShare: {
       unit: '1',
-      doc: 'Share of lookups for a key whose every copy was on failed hosts; no value under churn.',
+      doc: 'Fraction of lookups for keys whose replicas were all on failed hosts; no value under churn.',
     },
     ...runningMetrics,
     misledShare: {
       unit: '1',
-      doc: 'Share of nodes whose successor is not the next living node, over time; no value at rest.',
+      doc: 'Time-average fraction of nodes whose successor pointer is not the next live node; no value on a static ring.',
     },
     keysMean: { unit: 'keys', doc: 'Mean number of keys per host.' },
     keysP1: { unit: 'keys', doc: '1st percentile of the number of keys per host.' },
     keysP99: { unit: 'keys', doc: '99th percentile of the number of keys per host.' },
-    keysMax: { unit: 'keys', doc: 'Number of keys on the fullest host.' },
-    keylessShare: { unit: '1', doc: 'Share of hosts without any key.' },
+    keysMax: { unit: 'keys', doc: 'Number of keys on the most loaded host.' },
+    keylessShare: { unit: '1', doc: 'Fraction of hosts that store no keys.' },
   },
   theory: {
     meanHops: theory.meanHops,
@@ -78,12 +78,12 @@ export default defineModel({
     if (positions > 4_000_000)
       return `nodes x virtualNodes = ${positions}: expected at most 4000000 positions on the ring.`
     if (p.churnRate > 0 && (p.virtualNodes > 1 || p.failedFraction > 0)) {
-      return `churnRate = ${p.churnRate} goes with virtualNodes = 1 and failedFraction = 0 only.`
+      return `churnRate = ${p.churnRate} requires virtualNodes = 1 and failedFraction = 0.`
     }
     if (p.protocol === 'running') {
-      if (p.churnRate > 0) return `protocol = running has churn of its own (lifetime, downtime); leave churnRate at 0.`
+      if (p.churnRate > 0) return 'protocol = running has its own churn (lifetime, downtime); leave churnRate at 0.'
       if (p.virtualNodes > 1 || p.failedFraction > 0 || p.placement === 'even')
-        return 'protocol = running goes with virtualNodes = 1, failedFraction = 0 and placement = random only.'
+        return 'protocol = running requires virtualNodes = 1, failedFraction = 0 and placement = random.'
     }
     return undefined
   },

@@ -2,7 +2,7 @@ import { clockwise, idSpace } from '../../shared/overlay/identifiers.ts'
 import type { Traffic } from '../../shared/overlay/traffic.ts'
 import { exponentBelow } from './ring.ts'
 
-/** The tables that lookups are forwarded by, as they are now. Nodes are numbers; -1 stands for nobody. */
+/** The current routing tables. Nodes are numbers; -1 means none. */
 export interface Overlay {
   /** Where bytes are counted; not at rest. */
   readonly traffic: Traffic | undefined
@@ -19,7 +19,7 @@ export interface Overlay {
   predecessor(node: number): number
   /** True where the successor list goes round the whole ring. */
   readonly complete: boolean
-  /** Reads what `closestBefore` will, to no other end than that it is fetched; returns anything. */
+  /** Prefetches what `closestBefore` will read; the result is meaningless. */
   fetch(node: number, key: number): number
   /** Not visible to the nodes: they find out by time-outs. */
   isDead(node: number): boolean
@@ -27,7 +27,7 @@ export interface Overlay {
   isOwner(node: number, key: number): boolean
 }
 
-/** Distance from a node to a key. A node asked for its own id does not know that it is the owner: a full circle. */
+/** Distance from a node to a key. A node requested its own id does not know that it is the owner: a full circle. */
 export function distanceToKey(overlay: Overlay, node: number, key: number): number {
   return clockwise(overlay.idOf(node), key) || idSpace
 }
@@ -74,9 +74,10 @@ function closestFinger(
 }
 
 /**
- * The owner of a key as far as its predecessor knows: the first live entry of the list at or behind the key; -1 if all are dead.
+ * The owner of a key as far as its predecessor knows: the first live entry of the list at or after the key; -1 if all
+ * are dead.
  * @param distance from the node to the key
- * @param contacted is told of the dead entries that are contacted before
+ * @param contacted called for each dead entry tried first
  */
 export function firstBehind(
   overlay: Overlay,
@@ -90,7 +91,7 @@ export function firstBehind(
     if (!overlay.isDead(entry)) return entry
     contacted(entry)
   }
-  // A list that goes round the whole ring says that nobody else is alive.
+  // A list that covers the whole ring shows that no other node is alive.
   return overlay.complete ? node : -1
 }
 

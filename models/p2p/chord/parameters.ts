@@ -2,57 +2,64 @@ import { boolean, choice, count, duration, durations, rate, type Resolved, share
 import { runningDependencies, runningParameters } from '../../shared/overlay/parameters.ts'
 
 export const parameters = {
-  nodes: count(1024, 'nodes', 'Hosts that form the ring, N.', { max: 4_000_000 }),
-  virtualNodes: count(1, 'positions', 'Positions on the ring that each host holds, v.', { max: 64 }),
+  nodes: count(1024, 'nodes', 'Number of hosts in the ring, N.', { max: 4_000_000 }),
+  virtualNodes: count(1, 'positions', 'Number of virtual nodes (ring positions) per host, v.', { max: 64 }),
   placement: choice(
     ['random', 'even'],
-    'Ids: uniform and independent as from a hash function, or evenly spaced for comparison.',
+    'Node ids: uniformly random, as from a hash function, or evenly spaced for comparison.',
   ),
-  keys: count(100_000, 'keys', 'Keys stored on the ring, for the load per host, K.', { min: 0, max: 1e9 }),
-  replicas: count(1, 'copies', 'Hosts that keep each key: its owner and those that follow.', { max: 64 }),
-  successors: count(20, 'entries', 'Length of the successor list, r.', { max: 1024 }),
+  keys: count(100_000, 'keys', 'Number of keys stored, K; used to measure the load per host.', { min: 0, max: 1e9 }),
+  replicas: count(1, 'copies', 'Number of copies of each key, stored on its owner and its successors.', { max: 64 }),
+  successors: count(20, 'entries', 'Length of the successor list of each node, r.', { max: 1024 }),
   routing: choice(
     ['fingers', 'fingers-and-successors'],
-    'Entries a lookup is forwarded by: fingers, with the list as a last resort (SIGCOMM 2001), or the best of both (ToN 2003).',
+    'Next hop: the best finger, with the successor list as fallback (SIGCOMM 2001), or the best entry of both (ToN 2003).',
   ),
   style: choice(
     ['iterative', 'recursive'],
-    'The origin asks each hop itself, or each hop forwards the request and the last one replies.',
+    'Lookup style: the origin queries each hop (iterative), or each hop forwards and the last one replies (recursive).',
   ),
   destination: choice(
     ['predecessor', 'owner'],
-    'Where a lookup ends: at the node that knows the owner of the key (as the papers count hops), or at the owner, one hop on.',
+    'Where a lookup ends: at the predecessor of the key (as the Chord papers count hops), or one hop later at its owner.',
   ),
-  lookups: count(10_000, 'lookups', 'Lookups in a run; it ends with the last of them.', { max: 1e9 }),
-  lookupRate: rate(1000, 'Poisson rate at which lookups start, network-wide.'),
+  lookups: count(10_000, 'lookups', 'Number of lookups in a run; unlimited: until a finite horizon.', {
+    max: 1e9,
+    unlimited: true,
+  }),
+  lookupRate: rate(1000, 'Poisson arrival rate of lookups in the whole ring.'),
   latency: durations('exponential(50ms)', 'One-way delay of a message.'),
   latencyScope: choice(
     ['pair', 'message'],
-    'Whether the delay is drawn once for two hosts, the same in both directions, or for each message.',
+    'Whether the network delay is drawn once per pair of hosts (symmetric) or separately for each message.',
   ),
-  failedFraction: share(0, 'Share of the hosts that fail at once before the lookups, p.', { below: 1 }),
-  stabilised: boolean('Whether tables have been repaired after the failure when the lookups start.'),
-  timeout: duration('500ms', 'Wait for a dead node before the next-best entry is tried.'),
-  churnRate: rate(0, 'Rate at which nodes join, and at which others leave without notice, network-wide, R.', {
+  failedFraction: share(0, 'Fraction of hosts that fail simultaneously before the lookups start, p.', { below: 1 }),
+  stabilised: boolean('Whether routing tables are repaired after the failures, before the lookups start.'),
+  timeout: duration('500ms', 'Time-out on a dead node, after which the next-best entry is tried.'),
+  churnRate: rate(0, 'Rate of joins, and equally of unannounced departures, in the whole ring, R.', {
     min: 0,
     max: 1e4,
   }),
   stabilisePeriod: durations(
     'uniform(15s, 45s)',
-    'Time between two rounds of a node under churn: each stabilises the successor list and refreshes one finger.',
+    'Time between stabilisation rounds of a node under churn; a round repairs the successor list and may refresh fingers.',
   ),
-  fingerRounds: count(1, 'rounds', 'Rounds of a node from one refresh of fingers to the next.', { max: 255 }),
-  fingersPerRound: count(1, 'fingers', 'Fingers that are refreshed then, the widest first, in turns; at most all.', {
+  fingerRounds: count(1, 'rounds', 'Number of stabilisation rounds between finger table refreshes.', { max: 255 }),
+  fingersPerRound: count(1, 'fingers', 'Number of fingers updated per refresh, in turn; unlimited: all.', {
     max: 52,
+    unlimited: true,
   }),
-  atDead: choice(['next best', 'give up'], 'What a lookup does that meets a dead node.'),
+  atDead: choice(['next best', 'give up'], 'What a lookup does when it reaches a dead node.'),
   ...runningParameters,
-  countedHops: count(6, 'hops', 'Number of hops that shareAtHops counts; changes nothing else.', { min: 0, max: 1000 }),
+  countedHops: count(6, 'hops', 'Path length that the metric shareAtHops counts. Affects nothing else.', {
+    min: 0,
+    max: 1000,
+  }),
 }
 
 export type Chord = Resolved<typeof parameters>
 
-/** Which of them have an effect only with others. */
+/** Parameters that have an effect only for certain values of others. */
 export const dependsOn = {
   stabilised: { failedFraction: { not: 0 } },
   ...runningDependencies,

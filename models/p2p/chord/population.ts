@@ -3,7 +3,7 @@ import { failedNodes, failures } from '../../shared/overlay/membership.ts'
 import type { Chord } from './parameters.ts'
 import { Ring, evenIds, randomId, randomIds } from './ring.ts'
 
-/** Who takes part: the ring as it was filled with keys, and what is left of it after the failures. */
+/** The ring on which the keys were stored, and what remains of it after the failures. */
 export interface Population {
   /** The ring that the keys were stored on. */
   readonly stored: Ring

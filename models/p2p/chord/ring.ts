@@ -60,7 +60,7 @@ export class Ring {
     return level < this.levels ? this.fingers[position * this.levels + level] : undefined
   }
 
-  /** Reads what stands on the way from a position to the finger closest before an id; returns anything. */
+  /** Prefetches the closest finger of a position before an id; the result is meaningless. */
   fetch(position: number, id: number): number {
     const { ids, fingers, levels } = this
     const distance = clockwise(ids[position]!, id)

@@ -9,14 +9,11 @@ import { type Ring, clockwise, idBits, idSpace, randomId } from './ring.ts'
 
 type Maintenance = Pick<Chord, 'successors' | 'stabilisePeriod' | 'fingerRounds' | 'fingersPerRound'> & MessageSizes
 
-/**
- * Every node stabilises, notifies its successor and refreshes fingers at intervals of its own. Tables are rows of arrays, by slot
- * of the node.
- */
+/** Each node stabilises, notifies its successor and refreshes fingers on its own timer. Tables are rows by slot. */
 export class Running extends RunningNetwork<Maintenance> implements Overlay {
   readonly listed: number
   readonly complete = false
-  /** Nodes looked at by `inspect`, and those among them whose successor was not the next living node. */
+  /** Nodes looked at by `inspect`, and those among them whose successor was not the next live node. */
   inspected = 0
   misled = 0
   private predecessors: Int32Array
@@ -28,8 +25,8 @@ export class Running extends RunningNetwork<Maintenance> implements Overlay {
   private readonly avoid: number[] = []
 
   /**
-   * Starts from a ring at rest.
-   * @param expected about as many nodes as there will be
+   * Starts from a static ring.
+   * @param expected approximate number of live nodes
    */
   constructor(sim: Simulation, ring: Ring, expected: number, p: Maintenance) {
     super(sim, expected, p)
@@ -89,7 +86,7 @@ export class Running extends RunningNetwork<Maintenance> implements Overlay {
     return this.roster.atOrAfter(key) === node
   }
 
-  /** Tells of the fingers of a node that reach beyond its successor, and looks whether that is the next living node. */
+  /** Reports the fingers of a node that reach beyond its successor, and checks that successor. */
   inspect(node: number, count: EntryCount): void {
     this.roster.inspect(this.fingers, this.roster.slotOf(node) * this.levels, this.reaching(node), count)
     this.inspected++
@@ -97,7 +94,7 @@ export class Running extends RunningNetwork<Maintenance> implements Overlay {
     if (this.successor(node, 1) !== this.roster.atOrAfter(id + 1 < idSpace ? id + 1 : 0)) this.misled++
   }
 
-  /** A newcomer with a random id asks any node for its successor, takes over its list, fingers and predecessor, and makes itself known to it. */
+  /** A new node with a random id finds its successor, copies its list, fingers and predecessor, and notifies it. */
   join(): number {
     const id = randomId(this.newcomers)
     const successor = this.find(this.roster.anyone(this.newcomers), id)
@@ -118,13 +115,13 @@ export class Running extends RunningNetwork<Maintenance> implements Overlay {
       this.fingers[slot * this.levels + level] = beyond
     }
     this.traffic.maintain(2, 1 + this.reaching(node))
-    // At once, so that the successor knows of the newcomer: until then lookups for its keys would be answered wrongly.
+    // At once, so that the successor knows of the new node: until then lookups for its keys would be answered wrongly.
     this.stabilise(node)
     this.keep(node)
     return node
   }
 
-  /** Has a node do its rounds for as long as it lives. */
+  /** Schedules the rounds of a node for as long as it is alive. */
   private keep(node: number): void {
     const { fingerRounds, fingersPerRound, stabilisePeriod } = this.p
     let rounds = 0
@@ -137,7 +134,7 @@ export class Running extends RunningNetwork<Maintenance> implements Overlay {
     })
   }
 
-  /** Drops dead successors, goes back to whoever has come between, makes itself known there, and copies the list. */
+  /** Drops dead successors, moves back to any node that has joined in between, notifies it, and copies its list. */
   private stabilise(node: number): void {
     const { traffic } = this
     let successor = this.firstLiveSuccessor(node)
@@ -153,7 +150,7 @@ export class Running extends RunningNetwork<Maintenance> implements Overlay {
       successor = between
       traffic.maintain(2, 1 + this.listed)
     }
-    // Makes itself known.
+    // Notify.
     traffic.maintain(1, 1)
     const known = this.predecessor(successor)
     if (known < 0 || this.distance(known, node) < this.distance(known, successor))
@@ -179,7 +176,7 @@ export class Running extends RunningNetwork<Maintenance> implements Overlay {
     return -1
   }
 
-  /** Where everybody on the list has left: the way back from a finger to the next node is long, but it is there. */
+  /** Fallback when all successors have left: the walk back from a finger is long but reaches the next node. */
   private nearestLiveFinger(node: number): number {
     const start = this.roster.slotOf(node) * this.levels
     for (let level = this.levels - 1; level >= 0; level--) {

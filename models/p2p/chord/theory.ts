@@ -7,7 +7,7 @@ import { betaBinomialOrderStatistic, betaBinomialZero, harmonic } from './load-t
 import { hopDistribution } from './hop-theory.ts'
 import type { Chord } from './parameters.ts'
 
-/** Whether nodes come or go, so that tables lag behind. */
+/** Whether nodes join or leave, so that tables are stale. */
 function changing(p: Chord): boolean {
   return p.churnRate > 0 || changingTables(p)
 }
@@ -16,7 +16,7 @@ function changing(p: Chord): boolean {
 const longestReach = 32
 
 /**
- * Law of the hops to the predecessor of the key, by number of hops; undefined where tables hold dead nodes.
+ * Distribution of the hops to the predecessor of the key, by number of hops; undefined where tables hold dead nodes.
  * @source for random ids `hopDistribution`; on an evenly spaced ring of 2^k nodes fingers are exact powers of two, so that a
  * lookup takes as many hops as the number of nodes between has ones in binary: Binomial(k, 1/2) (the argument of Stoica et
  * al., Chord, SIGCOMM 2001, section 6.3, for the factor 1/2)
@@ -43,15 +43,15 @@ export function meanHops(p: Chord): number | undefined {
   return mean === undefined || p.destination === 'predecessor' ? mean : mean + 1 - 1 / routedPositions(p)!
 }
 
-/** Share of lookups that take exactly `countedHops` hops to the predecessor; undefined where a run sees a handful at most. */
+/** Fraction of lookups that take exactly `countedHops` hops to the predecessor; undefined where a run sees a handful at most. */
 export function shareAtHops(p: Chord): number | undefined {
   const law = p.destination === 'predecessor' ? hopsToPredecessor(p) : undefined
   const share = law?.[p.countedHops] ?? 0
-  return share * p.lookups < 20 ? undefined : share
+  return share === 0 || share * p.lookups < 20 ? undefined : share
 }
 
 /**
- * Number of hops that a share q of the lookups does not exceed; undefined where the share is so close to a step of the
+ * Number of hops that a fraction q of the lookups does not exceed; undefined where the share is so close to a step of the
  * distribution that samples fall on either side, because there are few lookups or because small rings differ from each other.
  */
 export function hopQuantile(q: number, p: Chord): number | undefined {
@@ -66,10 +66,7 @@ export function hopQuantile(q: number, p: Chord): number | undefined {
   return undefined
 }
 
-/**
- * Mean latency: an iterative lookup spends a round trip a hop; a recursive one a single trip a hop, and one for the reply
- * unless the origin itself knows the answer, as it does for one key in `size`.
- */
+/** Mean latency: iterative, a round trip per hop; recursive, one delay per hop plus the reply (1 - 1/`size`). */
 export function meanLatency(p: Chord): number | undefined {
   const trips = messages(p)
   return trips === undefined || p.virtualNodes > 1 || p.latency.mean === Infinity ? undefined : trips * p.latency.mean
@@ -81,22 +78,22 @@ export function messages(p: Chord): number | undefined {
   const size = routedPositions(p)
   if (hops === undefined || size === undefined) return undefined
   if (p.style === 'iterative' || size === 1) return 2 * hops
-  // Told by the owner, everybody gets a reply; where the owner is the origin, that reply is the last hop.
+  // The owner always replies; if the owner is the origin, that reply is the last hop.
   return p.destination === 'owner' ? hops + 1 : hops + 1 - 1 / size
 }
 
-/** Time-outs of a lookup, and share of lookups without an answer: none where the tables hold no dead node. */
+/** Time-outs of a lookup, and fraction of lookups without an answer: none where the tables hold no dead node. */
 export function noneIfTablesHold(p: Chord): number | undefined {
   return routedPositions(p) === undefined ? undefined : 0
 }
 
-/** Share of lookups with a wrong answer: none on a ring at rest. */
+/** Fraction of lookups with a wrong answer: none on a ring at rest. */
 export function wrongShare(p: Chord): number | undefined {
   return changing(p) ? undefined : 0
 }
 
 /**
- * Share of keys whose every copy was on failed hosts: the copies are on distinct hosts, of which each set is equally likely
+ * Fraction of keys whose every copy was on failed hosts: the copies are on distinct hosts, of which each set is equally likely
  * to fail.
  * @source Stoica et al., Chord, SIGCOMM 2001, section 6.4: a fraction p of failed nodes loses a fraction p of the keys
  */
@@ -114,14 +111,14 @@ export function keysMean({ keys, nodes }: Chord): number {
   return keys / nodes
 }
 
-/** Share of hosts without a key; N / (N + K) for one position a host and many of both. Undefined where it is none or one. */
+/** Fraction of hosts without a key; N / (N + K) for one position a host and many of both. Undefined where it is none or one. */
 export function keylessShare({ placement, keys, nodes, virtualNodes }: Chord): number | undefined {
   const share = betaBinomialZero(keys, virtualNodes, (nodes - 1) * virtualNodes)
   return placement === 'even' || keys === 0 || share * nodes < 2 ? undefined : share
 }
 
 /**
- * Load that a share q of the hosts does not exceed. The share of the ring that a host holds is Beta(v, (N - 1) v), so that
+ * Load that a fraction q of the hosts does not exceed. The share of the ring that a host holds is Beta(v, (N - 1) v), so that
  * its keys are beta-binomial; for many hosts and keys load / mean tends to Gamma(v, 1 / v), whose 99th percentile is
  * ln 100 = 4.605 for v = 1.
  * @source Devroye, Non-Uniform Random Variate Generation (1986), ch. V.2 (uniform spacings)
@@ -144,7 +141,7 @@ export function keysMax({ placement, keys, nodes, virtualNodes }: Chord): number
 }
 
 /**
- * Share of nodes whose successor is not the next living node, for exponential periods and lifetimes: with r = lifetime / period,
+ * Fraction of nodes whose successor is not the next live node, for exponential periods and lifetimes: with r = lifetime / period,
  * joins and departures make right successors wrong and rounds make them right, and (1 - w) + (1 - w)^2 = w^2 + r w.
  * @source Krishnamurthy, El-Ansary, Aurell and Haridi, A statistical theory of Chord under churn, IPTPS 2005: w = 2 / (3 + r)
  */
@@ -159,8 +156,8 @@ export function misledShare(p: Chord): number | undefined {
 const allFingers = 40
 
 /**
- * Share of fingers that name a node which has left, where all are refreshed together and lifetimes are exponential. A newcomer's
- * fingers are older, which the formula leaves out: the share of it is about a period over a lifetime.
+ * Fraction of fingers that point to a departed node, where all are refreshed together and lifetimes are exponential. A new node's
+ * fingers are older, which the formula leaves out: the fraction of it is about a period over a lifetime.
  */
 export function deadShare(p: Chord): number | undefined {
   if (p.protocol === 'at rest' || p.joinPhase > 0) return undefined

@@ -4,7 +4,7 @@ import { deadShareBetweenChecks } from '../../shared/overlay/renewal.ts'
 import { hopDistribution, meanHops } from './hop-theory.ts'
 import { keysMax, keysQuantile } from './theory.ts'
 
-const exactLaw = 'Exact law of the path length on a ring of random ids (hop-theory.ts)'
+const exactLaw = 'Exact distribution of the path length on a ring of random ids (hop-theory.ts)'
 const sigcomm = 'Stoica et al., Chord, SIGCOMM 2001'
 const ton = 'Stoica et al., Chord, IEEE/ACM Transactions on Networking 11(1), 2003'
 
@@ -18,7 +18,7 @@ const constant = { latency: 'constant(50ms)' } as const
 /** As in the simulations of the journal paper. */
 const thousand = { nodes: 1000, successors: 20, routing: 'fingers-and-successors' } as const
 const otherProgram =
-  'another program decides otherwise where the description is silent, such as on the search of the list'
+  'the other program differs in details that the paper leaves open, such as how the successor list is searched'
 const pathReading = { relative: 0.04, reason: otherProgram } as const
 const timeoutReading = { relative: 0.1, reason: otherProgram } as const
 
@@ -63,7 +63,7 @@ const failures = (failedFraction: number, path: number, timeouts: number): Claim
 
 const churn = (churnRate: number, path: number): Claim =>
   claim(
-    `While ${60 * churnRate} nodes a minute join and as many leave a ring of 1000, every lookup is answered, in ${path} hops.`,
+    `With ${60 * churnRate} joins and departures per minute in a ring of 1000, every lookup is answered, in ${path} hops.`,
   )
     .from(`${independent}; the experiment of ${ton}, section on lookups during stabilisation`)
     .with({ ...thousand, churnRate, keys: 0, lookups: 12_000, lookupRate: 4 })
@@ -74,13 +74,13 @@ const churn = (churnRate: number, path: number): Claim =>
 
 /** As in the experiments of Li et al., INFOCOM 2005: every node looks up keys, hosts are up for an hour and down for an hour. */
 const sessions = { protocol: 'running', keys: 0, lookups: 1e9 } as const
-/** Lookups that do not matter. */
+/** Makes lookups negligibly rare. */
 const silent = { ...sessions, lookupInterval: 1e7 } as const
 const statistical = 'Krishnamurthy, El-Ansary, Aurell and Haridi, A statistical theory of Chord under churn, IPTPS 2005'
 
 const freshFingers = deadShareBetweenChecks(laws.deterministic(120), 3600)!
 
-/** Share of lookups that meet a dead node, among those that are forwarded by fingers of which a share is dead. */
+/** Fraction of lookups that meet a dead node when a fraction `dead` of the fingers is dead. */
 function meetsDead(nodes: number, dead: number): number {
   return hopDistribution(nodes).reduce((sum, share, hops) => sum + share * (1 - math.pow(1 - dead, hops)), 0)
 }
@@ -88,40 +88,43 @@ function meetsDead(nodes: number, dead: number): number {
 const protocol: Claim[] = [
   ...([60, 180] as const).map((period) =>
     claim(
-      `With rounds every ${period} s on average and lifetimes of an hour, the successor of ${(200 / (3 + 3600 / period)).toFixed(1)} % of the nodes is not the next one.`,
+      `With stabilisation every ${period} s on average and one-hour lifetimes, ${(200 / (3 + 3600 / period)).toFixed(1)} % of nodes have a wrong successor.`,
     )
-      .from(`${statistical}: 2 / (3 + r), r = ${3600 / period} rounds a lifetime`)
+      .from(`${statistical}: 2 / (3 + r), r = ${3600 / period} rounds per lifetime`)
       .with({ ...silent, nodes: 2000, stabilisePeriod: `exponential(${period}s)`, successors: 8 })
       .run({ warmUp: 3600, horizon: 10_800, replications: 10 })
       .precision(0.08)
       .tolerance({
         relative: 0.04,
-        reason: 'that two changes of one successor may cancel each other is left out there',
+        reason: 'the theory ignores that two changes of one successor may cancel out',
       })
       .gives({ misledShare: 2 / (3 + 3600 / period), livingNodes: 1000 }),
   ),
   claim(
-    `With all fingers refreshed every two minutes and lifetimes of an hour, ${(100 * freshFingers).toFixed(2)} % of the fingers name a node that has left.`,
+    `With all fingers refreshed every two minutes and one-hour lifetimes, ${(100 * freshFingers).toFixed(2)} % of fingers point to a departed node.`,
   )
     .from('Renewal-reward theorem: an entry is as good as new at each refresh (shared/renewal.ts)')
     .with({ ...silent, nodes: 3000, stabilisePeriod: 'constant(2min)', fingersPerRound: 52, successors: 8 })
     .run({ warmUp: 1000, horizon: 6400, replications: 10 })
     .precision(0.08)
-    .tolerance({ relative: 0.04, reason: 'fingers that a newcomer takes over are older than its own' })
+    .tolerance({ relative: 0.04, reason: 'a new node copies fingers that are already partly stale' })
     .gives({ deadShare: freshFingers }),
   ...(['weibull(0.5, 500s)', 'pareto(2.5, 600s)'] as const).map((lifetime) =>
-    claim(`A host that is up for ${lifetime} and down for as long on average is up half of the time.`)
+    claim(`A host with lifetime ${lifetime} and an equal mean downtime is up half of the time.`)
       .from('Alternating renewal process: E[up] / (E[up] + E[down]) with a mean of 1000 s each')
       .with({ ...silent, nodes: 500, lifetime, downtime: 'exponential(1000s)', stabilisePeriod: 'constant(5min)' })
       .run({ warmUp: 10_000, horizon: 30_000, replications: 6 })
       .precision(0.12)
-      .tolerance({ relative: 0.02, reason: 'all hosts begin anew at the start, and heavy tails are slow to settle' })
+      .tolerance({
+        relative: 0.02,
+        reason: 'all hosts start a fresh period at time 0, and heavy tails converge slowly',
+      })
       .gives({ livingNodes: 250 }),
   ),
   claim(
-    'A ring whose protocol runs without churn takes the same path as one at rest, and sends what its messages are long.',
+    'Without churn, the running protocol gives the path length of a static ring and the bandwidth its message sizes imply.',
   )
-    .from(`${exactLaw}; messages of 20 bytes and 4 for each node or key named`)
+    .from(`${exactLaw}; messages of 20 bytes and 4 per node address or key`)
     .with({ ...sessions, nodes: 1024, churn: false, style: 'recursive', lookupInterval: 20 })
     .run({ horizon: 300, replications: 10 })
     .gives({
@@ -131,25 +134,25 @@ const protocol: Claim[] = [
       deadShare: 0,
       misledShare: 0,
     }),
-  claim('Rounds of 30 s with a successor list of 8 entries cost 3.3 bytes a second.')
-    .from('Each round: request, reply with predecessor and list, notice; fingers left alone')
+  claim('Stabilising every 30 s with a successor list of 8 entries costs 3.3 B/s per node.')
+    .from('Each round: request, reply with predecessor and list, notify; no finger refresh')
     .with({ ...silent, nodes: 1024, churn: false, successors: 8, stabilisePeriod: 'constant(30s)', fingerRounds: 255 })
     .run({ warmUp: 15, horizon: 3015, replications: 3 })
     .gives({ maintenanceBandwidth: (3 * 20 + 10 * 4) / 30, bandwidth: (3 * 20 + 10 * 4) / 30 }),
   ...([0.1, 0.2] as const).map((churnRate) => {
     const failedShare = meetsDead(500, deadShareBetweenChecks(laws.uniform(15, 45), 500 / churnRate)!)
     return claim(
-      `When ${60 * churnRate} of 500 nodes leave in a minute, and every finger is refreshed twice in it, ${(100 * failedShare).toFixed(1)} % of the lookups that give up at a dead node fail.`,
+      `When ${60 * churnRate} of 500 nodes leave per minute and all fingers are refreshed every 30 s, ${(100 * failedShare).toFixed(1)} % of lookups fail if they give up at a dead node.`,
     )
       .from(
-        `${exactLaw}, each hop by a finger of which the renewal-reward theorem says how often it is dead; the experiment of ${sigcomm}, section 6.5 and figure 12`,
+        `${exactLaw}, with the probability of a dead finger from the renewal-reward theorem; the experiment of ${sigcomm}, section 6.5 and figure 12`,
       )
       .with({ nodes: 500, keys: 0, churnRate, lookups: 32_000, lookupRate: 16, atDead: 'give up', fingersPerRound: 52 })
       .run({ warmUp: 200, horizon: Infinity, replications: 24 })
       .precision(0.16)
       .tolerance({
         relative: 0.12,
-        reason: 'the number of nodes varies, newcomers start with older fingers, and paths get longer',
+        reason: 'the number of nodes varies, new nodes start with older fingers, and paths get longer',
       })
       .gives({ failedShare })
   }),
@@ -159,18 +162,18 @@ const load = (keys: number, nodes: number, virtualNodes: number) =>
   ({ placement: 'random', keys, nodes, virtualNodes }) as Parameters<typeof keysMax>[0]
 
 const balance: Claim[] = [
-  claim('With 50 keys a node, the fullest hundredth of 10 000 nodes holds at least 4.6 times the mean.')
+  claim('With 50 keys per node, the most loaded 1 % of 10 000 nodes hold at least 4.6 times the mean.')
     .from(
-      `Uniform spacings: 99th percentile ln 100 = 4.605 means, and 0.4 keys for whole numbers; ${sigcomm}, section 6.2 and figure 8`,
+      `Uniform spacings: 99th percentile ln 100 = 4.605 times the mean, plus 0.4 keys for discreteness; ${sigcomm}, section 6.2 and figure 8`,
     )
     .with({ ...noTraffic, nodes: 10_000, keys: 500_000 })
     .run({ ...run, replications: 10 })
     .gives({ keysMean: 50, keysP99: keysQuantile(0.99, load(500_000, 10_000, 1))! }),
-  claim('With 10 keys a node, 9 % of 10 000 nodes hold nothing.')
+  claim('With 10 keys per node, 9 % of 10 000 nodes store no key.')
     .from('Uniform spacings: N / (N + K)')
     .with({ ...noTraffic, nodes: 10_000, keys: 100_000 })
     .gives({ keylessShare: 9999 / 109_999 }),
-  claim('The fullest of 10 000 nodes holds about ten times the mean.')
+  claim('The most loaded of 10 000 nodes holds about ten times the mean number of keys.')
     .from(
       `Largest of N uniform spacings, H_N / N = 9.8 means; ${sigcomm}, section 6.2: 457 keys, 9.1 means, in one run`,
     )
@@ -179,7 +182,9 @@ const balance: Claim[] = [
     .precision(0.08)
     .gives({ keysMax: keysMax(load(100_000, 10_000, 1))! }),
   ...[5, 20].map((virtualNodes) =>
-    claim(`With ${virtualNodes} positions a node, load evens out to a gamma law of shape ${virtualNodes}.`)
+    claim(
+      `With ${virtualNodes} virtual nodes per host, the load follows a gamma distribution of shape ${virtualNodes}.`,
+    )
       .from(
         `Sum of ${virtualNodes} uniform spacings, beta-binomial number of keys; ${sigcomm}, section 6.2 and figure 9`,
       )
@@ -200,17 +205,17 @@ export default [
     .with({ nodes: 4096, placement: 'even', keys: 0, lookups: 5000 })
     .precision(0.01)
     .gives({ meanHops: 6 }),
-  claim('An iterative lookup spends one round trip per hop.')
+  claim('An iterative lookup takes one round trip per hop.')
     .from(`${exactLaw}, times 100 ms`)
     .with({ ...constant, nodes: 1024, keys: 0, style: 'iterative' })
     .precision(0.02)
     .gives({ meanLatency: 0.1 * meanHops(1024) }),
-  claim('A recursive lookup spends one trip per hop and one for the reply, unless the origin knows the answer itself.')
+  claim('A recursive lookup takes one network delay per hop and one for the reply, unless the origin knows the answer.')
     .from(`${exactLaw}, plus 1 - 1/N, times 50 ms`)
     .with({ ...constant, nodes: 1024, keys: 0, style: 'recursive' })
     .precision(0.02)
     .gives({ meanLatency: 0.05 * (meanHops(1024) + 1 - 1 / 1024), messages: meanHops(1024) + 1 - 1 / 1024 }),
-  claim('On the Internet, 180 nodes with round trips of 60 ms answer half of the lookups within 285 ms.')
+  claim('On the Internet, 180 nodes with 60 ms round trips have a median lookup latency of 285 ms.')
     .from(`${sigcomm}, section 6.6 and figure 13`)
     .with({ nodes: 180, keys: 0, latency: 'constant(30ms)', destination: 'owner' })
     .tolerance({
@@ -218,7 +223,7 @@ export default [
       reason: 'measured on ten sites whose round trips differ; only their typical value is known',
     })
     .gives({ p50Latency: 0.285 }),
-  claim('A successor list of 20 entries that serves as shortcut takes one hop off the path in a ring of 1000 nodes.')
+  claim('Routing over a successor list of 20 entries saves one hop in a ring of 1000 nodes.')
     .from(`${exactLaw}`)
     .with({ ...thousand, keys: 0 })
     .precision(0.02)
@@ -227,13 +232,11 @@ export default [
   ...failures(0.5, 5.23, 5.32),
   churn(0.05, 3.84),
   churn(0.4, 3.97),
-  claim(
-    'When a fifth of 10 000 nodes has failed and the ring has stabilised, a fifth of the keys is lost and no lookup gets stuck.',
-  )
+  claim('After 20 % of 10 000 nodes fail and the ring stabilises, 20 % of the keys are lost and no lookup gets stuck.')
     .from(`${sigcomm}, section 6.4 and figure 11: failed lookups = p`)
     .with({ nodes: 10_000, failedFraction: 0.2, stabilised: true, keys: 0 })
     .gives({ lostShare: 0.2, unansweredShare: 0, timeouts: 0, meanHops: meanHops(8000) }),
-  claim('With three copies of each key, half of 5000 nodes take only an eighth of the keys with them.')
+  claim('With three replicas per key, failure of half of 5000 nodes loses only an eighth of the keys.')
     .from('Three of N nodes are all among the F that failed: F (F - 1) (F - 2) / (N (N - 1) (N - 2))')
     .with({ nodes: 5000, failedFraction: 0.5, stabilised: true, replicas: 3, keys: 0 })
     .run({ ...run, replications: 40 })

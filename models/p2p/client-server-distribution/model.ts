@@ -6,19 +6,19 @@ import * as theory from './theory.ts'
 
 export default defineModel({
   name: 'p2p/client-server-distribution',
-  title: 'File distribution by servers alone',
+  title: 'Client-server file distribution',
   source: 'Kurose and Ross, Computer Networking, 6th ed. (2013), section 2.6',
   parameters,
   dependsOn,
   metrics: {
-    meanDownload: { unit: 's', doc: 'Mean time from arrival to the last bit.' },
-    typicalTime: { unit: 's', doc: 'That of typical clients.' },
-    fastTime: { unit: 's', doc: 'That of fast clients.' },
-    makespan: { unit: 's', doc: 'Time until all of a flash crowd have the file; none while there are clients.' },
-    lowerBound: { unit: 's', doc: 'No schedule of the servers has a shorter makespan: max(N F / us, F / dmin).' },
-    meanClients: { unit: 'clients', doc: 'Time-average number of clients that wait or receive.' },
-    uploadUse: { unit: '1', doc: 'Fraction of the uplinks of the servers in use.' },
-    completed: { unit: 'clients', doc: 'Clients that have received the file.' },
+    meanDownload: { unit: 's', doc: 'Mean download time, from the arrival of a client until it has the file.' },
+    typicalTime: { unit: 's', doc: 'Mean download time of clients with the typical downlink.' },
+    fastTime: { unit: 's', doc: 'Mean download time of clients with the fast downlink.' },
+    makespan: { unit: 's', doc: 'Time until the whole flash crowd has the file; no value while clients remain.' },
+    lowerBound: { unit: 's', doc: 'Lower bound on the time to serve a flash crowd: max(N F / us, F / dmin).' },
+    meanClients: { unit: 'clients', doc: 'Time-average number of clients waiting or downloading.' },
+    uploadUse: { unit: '1', doc: 'Utilisation of the upload bandwidth of the servers.' },
+    completed: { unit: 'clients', doc: 'Number of clients that completed the download.' },
   },
   theory: {
     meanDownload: theory.meanDownload,

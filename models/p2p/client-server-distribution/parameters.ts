@@ -2,28 +2,31 @@ import { bandwidth, boolean, bytes, choice, count, rate, type Resolved, share } 
 
 export const parameters = {
   fileSize: bytes('102.4MB', 'Size of the file, F.', { min: 1 }),
-  servers: count(1, 'servers', 'Servers that have the file.'),
-  serverUpload: bandwidth('6Mbps', 'Uplink of each server, us.'),
+  servers: count(1, 'servers', 'Number of servers that hold the file.'),
+  serverUpload: bandwidth('6Mbps', 'Upload bandwidth of each server, us.'),
   striping: boolean({
     default: true,
-    doc: 'Each client receives from all servers at once; or else from one of them, drawn at random on arrival.',
+    doc: 'Whether each client downloads from all servers in parallel, rather than from one chosen at random.',
   }),
   slots: count(
     'unlimited',
     'slots',
-    'Clients that are served at the same time (by each server, without striping); others wait in order of arrival.',
+    'Maximum number of concurrent downloads (per server, without striping); other clients wait in a FIFO queue.',
   ),
-  arrivals: choice(['poisson', 'flash-crowd'], 'A Poisson process until the horizon, or all clients at the start.'),
-  clients: count(100, 'clients', 'Size of the flash crowd, N.'),
-  arrivalRate: rate('0.004/s', 'Rate of Poisson arrivals, lambda.'),
-  download: bandwidth('1500kbps', 'Downlink of a typical client, d.'),
-  fastShare: share(0, 'Fraction of the clients that have fast downlinks.'),
-  fastDownload: bandwidth('6Mbps', 'Downlink of a fast client.'),
+  arrivals: choice(
+    ['poisson', 'flash-crowd'],
+    'Client arrivals: a Poisson process, or all at the start (flash crowd).',
+  ),
+  clients: count(100, 'clients', 'Number of clients in the flash crowd, N.'),
+  arrivalRate: rate('0.004/s', 'Poisson arrival rate of clients, lambda.'),
+  download: bandwidth('1500kbps', 'Download bandwidth of a typical client, d.'),
+  fastShare: share(0, 'Fraction of clients with the fast downlink (fastDownload).'),
+  fastDownload: bandwidth('6Mbps', 'Download bandwidth of a fast client.'),
 }
 
 export type Distribution = Resolved<typeof parameters>
 
-/** Which of them have an effect only with others. */
+/** Parameters that have an effect only for certain values of others. */
 export const dependsOn = {
   clients: { arrivals: 'flash-crowd' },
   arrivalRate: { arrivals: 'poisson' },

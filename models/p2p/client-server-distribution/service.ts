@@ -3,7 +3,7 @@ import type { Distribution } from './parameters.ts'
 
 /**
  * Uplinks that clients share max-min fairly, none faster than its downlink; with slots, clients queue for them.
- * @param done told of a client that has the file: when it came, and whether it is a fast one
+ * @param done called when a client has the file, with its arrival time and whether it is fast
  */
 export function makeService(sim: Simulation, p: Distribution, done: (since: number, fast: 0 | 1) => void) {
   /** Independent uplinks, each with a queue of its own, and the capacity of each, bit/s. */

@@ -14,7 +14,7 @@ export function makespan(p: Distribution): number | undefined {
   return distributionBound(p)
 }
 
-/** No schedule of the servers serves a flash crowd sooner, s. Source as of `makespan`. */
+/** Lower bound on the time to serve a flash crowd, s. Source: see `makespan`. */
 export function distributionBound(p: Distribution): number {
   const slowest = Math.min(p.fastShare < 1 ? p.download : Infinity, p.fastShare > 0 ? p.fastDownload : Infinity)
   return Math.max((p.clients * 8 * p.fileSize) / capacity(p), (8 * p.fileSize) / slowest)
@@ -62,7 +62,7 @@ function inBatches(p: Distribution): boolean {
   return p.fastShare === 0 && p.clients % p.slots === 0 && capacity(p) / p.slots <= p.download
 }
 
-/** The servers, where clients come one after the other. Sharing is as slow to settle as a queue with exponential times. */
+/** The server queue under Poisson arrivals. Processor sharing settles as slowly as an M/M/1 queue. */
 export function slow(p: Distribution): readonly SlowTime[] {
   const mean = (8 * p.fileSize) / capacity(p)
   if (p.arrivals === 'flash-crowd') return []

@@ -14,15 +14,15 @@ const longRun = { ...run, horizon: 1_602_000 }
 const claim = claimsWith({ source: kurose })
 
 export default [
-  claim('A crowd of 200 waits 200 times as long as a client alone.')
+  claim('A crowd of 200 clients takes 200 times as long as a single client.')
     .with({ ...crowd, clients: 200 })
     .run({ horizon: 10_000, replications: 3 })
     .gives({ meanDownload: 2000, makespan: 2000, lowerBound: 2000, uploadUse: 1 }),
-  claim('A crowd of few is limited by its downlinks.')
+  claim('A small crowd is limited by its downlinks.')
     .with({ ...crowd, clients: 4, download: '1Mbps' })
     .run({ horizon: 1000, replications: 3 })
     .gives({ meanDownload: 80, makespan: 80, uploadUse: 0.5 }),
-  claim('Clients of a very fast server wait for nothing but their own downlinks.')
+  claim('Clients of a very fast server are limited only by their own downlinks.')
     .with({ ...crowd, clients: 60, serverUpload: '1Gbps', fastShare: 0.5, fastDownload: '8Mbps' })
     .run({ horizon: 1000, replications: 3 })
     .gives({ typicalTime: 80 / 1.5, fastTime: 80 / 8 }),
@@ -31,29 +31,29 @@ export default [
     .with({ arrivals: 'flash-crowd', fileSize: '45MB', serverUpload: '1Mbps', download: '1Mbps', clients: 35 })
     .run({ horizon: 100_000, replications: 3 })
     .gives({ makespan: 12_600 }),
-  claim('One after the other, clients wait half as long on average, and the last one no longer.')
+  claim('Serving clients one at a time halves the mean download time and leaves the makespan unchanged.')
     .from('Conservation of work: the j-th is done after j F / us, so the mean is (F / us) (N + 1) / 2')
     .with({ ...crowd, clients: 99, download: '8Mbps', slots: 1 })
     .run({ horizon: 10_000, replications: 3 })
     .gives({ meanDownload: 500, makespan: 990 }),
   ...[0.05, 0.08].map((arrivalRate) =>
-    claim(`At ${arrivalRate * 1000} % load, sharing makes random clients wait as in processor sharing.`)
+    claim(`At ${arrivalRate * 1000} % load with Poisson arrivals, the download time is that of processor sharing.`)
       .from(sharing)
       .with({ ...open, arrivalRate })
       .run(longRun)
       .gives({ meanDownload: 10 / (1 - arrivalRate * 10), uploadUse: arrivalRate * 10 }),
   ),
-  claim('A file of one size is served sooner in turn than at once: half the queue.')
+  claim('With a fixed file size, FIFO service has half the queueing delay of processor sharing.')
     .from('Kleinrock, Queueing Systems vol. 1 (1975), section 5.6: M/D/1, T = S + rho S / (2 (1 - rho))')
     .with({ ...open, arrivalRate: 0.08, slots: 1 })
     .run(longRun)
     .gives({ meanDownload: 30, meanClients: 2.4 }),
-  claim('Clients with a quarter of the server’s rate wait as if for four cores.')
+  claim('Clients limited to a quarter of the server’s rate see the response time of an M/M/4 queue.')
     .from('Erlang C with c = 4, a = 2.8, by the insensitivity of sharing: Cohen, Acta Informatica 12 (1979)')
     .with({ ...open, arrivalRate: 0.07, download: '2Mbps' })
     .run(run)
     .gives({ meanDownload: sharingResponse(0.07, 40, 4)! }),
-  claim('Two servers that share each client halve the time of two servers that share the clients.')
+  claim('Two servers without striping take twice as long as two that stripe each download.')
     .from(`${sharing}, with half the rate for S`)
     .with({ ...open, arrivalRate: 0.05, servers: 2, serverUpload: '4Mbps', striping: false })
     .run(run)

@@ -1,36 +1,42 @@
 import { boolean, choice, count, type Resolved } from '../../definition.ts'
 
 export const parameters = {
-  sites: count(1000, 'sites', 'Sites, each of which can contact every other.', { min: 2, max: 10_000_000 }),
+  sites: count(1000, 'sites', 'Number of sites (nodes); each can contact any other.', { min: 2, max: 10_000_000 }),
   exchange: choice(
     ['push', 'pull', 'push-pull'],
-    'Who gives the rumour in a contact: who calls, who is called, or either.',
+    'Who sends the rumour in a contact: the caller (push), the callee (pull), or either (push-pull).',
   ),
   interest: choice(['for ever', 'counter', 'coin'], {
     default: 'counter',
-    doc: 'Spread for ever (anti-entropy), or lose interest after k contacts (counter), or with probability 1/k at each (coin).',
+    doc: 'When a site stops spreading: never (anti-entropy), after k contacts (counter), or with probability 1/k per contact (coin).',
   }),
-  k: count(1, 'contacts', 'Contacts that cost a site its interest; with a coin, on average.'),
+  k: count(1, 'contacts', 'Number of contacts after which a site stops spreading; the mean if interest = coin.'),
   feedback: boolean({
     default: true,
-    doc: 'Only contacts with a site that knew the rumour cost interest; else all do (blind).',
+    doc: 'Whether only contacts with already informed sites count towards stopping, rather than all contacts (blind).',
   }),
   reset: boolean({
     default: true,
-    doc: 'A useful contact sets the counter back: useless ones count when consecutive.',
+    doc: 'Whether a useful contact resets the stop counter, so that only consecutive redundant contacts count.',
   }),
   judged: choice(
     ['at start of cycle', 'at once'],
-    'Whether a contact was useless is judged by what the other knew at the start of the cycle, or when contacted.',
+    'A contact is redundant if the partner knew the rumour at the start of the cycle, or at the moment of contact (at once).',
   ),
-  connections: count('unlimited', 'contacts', 'Contacts that a site accepts in a cycle.', { max: 65_535 }),
-  hunts: count(0, 'contacts', 'Other partners that a site tries in the same cycle when one refuses.', { min: 0 }),
-  cycles: count(10_000, 'cycles', 'Cycles after which a run is given up.'),
+  connections: count('unlimited', 'contacts', 'Maximum number of contacts that a site accepts per cycle.', {
+    max: 65_535,
+  }),
+  hunts: count(0, 'contacts', 'Number of other partners a site tries in the same cycle after being refused.', {
+    min: 0,
+  }),
+  cycles: count(10_000, 'cycles', 'Maximum number of gossip cycles in a run; unlimited: no limit.', {
+    unlimited: true,
+  }),
 }
 
 export type Epidemic = Resolved<typeof parameters>
 
-/** Which of them have an effect only with others. */
+/** Parameters that have an effect only for certain values of others. */
 export const dependsOn = {
   k: { interest: ['counter', 'coin'] },
   feedback: { interest: ['counter', 'coin'] },

@@ -30,10 +30,10 @@ it('Where all ask and tell, a site tires once nobody to whom it gave the rumour 
     return [0, 1, 2].map((site) => stateOf(shown(), site))
   }
   showSites(sim, rumour, 3)
-  expect(after(1, 2, 1)).toEqual(['spreading it', 'spreading it', 'ignorant'])
+  expect(after(1, 2, 1)).toEqual(['spreading', 'spreading', 'uninformed'])
   // 0 tells 2, for whom it is news, and then 1 tells 2 in vain.
-  expect(after(2, 0, 1)).toEqual(['spreading it', 'tired of it', 'spreading it'])
+  expect(after(2, 0, 1)).toEqual(['spreading', 'stopped spreading', 'spreading'])
   // Both tell 1 in vain, and 1 asks 0 in vain.
-  expect(after(1, 0, 1)).toEqual(['tired of it', 'tired of it', 'tired of it'])
+  expect(after(1, 0, 1)).toEqual(['stopped spreading', 'stopped spreading', 'stopped spreading'])
   expect(rumour.sent).toBe(1 + 3 + 3)
 })

@@ -4,10 +4,7 @@ import type { Epidemic } from './parameters.ts'
 const SPREADING = 1
 const TIRED = 2
 
-/**
- * One rumour among sites that meet at random, in synchronous cycles. State by site in typed arrays, spreaders in a list:
- * a cycle costs what its contacts cost.
- */
+/** One rumour among randomly meeting sites, in synchronous cycles. A cycle's cost is proportional to its contacts. */
 export class Rumour {
   /** Cycles done. */
   cycle = 0
@@ -77,7 +74,7 @@ export class Rumour {
     this.retire()
   }
 
-  /** A spreader tells somebody. */
+  /** A spreader pushes the rumour to a random site. */
   private push(site: number): void {
     const partner = this.meet(site)
     if (partner < 0) return
@@ -85,7 +82,7 @@ export class Rumour {
     this.lose(site, this.tell(partner))
   }
 
-  /** A site asks somebody, who tells it if it spreads; with push-pull it tells in turn if it spreads itself. */
+  /** A site pulls from a random site; with push-pull it also pushes if it is a spreader. */
   private poll(site: number): void {
     const both = this.rules.exchange === 'push-pull'
     const partner = this.meet(site)
@@ -114,14 +111,14 @@ export class Rumour {
     return -1
   }
 
-  /** Whether a site has the rumour to give in this cycle: what it hears now it gives in the next. */
+  /** Whether a site spreads in this cycle: a newly informed site starts in the next. */
   private spreads(site: number): boolean {
     return this.state[site] === SPREADING && this.heard[site]! < this.cycle
   }
 
   /** A site hears the rumour; true when that was news. */
   private tell(site: number): boolean {
-    // Not by its state: one look into memory is enough for most contacts.
+    // Checks `heard` rather than `state`, so most contacts need a single memory access.
     if (this.heard[site]! < 0) {
       this.state[site] = SPREADING
       this.heard[site] = this.cycle
@@ -134,7 +131,7 @@ export class Rumour {
     return this.rules.judged === 'at start of cycle' && this.heard[site] === this.cycle
   }
 
-  /** Pull: what a site has given away in a cycle counts as one contact, useful when one of the receivers needed it. */
+  /** Pull: all polls a site answers in a cycle count as one contact, useful if any receiver needed the rumour. */
   private countServed(site: number): void {
     const served = this.served[site]!
     if (served !== 0) this.lose(site, served === 3)
@@ -152,7 +149,7 @@ export class Rumour {
     if (tired) this.state[site] = TIRED
   }
 
-  /** Takes those who lost interest out of the list, keeping the order of the others. */
+  /** Removes sites that lost interest from the list, keeping the order of the others. */
   private retire(): void {
     if (this.rules.interest === 'for ever') return
     let kept = 0

@@ -36,104 +36,106 @@ function everywhere(sentence: string, exchange: string, sites: number, lastDelay
     .gives({ lastDelay, residue: 0 })
 }
 
-/** The same for so few sites that the chain of how many know can be solved. */
+/** The same for a network small enough to solve the Markov chain of informed sites. */
 function thousand(sentence: string, exchange: string, lastDelay: number, replications: number): Claim {
   return claim(sentence)
-    .from('exact: mean time to the end of the Markov chain of how many sites know (cover.test.ts)')
+    .from('exact: mean absorption time of the Markov chain of the number of informed sites (cover.test.ts)')
     .with({ interest: 'for ever', exchange, sites: 1000 })
     .run(runs(replications))
     .gives({ lastDelay, residue: 0 })
 }
 
-/** What the paper says in words about its variants of a rumour. */
+/** Qualitative statements of the paper about its variants of rumour mongering. */
 const better = claimsWith({ source: `${demers}, section 1.4`, parameters: { k: 2 }, run: runs(200) })
 
 export default [
-  counting('Telling on until one telling was in vain leaves every sixth site ignorant.')
+  counting('Push that stops after one redundant contact misses one site in six.')
     .with({ k: 1 })
     .run(runs(400))
     .gives({ residue: 0.18, traffic: 1.7, lastDelay: 16.8 }),
-  counting('Until two in a row were in vain, it leaves four in a hundred.')
+  counting('Push that stops after two consecutive redundant contacts misses 4 % of sites.')
     .with({ k: 2 })
     .run(runs(400))
     .gives({ residue: 0.037, traffic: 3.3, lastDelay: 16.9 }),
-  counting('Until three in a row were in vain, it leaves one in a hundred.')
+  counting('Push that stops after three consecutive redundant contacts misses 1 % of sites.')
     .with({ k: 3 })
     .run(runs(600))
     .tolerance(fewDigits)
     .gives({ residue: 0.011, traffic: 4.5, lastDelay: 17.4 }),
-  counting('Until four in a row were in vain, it leaves one in three hundred.')
+  counting('Push that stops after four consecutive redundant contacts misses one site in 300.')
     .with({ k: 4 })
     .run(runs(800))
     .tolerance(fewDigits)
     .gives({ residue: 0.0036, traffic: 5.6, lastDelay: 17.5 }),
-  tossing('Telling two on average, whether or not they knew, leaves every fifth site ignorant and takes twice as long.')
+  tossing('Blind push to two sites on average misses 20 % of sites and takes twice as long as push with a counter.')
     .with({ k: 2 })
     .run(runs(400))
     .gives({ residue: 0.2, traffic: 1.6, lastDelay: 33 }),
-  tossing('Telling three on average leaves six in a hundred.')
+  tossing('Blind push to three sites on average misses 6 % of sites.')
     .with({ k: 3 })
     .run(runs(1000))
     .gives({ residue: 0.06, traffic: 2.8, lastDelay: 32 }),
-  tossing('Telling four on average leaves two in a hundred.')
+  tossing('Blind push to four sites on average misses 2 % of sites.')
     .with({ k: 4 })
     .run(runs(600))
     .tolerance(fewDigits)
     .gives({ residue: 0.021, traffic: 3.9, lastDelay: 32 }),
-  tossing('Telling five on average leaves eight in a thousand.')
+  tossing('Blind push to five sites on average misses 0.8 % of sites.')
     .with({ k: 5 })
     .run(runs(800))
     .tolerance({
       relative: 0.15,
-      reason: 'the residue is printed with one digit, and the Monte-Carlo behind it is small',
+      reason: 'the residue is printed with one digit and comes from a small Monte-Carlo study',
     })
     .gives({ residue: 0.008, traffic: 4.9, lastDelay: 32 }),
-  asking('Asking instead of telling leaves three in a hundred with a single useless cycle to lose interest.')
+  asking('Pull that stops after one redundant cycle misses 3 % of sites.')
     .with({ k: 1 })
     .run(runs(600))
     .tolerance(fewDigits)
     .gives({ residue: 0.031, traffic: 2.7, lastDelay: 17.6 }),
-  claim('Asking, with two useless cycles to lose interest, reaches all but one site in two runs.')
+  claim('Pull that stops after two redundant cycles misses only about one site in two runs.')
     .from(`${demers}, table 3`)
     .with({ sites: 1000, k: 2, exchange: 'pull' })
     .run(runs(300))
     .tolerance(printed)
     .gives({ traffic: 4.5, lastDelay: 15.4 }),
-  claim('Of many sites, as many stay ignorant as the differential equations of epidemics say.')
+  claim('With many sites, the residue matches the differential equations of epidemics.')
     .with({ sites: 30_000, k: 2, feedback: false, interest: 'coin' })
     .gives({ residue: 0.203188, traffic: 1.593624 }),
-  claim('With four contacts on average to lose interest, two sites in a hundred stay ignorant.')
+  claim('Among many sites, blind push to four sites on average misses 2 % of them.')
     .with({ sites: 30_000, k: 4, feedback: false, interest: 'coin' })
     .gives({ residue: 0.019827, traffic: 3.920691 }),
   ...[
-    { k: 1, residue: 0.203188, traffic: 1.593624, told: 'one telling', count: 'every fifth site' },
-    { k: 2, residue: 0.05952, traffic: 2.82144, told: 'two', count: 'six sites in a hundred' },
-    { k: 3, residue: 0.019827, traffic: 3.920691, told: 'three', count: 'two in a hundred' },
+    { k: 1, residue: 0.203188, traffic: 1.593624, told: 'one', count: '20 %' },
+    { k: 2, residue: 0.05952, traffic: 2.82144, told: 'two', count: '6 %' },
+    { k: 3, residue: 0.019827, traffic: 3.920691, told: 'three', count: '2 %' },
   ].map(({ k, residue, traffic, told, count }) =>
-    claim(`When ${told} in vain, on average, cost a site its interest, each judged at once, ${count} stay ignorant.`)
+    claim(
+      `When sites stop after ${told} redundant ${k === 1 ? 'push' : 'pushes'} on average, judged at once, ${count} of sites are missed.`,
+    )
       .from(`${demers}, section 1.4: s = exp(-(k + 1) (1 - s)), s = exp(-m)`)
       .with({ sites: 30_000, k, interest: 'coin', judged: 'at once' })
       .gives({ residue, traffic }),
   ),
   better(
-    'Counting contacts in vain, in place of tossing a coin at each, leaves fewer sites ignorant and tells the others sooner.',
+    'A counter of redundant contacts misses fewer sites than a coin toss per contact, and informs sites sooner.',
   ).order({
     residue: { with: { interest: 'counter' }, is: 'less', than: { interest: 'coin' } },
     meanDelay: { with: { interest: 'counter' }, is: 'less', than: { interest: 'coin' } },
   }),
-  better('Sites that accept one contact in a cycle leave fewer ignorant where they are told.').order({
+  better('With push, a limit of one connection per cycle reduces the residue.').order({
     residue: { with: { connections: 1 }, is: 'less', than: { connections: 'unlimited' } },
   }),
-  better('They leave more ignorant where they are asked.')
+  better('With pull, a limit of one connection per cycle increases the residue.')
     .with({ exchange: 'pull' })
     .order({ residue: { with: { connections: 1 }, is: 'greater', than: { connections: 'unlimited' } } }),
-  better('Hunting for another partner where one refuses leaves fewer ignorant, the longer the hunt.')
+  better('The more partners a site tries after a refusal (hunting), the smaller the residue.')
     .with({ connections: 1 })
     .order({ residue: { falls: [{ hunts: 0 }, { hunts: 1 }, { hunts: 4 }] } }),
-  thousand('Telling for ever reaches a thousand sites in 18 cycles.', 'push', 18.0383, 400),
-  everywhere('Telling for ever reaches ten thousand sites in 24 cycles.', 'push', 10_000, 23.7, 60),
-  thousand('Asking reaches a thousand sites in 14 cycles.', 'pull', 13.7671, 400),
-  everywhere('Asking reaches ten thousand sites in 17 cycles.', 'pull', 10_000, 17.5, 60),
-  thousand('Asking and telling at once reaches a thousand sites in 9 cycles.', 'push-pull', 9.15112, 300),
-  everywhere('Asking and telling at once reaches ten thousand sites in 12 cycles.', 'push-pull', 10_000, 11.8, 60),
+  thousand('Push anti-entropy reaches 1000 sites in 18 cycles.', 'push', 18.0383, 400),
+  everywhere('Push anti-entropy reaches 10,000 sites in 24 cycles.', 'push', 10_000, 23.7, 60),
+  thousand('Pull anti-entropy reaches 1000 sites in 14 cycles.', 'pull', 13.7671, 400),
+  everywhere('Pull anti-entropy reaches 10,000 sites in 17 cycles.', 'pull', 10_000, 17.5, 60),
+  thousand('Push-pull anti-entropy reaches 1000 sites in 9 cycles.', 'push-pull', 9.15112, 300),
+  everywhere('Push-pull anti-entropy reaches 10,000 sites in 12 cycles.', 'push-pull', 10_000, 11.8, 60),
 ]

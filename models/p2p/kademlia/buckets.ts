@@ -2,11 +2,11 @@ import { withRoomFor } from '../../shared/overlay/growing.ts'
 import { bitsOf, idBits, idSpace, sharedBits, xorDistance } from '../../shared/overlay/identifiers.ts'
 import type { EntryCount, Roster } from '../../shared/overlay/roster.ts'
 
-/** Buckets beyond those that the number of nodes asks for: one node in 2^8 has a contact that belongs farther down. */
+/** Buckets beyond log2 of the number of nodes: one node in 2^8 has a contact that belongs deeper. */
 const spareLevels = 8
 
 /**
- * Buckets of living nodes, as their protocol keeps them: in bucket i the contacts whose ids share exactly the first i bits with
+ * Buckets of live nodes, as their protocol keeps them: in bucket i the contacts whose ids share exactly the first i bits with
  * the node's own, the least recently seen first. The last bucket has all that share more. One row of an array for a bucket, by
  * slot of the node.
  */
@@ -23,11 +23,11 @@ export class Buckets {
   private counts: Uint8Array
   /** When a lookup last went into the range of a bucket, s. */
   private touched: Float64Array
-  /** Worth of the first bit that a bucket is about, and whether the key of `nearest` differs from the node there. */
+  /** Value of the leading bit of each bucket, and whether the key of `nearest` differs from the node there. */
   private readonly bits: Float64Array
   private readonly apart: Uint8Array
 
-  /** @param expected about as many nodes as there will be */
+  /** @param expected approximate number of live nodes */
   constructor(roster: Roster, capacity: number, expected: number) {
     this.roster = roster
     this.capacity = capacity
@@ -59,8 +59,8 @@ export class Buckets {
   }
 
   /**
-   * Puts a contact behind the others of its bucket, from where it was or as a new one.
-   * @returns -1, or the least recently seen contact where the bucket is full of others and the newcomer has not been put in
+   * Moves a contact to the tail of its bucket, or appends it.
+   * @returns -1, or the least recently seen contact if the bucket is full and the contact was not added
    */
   see(node: number, contact: number): number {
     const row = this.rowOf(node, this.levelOf(node, this.roster.idOf(contact)))
@@ -111,7 +111,7 @@ export class Buckets {
     return level
   }
 
-  /** Tells of every contact of a node. */
+  /** Calls `count` for each contact of a node. */
   inspect(node: number, count: EntryCount): void {
     const first = this.rowOf(node, 0)
     for (let row = first; row < first + this.levels; row++)

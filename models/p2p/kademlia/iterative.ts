@@ -5,7 +5,7 @@ import type { Kademlia } from './parameters.ts'
 import { ANSWERED, ASKED, DEAD, Shortlist } from './shortlist.ts'
 import type { Tables } from './tables.ts'
 
-/** Nodes that a lookup can keep in mind: far more than it ever hears of. */
+/** Capacity of the shortlist: far more nodes than a lookup ever learns of. */
 const ROOM = 16_384
 
 interface Lookup {
@@ -17,7 +17,7 @@ interface Lookup {
   waiting: number
 }
 
-/** Lookups by which the origin asks closer and closer nodes itself, several at a time. One at a time is under way. */
+/** Iterative lookups: the origin queries ever closer nodes, several in parallel. Lookups run one at a time. */
 export function iterativeLookups(
   sim: Simulation,
   tables: Tables,
@@ -27,16 +27,16 @@ export function iterativeLookups(
 ): LookUp {
   /** Nodes heard of. */
   const list = new Shortlist(Math.min(dead.length, ROOM))
-  /** The lookup under way. Replies to an earlier one, which is over, are not listened to. */
+  /** The current lookup. Replies to earlier ones are ignored. */
   let current: Lookup | undefined
 
-  /** Learns the k contacts of a node that are closest to the key, so many hops from the origin. */
+  /** Learns the k contacts of a node that are closest to the key, `hops` hops from the origin. */
   function hear(from: number, hops: number): void {
     const known = Math.min(tables.nearest(from, list.key, p.bucketSize, false), p.bucketSize)
     for (let i = 0; i < known; i++) list.add(tables.found[i]!, tables.ids[tables.found[i]!]!, hops)
   }
 
-  /** Asks the closest of those not asked yet, as many at a time as allowed, or ends. */
+  /** Queries the closest unqueried nodes, up to `parallel` at a time, or ends the lookup. */
   function proceed(lookup: Lookup): void {
     const found = list.result(p)
     if (found >= 0) {
@@ -55,7 +55,7 @@ export function iterativeLookups(
 
   function ask(lookup: Lookup, node: number): void {
     const isDead = dead[node] !== 0
-    // Who lives will reply: the message is paid for even if it comes too late.
+    // A live node always replies, and the reply counts even if it is too late.
     lookup.messages += isDead ? 1 : 2
     sim.schedule(isDead ? p.timeout : between(lookup.origin, node) + between(node, lookup.origin), () => {
       if (lookup !== current) return

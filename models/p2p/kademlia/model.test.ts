@@ -58,7 +58,7 @@ describe('Kademlia', () => {
   })
 
   it('refuses failures that leave nobody', () => {
-    expect(() => responses({ nodes: 3, failedFraction: 0.99 })).toThrow('nobody alive')
+    expect(() => responses({ nodes: 3, failedFraction: 0.99 })).toThrow('no live node')
   })
 })
 

@@ -14,7 +14,7 @@ import { Searches } from './searching.ts'
 import { Tables } from './tables.ts'
 import * as theory from './theory.ts'
 
-/** Contacts that the buckets of a running network may hold: some 30 times as many places are kept. */
+/** Maximum of nodes x bucketSize in a running network, which allocates about 30 times as many slots. */
 const mostContacts = 8_000_000
 
 export default defineModel({
@@ -24,14 +24,14 @@ export default defineModel({
   parameters,
   dependsOn,
   metrics: {
-    meanHops: { unit: 'hops', doc: 'Mean path length from the origin to the node found.' },
-    p99Hops: { unit: 'hops', doc: '99th percentile of the path length.', quantile: 0.99 },
-    meanLatency: { unit: 's', doc: 'Mean time until the origin has the answer.' },
-    p50Latency: { unit: 's', doc: 'Median time until the origin has the answer.', quantile: 0.5 },
-    p99Latency: { unit: 's', doc: '99th percentile of the time until the origin has the answer.', quantile: 0.99 },
-    messages: { unit: 'messages', doc: 'Messages sent per lookup: requests, replies, and requests to dead nodes.' },
-    timeouts: { unit: 'timeouts', doc: 'Dead nodes given up per lookup.' },
-    wrongShare: { unit: '1', doc: 'Share of lookups that did not end at the live node closest to the key.' },
+    meanHops: { unit: 'hops', doc: 'Mean lookup path length, from the origin to the node found.' },
+    p99Hops: { unit: 'hops', doc: '99th percentile of the lookup path length.', quantile: 0.99 },
+    meanLatency: { unit: 's', doc: 'Mean lookup latency, from the start until the origin has the answer.' },
+    p50Latency: { unit: 's', doc: 'Median lookup latency.', quantile: 0.5 },
+    p99Latency: { unit: 's', doc: '99th percentile of the lookup latency.', quantile: 0.99 },
+    messages: { unit: 'messages', doc: 'Messages per lookup: requests, including to dead nodes, and replies.' },
+    timeouts: { unit: 'timeouts', doc: 'Mean number of time-outs on dead nodes per lookup.' },
+    wrongShare: { unit: '1', doc: 'Fraction of lookups that did not end at the live node closest to the key.' },
     ...runningMetrics,
   },
   theory: {

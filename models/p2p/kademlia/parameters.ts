@@ -2,33 +2,33 @@ import { choice, count, duration, durations, type Resolved } from '../../definit
 import { lookupParameters, runningDependencies, runningParameters } from '../../shared/overlay/parameters.ts'
 
 export const parameters = {
-  nodes: count(1024, 'nodes', 'Nodes in the network, N.', { max: 4_000_000 }),
-  bucketSize: count(20, 'contacts', 'Contacts in a full bucket, and in a reply, k.', { max: 64 }),
+  nodes: count(1024, 'nodes', 'Number of nodes in the network, N.', { max: 4_000_000 }),
+  bucketSize: count(20, 'contacts', 'Maximum number of contacts in a k-bucket and in a reply, k.', { max: 64 }),
   style: choice(
     ['iterative', 'recursive'],
-    'The origin asks each node itself, or each node forwards the request and the last one replies.',
+    'Lookup style: the origin queries each hop (iterative), or each hop forwards and the last one replies (recursive).',
   ),
-  parallel: count(3, 'requests', 'Requests of an iterative lookup under way at a time, alpha.', { max: 64 }),
+  parallel: count(3, 'requests', 'Maximum number of concurrent requests of an iterative lookup, alpha.', { max: 64 }),
   until: choice(
     ['closest', 'all k'],
-    'An iterative lookup ends when the closest live node known has answered, or when the k closest have (as before storing).',
+    'When an iterative lookup ends: once the closest known live node has replied, or all k closest (as before a store).',
   ),
   ...lookupParameters,
-  timeout: duration('500ms', 'Wait for a dead node until it is given up.'),
+  timeout: duration('500ms', 'Time-out after which a request to a dead node is abandoned.'),
   refreshPeriod: durations(
     'constant(1h)',
-    'Time after which a node looks up an id in the range of each bucket that no lookup went to since, while the protocol runs.',
+    'Time between refreshes: a node looks up a random id in each bucket that has had no lookup since the last refresh.',
   ),
   refreshUntil: choice(
     ['closest', 'all k'],
-    'When such a lookup ends: as under until. That for the own id asks all k.',
+    'When a bucket refresh ends: once the closest node has replied, or all k closest. A self-lookup always uses all k.',
   ),
   ...runningParameters,
 }
 
 export type Kademlia = Resolved<typeof parameters>
 
-/** Which of them have an effect only with others. */
+/** Parameters that have an effect only for certain values of others. */
 export const dependsOn = {
   parallel: { style: 'iterative' },
   until: { style: 'iterative' },

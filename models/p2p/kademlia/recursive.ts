@@ -2,10 +2,7 @@ import type { LookUp } from '../../shared/overlay/runs.ts'
 import type { Latency } from '../../shared/overlay/underlay.ts'
 import type { Tables } from './tables.ts'
 
-/**
- * Lookups that each node forwards to its contact closest to the key; the last one replies to the origin. Nothing changes
- * on the way, so that the whole path is walked at once.
- */
+/** Recursive lookups on static tables, computed in one step: each node forwards to its closest contact to the key. */
 export function forwardedLookups(tables: Tables, dead: Uint8Array, between: Latency, timeout: number): LookUp {
   return (origin, key, done) => {
     let [end, hops, travel, timeouts] = [origin, 0, 0, 0]

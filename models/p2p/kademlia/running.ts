@@ -7,10 +7,7 @@ import { ANSWERED, DEAD, Shortlist } from './shortlist.ts'
 import type { Kademlia } from './parameters.ts'
 import type { Tables } from './tables.ts'
 
-/**
- * Whoever hears from another puts it into a bucket, and every node looks up an id in the range of each bucket that no lookup
- * went to for a period.
- */
+/** Nodes add the senders of messages to their buckets, and refresh each bucket that saw no lookup for a period. */
 export class Running extends RunningNetwork<Kademlia> {
   readonly buckets: Buckets
   private readonly periods: RandomStream
@@ -36,7 +33,7 @@ export class Running extends RunningNetwork<Kademlia> {
     this.buckets.inspect(node, count)
   }
 
-  /** The living node closest to a key: what no node can see. */
+  /** Whether a node is the live one closest to a key: global knowledge, which no node has. */
   isClosest(node: number, key: number): boolean {
     const distance = xorDistance(this.roster.idOf(node), key)
     for (const other of this.roster.nearestStretch(key)) {
@@ -45,7 +42,7 @@ export class Running extends RunningNetwork<Kademlia> {
     return this.roster.isAlive(node)
   }
 
-  /** A newcomer with a random id hears of any node, looks itself up, and refreshes the buckets farther than its closest contact. */
+  /** A new node bootstraps from a random node, looks itself up, and refreshes buckets beyond its closest contact. */
   join(): number {
     const { roster, buckets } = this
     const guide = roster.anyone(this.newcomers)
@@ -59,7 +56,7 @@ export class Running extends RunningNetwork<Kademlia> {
     return node
   }
 
-  /** A node has heard from another, which is alive. A full bucket makes room for it only if its least recently seen contact is gone. */
+  /** Records a message from a live node. A full bucket admits it only if its least recently seen contact is dead. */
   hear(node: number, from: number): void {
     if (node === from || !this.roster.isAlive(node)) return
     const oldest = this.buckets.see(node, from)
@@ -70,12 +67,12 @@ export class Running extends RunningNetwork<Kademlia> {
     this.buckets.see(node, answers ? oldest : from)
   }
 
-  /** A node has waited in vain for another. */
+  /** Reports that a node timed out on another. */
   miss(node: number, dead: number): void {
     if (this.roster.isAlive(node)) this.buckets.forget(node, dead)
   }
 
-  /** Has a node refresh its buckets for as long as it lives; the first time anywhere in a period. */
+  /** Schedules the bucket refreshes of a node for as long as it is alive, with a random initial phase. */
   private keep(node: number): void {
     const { sim, periods } = this
     let checked = sim.now
@@ -93,7 +90,7 @@ export class Running extends RunningNetwork<Kademlia> {
     if (level === this.buckets.levels - 1) return
     let width = idSpace / 2
     for (let i = 0; i < level; i++) width /= 2
-    // Up to the bit of the bucket as the node, that bit otherwise, the rest by chance.
+    // The node's own prefix, then the bucket's bit flipped, then random bits.
     const start = Math.floor(this.roster.idOf(node) / width)
     const other = start % 2 === 0 ? start + 1 : start - 1
     this.walk(node, other * width + Math.floor(this.refreshed.uniform01() * width), this.p.refreshUntil === 'all k')
@@ -121,7 +118,7 @@ export class Running extends RunningNetwork<Kademlia> {
     }
   }
 
-  /** Puts the k contacts of a living node that are closest to the key of a list on that list; returns how many there are. */
+  /** Puts the k contacts of a live node that are closest to the key of a list on that list; returns how many there are. */
   tell(node: number, list: Shortlist, hops: number): number {
     const { buckets, roster } = this
     const known = Math.min(buckets.nearest(node, list.key, buckets.capacity, false), buckets.capacity)

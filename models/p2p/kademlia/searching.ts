@@ -6,7 +6,7 @@ import { ANSWERED, ASKED, DEAD, Shortlist } from './shortlist.ts'
 class Search extends LookupUnderWay {
   readonly list: Shortlist
   waiting = 0
-  /** Grows when a lookup is over: replies to the one before are not for this one. */
+  /** Incremented when a lookup ends, so that late replies are recognised. */
   serial = 0
 
   constructor(searches: Searches, room: number) {
@@ -15,7 +15,7 @@ class Search extends LookupUnderWay {
   }
 }
 
-/** A request under way. Used again. */
+/** A request in flight; pooled. */
 class Request {
   search!: Search
   serial = 0
@@ -50,7 +50,7 @@ export class Searches extends Lookups<Search, Running, Kademlia> {
     this.proceed(search)
   }
 
-  /** Asks the closest of those not asked yet, as many at a time as allowed, or ends. */
+  /** Queries the closest unqueried nodes, up to `parallel` at a time, or ends the lookup. */
   private proceed(search: Search): void {
     const { list } = search
     const { parallel, bucketSize } = this.p
@@ -85,7 +85,7 @@ export class Searches extends Lookups<Search, Running, Kademlia> {
     sim.schedule(delay, request.arrive)
   }
 
-  /** The reply is there, or the time is over. */
+  /** The reply has arrived, or the request has timed out. */
   private settle(request: Request): void {
     const { search, origin, node } = request
     const { network, outcomes } = this
@@ -105,7 +105,7 @@ export class Searches extends Lookups<Search, Running, Kademlia> {
     } else {
       network.hear(node, origin)
       network.hear(origin, node)
-      // A reply to a lookup that is over is as long as any.
+      // A reply to a finished lookup has the full size.
       let named = this.p.bucketSize
       if (place >= 0) search.list.states[place] = ANSWERED
       if (mine) named = network.tell(node, search.list, place >= 0 ? search.list.hops[place]! + 1 : 1)

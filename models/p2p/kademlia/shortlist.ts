@@ -7,7 +7,7 @@ export const ASKED = 1
 export const ANSWERED = 2
 export const DEAD = 3
 
-/** Nodes that a lookup has heard of, the closest to its key first. Holds so many; of more, the farthest are forgotten. */
+/** Nodes that a lookup has learned of, closest to its key first. When it is full, the farthest are dropped. */
 export class Shortlist {
   key = 0
   size = 0
@@ -24,7 +24,7 @@ export class Shortlist {
     this.distances = new Float64Array(room)
   }
 
-  /** Begins anew, with the origin, which need not be asked. */
+  /** Starts over with only the origin, which need not be queried. */
   begin(key: number, origin: number, originId: number): void {
     this.key = key
     this.size = 0
@@ -37,7 +37,7 @@ export class Shortlist {
     const { nodes, states, distances } = this
     const distance = xorDistance(id, this.key)
     const low = lowerBound(distances, distance, 0, this.size)
-    // Who came back under an id of before would be at the same distance: ids of 52 bits do not repeat.
+    // Equal distance means the same node: 52-bit ids do not repeat.
     if (low === nodes.length || (low < this.size && distances[low] === distance)) return
     const end = Math.min(this.size, nodes.length - 1)
     if (low < end) {
@@ -67,8 +67,8 @@ export class Shortlist {
   }
 
   /**
-   * Place of the closest node to be asked next; -1 when nobody is to be asked now.
-   * @param reach how many of the closest are asked, those known to be dead apart
+   * Index of the closest node to query next; -1 if there is none now.
+   * @param reach how many of the closest are queried, excluding those known to be dead
    */
   next(reach: number): number {
     for (let place = 0, candidates = 0; place < this.size; place++) {
@@ -85,7 +85,7 @@ export class Shortlist {
     return (until === 'closest' ? this.states[place] === ANSWERED : this.complete(bucketSize)) ? place : -1
   }
 
-  /** Whether so many of the closest, those known to be dead apart, have answered. */
+  /** Whether the `reach` closest nodes, excluding those known to be dead, have replied. */
   complete(reach: number): boolean {
     for (let place = 0, candidates = 0; place < this.size; place++) {
       if (this.states[place] === DEAD) continue

@@ -57,7 +57,7 @@ export class Tables {
     return count
   }
 
-  /** The live node closest to a key, as nobody in the network can tell; -1 if there is none. @param dead 1 for each other */
+  /** The live node closest to a key, by global knowledge; -1 if there is none. @param dead 1 for each dead node */
   owner(key: number, dead: Uint8Array): number {
     const closest = (low: number, high: number, base: number, width: number, offset: number): number => {
       if (high - low <= 1) return high > low && dead[low] === 0 ? low : -1
@@ -103,7 +103,7 @@ export class Tables {
     const low = this.lows[level]!
     this.redraw.begin(this.seed, node, level)
     const size = this.redraw.sample(this.highs[level]! - low, this.capacity, picks)
-    // Reads that decide nothing come first: of a million ids the processor fetches these few at the same time.
+    // Branch-free reads come first, so the processor overlaps their cache misses.
     for (let i = 0; i < size; i++) distances[i] = ids[low + picks[i]!]!
     for (let i = 0; i < size; i++) {
       const contact = low + picks[i]!

@@ -2,7 +2,7 @@ import { noneIfAllLive } from '../../shared/overlay/membership.ts'
 import { meanHops as hopsOnPerfectTables } from './hop-theory.ts'
 import type { Kademlia } from './parameters.ts'
 
-/** Whether a lookup goes straight from contact to contact: one request at a time, the closest first, none in vain. */
+/** Whether a lookup goes straight from contact to contact: one request at a time, closest first, none wasted. */
 function straight(p: Kademlia): boolean {
   return noneIfAllLive(p) === 0 && (p.style === 'recursive' || (p.parallel === 1 && p.until === 'closest'))
 }
@@ -28,10 +28,7 @@ export function meanLatency(p: Kademlia): number | undefined {
   return count === undefined || p.underlay !== 'pairs' || p.latency.variance > 0 ? undefined : count * p.latency.mean
 }
 
-/**
- * Bytes that a node sends per second for lookups: forwarded, each hop names key and origin and the reply the node found; asked one
- * by one, no simple form, for replies name as many contacts as there are.
- */
+/** Lookup bytes per node and second. Recursive only: iterative replies carry a varying number of contacts. */
 export function lookupBandwidth(p: Kademlia): number | undefined {
   const hops = p.protocol === 'running' && p.style === 'recursive' ? meanHops(p) : undefined
   if (hops === undefined) return undefined

@@ -11,25 +11,25 @@ const oneByOne = { style: 'iterative', parallel: 1, latency: 'constant(50ms)', l
 const published = (bucketSize: number, paths: Readonly<Record<number, number>>): Claim[] =>
   pairs(paths).map(([bits, hops]) =>
     claim(
-      `With ${bucketSize} ${bucketSize === 1 ? 'contact' : 'contacts'} in a bucket, a lookup among 2^${bits} nodes takes ${hops} hops to the node closest to the key.`,
+      `With ${bucketSize} ${bucketSize === 1 ? 'contact' : 'contacts'} per bucket, a lookup among 2^${bits} nodes takes ${hops} hops to the node closest to the key.`,
     )
       .from(`${independent}; the exact mean (hop-theory.ts) is ${meanHops(1 << bits, bucketSize).toFixed(3)}`)
       .with({ ...recursive, nodes: 1 << bits, bucketSize })
       .precision(0.02)
       .tolerance({
         relative: 0.025,
-        reason: 'the reference is a simulation with choices of its own, such as how a bucket is filled',
+        reason: 'the reference is a simulation that differs in details, such as how buckets are filled',
       })
       .gives({ meanHops: hops, wrongShare: 0 }),
   )
 
 const hops = (nodes: number, bucketSize: number): Claim =>
   claim(
-    `${nodes} nodes with ${bucketSize} ${bucketSize === 1 ? 'contact' : 'contacts'} in a bucket find the closest to a key in ${meanHops(nodes, bucketSize).toFixed(2)} hops.`,
+    `${nodes} nodes with ${bucketSize} ${bucketSize === 1 ? 'contact' : 'contacts'} per bucket find the node closest to a key in ${meanHops(nodes, bucketSize).toFixed(2)} hops.`,
   )
     .from(exact)
     .with({ ...recursive, nodes, bucketSize })
-    // Few nodes: where their ids happen to lie matters.
+    // With few nodes, the placement of ids matters.
     .run({ horizon: Infinity, replications: nodes < 100 ? 100 : 10 })
     .precision(0.02)
     .gives({
@@ -43,7 +43,7 @@ const sessions = { protocol: 'running', lookups: 1e9, latency: 'lognormal(89ms, 
 const pvc =
   'Li, Stribling, Morris, Kaashoek and Gil, A performance vs. cost framework for evaluating DHT design tradeoffs under churn, INFOCOM 2005'
 
-/** Mean number of buckets up to the last one that is not empty, among so many nodes. */
+/** Mean number of buckets up to the last non-empty one. */
 function bucketsInUse(nodes: number): number {
   let mean = 0
   for (let share = 1; share > 1e-12; share /= 2) mean += 1 - math.pow(1 - share, nodes - 1)
@@ -51,8 +51,8 @@ function bucketsInUse(nodes: number): number {
 }
 
 const protocol: Claim[] = [
-  claim('A network whose protocol runs without churn finds the closest node in as many hops as one at rest.')
-    .from(`${exact}; bytes: 28 a hop, and 24 for the reply unless the origin is the closest`)
+  claim('Without churn, the running protocol finds the closest node in as many hops as static tables do.')
+    .from(`${exact}; bytes: 28 per hop, and 24 for the reply unless the origin is the closest`)
     .with({ ...recursive, ...sessions, nodes: 1024, bucketSize: 8, churn: false, lookupInterval: 20 })
     .run({ horizon: 100, replications: 10 })
     .precision(0.04)
@@ -63,7 +63,7 @@ const protocol: Claim[] = [
       deadShare: 0,
       livingNodes: 1024,
     }),
-  claim('Where everybody knows everybody, each refreshed bucket costs a message and a reply that names all, to all.')
+  claim('When all nodes know each other, a bucket refresh costs one request and one full reply per other node.')
     .from(
       'Buckets up to the most bits shared with any of the N - 1 others, and the own id: sum over j of 1 - (1 - 2^-j)^(N - 1), plus 1',
     )
@@ -77,14 +77,14 @@ const protocol: Claim[] = [
     })
     .run({ warmUp: 100, horizon: 1100, replications: 60 })
     .gives({ maintenanceBandwidth: ((bucketsInUse(20) + 1) * 19 * (2 * 20 + 20 * 4)) / 100 }),
-  claim('A network of 500 nodes that have joined one after the other has the path length of full buckets.')
+  claim('A network built by 500 sequential joins has the same path length as one with full buckets.')
     .from(exact)
     .with({ ...recursive, ...sessions, nodes: 500, bucketSize: 8, churn: false, joinPhase: 250, lookupInterval: 20 })
     .run({ warmUp: 1800, horizon: 2000, replications: 6 })
     .precision(0.03)
     .tolerance({
       relative: 0.06,
-      reason: 'buckets hold whom their owner happened to meet first, not random nodes, and few are not full yet',
+      reason: 'buckets hold the first nodes met rather than random ones, and a few are not yet full',
     })
     .gives({ meanHops: meanHops(500, 8), wrongShare: 0, timeouts: 0 }),
   claim('Hosts that are up for an hour and down for half an hour on average are up two thirds of the time.')
@@ -97,9 +97,9 @@ const protocol: Claim[] = [
       lookupInterval: 1e7,
     })
     .run({ warmUp: 7200, horizon: 21_600, replications: 5 })
-    .tolerance({ relative: 0.02, reason: 'all hosts begin anew at the start' })
+    .tolerance({ relative: 0.02, reason: 'all hosts start a fresh period at time 0' })
     .gives({ livingNodes: 400 }),
-  claim('About 10 bytes a node and second buy lookups of 450 ms under churn.')
+  claim('Under churn, about 10 B/s per node gives a mean lookup latency of 450 ms.')
     .from(
       `${pvc}: Kademlia on its best parameters at 10 bytes per node and second, with the delays between 1024 name servers`,
     )
@@ -107,8 +107,7 @@ const protocol: Claim[] = [
     .run({ warmUp: 3600, horizon: 10_800, replications: 4 })
     .tolerance({
       relative: 0.2,
-      reason:
-        'the parameters behind that point and the delays of single pairs are not known, only their median and mean',
+      reason: 'the parameters of that point are unknown, and of the pairwise delays only the median and mean are known',
     })
     .gives({ bandwidth: 10, meanLatency: 0.45 }),
 ]
@@ -123,17 +122,17 @@ export default [
   hops(20_000, 20),
   hops(100_000, 1),
   hops(200_000, 16),
-  claim('Where a bucket has room for everybody, a lookup takes one hop, unless the origin is the closest itself.')
+  claim('When a bucket can hold all nodes, a lookup takes one hop unless the origin is itself the closest.')
     .from('All contacts are known: 1 - 1/N')
     .with({ ...recursive, nodes: 40, bucketSize: 40 })
     .precision(0.01)
     .gives({ meanHops: 1 - 1 / 40, wrongShare: 0, timeouts: 0 }),
-  claim('Asking one node after the other costs a round trip a hop.')
+  claim('An iterative lookup with one request at a time takes one round trip per hop.')
     .from(`${exact}, times 100 ms`)
     .with({ ...oneByOne, nodes: 4096, bucketSize: 8 })
     .precision(0.02)
     .gives({ meanLatency: 0.1 * meanHops(4096, 8), messages: 2 * meanHops(4096, 8), wrongShare: 0 }),
-  claim('Forwarding costs one way a hop and one for the reply.')
+  claim('A recursive lookup takes one network delay per hop and one for the reply.')
     .from(`${exact}, plus 1 - 1/N, times 50 ms`)
     .with({ ...recursive, nodes: 4096, bucketSize: 8, latency: 'constant(50ms)' })
     .precision(0.02)

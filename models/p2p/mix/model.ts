@@ -7,7 +7,7 @@ import { formulas } from './theory.ts'
 
 export default defineModel({
   name: 'p2p/mix',
-  title: 'A mix that holds messages back',
+  title: 'Mix: anonymity by delaying and reordering messages',
   source: 'Serjantov and Danezis, "Towards an information theoretic metric for anonymity", PET 2002',
   parameters,
   dependsOn: {
@@ -17,12 +17,15 @@ export default defineModel({
     meanDelay: { kind: 'stop-and-go' },
   },
   metrics: {
-    delay: { unit: 's', doc: 'Mean time of a message inside.' },
-    entropy: { unit: 'bits', doc: 'What the observer lacks, in the mean, to know who sent a message: its entropy.' },
-    effectiveSet: { unit: 'members', doc: 'As many members who are all equally suspect would hide a sender as well.' },
-    lostInCrash: { unit: 'messages', doc: 'Mean number of messages inside, which a crash would lose.' },
-    suspects: { unit: 'members', doc: 'Mean number of members who were online at each of `rounds` messages.' },
-    messagesToAlone: { unit: 'messages', doc: 'Mean number of messages until only their sender is left.' },
+    delay: { unit: 's', doc: 'Mean time a message spends in the mix.' },
+    entropy: { unit: 'bits', doc: "Sender anonymity: mean entropy of the adversary's guess at the sender." },
+    effectiveSet: { unit: 'members', doc: 'Effective size of the anonymity set of a sender, 2^entropy.' },
+    lostInCrash: { unit: 'messages', doc: 'Time-average number of messages in the mix, which a crash would lose.' },
+    suspects: { unit: 'members', doc: 'Mean number of members online for all `rounds` messages of one sender.' },
+    messagesToAlone: {
+      unit: 'messages',
+      doc: 'Mean number of messages until an intersection attack finds the sender.',
+    },
   },
   theory: formulas,
   run: { horizon: 10_000, replications: 10 },

@@ -1,14 +1,14 @@
 import { arrivals, type Simulation } from '../../../engine/index.ts'
 import type { Settings } from './parameters.ts'
 
-/** The observer strikes off everybody who is offline when a message of one sender comes out. No mix helps against it. */
+/** Intersection attack: rules out every member that is offline when a message of one sender appears. */
 export function watchPresence(sim: Simulation, p: Settings) {
-  // Who is always there is always a suspect.
+  // Members that are always online are never ruled out.
   if (p.online === 1) return { suspects: p.members, messagesToAlone: undefined }
   const seen = { suspects: sim.tally('suspects'), messagesToAlone: sim.tally('messages until alone') }
   const presence = sim.stream('presence')
   let messages = 0
-  /** Members who were online each time, but for the sender. */
+  /** Members other than the sender that were online every time. */
   let others = p.members - 1
   arrivals(sim, { rate: p.rate, stream: sim.stream('watched messages') }, () => {
     let left = 0

@@ -13,11 +13,11 @@ function delay({ kind, rate, batch, pool, period, meanDelay }: Settings): number
 /** @source Serjantov, Danezis, Privacy Enhancing Technologies 2002 */
 function entropy({ kind, batch, pool, rate, period, meanDelay }: Settings): number | undefined {
   if (kind === 'threshold') return log2(batch)
-  // How many rounds ago a message came is geometric.
+  // The number of rounds a message stays is geometric.
   if (kind === 'pool') return log2(batch + pool) + (pool === 0 ? 0 : (pool / batch) * log2((batch + pool) / pool))
-  // Differential entropy of the exponential law; exact for many messages.
+  // Differential entropy of the exponential distribution; exact for many messages.
   if (kind === 'stop-and-go') return rate * meanDelay < 20 ? undefined : log2(math.exp(1) * rate * meanDelay)
-  // Those who leave together with a given message are as many as come in a period.
+  // A message leaves together with all others that arrived in its period.
   const others = rate * period
   if (others > 1e6) return log2(others)
   let sum = 0

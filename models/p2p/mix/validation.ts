@@ -3,28 +3,28 @@ import { claimsWith, rows, type RunLength } from '../../claim.ts'
 
 const little = "Little's law: Kleinrock, Queueing Systems vol. 1 (1975), section 2.1"
 const entropy = 'Entropy of the sender: Serjantov and Danezis, Privacy Enhancing Technologies 2002'
-const geometric = 'Geometric law: Feller, vol. 1 (1968), VI.8'
+const geometric = 'Geometric distribution: Feller, vol. 1 (1968), VI.8'
 
 const paths: RunLength = { horizon: 2000, replications: 10 }
 
 const claim = claimsWith({ run: { warmUp: 200, horizon: 5200, replications: 10 } })
 
 export default [
-  claim('A mix that waits for 100 messages holds each for 5 s at 10 per second, and hides its sender among 100.')
+  claim('At 10 messages/s, a threshold mix of 100 delays each by 5 s and gives an anonymity set of 100.')
     .from(`${entropy}; ${little}`)
     .gives({ delay: 4.95, entropy: math.log2(100), effectiveSet: 100, lostInCrash: 49.5 }),
-  claim('Twenty messages that stay hide a sender as 72 more would: some are there from rounds before.')
+  claim('A pool of 20 messages enlarges the effective anonymity set from 100 to 172.')
     .from(`${entropy}: log2(b + N) + N / b log2((b + N) / N); ${little}`)
     .with({ kind: 'pool' })
     .gives({ delay: 6.95, entropy: 7.424, effectiveSet: 171.7, lostInCrash: 69.5 }),
-  claim('Fifty that stay double the delay and hide a sender among 260.')
+  claim('A pool of 50 messages doubles the delay and gives an effective anonymity set of 260.')
     .from(`${entropy}: log2(150) + log2(3) / 2; ${little}`)
     .with({ kind: 'pool', pool: 50 })
     .gives({ delay: 9.95, entropy: 8.0213 }),
-  claim('For the same delay of 7 s a pool hides more than a larger batch.')
+  claim('For the same delay of 7 s, a pool gives more anonymity than a larger batch.')
     .from(`${entropy}: 7.42 against 7.13 bits`)
     .order({ entropy: { with: { kind: 'pool' }, is: 'greater', than: { kind: 'threshold', batch: 140 } } }),
-  claim('Messages that leave every 4 s wait for half of that, with those that came meanwhile.')
+  claim('A timed mix that flushes every 4 s delays messages by 2 s and hides each among those of its period.')
     .from(`${entropy}: one more than a Poisson number of mean 2, from its table; ${little}`)
     .with({ kind: 'timed', period: '4s', rate: '0.5/s' })
     .run({ warmUp: 200, horizon: 40_200, replications: 10 })
@@ -35,26 +35,24 @@ export default [
         0,
       ),
     }),
-  claim('Messages that each wait for 10 s in the mean are hidden among 272.')
+  claim('A stop-and-go mix with a mean delay of 10 s gives an effective anonymity set of 272.')
     .from(
-      `${entropy}; entropy of the exponential law: Cover and Thomas, Elements of Information Theory (1991), table 16.1: log2(e lambda d)`,
+      `${entropy}; entropy of the exponential distribution: Cover and Thomas, Elements of Information Theory (1991), table 16.1: log2(e lambda d)`,
     )
     .with({ kind: 'stop-and-go' })
     .gives({ delay: 10, entropy: 8.087, lostInCrash: 100 }),
-  claim('With messages that wait for 5 s it is half as many: a bit less.')
-    .from(`${entropy}; entropy of the exponential law`)
+  claim('Halving the mean delay of a stop-and-go mix to 5 s costs one bit of entropy.')
+    .from(`${entropy}; entropy of the exponential distribution`)
     .with({ kind: 'stop-and-go', meanDelay: '5s' })
     .gives({ delay: 5, entropy: 7.087 }),
   ...rows([1000, 5, 32], [1000, 10, 2], [100, 2, 26]).map(([members, rounds, left]) =>
-    claim(
-      `Of ${members} who are online half of the time ${left} are left who were there at each of ${rounds} messages.`,
-    )
+    claim(`Of ${members} members who are online half of the time, ${left} remain suspects after ${rounds} messages.`)
       .from(`${geometric}: 1 + (n - 1) b^r`)
       .with({ members, online: '50%', rounds })
       .run(paths)
       .gives({ suspects: 1 + (members - 1) * math.pow(0.5, rounds) }),
   ),
-  claim('After 11 messages the sender is the only one who was there each time, however good the mix.')
+  claim('An intersection attack identifies the sender after 11 messages on average, however good the mix.')
     .from(`${geometric}: the longest of 999 such times`)
     .with({ online: '50%' })
     .run(paths)

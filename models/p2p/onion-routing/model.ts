@@ -7,7 +7,7 @@ import { formulas } from './theory.ts'
 
 export default defineModel({
   name: 'p2p/onion-routing',
-  title: 'Circuits of relays that know only their neighbours',
+  title: 'Onion routing (Tor): circuits of relays',
   source: 'Dingledine, Mathewson and Syverson, "Tor: the second-generation onion router", USENIX Security 2004',
   parameters,
   metrics: { ...pathMetrics, setUpTime: { unit: 's', doc: 'Mean time to build a circuit.' } },
@@ -22,7 +22,7 @@ export default defineModel({
     const transfer = transferTime(p)
     let guards: readonly number[] = []
 
-    /** Different relays; the first is a guard if there are any. */
+    /** Picks distinct relays; the first is a guard if there are any. */
     function choose(): readonly number[] {
       if (guards.length === 0 || hops === 0) return choices.sampleIndices(relays, hops)
       const guard = choices.pick(guards)
@@ -30,25 +30,25 @@ export default defineModel({
       return [guard, ...others.map((relay) => (relay < guard ? relay : relay + 1))]
     }
 
-    /** Time to extend a circuit relay by relay, s: each step is a round trip to the new end. */
+    /** Time to extend a circuit relay by relay, s: each step is a round trip to the new last relay. */
     function build(): number {
       let time = 0
       for (let length = 1; length <= hops; length++) time += length * p.linkRtt + paths.waitsAt(length)
       return time
     }
 
-    /** The sender builds a new circuit and asks over it. Relays of the observer have the lowest numbers. */
+    /** Builds a new circuit and sends a request over it. Corrupt relays have the lowest numbers. */
     function send(): void {
       const { pursuit } = paths
       if (pursuit.paths === 0) guards = choices.sampleIndices(relays, p.guards)
       const circuit = choose()
       const isCorrupt = (relay: number | undefined): boolean => relay !== undefined && relay < corrupt
-      // Whoever sees both ends matches the times at which cells pass. Without relays everybody sees who asks whom.
+      // An adversary at both ends correlates cell timings. Without relays there is no anonymity.
       const isLost = hops === 0 || (isCorrupt(circuit[0]) && isCorrupt(circuit.at(-1)))
       const isSafe = hops > 0 && (corrupt < Math.min(hops, 2) || (guards.length > 0 && !guards.some(isCorrupt)))
       setUp.record(build())
       paths.ask(hops + 1, transfer)
-      // Senders with a corrupt guard are followed for longer: what they do then would count too much.
+      // Senders with a corrupt guard are observed for longer: counting those circuits would bias the means.
       if (guards.length === 0 || pursuit.paths < p.circuits)
         paths.observe(isLost || circuit.some(isCorrupt), isLost, isLost ? 0 : math.log2(p.members))
       pursuit.follow(isLost ? sender : undefined, isSafe)

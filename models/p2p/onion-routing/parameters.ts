@@ -3,32 +3,35 @@ import { pathParameters } from '../../shared/anonymity/paths.ts'
 
 export const parameters = {
   ...pathParameters,
-  relays: count(1000, 'relays', 'Relays to choose from.'),
-  corrupt: count(100, 'relays', 'Relays that belong to the observer, c.', { min: 0 }),
-  hops: count(3, 'relays', 'Relays of a circuit, l; 0: none, and all see who asks whom.', { min: 0, max: 1000 }),
+  relays: count(1000, 'relays', 'Number of relays that circuits are chosen from.'),
+  corrupt: count(100, 'relays', 'Number of relays controlled by the adversary, c.', { min: 0 }),
+  hops: count(3, 'relays', 'Number of relays in a circuit, l; 0: direct connection, no anonymity.', {
+    min: 0,
+    max: 1000,
+  }),
   guards: count(
     0,
     'relays',
-    'Relays that a sender keeps to for the first place; 0: any relay, for each circuit anew.',
-    { min: 0, max: 1000 },
+    'Number of entry guards (fixed first-hop relays) per sender; 0 or unlimited: no limit, any relay can be the first hop.',
+    { min: 0, max: 1000, unlimited: 0 },
   ),
-  circuits: count(100, 'circuits', 'Circuits of one sender after which the observer is asked whether he had one.'),
-  cell: bytes('512B', 'Size of the cells in which everything travels, 14 B of which are header.', { min: 15 }),
+  circuits: count(100, 'circuits', 'Number of circuits per sender; the sender is found if any is compromised.'),
+  cell: bytes('512B', 'Size of a cell (the fixed-size packet of a circuit), including a 14 B header.', { min: 15 }),
 }
 
 export type Settings = Resolved<typeof parameters>
 
-/** Says what is wrong with settings that do not go together. */
+/** Reports settings that conflict. */
 export function parameterProblem({ corrupt, relays, hops, guards }: Settings): string | undefined {
-  if (corrupt > relays) return `corrupt = ${corrupt} with ${relays} relays: expected at most as many`
+  if (corrupt > relays) return `corrupt = ${corrupt} with ${relays} relays: expected at most the number of relays`
   if (Math.max(hops, guards) <= relays) return undefined
-  return `hops = ${hops} and guards = ${guards} with ${relays} relays: expected no more than there are`
+  return `hops = ${hops} and guards = ${guards} with ${relays} relays: expected at most the number of relays`
 }
 
 /** Bytes of a cell that are not data: torspec, "Relay cells". */
 const cellHeader = 14
 
-/** Time that the bits of a reply take, s: cells follow one another, and each relay passes one on when it has all of it. */
+/** Transfer time of a response, s: cells are pipelined, and each relay stores and forwards them. */
 export function transferTime({ page, cell, hops, bandwidth }: Settings): number {
   if (hops === 0) return (8 * page) / bandwidth
   return ((Math.ceil(page / (cell - cellHeader)) + hops) * 8 * cell) / bandwidth

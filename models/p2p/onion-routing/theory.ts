@@ -3,7 +3,7 @@ import { type Settings, transferTime } from './parameters.ts'
 
 const { log2, pow } = math
 
-/** Probability that a circuit has a corrupt relay. @source Choices without repetition: Feller, vol. 1 (1968), II.6 */
+/** Probability that a circuit has a corrupt relay. @source Sampling without replacement: Feller, vol. 1 (1968), II.6 */
 function watched({ hops, relays, corrupt }: Settings): number {
   if (hops === 0) return 1
   let unseen = 1
@@ -33,7 +33,7 @@ function corruptGuards({ guards, relays, corrupt }: Settings): readonly number[]
   return shares
 }
 
-/** Probability that a circuit of a sender with so many corrupt guards is lost. */
+/** Probability that a circuit is compromised when `bad` of the sender's guards are corrupt. */
 const lostWith = (p: Settings, bad: number): number => (bad / p.guards) * lastCorrupt(p)
 
 function found(p: Settings): number {
@@ -41,7 +41,7 @@ function found(p: Settings): number {
   return corruptGuards(p).reduce((sum, share, bad) => sum + share * (1 - pow(1 - lostWith(p, bad), p.circuits)), 0)
 }
 
-/** Negative binomial: the circuits of a sender are lost with the same probability. */
+/** Negative binomial: each circuit of a sender is compromised with the same probability. */
 function roundsToExpose(p: Settings): number | undefined {
   const share = exposed(p)
   if (share === 0) return undefined

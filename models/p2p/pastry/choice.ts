@@ -2,12 +2,12 @@ import type { Roster } from '../../shared/overlay/roster.ts'
 import type { RoutingState } from './routing-state.ts'
 
 /**
- * Where a node sends a message for a key: itself where it knows nobody closer. A message first goes to nodes that share more
- * digits with the key, or as many and are closer; once its key was within a leaf set, to closer nodes only. So it comes to an
- * end even where leaf sets contradict each other.
- * @param near whether the key was within the leaf set of the node, or of one before
+ * Next hop for a key, or the node itself if it knows none closer. A message first goes to nodes that share more digits
+ * with the key, or as many and are closer. Once the key has been within a leaf set it goes only to closer nodes, so
+ * routing terminates even if leaf sets are inconsistent.
+ * @param near whether the key was within the leaf set of this or an earlier node
  * @param avoid nodes that are not considered
- * @param missed is told of a dead node that was tried, and puts it among those to avoid
+ * @param missed called for a dead node that was tried; must add it to `avoid`
  */
 export function nextHop(
   state: RoutingState,
@@ -46,7 +46,7 @@ function bestKnown(state: RoutingState, node: number, key: number, near: boolean
     consider(entry)
     return best
   }
-  // The rare case: nobody is known for the next digit.
+  // The rare case: no entry for the next digit.
   for (let deeper = Math.min(row, state.rows - 1); deeper < state.rows; deeper++) {
     for (let digit = 0; digit < state.base; digit++) consider(state.entry(node, deeper, digit))
   }

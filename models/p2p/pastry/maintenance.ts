@@ -8,10 +8,7 @@ import type { Pastry } from './parameters.ts'
 import { RoutingState } from './routing-state.ts'
 import { type Tables, circular } from './tables.ts'
 
-/**
- * Every node asks the members of its leaf set and the entries of its routing table at intervals whether they are alive, and
- * fills gaps from the tables of others.
- */
+/** Each node periodically probes its leaf set and routing table, and fills gaps from the tables of others. */
 export class Running extends RunningNetwork<Pastry> {
   readonly state: RoutingState
   private readonly leafTimes: RandomStream
@@ -43,7 +40,7 @@ export class Running extends RunningNetwork<Pastry> {
     this.state.inspect(node, count)
   }
 
-  /** Whether a node is the living one closest to a key: what no node can see. */
+  /** Whether a node is the live one closest to a key: global knowledge, which no node has. */
   isClosest(node: number, key: number): boolean {
     const { roster } = this
     const [above, below] = [roster.atOrAfter(key), roster.before(key)]
@@ -52,8 +49,8 @@ export class Running extends RunningNetwork<Pastry> {
   }
 
   /**
-   * A newcomer with a random id has a message routed to its own id. Everybody on the way sends the rows of its table that
-   * suit the newcomer, the last one its leaf set, and the newcomer makes itself known to whoever it can use.
+   * A new node routes a message to its own random id. Each node on the path sends the relevant rows of its table, the
+   * last one also its leaf set, and the new node announces itself to every node it can use.
    */
   join(): number {
     const { roster, state, traffic } = this
@@ -88,7 +85,7 @@ export class Running extends RunningNetwork<Pastry> {
     return node
   }
 
-  /** A node has waited in vain for another: it forgets it, and asks somebody else of that row who could take the place. */
+  /** After a time-out, a node drops the dead entry and asks another node of that row for a replacement. */
   miss(node: number, dead: number, key: number): void {
     const { roster, state, traffic } = this
     if (!roster.isAlive(node)) return
@@ -105,8 +102,8 @@ export class Running extends RunningNetwork<Pastry> {
   }
 
   /**
-   * Has a node look after its tables for as long as it lives.
-   * @param under begin anywhere in a period, as in a network that has run for long
+   * Schedules the maintenance of a node for as long as it is alive.
+   * @param under start at a random phase, as in a long-running network
    */
   private keep(node: number, under: boolean): void {
     const first = (stream: RandomStream): number => (under ? stream.uniform01() : 1)
@@ -115,7 +112,7 @@ export class Running extends RunningNetwork<Pastry> {
     this.every(node, this.p.tablePeriod, tableTimes, first(tableTimes), () => this.keepTable(node))
   }
 
-  /** Asks every member of the leaf set whether it is alive, and where a side has a gap, its outermost member for its own set. */
+  /** Probes the leaf set; if one side has a gap, fetches the leaf set of its outermost member. */
   private keepLeaves(node: number): void {
     const { state, roster } = this
     for (const up of [false, true]) {
@@ -126,13 +123,13 @@ export class Running extends RunningNetwork<Pastry> {
       if (state.leaf(node, state.side - 1, up) >= 0) continue
       let source = state.outermost(node, up)
       if (source < 0) source = state.outermost(node, !up)
-      // Everybody it knew is gone: through any node, as a newcomer.
+      // All its leaves are gone: bootstrap from a random node.
       if (source < 0) this.meet(node, roster.anyone(this.newcomers))
       else this.takeLeaves(node, source)
     }
   }
 
-  /** Asks every entry of the routing table whether it is alive, and one entry of each row for that row of its own. */
+  /** Probes the routing table, and fetches each row from one of its entries. */
   private keepTable(node: number): void {
     const { state } = this
     for (let row = 0; row < state.rows; row++) {
@@ -175,7 +172,7 @@ export class Running extends RunningNetwork<Pastry> {
     }
   }
 
-  /** A node has heard of another. If it has use for it, the two get to know each other, or it learns that the other is dead. */
+  /** A node learns of another. If it needs that node, it contacts it, and both add each other unless it is dead. */
   private meet(node: number, other: number): void {
     const { state, roster, traffic } = this
     if (other < 0 || !state.lacks(node, other)) return

@@ -21,7 +21,7 @@ export class Messages extends Forwarding<Routed, Running, Pastry> {
     lookup.near = (lookup.near && hops > 0) || network.state.covers(at, key)
     return nextHop(network.state, network.roster, at, key, lookup.near, avoid, (dead) => {
       avoid.push(dead)
-      // An origin that asks itself does not know whose tables are to be mended.
+      // In an iterative lookup the origin does not repair the tables of other nodes.
       if (p.style !== 'iterative' || at === origin) network.miss(at, dead, key)
     })
   }

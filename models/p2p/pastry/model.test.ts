@@ -60,7 +60,7 @@ describe('Pastry', () => {
 
   it('refuses an odd leaf set, and failures that leave nobody', () => {
     expect(() => responses({ leafSet: 15 })).toThrow('even number')
-    expect(() => responses({ nodes: 3, failedFraction: 0.99 })).toThrow('nobody alive')
+    expect(() => responses({ nodes: 3, failedFraction: 0.99 })).toThrow('no live node')
   })
 })
 

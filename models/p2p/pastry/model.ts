@@ -13,7 +13,7 @@ import { Running } from './maintenance.ts'
 import { Tables } from './tables.ts'
 import * as theory from './theory.ts'
 
-/** Nodes of a running network, whose tables are kept. */
+/** Maximum number of nodes in a running network, whose tables are stored. */
 const mostRunning = 400_000
 
 export default defineModel({
@@ -24,25 +24,25 @@ export default defineModel({
   parameters,
   dependsOn,
   metrics: {
-    meanHops: { unit: 'hops', doc: 'Mean path length from the origin to the destination.' },
-    p99Hops: { unit: 'hops', doc: '99th percentile of the path length.', quantile: 0.99 },
-    shareAtHops: { unit: '1', doc: 'Share of lookups with a path of exactly countedHops hops.' },
+    meanHops: { unit: 'hops', doc: 'Mean lookup path length, from the origin to the destination.' },
+    p99Hops: { unit: 'hops', doc: '99th percentile of the lookup path length.', quantile: 0.99 },
+    shareAtHops: { unit: '1', doc: 'Fraction of lookups that took exactly countedHops hops.' },
     meanLatency: {
       unit: 's',
-      doc: 'Mean time until the destination has the message or, if there is one, the origin the reply; time-outs included.',
+      doc: 'Mean lookup latency, including time-outs: until the origin has the reply, or until delivery if style = one-way.',
     },
-    p50Latency: { unit: 's', doc: 'Median latency of a lookup.', quantile: 0.5 },
-    p99Latency: { unit: 's', doc: '99th percentile of the latency of a lookup.', quantile: 0.99 },
-    directLatency: { unit: 's', doc: 'Mean delay from the origin to the destination over the network below.' },
-    stretch: { unit: '1', doc: 'Latency over that of the direct way.', ratio: ['meanLatency', 'directLatency'] },
-    messages: { unit: 'messages', doc: 'Messages sent per lookup: requests, replies, and requests to dead nodes.' },
-    timeouts: { unit: 'timeouts', doc: 'Dead nodes contacted per lookup.' },
-    wrongShare: { unit: '1', doc: 'Share of lookups that did not end at the live node closest to the key.' },
-    tableEntries: { unit: 'nodes', doc: 'Mean number of entries in a routing table at rest.' },
+    p50Latency: { unit: 's', doc: 'Median lookup latency.', quantile: 0.5 },
+    p99Latency: { unit: 's', doc: '99th percentile of the lookup latency.', quantile: 0.99 },
+    directLatency: { unit: 's', doc: 'Mean direct network delay from the origin to the destination.' },
+    stretch: { unit: '1', doc: 'Lookup latency divided by direct delay.', ratio: ['meanLatency', 'directLatency'] },
+    messages: { unit: 'messages', doc: 'Messages per lookup: requests, including to dead nodes, and replies.' },
+    timeouts: { unit: 'timeouts', doc: 'Mean number of dead nodes contacted per lookup.' },
+    wrongShare: { unit: '1', doc: 'Fraction of lookups that did not end at the live node closest to the key.' },
+    tableEntries: { unit: 'nodes', doc: 'Mean number of entries in a routing table; needs protocol = at rest.' },
     ...runningMetrics,
     deadLeafShare: {
       unit: '1',
-      doc: 'Share of the members of leaf sets that have left, over time; no value at rest.',
+      doc: 'Time-average fraction of leaf set entries that point to a departed node; needs protocol = running.',
     },
   },
   theory: {

@@ -4,9 +4,8 @@ import type { Pastry } from './parameters.ts'
 import { type Tables, circular } from './tables.ts'
 
 /**
- * Routes a message to the node whose id is closest to a key. Nothing changes on the way, so that the whole path is walked at
- * once.
- * @param p.timeout wait for a dead node, s
+ * Routes a message over static tables, in one step, to the node whose id is closest to a key.
+ * @param p.timeout time-out on a dead node, s
  */
 export function route(
   tables: Tables,
@@ -24,7 +23,7 @@ export function route(
     hops++
     travel += style === 'iterative' ? between(origin, next) + between(next, origin) : between(node, next)
     node = next
-    // Who is chosen from a leaf set that covers the key is the destination, as far as anybody knows.
+    // A node chosen from a leaf set that covers the key is taken to be the destination.
     if (last) break
   }
   const replies = style === 'iterative' ? hops : style === 'recursive' && node !== origin ? 1 : 0

@@ -4,15 +4,12 @@ import type { EntryCount, Roster } from '../../shared/overlay/roster.ts'
 import type { Latency } from '../../shared/overlay/underlay.ts'
 import { type TableParameters, circular, widthOf } from './tables.ts'
 
-/** Rows beyond those that the number of nodes asks for, in bits: one node in 2^8 has an entry that belongs farther down. */
+/** Rows beyond those the number of nodes needs, in bits: one node in 2^8 has an entry that belongs deeper. */
 const spareBits = 8
 
-/**
- * Leaf sets and routing tables of living nodes, as their protocol keeps them: rows of arrays, by slot of the node; -1 where there
- * is nobody. Either side of a leaf set begins with the neighbour on the circle of ids.
- */
+/** Leaf sets (nearest first on each side) and routing tables of live nodes, as rows by slot; -1 where empty. */
 export class RoutingState {
-  /** Members of a leaf set on either side, at most. */
+  /** Maximum number of leaves on each side. */
   readonly side: number
   /** Rows of a routing table and entries in each: one for every digit, that of the node itself stays empty. */
   readonly rows: number
@@ -25,7 +22,7 @@ export class RoutingState {
   private table: Int32Array
 
   /**
-   * @param expected about as many nodes as there will be
+   * @param expected approximate number of live nodes
    * @param between delay by which entries are chosen where `candidates` is above 1
    */
   constructor(roster: Roster, between: Latency, expected: number, p: Omit<TableParameters, 'nodes'>) {
@@ -137,13 +134,13 @@ export class RoutingState {
     return count
   }
 
-  /** Tells of every entry of the routing table of a node. */
+  /** Calls `count` for each entry of the routing table of a node. */
   inspect(node: number, count: EntryCount): void {
     const entries = this.rows * this.base
     this.roster.inspect(this.table, this.roster.slotOf(node) * entries, entries, count)
   }
 
-  /** Tells of every member of the leaf set of a node. */
+  /** Calls `count` for each member of the leaf set of a node. */
   inspectLeaves(node: number, count: EntryCount): void {
     this.roster.inspect(this.leaves, this.leafStart(node, false), 2 * this.side, count)
   }

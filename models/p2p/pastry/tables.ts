@@ -25,13 +25,13 @@ export function widthOf(row: number, base: number): number {
 /**
  * Nodes 0 to size - 1 in the order of their ids, their leaf sets and routing tables. The leaf set of a node is its neighbours
  * in this order. The entry of row r and column c is a random node that shares the first r digits and has the digit c behind
- * them, or the nearest of several such nodes; it is worked out when it is read, from a hash of node and place.
+ * them, or the nearest of several such nodes; it is computed on demand, from a hash of node and place.
  */
 export class Tables {
   readonly ids: Float64Array
-  /** Members of a leaf set on either side: everybody, in a small network. */
+  /** Leaves on each side; all other nodes in a small network. */
   readonly side: number
-  /** True where every leaf set holds everybody. */
+  /** True if every leaf set holds all nodes. */
   readonly complete: boolean
   /** Digits are 0 to base - 1. */
   readonly base: number
@@ -50,7 +50,7 @@ export class Tables {
     this.base = 1 << p.digitBits
   }
 
-  /** The member of a leaf set that is so many places on, 1 to `side` on one side and -1 to -`side` on the other. */
+  /** The leaf at offset `place`: 1 to `side` on one side, -1 to -`side` on the other. */
   leaf(node: number, place: number): number {
     const { nodes } = this.p
     return (((node + place) % nodes) + nodes) % nodes
@@ -74,7 +74,7 @@ export class Tables {
     return this.entry(node, row, Math.floor(key / widthOf(row, this.base)) * widthOf(row, this.base))
   }
 
-  /** Nodes in the routing table of a node from a row on, each told to `visit`. */
+  /** Calls `visit` for each routing table entry of a node, from row `from` on. */
   rows(node: number, from: number, visit: (entry: number) => void): void {
     const own = this.ids[node]!
     for (let row = from; ; row++) {
@@ -100,7 +100,7 @@ export class Tables {
     return entries / counted
   }
 
-  /** The live node whose id is closest to a key, as nobody in the network can tell. */
+  /** The live node whose id is closest to a key, by global knowledge. */
   owner(key: number, dead: Uint8Array): number {
     const { nodes } = this.p
     const above = lowerBound(this.ids, key, 0, nodes) % nodes

@@ -21,14 +21,14 @@ export function tableEntries({ nodes, digitBits }: Pick<Pastry, 'nodes' | 'digit
   }
 }
 
-/** In a network of which everybody is in every leaf set, one hop unless the origin is the destination: 1 - 1/N. */
+/** If every leaf set holds all nodes, one hop unless the origin is the destination: 1 - 1/N. */
 export function meanHops(p: Given): number | undefined {
   return p.nodes <= p.leafSet + 1 && noneIfAllLive(p) === 0 ? 1 - 1 / p.nodes : undefined
 }
 
 /**
- * Share of the members of leaf sets that have left, for exponential lifetimes: each is asked once a period. That of the entries of
- * routing tables is lower than such a formula says, for many of them are in the leaf set as well, which is asked more often.
+ * Fraction of dead leaves, for exponential lifetimes and one probe per period. The formula overestimates routing
+ * tables, because many of their entries are also in the leaf set, which is probed more often.
  */
 export function deadLeafShare(p: Given): number | undefined {
   if (p.protocol === 'at rest') return undefined

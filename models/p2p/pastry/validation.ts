@@ -7,7 +7,7 @@ const paper = 'Rowstron and Druschel, Pastry, Middleware 2001'
 const independent = 'independent Monte-Carlo program with random tables, written from the description of the protocol'
 const simulated = {
   relative: 0.012,
-  reason: 'the reference is a simulation, too; one leaf fewer makes a difference of 0.3 %',
+  reason: 'the reference is also a simulation; one leaf fewer changes the result by 0.3 %',
 }
 
 const paths = (nodes: number, meanHops: number): Claim =>
@@ -23,7 +23,7 @@ const shares = (countedHops: number, shareAtHops: number, relative: number): Cla
     .from(`${paper}, figure 5`)
     .with({ nodes: 100_000, lookups: 20_000, countedHops })
     .precision(0.12)
-    .tolerance({ relative, reason: 'measured in a single network, with tables made by joins' })
+    .tolerance({ relative, reason: 'measured in a single network, with tables built by joins' })
     .gives({ shareAtHops })
 
 const entries = (nodes: number, digitBits: string): Claim => {
@@ -38,38 +38,38 @@ const entries = (nodes: number, digitBits: string): Claim => {
 
 /** As in the experiments of Li et al., INFOCOM 2005: hosts are up for an hour and down for an hour on average. */
 const sessions = { protocol: 'running', lookups: 1e9 } as const
-/** Lookups that do not matter. */
+/** Makes lookups negligibly rare. */
 const silent = { ...sessions, lookupInterval: 1e7 } as const
 const renewal = 'Renewal-reward theorem: an entry is as good as new after each round (shared/renewal.ts)'
 const deadAfter = (period: number): number => deadShareBetweenChecks(laws.deterministic(period), 3600)!
 
 const protocol: Claim[] = [
-  claim('A network whose protocol runs without churn takes as many hops as one at rest.')
-    .from(`${independent}; 28 bytes a hop`)
+  claim('Without churn, the running protocol takes as many hops as static tables do.')
+    .from(`${independent}; 28 bytes per hop`)
     .with({ ...sessions, nodes: 1000, churn: false, lookupInterval: 10 })
     .run({ horizon: 100, replications: 10 })
     .precision(0.03)
     .tolerance(simulated)
     .gives({ meanHops: 2.48, lookupBandwidth: (28 * 2.48) / 10, failedShare: 0 }),
-  claim('Tables made by joins, one after the other, are as good as random full ones.')
+  claim('Tables built by sequential joins are as good as full random tables.')
     .from(independent)
     .with({ ...sessions, nodes: 1000, churn: false, joinPhase: 500, lookupInterval: 10 })
     .run({ warmUp: 1800, horizon: 1900, replications: 6 })
     .precision(0.02)
     .tolerance({
       relative: 0.03,
-      reason: 'the reference has random tables; those made by joins favour nodes that came early',
+      reason: 'the reference has random tables; tables built by joins favour early nodes',
     })
     .gives({ meanHops: 2.48, wrongShare: 0 }),
-  claim('Without churn, a leaf set of 16 that is asked every 30 s costs 21.3 bytes a second.')
+  claim('Without churn, probing a leaf set of 16 every 30 s costs 21.3 B/s per node.')
     .from('A request and a reply of 20 bytes for each member')
     .with({ ...silent, nodes: 1000, churn: false, tablePeriod: 'constant(10h)' })
     .run({ horizon: 3000, replications: 3 })
-    .tolerance({ relative: 0.01, reason: 'a few nodes look after their routing table in that time' })
+    .tolerance({ relative: 0.01, reason: 'a few nodes also maintain their routing table in that time' })
     .gives({ maintenanceBandwidth: (16 * 40) / 30, bandwidth: (16 * 40) / 30 }),
   ...[30, 60].map((period) =>
     claim(
-      `Where leaf sets are asked every ${period} s, ${(100 * deadAfter(period)).toFixed(2)} % of their members have left after lifetimes of an hour.`,
+      `With one-hour lifetimes and leaf sets probed every ${period} s, ${(100 * deadAfter(period)).toFixed(2)} % of their entries are dead.`,
     )
       .from(renewal)
       .with({ ...silent, nodes: 1000, leafSetPeriod: `constant(${period}s)` })
@@ -79,24 +79,24 @@ const protocol: Claim[] = [
   ),
   ...[300, 600].map((period) =>
     claim(
-      `Where routing tables are asked every ${period / 60} min, ${(100 * deadAfter(period)).toFixed(1)} % of their entries have left after lifetimes of an hour.`,
+      `With one-hour lifetimes and routing tables probed every ${period / 60} min, ${(100 * deadAfter(period)).toFixed(1)} % of their entries are dead.`,
     )
       .from(renewal)
-      // A small leaf set: what it finds dead leaves the table as well.
+      // A small leaf set, because dead nodes that it finds are also removed from the table.
       .with({ ...silent, nodes: 2000, leafSet: 2, leafSetPeriod: 'constant(20s)', tablePeriod: `constant(${period}s)` })
       .run({ warmUp: 3600, horizon: 10_800, replications: 12 })
       .precision(0.08)
       .tolerance({
         relative: 0.08,
-        reason: 'entries that newcomers fill between two rounds are younger, and a few are in the leaf set as well',
+        reason: 'entries filled by new nodes between rounds are younger, and a few are also in the leaf set',
       })
       .gives({ deadShare: deadAfter(period) }),
   ),
-  claim('Hosts that are up for a Pareto time of 1000 s and down for as long on average are up half of the time.')
+  claim('Hosts with Pareto lifetimes of mean 1000 s and an equal mean downtime are up half of the time.')
     .from('Alternating renewal process: E[up] / (E[up] + E[down])')
     .with({ ...silent, nodes: 1000, lifetime: 'pareto(2.5, 600s)', downtime: 'exponential(1000s)' })
     .run({ warmUp: 6000, horizon: 15_000, replications: 5 })
-    .tolerance({ relative: 0.02, reason: 'all hosts begin anew at the start' })
+    .tolerance({ relative: 0.02, reason: 'all hosts start a fresh period at time 0' })
     .gives({ livingNodes: 500 }),
 ]
 
@@ -112,27 +112,25 @@ export default [
   entries(20_000, '2'),
   entries(100_000, '4'),
   entries(100_000, '1'),
-  claim('Where everybody is in the leaf set, a message takes one hop, unless the origin is the destination.')
+  claim('When the leaf set holds all nodes, a message takes one hop unless the origin is the destination.')
     .from('All nodes are known: 1 - 1/N')
     .with({ nodes: 17, lookups: 10_000 })
     .precision(0.01)
     .gives({ meanHops: 16 / 17, stretch: 1, wrongShare: 0 }),
-  claim('With the nearer of two candidates in each entry a message among 100 000 nodes takes 128 ms in place of 199.')
+  claim('Choosing the nearer of two candidates per entry cuts latency among 100 000 nodes from 199 ms to 128 ms.')
     .from(
-      `${independent} for the 3.97 hops; the less of two exponential delays has half the mean: in the first three digits, of which each takes a hop 15 times of 16`,
+      `${independent} for the 3.97 hops; the minimum of two exponential delays has half the mean; this applies to the first three digits, each of which takes a hop with probability 15/16`,
     )
     .with({ nodes: 100_000, lookups: 10_000, candidates: 2 })
     .precision(0.02)
-    .tolerance({ relative: 0.04, reason: 'a few of the further hops have a choice as well' })
+    .tolerance({ relative: 0.04, reason: 'a few of the later hops also have a choice' })
     .gives({ meanLatency: 0.05 * (3.97 - (3 * 15) / 16 / 2) }),
-  claim(
-    'Where 5 of 17 nodes have failed and all are in the leaf set, a message finds 0.38 of them before a living one.',
-  )
+  claim('With 5 of 17 nodes failed and all in the leaf set, a message tries 0.38 dead nodes before a live one.')
     .from(
-      'Nodes in the order of their distance, of which any 5 have failed: 5 / (12 + 1) come before the first of 12 others',
+      'Nodes in order of distance, a random 5 of them failed: on average 5 / (12 + 1) precede the first of the 12 live ones',
     )
     .with({ nodes: 17, lookups: 200, failedFraction: 0.3 })
-    // Who has failed is drawn once a run.
+    // The failed nodes are drawn once per run.
     .run({ horizon: Infinity, replications: 600 })
     .gives({ timeouts: 5 / 13, meanHops: 11 / 12, wrongShare: 0 }),
   ...protocol,

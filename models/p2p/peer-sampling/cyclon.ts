@@ -3,14 +3,14 @@ import { copy, type Entries, entries, oldest, put } from '../../shared/gossip/en
 import type { Views } from '../../shared/gossip/views.ts'
 
 /**
- * Cyclon: a node takes the peer with the oldest descriptor out of its view and swaps a few random entries with it, a fresh
- * descriptor of itself among them. Entries that come fill free places first and then those of the entries that went.
+ * Cyclon: a node removes its oldest peer from its view and swaps a few random entries with it, including a fresh
+ * descriptor of itself. Received entries fill empty slots first, then replace the sent ones.
  */
 export class Cyclon {
   private readonly views: Views
   private readonly stream: RandomStream
   private readonly length: number
-  /** Entries on their way: those sent, those replied. */
+  /** Entries in flight: those sent, those replied. */
   private readonly sent: Entries
   private readonly reply: Entries
 
@@ -27,10 +27,10 @@ export class Cyclon {
   exchange(node: number): void {
     const { views } = this
     if (views.count[node] === 0) return
-    // Descriptors grow older when their holder's turn comes: one that changes hands may skip a cycle.
+    // Descriptors age on their holder's turn, so one that changes hands may skip a cycle.
     views.age(node)
     const partner = this.takeOldest(node)
-    // Who does not answer has crashed: its entry is gone.
+    // A partner that does not reply has crashed; its entry stays removed.
     if (views.alive[partner] === 0) return
     const sent = this.pick(node, this.length - 1, this.sent)
     const replied = this.pick(partner, this.length, this.reply)
@@ -39,7 +39,7 @@ export class Cyclon {
     this.merge(node, this.reply, replied, sent)
   }
 
-  /** Removes the entry with the oldest descriptor, the first found from a random place on among equals. */
+  /** Removes the entry with the oldest descriptor; ties go to a random entry if it is among them, else to the first. */
   private takeOldest(node: number): number {
     const { views, stream } = this
     const count = views.count[node]!--
@@ -50,7 +50,7 @@ export class Cyclon {
     return peer
   }
 
-  /** Copies random entries and moves them to the end of the view, where those that come may take their places. */
+  /** Copies random entries and moves them to the end of the view, where received entries may replace them. */
   private pick(node: number, wanted: number, { peer: peers, freshness }: Entries): number {
     const { views, stream } = this
     const from = node * views.stride
@@ -70,8 +70,8 @@ export class Cyclon {
   }
 
   /**
-   * Takes entries in: into free places, then into those of the entries that went, which are the last `gone`. There are always
-   * enough: a node gives as many as it gets, with the entry that the caller took out, or all that it has.
+   * Merges received entries into empty slots, then over the last `gone`, which were sent. There are always enough: a
+   * node sends as many as it receives, counting the entry that the caller removed, or all that it has.
    */
   private merge(node: number, { peer, freshness }: Entries, length: number, gone: number): void {
     const { views } = this

@@ -20,7 +20,7 @@ export class HalfViews {
   private readonly known: PeerSet
   private readonly sent: Entries
   private readonly reply: Entries
-  /** A view with what has come to it. */
+  /** A view merged with a received message. */
   private readonly merged: Entries
 
   constructor(views: Views, stream: RandomStream, rules: PeerSampling) {
@@ -50,7 +50,7 @@ export class HalfViews {
     views.age(node)
   }
 
-  /** Shuffles a view, puts its oldest entries last, the very oldest at the end, and copies itself and those in front into a message. */
+  /** Shuffles a view, moves its `healer` oldest entries last, and copies the node and the front into a message. */
   private compose(node: number, message: Entries): number {
     const { views, stream, half } = this
     const from = node * views.stride
@@ -64,7 +64,7 @@ export class HalfViews {
     return copied + 1
   }
 
-  /** Appends a message to a view, keeps of each peer the youngest descriptor, and drops what is too much. */
+  /** Appends a message to a view, keeps the youngest descriptor of each peer, and drops the excess. */
   private select(node: number, { peer, freshness }: Entries, sent: number): void {
     const { views, known, merged, stream } = this
     const { healer, swapper } = this.rules
@@ -79,7 +79,7 @@ export class HalfViews {
     for (let i = 0; i < sent; i++) {
       if (peer[i] === node) continue
       if (!known.add(peer[i]!)) {
-        // Of two descriptors of a peer the younger stays: where it stands when it is ours, at the end when it came.
+        // The younger of two descriptors of a peer stays: in place if it is ours, at the end if it was received.
         const at = merged.peer.indexOf(peer[i]!)
         if (merged.freshness[at]! >= freshness[i]!) continue
         length = this.remove(at, 1, length)
@@ -93,7 +93,7 @@ export class HalfViews {
     views.replace(node, merged, 0, length)
   }
 
-  /** Takes so many of the merged entries out, from a place on; returns how many are left. */
+  /** Removes `count` merged entries starting at `at`; returns how many are left. */
   private remove(at: number, count: number, length: number): number {
     this.merged.peer.copyWithin(at, at + count, length)
     this.merged.freshness.copyWithin(at, at + count, length)

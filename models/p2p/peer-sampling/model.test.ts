@@ -142,9 +142,9 @@ describe('a peer-sampling service', () => {
   })
 
   it('refuses to swap more than a view holds', () => {
-    expect(() => run({ protocol: 'cyclon', view: 5, shuffle: 6 })).toThrow('at most the size of a view, 5')
+    expect(() => run({ protocol: 'cyclon', view: 5, shuffle: 6 })).toThrow('at most the view size, 5')
     expect(() => run({ protocol: 'framework-2007', view: 30, healer: 8, swapper: 8 })).toThrow(
-      'at most half a view, 15',
+      'at most half the view size, 15',
     )
   })
 })

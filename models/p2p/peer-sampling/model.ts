@@ -7,7 +7,7 @@ import { dependsOn, parameters } from './parameters.ts'
 import { protocolOf } from './protocols.ts'
 import { deadLinks, inDegrees, overlayOf } from './survey.ts'
 import { formulas } from './theory.ts'
-import { showFame } from './view.ts'
+import { showInDegrees } from './view.ts'
 
 export default defineModel({
   name: 'p2p/peer-sampling',
@@ -17,28 +17,27 @@ export default defineModel({
   parameters,
   dependsOn,
   metrics: {
-    inDegreeSd: { unit: 'peers', doc: 'Standard deviation over nodes of the number of views a node is in.' },
-    inDegreeMin: { unit: 'peers', doc: 'Fewest views a node is in.' },
-    inDegreeMax: { unit: 'peers', doc: 'Most views a node is in.' },
+    inDegreeSd: { unit: 'peers', doc: 'Standard deviation of the in-degree (number of views that contain a node).' },
+    inDegreeMin: { unit: 'peers', doc: 'Minimum in-degree (number of views that contain a node).' },
+    inDegreeMax: { unit: 'peers', doc: 'Maximum in-degree (number of views that contain a node).' },
     shareAtDegree: {
       unit: '1',
-      doc: 'Share of the nodes that are in countedDegree views, give or take countedWithin.',
+      doc: 'Fraction of nodes whose in-degree is within countedWithin of countedDegree.',
     },
     clustering: { unit: '1', doc: 'Clustering coefficient of the undirected overlay.' },
-    pathLength: { unit: 'hops', doc: 'Mean distance of two nodes in the undirected overlay.' },
-    deadLinks: { unit: 'peers', doc: 'Entries of a living node that point to crashed ones, mean.' },
+    pathLength: { unit: 'hops', doc: 'Mean shortest path length between two nodes in the undirected overlay.' },
+    deadLinks: { unit: 'peers', doc: 'Mean number of view entries per live node that point to crashed nodes.' },
     outsideLargest: {
       unit: '1',
-      doc: 'Share of the nodes left that are not in the largest component after the removal.',
+      doc: 'Fraction of remaining nodes outside the largest connected component after the fraction `removed` is deleted.',
     },
-    components: { unit: 'components', doc: 'Components that the nodes left fall into.' },
+    components: { unit: 'components', doc: 'Number of connected components after the fraction `removed` is deleted.' },
   },
   theory: formulas,
   check({ protocol, shuffle, view, healer, swapper }) {
-    if (protocol === 'cyclon' && shuffle > view)
-      return `shuffle = ${shuffle}: expected at most the size of a view, ${view}.`
+    if (protocol === 'cyclon' && shuffle > view) return `shuffle = ${shuffle}: expected at most the view size, ${view}.`
     if (protocol === 'framework-2007' && healer + swapper > view >> 1)
-      return `healer + swapper = ${healer + swapper}: expected at most half a view, ${view >> 1}.`
+      return `healer + swapper = ${healer + swapper}: expected at most half the view size, ${view >> 1}.`
     return undefined
   },
   run: { horizon: Infinity, replications: 5 },
@@ -51,7 +50,7 @@ export default defineModel({
     else if (p.start === 'lattice') views.fillLattice()
     else views.alive[0] = 1
     const protocol = protocolOf(p, views, sim.stream('exchanges'))
-    // Descriptors bear the cycle in which they were made, or grow older.
+    // Descriptors either carry their creation cycle or are aged.
     const stamped = p.protocol === 'newscast' || (p.protocol === 'framework-2004' && p.freshness === 'age')
     let joined = p.start === 'growing' ? 1 : p.nodes
     let cycles = 0
@@ -74,7 +73,7 @@ export default defineModel({
       if (cycles < p.cycles) sim.schedule(1, cycle)
     }
 
-    showFame(sim, views, p.view)
+    showInDegrees(sim, views, p.view)
     sim.schedule(1, cycle)
     return () => {
       const degrees = inDegrees(views)

@@ -8,7 +8,7 @@ testCombinations(model, {
     { protocol: 'framework-2007', view: 31, healer: 8, swapper: 7 },
   ],
   refuses: [
-    [{ protocol: 'cyclon', view: 5, shuffle: 6 }, 'at most the size of a view'],
-    [{ protocol: 'framework-2007', view: 31, healer: 8, swapper: 8 }, 'at most half a view, 15'],
+    [{ protocol: 'cyclon', view: 5, shuffle: 6 }, 'at most the view size'],
+    [{ protocol: 'framework-2007', view: 31, healer: 8, swapper: 8 }, 'at most half the view size, 15'],
   ],
 })

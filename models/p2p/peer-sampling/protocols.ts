@@ -8,11 +8,11 @@ import { WholeViews } from './whole-views.ts'
 
 /** What all protocols have in common. */
 export interface Protocol {
-  /** The exchange that a living node begins in a cycle. */
+  /** The exchange that a live node begins in a cycle. */
   exchange(node: number, cycle: number): void
 }
 
-/** The protocol that is asked for; undefined for none, which leaves views as they are. */
+/** The protocol that is requested; undefined for none, which leaves views as they are. */
 export function protocolOf(rules: PeerSampling, views: Views, stream: RandomStream): Protocol | undefined {
   if (rules.protocol === 'newscast') return new Newscast(views, stream)
   if (rules.protocol === 'cyclon') return new Cyclon(views, stream, rules.shuffle)

@@ -2,10 +2,7 @@ import type { RandomStream } from '../../../engine/index.ts'
 import type { Views } from '../../shared/gossip/views.ts'
 import type { PeerSampling } from './parameters.ts'
 
-/**
- * The peer that a node calls, of equally fresh ones either; -1 when there is none. The published frameworks choose only from
- * peers that live.
- */
+/** The partner of a node, ties broken at random; -1 if none. The published frameworks choose only live peers. */
 export function choosePartner(
   views: Views,
   node: number,
@@ -21,7 +18,7 @@ export function choosePartner(
     const first = peer[begin]!
     if (!live || alive[first] === 1) return first
   }
-  // From a random place on, round the view: the first found of equals is either of them.
+  // Scan the view from a random start, which breaks ties.
   let found = -1
   let candidates = 0
   for (let i = 0, at = begin; i < count; i++, at = at + 1 === from + count ? from : at + 1) {

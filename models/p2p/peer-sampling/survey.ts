@@ -2,7 +2,7 @@ import { type DegreeSpread, degreeSpread } from '../../shared/graph/degrees.ts'
 import { type Graph, undirectedGraph } from '../../shared/graph/rows.ts'
 import type { Views } from '../../shared/gossip/views.ts'
 
-/** In how many living views each node is. */
+/** In how many live views each node is. */
 export function degreesOf({ nodes, stride, peer, count, alive }: Views): Int32Array {
   const degree = new Int32Array(nodes)
   for (let node = 0; node < nodes; node++) {
@@ -12,12 +12,12 @@ export function degreesOf({ nodes, stride, peer, count, alive }: Views): Int32Ar
   return degree
 }
 
-/** In-degrees of the nodes that live: entries in living views that point to them. */
+/** In-degrees of the nodes that live: entries in live views that point to them. */
 export function inDegrees(views: Views): DegreeSpread {
   return degreeSpread(degreesOf(views), views.alive)
 }
 
-/** Entries of living nodes that point to crashed ones, per living node. */
+/** Entries of live nodes that point to crashed ones, per live node. */
 export function deadLinks({ nodes, stride, peer, count, alive }: Views): number {
   let dead = 0
   let living = 0
@@ -29,7 +29,7 @@ export function deadLinks({ nodes, stride, peer, count, alive }: Views): number 
   return dead / living
 }
 
-/** The overlay as an undirected graph among living nodes: joined wherever one knows the other. */
+/** The overlay as an undirected graph among live nodes: joined wherever one knows the other. */
 export function overlayOf({ nodes, stride, peer, count, alive }: Views): Graph {
   return undirectedGraph(nodes, (link) => {
     for (let node = 0; node < nodes; node++) {

@@ -18,13 +18,13 @@ export function inDegreeSd(p: PeerSampling): number | undefined {
   return Math.sqrt((p.nodes - 1) * q * (1 - q))
 }
 
-/** Share of the nodes whose binomial in-degree is counted. @source as `inDegreeSd`. */
+/** Fraction of the nodes whose binomial in-degree is counted. @source as `inDegreeSd`. */
 export function shareAtDegree(p: PeerSampling): number | undefined {
   if (!isRandomGraph(p)) return undefined
   const others = p.nodes - 1
   const q = p.view / others
   const [low, high] = [Math.max(0, p.countedDegree - p.countedWithin), p.countedDegree + p.countedWithin]
-  // All others know all others: everybody is in every view.
+  // In a complete graph every node is in every view.
   if (q === 1) return low <= others && others <= high ? 1 : 0
   let share = 0
   let logarithm = others * math.log1p(-q)
@@ -49,7 +49,7 @@ export function clustering(p: PeerSampling): number | undefined {
 }
 
 /**
- * Share of the nodes left outside the giant component of a random graph in which every node draws c peers, after each node
+ * Fraction of the nodes left outside the giant component of a random graph in which every node draws c peers, after each node
  * has been taken out with probability f, in the limit of many nodes. A node left is outside when all of its c draws were
  * taken out or are outside, and so are the nodes that drew it, a Poisson number of mean c (1 - f), each with c - 1 other
  * draws. The smallest solution, 1 where there is no giant component.
@@ -59,7 +59,7 @@ export function clustering(p: PeerSampling): number | undefined {
 export function outsideLargest(p: PeerSampling): number | undefined {
   if (!isRandomGraph(p)) return undefined
   const left = 1 - p.removed
-  // Outside: who was drawn, and who drew.
+  // Probabilities of being outside, for a node reached by an outgoing and by an incoming link.
   let drawn = 0
   let drew = 0
   for (let i = 0; i < 100_000; i++) {

@@ -35,7 +35,7 @@ function afterCrash(sentence: string, parameters: Setting, cycles: number, deadL
     .gives({ deadLinks })
 }
 
-/** What the authors of the frameworks say of their choices in words. */
+/** Qualitative statements of the authors of the frameworks. */
 const framework2004 = claimsWith({
   source: service,
   parameters: { nodes: 500, protocol: 'framework-2004' },
@@ -52,83 +52,85 @@ const cyclonOf20 = { protocol: 'cyclon', view: 20 }
 const crashed = { crashAt: 30, crash: 0.3, cycles: 40 }
 
 export default [
-  random('A node of a random graph is in thirty views, give or take five and a half.').gives({
+  random('In a random graph with views of 30, the in-degree has a standard deviation of 5.5.').gives({
     inDegreeSd: 5.46899,
     clustering: 0.0058923,
   }),
-  random('Ten thousand nodes that know thirty each are 2.7 hops apart.').gives({ pathLength: 2.68 }),
-  random('A hundred thousand that know twenty each are 3.5 hops apart.')
+  random('10,000 nodes with random views of 30 are 2.7 hops apart.').gives({ pathLength: 2.68 }),
+  random('100,000 nodes with random views of 20 are 3.5 hops apart.')
     .with({ nodes: 100_000, view: 20 })
     .gives({ pathLength: 3.513 }),
-  random('Of a random graph of which one node in ten is left, two in a thousand of these lose touch with the rest.')
+  random('After 90 % of a random graph is removed, 0.2 % of the remaining nodes are disconnected.')
     .from(branching)
     .with({ removed: 0.9, sample: 1, sources: 1 })
     .run(runs(150))
     .precision(0.2)
     .gives({ outsideLargest: 0.0021408644 }),
-  random('Of one of which one node in twenty is left, six in a hundred do.')
+  random('After 95 % of a random graph is removed, 6 % of the remaining nodes are disconnected.')
     .from(branching)
     .with({ removed: 0.95, sample: 1, sources: 1 })
     .run(runs(100))
     .precision(0.1)
     .gives({ outsideLargest: 0.0573835928 }),
-  random('One node in fourteen is in exactly thirty views, one in five in twenty-nine to thirty-one.')
+  random('In a random graph, one node in fourteen has in-degree 30, and one in five has 29 to 31.')
     .with({ countedWithin: 1 })
     .gives({ shareAtDegree: 0.215827 }),
-  random('With twenty peers known the spread is the root of twenty.').with({ view: 20 }).gives({ inDegreeSd: 4.46766 }),
-  steady('Newscast makes a few nodes popular: three times the spread of a random graph.').gives({
+  random('With random views of 20, the standard deviation of the in-degree is sqrt(20).')
+    .with({ view: 20 })
+    .gives({ inDegreeSd: 4.46766 }),
+  steady('The in-degree of Newscast varies three times as much as that of a random graph.').gives({
     inDegreeSd: 15,
     clustering: 0.2,
     pathLength: 2.89,
   }),
-  steady('With twenty peers known Newscast clusters more.')
+  steady('Newscast clusters more with views of 20 than with views of 30.')
     .with({ view: 20 })
     .gives({ inDegreeSd: 10, clustering: 0.279, pathLength: 3.43 }),
-  steady('Cyclon spreads links more evenly than chance.')
+  steady('Cyclon has more even in-degrees than a random graph.')
     .from(`${cyclon}; ${reproduced}`)
     .with({ protocol: 'cyclon', view: 20, sample: 3000 })
     .gives({ inDegreeSd: 1.47, clustering: 0.0039, pathLength: 2.85 }),
-  steady('So it does with fifty peers known.')
+  steady('Cyclon also has more even in-degrees than a random graph with views of 50.')
     .from(`${cyclon}; ${reproduced}`)
     .with({ protocol: 'cyclon', view: 50, sample: 1000 })
     .gives({ inDegreeSd: 2.28, clustering: 0.0098, pathLength: 2.36 }),
   steady(
-    'A hundred thousand nodes of Cyclon are as far apart as at random, three in four within one of the mean in-degree.',
+    'With 100,000 nodes, Cyclon has the path length of a random graph, and 75 % of in-degrees are within 1 of the mean.',
   )
     .from(`${cyclon}; ${reproduced}`)
     .with({ protocol: 'cyclon', view: 20, nodes: 100_000, cycles: 40, countedDegree: 20, countedWithin: 1, sample: 1 })
     .run(runs(3))
     .gives({ inDegreeSd: 1.35, shareAtDegree: 0.74, pathLength: 3.52 }),
-  steady('Calling a random peer, keeping the freshest and telling both ways is Newscast, by the framework of 2004.')
+  steady('The 2004 framework with (rand, head, pushpull) behaves like Newscast.')
     .with({ protocol: 'framework-2004', cycles: 60 })
     .run(runs(5))
     .gives({ clustering: 0.2, pathLength: 2.89 }),
-  claim('Of Newscast of which one node in twenty is left, one in eight of these loses touch with the rest.')
+  claim('After 95 % of a Newscast overlay is removed, one remaining node in eight is disconnected.')
     .from(`${service}; ${reproduced}`)
     .with({ nodes: 10_000, cycles: 50, removed: 0.95, sample: 1, sources: 1 })
     .precision(0.5)
-    .tolerance({ relative: 0.5, reason: 'the reference is a single run in which few nodes are left' })
+    .tolerance({ relative: 0.5, reason: 'the reference is a single run with few remaining nodes' })
     .gives({ outsideLargest: 0.12 }),
-  afterCrash('When half of the nodes crash, Newscast has half of its links dead a cycle later.', {}, 1, 14.6),
-  afterCrash('Newscast forgets a third of them in three cycles.', {}, 3, 9.3),
-  { ...afterCrash('Newscast has forgotten nine in ten of them after five.', {}, 5, 1.6), precision: 0.2 },
-  afterCrash('Cyclon drops one dead link a cycle: hardly any after one.', cyclonOf20, 1, 9.5),
-  afterCrash('Cyclon drops one dead link a cycle: a fourth are gone after ten.', cyclonOf20, 10, 6.7),
-  framework2007('The more of the oldest entries are given up first, the sooner the dead are forgotten.')
+  afterCrash('One cycle after half of the nodes crash, half of the links of Newscast are dead.', {}, 1, 14.6),
+  afterCrash('Newscast removes a third of its dead links in three cycles.', {}, 3, 9.3),
+  { ...afterCrash('Newscast removes 90 % of its dead links in five cycles.', {}, 5, 1.6), precision: 0.2 },
+  afterCrash('Cyclon drops at most one dead link per cycle: few are gone after one.', cyclonOf20, 1, 9.5),
+  afterCrash('Cyclon drops at most one dead link per cycle: a third are gone after ten.', cyclonOf20, 10, 6.7),
+  framework2007('The larger the healer parameter, the faster dead links disappear.')
     .with(crashed)
     .order({ deadLinks: { falls: [{ healer: 0 }, { healer: 3 }, { healer: 15 }] } }),
-  framework2007('Giving up what one has just sent spreads links more evenly than giving up the oldest, or any.').order({
+  framework2007('The swapper policy gives more even in-degrees than the healer or blind policy.').order({
     inDegreeSd: { with: { swapper: 15 }, is: 'less', than: [{ healer: 15 }, { healer: 0 }] },
     inDegreeMax: { with: { swapper: 15 }, is: 'less', than: [{ healer: 15 }, { healer: 0 }] },
   }),
-  framework2004('Whoever only asks ends in a star: all know the same few.').order({
+  framework2004('Pull-only gossip degenerates into a star: all nodes know the same few.').order({
     inDegreeMax: {
       with: { propagation: 'pull' },
       is: 'greater',
       than: [{ propagation: 'push' }, { propagation: 'pushpull' }],
     },
   }),
-  framework2004('Only those who keep the freshest entries forget the dead soon.')
+  framework2004('Only keeping the freshest entries removes dead links quickly.')
     .with(crashed)
     .order({
       deadLinks: {

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { Simulation } from '../../../engine/index.ts'
 import { stateOf, watchNodes } from '../../contract/testing/shown.ts'
 import { Views } from '../../shared/gossip/views.ts'
-import { showFame } from './view.ts'
+import { showInDegrees } from './view.ts'
 
 it('Nodes are shown by how many views they are in: about as many as a view holds, far fewer or more, or gone', () => {
   const sim = new Simulation({ seed: '1' })
@@ -18,7 +18,7 @@ it('Nodes are shown by how many views they are in: about as many as a view holds
     [0, 3],
   ].entries())
     for (const peer of peers) views.add(node, peer, 0)
-  showFame(sim, views, 2)
+  showInDegrees(sim, views, 2)
   const names = [0, 1, 2, 3, 4, 5].map((node) => stateOf(shown(), node).slice(0, 8))
-  expect(names).toEqual(['in half ', 'in about', 'in about', 'in half ', 'in half ', 'not ther'])
+  expect(names).toEqual(['in half ', 'in about', 'in about', 'in half ', 'in half ', 'absent'])
 })

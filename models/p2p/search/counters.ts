@@ -1,6 +1,6 @@
 /**
- * A count for each node, in bytes and what they carry over: the bytes of a million nodes stay in the second cache, where
- * counts of four bytes miss it with each message of a flood. Carrying is rare, so that the processor foresees the branch.
+ * A counter per node, as a low byte and a carry. The bytes of a million nodes fit in the L2 cache, whereas 32-bit
+ * counters miss it on each message of a flood. Carries are rare, so the branch is predictable.
  */
 export class Counters {
   private readonly low: Uint8Array

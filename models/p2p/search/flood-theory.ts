@@ -1,6 +1,6 @@
 import { math } from '../../../engine/index.ts'
 
-/** One course that a flood may take: after hop t so many messages have been sent and nodes reached. Index 0 is the origin. */
+/** One possible course of a flood: cumulative messages and nodes reached by hop. Index 0 is the origin. */
 export interface Course {
   /** Probability of the course. */
   readonly weight: number
@@ -10,7 +10,7 @@ export interface Course {
   readonly visited: Float64Array
 }
 
-/** Up to this mean the number of nodes in a layer is taken value by value; above, by three points of a normal law. */
+/** Up to this mean the number of nodes in a layer is taken value by value; above, by three points of a normal distribution. */
 const EXACT_UP_TO = 50
 /** Layers whose randomness counts; those farther out are so large that their mean is enough. */
 const RANDOM_LAYERS = 4
@@ -49,12 +49,12 @@ export function randomGraphCourses(nodes: number, p: number, ttl: number): Cours
   return courses
 }
 
-/** Hands over the values of a binomial variable with their probabilities: all, three, or the mean alone. */
+/** Enumerates the values of a binomial variable with their probabilities: all, three, or only the mean. */
 function each(n: number, p: number, random: boolean, visit: (value: number, probability: number) => void): void {
   const mean = n * p
   if (n < 1e-9 || p === 0 || !random) return visit(mean, 1)
   if (p > 0.999999) return visit(n, 1)
-  // After the first layers n is no longer whole, and the last value of the law is not either.
+  // After the first layers n is no longer whole, and the last value of the distribution is not either.
   if (mean > EXACT_UP_TO) {
     const sd = Math.sqrt(mean * (1 - p))
     const far = Math.min(Math.sqrt(3) * sd, mean, n - mean)
@@ -100,9 +100,9 @@ export function rings(first: number, step: number, ttl: number): number[] {
 }
 
 /**
- * Probability that none of so many other nodes is among the random distinct ones that hold copies.
- * @param others nodes but the one that asks
- * @source hypergeometric law, by logarithms of the gamma function so that `visited` may be a mean.
+ * Probability that none of `visited` nodes holds one of the randomly placed copies.
+ * @param others all nodes except the origin
+ * @source hypergeometric distribution, by logarithms of the gamma function so that `visited` may be a mean.
  */
 export function missed(others: number, visited: number, copies: number): number {
   if (visited + copies > others) return 0

@@ -2,15 +2,15 @@ import { math, type RandomStream } from '../../../engine/index.ts'
 import { shuffle } from '../../shared/gossip/draws.ts'
 import { type Graph, undirectedGraph } from '../../shared/graph/rows.ts'
 
-/** Pairs whose places in the table are fetched from memory at the same time. */
+/** Number of pairs whose table slots are prefetched together. */
 const TOGETHER = 64
 
-/** A graph of so many distinct links, all such graphs being equally likely. */
+/** A uniformly random graph with `links` distinct links. */
 export function randomGraph(nodes: number, links: number, stream: RandomStream): Graph {
   const pairs = new Pairs(nodes, links)
   const drawn = new Int32Array(2 * TOGETHER)
   while (pairs.count < links) {
-    // No more than are sure to be needed, whichever are there already.
+    // Draw no more than are certain to be needed, even if none is a duplicate.
     const count = Math.min(TOGETHER, links - pairs.count)
     for (let i = 0; i < 2 * count; i++) drawn[i] = (stream.uniform01() * nodes) | 0
     pairs.addAll(drawn, count)
@@ -83,7 +83,7 @@ class Pairs {
   readonly to: Int32Array
   count = 0
   private readonly table: Int32Array
-  /** What was read to be fetched, kept so that no compiler leaves it out. */
+  /** Result of the prefetch, stored so that the compiler does not eliminate the read. */
   protected seen = 0
 
   constructor(nodes: number, capacity: number) {
@@ -95,10 +95,7 @@ class Pairs {
     this.table = new Int32Array(size)
   }
 
-  /**
-   * Adds the first pairs of a list, `ends[2 i]` and `ends[2 i + 1]`. Where they belong in the table is read for all of them
-   * before any is added, to no other end than that a large table is fetched in many places at a time.
-   */
+  /** Adds the first `count` pairs, `ends[2 i]` and `ends[2 i + 1]`, after prefetching all their table slots. */
   addAll(ends: Int32Array, count: number): void {
     const { table } = this
     let seen = 0

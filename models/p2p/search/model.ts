@@ -11,29 +11,29 @@ import { showSearches } from './view.ts'
 
 export default defineModel({
   name: 'p2p/search',
-  title: 'Search in unstructured overlays: floods, rings and random walks',
+  title: 'Search in unstructured overlays: flooding, expanding ring and random walks',
   source: 'Lv et al., Search and replication in unstructured peer-to-peer networks, ICS 2002',
   parameters,
   dependsOn,
   metrics: {
-    success: { unit: '1', doc: 'Fraction of the queries that found the object.' },
-    messages: { unit: 'messages', doc: 'Messages a query, answers and checks not counted.' },
+    success: { unit: '1', doc: 'Fraction of queries that found the object.' },
+    messages: { unit: 'messages', doc: 'Mean number of messages per query, excluding replies and walker checks.' },
     visited: {
       unit: 'nodes',
-      doc: 'Nodes that a query reached, the origin not counted; in an expanding ring those of the last ring.',
+      doc: 'Mean number of nodes a query reached, excluding the origin; for an expanding ring, in its last flood.',
     },
-    duplicates: { unit: '1', doc: 'Fraction of the messages that reached a node that the search had reached before.' },
-    hops: { unit: 'hops', doc: 'Hops, or probes, to the first copy; mean over the queries that found one.' },
-    checks: { unit: 'messages', doc: 'Times a query that walkers asked the origin.' },
-    busiest: { unit: 'messages', doc: 'Messages a query that the busiest node received.' },
-    slope: { unit: '1', doc: 'Slope of the logarithm of the copies over that of the popularity, by least squares.' },
+    duplicates: { unit: '1', doc: 'Fraction of query messages sent to a node that the query had already reached.' },
+    hops: { unit: 'hops', doc: 'Mean number of hops or probes to the first copy, over successful queries.' },
+    checks: { unit: 'messages', doc: 'Mean number of times per query that walkers checked back with the origin.' },
+    busiest: { unit: 'messages', doc: 'Mean number of messages per query received by the busiest node.' },
+    slope: { unit: '1', doc: 'Least-squares slope of log(copies of an object) against log(its popularity).' },
   },
   theory: formulas,
   run: { horizon: Infinity, replications: 10 },
   check(p) {
     const square = Math.round(Math.sqrt(p.nodes))
     if ((p.graph === 'grid' || p.graph === 'torus') && square * square !== p.nodes)
-      return `a ${p.graph} needs a square number of nodes, such as ${square * square}; given ${p.nodes}.`
+      return `a ${p.graph} needs a square number of nodes, such as ${square * square}; got ${p.nodes}.`
     if (p.graph === 'torus' && square < 3) return 'a torus needs at least 9 nodes.'
     if (p.graph === 'random' && p.meanDegree > (p.nodes - 1) / 2)
       return `meanDegree ${p.meanDegree} is more than half of the other nodes (${p.nodes - 1}): choose fewer links or more nodes.`
@@ -73,7 +73,7 @@ export default defineModel({
         if (mayAsk(node)) return node
         if (draws === p.nodes && !Array.from({ length: p.nodes }, (_, each) => each).some(mayAsk))
           throw new RangeError(
-            'every node holds the object, so none searches for it: choose more objects or fewer copies.',
+            'every node holds the object, so none can search for it: choose more objects or fewer copies.',
           )
       }
     }
@@ -100,7 +100,7 @@ export default defineModel({
         total.found++
         total.hops += searches.hops
       }
-      // Fixed copies need no mean over time.
+      // Static copies need no time average.
       if (asked === p.settle + 1 || p.allocation === 'path')
         for (let i = 0; i < copyCount.length; i++) copyCount[i]! += objects.count[i]!
     }

@@ -3,59 +3,59 @@ import { amount, choice, count, type Resolved, share } from '../../definition.ts
 export const parameters = {
   graph: choice(
     ['random', 'power-law', 'grid', 'torus'],
-    'Links: all graphs equally likely, hubs by a power law, or a square with or without edges.',
+    'Overlay topology: a uniform random graph, a power-law graph, a square grid, or a torus (grid with wrap-around).',
   ),
-  nodes: count(9836, 'nodes', 'Nodes, n; a square number for a grid or torus.', { min: 4, max: 2_000_000 }),
-  meanDegree: amount(4.0868, 'links', 'Links of a node, mean; random and power-law graphs only.', {
+  nodes: count(9836, 'nodes', 'Number of nodes, n; must be a square for a grid or torus.', { min: 4, max: 2_000_000 }),
+  meanDegree: amount(4.0868, 'links', 'Mean number of links per node; random and power-law graphs only.', {
     min: 1,
     max: 1000,
   }),
   maxDegree: count(
     1746,
     'links',
-    'Links of the largest hub of a power-law graph, before links that are there twice are dropped.',
+    'Degree of the largest hub of a power-law graph, before duplicate links are dropped.',
   ),
   strategy: choice(
     ['flooding', 'expanding ring', 'walkers', 'probes'],
-    'How an object is searched; probes ask random nodes whatever the links, the search of the replication theory.',
+    'Search method: flooding, floods of growing TTL (expanding ring), random walks, or probes of uniformly random nodes.',
   ),
-  ttl: count(6, 'hops', 'Hops that a flood goes, TTL.', { max: 10_000 }),
-  firstRing: count(1, 'hops', 'Hops that the first flood of an expanding ring goes.'),
-  ringStep: count(2, 'hops', 'Hops by which each next ring is larger.'),
-  walkers: count(32, 'walkers', 'Random walkers of a query, k.', { max: 100_000 }),
-  steps: count(20_000, 'hops', 'Hops after which a walker gives up, or probes after which a node does.'),
-  check: count(4, 'hops', 'Hops between two times that a walker asks the origin whether to go on.'),
+  ttl: count(6, 'hops', 'Maximum number of hops of a flooded query, TTL.', { max: 10_000 }),
+  firstRing: count(1, 'hops', 'TTL of the first flood of an expanding-ring search.'),
+  ringStep: count(2, 'hops', 'TTL increment between the floods of an expanding-ring search.'),
+  walkers: count(32, 'walkers', 'Number of parallel random walkers per query, k.', { max: 100_000 }),
+  steps: count(20_000, 'hops', 'Maximum number of hops per random walker, or of probes per query.'),
+  check: count(4, 'hops', 'Number of hops after which a walker checks with the origin whether to continue.'),
   memory: choice(['none', 'not back', 'unused links'], {
     default: 'unused links',
-    doc: 'A walker avoids nothing, the node it comes from, or links on which the node has forwarded the query before.',
+    doc: 'Random walker: picks any link (none), avoids the node it came from (not back), or prefers links this query has not used.',
   }),
-  objects: count(100, 'objects', 'Objects, m.', { max: 100_000 }),
-  popularityExponent: amount(1.2, '1', 'Exponent of the Zipf law by which queries choose objects.', { max: 10 }),
+  objects: count(100, 'objects', 'Number of distinct objects that can be searched for, m.', { max: 100_000 }),
+  popularityExponent: amount(1.2, '1', 'Exponent of the Zipf distribution of object popularity.', { max: 10 }),
   allocation: choice(
     ['uniform', 'proportional', 'square-root', 'path'],
-    'Copies of an object: equal, by popularity, by its root, or made along the way by searches (path, with probes).',
+    'Copies per object: equal, proportional to popularity or to its square root, or created by searches (path; needs probes).',
   ),
   replicationRatio: share(
     0.00125,
-    'Nodes that hold a copy of an object, mean over the objects, as a fraction of all; not for path replication.',
+    'Mean fraction of nodes that hold a copy of an object; not used by path replication.',
     { above: 0 },
   ),
-  storage: count(1, 'copies', 'Copies that a node has room for with path replication.', { max: 1000 }),
-  copying: amount(0.01, 'copies', 'Copies that path replication makes for each probe of a search, mean.', {
+  storage: count(1, 'copies', 'Number of copies a node can store, with path replication.', { max: 1000 }),
+  copying: amount(0.01, 'copies', 'Mean number of copies that path replication creates per probe of a search.', {
     above: 0,
     max: 1,
   }),
   origins: choice(
     ['any', 'largest component'],
-    'Nodes that ask: all, or those of the largest connected component; a random graph has nodes without links.',
+    'Nodes that issue queries: any, or only those in the largest connected component (a random graph has isolated nodes).',
   ),
-  settle: count(0, 'queries', 'Queries before those that are measured.', { min: 0 }),
-  queries: count(500, 'queries', 'Queries that are measured, from random nodes that lack the object.'),
+  settle: count(0, 'queries', 'Number of warm-up queries, excluded from the statistics.', { min: 0 }),
+  queries: count(500, 'queries', 'Number of measured queries; each starts at a random node that lacks the object.'),
 }
 
 export type Search = Resolved<typeof parameters>
 
-/** Which of them have an effect only with others. */
+/** Parameters that have an effect only for certain values of others. */
 export const dependsOn = {
   meanDegree: { graph: ['random', 'power-law'] },
   maxDegree: { graph: 'power-law' },

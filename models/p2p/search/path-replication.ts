@@ -1,13 +1,13 @@
 import type { RandomStream } from '../../../engine/index.ts'
-import { Asked } from './asked.ts'
+import { QueriedObjects } from './queried-objects.ts'
 
 /**
- * Copies that searches make: each query leaves copies of what it found at random nodes, as many as it made probes, thinned
- * by a factor. Nodes have so many places and give up the oldest copy first; one node owns each object for good.
- * @source Cohen and Shenker, SIGCOMM 2002, section 5: path replication makes copies proportional to the root of popularity,
- *   for a copy lives as long whatever its object.
+ * Copies that searches make: each query leaves copies of what it found at random nodes, as many as it made probes,
+ * thinned by a factor. Nodes hold `storage` copies and evict the oldest; each object has one permanent owner.
+ * @source Cohen and Shenker, SIGCOMM 2002, section 5: path replication makes copies proportional to the root of
+ * popularity, because all copies live equally long.
  */
-export class PathReplication extends Asked {
+export class PathReplication extends QueriedObjects {
   /** Copies of each object, the owner's not counted. */
   readonly count: Int32Array
   /** Objects by place, -1 where there is none yet: `slot[node * storage + i]`. */
@@ -41,7 +41,7 @@ export class PathReplication extends Asked {
     return this.owner[object] === node
   }
 
-  /** A search has found the object after so many probes. */
+  /** Creates copies after a search that took `probes` probes. */
   override found(probes: number): void {
     const { stream, slot, oldest, storage, count, object } = this
     const wanted = probes * this.copying

@@ -1,5 +1,5 @@
 import { math, type RandomStream } from '../../../engine/index.ts'
-import { Asked } from './asked.ts'
+import { QueriedObjects } from './queried-objects.ts'
 
 /**
  * Fraction of the queries that ask for each object, most popular first: q_i proportional to i^-exponent.
@@ -21,8 +21,8 @@ export function totalCopies(p: { nodes: number; objects: number; replicationRati
 export type Replication = 'uniform' | 'proportional' | 'square-root'
 
 /**
- * Copies of each object, at least one and at most one on all nodes but one, so that somebody is left who asks. The sum is
- * the one wanted, within what these limits allow: shares are rounded down and the largest remainders up.
+ * Copies of each object, at least one and at most `nodes - 1`, so that some node can search for it. The sum is the one
+ * wanted, within what these limits allow: shares are rounded down and the largest remainders up.
  * @source Cohen and Shenker, SIGCOMM 2002, section 3: copies equal, proportional to q, or to its square root.
  */
 export function copies(q: Float64Array, total: number, nodes: number, replication: Replication): Int32Array {
@@ -44,11 +44,11 @@ export function copies(q: Float64Array, total: number, nodes: number, replicatio
 }
 
 /** Copies that stay where they are: for each object random distinct nodes, whatever the links. */
-export class Placement extends Asked {
+export class Placement extends QueriedObjects {
   readonly count: Int32Array
   private readonly start: Int32Array
   private readonly holder: Int32Array
-  /** A bit for each node that holds the object asked for, so that those of a million nodes fit into the second cache. */
+  /** One bit per node that holds the queried object, so that a million nodes fit in the L2 cache. */
   private readonly marked: Int32Array
 
   constructor(q: Float64Array, count: Int32Array, nodes: number, stream: RandomStream) {

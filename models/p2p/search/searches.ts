@@ -1,16 +1,16 @@
 import type { RandomStream } from '../../../engine/index.ts'
 import { FetchedRows, TOGETHER } from '../../shared/graph/fetched-rows.ts'
 import type { Graph } from '../../shared/graph/rows.ts'
-import type { Asked } from './asked.ts'
+import type { QueriedObjects } from './queried-objects.ts'
 import { Counters } from './counters.ts'
 
-/** Where a walker does not go if it can go elsewhere. */
+/** What a walker avoids if it has a choice. */
 export type Memory = 'none' | 'not back' | 'unused links'
 
 /**
- * Searches on a graph. One at a time, each over before the next begins; what the last one did stands in the public fields.
- * Walks and probes mark a node by the number of the search, so that nothing is cleared between searches. Floods mark it by a
- * bit, which is cleared when they are over: the bits of a million nodes stay in the second cache.
+ * Searches on a graph, one at a time; the public fields describe the last one. Walks and probes mark nodes with the
+ * number of the search, so nothing needs clearing. Floods use one bit per node, cleared afterwards, so that a million
+ * nodes fit in the L2 cache.
  */
 export class Searches {
   /** Messages of the last search. */
@@ -26,7 +26,7 @@ export class Searches {
   /** Messages received so far, by node, in all searches. */
   readonly load: Counters
   private readonly graph: Graph
-  private readonly copies: Asked
+  private readonly copies: QueriedObjects
   private readonly reached: Int32Array
   /** Nodes in the order in which a flood reaches them, and the node that each has the query from. */
   private readonly queue: Int32Array
@@ -34,11 +34,11 @@ export class Searches {
   /** A bit for each node that the flood has reached. */
   private readonly flooded: Int32Array
   private readonly rows: FetchedRows
-  /** Number of the search that last used a link, by place in the rows; only for walkers that mind. */
+  /** Number of the search that last used each link; only for memory = unused links. */
   private used = new Int32Array(0)
   private number = 0
 
-  constructor(graph: Graph, copies: Asked) {
+  constructor(graph: Graph, copies: QueriedObjects) {
     this.graph = graph
     this.rows = new FetchedRows(graph)
     this.copies = copies
@@ -54,7 +54,7 @@ export class Searches {
     this.hops = -1
   }
 
-  /** Every node that hears the query for the first time, less than `ttl` hops away, tells all but the one it has it from. */
+  /** Forwards a query on first receipt to all neighbours except its sender, up to `ttl` hops. */
   flood(origin: number, ttl: number): void {
     this.begin()
     this.ring(origin, ttl)
@@ -123,7 +123,7 @@ export class Searches {
     if (memory === 'unused links' && this.used.length === 0) this.used = new Int32Array(start[this.graph.nodes]!)
     reached[origin] = ++this.number
     if (start[origin] === start[origin + 1]) return
-    // The arrays of floods serve as places and last places of walkers.
+    // Reuse the arrays of floods for the current and previous positions of walkers.
     const place = walkers <= queue.length ? queue : new Int32Array(walkers)
     const last = walkers <= from.length ? from : new Int32Array(walkers)
     for (let w = 0; w < walkers; w++) {

@@ -18,7 +18,7 @@ interface Means {
 /**
  * The closed forms of the metrics; undefined for walkers, grids, power-law graphs, origins in the largest component of a random
  * graph, and path replication.
- * @source see `randomGraphCourses`, `torusCourse` and `missed`; for probes the geometric law.
+ * @source see `randomGraphCourses`, `torusCourse` and `missed`; for probes the geometric distribution.
  */
 export const formulas = closedForms(['success', 'messages', 'visited', 'duplicates', 'hops'], (p: Search) => {
   const cases = casesOf(p)

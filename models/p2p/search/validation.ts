@@ -36,26 +36,26 @@ const cost = claimsWith({
 })
 
 export default [
-  flood('A flood of four hops reaches 350 of ten thousand nodes.')
+  flood('A flood with TTL 4 reaches 350 of 10,000 nodes.')
     .with({ ttl: 4, queries: 600 })
     .gives({ messages: 360, visited: 352 }),
-  flood('Five hops reach one node in seven.').with({ ttl: 5, queries: 600 }).gives({ messages: 1470, visited: 1350 }),
-  flood('Five hops find three in four of the objects that one node in 800 has.')
+  flood('TTL 5 reaches one node in seven.').with({ ttl: 5, queries: 600 }).gives({ messages: 1470, visited: 1350 }),
+  flood('A flood with TTL 5 finds an object held by one node in 800 three times out of four.')
     .with({ ttl: 5, queries: 600 })
     .gives({ success: 0.76 }),
-  flood('Seven hops send two messages for each node that they reach.')
+  flood('A flood with TTL 7 sends two messages per node reached.')
     .with({ ttl: 7, queries: 150 })
     .gives({ messages: 14_800, visited: 7600, duplicates: 0.49 }),
-  flood('Eight hops reach nearly all; two messages in three are in vain.')
+  flood('A flood with TTL 8 reaches nearly all nodes; two messages in three are duplicates.')
     .with({ ttl: 8, queries: 120 })
     .gives({ messages: 26_000, visited: 9480, duplicates: 0.63 }),
-  course('Six hops reach two nodes in five, with a fourth of the messages in vain.')
+  course('A flood with TTL 6 reaches 40 % of the nodes; a quarter of its messages are duplicates.')
     .with({ ttl: 6, queries: 300 })
     .gives({ messages: 5321.69, visited: 3955.21, duplicates: 0.256776 }),
-  course('Twice the links reach as many nodes in four hops, and with fewer messages in vain.')
+  course('With twice the degree, TTL 4 reaches as many nodes as TTL 6 did, with fewer duplicates.')
     .with({ nodes: 20_000, meanDegree: 8, ttl: 4, queries: 200 })
     .gives({ messages: 4586.5, visited: 4049.5, duplicates: 0.11708 }),
-  course('Rings that grow hop by hop pay for small ones in vain, and save the last ones.')
+  course('An expanding ring wastes its small floods but avoids the largest ones.')
     .with({
       strategy: 'expanding ring',
       nodes: 2000,
@@ -69,48 +69,50 @@ export default [
     })
     .gives({ messages: 366.96, visited: 281.17, hops: 2.4419 }),
   claim('On a square lattice a flood of ten hops reaches 220 nodes with 544 messages.')
-    .from('elementary: 4 t nodes are t hops away, and each passes the query to three')
+    .from('elementary: 4 t nodes are t hops away, and each forwards the query to three')
     .with({ graph: 'torus', nodes: 10_000, ttl: 10, queries: 50 })
     .run(runs(3))
     .gives({ messages: 544, visited: 220, duplicates: 0.595588235294 }),
-  claim('It finds an object that one node in a hundred has nine times in ten, seven hops away on average.')
-    .from('hypergeometric law over the 4 t nodes that are t hops away')
+  claim(
+    'A ten-hop flood on a torus finds an object held by 1 % of the nodes nine times in ten, 5.5 hops away on average.',
+  )
+    .from('hypergeometric distribution over the 4 t nodes that are t hops away')
     .with({ graph: 'torus', nodes: 10_000, ttl: 10, queries: 400, replicationRatio: 0.01, popularityExponent: 0 })
     .run(runs(20))
     .gives({ success: 0.893115, hops: 5.511687 }),
-  walk('One walker makes 1200 hops to find what one node in 800 has: a third of them in vain.')
+  walk('One walker takes 1200 hops to find an object held by one node in 800; a third of them are revisits.')
     .with({ walkers: 1, replicationRatio: 0.00125 })
     .gives({ hops: 1206, messages: 1207 }),
-  walk('Eight walkers are eight times as fast, for as many messages.')
+  walk('Eight walkers are eight times as fast as one, with the same number of messages.')
     .with({ walkers: 8, replicationRatio: 0.00125 })
     .gives({ hops: 155, messages: 1254 }),
-  walk('Sixteen are sixteen times as fast.')
+  walk('Sixteen walkers are sixteen times as fast as one.')
     .with({ walkers: 16, replicationRatio: 0.00125 })
     .gives({ hops: 78, messages: 1263 }),
-  walk('Sixty-four waste a third more messages than one.')
+  walk('Sixty-four walkers send a third more messages than one.')
     .with({ walkers: 64, replicationRatio: 0.00125 })
     .gives({ hops: 24, messages: 1660 }),
-  walk('Sixteen walkers find what one node in 200 has with 324 messages, where a flood of seven hops takes 15 000.')
+  walk('Sixteen walkers find an object held by one node in 200 with 324 messages; a flood with TTL 7 takes 15 000.')
     .with({ walkers: 16, replicationRatio: 0.005 })
     .tolerance({ relative: 0.2, reason: 'the reference gives the ratio to a flood, within a factor of 1.2' })
     .gives({ messages: 324 }),
-  cost('Equal copies on one node in a hundred cost a hundred probes.')
+  cost('With uniform replication on 1 % of the nodes, a search takes 100 probes.')
     .from(`${cohen}, section 3: m / rho`)
     .gives({ messages: 99.99 }),
-  cost('Copies in proportion to popularity cost exactly as many.')
+  cost('Proportional replication takes exactly as many probes as uniform replication.')
     .from(`${cohen}, section 3: m / rho`)
     .with({ allocation: 'proportional' })
     .gives({ messages: 99.99 }),
-  cost('Copies by the root of popularity cost two thirds of that.')
+  cost('Square-root replication takes two thirds of the probes of uniform replication.')
     .with({ allocation: 'square-root' })
     .gives({ messages: 66.6115 }),
-  cost('The more popularity differs, the more the root saves.')
+  cost('The more skewed the popularity, the more square-root replication saves.')
     .with({ allocation: 'square-root', popularityExponent: 1.2 })
     .gives({ messages: 53.2553 }),
-  cost('With two objects it saves at most a half; a fifth when one is eight times as popular.')
+  cost('With two objects, square-root replication saves at most half; a fifth if one is eight times as popular.')
     .with({ allocation: 'square-root', popularityExponent: 3, objects: 2 })
     .gives({ messages: 81.4188 }),
-  claim('Searches that leave copies on their way make copies by the root of popularity, whatever they began with.')
+  claim('Path replication converges to square-root replication from any initial allocation.')
     .from(`${cohen}, section 5: path replication`)
     .with({
       strategy: 'probes',
@@ -122,6 +124,6 @@ export default [
       queries: 30_000,
     })
     .run(runs(5))
-    .tolerance({ relative: 0.1, reason: 'the mean of finitely many copies that come and go' })
+    .tolerance({ relative: 0.1, reason: 'the mean of a finite, changing set of copies' })
     .gives({ slope: 0.5 }),
 ]

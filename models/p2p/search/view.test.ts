@@ -20,6 +20,6 @@ it('A flood is shown by who has the object, who was asked for it by the latest q
     const count = (state: string) => nodesIn(state, shown()).length
     // Four neighbours, one of which may be the node that has it.
     const asked = searches.hops === 1 ? 3 : 4
-    expect([count('with a copy'), count('asked'), count('not asked')]).toEqual([1, asked, 24 - asked])
+    expect([count('with a copy'), count('reached'), count('not reached')]).toEqual([1, asked, 24 - asked])
   }
 })

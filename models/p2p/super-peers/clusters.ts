@@ -1,4 +1,4 @@
-/** Who belongs to which cluster. Peers of low numbers are super-peers: `partners` of each cluster, then come the clients. */
+/** Cluster membership. The lowest numbers are super-peers, `partners` per cluster; the clients follow. */
 export interface Clusters {
   readonly peers: number
   readonly count: number
@@ -9,14 +9,14 @@ export interface Clusters {
   isSuperPeer(peer: number): boolean
 }
 
-/** Clusters of equal size, but for a peer more in some when they do not come out even. */
+/** Clusters of equal size, give or take one peer. */
 export function equalClusters(peers: number, count: number, partners: number): Clusters {
   const cluster = new Int32Array(peers)
   for (let peer = 0; peer < peers; peer++) cluster[peer] = peer % count
   return { peers, count, partners, cluster, isSuperPeer: (peer) => peer < count * partners }
 }
 
-/** Clusters that so many peers form when a cluster has so many, its super-peers among them. */
+/** Number of clusters; `clusterSize` includes the super-peers. */
 export function clusterCount(p: { peers: number; clusterSize: number }): number {
   return Math.max(1, Math.round(p.peers / p.clusterSize))
 }

@@ -3,10 +3,7 @@ import type { Clusters } from './clusters.ts'
 import type { SuperPeers } from './parameters.ts'
 import type { Traffic } from './traffic.ts'
 
-/**
- * Lets each super-peer of a cluster fail now and then, whatever the others do, and another peer of the cluster take its place
- * some time later. Begins as after a long time.
- */
+/** Fails each super-peer independently and replaces it with a peer of its cluster, starting in the steady state. */
 export function failSuperPeers(sim: Simulation, p: SuperPeers, clusters: Clusters, traffic: Traffic): void {
   if (p.uptime === Infinity) return
   const stream = sim.stream('failures')

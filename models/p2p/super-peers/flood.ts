@@ -1,10 +1,7 @@
 import { FetchedRows, TOGETHER } from '../../shared/graph/fetched-rows.ts'
 import type { Overlay } from './overlay.ts'
 
-/**
- * Floods of queries among the clusters of an overlay, one at a time. What a message touches is kept small, so that it stays
- * in the second cache with a million peers: counts of messages and not of bytes, and a bit for whom the query has reached.
- */
+/** Floods among clusters, one at a time. Message counts and one bit per cluster keep a million peers in L2 cache. */
 export class Flood {
   /** Messages that carry a query, by the cluster that gets them and by the one that sends them. */
   readonly received: Int32Array
@@ -49,7 +46,7 @@ export class Flood {
     this.sent.fill(0)
   }
 
-  /** Every cluster that hears the query for the first time, less than `ttl` hops away, tells all but the one it has it from. */
+  /** Forwards a query on first receipt to all neighbours except its sender, up to `ttl` hops. */
   flood(origin: number, ttl: number): void {
     if (this.overlay.complete) this.floodComplete(origin, ttl)
     else this.floodRows(origin, ttl)
@@ -78,7 +75,7 @@ export class Flood {
             const other = neighbour[i]!
             if (other === back) continue
             told++
-            // Nobody is there to hear it.
+            // No super-peer of that cluster is up.
             if (up[other] === 0) continue
             received[other]!++
             const bit = 1 << (other & 31)
@@ -102,7 +99,7 @@ export class Flood {
     this.duplicates += duplicates
   }
 
-  /** All others are one hop away; with a second hop each that is up tells each but the origin, in vain. */
+  /** Full mesh: all others are one hop away; a second hop sends only duplicates, to all but the origin. */
   private floodComplete(origin: number, ttl: number): void {
     const { queue, from, up, received, sent } = this
     const others = this.overlay.clusters - 1

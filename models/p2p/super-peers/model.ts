@@ -12,32 +12,32 @@ import { Traffic } from './traffic.ts'
 
 export default defineModel({
   name: 'p2p/super-peers',
-  title: 'Super-peers: clusters of clients, floods among those who serve them',
+  title: 'Super-peer network: clusters of clients, flooding among super-peers',
   source: 'Yang and Garcia-Molina, Designing a super-peer network, ICDE 2003',
   parameters,
   dependsOn,
   metrics: {
-    superPeers: { unit: 'peers', doc: 'Super-peers.' },
-    fewest: { unit: 'peers', doc: 'Fewest super-peers whose capacity is enough for all others; sg-1 only.' },
-    superPeerLoad: { unit: 'bit/s', doc: 'Bits that a super-peer sends and receives, mean.' },
-    clientLoad: { unit: 'bit/s', doc: 'Bits that a client sends and receives, mean.' },
-    aggregateLoad: { unit: 'bit/s', doc: 'Bits that all peers send.' },
+    superPeers: { unit: 'peers', doc: 'Number of super-peers.' },
+    fewest: { unit: 'peers', doc: 'Minimum number of super-peers that could serve all other peers; sg-1 only.' },
+    superPeerLoad: { unit: 'bit/s', doc: 'Mean bandwidth used by a super-peer, sent plus received.' },
+    clientLoad: { unit: 'bit/s', doc: 'Mean bandwidth used by a client, sent plus received.' },
+    aggregateLoad: { unit: 'bit/s', doc: 'Total bandwidth sent by all peers.' },
     busiest: {
       unit: 'bit/s',
-      doc: 'Bits that the super-peers of the busiest cluster send and receive, mean over them.',
+      doc: 'Mean bandwidth used by a super-peer of the busiest cluster, sent plus received.',
     },
-    served: { unit: '1', doc: 'Share of the queries that find a super-peer of their own cluster up.' },
-    reach: { unit: 'clusters', doc: 'Other clusters that a query reaches.' },
-    messages: { unit: 'messages', doc: 'Messages among super-peers that carry a query.' },
-    duplicates: { unit: '1', doc: 'Fraction of these that reach a cluster that has the query.' },
-    results: { unit: 'results', doc: 'Results of a query, those of its own cluster included.' },
-    pathLength: { unit: 'hops', doc: 'Hops among super-peers that a response of another cluster comes, mean, EPL.' },
+    served: { unit: '1', doc: 'Availability: fraction of queries that find a local super-peer up.' },
+    reach: { unit: 'clusters', doc: 'Mean number of other clusters that a query reaches.' },
+    messages: { unit: 'messages', doc: 'Mean number of messages between super-peers per query.' },
+    duplicates: { unit: '1', doc: 'Fraction of flooded messages that reach a cluster that already has the query.' },
+    results: { unit: 'results', doc: 'Mean number of results per query, including the local cluster.' },
+    pathLength: { unit: 'hops', doc: 'Mean number of super-peer hops of a response from another cluster, EPL.' },
   },
   theory: formulas,
   run: { horizon: 30, replications: 10 },
   check(p) {
     if (p.formation === 'sg-1')
-      return p.partners === 1 ? undefined : 'formation = sg-1 has one super-peer for a cluster: partners must be 1.'
+      return p.partners === 1 ? undefined : 'formation = sg-1 has one super-peer per cluster: partners must be 1.'
     const clusters = clusterCount(p)
     if (p.partners * clusters > p.peers)
       return `${clusters} clusters of ${p.partners} super-peers need more than ${p.peers} peers: choose a larger clusterSize.`
@@ -59,7 +59,7 @@ export default defineModel({
       clusters = organisation.clusters()
     } else clusters = equalClusters(p.peers, clusterCount(p), p.partners)
     const { count } = clusters
-    // So few clusters that they have no other choice are all linked.
+    // With too few clusters for the degree, all are linked.
     const overlay =
       p.overlay === 'complete' || count <= p.degree
         ? completeOverlay(count)
@@ -69,7 +69,7 @@ export default defineModel({
     const living = clusters.cluster.reduce((sum, cluster) => sum + (cluster >= 0 ? 1 : 0), 0)
     let since = 0
 
-    /** Has every peer do something as a Poisson process of this rate. */
+    /** Makes every peer act as a Poisson process of this rate. */
     function everyPeer(name: string, rate: number, act: (peer: number) => void): void {
       const stream = sim.stream(name)
       arrivals(sim, { rate: rate * p.peers, stream }, () => {

@@ -55,7 +55,7 @@ class Rows {
     this.count = new Int32Array(clusters)
   }
 
-  // A loop, for `includes` of a part would make an object for each of millions of links.
+  // A loop, because `subarray().includes` would allocate an object for each of millions of links.
   linked(a: number, b: number): boolean {
     const { rows } = this
     const begin = a * this.degree
@@ -70,7 +70,7 @@ class Rows {
     this.rows[b * this.degree + this.count[b]!++] = a
   }
 
-  /** The rows one after the other, without the room that is left; where they stand now, so that nothing can be added. */
+  /** Compacts the rows in place; nothing can be added afterwards. */
   compressed(): { start: Int32Array; neighbour: Int32Array } {
     const { rows, count, degree } = this
     const start = new Int32Array(count.length + 1)

@@ -3,47 +3,58 @@ import { amount, bytes, choice, count, duration, rate, type Resolved, share } fr
 const size = (value: number, doc: string) => bytes(value, doc, { max: 1e9 })
 
 export const parameters = {
-  peers: count(10_000, 'peers', 'Peers, super-peers and clients together.', { max: 5_000_000 }),
+  peers: count(10_000, 'peers', 'Total number of peers, super-peers and clients together.', { max: 5_000_000 }),
   formation: choice(
     ['equal', 'sg-1'],
-    'Clusters of clusterSize, or those that peers of different capacity form by gossip.',
+    'How clusters form: all of size clusterSize (equal), or by the SG-1 gossip protocol according to peer capacity.',
   ),
-  clusterSize: count(10, 'peers', 'Peers in a cluster, its super-peers among them.'),
-  partners: count(1, 'peers', 'Super-peers that share a cluster in turn, k: 2 for redundancy.', { max: 100 }),
+  clusterSize: count(10, 'peers', 'Number of peers per cluster, including its super-peers.'),
+  partners: count(1, 'peers', 'Number of super-peers that share the load of a cluster, k; 2 for redundancy.', {
+    max: 100,
+  }),
   capacity: choice(
     ['uniform', 'power-law'],
-    'Law of the clients that a peer can serve, from 1 to maxCapacity; sg-1 only.',
+    'Distribution of the number of clients that a peer can serve, from 1 to maxCapacity; sg-1 only.',
   ),
-  maxCapacity: count(500, 'clients', 'Clients that a peer can serve at most; sg-1 only.', { max: 1_000_000 }),
-  capacityExponent: amount(2, '1', 'Exponent of the power law of capacities.', { max: 10 }),
-  attempts: count(30, 'peers', 'Super-peers that one looks at in a cycle for one of lower capacity; sg-1 only.'),
-  formationCycles: count(30, 'cycles', 'Cycles of gossip before the traffic starts; sg-1 only.', { min: 0 }),
+  maxCapacity: count(500, 'clients', 'Maximum number of clients that any peer can serve; sg-1 only.', {
+    max: 1_000_000,
+  }),
+  capacityExponent: amount(2, '1', 'Exponent of the power-law distribution of peer capacities.', { max: 10 }),
+  attempts: count(
+    30,
+    'peers',
+    'Number of peers a super-peer samples per cycle to find a weaker super-peer; sg-1 only.',
+  ),
+  formationCycles: count(30, 'cycles', 'Number of gossip cycles before the traffic starts; sg-1 only.', { min: 0 }),
   crashAt: count(
     'unlimited',
     'cycles',
-    'Cycle of the formation after which peers crash; unlimited: none do; sg-1 only.',
+    'Cycle of cluster formation after which a fraction of the peers crash; unlimited: never; sg-1 only.',
     { min: 0 },
   ),
-  crash: share(0.01, 'Share of the peers that crash then.', { below: 1 }),
-  uptime: duration('unlimited', 'Time until a super-peer fails, mean; unlimited: none does.', { above: 0 }),
-  replacement: duration(60, 'Time until another peer of the cluster has taken its place, mean.', { above: 0 }),
-  overlay: choice(['random', 'complete'], 'Links among clusters: random ones, as many for each, or all with all.'),
-  degree: count(4, 'links', 'Neighbours of a cluster in a random overlay.', { min: 2, max: 1000 }),
-  ttl: count(7, 'hops', 'Hops that a query goes among super-peers, TTL.', { max: 1_000_000 }),
-  queryRate: rate(9.26e-3, 'Queries of a peer, rate.', { min: 0 }),
-  updateRate: rate(1.85e-3, 'Changes to the files of a peer, rate.', { min: 0 }),
-  session: duration(1080, 'Time between two times that a peer joins, mean.', { above: 0 }),
-  match: share(0.001, 'Probability that a peer has what a query asks for.'),
-  queryBytes: size(94, 'Size of a query.'),
-  responseBytes: size(80, 'Size of a response of a cluster without its results.'),
-  resultBytes: size(104, 'Size of a result, the address of who has it included.'),
-  joinBytes: size(7280, 'Size of the message in which a peer tells its super-peer of all its files.'),
-  updateBytes: size(152, 'Size of the message in which it tells of a change.'),
+  crash: share(0.01, 'Fraction of peers that crash after cycle crashAt.', { below: 1 }),
+  uptime: duration('unlimited', 'Mean time to failure of a super-peer; unlimited: it never fails.', { above: 0 }),
+  replacement: duration(60, 'Mean time to replace a failed super-peer with a peer of its cluster.', { above: 0 }),
+  overlay: choice(['random', 'complete'], 'Topology between clusters: a random regular graph, or a full mesh.'),
+  degree: count(4, 'links', 'Number of neighbours of each cluster in a random overlay.', { min: 2, max: 1000 }),
+  ttl: count(7, 'hops', 'Maximum number of hops of a query, TTL; unlimited: no limit.', {
+    max: 1_000_000,
+    unlimited: true,
+  }),
+  queryRate: rate(9.26e-3, 'Query rate per peer.', { min: 0 }),
+  updateRate: rate(1.85e-3, 'Rate of changes to the shared files, per peer.', { min: 0 }),
+  session: duration(1080, 'Mean session length: time between successive joins of a peer.', { above: 0 }),
+  match: share(0.001, 'Probability that a given peer has a result for a query.'),
+  queryBytes: size(94, 'Size of a query message.'),
+  responseBytes: size(80, 'Size of a response message, excluding its results.'),
+  resultBytes: size(104, 'Size of one result in a response, including the address of its owner.'),
+  joinBytes: size(7280, 'Size of the file list that a joining peer sends to its super-peer.'),
+  updateBytes: size(152, 'Size of the message that reports one file change to a super-peer.'),
 }
 
 export type SuperPeers = Resolved<typeof parameters>
 
-/** Which of them have an effect only with others. */
+/** Parameters that have an effect only for certain values of others. */
 export const dependsOn = {
   clusterSize: { formation: 'equal' },
   capacity: { formation: 'sg-1' },

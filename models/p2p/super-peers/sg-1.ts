@@ -37,10 +37,7 @@ export function selfOrganisation(capacity: Int32Array, attempts: number, stream:
     }
   }
 
-  /**
-   * Crashes that share of the peers, any of them equally likely. Clients whose super-peer is gone serve themselves again; a
-   * super-peer forgets clients that are gone.
-   */
+  /** Crashes a random fraction of the peers. Orphaned clients become super-peers; crashed clients are dropped. */
   function crash(share: number, victims: RandomStream): void {
     takeShare(share, peers, victims, (peer) => (crashed[peer] = 1))
     const before = superPeers.slice(0, count)

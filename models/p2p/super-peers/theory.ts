@@ -67,8 +67,8 @@ function missed(degree: number, share: number, candidates: number): number {
 }
 
 /**
- * Share of the queries that find a super-peer of their own cluster up: not all k are down at a time, each being so for
- * the share of time that its replacement takes.
+ * Fraction of the queries that find a super-peer of their own cluster up: not all k are down at a time, each being so for
+ * the fraction of time that its replacement takes.
  * @source alternating renewal processes, independent of each other; Yang and Garcia-Molina, ICDE 2003, section 3.2: the
  *   probability that all partners fail before any is replaced.
  */

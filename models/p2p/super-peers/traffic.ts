@@ -4,10 +4,7 @@ import { Flood } from './flood.ts'
 import type { Overlay } from './overlay.ts'
 import type { SuperPeers } from './parameters.ts'
 
-/**
- * Bytes that super-peers and clients send and receive. The super-peers of a cluster share its queries in turn, so that they
- * are counted together; what peers tell about their files goes to each of them.
- */
+/** Bytes sent and received. A cluster's super-peers share its queries and count together; each gets all file lists. */
 export class Traffic {
   /** Bytes of all clients together. */
   clientReceived = 0
@@ -20,17 +17,17 @@ export class Traffic {
   /** Other clusters reached, over all queries. */
   reached = 0
   results = 0
-  /** Responses of other clusters, and hops that they came. */
+  /** Responses from other clusters, and their total hops. */
   responses = 0
   responseHops = 0
   readonly flood: Flood
   private readonly rules: SuperPeers
   private readonly clusters: Clusters
   private readonly stream: RandomStream
-  /** Bytes by cluster, of all its super-peers together, those not counted that the flood still has as messages. */
+  /** Bytes by cluster, over all its super-peers, excluding those that the flood still counts as messages. */
   private readonly receivedBytes: Float64Array
   private readonly sentBytes: Float64Array
-  /** Queries after which they are added: a cluster gets at most 5 million messages of one in a complete overlay, else 1000. */
+  /** Queries between calls of `settle`: one sends a cluster at most 5 million messages in a full mesh, else 1000. */
   private readonly settleAfter: number
   /** Matching peers of the current query by cluster, and the clusters that have any. */
   private readonly matches: Int32Array
@@ -49,7 +46,7 @@ export class Traffic {
     this.matches = new Int32Array(count)
   }
 
-  /** Bytes that each cluster has received, all its super-peers together; added up when asked for. */
+  /** Bytes that each cluster has received, all its super-peers together; added up when requested. */
   get received(): Float64Array {
     return this.withQueries(this.receivedBytes, this.flood.received)
   }
@@ -80,7 +77,7 @@ export class Traffic {
     this.queries = this.unserved = 0
   }
 
-  /** A new super-peer has taken a free place in a cluster, and all peers but itself tell it what they have. */
+  /** Replaces a failed super-peer; all other peers of the cluster send it their file lists. */
   replace(cluster: number, size: number): void {
     this.up[cluster]!++
     const bytes = (size - 1) * this.rules.joinBytes
@@ -90,7 +87,7 @@ export class Traffic {
     this.clientSent += bytes - others * this.rules.joinBytes
   }
 
-  /** A peer tells the super-peers of its cluster what it has: all of it on joining, or one change. */
+  /** A peer sends the super-peers of its cluster its file list (join) or one change (update). */
   tell(peer: number, kind: 'join' | 'update'): void {
     const { cluster, partners, isSuperPeer } = this.clusters
     const bytes = kind === 'join' ? this.rules.joinBytes : this.rules.updateBytes
@@ -102,7 +99,7 @@ export class Traffic {
     else this.clientSent += copies * bytes
   }
 
-  /** A peer asks for something. */
+  /** A peer issues a query. */
   query(peer: number): void {
     const { rules, clusters } = this
     const origin = clusters.cluster[peer]!
@@ -142,7 +139,7 @@ export class Traffic {
     }
   }
 
-  /** The response of the cluster at a place of the queue, back along the way that the query came, and to the client that asked. */
+  /** Sends the response of the cluster at index `place` of the queue along the reverse path, and on to the client. */
   private respond(place: number, client: boolean): void {
     const { receivedBytes, sentBytes } = this
     const { queue, from } = this.flood

@@ -4,10 +4,7 @@ import type { TMan } from './parameters.ts'
 import type { Sampling } from './sampling.ts'
 import type { Target } from './target.ts'
 
-/**
- * The topology manager: each node keeps the peers that are nearest to it in the target topology, and swaps what it knows with
- * near peers, who know better. Views lie in typed arrays, each sorted by distance.
- */
+/** Each node keeps its closest peers in the target, sorted by distance, and exchanges views with close peers. */
 export class TopologyManager {
   private readonly rules: TMan
   private readonly target: Target
@@ -17,7 +14,7 @@ export class TopologyManager {
   private readonly peer: Int32Array
   private readonly far: Int32Array
   private readonly count: Int32Array
-  /** Messages on their way, one to the partner and one back. */
+  /** Messages in flight, one to the partner and one back. */
   private readonly sent: Int32Array
   private readonly reply: Int32Array
   /** Distances of a message's descriptors from the receiver, while the nearest are chosen. */
@@ -40,7 +37,7 @@ export class TopologyManager {
     this.order = Int32Array.from({ length: nodes }, (_, node) => node)
     const wanted = Math.min(view, nodes - 1)
     for (let node = 0; node < nodes; node++) {
-      // A view of the layer below may be smaller than the one wanted: then all of it.
+      // The view of the sampling layer may be smaller than `view`; then take all of it.
       for (let tries = 20 * view; this.count[node]! < wanted && tries > 0; tries--) {
         const peer = sampling.peerOf(node)
         if (peer !== node) this.insert(node, peer)
@@ -48,7 +45,7 @@ export class TopologyManager {
     }
   }
 
-  /** Every node begins one exchange, in random order: in that of the places, news would travel along the target. */
+  /** Every node starts one exchange, in random order: in position order, updates would race along the target. */
   cycle(): void {
     const { order, stream } = this
     this.sampling.cycle()
@@ -86,7 +83,7 @@ export class TopologyManager {
     for (let i = 0; i < replied; i++) if (this.reply[i] !== node) this.insert(node, this.reply[i]!)
   }
 
-  /** Writes what a node tells another: itself, its view, random peers; of these the nearest to the receiver. */
+  /** Builds a message: the node, its view and random peers, limited to those closest to the receiver. */
   private compose(node: number, receiver: number, message: Int32Array): number {
     const { view, random, message: limit } = this.rules
     const from = node * view
@@ -120,7 +117,7 @@ export class TopologyManager {
     const held = count[node]!
     const distance = this.target.distance(node, candidate)
     let at = from + held
-    // Those who are there stay before others at the same distance.
+    // Existing entries win ties.
     if (held === view && far[at - 1]! <= distance) return
     let place = at
     while (place > from && far[place - 1]! > distance) place--

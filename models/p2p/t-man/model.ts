@@ -8,27 +8,27 @@ import { showTopology } from './view.ts'
 
 export default defineModel({
   name: 'p2p/t-man',
-  title: 'T-Man: a topology that forms by gossip',
+  title: 'T-Man: gossip-based topology construction',
   source:
     'Jelasity, Montresor and Babaoglu, T-Man: gossip-based fast overlay topology construction, Computer Networks 53, 2009',
   parameters,
   dependsOn,
   metrics: {
-    missing: { unit: '1', doc: 'Fraction of the links of the target that are missing in the end.' },
-    complete: { unit: '1', proportion: true, doc: '1 when no link was missing in the end.' },
-    lastCycle: { unit: 'cycles', doc: 'Cycles until no link was missing; none when some were to the end.' },
+    missing: { unit: '1', doc: 'Fraction of the links of the target topology still missing at the end.' },
+    complete: { unit: '1', proportion: true, doc: '1 if the target topology is complete at the end, else 0.' },
+    lastCycle: { unit: 'cycles', doc: 'Number of cycles to complete the topology; no value if never complete.' },
     nearlyAll: {
       unit: 'cycles',
-      doc: 'Cycles until at most 1 % of the links were missing; none when more were to the end.',
+      doc: 'Number of cycles until at most 1 % of the target links are missing; no value if never reached.',
     },
-    growth: { unit: '1', doc: 'Largest factor by which a cycle multiplied the links known.' },
+    growth: { unit: '1', doc: 'Largest factor by which the number of known target links grew in one cycle.' },
   },
   theory: { missing: theory.missing },
   run: { horizon: Infinity, replications: 10 },
   check(p) {
     const side = Math.round(Math.sqrt(p.nodes))
     if (p.target === 'torus' && (side * side !== p.nodes || side < 3))
-      return `a torus needs a square number of at least 9 nodes, such as ${Math.max(3, side) * Math.max(3, side)}; given ${p.nodes}.`
+      return `a torus needs a square number of at least 9 nodes, such as ${Math.max(3, side) * Math.max(3, side)}; got ${p.nodes}.`
     if (p.sampling === 'newscast' && p.samplingView >= p.nodes)
       return `samplingView ${p.samplingView} must be less than nodes ${p.nodes}.`
     return undefined
@@ -37,7 +37,7 @@ export default defineModel({
     const below = sim.stream('sampling')
     const sampling =
       p.sampling === 'ideal' ? idealSampling(p.nodes, below) : newscastSampling(p.nodes, p.samplingView, below)
-    // As in the published runs, the layer below has forgotten its own start.
+    // As in the published runs, the sampling layer is warmed up first.
     if (p.sampling === 'newscast') for (let cycle = 0; cycle < 50; cycle++) sampling.cycle()
     const manager = new TopologyManager(p, targetOf(p.target, p.nodes), sampling, sim.stream('exchanges'))
     showTopology(sim, manager, p)

@@ -1,28 +1,37 @@
 import { choice, count, type Resolved } from '../../definition.ts'
 
 export const parameters = {
-  target: choice(['ring', 'torus', 'tree'], 'Topology to form: a ring, a square torus, a binary tree.'),
-  nodes: count(1024, 'nodes', 'Nodes, N; a square number for a torus.', { min: 3, max: 4_000_000 }),
-  view: count(20, 'peers', 'Peers that a node keeps, c.', { min: 2, max: 1000 }),
-  nearest: count(10, 'peers', 'A node calls a random one of so many nearest peers, psi.'),
-  message: count('unlimited', 'descriptors', 'Descriptors in a message, m: those nearest to the receiver, or all.'),
+  target: choice(['ring', 'torus', 'tree'], 'Topology to build: a ring, a square torus or a binary tree.'),
+  nodes: count(1024, 'nodes', 'Number of nodes, N; must be a square for a torus.', { min: 3, max: 4_000_000 }),
+  view: count(20, 'peers', 'View size: number of peers that each node keeps, c.', { min: 2, max: 1000 }),
+  nearest: count(10, 'peers', 'Number of closest peers from which a node picks its gossip partner at random, psi.'),
+  message: count(
+    'unlimited',
+    'descriptors',
+    'Maximum number of view entries per message, closest to the receiver first, m.',
+  ),
   random: count(
     0,
     'descriptors',
-    'Random descriptors from the layer below that each of two partners adds to its message.',
+    'Number of random peers from the peer-sampling service that each partner adds to its message.',
     { min: 0, max: 1000 },
   ),
   sampling: choice(
     ['ideal', 'newscast'],
-    'Layer below, which first views come from too: peers drawn from all nodes, or a peer-sampling service that runs.',
+    'Peer-sampling service, which also fills the initial views: uniform over all nodes (ideal), or simulated Newscast.',
   ),
-  samplingView: count(20, 'peers', 'Peers that a node keeps in the layer below.', { min: 2, max: 1000 }),
-  cycles: count(40, 'cycles', 'Cycles after which a run ends, unless no link is missing earlier.', { min: 0 }),
+  samplingView: count(20, 'peers', 'View size of the underlying Newscast peer-sampling service.', {
+    min: 2,
+    max: 1000,
+  }),
+  cycles: count(40, 'cycles', 'Maximum number of gossip cycles; a run ends early if the topology is complete.', {
+    min: 0,
+  }),
 }
 
 export type TMan = Resolved<typeof parameters>
 
-/** Which of them have an effect only with others. */
+/** Parameters that have an effect only for certain values of others. */
 export const dependsOn = {
   samplingView: { sampling: 'newscast' },
 }

@@ -2,7 +2,7 @@ import type { RandomStream } from '../../../engine/index.ts'
 import { Newscast } from '../../shared/gossip/newscast.ts'
 import { Views } from '../../shared/gossip/views.ts'
 
-/** The layer below: gives a node random peers. */
+/** The peer-sampling layer: gives a node random peers. */
 export interface Sampling {
   /** A cycle passes. */
   cycle(): void
@@ -16,7 +16,7 @@ export function idealSampling(nodes: number, stream: RandomStream): Sampling {
 }
 
 /**
- * Newscast below: random peers are those of its views, which begin with random peers and change with each cycle of the layer above.
+ * Sampling from Newscast views, which start random and change with each cycle of T-Man.
  * @param size peers that a node keeps, fewer than nodes
  */
 export function newscastSampling(nodes: number, size: number, stream: RandomStream): Sampling {

@@ -35,7 +35,7 @@ export function targetOf(shape: Shape, nodes: number): Target {
   }
 }
 
-/** The shorter way between two of so many places on a circle. */
+/** Shortest distance between two positions on a circle of `places`. */
 function around(a: number, b: number, places: number): number {
   const apart = a < b ? b - a : a - b
   return 2 * apart <= places ? apart : places - apart

@@ -7,7 +7,7 @@ import type { TMan } from './parameters.ts'
 /** Nearest peers of each node that are drawn: as many neighbours as it has in the target. */
 const neighbours = { ring: 2, torus: 4, tree: 3 }
 
-/** Shows the nodes at their places in the target, and whom each takes for its neighbours. */
+/** Shows the nodes at their positions in the target, linked to their current closest peers. */
 export function showTopology(sim: Simulation, manager: TopologyManager, { nodes, target }: TMan): void {
   const rows = inRows(nodes)
   spectatorOf(sim)?.nodes?.({

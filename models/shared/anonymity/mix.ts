@@ -5,37 +5,36 @@ import { choice, count, duration, type Resolved } from '../../definition.ts'
 export const mixParameters = {
   kind: choice(
     ['threshold', 'timed', 'pool', 'stop-and-go'],
-    'Messages leave when there are enough, at fixed times, when there are enough but for some that stay, or each after a time of its own.',
+    'When the mix releases messages: on a full batch (threshold), periodically (timed), on a full batch while retaining some (pool), or each after its own random delay (stop-and-go).',
   ),
-  batch: count(100, 'messages', 'threshold, pool: messages that leave together, b.'),
-  pool: count(20, 'messages', 'pool: messages that stay, N.', { min: 0 }),
-  period: duration('10s', 'timed: time between two departures.', { above: 0 }),
-  meanDelay: duration('10s', 'stop-and-go: mean time that a message waits, exponential, d.', { above: 0 }),
+  batch: count(100, 'messages', 'Number of messages that a threshold or pool mix releases together, b.'),
+  pool: count(20, 'messages', 'Number of messages that a pool mix retains at each flush, N.', { min: 0 }),
+  period: duration('10s', 'Time between flushes of a timed mix.', { above: 0 }),
+  meanDelay: duration('10s', 'Mean of the exponential delay per message in a stop-and-go mix, d.', { above: 0 }),
 }
 
 type Options<T> = PartOptions<typeof mixParameters> & {
   /** Unique among the mixes of a simulation. */
   readonly name: string
   /**
-   * Is given each message that leaves, with the bits that an observer lacks to know which of those that came it is: their mean is the
-   * entropy of the sender. He sees all that come and go, and knows the rule.
+   * Receives each message that leaves, with the uncertainty in bits about which input it was, for an adversary that
+   * sees all traffic and knows the rule. The mean is the sender entropy.
    */
   readonly leave: (message: T, bits: number) => void
 }
 
 interface Held<T> {
   readonly message: T
-  /** What the doubt of the observer was when it came. */
+  /** Value of `Mix.doubt` when the message arrived. */
   readonly doubt: number
 }
 
 /**
- * Holds messages back and lets them go in another order, so that whoever sees all that come and go cannot tell which is which.
- * @source Serjantov, Danezis, Towards an information theoretic metric for anonymity, Privacy Enhancing Technologies 2002.
- *
- * @example
- * const mix = new Mix<Mail>(sim, { name: 'mix', kind: 'pool', batch: 50, pool: 10, leave: (mail) => deliver(mail) })
- * mix.add(mail)
+ * Delays and reorders messages, so that an adversary that sees all traffic cannot match outputs to inputs.
+ * @source Serjantov, Danezis, Towards an information theoretic metric for anonymity, Privacy Enhancing Technologies
+ * 2002.
+ * @example const mix = new Mix<Mail>(sim, { name: 'mix', kind: 'pool', batch: 50, pool: 10, leave: (mail) =>
+ * deliver(mail) }) mix.add(mail)
  */
 export class Mix<T> {
   /** Messages inside, over time. */
@@ -45,10 +44,7 @@ export class Mix<T> {
   private readonly leave: Options<T>['leave']
   private readonly choices: RandomStream
   private readonly inside = new Set<Held<T>>()
-  /**
-   * Bits by which it has become less likely, since the beginning, that a message is still inside: when k of m leave,
-   * the observer gives each that was there a probability of 1 - k / m to have stayed.
-   */
+  /** Cumulative -log2 of the probability of still being inside: when k of m leave, each stays with 1 - k / m. */
   private doubt = 0
 
   constructor(sim: Simulation, options: Options<T>) {

@@ -2,41 +2,44 @@ import { math, type Quantiles, type RandomStream, type Simulation, type Tally } 
 import { bandwidth, bytes, count, duration, durations, rate, type Resolved } from '../../definition.ts'
 import { Pursuit } from './pursuit.ts'
 
-/** Parameters of systems that send requests over paths of other nodes, alike in name, meaning and default. */
+/** Parameters shared by systems that send requests over paths of other nodes. */
 export const pathParameters = {
-  rate: rate('10/s', 'Requests per second, a Poisson process, of one sender after another.'),
-  members: count(1000, 'members', 'Members who may send, n.', { max: 10_000_000 }),
-  linkRtt: duration('100ms', 'Round trip between two neighbours of a path, r.'),
-  queueing: durations('deterministic(0)', 'Time that a request and its reply spend inside each node of a path, q.'),
-  page: bytes('55kB', 'Size of a reply.'),
+  rate: rate('10/s', 'Poisson arrival rate of requests; senders are observed one after another.'),
+  members: count(1000, 'members', 'Number of members (possible senders), n.', { max: 10_000_000 }),
+  linkRtt: duration('100ms', 'Round-trip time between adjacent nodes of a path, r.'),
+  queueing: durations(
+    'deterministic(0)',
+    'Time that a request and its reply together spend in each node of a path, q.',
+  ),
+  page: bytes('55kB', 'Size of the response (the web page).'),
   bandwidth: bandwidth('unlimited', 'Bandwidth of each link of a path.'),
-  sightings: count(1, 'paths', 'How often a path has to give its sender away for roundsToExpose.'),
+  sightings: count(1, 'paths', 'Number of paths that must expose a sender, for the metric roundsToExpose.'),
 }
 
-/** What every such system measures. */
+/** Metrics shared by all such systems. */
 export const pathMetrics = {
-  delay: { unit: 's', doc: 'Mean time from a request to the end of its reply, over a path that stands.' },
-  medianDelay: { unit: 's', doc: 'Median of the delay of a message.', quantile: 0.5 },
-  p90Delay: { unit: 's', doc: '90th percentile of the delay of a message.', quantile: 0.9 },
-  entropy: { unit: 'bits', doc: 'What the observer lacks, in the mean, to know who sent a request: its entropy.' },
-  effectiveSet: { unit: 'members', doc: 'As many members who are all equally suspect would hide a sender as well.' },
-  links: { unit: 'links', doc: 'Mean length of a path, from the sender to the server.' },
-  watched: { unit: '1', doc: 'Share of the paths that have a node of the observer.' },
-  exposed: { unit: '1', doc: 'Share of the paths that point at their sender.' },
+  delay: { unit: 's', doc: 'Mean response time of a request over an established path.' },
+  medianDelay: { unit: 's', doc: 'Median response time of a request.', quantile: 0.5 },
+  p90Delay: { unit: 's', doc: '90th percentile of the response time of a request.', quantile: 0.9 },
+  entropy: { unit: 'bits', doc: "Sender anonymity: mean entropy of the adversary's guess at the sender." },
+  effectiveSet: { unit: 'members', doc: 'Effective size of the anonymity set of a sender, 2^entropy.' },
+  links: { unit: 'links', doc: 'Mean number of links on a path from the sender to the server.' },
+  watched: { unit: '1', doc: 'Fraction of paths that contain a node of the adversary.' },
+  exposed: { unit: '1', doc: 'Fraction of paths that expose their sender to the adversary.' },
   exposedIfWatched: {
     unit: '1',
-    doc: 'Share of the watched paths that point at their sender.',
+    doc: 'Fraction of paths through a node of the adversary that expose their sender.',
     ratio: ['exposed', 'watched'],
   },
-  found: { unit: '1', doc: 'Share of the senders at whom, in the end, more paths point than at anybody else.' },
-  roundsToExpose: { unit: 'paths', doc: 'Mean number of paths until `sightings` of them have pointed at the sender.' },
+  found: { unit: '1', doc: 'Fraction of senders that the adversary identifies as its top suspect.' },
+  roundsToExpose: { unit: 'paths', doc: 'Mean number of paths until a sender is exposed `sightings` times.' },
   roundsToLead: {
     unit: 'paths',
-    doc: 'Mean number of paths until more have pointed at the sender than at anybody else.',
+    doc: 'Mean number of paths until the sender becomes the top suspect of the adversary.',
   },
 } as const
 
-/** Paths over other nodes: what they cost their senders, and what an observer learns who has some of the nodes. */
+/** Paths over other nodes: their cost to senders, and what an adversary that controls some nodes learns. */
 export class Paths {
   readonly pursuit: Pursuit
   private readonly sim: Simulation
@@ -49,7 +52,7 @@ export class Paths {
   private readonly watched: Tally
   private readonly exposed: Tally
 
-  /** @param rounds paths of one sender after which the observer names somebody */
+  /** @param rounds paths of one sender after which the adversary guesses */
   constructor(sim: Simulation, p: Resolved<typeof pathParameters>, rounds: number) {
     this.sim = sim
     this.p = p
@@ -70,7 +73,7 @@ export class Paths {
    */
   ask(links: number, transfer: number): void {
     this.links.record(links)
-    // Every link is connected first, and then asked.
+    // Two round trips per link: one to connect and one for the request.
     const delay = 2 * links * this.p.linkRtt + this.waitsAt(links - 1) + transfer
     this.sim.schedule(delay, () => {
       this.delay.record(delay)
@@ -78,7 +81,7 @@ export class Paths {
     })
   }
 
-  /** Time spent inside so many nodes, s. */
+  /** Total time spent in `nodes` nodes, s. */
   waitsAt(nodes: number): number {
     const { queueing } = this.p
     let time = 0
@@ -87,10 +90,10 @@ export class Paths {
   }
 
   /**
-   * What the observer makes of a path.
-   * @param isWatched whether one of his nodes is on it
-   * @param isExposed whether it points at its sender
-   * @param bits minus the binary logarithm of the probability that he gives to the true sender
+   * Records what the adversary learns from a path.
+   * @param isWatched whether one of its nodes is on the path
+   * @param isExposed whether the path exposes its sender
+   * @param bits -log2 of the probability that it assigns to the true sender
    */
   observe(isWatched: boolean, isExposed: boolean, bits: number): void {
     this.watched.record(isWatched ? 1 : 0)

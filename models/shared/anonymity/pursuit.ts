@@ -1,11 +1,11 @@
 import type { Simulation, Tally } from '../../../engine/index.ts'
 
-/** The sender among those whom the observer may suspect. */
+/** Number of the true sender among the suspects. */
 export const sender = 0
 
-/** The observer follows one sender after another over many paths, and counts whom each path points at. */
+/** Predecessor attack: the adversary observes one sender at a time and counts the suspect of each path. */
 export class Pursuit {
-  /** 1 when the sender is ahead of all others after so many paths, else 0. */
+  /** 1 if the sender is the top suspect after `rounds` paths, else 0. */
   readonly found: Tally
   readonly untilExposed: Tally
   readonly untilAhead: Tally
@@ -18,8 +18,8 @@ export class Pursuit {
   private isAhead = false
 
   /**
-   * @param rounds paths after which the observer names somebody
-   * @param sightings paths that have to point at the sender until he counts as exposed
+   * @param rounds paths after which the adversary guesses
+   * @param sightings paths that must point at the sender for it to count as exposed
    */
   constructor(sim: Simulation, rounds: number, sightings: number) {
     this.found = sim.tally('found')
@@ -30,8 +30,8 @@ export class Pursuit {
   }
 
   /**
-   * One more path of the sender, and whom it points at, if at anybody.
-   * @param isSafe whether no path can ever point at this sender: there is nothing to wait for
+   * Records one more path of the sender and its suspect, if any.
+   * @param isSafe whether no path can ever expose this sender, so that there is nothing to wait for
    */
   follow(suspect: number | undefined, isSafe: boolean): void {
     this.paths++

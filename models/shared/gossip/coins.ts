@@ -11,7 +11,7 @@ export class Coins {
 
   /** 1 or 0, each with probability one half, independent of all others. */
   toss(): number {
-    // A one above the coins that are left says how many they are.
+    // A sentinel bit above the remaining coins marks how many are left.
     if (this.bits === 1) this.bits = (this.stream.uniform01() * 1_073_741_824) | 1_073_741_824
     const side = this.bits & 1
     this.bits >>>= 1

@@ -1,10 +1,10 @@
-/** Peers, each with the freshness of its descriptor in the same place: a message, or the views of all nodes. */
+/** Parallel arrays of peers and the freshness of their descriptors: a message, or the views of all nodes. */
 export interface Entries {
   readonly peer: Int32Array
   readonly freshness: Int32Array
 }
 
-/** Room for so many entries. */
+/** Allocates `room` entries. */
 export function entries(room: number): Entries {
   return { peer: new Int32Array(room), freshness: new Int32Array(room) }
 }
@@ -15,7 +15,7 @@ export function put(into: Entries, at: number, peer: number, freshness: number):
   into.freshness[at] = freshness
 }
 
-/** Copies so many entries, the first one first: they may move towards the front of the same arrays. */
+/** Copies `length` entries front to back, so they may move towards the front of the same arrays. */
 export function copy({ peer, freshness }: Entries, from: number, into: Entries, at: number, length: number): void {
   const { peer: intoPeer, freshness: intoFreshness } = into
   for (let i = 0; i < length; i++) {
@@ -24,7 +24,7 @@ export function copy({ peer, freshness }: Entries, from: number, into: Entries, 
   }
 }
 
-/** Has two entries change places. */
+/** Swaps two entries. */
 export function swap({ peer, freshness }: Entries, a: number, b: number): void {
   const [peerA, freshA] = [peer[a]!, freshness[a]!]
   peer[a] = peer[b]!
@@ -33,7 +33,7 @@ export function swap({ peer, freshness }: Entries, a: number, b: number): void {
   freshness[b] = freshA
 }
 
-/** Place of the oldest descriptor in [from, end); of equally old ones that in `preferred`, else the first. */
+/** Index of the oldest descriptor in [from, end); ties go to `preferred`, else to the first. */
 export function oldest({ freshness }: Entries, from: number, end: number, preferred: number): number {
   let found = preferred
   for (let i = from; i < end; i++) if (freshness[i]! < freshness[found]!) found = i

@@ -30,7 +30,7 @@ export class Newscast {
     const { views, stream } = this
     if (views.count[node] === 0) return
     const partner = views.anyPeer(node, stream)
-    // A crashed peer does not answer; its descriptor goes when it is among the oldest.
+    // A crashed peer does not reply; its descriptor is dropped once it is among the oldest.
     if (views.alive[partner] === 0) return
     const own = this.pool(node, partner, cycle, 0)
     const others = this.pool(partner, node, cycle, views.size)
@@ -39,9 +39,8 @@ export class Newscast {
   }
 
   /**
-   * Merges the views of two nodes for the first of them, newest first, of two of the same cycle either; the
-   * fresh descriptor of the other is in front.
-   * @returns how many there are, from `at` in the new entries
+   * Merges two views for `node`: the partner's fresh descriptor, then newest first, with ties broken at random.
+   * @returns the number of entries written from `at`
    */
   private pool(node: number, partner: number, cycle: number, at: number): number {
     const { views, coins, taken } = this
@@ -58,7 +57,7 @@ export class Newscast {
     const iEnd = i + views.count[node]!
     const jEnd = j + views.count[partner]!
     while (length < size && i < iEnd && j < jEnd) {
-      // Without branches, which no processor could foresee: 1 if ours is newer, or as new and the coin says so.
+      // Branch-free, because the outcome is unpredictable: 1 if ours is newer, or equally new and wins the coin toss.
       const ours = -(2 * (freshness[i]! - freshness[j]!) + coins.toss()) >>> 31
       const next = j + (i - j) * ours
       i += ours

@@ -1,15 +1,12 @@
-/**
- * A small set of node numbers that is emptied at no cost. It is as large as what it holds, not as the number of nodes, so
- * that it stays in the cache of the processor where a mark for each of a million nodes would not.
- */
+/** A small set of nodes, cleared in O(1). Unlike a mark for each of a million nodes, it fits in the CPU cache. */
 export class PeerSet {
   private readonly key: Int32Array
-  /** Number of the filling that a place belongs to. */
+  /** Generation in which each slot was written. */
   private readonly filling: Int32Array
   private readonly mask: number
   private current = 1
 
-  /** @param capacity most numbers that are in the set at a time */
+  /** @param capacity maximum size of the set */
   constructor(capacity: number) {
     let size = 16
     while (size < 3 * capacity) size *= 2
@@ -24,7 +21,7 @@ export class PeerSet {
     this.current = 1
   }
 
-  /** Takes a number in. @returns false when it was there */
+  /** Adds a node. @returns false if it was already present */
   add(node: number): boolean {
     const { key, filling, mask, current } = this
     // Golden-ratio hashing; the upper bits are the mixed ones.

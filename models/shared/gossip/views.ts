@@ -1,10 +1,7 @@
 import type { RandomStream } from '../../../engine/index.ts'
 import { copy, type Entries, put } from './entries.ts'
 
-/**
- * The partial views of all nodes: for each node up to `size` entries, an entry being a peer and how fresh its descriptor is.
- * Typed arrays, no object for a node or an entry.
- */
+/** Partial views of all nodes in typed arrays: up to `size` entries each, of a peer and its descriptor's freshness. */
 export class Views {
   readonly nodes: number
   readonly size: number
@@ -12,12 +9,9 @@ export class Views {
   readonly stride: number
   /** `peer[node * stride + i]` for i below `count[node]`. */
   readonly peer: Int32Array
-  /**
-   * In the same place, larger for fresher: the cycle in which the descriptor was made, or its age (or the hops it has come),
-   * negative.
-   */
+  /** Same index, larger is fresher: the creation cycle of the descriptor, or minus its age or hop count. */
   readonly freshness: Int32Array
-  /** Both, in the shape of a message: functions that see one shape only are faster. */
+  /** Both arrays in the shape of a message, which keeps functions monomorphic and fast. */
   readonly entries: Entries
   readonly count: Int32Array
   /** 1 for a node that lives, 0 for one that has not joined or has crashed. */
@@ -28,7 +22,7 @@ export class Views {
     this.nodes = nodes
     this.size = size
     this.stride = 2 * size
-    // Both arrays look at the same memory, half a row apart: a view is in one place, and a random one is read at once.
+    // The arrays are interleaved in one buffer, half a row apart, so each view is contiguous in memory.
     const memory = new ArrayBuffer(4 * nodes * this.stride)
     this.peer = new Int32Array(memory)
     this.freshness = new Int32Array(memory, 4 * size)
@@ -42,7 +36,7 @@ export class Views {
     put(this.entries, node * this.stride + this.count[node]!++, peer, freshness)
   }
 
-  /** Makes the view of a node so many entries, those from a place on. */
+  /** Replaces the view of a node with `length` entries starting at `from`. */
   replace(node: number, entries: Entries, from: number, length: number): void {
     copy(entries, from, this.entries, node * this.stride, length)
     this.count[node] = length

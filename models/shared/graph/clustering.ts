@@ -3,7 +3,7 @@ import type { Graph } from './rows.ts'
 import { randomNode } from './search.ts'
 
 /**
- * Clustering coefficient: mean over so many random nodes, of those allowed, of the fraction of pairs of neighbours that are
+ * Clustering coefficient: mean over `sample` random allowed nodes of the fraction of pairs of neighbours that are
  * neighbours themselves, 0 to 1; a node with fewer than two neighbours counts 0.
  * @param allowed 1 for nodes that may be drawn, at least one
  * @source Watts and Strogatz, Nature 393, 1998

@@ -1,14 +1,14 @@
 import type { Graph } from './rows.ts'
 
-/** Nodes whose rows are fetched from memory at the same time. */
+/** Number of nodes whose rows are prefetched together. */
 export const TOGETHER = 16
 
-/** Where the rows of neighbours begin and end, of the nodes of a flood whose turn it is. */
+/** Bounds of the adjacency rows of the next nodes in a flood. */
 export class FetchedRows {
   readonly begins = new Int32Array(TOGETHER)
   readonly ends = new Int32Array(TOGETHER)
   private readonly graph: Pick<Graph, 'start' | 'neighbour'>
-  /** What was read to be fetched, kept so that no compiler leaves it out. */
+  /** Result of the prefetch, stored so that the compiler does not eliminate the read. */
   protected seen = 0
 
   constructor(graph: Pick<Graph, 'start' | 'neighbour'>) {
@@ -16,9 +16,8 @@ export class FetchedRows {
   }
 
   /**
-   * Looks up where the rows of some nodes of a queue are, and reads one neighbour of each to no other end than that it is
-   * fetched. In a large graph both are far from the processor; in loops that decide nothing it waits for many at a time,
-   * and for one at a time where it has to guess what comes next.
+   * Looks up the rows of the next nodes in a queue and prefetches one neighbour of each. In a large graph both miss the
+   * cache; branch-free loops let the processor overlap the misses.
    */
   fetch(queue: Int32Array, head: number, count: number): void {
     const { begins, ends } = this

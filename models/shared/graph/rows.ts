@@ -5,12 +5,11 @@ export interface Graph {
   readonly neighbour: Int32Array
 }
 
-/** Names pairs of nodes one after the other, the same each time it is called. */
+/** Enumerates pairs of nodes, the same on every call. */
 export type Links = (link: (a: number, b: number) => void) => void
 
 /**
- * The graph with these links, in either direction and however often they are named; those from a node to itself do not
- * count. Rows are in the order in which links are named.
+ * Builds an undirected graph without duplicate links or self-loops. Rows keep the order of the links.
  * @param nodes numbered from 0
  */
 export function undirectedGraph(nodes: number, links: Links): Graph {
@@ -28,7 +27,7 @@ export function undirectedGraph(nodes: number, links: Links): Graph {
     neighbour[fill[a]!++] = b
     neighbour[fill[b]!++] = a
   })
-  // Two that are named more than once are joined once.
+  // Remove duplicate links.
   const seen = new Int32Array(nodes).fill(-1)
   const start = new Int32Array(nodes + 1)
   let length = 0

@@ -44,7 +44,7 @@ export class BreadthFirst {
 }
 
 /**
- * Mean distance, in hops, from so many random nodes to all that they reach; NaN when they reach none.
+ * Mean distance, in hops, from `sources` random nodes to all that they reach; NaN when they reach none.
  * @param allowed 1 for nodes that take part, at least one; the others are not there
  * @source Watts and Strogatz, Nature 393, 1998: characteristic path length, over a sample of sources
  */
@@ -96,7 +96,7 @@ export function largestComponent(graph: Graph): Uint8Array {
 }
 
 /**
- * Takes each of the allowed nodes out with the same probability, and tells what becomes of the rest.
+ * Removes each allowed node with the same probability and measures the connectivity of the rest.
  * @param removed probability, 0 to 1
  * @returns nodes that are left, nodes of their largest component, and the number of their components
  */

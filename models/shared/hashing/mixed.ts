@@ -1,5 +1,5 @@
 /**
- * Spreads the bits of a number of 32 bits over all of them: neighbours end up far apart.
+ * Mixes the bits of a 32-bit number, so that close inputs give unrelated outputs.
  * @returns 32 bits, as a signed number
  * @source finaliser of MurmurHash3 (A. Appleby, public domain)
  */

@@ -2,22 +2,22 @@ import type { Simulation } from '../../../engine/index.ts'
 import { mixed } from './mixed.ts'
 
 /**
- * Consistent hashing: members have points on a ring, and a key belongs to the first point from its own place on. Who joins takes keys
- * from the others, and no other key moves.
+ * Consistent hashing: members own points on a ring, and a key belongs to the first point at or after its hash. A new
+ * member takes keys from the others, and no other key moves.
  * @source Karger et al., Consistent hashing and random trees, STOC 1997.
  */
 export class Ring<M extends { readonly name: string }> {
   private readonly sim: Simulation
   private readonly name: string
   private readonly points: number
-  /** Drawn once for each member: who leaves and comes back has its old places. */
+  /** Drawn once per member, so one that rejoins gets its old points. */
   private readonly drawn = new Map<string, readonly number[]>()
   private places = new Float64Array(0)
   private owners: readonly M[] = []
 
   /**
-   * @param name of who asks, for the stream from which places are drawn
-   * @param points of each member, an integer >= 1
+   * @param name of the owner, for the random stream of the points
+   * @param points per member, an integer >= 1
    */
   constructor(sim: Simulation, name: string, points: number) {
     this.sim = sim
@@ -25,7 +25,7 @@ export class Ring<M extends { readonly name: string }> {
     this.points = points
   }
 
-  /** Says who shares the ring from now on. @param members at least one */
+  /** Sets the members of the ring. @param members at least one */
   share(members: readonly M[]): void {
     const all = members.flatMap((member) => this.placesOf(member.name).map((place) => ({ place, member })))
     all.sort((a, b) => a.place - b.place)
@@ -33,12 +33,12 @@ export class Ring<M extends { readonly name: string }> {
     this.owners = all.map(({ member }) => member)
   }
 
-  /** Whose a key is. @param key of which the whole part counts */
+  /** The member that owns a key. @param key only its integer part counts */
   ownerOf(key: number): M {
     return this.owners[this.firstFrom(key)]!
   }
 
-  /** The first few who have a point from the place of a key on. @param count at most as many as there are members */
+  /** The first `count` distinct members at or after a key. @param count at most the number of members */
   ownersOf(key: number, count: number): M[] {
     const { owners } = this
     const found: M[] = []

@@ -3,9 +3,9 @@ import type { RunningNetwork } from './running.ts'
 
 /** A running network whose nodes learn from lookups. */
 interface Learning extends RunningNetwork {
-  /** A node has waited in vain for another, on behalf of a lookup for a key. */
+  /** Reports that a node timed out on another during a lookup for a key. */
   miss(node: number, dead: number, key: number): void
-  /** Whether a node is the living one closest to a key: what no node can see. */
+  /** Whether a node is the live one closest to a key: global knowledge, which no node has. */
   isClosest(node: number, key: number): boolean
 }
 
@@ -28,7 +28,7 @@ export abstract class Forwarding<L extends LookupUnderWay, N extends Learning, P
       lookup.right = network.isClosest(at, key)
       return this.conclude(lookup, this.waited(lookup, known))
     }
-    // It left before the request came: whoever sent it waits in vain, and looks further.
+    // The node left before the request arrived: the sender times out and tries another.
     lookup.at = lookup.before = network.roster.isAlive(before) ? before : origin
     lookup.over = !network.roster.isAlive(lookup.at)
     this.outcomes.timeouts++
@@ -37,9 +37,9 @@ export abstract class Forwarding<L extends LookupUnderWay, N extends Learning, P
     this.sim.schedule(p.timeout, lookup)
   }
 
-  /** Where the holder sends the request, itself if it knows nobody closer. The dead that it tries are to be avoided from then on. */
+  /** Next hop, or the current node if it knows none closer. Adds the dead nodes it tries to `avoid`. */
   protected abstract next(lookup: L): number
 
-  /** The lookup has found its node, after waiting there for so long, s. */
+  /** Ends a lookup that has found its node. @param waited time lost there on time-outs, s */
   protected abstract conclude(lookup: L, waited: number): void
 }

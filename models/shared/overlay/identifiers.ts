@@ -34,12 +34,12 @@ export function xorDistance(a: number, b: number): number {
   return (highA ^ highB) * half + ((a - highA * half) ^ (b - highB * half))
 }
 
-/** Way from one id to another in the direction of higher ids, 0 to idSpace - 1. */
+/** Clockwise distance from one id to another, 0 to idSpace - 1. */
 export function clockwise(from: number, to: number): number {
   return to >= from ? to - from : to - from + idSpace
 }
 
-/** Bits that as many ids take, each its own: the smallest b with 2^b >= count. */
+/** Bits needed for `count` distinct ids: the smallest b with 2^b >= count. */
 export function bitsOf(count: number): number {
   let bits = 0
   for (let power = 1; power < count; power *= 2) bits++
@@ -66,10 +66,7 @@ export function lowerBound(ids: Float64Array, id: number, from: number, to: numb
   return low
 }
 
-/**
- * Draws numbers from 0 to `count - 1` that depend on a seed alone: tables of contacts can be worked out again whenever they
- * are read, so that a million nodes need no memory for them.
- */
+/** Reproducible draws from a seed: routing tables are recomputed on demand, so a million nodes need no storage. */
 export class Redraw {
   private state = 0
 

@@ -4,21 +4,21 @@ import type { Outcomes } from './outcomes.ts'
 import type { Traffic } from './traffic.ts'
 import type { Latency } from './underlay.ts'
 
-/** A lookup on its way through an overlay, and the event of its own arrival: what all overlays know of one. */
+/** A lookup in flight, which is also the event of its own arrival: the state common to all overlays. */
 export class LookupUnderWay {
   origin = 0
   key = 0
-  /** Who holds the request now, and who held it before. */
+  /** The node that holds the request, and the previous one. */
   at = 0
   before = 0
   hops = 0
   startedAt = 0
-  /** It has the answer, or has given up, and the reply is on its way. */
+  /** It has an answer or has given up; only the reply is still in flight. */
   over = false
   answered = false
   /** The answer was the node responsible for the key at that moment. */
   right = false
-  /** Dead nodes that it has met, whoever knew them: it does not try them again. */
+  /** Dead nodes it has met, which it does not try again. */
   readonly avoid: number[] = []
   private readonly lookups: { advance(lookup: LookupUnderWay): void }
 
@@ -35,26 +35,23 @@ export class LookupUnderWay {
 export interface LookupRules {
   /** Lookups in a run. */
   readonly lookups: number
-  /** Iterative: the origin asks each node itself; else each node forwards the request. */
+  /** Iterative: the origin queries each node; otherwise each node forwards the request. */
   readonly style: 'iterative' | 'recursive' | 'one-way'
-  /** Wait for a dead node, s. */
+  /** Time-out on a dead node, s. */
   readonly timeout: number
 }
 
 /** A network at rest counts no bytes. */
 type Counted = { readonly traffic: Traffic | undefined }
 
-/**
- * Carries out the lookups of an overlay and counts how they went; the run ends with the last of them. One event a hop; time-outs
- * are part of the hop.
- */
+/** Runs and counts the lookups of an overlay; the last ends the run. One event per hop, time-outs included. */
 export abstract class Lookups<L extends LookupUnderWay, N extends Counted, P extends LookupRules> {
   readonly outcomes: Outcomes
   protected readonly sim: Simulation
   protected readonly network: N
   protected readonly between: Latency
   protected readonly p: P
-  /** Those that are over are used again, so that none is made for a message. */
+  /** Pool of finished lookups, reused to avoid allocation. */
   private readonly idle: L[] = []
   private left: number
   private underway = 0
@@ -71,7 +68,7 @@ export abstract class Lookups<L extends LookupUnderWay, N extends Counted, P ext
     if (tell !== undefined) this.tellOfContacts(tell)
   }
 
-  /** Stands before `contact`, so that lookups that nobody watches pay nothing. */
+  /** Wraps `contact`, so that unobserved lookups pay no overhead. */
   private tellOfContacts(tell: NonNullable<ModelObserver['message']>): void {
     const { contact, sim } = this
     this.contact = (lookup, next) => {
@@ -81,7 +78,7 @@ export abstract class Lookups<L extends LookupUnderWay, N extends Counted, P ext
     }
   }
 
-  /** Starts a lookup for a key at a living node. */
+  /** Starts a lookup for a key at a live node. */
   start(origin: number, key: number): void {
     const lookup = this.idle.pop() ?? this.make()
     lookup.origin = lookup.at = lookup.before = origin
@@ -118,7 +115,7 @@ export abstract class Lookups<L extends LookupUnderWay, N extends Counted, P ext
     return found * this.p.timeout
   }
 
-  /** Time until `next` has the request, or has answered the origin where that asks itself, s. */
+  /** Time until `next` has the request or, in an iterative lookup, has replied to the origin, s. */
   protected contact({ origin, at }: L, next: number): number {
     const { between } = this
     const iterative = this.p.style === 'iterative'
@@ -133,13 +130,13 @@ export abstract class Lookups<L extends LookupUnderWay, N extends Counted, P ext
     return this.between(at, origin)
   }
 
-  /** Messages are sent that name so many nodes and keys together. */
+  /** Counts messages that carry `entries` node addresses and keys in total. */
   protected send(messages: number, entries: number): void {
     this.outcomes.messages += messages
     this.network.traffic?.lookUp(messages, entries)
   }
 
-  /** The lookup ends, answered or not, when so much more time has passed, s. */
+  /** Ends the lookup, answered or not, after `delay` seconds. */
   protected end(lookup: L, delay: number): void {
     lookup.over = true
     if (delay > 0) this.sim.schedule(delay, lookup)

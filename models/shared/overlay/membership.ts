@@ -2,31 +2,31 @@ import type { RandomStream, Simulation } from '../../../engine/index.ts'
 import type { RunningParameters } from './parameters.ts'
 import type { Roster } from './roster.ts'
 
-/** Who takes part and for how long. */
+/** Number of hosts and their churn. */
 export type MembershipParameters = Pick<RunningParameters, 'nodes' | 'churn' | 'lifetime' | 'downtime' | 'joinPhase'>
 
 type FailureParameters = Pick<RunningParameters, 'nodes' | 'failedFraction'>
 
-/** What an overlay does when a node comes or goes. */
+/** How an overlay handles joins and departures. */
 export interface Entrance {
-  /** A node joins by the protocol; its number, or -1 when it finds no way in. */
+  /** Joins a node by the protocol; returns its number, or -1 if the join fails. */
   join(): number
-  /** A node is gone; nobody is told. */
+  /** Removes a live node without notifying any other. */
   leave(node: number): void
 }
 
-/** Share of the time that a host is up: E[lifetime] / (E[lifetime] + E[downtime]), one without churn or for an infinite lifetime. */
+/** Fraction of time a host is up: E[lifetime] / (E[lifetime] + E[downtime]); 1 without churn or if it never leaves. */
 export function shareUp(p: Pick<MembershipParameters, 'churn' | 'lifetime' | 'downtime'>): number {
   if (!p.churn || p.lifetime.mean === Infinity) return 1
   return p.lifetime.mean / (p.lifetime.mean + p.downtime.mean)
 }
 
-/** Mean number of living nodes in the long run: hosts are up and down in turns. */
+/** Long-run mean number of live nodes: hosts alternate between up and down. */
 export function livingNodes(p: RunningParameters): number | undefined {
   return p.protocol === 'running' && p.joinPhase === 0 ? p.nodes * shareUp(p) : undefined
 }
 
-/** Whether nodes come or go, so that tables lag behind. */
+/** Whether nodes join or leave, so that tables are stale. */
 export function changing(p: RunningParameters): boolean {
   return p.protocol === 'running' && (p.churn || p.joinPhase > 0)
 }
@@ -36,16 +36,13 @@ export function failedNodes({ nodes, failedFraction }: FailureParameters): numbe
   return Math.round(nodes * failedFraction)
 }
 
-/** Refuses failures that leave nobody to look anything up. */
+/** Rejects failures that leave no live node. */
 export function failureProblem(p: FailureParameters): string | undefined {
   if (failedNodes(p) < p.nodes) return undefined
-  return `failedFraction = ${p.failedFraction} of ${p.nodes} nodes leaves nobody alive; lower it.`
+  return `failedFraction = ${p.failedFraction} of ${p.nodes} nodes leaves no live node; lower it.`
 }
 
-/**
- * Time-outs of a lookup, and share of lookups that end wrongly: none on complete tables without dead nodes, for who is not the
- * closest knows somebody closer.
- */
+/** Time-outs and wrong answers: 0 on complete tables, where every node but the closest knows a closer live one. */
 export function noneIfAllLive(p: RunningParameters): 0 | undefined {
   return failedNodes(p) === 0 && !changing(p) ? 0 : undefined
 }
@@ -66,15 +63,15 @@ export function anyoneAlive(failed: Uint8Array, stream: RandomStream): number {
   }
 }
 
-/** Nodes with complete tables at the start: those up on average, or one whom the others join one after the other. */
+/** Nodes with complete tables at the start: the mean number up, or one if there is a join phase. */
 export function presentAtStart(p: MembershipParameters): number {
   return p.joinPhase > 0 ? 1 : Math.max(1, Math.round(p.nodes * shareUp(p)))
 }
 
 /**
- * Lets the hosts of an overlay come and go. Each is up for a lifetime and down for a downtime, in turns; who comes back is a
- * new node with a new id. Those present at the start begin a lifetime then, the others a downtime. In a join phase nobody is
- * present but one, and the others come at equal intervals. The last node stays for another lifetime.
+ * Generates churn. Each host alternates between a lifetime and a downtime, and returns as a new node with a new id.
+ * Hosts present at the start begin a lifetime, the others a downtime. A join phase starts with one node, and the others
+ * join at equal intervals. The last live node stays for another lifetime.
  */
 export function admit(sim: Simulation, roster: Roster, p: MembershipParameters, entrance: Entrance): void {
   const lifetimes = sim.stream('lifetimes')

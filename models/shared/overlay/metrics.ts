@@ -3,23 +3,26 @@ import type { Outcomes } from './outcomes.ts'
 import type { RunningNetwork } from './running.ts'
 import { watchEntries } from './staleness.ts'
 
-/** Metrics of every overlay whose protocol can run, alike in name and meaning. */
+/** Metrics shared by all overlays whose maintenance protocol can run. */
 export const runningMetrics = {
-  failedShare: { unit: '1', doc: 'Share of lookups that ended without an answer or with a wrong one.' },
-  bandwidth: { unit: 'B/s', doc: 'Bytes that a living node sends per second; no value at rest.' },
-  maintenanceBandwidth: { unit: 'B/s', doc: 'Those among them that keep the overlay; no value at rest.' },
-  lookupBandwidth: { unit: 'B/s', doc: 'Those among them that carry lookups; no value at rest.' },
+  failedShare: { unit: '1', doc: 'Fraction of lookups that got no answer or a wrong one.' },
+  bandwidth: { unit: 'B/s', doc: 'Bytes sent per second by a live node; needs protocol = running.' },
+  maintenanceBandwidth: {
+    unit: 'B/s',
+    doc: 'Maintenance bytes sent per second by a live node; needs protocol = running.',
+  },
+  lookupBandwidth: { unit: 'B/s', doc: 'Lookup bytes sent per second by a live node; needs protocol = running.' },
   deadShare: {
     unit: '1',
-    doc: 'Share of the routing entries that name a node which has left, over time; no value at rest.',
+    doc: 'Time-average fraction of routing entries that point to a departed node; needs protocol = running.',
   },
-  livingNodes: { unit: 'nodes', doc: 'Mean number of living nodes; no value at rest.' },
+  livingNodes: { unit: 'nodes', doc: 'Time-average number of live nodes; needs protocol = running.' },
 } as const
 
 /**
- * Begins to observe an overlay.
+ * Starts measuring an overlay.
  * @param network undefined at rest
- * @returns what reads the responses of `runningMetrics`, and the means over the lookups
+ * @returns a function that reads `runningMetrics` and the means over the lookups
  */
 export function observe(sim: Simulation, outcomes: Outcomes, network?: RunningNetwork) {
   const deadShare = network && watchEntries(sim, network.roster, (node, count) => network.inspect(node, count))

@@ -1,15 +1,15 @@
 import type { Quantiles, Simulation } from '../../../engine/index.ts'
 
-/** No path is longer; those that are count as this long. */
+/** Longer paths are counted as this length. */
 const mostHops = 1024
 
-/** How a lookup went whose whole path was walked at once. */
+/** Outcome of a lookup whose path was computed in one step. */
 export interface Outcome {
   /** Where it ended. */
   readonly end: number
   /** Hops from the origin to that node. */
   readonly hops: number
-  /** Until the last node has the message or, where there is a reply, the origin knows, s. */
+  /** Time until delivery to the last node or, if there is a reply, until the origin has it, s. */
   readonly latency: number
   /** Requests, replies, and requests to dead nodes. */
   readonly messages: number
@@ -17,7 +17,7 @@ export interface Outcome {
   readonly timeouts: number
 }
 
-/** Counts how lookups went, alike for every overlay. Everything starts anew at the end of the warm-up. */
+/** Lookup statistics common to all overlays; reset at the end of the warm-up. */
 export class Outcomes {
   /** Lookups that ended, answered or not. */
   ended = 0
@@ -32,7 +32,7 @@ export class Outcomes {
   /** Path lengths and latencies of answered lookups. */
   readonly hops: Quantiles
   readonly latencies: Quantiles
-  /** Delay from the origins to the ends of answered lookups over the network below, s together; where somebody adds it. */
+  /** Total direct delay from origin to destination of answered lookups, s; only some overlays add to it. */
   direct = 0
   private hopSum = 0
   private totalLatency = 0
@@ -63,7 +63,7 @@ export class Outcomes {
     this.totalLatency += latency
   }
 
-  /** The same for a lookup that was walked at once, its messages included. */
+  /** Records a lookup that was computed in one step, including its messages. */
   add({ hops, latency, messages, timeouts }: Outcome, right: boolean): void {
     this.answer(hops, latency, right)
     this.messages += messages
@@ -75,7 +75,7 @@ export class Outcomes {
     this.ended++
   }
 
-  /** Share of answered lookups that took so many hops. */
+  /** Fraction of answered lookups that took exactly `hops` hops. */
   shareAt(hops: number): number {
     return this.byHops[hops]! / this.answered
   }
@@ -93,7 +93,7 @@ export class Outcomes {
     }
   }
 
-  /** How lookups compare with the direct way, where somebody adds that up. */
+  /** Direct delay and stretch, for overlays that add to `direct`. */
   get detour() {
     const { direct } = this
     return { directLatency: direct / this.answered, stretch: direct === 0 ? NaN : this.totalLatency / direct }

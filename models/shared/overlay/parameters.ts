@@ -1,48 +1,45 @@
 import { boolean, bytes, choice, count, duration, durations, type Resolved, share } from '../../definition.ts'
 
-/** Parameters of lookups at rest, the same for overlays that are compared. */
+/** Lookup parameters shared by the overlays, so that they can be compared. */
 export const lookupParameters = {
   lookups: count(
     2000,
     'lookups',
-    'Lookups in a run; it ends with the last of them. At rest they come one after the other.',
-    { max: 1e9 },
+    'Number of lookups in a run (one at a time if protocol = at rest); unlimited: until a finite horizon (running only).',
+    { max: 1e9, unlimited: true },
   ),
   underlay: choice(
     ['pairs', 'transit-stub'],
-    'Network below: a delay drawn for each pair of nodes, or a transit-stub internet.',
+    'Underlying network: a random delay for each pair of nodes, or a transit-stub Internet topology.',
   ),
-  latency: durations(
-    'exponential(50ms)',
-    'One-way delay between two nodes, where the network below is given by pairs.',
-  ),
-  failedFraction: share(0, 'Share of the nodes that have failed without their peers knowing.', { below: 1 }),
+  latency: durations('exponential(50ms)', 'One-way delay between two nodes, drawn once per pair (underlay = pairs).'),
+  failedFraction: share(0, 'Fraction of nodes that have failed but are still in routing tables.', { below: 1 }),
 }
 
-/** Parameters of every overlay whose protocol can run, alike in name, meaning and default. */
+/** Parameters shared by all overlays whose maintenance protocol can run. */
 export const runningParameters = {
   protocol: choice(
     ['at rest', 'running'],
-    'Tables: correct from the start and never changed, or kept by the protocol while nodes come and go.',
+    'Routing tables are static and correct (at rest), or maintained by the protocol as nodes join and leave (running).',
   ),
-  churn: boolean({ default: true, doc: 'Whether nodes come and go while the protocol runs.' }),
+  churn: boolean({ default: true, doc: 'Whether nodes join and leave while the protocol runs.' }),
   lifetime: durations(
     'exponential(1h)',
-    'Time from the join of a node to its departure, without notice, while the protocol runs.',
+    'Session length under churn: time from when a node joins until it leaves without notice.',
   ),
-  downtime: durations('exponential(1h)', 'Time from there until its host is back, as a new node with a new id.'),
+  downtime: durations('exponential(1h)', 'Time a host stays offline before it rejoins as a new node with a new id.'),
   joinPhase: duration(
     0,
-    'Time over which nodes join a network of one, evenly spaced, when the protocol starts; 0: a complete network.',
+    'Initial period during which nodes join one by one at equal intervals; 0: start with a fully built network.',
   ),
-  lookupInterval: duration('10min', 'Mean time between two lookups of a node while the protocol runs (Poisson).', {
+  lookupInterval: duration('10min', 'Mean time between lookups of one node (Poisson), if protocol = running.', {
     above: 0,
   }),
-  headerBytes: bytes(20, 'Size of a message that names nobody.', { max: 65_536 }),
-  entryBytes: bytes(4, 'What each node or key named adds to it.', { max: 65_536 }),
+  headerBytes: bytes(20, 'Size of the fixed header of a message.', { max: 65_536 }),
+  entryBytes: bytes(4, 'Size of each node address or key in a message.', { max: 65_536 }),
 } as const
 
-/** Which of them have an effect only with others. */
+/** Parameters that have an effect only for certain values of others. */
 export const runningDependencies = {
   churn: { protocol: 'running' },
   lifetime: { protocol: 'running', churn: true },
@@ -51,11 +48,11 @@ export const runningDependencies = {
   lookupInterval: { protocol: 'running' },
 } as const
 
-/** What the network below an overlay depends on. */
+/** Parameters of the underlying network. */
 export type UnderlayParameters = Pick<Resolved<typeof lookupParameters>, 'underlay' | 'latency'> & {
   readonly nodes: number
 }
-/** What a running overlay depends on. */
+/** Parameters of a running overlay. */
 export type RunningParameters = Resolved<typeof runningParameters> & {
   readonly nodes: number
   readonly lookups: number

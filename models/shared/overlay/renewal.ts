@@ -1,7 +1,7 @@
 import { type Law, math } from '../../../engine/index.ts'
 
 /**
- * Laplace transform of a law, E[exp(-s X)]; undefined for laws other than deterministic, uniform and exponential ones.
+ * Laplace transform of a distribution, E[exp(-s X)]; undefined unless it is deterministic, uniform or exponential.
  * @param s > 0
  */
 export function laplace(law: Law, s: number): number | undefined {
@@ -13,15 +13,15 @@ export function laplace(law: Law, s: number): number | undefined {
 }
 
 /**
- * Share of table entries that name a node which has left, where a node verifies or replaces each of its entries every so many
- * periods by one that is alive then. Lifetimes are exponential with mean m, those of the nodes that keep tables and those of
- * the nodes named in them: u after a check the owner is still there, and the named node too, with probability exp(-u / m)
- * each. With a time T between checks that is 1 - (1 - E[exp(-2 T / m)]) / (2 (1 - E[exp(-T / m)])), about E[T^2] / (2 m E[T]).
- * @param period law of a period
+ * Fraction of table entries that point to a departed node, when each entry is checked or replaced every `rounds`
+ * periods. All lifetimes are exponential with mean m, so at time u after a check the owner and the target are each
+ * alive with probability exp(-u / m). With a time T between checks the result is 1 - (1 - E[exp(-2 T / m)]) / (2 (1 -
+ * E[exp(-T / m)])), about E[T^2] / (2 m E[T]).
+ * @param period distribution of a period
  * @param lifetime mean, m, s
  * @param rounds periods between two checks of an entry, >= 1
- * @returns undefined for laws of the period without a simple transform
- * @source renewal-reward theorem, applied here to the cycles from check to check, the last of which ends with the owner
+ * @returns undefined for distributions of the period without a simple transform
+ * @source renewal-reward theorem over the cycles between checks, the last of which ends when the owner leaves
  */
 export function deadShareBetweenChecks(period: Law, lifetime: number, rounds = 1): number | undefined {
   const owner = laplace(period, 1 / lifetime)

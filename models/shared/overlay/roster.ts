@@ -2,19 +2,18 @@ import type { RandomStream } from '../../../engine/index.ts'
 import { bitsOf, idSpace } from './identifiers.ts'
 import { enlarge } from './growing.ts'
 
-/** Is told of every entry of a node's tables: whether the node it names is alive. */
+/** Called for each entry of a node's tables, with whether the node it points to is alive. */
 export type EntryCount = (alive: boolean) => void
 
-/** Nodes that share a stretch of the id space are kept together, about this many. */
+/** Target number of nodes per stretch (bucket) of the id space. */
 const perStretch = 8
 
 /**
- * Who is in an overlay that nodes enter and leave: what an observer sees, and no node. Every node that ever enters has a
- * number of its own, never given again, so that an old table entry cannot be taken for somebody else; a living node also
- * has a slot, which is given again, so that tables are needed for the living only. 12 bytes a number.
+ * Global membership of an overlay under churn, which no node sees. Node numbers are never reused, so a stale entry
+ * cannot point to another node (12 bytes each). Live nodes also have a reusable slot, which indexes their tables.
  */
 export class Roster {
-  /** Living nodes. */
+  /** Live nodes. */
   size = 0
   /** Slots given so far: tables need as many rows. */
   slots = 0
@@ -22,15 +21,15 @@ export class Roster {
   /** By number: id, and slot or -1. */
   private ids: Float64Array
   private slotOfNumber: Int32Array
-  /** The living in no order, and where each stands there, by slot. */
+  /** Live nodes in no order, and the index of each in that list, by slot. */
   private living: Int32Array
   private rank: Int32Array
   private readonly free: number[] = []
-  /** The living by stretches of the id space, in each in the order of ids. */
+  /** Live nodes by stretch of the id space, each stretch sorted by id. */
   private readonly stretches: number[][]
   private readonly width: number
 
-  /** @param expected about as many living nodes as there will be */
+  /** @param expected approximate number of live nodes */
   constructor(expected: number) {
     const count = 1 << bitsOf(expected / perStretch)
     this.stretches = Array.from({ length: count }, () => [])
@@ -41,7 +40,7 @@ export class Roster {
     this.rank = new Int32Array(expected)
   }
 
-  /** A node enters. Returns its number: 0, 1, 2, ... in the order of entering; -1 when a living node has this id. */
+  /** A node enters. Returns its number: 0, 1, 2, ... in the order of entering; -1 when a live node has this id. */
   enter(id: number): number {
     const stretch = this.stretches[Math.floor(id / this.width)]!
     let place = stretch.length
@@ -65,7 +64,7 @@ export class Roster {
     return node
   }
 
-  /** A living node is no longer there; nobody is told. */
+  /** Removes a live node without notifying any other. */
   leave(node: number): void {
     const slot = this.slotOfNumber[node]!
     const last = this.living[--this.size]!
@@ -82,7 +81,7 @@ export class Roster {
     return this.ids[node]!
   }
 
-  /** The living, in no order. */
+  /** Live nodes, in no order. */
   present(): Int32Array {
     return this.living.subarray(0, this.size)
   }
@@ -91,7 +90,7 @@ export class Roster {
     return this.slotOfNumber[node]! >= 0
   }
 
-  /** Tells `count` of each node that a stretch of a table names whether it is alive; entries of -1 are empty. */
+  /** Calls `count` for each entry in a range of a table; entries of -1 are empty. */
   inspect(table: Int32Array, start: number, length: number, count: EntryCount): void {
     for (let place = start, end = start + length; place < end; place++) {
       const entry = table[place]!
@@ -99,17 +98,17 @@ export class Roster {
     }
   }
 
-  /** Where the tables of a living node are, 0 to slots - 1. */
+  /** Where the tables of a live node are, 0 to slots - 1. */
   slotOf(node: number): number {
     return this.slotOfNumber[node]!
   }
 
-  /** A living node, each equally likely. There must be one. */
+  /** A live node, each equally likely. There must be one. */
   anyone(stream: RandomStream): number {
     return this.living[stream.integer(0, this.size - 1)]!
   }
 
-  /** The first living node at or after a key, round the circle. There must be one. */
+  /** The first live node at or after a key, round the circle. There must be one. */
   atOrAfter(key: number): number {
     const { stretches, ids } = this
     let index = Math.floor(key / this.width)
@@ -119,7 +118,7 @@ export class Roster {
     return stretches[index]![0]!
   }
 
-  /** The last living node before a key, round the circle. There must be one. */
+  /** The last live node before a key, round the circle. There must be one. */
   before(key: number): number {
     const { stretches, ids } = this
     let index = Math.floor(key / this.width)
@@ -130,7 +129,7 @@ export class Roster {
     return stretches[index]!.at(-1)!
   }
 
-  /** Living nodes whose id lies in a stretch of the id space that holds the key, the stretch nearest by exclusive or that holds any. */
+  /** Live nodes in the non-empty stretch of the id space that is nearest to the key by XOR distance. */
   nearestStretch(key: number): readonly number[] {
     const start = Math.floor(key / this.width)
     for (let offset = 0; ; offset++) {

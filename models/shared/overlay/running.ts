@@ -3,10 +3,7 @@ import { type EntryCount, Roster } from './roster.ts'
 import { type MessageSizes, Traffic } from './traffic.ts'
 import { showRing } from './view.ts'
 
-/**
- * A network that nodes join and leave without notice, kept by its protocol. The messages of this maintenance arrive at once;
- * lookups take their time.
- */
+/** An overlay under churn, maintained by its protocol. Maintenance messages are instantaneous; lookups take time. */
 export abstract class RunningNetwork<P extends MessageSizes = MessageSizes> {
   readonly roster: Roster
   readonly traffic: Traffic
@@ -14,7 +11,7 @@ export abstract class RunningNetwork<P extends MessageSizes = MessageSizes> {
   protected readonly p: P
   protected readonly newcomers: RandomStream
 
-  /** @param expected about as many nodes as there will be */
+  /** @param expected approximate number of live nodes */
   constructor(sim: Simulation, expected: number, p: P) {
     this.sim = sim
     this.traffic = new Traffic(sim, p)
@@ -24,28 +21,28 @@ export abstract class RunningNetwork<P extends MessageSizes = MessageSizes> {
     showRing(sim, this.roster)
   }
 
-  /** A node joins by the protocol; its number, or -1 when it finds no way in. */
+  /** Joins a node by the protocol; returns its number, or -1 if the join fails. */
   abstract join(): number
 
-  /** Tells of the routing entries of a node. */
+  /** Calls `count` for each routing entry of a node. */
   abstract inspect(node: number, count: EntryCount): void
 
-  /** A node with this id is there; its number, or -1 when a living node has the id. */
+  /** Adds a node with this id; returns its number, or -1 if a live node has the id. */
   protected enter(id: number): number {
     const node = this.roster.enter(id)
     this.traffic.nodes.set(this.roster.size)
     return node
   }
 
-  /** Goes without notice. */
+  /** Removes a live node without notifying any other. */
   leave(node: number): void {
     this.roster.leave(node)
     this.traffic.nodes.set(this.roster.size)
   }
 
   /**
-   * Has a node do something again and again for as long as it lives.
-   * @param first share of a period after which it begins
+   * Repeats an action for as long as a node is alive.
+   * @param first fraction of a period before the first time
    */
   protected every(node: number, period: Law, stream: RandomStream, first: number, act: () => void): void {
     const round = (): void => {

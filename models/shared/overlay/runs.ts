@@ -8,12 +8,12 @@ import type { Latency } from './underlay.ts'
 import { showRingAtRest, shownHops } from './view.ts'
 import { lookUpEverywhere, lookUpInTurn } from './workload.ts'
 
-/** Makes a lookup at a live node, and tells how it went and after what time the next one begins, s. */
+/** Makes a lookup from a live node, and reports its outcome and the time until the next one, s. */
 export type LookUp = (origin: number, key: number, done: (outcome: Outcome, pause: number) => void) => void
 
 /**
- * Has nodes fail, and makes lookups one after the other on tables that stay as they are.
- * @param lookupsOver is given who has failed, 1 for each, and the delays of hops
+ * Fails nodes, then makes lookups one at a time on static tables.
+ * @param lookupsOver receives the failed nodes (1 for each) and the delays of hops
  */
 export function runAtRest(
   sim: Simulation,
@@ -35,7 +35,7 @@ export function runAtRest(
   })
 }
 
-/** Has hosts come and go, and makes lookups at any time on tables that the protocol keeps. */
+/** Starts churn and concurrent lookups on tables that the protocol maintains. */
 export function runProtocol(
   sim: Simulation,
   p: RunningParameters,
@@ -46,9 +46,10 @@ export function runProtocol(
   lookUpEverywhere(sim, network.roster, p, (origin, key) => lookups.start(origin, key))
 }
 
-/** Says what is wrong with the failures of an overlay that is at rest or runs. */
+/** Reports settings that conflict with the choice of `protocol`. */
 export function protocolProblem(p: RunningParameters): string | undefined {
+  if (p.protocol === 'at rest' && p.lookups === Infinity) return 'lookups = unlimited needs protocol = running.'
   const hasBoth = p.protocol === 'running' && p.failedFraction > 0
-  const both = 'protocol = running has departures of its own (lifetime); leave failedFraction at 0.'
+  const both = 'protocol = running has its own departures (lifetime); leave failedFraction at 0.'
   return failureProblem(p) ?? (hasBoth ? both : undefined)
 }

@@ -1,14 +1,14 @@
 import type { Simulation } from '../../../engine/index.ts'
 import type { EntryCount, Roster } from './roster.ts'
 
-/** Time between two looks, s, and nodes looked at each time. */
+/** Time between samples, s, and nodes per sample. */
 const period = 1
 const nodesEach = 10
 
 /**
- * Looks at the tables of random living nodes, once a second.
- * @param tables tells of the entries of a node
- * @returns what reads the share of the entries that name nodes which have left
+ * Samples the tables of random live nodes once per second.
+ * @param tables reports the entries of a node
+ * @returns a function that reads the fraction of entries that point to departed nodes
  */
 export function watchEntries(sim: Simulation, roster: Roster, tables: (node: number, count: EntryCount) => void) {
   const chosen = sim.stream('table samples')

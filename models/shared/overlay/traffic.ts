@@ -10,7 +10,7 @@ export type MessageSizes = Pick<RunningParameters, 'headerBytes' | 'entryBytes'>
  *   churn, INFOCOM 2005: 20 bytes and 4 for each node named; cost is bytes per live node and second
  */
 export class Traffic {
-  /** Living nodes over time. */
+  /** Live nodes over time. */
   readonly nodes: TimeWeighted
   private maintenanceBytes = 0
   private lookupBytes = 0
@@ -22,22 +22,22 @@ export class Traffic {
     sim.onWarmUpEnd(() => (this.maintenanceBytes = this.lookupBytes = 0))
   }
 
-  /** Messages sent to keep the overlay, and how many nodes and keys they name together. */
+  /** Counts maintenance messages that carry `entries` node addresses and keys in total. */
   maintain(messages: number, entries: number): void {
     this.maintenanceBytes += messages * this.sizes.headerBytes + entries * this.sizes.entryBytes
   }
 
-  /** Messages sent for lookups, and how many nodes and keys they name together. */
+  /** Counts lookup messages that carry `entries` node addresses and keys in total. */
   lookUp(messages: number, entries: number): void {
     this.lookupBytes += messages * this.sizes.headerBytes + entries * this.sizes.entryBytes
   }
 
-  /** Bytes that a living node sends per second, for maintenance; NaN while no time has passed. */
+  /** Bytes that a live node sends per second, for maintenance; NaN while no time has passed. */
   get maintenance(): number {
     return this.maintenanceBytes / this.nodes.integral
   }
 
-  /** The same for lookups. */
+  /** Bytes that a live node sends per second for lookups. */
   get lookups(): number {
     return this.lookupBytes / this.nodes.integral
   }

@@ -5,14 +5,14 @@ import type { UnderlayParameters } from './parameters.ts'
 /** One-way delay of a message between two hosts, s; 0 from a host to itself. */
 export type Latency = (from: number, to: number) => number
 
-/** The network below an overlay. */
+/** The underlying network of an overlay. */
 export function underlay(sim: Simulation, p: UnderlayParameters): Latency {
   return p.underlay === 'pairs'
     ? pairLatency(p.latency, sim.stream('latency'))
     : transitStub(p.nodes, sim.stream('underlay'))
 }
 
-/** The same where nodes come and go: who is new has the place of somebody before. */
+/** The underlay under churn: a new node reuses the position of an earlier one. */
 export function lastingUnderlay(sim: Simulation, p: UnderlayParameters): Latency {
   const places = underlay(sim, p)
   return (from, to) => places(from % p.nodes, to % p.nodes)
@@ -21,10 +21,7 @@ export function lastingUnderlay(sim: Simulation, p: UnderlayParameters): Latency
 /** Sampled latencies that pairs choose from. */
 const tableSize = 65_536
 
-/**
- * Two hosts keep their latency, the same in both directions: one of 65 536 values drawn from the law at the start, chosen
- * by a hash of the two, so that a million hosts need no matrix.
- */
+/** A fixed symmetric delay per pair: one of 65 536 samples, chosen by hash, so a million hosts need no matrix. */
 export function pairLatency(law: Law, stream: RandomStream): Latency {
   if (law.variance === 0) return (from, to) => (from === to ? 0 : law.mean)
   const table = Float64Array.from({ length: tableSize }, () => law.sample(stream))
@@ -35,10 +32,7 @@ export function pairLatency(law: Law, stream: RandomStream): Latency {
 const transits = 4
 const stubsEach = 3
 const stubRouters = 8
-/**
- * Probability of a link between two routers of a domain besides those that hold it together. That of the backbone makes the
- * mean delay the published one, 115.9 ms.
- */
+/** Probability of a link beyond a domain's spanning tree; the transit value gives the published mean, 115.9 ms. */
 const transitLinks = 0.53
 const stubLinks = 0.4
 /** Delay of a link inside the transit domain, between it and a stub domain, and inside a stub domain, s. */

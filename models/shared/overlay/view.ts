@@ -3,7 +3,7 @@ import { spectatorOf } from '../../contract/spectator.ts'
 import { idSpace } from './identifiers.ts'
 import type { Latency } from './underlay.ts'
 
-/** Shows the nodes of an overlay where their ids stand on the circle. @param isDead of those that others may still rely on */
+/** Shows the nodes of an overlay on the id circle. @param isDead true for failed nodes that are still in tables */
 export function showRing(
   sim: Simulation,
   nodes: { present(): Iterable<number>; idOf(node: number): number; isDead?(node: number): boolean },
@@ -17,15 +17,12 @@ export function showRing(
   })
 }
 
-/** Shows a ring that nobody joins or leaves. @param dead 1 for each node that has failed */
+/** Shows a static ring. @param dead 1 for each node that has failed */
 export function showRingAtRest(sim: Simulation, ids: Float64Array, dead: Uint8Array): void {
   showRing(sim, { present: () => dead.keys(), idOf: (node) => ids[node]!, isDead: (node) => dead[node] !== 0 })
 }
 
-/**
- * The delays by which a message goes from node to node at once, and each of which is shown as a hop that begins when the one before is
- * over.
- */
+/** Wraps a latency function so that the hops of a path computed in one step are shown one after another. */
 export function shownHops(sim: Simulation, between: Latency): Latency {
   const tell = spectatorOf(sim)?.message
   if (tell === undefined) return between

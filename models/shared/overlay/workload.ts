@@ -5,8 +5,8 @@ import type { RunningParameters } from './parameters.ts'
 import type { Roster } from './roster.ts'
 
 /**
- * Has every living node look up uniform keys at random instants.
- * @param start begins a lookup at a node for a key
+ * Makes every live node look up uniform keys as a Poisson process.
+ * @param start starts a lookup at a node for a key
  */
 export function lookUpEverywhere(
   sim: Simulation,
@@ -17,7 +17,7 @@ export function lookUpEverywhere(
   const origins = sim.stream('lookup origins')
   const keys = sim.stream('lookup keys')
   let left = lookups
-  // A Poisson process for all hosts, up or down: an instant that falls on one that is down passes.
+  // One Poisson process for all hosts, thinned: an arrival at a host that is down is skipped.
   const source = arrivals(
     sim,
     { law: laws.exponential(lookupInterval / hosts), stream: sim.stream('lookup arrivals') },
@@ -30,9 +30,9 @@ export function lookUpEverywhere(
 }
 
 /**
- * Has random nodes that live make so many lookups, one after the other.
- * @param failed 1 for each node that does not live
- * @param lookUp makes a lookup at a node for a key from the stream, and says after what time the next one begins, s
+ * Makes `lookups` lookups from random live nodes, one at a time.
+ * @param failed 1 for each failed node
+ * @param lookUp makes a lookup from a node for a key from the stream, and reports the time until the next one, s
  */
 export function lookUpInTurn(
   sim: Simulation,

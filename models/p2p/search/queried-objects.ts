@@ -1,7 +1,7 @@
 import type { RandomStream } from '../../../engine/index.ts'
 
-/** Objects that are asked for, one at a time, each with its popularity. */
-export abstract class Asked {
+/** Objects that are queried, one at a time, by popularity. */
+export abstract class QueriedObjects {
   /** The object that the current query is about. */
   protected object = 0
   /** Copies of each object that searches can find. */
@@ -27,9 +27,9 @@ export abstract class Asked {
     this.object = low
   }
 
-  /** Whether a node has a copy of the object asked for. */
+  /** Whether a node has a copy of the object requested. */
   abstract holds(node: number): boolean
 
-  /** The search found the object with so many messages; fixed copies take no notice. */
+  /** Reports that the search found the object, and its messages; static copies ignore it. */
   found(_messages: number): void {}
 }
