@@ -32,6 +32,8 @@ export interface Entry {
   readonly name: string
   readonly title: string
   readonly question: string
+  /** Topics and parameter names that the search matches. */
+  readonly keywords: readonly string[]
   /** What the study has found, as far as it is published. */
   readonly curves: readonly Curve[]
   /** Its parts as SVG, where it is a system. */

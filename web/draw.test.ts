@@ -23,7 +23,7 @@ it('draws a system, with the same bytes as the command line', async ({ page, add
   await page.mouse.up()
   await page.getByRole('button', { name: 'station 2 × station' }).press('Enter')
   await page.getByRole('checkbox', { name: 'station2' }).press('Space')
-  expect(await textOf(page)).toBe(`title: A system of mine
+  expect(await textOf(page)).toBe(`title: My system
 system:
   clients: { part: open-clients, rate: 50/s, calls: balancer }
   station: { part: station, work: exponential(10ms), copies: 2 }
@@ -74,8 +74,8 @@ it('says what is wrong in the file where it stands, draws on when it is mended, 
   await file.fill(text.replace('calls: station', 'calls: web'))
   await expect
     .poll(() => page.getByRole('alert').innerText())
-    .toMatch(/^study.yaml:3:\d+: there is no part "web" in the system.[^]*\^\nGo there$/)
-  await page.getByRole('button', { name: 'Go there' }).click()
+    .toMatch(/^study.yaml:3:\d+: there is no part "web" in the system.[^]*\^\nGo to the error$/)
+  await page.getByRole('button', { name: 'Go to the error' }).click()
   await page.keyboard.press('Shift+ArrowRight')
   expect(await page.evaluate('getSelection().toString()')).toBe('we')
   await file.fill(text.replaceAll('station:', 'web:').replace('calls: station', 'calls: web'))

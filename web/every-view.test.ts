@@ -19,7 +19,7 @@ const views: Readonly<Record<string, readonly [hash: string, act: (page: Page) =
     '#queueing/mmc',
     async (page) => {
       await settled(page)
-      await press(page, 'Keep this setting to compare')
+      await press(page, 'Keep as baseline')
       await page.locator('#parameter-servers').fill('many')
     },
   ],

@@ -12,6 +12,6 @@ it('a lesson lets one try, and tells its answer to whoever asks', async ({ page,
   expect(await page.getByText('Jitter spreads them out').isVisible()).toBe(true)
   // The address brings back both the lesson and what was tried.
   await page.reload()
-  await page.getByRole('button', { name: 'Back to before' }).click()
+  await page.getByRole('button', { name: 'Undo the change' }).click()
   await expect.poll(() => estimateOf(page, 'Retry: tries'), { timeout: 60_000 }).toBe('5.5 attempts')
 })

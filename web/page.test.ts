@@ -15,6 +15,13 @@ describe('the explorer', () => {
     expect(await estimateOf(page, 'Utilisation')).toMatch(/^0\.80?\d* ± 0\.01/)
   })
 
+  it("answers another product's word with ours, and finds the part", async ({ page, address }) => {
+    await page.goto(address)
+    await page.getByLabel('Find a system').fill('ttl')
+    await page.getByText('The setting "ttl" is called "timeToLive" here.').waitFor()
+    expect(await page.locator('a[href="#parts/cache"]').count()).toBe(1)
+  })
+
   it('begins at the top of a system, and comes back to where one was', async ({ page, address }) => {
     await page.goto(address)
     await page.getByRole('link', { name: 'What one more server is worth' }).press('Enter')
@@ -58,7 +65,7 @@ describe('the explorer', () => {
   it('compares two settings that met the same random numbers', async ({ page, address }) => {
     await page.goto(`${address}#queueing/mmc`)
     await settled(page)
-    await page.getByRole('button', { name: 'Keep this setting' }).click()
+    await page.getByRole('button', { name: 'Keep as baseline' }).click()
     expect(await page.getByRole('row', { name: 'Mean wait' }).locator('td').last().innerText()).toBe('0 ms')
     await page.locator('#parameter-servers').fill('11')
     await expect

@@ -40,14 +40,14 @@ function Page() {
     <>
       <header>
         <a href="#">Meanwhile</a>
-        <span>Distributed systems, simulated while you look</span>
+        <span>Distributed systems, simulated in your browser</span>
       </header>
       <main ref={main} tabIndex={-1}>
         {/* It keeps what was looked for in it. */}
         {(shows === 'gallery' || left.current !== undefined) && (
           <div hidden={shows !== 'gallery'}>
             {shows === 'gallery' && hash.length > 1 && (
-              <p role="alert">This address names no study, or a part of it is missing. These are there:</p>
+              <p role="alert">This link is incomplete or names no study. Available studies:</p>
             )}
             <Gallery entries={entries} />
           </div>

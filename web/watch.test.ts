@@ -59,14 +59,14 @@ describe('a run that is watched', () => {
     expect(await page.getByRole('img', { name: 'servers.queue over time, now 4' }).count()).toBe(1)
     const last = (await page.getByLabel('What does it wait for?').locator('option').last().innerText()).trim()
     await page.getByLabel('What does it wait for?').selectOption(last)
-    await page.getByText('as number 4 of 4 in the queue').waitFor()
+    await page.getByText('at position 4 of 4 in the queue').waitFor()
   })
 
   it('shows the requests of a system, with no serious fault of accessibility', async ({ page, address }) => {
     await page.goto(`${address}#systems/retry-storm`)
     await press(page, 'Watch a run')
     await press(page, 'Play')
-    await page.getByRole('img', { name: /database: \d+ at work/ }).waitFor()
+    await page.getByRole('img', { name: /database: \d+ in service/ }).waitFor()
     await press(page, 'Pause')
     expect(await barriers(page)).toEqual([])
   })

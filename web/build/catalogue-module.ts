@@ -8,6 +8,6 @@ export function catalogueModule(): Plugin {
   return {
     name: 'catalogue',
     resolveId: (id) => (id === name ? `\0${name}` : undefined),
-    load: (id) => (id === `\0${name}` ? `export default ${JSON.stringify(makeCatalogue())}` : undefined),
+    load: async (id) => (id === `\0${name}` ? `export default ${JSON.stringify(await makeCatalogue())}` : undefined),
   }
 }

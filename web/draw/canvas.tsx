@@ -30,7 +30,7 @@ const placed = (left: number, top: number, width: number, height: number): strin
 export function Canvas({ parts, isCaller, selected, onSelect, onWire, onRemove }: CanvasProps) {
   const paper = useRef<HTMLDivElement>(null)
   const [wire, setWire] = useState<Wire | undefined>()
-  if (parts.length === 0) return <p class="canvas">There is nothing to draw yet. Add clients, and what they call.</p>
+  if (parts.length === 0) return <p class="canvas">Nothing to draw yet. Add clients and a service.</p>
   const arrows = arrowsOf(parts)
   const boxes = parts.map((part) => ({ name: part.name, width: widthOf(part) + 8, height }))
   const drawn = layOut(boxes, arrows, 'down')
@@ -74,7 +74,7 @@ export function Canvas({ parts, isCaller, selected, onSelect, onWire, onRemove }
               {isCaller(parts[i]!) && (
                 <i
                   class="knob"
-                  title="Draw an arrow to whom it calls"
+                  title="Drag to the part that it calls"
                   onPointerDown={(event) => {
                     event.currentTarget.setPointerCapture(event.pointerId)
                     pulled(name, event)

@@ -51,7 +51,7 @@ export function Draw({ given }: { readonly given: string }) {
       write(change(), what)
       setRefused('')
     } catch {
-      setRefused('This part is written in a way that only the study file can change, such as an alias.')
+      setRefused('This part uses YAML features, such as an alias, that can only be edited in the study file.')
     }
   }
   const remove = (name: string): void => {
@@ -109,7 +109,7 @@ export function Draw({ given }: { readonly given: string }) {
       {explored.problem === undefined ? (
         <Outcome {...{ setting, explored, kept, onKeep: setKept, first }} />
       ) : (
-        <p role="status">Nothing runs until the study file is mended.</p>
+        <p role="status">Nothing runs until the study file is fixed.</p>
       )}
       <TextPane
         text={text}

@@ -2,7 +2,7 @@ import { textInLink } from '../../experiments/study/study-link.ts'
 import { useAwaited } from '../use-awaited.ts'
 
 /** Whoever begins with nothing has clients and whom they ask. */
-const beginning = `title: A system of mine
+const beginning = `title: My system
 system:
   clients: { part: open-clients, rate: 50/s, calls: station }
   station: { part: station, work: exponential(10ms) }
@@ -13,6 +13,6 @@ run: { warmUp: 10s, horizon: 110s, replications: 10 }
 export function OpenDraw({ hash }: { readonly hash: string }) {
   const Draw = useAwaited(() => import('./draw.tsx'), [])?.Draw
   const text = textInLink(hash, 'drawing')
-  if (text === undefined && hash !== '#draw') return <p role="alert">A part of this address is missing.</p>
-  return Draw ? <Draw key={hash} given={text ?? beginning} /> : <p role="status">It is on its way.</p>
+  if (text === undefined && hash !== '#draw') return <p role="alert">This link is incomplete.</p>
+  return Draw ? <Draw key={hash} given={text ?? beginning} /> : <p role="status">Loading the editor ...</p>
 }

@@ -2,11 +2,11 @@ import { groupBy } from '../../analysis/group-by.ts'
 import type { PartKind } from '../../models/contract/parts/part.ts'
 
 const groupOf = ({ calls, isCalled }: PartKind): string => {
-  if (calls === 'nobody') return 'Watch'
-  if (isCalled === false) return 'Ask'
-  return calls === 'optional' ? 'Work' : calls === 'choice' ? 'Choose' : 'Pass on'
+  if (calls === 'nobody') return 'Control'
+  if (isCalled === false) return 'Clients'
+  return calls === 'optional' ? 'Services' : calls === 'choice' ? 'Routing' : 'Middleware'
 }
-const order = ['Ask', 'Work', 'Choose', 'Pass on', 'Watch']
+const order = ['Clients', 'Services', 'Routing', 'Middleware', 'Control']
 
 interface PaletteProps {
   readonly kinds: ReadonlyMap<string, PartKind>

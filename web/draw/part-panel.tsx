@@ -12,9 +12,9 @@ const copies = integer({
   default: 1,
   unit: 'copies',
   min: 1,
-  doc: 'How many there are; a balancer chooses among them.',
+  doc: 'Number of copies of the part; a balancer chooses among them.',
 })
-const together = boolean({ default: false, doc: 'All calls at once, and not one after the other.' })
+const together = boolean({ default: false, doc: 'Whether calls are made in parallel rather than in sequence.' })
 
 interface PanelProps {
   readonly name: string
@@ -68,7 +68,7 @@ export function PartPanel({ name, parts, fix, kinds, onName, onCall, onValue, on
             among={others}
             onChoose={(to) => onValue(word, to)}
           >
-            <option value="">nobody yet</option>
+            <option value="">none</option>
           </Select>
           <small>The name of {doc}.</small>
         </div>
@@ -92,9 +92,9 @@ function NameField({ name, taken, onName }: Pick<PanelProps, 'name' | 'onName'> 
   const [draft, setDraft] = useState<string | undefined>()
   const shown = draft ?? name
   const problem = !/^[a-z][a-zA-Z0-9]*$/.test(shown)
-    ? 'Letters and digits, such as webServer.'
+    ? 'Use letters and digits, such as webServer.'
     : taken.includes(shown)
-      ? `There is a part ${shown}.`
+      ? `A part named ${shown} already exists.`
       : undefined
   const finish = (): void => {
     if (problem === undefined && shown !== name) onName(shown)

@@ -47,7 +47,7 @@ export function TextPane({ text, problem, onWrite, onOpen }: TextPaneProps) {
           {said}
           <pre>{place.join('\n')}</pre>
           <button type="button" onClick={show}>
-            Go there
+            Go to the error
           </button>
         </div>
       )}
@@ -66,7 +66,7 @@ export function TextPane({ text, problem, onWrite, onOpen }: TextPaneProps) {
             onChange={({ currentTarget }) => void currentTarget.files?.[0]?.text().then(onOpen)}
           />
         </label>
-        <span role="status">{copied === text ? 'The link is copied.' : ''}</span>
+        <span role="status">{copied === text ? 'Link copied.' : ''}</span>
       </div>
     </section>
   )

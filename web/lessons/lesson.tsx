@@ -23,7 +23,7 @@ export function LessonView({ lesson, content, onTry }: LessonProps) {
         <strong>Try it.</strong> {lesson.try}
       </p>
       <button type="button" onClick={() => onTry({ ...content, fix: other })}>
-        {isTried ? 'Back to before' : 'Set it for me'}
+        {isTried ? 'Undo the change' : 'Set it for me'}
       </button>
       <details>
         <summary>The answer</summary>

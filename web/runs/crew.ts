@@ -64,7 +64,7 @@ export function crew(study: string, onReport: (report: Report) => void): Executo
           wake()
         }
         const fail = ({ message }: ErrorEvent): void => {
-          broken = new Error(`A worker of the page has ended: ${message}`)
+          broken = new Error(`A web worker has stopped: ${message}`)
           wake()
         }
         worker.addEventListener('message', take, { signal: over.signal })

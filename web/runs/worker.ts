@@ -36,7 +36,7 @@ export interface Report {
 const mostWaiting = 500_000
 
 const exceeds = (waiting: number): string | undefined =>
-  waiting > mostWaiting ? `more than ${mostWaiting} wait, which is the limit on a page.` : undefined
+  waiting > mostWaiting ? `more than ${mostWaiting} are waiting, the limit in a browser.` : undefined
 
 async function run({ study, spec }: Task): Promise<RunRecord> {
   const listener = { share: 0, notice: '', isStopped: false, exceeds }

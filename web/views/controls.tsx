@@ -24,7 +24,7 @@ export function Controls({ model, fix, first, onChange }: ControlsProps) {
   )
   return (
     <form class="controls" onSubmit={(event) => event.preventDefault()}>
-      <h2>Setting</h2>
+      <h2>Settings</h2>
       {shown.map(field)}
       {rest.length > 0 && (
         <details open={shown.length === 0}>

@@ -52,9 +52,9 @@ export function Downloads({ content, results, svg }: TakeAlongProps) {
           chart.svg
         </button>
       )}
-      <span role="status">{copied ? 'The link is copied.' : ''}</span>
+      <span role="status">{copied ? 'Link copied.' : ''}</span>
       <p>
-        The same numbers on the command line: <code>meanwhile sweep study.yaml</code>
+        To reproduce these numbers: <code>meanwhile sweep study.yaml</code>
       </p>
     </div>
   )

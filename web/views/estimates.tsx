@@ -30,11 +30,11 @@ export function Estimates({ results, kept, first }: EstimatesProps) {
   const flags = results.summary.flatMap((row) => row.flags)
   return (
     <>
-      {flags.includes('UNSTABLE') && <p role="status">More work comes than can be done: some of this never settles.</p>}
+      {flags.includes('UNSTABLE') && <p role="status">Load exceeds capacity: some metrics have no steady state.</p>}
       <Table metrics={isShort ? metrics : chosen} {...{ results, kept }} />
       {metrics.some(({ name }) => isApart(rowOf(results, name, false), rowOf(results, name, true))) && (
         <p class="question">
-          Outside: the interval does not hold the closed form, which happens now and then by chance.
+          Outside: the confidence interval misses the closed-form value, which occasionally happens by chance.
         </p>
       )}
       {!isShort && (
@@ -44,7 +44,7 @@ export function Estimates({ results, kept, first }: EstimatesProps) {
         </details>
       )}
       <details>
-        <summary>What they mean</summary>
+        <summary>What the metrics mean</summary>
         <dl>
           {metrics.map(({ name, doc }) => (
             <div key={name}>
@@ -82,7 +82,7 @@ function Table({ metrics, results, kept }: Compared & { readonly metrics: readon
             <th scope="col">Metric</th>
             <th scope="col">Estimate</th>
             {hasTheory && <th scope="col">Closed form</th>}
-            {kept && <th scope="col">Kept setting</th>}
+            {kept && <th scope="col">Baseline</th>}
             {kept && <th scope="col">Difference</th>}
           </tr>
         </thead>
@@ -117,7 +117,7 @@ function Row({ metric, results, kept, hasTheory }: Compared & { metric: MetricDe
         </td>
       )}
       {kept && (
-        <td data-is="Kept setting">
+        <td data-is="Baseline">
           <Interval row={before} shown={shown} />
         </td>
       )}
@@ -142,15 +142,15 @@ function isApart(found: SummaryRow | undefined, theory: SummaryRow | undefined):
 
 /** Words for what a reader must know of an estimate; a wide interval can be seen. */
 const meanings: readonly (readonly [flag: string, words: string])[] = [
-  ['UNSTABLE', 'does not settle'],
+  ['UNSTABLE', 'no steady state'],
   ['SHORT', 'runs are too short'],
-  ['FAILED', 'runs have failed'],
-  ['CENSORED', 'many still wait'],
-  ['LAW', 'breaks a law'],
+  ['FAILED', 'some runs failed'],
+  ['CENSORED', 'biased low: many still waiting'],
+  ['LAW', 'violates a law of the model'],
   ['FEWTAIL', 'rough: too few observations'],
   ['FEW-EVENTS', 'rough: too few events'],
-  ['AT-MOST', 'no run saw any'],
-  ['AT-LEAST', 'no run saw an exception'],
+  ['AT-MOST', 'not observed in any run'],
+  ['AT-LEAST', 'no counterexample in any run'],
 ]
 
 function Flags({ flags }: { readonly flags: readonly string[] }) {

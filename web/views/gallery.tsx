@@ -1,6 +1,7 @@
 import { useState } from 'preact/hooks'
 import { groupBy } from '../../analysis/group-by.ts'
 import type { Curve, Entry } from '../catalogue.ts'
+import { search } from '../search.ts'
 
 /** Areas as people call them, in this order. */
 const areas: Readonly<Record<string, string>> = {
@@ -10,16 +11,16 @@ const areas: Readonly<Record<string, string>> = {
   servers: 'Servers',
   web: 'The web',
   clusters: 'Clusters',
-  webos: 'The wide area',
-  naming: 'Names',
-  messaging: 'Messages',
+  webos: 'Wide-area systems',
+  naming: 'Naming',
+  messaging: 'Messaging',
   threads: 'Threads',
   coordination: 'Coordination',
   machines: 'Machines',
   control: 'Control',
-  p2p: 'Peer to peer',
+  p2p: 'Peer-to-peer',
   network: 'Networks',
-  parts: 'Parts to put systems together from',
+  parts: 'Parts for building systems',
 }
 
 const areaOf = ({ name }: Entry): string => name.split('/')[0]!
@@ -34,17 +35,14 @@ function byArea(entries: readonly Entry[]): [area: string, entries: Entry[]][] {
 /** Every bundled study, found by typing. */
 export function Gallery({ entries }: { readonly entries: readonly Entry[] }) {
   const [wanted, setWanted] = useState('')
-  const words = wanted.toLowerCase().split(/\s+/)
-  const found = entries.filter(({ name, title, question }) =>
-    words.every((word) => `${name} ${title} ${question}`.toLowerCase().includes(word)),
-  )
+  const { found, hint } = search(entries, wanted)
   return (
     <>
       <label class="search">
         Find a system
         <input
           type="search"
-          placeholder="retry, Chord, cache ..."
+          placeholder="retry, load balancer, p99, Chord ..."
           value={wanted}
           onInput={({ currentTarget }) => setWanted(currentTarget.value)}
         />
@@ -52,7 +50,7 @@ export function Gallery({ entries }: { readonly entries: readonly Entry[] }) {
       <p>
         <a href="#draw">Draw a system of your own</a>
       </p>
-      {found.length === 0 && <p role="status">Nothing is called so. Try one word of what you look for.</p>}
+      <p role="status">{found.length === 0 ? 'No matches. Try a single keyword.' : hint}</p>
       {byArea(found).map(([area, studies]) => (
         <section key={area} class={area}>
           <h2>{areas[area] ?? area}</h2>

@@ -25,19 +25,19 @@ export function Outcome({ setting, explored, first, kept, onKeep }: OutcomeProps
   const isDone = progress !== undefined && progress.done === progress.total
   return (
     <section aria-labelledby="estimates">
-      <h2 id="estimates">What comes out</h2>
+      <h2 id="estimates">Results</h2>
       {problem !== undefined && <p role="alert">{problem}</p>}
-      {progress === undefined && problem === undefined && <p role="status">The first runs are on their way.</p>}
+      {progress === undefined && problem === undefined && <p role="status">Starting the first runs ...</p>}
       {report && problem === undefined && <UnderWay report={report} />}
       {study && progress && (
         <>
           <Overloads study={study} />
           <Estimates results={progress.results} kept={kept} first={first} />
           <p role="status" data-done={isDone}>
-            {isDone ? `${progress.total} replications` : `${progress.done} of ${progress.total} replications`}, with
-            intervals of <span class="amount">{percent(study.description.confidence)}</span>.{' '}
+            {isDone ? `${progress.total} replications` : `${progress.done} of ${progress.total} replications`}, with{' '}
+            <span class="amount">{percent(study.description.confidence)}</span> confidence intervals.{' '}
             <button type="button" disabled={!isDone} onClick={() => onKeep(kept ? undefined : progress.results)}>
-              {kept ? 'Forget the kept setting' : 'Keep this setting to compare'}
+              {kept ? 'Clear the baseline' : 'Keep as baseline'}
             </button>
           </p>
           <Downloads content={setting} results={isDone ? progress.results : undefined} />

@@ -65,12 +65,12 @@ export function Sweep({ study, content }: SweepProps) {
   }
   return (
     <section aria-labelledby="sweep" class="sweep">
-      <h2 id="sweep">Over a range</h2>
+      <h2 id="sweep">Parameter sweep</h2>
       <form onSubmit={begin}>
         <label>
           Vary
           <Select value={factor} among={names} onChoose={chooseFactor}>
-            {hasOwn && <option value="">as the study says</option>}
+            {hasOwn && <option value="">as in the study</option>}
             {Number.isFinite(study.description.horizon) && <option value={time}>nothing: over time</option>}
           </Select>
         </label>
@@ -145,7 +145,7 @@ function Charts({ progress, content }: { readonly progress: Progress; readonly c
     <>
       <p role="status" data-swept={isDone}>
         {isDone ? `All ${total} runs are done.` : `${done} of ${total} runs`}
-        {drawn.length === 0 && problem === undefined && ' The charts are on their way.'}
+        {drawn.length === 0 && problem === undefined && ' Drawing the charts ...'}
       </p>
       {problem !== undefined && <p role="alert">{problem}</p>}
       <div class="charts">

@@ -4,7 +4,7 @@ import type { Report } from '../runs/worker.ts'
 export function UnderWay({ report: { share, notice } }: { readonly report: Report }) {
   return (
     <p role="status">
-      <progress value={share} aria-label="Simulated time that is done" />{' '}
+      <progress value={share} aria-label="Progress in simulated time" />{' '}
       <span class="amount">{Math.floor(100 * share)} %</span> of the simulated time is done. {notice}
     </p>
   )

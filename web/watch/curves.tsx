@@ -60,7 +60,7 @@ export function ChosenCurves({ monitors, curves, onChange }: ChosenCurvesProps) 
     onChange(curves.includes(name) ? curves.filter((one) => one !== name) : [...curves, name])
   return (
     <details>
-      <summary>Choose curves among {monitors.length}</summary>
+      <summary>Choose curves ({monitors.length} available)</summary>
       <div class="monitors">
         {monitors.map(({ name }) => (
           <label key={name}>
@@ -90,7 +90,7 @@ function drawCurve(
   const y = (value: number): number => height - 4 - ((value - lowest) / (highest - lowest || 1)) * (height - 20)
   pen.fillStyle = colours.soft
   if (count === 0) {
-    pen.fillText('Nothing yet', 8, height / 2)
+    pen.fillText('No data yet', 8, height / 2)
     return
   }
   pen.fillText(short(highest), 2, 11)

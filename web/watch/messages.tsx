@@ -34,7 +34,7 @@ export function Messages({ shown, nodes, window }: MessagesProps) {
   const places = new Map(all.map(([node, x], i) => [node, nodes?.shape === 'ring' ? x : i / all.length]))
   const y = (node: number): number =>
     edge + (nodes === undefined ? (node + 0.5) / lanes.length : (places.get(node) ?? 0)) * (height - 2 * edge)
-  const where = nodes === undefined ? `between ${lanes.join(', ')}` : 'between nodes, by their places'
+  const where = nodes === undefined ? `between ${lanes.join(', ')}` : 'between nodes, ordered by position'
   return (
     <figure>
       <figcaption>Messages {where}</figcaption>

@@ -13,7 +13,7 @@ export function Outcome({ frame: { result }, metrics }: OutcomeProps) {
   if (result === undefined) return null
   return (
     <details open class="wide">
-      <summary>What this run has found</summary>
+      <summary>Results of this run</summary>
       <table>
         <tbody>
           {metrics.map(({ name, doc, unit }) => (

@@ -26,7 +26,7 @@ export function Overlay(props: OverlayProps) {
     <figure class="overlay">
       <Canvas label={words.join(', ')} height={largest} isSquare draw={(paper) => draw(paper, props, inState)} />
       <figcaption class="legend">
-        {step > 1 && `One in ${step}: `}
+        {step > 1 && `One node in ${step} is shown: `}
         {words.map((word, i) => (
           <span key={i} data-state={i}>
             {word}

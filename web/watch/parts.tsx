@@ -47,10 +47,10 @@ function together(members: readonly Requests[]): Requests {
 
 const inWords = ({ works, waits, away, forNobody }: Requests): string =>
   [
-    ...(works > 0 ? [`${works} at work`] : []),
-    ...(waits > 0 ? [`${waits} wait`] : []),
-    ...(away > 0 ? [`${away} gone on`] : []),
-    ...(forNobody > 0 ? [`${forNobody} for nobody`] : []),
+    ...(works > 0 ? [`${works} in service`] : []),
+    ...(waits > 0 ? [`${waits} queued`] : []),
+    ...(away > 0 ? [`${away} downstream`] : []),
+    ...(forNobody > 0 ? [`${forNobody} abandoned`] : []),
   ].join(', ') || 'empty'
 
 interface PartsProps {
@@ -84,11 +84,11 @@ export function Parts(props: PartsProps) {
         />
       </div>
       <figcaption class="legend">
-        <span data-is="works">at work</span>
-        <span data-is="waits">waits for a server</span>
-        <span data-is="away">has gone on to the next part</span>
-        <span data-is="nobody">its caller has given up</span>
-        <span data-is="fails">fails</span>
+        <span data-is="works">in service</span>
+        <span data-is="waits">queued for a server</span>
+        <span data-is="away">waiting for a downstream call</span>
+        <span data-is="nobody">abandoned by its caller</span>
+        <span data-is="fails">failed</span>
       </figcaption>
     </figure>
   )

@@ -20,7 +20,7 @@ export function Processes({ frame, window, asked, onAsk, isOpen }: ProcessesProp
   const { processRows } = frame
   return (
     <details open={isOpen}>
-      <summary>Processes, and what each waits for</summary>
+      <summary>Processes and what they wait for</summary>
       <Waits {...{ frame, asked, onAsk }} />
       {processRows && (
         <Timeline group={processRows} window={window} onPick={({ what }) => onAsk(what.split(': ')[0]!)} />
@@ -45,17 +45,17 @@ function Waits({ frame: { processes }, asked, onAsk }: Pick<ProcessesProps, 'fra
       {asked !== '' && (
         <p>
           {one === undefined ? (
-            `${asked} is not there now.`
+            `${asked} does not exist at this time.`
           ) : (
             <>
               {one.name} waits for: <strong>{one.waitsFor}</strong>
-              {one.place && `, as number ${one.place.is} of ${one.place.of} in the queue`}.
+              {one.place && `, at position ${one.place.is} of ${one.place.of} in the queue`}.
             </>
           )}
           {others.length > 0 && (
             <>
               {' '}
-              First has to go on:{' '}
+              Blocked by:{' '}
               {others.slice(0, most).map((name) => (
                 <button key={name} type="button" onClick={() => onAsk(name)}>
                   {name}

@@ -34,7 +34,7 @@ export function StopCondition({ monitors, onChange }: StopConditionProps) {
     <fieldset class="stop-condition">
       <legend>Stop when</legend>
       <Select aria-label="Monitor" value={monitor} among={names} onChoose={(name) => change({ monitor: name })}>
-        <option value="">nothing: play on</option>
+        <option value="">never</option>
       </Select>
       <Select aria-label="Comparison" value={is} onChoose={(sign) => change({ is: sign as Condition['is'] })}>
         <option value=">">is more than</option>

@@ -42,7 +42,7 @@ export function Watch({ study, description }: WatchProps) {
   const curves = useMemo(() => chosen ?? usualCurves(monitors, lively), [chosen, names, lively])
   useEffect(() => player?.show(curves), [player, curves])
   useEffect(() => player?.stopAt(until), [player, until])
-  if (player === undefined || frame === undefined) return <p role="status">The run is being prepared.</p>
+  if (player === undefined || frame === undefined) return <p role="status">Preparing the run ...</p>
   const ask = (process: string): void => {
     setAsked(process)
     player.lookAt(process)
@@ -77,11 +77,11 @@ export function Watch({ study, description }: WatchProps) {
           <Messages shown={frame.messages} nodes={frame.nodes} window={window} />
         )}
         {!isSystem && servers}
-        {frame.isCrowded && <p class="question">Go slower to see who does what.</p>}
+        {frame.isCrowded && <p class="question">Slow down to see individual servers and processes.</p>}
         <Curves {...{ frame, names: curves, window }} />
         {isSystem && servers.length > 0 && (
           <details>
-            <summary>Servers, one by one</summary>
+            <summary>Individual servers</summary>
             {servers}
           </details>
         )}
