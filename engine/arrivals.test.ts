@@ -191,7 +191,7 @@ describe('a source of arrivals', () => {
     )
     expect(make({ rate: 1, stream, limit: 0.5 })).toThrow('arrivals, limit = 0.5: expected an integer >= 0.')
     expect(make({ times: [-1] })).toThrow('arrivals, times: -1 s at t=0 s: expected ascending times, none before now.')
-    expect(make({ law: laws.deterministic(-1), stream })).toThrow('Is a normal law used as a duration?')
+    expect(make({ law: laws.deterministic(-1), stream })).toThrow('Is a normal distribution used as a duration?')
   })
 })
 

@@ -11,37 +11,37 @@ import { Order } from './time/order.ts'
 import type { Scheduler } from './time/scheduler.ts'
 
 interface AnyArrivals {
-  /** How many arrive at most, an integer >= 0. Default: no limit. */
+  /** Maximum number of arrivals, an integer >= 0. Default: no limit. */
   readonly limit?: number
   /**
-   * Whether the next arrival is drawn and scheduled before `onArrival` runs for this one; default false: after it. This
-   * decides what comes first at equal times, and who gets which numbers when `onArrival` draws from the same stream.
+   * Whether the next arrival is drawn and scheduled before `onArrival` runs for this one (default false: after). This
+   * decides the order at equal times, and the order of draws when `onArrival` uses the same stream.
    */
   readonly nextFirst?: boolean
 }
 
 interface DrawnArrivals extends AnyArrivals {
-  /** Where the times between arrivals are drawn from; a source with a stream of its own stays the same whatever else changes. */
+  /** Stream for the interarrival times; a dedicated stream keeps the arrivals the same when the rest changes. */
   readonly stream: RandomStream
   /**
-   * When the source opens, absolute, seconds: the time until the first arrival counts from then and is drawn then, in an
-   * event of class `before`. Default: at once, without an event.
+   * Absolute time at which the source starts, seconds. The first interarrival time counts from then and is drawn then,
+   * in an event of class `before`. Default: immediately, without an event.
    */
   readonly from?: number
 }
 
-/** Arrivals that do not depend on each other: a Poisson process. Under a schedule or a ramp, one whose rate changes. */
+/** Poisson arrivals; non-homogeneous if the rate is a schedule or a ramp. */
 export interface PoissonArrivals extends DrawnArrivals {
   /**
-   * Arrivals per second, finite, >= 0; 0 means none. A schedule says how the rate changes, such as by the hour of the day, and a ramp
-   * how it rises: each arrival comes when the rate, summed over time, has risen by an exponential variate of mean 1.
+   * Arrivals per second, finite, >= 0; 0 means none. A schedule changes the rate in steps, a ramp linearly: the next
+   * arrival occurs when the integral of the rate has grown by an exponential variate of mean 1.
    */
   readonly rate: number | Schedule | Ramp
 }
 
-/** Arrivals with independent times between them, all of one law: a renewal process. */
+/** Arrivals with independent, identically distributed interarrival times: a renewal process. */
 export interface RenewalArrivals extends DrawnArrivals {
-  /** Time until the first arrival and between any two, seconds; after Infinity nobody comes any more. */
+  /** Distribution of the time to the first arrival and between arrivals, seconds; Infinity ends the arrivals. */
   readonly law: Law
 }
 
@@ -69,17 +69,17 @@ export interface ArrivalSource {
   /** Arrivals so far. */
   readonly count: number
   /**
-   * How many times as often they come as the options say, > 0; 1 at first. A change holds at once, for what is left of the present gap
-   * too, so that a Poisson process remains one. Scheduled rates are multiplied by it; a list is gone through so many times as fast.
+   * Multiplier of the arrival rate, > 0; initially 1. A change also rescales the rest of the current gap, so a Poisson
+   * process stays Poisson. It multiplies scheduled rates, and speeds up a list of times by the same factor.
    */
   pace: number
-  /** Ends it: nobody comes any more. */
+  /** Stops the source: no further arrivals. */
   stop(): void
 }
 
 /**
- * Has customers, requests or packets arrive: `onArrival` runs at the time of each and is given its number, from 0.
- * @throws SimulationError when an option makes no sense
+ * Generates arrivals of customers, requests or packets: calls `onArrival` at each, with its index from 0.
+ * @throws SimulationError when an option is invalid
  *
  * @example
  * const stream = sim.stream('interarrival')
@@ -123,7 +123,13 @@ class Source implements Arrival, ArrivalSource {
     requireNumber(whole, 'arrivals', 'limit', limit, 'an integer >= 0')
     if ('from' in options && options.from !== undefined) {
       const { now } = scheduler
-      requireNumber(options.from >= now, 'arrivals', 'from', options.from, `a time that is still to come, >= ${now} s`)
+      requireNumber(
+        options.from >= now,
+        'arrivals',
+        'from',
+        options.from,
+        `a time that is not in the past, >= ${now} s`,
+      )
     }
     this.scheduler = scheduler
     this.onArrival = onArrival

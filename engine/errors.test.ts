@@ -50,7 +50,7 @@ describe('what is no number where one belongs', () => {
       'parseLaw("exponential(5ms)", undefined): expected a function that reads "5ms"',
       () => parseLaw('exponential(5ms)', given(undefined)),
     ],
-    ['parseLaw(5): expected a text', () => parseLaw(given(5), Number)],
+    ['parseLaw(5): expected a string', () => parseLaw(given(5), Number)],
   ])('is shown as it is: %s', (message, call) => {
     expect(call).toThrow(message)
   })

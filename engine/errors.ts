@@ -1,10 +1,10 @@
-/** Base of every error the kernel raises itself; the message says where, what was given and what was expected. */
+/** Base class of the kernel's errors; the message says where, what was given and what was expected. */
 export class SimulationError extends Error {
   override readonly name: string = 'SimulationError'
 }
 
 /**
- * Refuses an option that makes no sense, and text in place of a number: a program without types may have it from a form or the
+ * Refuses an option that is invalid, and text in place of a number: a program without types may have it from a form or the
  * command line, and comparisons take it for the number until a sum puts it behind another. For what is set up, not for
  * every event.
  * @param valid what must be true of the number
@@ -64,14 +64,14 @@ function contentOf(value: unknown, otherwise: string): string {
 }
 
 /**
- * Nothing is left to happen, yet processes still wait. Names each of them and what it waits for.
- * Mark a process that may wait for ever (a server loop) as a daemon when it is spawned.
+ * Thrown when no events are pending but processes are still waiting; lists each and what it waits for. Spawn a process
+ * that may wait forever (a server loop) as a daemon.
  */
 export class Stalled extends SimulationError {
   override readonly name = 'Stalled'
   /** Simulated time of the stall, seconds. */
   readonly time: number
-  /** One entry a waiting process, such as `peer-4 (signal "unchoked")`. */
+  /** One entry per waiting process, such as `peer-4 (signal "unchoked")`. */
   readonly waiting: readonly string[]
 
   constructor(time: number, waiting: readonly string[]) {
@@ -79,14 +79,14 @@ export class Stalled extends SimulationError {
     const wait = waiting.length === 1 ? '1 process waits' : `${waiting.length} processes wait`
     super(
       `Nothing left to happen at t=${time} s, but ${wait}: ${shown}. ` +
-        'Fire what they wait for, or spawn a process that may wait for ever with { daemon: true }.',
+        'Trigger what they wait for, or spawn a process that may wait forever with { daemon: true }.',
     )
     this.time = time
     this.waiting = waiting
   }
 }
 
-/** A process threw and nobody waited for it; `cause` is what it threw. */
+/** A process threw and no other process had joined it; `cause` is what it threw. */
 export class ProcessFailed extends SimulationError {
   override readonly name = 'ProcessFailed'
 
@@ -97,8 +97,8 @@ export class ProcessFailed extends SimulationError {
 }
 
 /**
- * What a process is told by an error though nobody made a mistake: an interrupt, a full queue, a time-out. It happens as often as the model says, so its
- * `stack` names no calls: to find them would take longer than all else, and they are those of the kernel.
+ * An expected outcome delivered as an exception: an interrupt, a full queue, a time-out. These are frequent, so `stack`
+ * has no frames: capturing them would dominate the run time, and they would only show the kernel.
  */
 export abstract class Outcome extends SimulationError {
   constructor(message?: string, options?: ErrorOptions) {
@@ -113,18 +113,18 @@ export abstract class Outcome extends SimulationError {
 export class Interrupted extends Outcome {
   override readonly name: string = 'Interrupted'
 
-  /** @param cause whatever the interrupting party passed on. */
+  /** @param cause the value passed to `interrupt`. */
   constructor(cause?: unknown) {
     super(`Interrupted${cause === undefined ? '' : `: ${String(cause)}`}`, { cause })
   }
 }
 
-/** Thrown inside a process whose server was taken away for a request of better priority, or by a cut in capacity. */
+/** Thrown inside a process that loses its server to a request of higher priority, or to a cut in capacity. */
 export class Preempted extends Interrupted {
   override readonly name = 'Preempted'
   /** Name of the resource. */
   readonly resource: string
-  /** Since when the server was held, seconds. */
+  /** Time at which the server was acquired, seconds. */
   readonly since: number
   /** Name of the process that took it; undefined when capacity was cut. */
   readonly by: string | undefined
@@ -137,20 +137,20 @@ export class Preempted extends Interrupted {
   }
 }
 
-/** A queue was full when a process tried to join it, does not admit its priority, or made room for a better one. */
+/** Thrown when a queue is full, does not admit the request's priority, or pushes it out for a higher one. */
 export class Rejected extends Outcome {
   override readonly name = 'Rejected'
 
   /** @param why completes "resource x", such as `is full: its queue holds at most 3` */
   constructor(what: string, why: string) {
-    super(`${what} ${why}. Catch Rejected where the process asks to join.`)
+    super(`${what} ${why}. Catch Rejected where the process makes the request.`)
   }
 }
 
-/** Thrown inside a process whose patience has run out, in a queue or in the stretch that a `Patience` spans. */
+/** Thrown inside a process whose patience has run out, in a queue or under a `Patience` time limit. */
 export class Reneged extends Interrupted {
   override readonly name = 'Reneged'
-  /** How long it was patient, seconds. */
+  /** The patience that ran out, seconds. */
   readonly patience: number
 
   constructor(what: string, patience: number) {
@@ -164,18 +164,18 @@ export class Baulked extends Outcome {
   override readonly name = 'Baulked'
 
   constructor(what: string, queueLength: number) {
-    super(`Baulked at ${what}, where ${queueLength} wait. Catch Baulked where the process asks to join.`)
+    super(`Baulked at ${what}, with ${queueLength} waiting. Catch Baulked where the process makes the request.`)
   }
 }
 
 /**
- * Thrown inside a process that waits for a lock in a circle of those who wait for one another, and was chosen to give way. What it has goes to
- * the others once it is released.
+ * Thrown inside a process that waits for a lock and is chosen as the victim of a deadlock. The other owners get its
+ * locks once it releases them.
  */
 export class Deadlock extends Outcome {
   override readonly name = 'Deadlock'
 
   constructor(what: string, members: number) {
-    super(`${what}: gives way, for ${members} wait for one another. Catch Deadlock, release what it has, begin again.`)
+    super(`${what}: victim of a deadlock of ${members} owners. Catch Deadlock, release all locks and retry.`)
   }
 }

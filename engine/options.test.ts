@@ -52,8 +52,8 @@ describe('options that nobody reads', () => {
     ],
     [{ lit: 2 }, 'Kettle has no option "lit". Did you mean "litres"? It takes name, litres, whistles.'],
     [{ name: 'blue', colour: 'blue' }, 'Kettle "blue" has no option "colour". It takes name, litres, whistles.'],
-    [undefined, 'Kettle: undefined is no object of options: expected name, litres, whistles.'],
-    ['blue', 'Kettle: "blue" (text) is no object of options: expected name, litres, whistles.'],
+    [undefined, 'Kettle: undefined is not an options object: expected name, litres, whistles.'],
+    ['blue', 'Kettle: "blue" (text) is not an options object: expected name, litres, whistles.'],
   ])('are refused, with the name that was meant: %o', (given, message) => {
     expect(check(given)).toThrow(new SimulationError(message))
   })

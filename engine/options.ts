@@ -4,19 +4,19 @@ import { nearest } from './nearest.ts'
 /** All keys of a type, those of each member of a union included. */
 type KeyOf<T> = T extends unknown ? keyof T & string : never
 
-/** The names of all options of a type: the compiler asks for each of them, and takes no other. */
+/** The names of all options of a type: the compiler requires each of them and accepts no others. */
 export type OptionNames<T extends object> = Readonly<Record<KeyOf<T>, true>>
 
 /**
- * Refuses options that nobody reads, such as a misspelt one, and what is no object of options at all. To be asked before the
- * options are read.
- * @param owner what takes the options, such as `Store`; their `name` is put behind it
+ * Rejects unknown options, such as a misspelt one, and anything that is not an options object. Call it before reading
+ * the options.
+ * @param owner what takes the options, such as `Store`; their `name` is appended
  * @returns the options
  * @throws SimulationError such as `Store "mail" has no option "capcity". Did you mean "capacity"? It takes name, capacity, order.`
  */
 export function checkOptions<T extends object>(owner: string, given: T, known: OptionNames<T>): T {
   if (typeof given !== 'object' || given === null) {
-    throw new SimulationError(`${owner}: ${shown(given)} is no object of options: expected ${listed(known)}.`)
+    throw new SimulationError(`${owner}: ${shown(given)} is not an options object: expected ${listed(known)}.`)
   }
   // An option that is undefined is not given.
   for (const option in given) if (!(option in known) && given[option] !== undefined) refuse(owner, given, option, known)

@@ -4,7 +4,7 @@ import { type Change, Schedule } from './resource/schedule.ts'
 
 /** Options of a ramp. */
 export interface RampOptions {
-  /** Begins again after so many seconds, at least the time of the last point. Default: never, and the last rate lasts. */
+  /** Period of repetition, seconds, at least the time of the last point. Default: none; the last rate persists. */
   period?: number
 }
 
@@ -19,7 +19,7 @@ export interface Line {
 }
 
 /**
- * A rate that goes from one point to the next in a straight line, as load tests raise it. Two points at the same time are a jump.
+ * A piecewise-linear rate, like the ramp-up of a load test. Two points at the same time make a step.
  *
  * @example
  * const load = new Ramp([[0, 100], [600, 900]])
@@ -27,15 +27,15 @@ export interface Line {
  * load.between(0, 600) // 300000
  */
 export class Ramp {
-  /** Seconds; Infinity when it does not begin again. */
+  /** Period, seconds; Infinity if the ramp does not repeat. */
   readonly period: number
-  /** What comes in a whole period in the mean; Infinity without one. */
+  /** Expected number of arrivals in one period; Infinity if the ramp does not repeat. */
   readonly aPeriod: number
   private readonly lines: readonly { readonly end: number; readonly slope: number }[]
   /** Which of the lines holds. */
   private readonly places: Schedule
 
-  /** @throws SimulationError unless the times begin with 0 and do not fall, and the rates are finite numbers >= 0 */
+  /** @throws SimulationError unless the times begin with 0 and do not decrease, and the rates are finite numbers >= 0 */
   constructor(points: readonly Change[], given: RampOptions = {}) {
     const { period = Infinity } = checkOptions('Ramp', given, { period: true })
     checkPoints(points)
@@ -53,17 +53,17 @@ export class Ramp {
     this.aPeriod = period === Infinity ? Infinity : this.between(0, period)
   }
 
-  /** The line on which it is from a time on, seconds. */
+  /** The linear segment that applies from a given time on, seconds. */
   lineAt(time: number): Line {
     return { ...this.lines[this.places.at(time)]!, until: this.places.next(time)?.[0] ?? Infinity }
   }
 
-  /** The rate at a time, seconds; behind a jump at that very time. */
+  /** The rate at a time, seconds; at a step, the rate after it. */
   at(time: number): number {
     return rateOn(this.lineAt(time), time)
   }
 
-  /** What comes between two instants in the mean: the rate summed over the time. */
+  /** Expected number of arrivals between two times: the integral of the rate. */
   between(from: number, to: number): number {
     let sum = 0
     for (let time = from; time < to;) {

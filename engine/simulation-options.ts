@@ -5,22 +5,22 @@ import type { EventListKind } from './time/scheduler.ts'
 
 /** Options of a simulation. */
 export interface SimulationOptions {
-  /** Every random stream derives from it and from its own name; any text. */
+  /** Random seed, any string. Each stream is derived from the seed and its own name. */
   seed: string
   /** Clock at the start, seconds; default 0. */
   startTime?: number
   /** Which future event list; they order events identically. Default `ladder`, the fast one. */
   eventList?: EventListKind
-  /** Is told of every event; default: nobody is, which costs nothing. */
+  /** Receives every event. Default: no trace, and no overhead. */
   trace?: Trace
   /**
-   * Mirror the streams, all or those named: the twin of the run without, for averages that vary less (see
-   * `StreamOptions`). Default false.
+   * Use antithetic variates in all streams or the named ones, for variance reduction (see `StreamOptions`). Default
+   * false.
    */
   antithetic?: boolean | readonly string[]
   /**
    * Seed for a random order among events of one instant and class, in place of the order of insertion: a model whose
-   * results change with it depends on an order it does not declare. Uses the reference list. Default: none.
+   * results change with it depends on an order it does not declare. Uses the heap event list. Default: none.
    */
   shuffleTies?: string
   /**
@@ -41,7 +41,7 @@ export const simulationOptions: OptionNames<SimulationOptions> = {
   fingerprint: true,
 }
 
-/** Why a run ended: the clock reached `until`, nothing was left to happen, or `stop` was called. */
+/** Why a run ended: the clock reached `until`, no events were pending, or `stop` was called. */
 export type StopReason = 'horizon' | 'empty' | 'stopped'
 
 /** Options of `run`. */

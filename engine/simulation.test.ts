@@ -78,14 +78,14 @@ describe('the clock', () => {
 
   it('refuses delays that are negative, NaN or infinite, and says where', () => {
     expect(() => new Simulation({ seed: 's', startTime: 1.7e9 })).toThrow(
-      'Start at 0, and add a date where times are written',
+      'Start at 0, and add the date when you print times',
     )
     const sim = new Simulation({ seed: 's', startTime: 41.7 })
     expect(() => sim.schedule(-0.3, () => {})).toThrow(
-      'Cannot schedule -0.3 s ahead at t=41.7 s: a delay must be a finite number >= 0. Is a normal law used as a duration?',
+      'Cannot schedule -0.3 s ahead at t=41.7 s: a delay must be a finite number >= 0. Is a normal distribution used as a duration?',
     )
     expect(() => sim.schedule(NaN, () => {})).toThrow(SimulationError)
-    expect(() => sim.schedule(Infinity, () => {})).toThrow(/To wait for ever, wait for a signal/)
+    expect(() => sim.schedule(Infinity, () => {})).toThrow(/To wait forever, wait for a signal/)
   })
 
   it('names the process that asked for a negative delay', () => {
@@ -102,7 +102,7 @@ describe('the clock', () => {
     const sim = new Simulation({ seed: 's' })
     expect(() => sim.run(0)).toThrow('Cannot run until 0 s: the clock is at t=0 s, expected a later time.')
     sim.schedule(1, () => sim.run())
-    expect(() => sim.run()).toThrow(/running already/)
+    expect(() => sim.run()).toThrow(/already running/)
   })
 })
 
@@ -151,7 +151,7 @@ describe('a run that comes to nothing', () => {
     )
     expect(() => again.run()).toThrow(
       'Nothing left to happen at t=0 s, but 1 process waits: only (signal "go"). ' +
-        'Fire what they wait for, or spawn a process that may wait for ever with { daemon: true }.',
+        'Trigger what they wait for, or spawn a process that may wait forever with { daemon: true }.',
     )
   })
 
@@ -183,7 +183,7 @@ describe('a clock that stands still', () => {
     }
     sim.spawn(spinner(), 'spinner')
     expect(() => sim.run()).toThrow(
-      'The clock stands still at t=3 s: 8388608 events have run at this instant. ' +
+      'The clock is stuck at t=3 s: 8388608 events have run at this instant. ' +
         'Process "spinner" ran last: does it wait for 0 s in a loop?',
     )
   })

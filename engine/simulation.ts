@@ -46,12 +46,10 @@ function refuseBody(body: unknown): never {
 
 /** @throws SimulationError, for a run would end at an event without action */
 function refuseAction(action: unknown): never {
-  throw new SimulationError(
-    `sim.schedule, action = ${shown(action)}: expected a function to call when the time has come.`,
-  )
+  throw new SimulationError(`sim.schedule, action = ${shown(action)}: expected a callback function.`)
 }
 
-/** What observes a run. */
+/** A statistics collector. */
 export type Monitor = Tally | TimeWeighted | Counter | Quantiles
 
 /**
@@ -64,11 +62,11 @@ export type Monitor = Tally | TimeWeighted | Counter | Quantiles
  * sim.run() // the clock says 2
  */
 export class Simulation {
-  /** Root of all random streams. */
+  /** The seed of all random streams. */
   readonly seed: string
   /** Events executed so far. */
   executed = 0
-  /** Kernel side: the clock and the pending events. */
+  /** Internal: the clock and the pending events. */
   readonly scheduler: Scheduler
   private readonly events: KeepingEventList
   private readonly sleep: Sleep
@@ -78,39 +76,41 @@ export class Simulation {
   /** Whether all streams are mirrored, or which. */
   private readonly antithetic: boolean | readonly string[]
   /**
-   * What was made by `tally`, `timeWeighted`, `counter` and `quantiles`, resources' own included: for who looks on. Once there are 10 000, those that are
-   * made while a run goes on are left out, so that they do not outlive what they are of.
+   * The statistics created by `tally`, `timeWeighted`, `counter` and `quantiles`, including those of resources; for
+   * observers. Beyond 10 000, those created during a run are omitted, so that they can be garbage-collected.
    */
   readonly monitors: Monitor[] = []
   private readonly warmUps: WarmUps
   /** At how many `inspectable` those go that nobody uses. */
   private sweepAt = 1000
   /**
-   * Resources, stores and the like that were made here, and what carries messages: for who looks on. Of more than a thousand those alone that
-   * somebody uses.
+   * The resources, stores, message carriers and the like created here; for observers. Beyond a thousand, only those in
+   * use are kept.
    */
   readonly inspectable: Inspected[] = []
   readonly carriers: object[] = []
-  /** Who follows the messages between hosts; looked at when a link or a network is made, so that it has to be set before. */
+  /** Observer of the messages between hosts. Set it before creating links or networks, which read it once. */
   messageObserver: MessageObserver | undefined = undefined
   private readonly warmUpEnd: (() => void)[] = []
   private spawned = 0
   private stopping = false
-  /** Whether the run has ended by `pause` and not by itself. */
+  /** Whether the run was ended by `pause`. */
   isPaused = false
   private readonly clockWatch: ClockWatch
   private inRun = false
 
   constructor(options: SimulationOptions) {
     if (options === undefined) {
-      throw new SimulationError("new Simulation(): expected a seed, any text, as in new Simulation({ seed: 'first' }).")
+      throw new SimulationError(
+        "new Simulation(): expected a seed (any string), as in new Simulation({ seed: 'first' }).",
+      )
     }
     const { seed, startTime = 0, eventList = 'ladder' } = checkOptions('Simulation', options, simulationOptions)
     const { trace, antithetic = false, fingerprint = false, shuffleTies } = options
     requireNumber(true, 'Simulation', 'startTime', startTime, 'a number of seconds')
     if (!(Math.abs(startTime) <= LATEST_START)) {
       throw new SimulationError(
-        `startTime = ${startTime}: expected at most ${LATEST_START} s (104 days) from 0, beyond which a clock cannot tell nanoseconds apart. Start at 0, and add a date where times are written.`,
+        `startTime = ${startTime}: expected at most ${LATEST_START} s (104 days) from 0, beyond which the clock loses nanosecond resolution. Start at 0, and add the date when you print times.`,
       )
     }
     this.seed = seed
@@ -139,12 +139,12 @@ export class Simulation {
     return this.events.peekTime()
   }
 
-  /** The process that runs, undefined in a callback. */
+  /** The running process; undefined in a callback. */
   get currentProcess(): Process | undefined {
     return this.scheduler.running as Process | undefined
   }
 
-  /** Hash of the trajectory so far, of the ingredients asked for at construction; empty when none were. */
+  /** Hash of the trajectory so far, over the ingredients chosen at construction; empty if there are none. */
   get fingerprint(): string {
     return this.observation.hash?.hex() ?? ''
   }
@@ -158,18 +158,18 @@ export class Simulation {
     }))
   }
 
-  /** The resource or the process that a process waits for, by its name; undefined where it waits for something else. */
+  /** Name of the resource or process that a process waits for; undefined if it waits for something else. */
   awaitedBy(name: string): { readonly name: string } | undefined {
     return unfinished(this.scheduler).find((process) => process.name === name)?.awaited
   }
 
-  /** Takes the responses of the run into the fingerprint, where they are one of its ingredients. */
+  /** Adds the responses of the run to the fingerprint, if they are one of its ingredients. */
   addResponses(responses: Readonly<Record<string, number | null>>): void {
     this.observation.addResponses(responses)
   }
 
   /**
-   * Has `action` run `delay` seconds from now: the callback style, and the fast path.
+   * Schedules `action` to run `delay` seconds from now: the callback style, and the fast path.
    * @param delay seconds, >= 0 and finite
    * @param order class among the events of that instant, default `Order.normal`
    * @returns a handle for `cancel`
@@ -183,7 +183,7 @@ export class Simulation {
   }
 
   /**
-   * Has `action` run at an absolute time, exactly: sums of delays may be a rounding error off.
+   * Schedules `action` at an exact absolute time, avoiding the rounding errors of summed delays.
    * @param time seconds, >= now and finite
    */
   scheduleAt(time: number, action: Action, order: Order = Order.normal): EventHandle {
@@ -194,8 +194,8 @@ export class Simulation {
   }
 
   /**
-   * Has `action` run when a time-out of `delay` seconds is over: late in that instant, and after whatever took exactly as long
-   * in several steps.
+   * Schedules a time-out: `action` runs late in the instant `delay` seconds from now, after anything that takes exactly
+   * as long, even in several steps.
    */
   timeOut(delay: number, action: Action): EventHandle {
     this.scheduler.tells()
@@ -203,9 +203,9 @@ export class Simulation {
   }
 
   /**
-   * Until when somebody waits for `delay` seconds from now: who takes exactly as long, in several steps too, comes in time, which is
-   * while `sim.now <= deadline`. It is computed once and kept: `deadline - sim.now` is off by a rounding error.
-   * @param delay seconds, >= 0; Infinity: for ever
+   * The deadline `delay` seconds from now. Work that takes exactly that long, even in several steps, is in time:
+   * `sim.now <= deadline`. Compute it once and keep it: `deadline - sim.now` has a rounding error.
+   * @param delay seconds, >= 0; Infinity: forever
    * @example
    * const deadline = sim.deadline(0.3)
    * sim.timeOutAt(deadline, () => console.log('too late'))
@@ -214,21 +214,21 @@ export class Simulation {
     return this.scheduler.deadline(delay)
   }
 
-  /** The same as `timeOut`, at a time that `deadline` has given. */
+  /** Like `timeOut`, at a time returned by `deadline`. */
   timeOutAt(deadline: number, action: Action): EventHandle {
     return this.scheduleAt(deadline, action, Order.late)
   }
 
   /**
-   * From when on something is over that holds for `delay` seconds from now, such as a time to live: who comes exactly then finds it
-   * over, which is when `sim.now >= expiry`.
+   * The expiry time of something valid for `delay` seconds from now, such as a TTL. It has expired when
+   * `sim.now >= expiry`, which includes exactly that time.
    * @param delay seconds, >= 0; Infinity: never
    */
   expiry(delay: number): number {
     return this.scheduler.expiry(delay)
   }
 
-  /** Takes a pending event back; false when it has run or was cancelled before. */
+  /** Cancels a pending event; false if it has already run or been cancelled. */
   cancel(handle: EventHandle): boolean {
     return this.scheduler.cancel(handle)
   }
@@ -242,7 +242,7 @@ export class Simulation {
   }
 
   /**
-   * Waits until an absolute time, exactly: `yield* sim.until(deadline)`. One that is past is over at once.
+   * Waits until an exact absolute time: `yield* sim.until(deadline)`. A time in the past means no delay.
    * @param time seconds, finite
    */
   until(time: number): Waitable<void> {
@@ -250,8 +250,8 @@ export class Simulation {
   }
 
   /**
-   * Something that happens by itself `duration` seconds from now, whoever waits for it; a `delay` counts from when its
-   * wait begins and serves one waiter.
+   * A timer that fires `duration` seconds from now, for any number of waiters. In contrast, a `delay` counts from the
+   * start of its wait and serves one waiter.
    */
   timer(duration: number): Once
   timer<T>(duration: number, value: T): Once<T>
@@ -279,8 +279,8 @@ export class Simulation {
   }
 
   /**
-   * Starts a process within the current event, for somebody who is told of its end in a later one: quicker than a process that joins
-   * it, and a body that is a single wait takes no process at all.
+   * Starts a process within the current event, and calls a listener in a later event when it ends. This is faster than
+   * joining it, and a body that is a single wait needs no process at all.
    */
   begin<T>(body: ProcessBody<T>, listener: EndListener<T> | undefined): Begun<T> {
     const begun = this.enter(body, listener)
@@ -289,8 +289,8 @@ export class Simulation {
   }
 
   /**
-   * The same for somebody who goes on within the event where the body is over at once: then `done` is true, `value` is what it returned, and the
-   * listener is not told.
+   * Like `begin`, but if the body completes immediately the listener is not called: instead `done` is true and `value`
+   * holds the result.
    */
   enter<T>(body: ProcessBody<T>, listener: EndListener<T> | undefined): Begun<T> {
     if (body instanceof Wait)
@@ -301,17 +301,17 @@ export class Simulation {
     return process
   }
 
-  /** A broadcast that can happen again and again. */
+  /** Creates a signal: a repeatable broadcast. */
   signal<T = void>(name = 'unnamed'): Signal<T> {
     return new Signal<T>(this.scheduler, name)
   }
 
-  /** Something that happens once and is remembered. */
+  /** Creates a one-shot event, like a promise. */
   once<T = void>(name = 'unnamed'): Once<T> {
     return new Once<T>(this.scheduler, `once "${name}"`)
   }
 
-  /** Something to pass that is open or closed. */
+  /** Creates a gate, which blocks processes while it is closed. */
   gate(name = 'unnamed', options: { open?: boolean } = {}): Gate {
     return new Gate(this.scheduler, name, checkOptions('gate', options, { open: true }).open ?? false)
   }
@@ -322,21 +322,22 @@ export class Simulation {
   }
 
   /**
-   * Limits the time that the process that runs takes for what it does next: `using patience = sim.patience(5)`.
-   * What it waits for is given up, service too; to let a server go on for nobody see "Time-outs" in engine/README.md.
+   * Sets a time limit on what the running process does next: `using patience = sim.patience(5)`. On expiry its wait is
+   * cancelled, even in service; to let the server continue (wasted work), see "Time-outs" in engine/README.md.
    * @param duration seconds, >= 0; then `Reneged` is thrown where it waits
    * @throws SimulationError when no process runs
    */
   patience(duration: number): Patience {
     const process = this.currentProcess
-    if (process === undefined) throw new SimulationError('sim.patience(...) is for processes: in a callback, schedule.')
+    if (process === undefined)
+      throw new SimulationError('sim.patience(...) needs a process: in a callback, use schedule.')
     return new Patience(this.scheduler, process, duration)
   }
 
   /**
-   * Ends with the first of the waitables to end, and returns which it was and its value. The others are given up:
-   * requests leave their queues, delays are cancelled, and so is the process of a part that is a generator.
-   * @param waitables each for itself, or a list of any length
+   * Waits for the first of the waitables, and returns its index and value. The others are cancelled: requests leave
+   * their queues, delays are cancelled, and so is the process of a part that is a generator.
+   * @param waitables as separate arguments, or a list of any length
    */
   anyOf<T>(waitables: readonly Waitable<T>[]): Waitable<First<T>>
   anyOf<W extends readonly Waitable<unknown>[]>(...waitables: W): Waitable<First<ValueOf<W[number]>>>
@@ -345,8 +346,8 @@ export class Simulation {
   }
 
   /**
-   * Ends when all have ended, with their values in the order given.
-   * @param waitables each for itself, or a list of any length
+   * Waits for all the waitables, and returns their values in the order given.
+   * @param waitables as separate arguments, or a list of any length
    */
   allOf<T>(waitables: readonly Waitable<T>[]): Waitable<T[]>
   allOf<W extends readonly Waitable<unknown>[]>(...waitables: W): Waitable<{ -readonly [I in keyof W]: ValueOf<W[I]> }>
@@ -354,7 +355,7 @@ export class Simulation {
     return allOf(this.scheduler, listOf(waitables), (body) => this.spawn(body)) as Waitable<never>
   }
 
-  /** The random stream of that name. It depends on the seed and the name alone, not on when it is asked for. */
+  /** The random stream with this name. It depends only on the seed and the name, not on when it is requested. */
   stream(name: string): RandomStream {
     const known = this.streams.get(name)
     if (known !== undefined) return known
@@ -370,7 +371,7 @@ export class Simulation {
     return this.observe(Tally, name)
   }
 
-  /** Kernel side: the waits of those who may give back what they waited for before they have used it. */
+  /** Internal: waiting times of requests whose grant may be undone before it is used. */
   waits(name: string): WaitTally {
     return this.observe(WaitTally, name, this.clock)
   }
@@ -391,11 +392,11 @@ export class Simulation {
   }
 
   /**
-   * Runs until the clock reaches `until`, nothing is left to happen, or `stop` is called. Can be called again to go on.
+   * Runs until the clock reaches `until`, no events are pending, or `stop` is called. Call it again to continue.
    * @param until seconds, > now; default: to the end
    * @returns why it ended; at `horizon` the clock stands at `until`
-   * @throws Stalled when nothing is left to happen while processes still wait
-   * @throws ProcessFailed when a process throws and nobody waits for it
+   * @throws Stalled when no events are pending while processes still wait
+   * @throws ProcessFailed when a process throws and no process has joined it
    */
   run(until = Infinity, options: RunOptions = {}): StopReason {
     const { scheduler } = this
@@ -407,7 +408,7 @@ export class Simulation {
       )
     }
     if (this.inRun)
-      throw new SimulationError('This simulation is running already: schedule, do not call run, from within.')
+      throw new SimulationError('This simulation is already running: inside an event, call schedule, not run.')
     this.inRun = true
     this.stopping = false
     this.isPaused = false
@@ -428,7 +429,7 @@ export class Simulation {
 
   /**
    * Runs until a waitable is over, and returns what it returned or throws what it threw.
-   * @throws SimulationError when nothing is left to happen before
+   * @throws SimulationError if the events run out first
    */
   runUntil<T>(waitable: Waitable<T>): T {
     let outcome: { value: T } | undefined
@@ -442,7 +443,7 @@ export class Simulation {
     this.spawn(observer(), { daemon: true })
     this.run()
     if (outcome === undefined)
-      throw new SimulationError(`Nothing is left to happen at t=${this.now} s, before what was waited for.`)
+      throw new SimulationError(`Nothing is left to happen at t=${this.now} s, but the awaited event has not occurred.`)
     return outcome.value
   }
 
@@ -452,20 +453,20 @@ export class Simulation {
     this.isPaused = false
   }
 
-  /** For who looks on: ends the run after the current event, to go on with it later. `isPaused` is then true, unless the model has ended by itself in that event. */
+  /** For observers: pauses the run after the current event. `isPaused` is then true, unless the model stopped the run in that event. */
   pause(): void {
     this.stopping = true
     this.isPaused = true
   }
 
-  /** Whether `stop` was called within the current event: a trace that stops a run to go on later must not take the model's end for its own. */
+  /** Whether `stop` was called in the current event: lets a trace tell the model's stop from its own pause. */
   get ends(): boolean {
     return this.stopping
   }
 
   /**
-   * A look around at the end of a run: servers that processes took with them when they ended, servers in use though
-   * nothing is left to happen, and waits that statistics miss because customers still wait.
+   * Checks the state at the end of a run: servers leaked by finished processes, servers in use although no events are
+   * pending, and waits that are missing from the statistics because they are unfinished.
    */
   inspect(): ClosingReport {
     const report: ClosingReport = { leaks: [], stuck: [], censored: [] }
@@ -473,7 +474,7 @@ export class Simulation {
     return report
   }
 
-  /** Kernel side: a resource wants to be looked at by `inspect`. */
+  /** Internal: registers a resource for `inspect`. */
   inspected(each: Inspected): void {
     const { inspectable } = this
     each.isListed = true
@@ -489,21 +490,21 @@ export class Simulation {
     this.sweepAt = Math.max(1000, 2 * used)
   }
 
-  /** Ends warm-up: integrals, tallies and counters start anew, levels stay. */
+  /** Ends the warm-up: integrals, tallies and counters are reset, levels are kept. */
   endWarmUp(): void {
     this.warmUps.end()
     for (const monitor of this.monitors) monitor.reset()
     for (const callback of this.warmUpEnd) callback()
   }
 
-  /** Has `callback` run at the end of warm-up: for statistics that a model keeps itself. */
+  /** Calls `callback` at the end of warm-up, for statistics that a model keeps itself. */
   onWarmUpEnd(callback: () => void): void {
     this.warmUpEnd.push(callback)
   }
 
   /**
-   * Has `look` called every few thousand events, between two of them, always after the same ones: for who wants to know how far a run has come.
-   * It must change nothing; what it throws ends the run. To be called before the run.
+   * Calls `look` between events, every few thousand and always after the same ones, to report progress. It must not
+   * change the simulation; if it throws, the run ends. Register it before the run.
    */
   lookOn(look: () => void): void {
     this.clockWatch.lookOn(look)

@@ -3,12 +3,12 @@ import { moments } from './moments.ts'
 
 /** A mean over pairs of runs of which one mirrors the random numbers of the other. */
 export interface AntitheticMean extends MeanInterval {
-  /** Variance of the mean of as many independent runs over that of the pairs; below 1 the mirroring did harm. */
+  /** Variance reduction factor relative to as many independent runs; below 1, antithetic pairs did harm. */
   readonly varianceReduction: number
 }
 
 /**
- * Mean of antithetic pairs: the average of a pair is one independent number, and `count` is the number of pairs.
+ * Mean of antithetic pairs: the average of a pair is one independent observation, and `count` is the number of pairs.
  * @param plain Response of each run, finite; `mirrored` that of the run with 1 - u for each of its random numbers u.
  * @throws RangeError when the lengths differ.
  * @source Law, Simulation Modeling and Analysis, section 11.3.

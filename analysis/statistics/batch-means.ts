@@ -10,7 +10,7 @@ const testLevel = 0.1
 
 /** The mean of one long run with its interval from batches. */
 export interface BatchMeans extends MeanInterval {
-  /** Mean of each batch, in the order of time; `count` is their number. */
+  /** Mean of each batch, in time order; `count` is their number. */
   readonly means: readonly number[]
   /** Observations in a batch. */
   readonly size: number
@@ -20,7 +20,7 @@ export interface BatchMeans extends MeanInterval {
  * Non-overlapping batch means: the mean of dependent observations with Student's interval over the means of `batches`
  * successive batches, at least 3. What does not fill a batch is left out at the front, where a start-up effect would be.
  * The interval is honest only where the batches are independent: see `longRunInterval`.
- * @param values Observations of one run in the order of time.
+ * @param values Observations of one run in time order.
  * @throws RangeError when there are fewer values than batches.
  * @source Law, Simulation Modeling and Analysis, section 9.5.3.
  */
@@ -59,17 +59,17 @@ export function isAutocorrelated(values: readonly number[]): boolean {
   return lagStatistic(values) > normalQuantile(1 - testLevel)
 }
 
-/** What one long run says of its mean. */
+/** The batch-means estimate from one long run. */
 export interface LongRun extends BatchMeans {
   /** The batches are dependent: there is no interval, and the run must be longer. */
   readonly autocorrelated: boolean
 }
 
 /**
- * The mean of one long run with an interval from 32 batches, or without one: when the batches fail the test of their
- * independence, `halfWidth` is NaN, for an interval would be too narrow. Lengthen the run then; with the number of
- * batches kept, each becomes longer and depends less on the one before.
- * @param values Observations of one run in the order of time, the warm-up deleted, at least 64.
+ * The mean of one long run with an interval from 32 batches, by the method of batch means. If the batches fail the
+ * independence test, `halfWidth` is NaN, because the interval would be too narrow. Then lengthen the run: the batches
+ * become longer and less correlated.
+ * @param values Observations of one run in time order, the warm-up deleted, at least 64.
  */
 export function longRunInterval(values: readonly number[], confidence: number): LongRun {
   const batches = batchMeans(values, usualBatches, confidence)

@@ -3,7 +3,7 @@ import { moments } from './moments.ts'
 import { studentQuantile } from './student-quantile.ts'
 import { requireConfidence } from './require.ts'
 
-/** Something of each run whose expectation is known, such as the mean of the service times that were drawn. */
+/** A control variate: a per-run value with known expectation, such as the mean of the sampled service times. */
 export interface Control {
   /** One finite number from each replication. */
   readonly values: readonly number[]
@@ -11,19 +11,19 @@ export interface Control {
   readonly expected: number
 }
 
-/** A mean that is corrected by how far the controls of its runs were from their expectations. */
+/** A mean corrected by control variates. */
 export interface ControlledMean extends MeanInterval {
   /** Weight of each control, by least squares. */
   readonly weights: readonly number[]
-  /** Variance of the plain mean over that of the controlled one. */
+  /** Variance reduction factor: the variance of the plain mean divided by that of the controlled one. */
   readonly varianceReduction: number
 }
 
 /**
- * Mean of responses with the part that known inputs explain taken out: the intercept of a regression of the responses
- * on the controls, each less its expectation, with the interval of that regression.
+ * Control-variate estimate of a mean: the intercept of a regression of the responses
+ * on the controls, each centred at its expectation, with the interval of that regression.
  * @param values One finite number from each replication, at least three more than there are controls.
- * @throws RangeError for too few replications, a control of another length, or controls that depend on one another.
+ * @throws RangeError for too few replications, a control of a different length, or collinear controls.
  * @source Lavenberg and Welch, A perspective on the use of control variables, Management Science 27 (1981).
  */
 export function controlledMean(

@@ -1,7 +1,7 @@
 /**
- * Probabilities adjusted for their number by Holm's method, in the order given: rejecting those below alpha keeps the
- * probability of any false rejection below alpha, whatever the dependence between the tests. A NaN (no test) stays.
- * @param values Probabilities from 0 to 1.
+ * Holm-adjusted p-values for multiple comparisons, in the order given: rejecting those below alpha keeps the
+ * family-wise error rate below alpha, whatever the dependence between the tests. A NaN (no test) stays.
+ * @param values The p-values, from 0 to 1.
  * @source Holm, A simple sequentially rejective multiple test procedure, Scandinavian Journal of Statistics 6 (1979).
  */
 export function holm(values: readonly number[]): number[] {

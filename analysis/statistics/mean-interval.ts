@@ -11,14 +11,14 @@ export interface MeanInterval {
   readonly count: number
   /** NaN without replications. */
   readonly mean: number
-  /** Half of the width of the interval, >= 0; NaN below `fewestForInterval` replications. */
+  /** Half-width of the confidence interval, >= 0; NaN below `fewestForInterval` replications. */
   readonly halfWidth: number
 }
 
 /**
  * Mean of independent replications and the half-width of its Student t interval, t * S / sqrt(n). Equal values give a
- * half-width of 0. The values must be one number from each replication: observations inside one run depend on one
- * another, and their interval would be far too narrow.
+ * half-width of 0. The values must be one number from each replication: observations inside one run are
+ * correlated, and their interval would be far too narrow.
  * @param values One finite number from each replication.
  * @param confidence Above 0 and below 1.
  * @throws RangeError when the confidence is outside that range.

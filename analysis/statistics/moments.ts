@@ -8,7 +8,7 @@ export interface Moments {
 }
 
 /**
- * Moments in one pass without cancellation, however large the mean is against the spread.
+ * Moments in one pass without cancellation, however large the mean is relative to the spread.
  * @source Welford, Note on a method for calculating corrected sums of squares and products, Technometrics 4 (1962).
  */
 export function moments(values: Iterable<number>): Moments {

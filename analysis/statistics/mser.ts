@@ -1,21 +1,21 @@
-/** Where a warm-up should end, by the rule of the smallest marginal standard error. */
+/** The warm-up truncation point found by the marginal standard error rule (MSER). */
 export interface Truncation {
   /** Observations to delete from the start, a multiple of the batch size. */
   readonly cut: number
-  /** Mean of what is left, of whole batches. */
+  /** Mean of the remaining whole batches. */
   readonly mean: number
-  /** The rule wanted as much as it may have: the series is too short to tell where the warm-up ends. */
+  /** The truncation point is at its upper limit: the series is too short to tell where the warm-up ends. */
   readonly short: boolean
   /** The criterion for each number of deleted batches, from 0. */
   readonly criterion: readonly number[]
 }
 
 /**
- * MSER: deletes that start of a series whose deletion makes the standard error of the remaining mean smallest, looking
- * at means of `batch` successive values, and deleting less than `share` of them. The smallest deletion wins a tie.
- * @param values A series in the order of time, best the average over replications; at least 4 batches of it.
- * @param batch Values in a batch, 5 unless given (MSER-5).
- * @param share Above 0 and at most 0.5, the largest part that the criterion can be trusted for.
+ * MSER: finds the truncation point that minimises the standard error of the remaining mean. It works on means of
+ * `batch` successive values, and deletes less than `share` of them. The smallest deletion wins a tie.
+ * @param values A series in time order, ideally the average over replications; at least 4 batches of it.
+ * @param batch Batch size, default 5 (MSER-5).
+ * @param share Above 0 and at most 0.5, the largest fraction for which the criterion is reliable.
  * @throws RangeError for a shorter series.
  * @source White, An effective truncation heuristic for bias reduction in simulation output, Simulation 69 (1997);
  *   batches of 5: White, Cobb and Spratt, A comparison of five steady-state truncation heuristics, WSC 2000.

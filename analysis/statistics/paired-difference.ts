@@ -6,9 +6,9 @@ import { studentTail } from './student-tail.ts'
 export interface PairedDifference extends MeanInterval {
   /** Correlation of the pairs, from -1 to 1; NaN when one side has no spread. Below 0, common numbers did harm. */
   readonly correlation: number
-  /** Variance that independent runs would have over that of the pairs: how many times more runs they would need. */
+  /** Variance reduction factor: the variance with independent runs divided by that of the pairs. */
   readonly varianceReduction: number
-  /** Two-sided probability of so large a difference if there were none; NaN under three pairs. */
+  /** Two-sided p-value for a difference of 0; NaN with fewer than three pairs. */
   readonly p: number
 }
 

@@ -6,7 +6,7 @@ import { requireConfidence } from './require.ts'
 /** A probability with its interval. */
 export interface Proportion {
   readonly count: number
-  /** NaN when nothing was tried. */
+  /** NaN without trials. */
   readonly estimate: number
   /** From 0 to 1. */
   readonly low: number
@@ -14,9 +14,9 @@ export interface Proportion {
 }
 
 /**
- * Wilson's interval for a probability, sound even where it never or always happened. The trials must be independent:
+ * Wilson's interval for a probability, valid even with no or only successes. The trials must be independent:
  * one from each replication, not the customers of one run.
- * @param happened How often, an integer from 0 to `trials`.
+ * @param happened Number of successes, an integer from 0 to `trials`.
  * @param confidence Above 0 and below 1.
  * @source Wilson, Probable inference, Journal of the American Statistical Association 22 (1927).
  */

@@ -4,8 +4,8 @@ import { studentQuantile } from './student-quantile.ts'
 import { requireConfidence } from './require.ts'
 
 /**
- * Total of one quantity over the total of another, over replications, with its interval. Unlike the mean of the ratios
- * of the runs it gives a run the weight of what happened in it. NaN when the second total is 0.
+ * Ratio estimator: the ratio of two totals over replications, with its confidence interval. Unlike the mean of the
+ * per-run ratios, it weights each run by its denominator. NaN when the second total is 0.
  * @param over One finite number from each replication, such as failed calls; `under` such as calls made.
  * @throws RangeError when the lengths differ.
  * @source Cochran, Sampling Techniques (3rd ed. 1977), section 6.4: variance of y - R x over n times the squared mean of x.

@@ -28,13 +28,13 @@ export interface QuantileRanks {
   /** Ranks counted from 1. */
   readonly low: number
   readonly high: number
-  /** Probability that the quantile lies between them, at least the one asked for. */
+  /** Probability that the quantile lies between them, at least the requested confidence. */
   readonly coverage: number
 }
 
 /**
- * Ranks between which the quantile lies with at least the confidence asked for, each tail getting at most half of the
- * rest; undefined when there are too few values. Only for independent values, one from each replication.
+ * Ranks of the order statistics that form a distribution-free confidence interval for a quantile, with equal tail
+ * bounds; undefined when there are too few values. Only for independent values, one from each replication.
  * @source David and Nagaraja, Order Statistics (3rd ed. 2003), section 7.1: P(X(r) <= quantile) is a binomial tail.
  */
 export function quantileRanks(count: number, p: number, confidence: number): QuantileRanks | undefined {

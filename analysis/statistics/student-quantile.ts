@@ -8,8 +8,8 @@ import { studentTail } from './student-tail.ts'
 const manyDegrees = 100_000
 
 /**
- * Quantile of Student's t law, absolute error below 1e-9 for probabilities of use in an interval. The same bits on
- * every machine: no `Math.pow`, `Math.log` or `Math.exp`.
+ * Quantile of Student's t distribution, absolute error below 1e-9 for probabilities of use in an interval. The same
+ * bits on every machine: no `Math.pow`, `Math.log` or `Math.exp`.
  * @param p Probability, above 0 and below 1; NaN outside.
  * @param degrees Degrees of freedom, above 0; NaN otherwise. `Infinity` gives the normal quantile.
  * @source Abramowitz & Stegun 26.7.1 and 26.5.27: P(T > t) = I_x(degrees / 2, 1 / 2) / 2 with

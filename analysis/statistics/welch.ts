@@ -5,8 +5,8 @@ import { average } from './moments.ts'
 type Gap = number | null
 
 /**
- * Average over replications at each place of their series; NaN where none has a value.
- * @param series One series a replication, of one length.
+ * Ensemble average over replications at each index of their series; NaN where none has a value.
+ * @param series One series per replication, all of equal length.
  */
 export function ensembleMean(series: readonly (readonly Gap[])[]): number[] {
   const length = Math.max(0, largest(series.map((one) => one.length)))
@@ -18,7 +18,7 @@ export function ensembleMean(series: readonly (readonly Gap[])[]): number[] {
 
 /**
  * Moving average for a Welch plot: over `window` values to either side, over fewer near the start (i of them to either
- * side of place i), and none for the last `window` places. Missing values are left out.
+ * side of index i), and none for the last `window` indices. Missing values are left out.
  * @source Welch, The statistical analysis of simulation results (1983); Law, Simulation Modeling and Analysis, section 9.5.1.
  */
 export function movingAverage(values: readonly number[], window: number): number[] {

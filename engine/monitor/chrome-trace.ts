@@ -27,7 +27,7 @@ export class ChromeTrace implements Trace {
   private lastTrack = CALLBACKS
 
   /**
-   * @param write takes the next piece of the text
+   * @param write receives the next chunk of output
    * @param title name of the group of tracks
    */
   constructor(write: (text: string) => void, title = 'simulation') {
@@ -53,7 +53,7 @@ export class ChromeTrace implements Trace {
   }
 
   /**
-   * Draws the waits that last and completes the text. Call it once, after the run.
+   * Closes the slices of unfinished waits and completes the output. Call it once, after the run.
    * @param time where the run ended, seconds
    */
   close(time: number): void {

@@ -34,7 +34,7 @@ export class Counter {
     return this.total / (this.clock.now - this.since)
   }
 
-  /** Forgets the occurrences; the rate is measured from now on. */
+  /** Resets the count; the rate is measured from now on. */
   reset(): void {
     this.total = 0
     this.since = this.clock.now

@@ -6,9 +6,9 @@ const HIGH = words[1] === 0 ? 0 : 1
 const LOW = 1 - HIGH
 
 /**
- * What a fingerprint is made of: the time of each event; its place in the order of scheduling; its label, as in a trace;
- * every number drawn from the streams; the responses of the run. Each tells more kinds of change apart: times alone stay
- * the same when events that do nothing are added at instants of others, or are scheduled in another order.
+ * What a fingerprint hashes: the time of each event, its sequence number, its label (as in a trace), every random
+ * number drawn, the responses of the run. More ingredients detect more kinds of change: times alone do not detect no-op
+ * events added at existing instants, or a different scheduling order.
  */
 export type Ingredient = 'time' | 'order' | 'label' | 'draws' | 'responses'
 
@@ -16,9 +16,9 @@ export type Ingredient = 'time' | 'order' | 'label' | 'draws' | 'responses'
 export const usualIngredients: readonly Ingredient[] = ['time', 'order']
 
 /**
- * A 64-bit running hash of a trajectory: equal fingerprints mean (but for chance, 2^-64) that the same events happened
- * at the same times, to the last bit, in the same order. Integer arithmetic on the bits of the numbers only, so the
- * same on every machine. Not cryptographic: it guards against accidents.
+ * A 64-bit running hash of a trajectory: equal fingerprints mean (barring a collision, probability 2^-64) that the same
+ * events happened at the same times, to the last bit, in the same order. Integer arithmetic on the bits of the numbers
+ * only, so the same on every machine. Not cryptographic: it guards against accidents.
  *
  * Two lanes of 32 bits, each multiplied by an odd constant and rotated for every word of input, and crossed at every
  * event so that neither lane can cancel alone.
@@ -27,9 +27,9 @@ export class Fingerprint {
   private readonly lanes = new Int32Array([0x243f6a88, 0x85a308d3])
 
   /**
-   * Takes one event.
+   * Adds one event to the hash.
    * @param time simulated time in seconds; -0 counts as 0.
-   * @param tag an integer that tells events of one time apart; only its lowest 32 bits count.
+   * @param tag an integer that distinguishes simultaneous events; only its lowest 32 bits count.
    */
   add(time: number, tag: number): void {
     buffer[0] = time + 0
@@ -42,13 +42,13 @@ export class Fingerprint {
     lanes[1] = b ^ (b >>> 15)
   }
 
-  /** Takes any number, such as a response. NaN, whose bits JavaScript leaves open, counts as one value. */
+  /** Adds a number, such as a response. All NaNs hash alike, since JavaScript does not specify their bits. */
   addNumber(x: number): void {
     if (x === x) this.add(x, 0)
     else this.add(0, 0x7ff80000)
   }
 
-  /** Takes a text, such as the label of an event. */
+  /** Adds a string, such as the label of an event. */
   addText(text: string): void {
     for (let i = 0; i < text.length; i++) this.add(0, text.charCodeAt(i))
     // The length keeps "a" then "b" apart from "ab".

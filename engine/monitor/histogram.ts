@@ -8,7 +8,7 @@ export type HistogramShape =
 
 /**
  * Counts of observations per bin, or sums of their weights; bin i holds edges[i] <= x < edges[i + 1], and what lies
- * outside is counted in `below` and `above`. `reset()`, which belongs at the end of the warm-up, sets every count to
+ * outside is counted in `below` and `above`. `reset()`, to be called at the end of the warm-up, sets every count to
  * 0: `sim.onWarmUpEnd(() => histogram.reset())`.
  */
 export class Histogram {
@@ -40,7 +40,7 @@ export class Histogram {
   }
 
   /**
-   * Takes one observation.
+   * Records one observation.
    * @param weight what it adds to its bin, >= 0; default 1
    * @throws RangeError when x is NaN, or the weight negative or not finite
    */
@@ -59,7 +59,7 @@ export class Histogram {
     } else throw new RangeError(`Histogram "${this.name}": record(NaN): expected a number.`)
   }
 
-  /** Counts of the bins, or sums of weights, in order of the edges (a copy). */
+  /** Counts (or sums of weights) of the bins, in order of the edges (a copy). */
   get counts(): number[] {
     return [...this.inBins]
   }
@@ -74,7 +74,7 @@ export class Histogram {
     return this.overflow
   }
 
-  /** All observations, or the sum of their weights, those outside the edges included. */
+  /** Number of observations (or the sum of their weights), including those outside the edges. */
   get count(): number {
     return this.inBins.reduce((sum, count) => sum + count, this.underflow + this.overflow)
   }

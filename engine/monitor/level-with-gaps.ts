@@ -2,10 +2,9 @@ import type { Clock } from './clock.ts'
 import { WeightedTally } from './weighted-tally.ts'
 
 /**
- * A level that at times is not defined, such as the signal of a station that is out of range or the load of a host that
- * is down, and its statistics over the time in which it is. A level that always has a value is a `TimeWeighted`, which
- * costs less and refuses NaN. `reset()`, which belongs at the end of the warm-up, keeps the level:
- * `sim.onWarmUpEnd(() => level.reset())`.
+ * Time-weighted statistics of a level that is sometimes undefined, such as the load of a host that is down; the gaps
+ * are excluded. For a level that always has a value use `TimeWeighted`, which is cheaper and rejects NaN. `reset()`
+ * keeps the level; call it at the end of the warm-up: `sim.onWarmUpEnd(() => level.reset())`.
  *
  * @example
  * const signal = new LevelWithGaps('signal', sim, -60)
@@ -40,15 +39,14 @@ export class LevelWithGaps {
     this.changedAt = this.clock.now
   }
 
-  /** Average level over the time in which it had a value; NaN while that is none. */
+  /** Time-average level, excluding gaps; NaN if the level has never been defined. */
   get mean(): number {
     return this.spans.mean
   }
 
   /**
-   * The levels so far, the present one included, each weighed by the time it lasted, seconds; `weight` is the time in
-   * which there was a level. Its `variance` is that of the level over time; its `unbiasedVariance` takes every call of
-   * `set` for an observation of its own.
+   * The levels so far, including the current one, each weighted by its duration in seconds; `weight` is the total time
+   * outside gaps. `variance` is the variance over time; `unbiasedVariance` treats each `set` as one observation.
    */
   get spans(): WeightedTally {
     const spans = this.ended.copy()
@@ -56,7 +54,7 @@ export class LevelWithGaps {
     return spans
   }
 
-  /** Starts the statistics afresh at the current time, keeping the level. */
+  /** Restarts the statistics at the current time, keeping the level. */
   reset(): void {
     this.ended.reset()
     this.changedAt = this.clock.now

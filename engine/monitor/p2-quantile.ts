@@ -1,8 +1,8 @@
 import { requireNumber, shown } from '../errors.ts'
 /**
- * One quantile in constant memory, fifteen numbers whatever the range: for a statistic that there are thousands of, one
- * a host say. An estimate without a bound on its error, and far off on a few dozen observations; `Quantiles` knows all
- * quantiles at once to a stated precision.
+ * Estimates one quantile in constant memory (fifteen numbers), for statistics kept by the thousand, such as one per
+ * host. The error is unbounded, and large for a few dozen observations; `Quantiles` gives all quantiles to a stated
+ * precision.
  * @source Jain and Chlamtac, The P2 algorithm for dynamic calculation of quantiles and histograms without storing
  *   observations, Communications of the ACM 28 (1985).
  *
@@ -33,7 +33,7 @@ export class P2Quantile {
     this.fractions = Float64Array.of(0, p / 2, p, (1 + p) / 2, 1)
   }
 
-  /** Takes one observation. @throws RangeError unless x is finite. */
+  /** Records one observation. @throws RangeError unless x is finite. */
   record(x: number): void {
     if (x - x !== 0 || typeof x !== 'number')
       throw new RangeError(`P2 quantile "${this.name}": record(${shown(x)}): expected a finite number.`)
@@ -69,7 +69,7 @@ export class P2Quantile {
     return this.total < 5 ? [] : [...this.heights]
   }
 
-  /** Forgets every observation. */
+  /** Discards all observations. */
   reset(): void {
     this.total = 0
     for (let i = 0; i < 5; i++) this.ranks[i] = i + 1

@@ -83,7 +83,7 @@ describe('quantiles', () => {
       }),
       { seed: 1, numRuns: 100 },
     )
-    expect(() => quantilesOf([1]).merge(quantilesOf([1], 2))).toThrow('expected equal numbers')
+    expect(() => quantilesOf([1]).merge(quantilesOf([1], 2))).toThrow('expected the same precision')
   })
 
   it('show their buckets: ascending, disjoint, with every observation counted', () => {

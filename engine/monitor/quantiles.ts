@@ -24,9 +24,9 @@ export interface Bucket {
  * Quantiles of observations without storing them: values are counted in buckets of equal width inside each octave
  * [2^k, 2^(k+1)), as an HDR histogram does, but directly on the bits of the double, so that there is no unit to choose,
  * no range to overflow, and the same result on every machine. A quantile is off by at most 10^-significantDigits,
- * relative to the observation of that rank; zeros and the extremes are exact. Numbers below 0, such as the lateness of who is
- * early, are counted by their size in buckets of their own. `reset()`, which the end of the warm-up
- * calls, forgets every observation.
+ * relative to the observation of that rank; zeros and the extremes are exact. Numbers below 0, such as the lateness of
+ * an early job, are counted by magnitude in separate buckets. `reset()`, which the end of the warm-up
+ * calls, discards all observations.
  *
  * Memory grows with the range seen: 4 KB per octave at 3 digits, 512 KB at 5. Below 2.2e-308, where doubles themselves lose digits,
  * the bound does not hold.
@@ -61,7 +61,7 @@ export class Quantiles {
     this.shift = MANTISSA_BITS_IN_HIGH_WORD - (BUCKET_BITS[digits] as number)
   }
 
-  /** Takes one observation. @throws RangeError unless x is finite. */
+  /** Records one observation. @throws RangeError unless x is finite. */
   record(x: number): void {
     if (!(x >= 0 && Number.isFinite(x))) return this.recordNegative(x)
     this.total++
@@ -142,8 +142,8 @@ export class Quantiles {
   merge(other: Quantiles): void {
     if (other.significantDigits !== this.significantDigits) {
       throw new RangeError(
-        `Quantiles "${this.name}" with ${this.significantDigits} significant digits cannot take in "${other.name}" ` +
-          `with ${other.significantDigits}: expected equal numbers.`,
+        `Quantiles "${this.name}" with ${this.significantDigits} significant digits cannot merge "${other.name}" ` +
+          `with ${other.significantDigits}: expected the same precision.`,
       )
     }
     if (other.negative !== undefined) {
@@ -163,7 +163,7 @@ export class Quantiles {
     this.highest = Math.max(this.highest, other.highest)
   }
 
-  /** Forgets every observation; the memory is kept for the next ones. */
+  /** Discards all observations; the memory is kept for the next ones. */
   reset(): void {
     this.counts.fill(0)
     this.negative?.reset()

@@ -1,7 +1,7 @@
 import { shown } from '../errors.ts'
 /**
  * Statistics over observations (waits, sizes): count, mean, variance and extremes in one pass, without storing them.
- * `reset()`, which the end of the warm-up calls, forgets every observation.
+ * `reset()`, which the end of the warm-up calls, discards all observations.
  * @source Welford, Note on a method for calculating corrected sums of squares and products, Technometrics 4 (1962).
  */
 export class Tally {
@@ -18,7 +18,7 @@ export class Tally {
   }
 
   /**
-   * Takes one observation.
+   * Records one observation.
    * @throws RangeError unless x is finite: one NaN would silently poison every statistic.
    */
   record(x: number): void {
@@ -85,7 +85,7 @@ export class Tally {
     return this.summed
   }
 
-  /** An independent tally of the same observations. */
+  /** An independent copy of this tally. */
   copy(): Tally {
     const copy = new Tally(this.name)
     copy.total = this.total
@@ -97,7 +97,7 @@ export class Tally {
     return copy
   }
 
-  /** Forgets every observation. */
+  /** Discards all observations. */
   reset(): void {
     this.total = 0
     this.average = 0

@@ -2,9 +2,9 @@ import { shown } from '../errors.ts'
 import type { Clock } from './clock.ts'
 
 /**
- * A level that changes by steps at instants of simulated time (queue length, busy servers) and its average over time.
- * `reset()`, which the end of the warm-up calls, starts the average and the extremes afresh and keeps the level:
- * the customers in the queue are still there.
+ * Time-weighted statistics of a piecewise-constant level, such as a queue length or the number of busy servers.
+ * `reset()`, called at the end of the warm-up, restarts the average and the extremes but keeps the level: the customers
+ * in the queue are still there.
  */
 export class TimeWeighted {
   readonly name: string
@@ -44,7 +44,7 @@ export class TimeWeighted {
     if (x > this.highest) this.highest = x
   }
 
-  /** Has `callback` run after each change of the level. A level that nobody watches pays nothing. */
+  /** Calls `callback` after each change of the level. An unwatched level has no overhead. */
   watch(callback: () => void): void {
     const { set } = this
     this.set = (x) => {
@@ -53,7 +53,7 @@ export class TimeWeighted {
     }
   }
 
-  /** The level falls to x and is what it was before within this instant. */
+  /** Records a dip of zero duration: the level falls to x and returns within this instant. */
   dip(x: number): void {
     if (this.clock.now !== this.changedAt) this.advance()
     if (x < this.lowest) this.lowest = x
@@ -75,12 +75,12 @@ export class TimeWeighted {
     return this.integral / (this.clock.now - this.since)
   }
 
-  /** Level times time in seconds, summed from the last reset to now. */
+  /** Integral of the level over time in seconds, from the last reset to now. */
   get integral(): number {
     return this.area + this.current * (this.clock.now - this.changedAt)
   }
 
-  /** The same from the construction on, whatever was reset: for what a model decides by it, which must not depend on who observes. */
+  /** Integral of the level since construction, ignoring resets: for model decisions, which must not depend on warm-up. */
   get lifetimeIntegral(): number {
     return this.earlier + this.integral
   }
@@ -95,7 +95,7 @@ export class TimeWeighted {
     return this.highest
   }
 
-  /** Starts average and extremes afresh at the current time, keeping the level. */
+  /** Restarts the average and the extremes at the current time, keeping the level. */
   reset(): void {
     this.earlier = this.lifetimeIntegral
     this.since = this.clock.now

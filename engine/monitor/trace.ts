@@ -9,26 +9,26 @@ export interface TracedProcess {
 
 /** One event that has run. */
 export interface TracedEvent {
-  /** Counted from 1: the event that `--until-event` means. */
+  /** Event number, from 1, as used by `--until-event`. */
   readonly number: number
   /** Simulated time, seconds. */
   readonly time: number
   /** Order class among the events of one instant, see `Order`. */
   readonly order: number
-  /** When it was scheduled among all events ever scheduled, the order inside a class; random under `shuffleTies`. */
+  /** Sequence number of scheduling, which orders events within a class; random under `shuffleTies`. */
   readonly sequence: number
-  /** Name of the process that went on, or of the first of several; otherwise the name of the function called. */
+  /** Name of the (first) process resumed; otherwise the name of the callback. */
   readonly label: string
-  /** Processes that went on in this event, in order. Each now waits for something, or is done. */
+  /** Processes resumed in this event, in order. Each is now waiting or done. */
   readonly processes: readonly TracedProcess[]
 }
 
 /**
- * Receives every event of a run, for looking at what happened; a run without trace pays nothing. Any object with this
- * method can be given to a `Simulation`.
+ * Receives every event of a run, for debugging; a run without a trace has no overhead. Any object with this method can
+ * be passed to a `Simulation`.
  */
 export interface Trace {
-  /** Called once an event has run, in order; for an event that throws too. */
+  /** Called after each event, in order, even if the event throws. */
   event(event: TracedEvent): void
 }
 
@@ -39,13 +39,13 @@ export interface TraceEntry {
   readonly label: string
 }
 
-/** Keeps the last events in memory: what led up to a failure. */
+/** Keeps the most recent events in memory, to show what led up to a failure. */
 export class RingTrace implements Trace {
   readonly capacity: number
   private readonly kept: TraceEntry[] = []
   private seen = 0
 
-  /** @param capacity most events kept. @throws RangeError unless it is an integer >= 1. */
+  /** @param capacity maximum number of events kept. @throws RangeError unless it is an integer >= 1. */
   constructor(capacity = 1000) {
     if (!(Number.isSafeInteger(capacity) && capacity >= 1)) {
       throw new RangeError(`Ring trace: capacity = ${capacity}: expected an integer >= 1.`)
@@ -57,7 +57,7 @@ export class RingTrace implements Trace {
     this.kept[this.seen++ % this.capacity] = { time, label }
   }
 
-  /** Events seen, those no longer kept included. */
+  /** Number of events seen, including those no longer kept. */
   get total(): number {
     return this.seen
   }
@@ -70,8 +70,8 @@ export class RingTrace implements Trace {
 }
 
 /**
- * Hands every event to a callback as one line of text without line end: time in seconds, number, label, and what each
- * process that went on waits for now.
+ * Passes every event to a callback as one line of text without a newline: time in seconds, number, label, and what each
+ * resumed process now waits for.
  *
  * @example
  * 0.25 #7 customer-3 -> resource "servers"

@@ -1,7 +1,7 @@
 import { shown } from '../errors.ts'
 /**
- * Statistics over observations of which each counts with a weight: a time, a number of bytes, a probability. `reset()`,
- * which belongs at the end of the warm-up, forgets every observation.
+ * Statistics over weighted observations; a weight may be a time, a number of bytes or a probability. `reset()` discards
+ * all observations; call it at the end of the warm-up.
  *
  * @example
  * const size = new WeightedTally('size')
@@ -26,8 +26,8 @@ export class WeightedTally {
   }
 
   /**
-   * Takes one observation.
-   * @param weight >= 0; with weight 0 it counts for `count`, `min` and `max` alone
+   * Records one observation.
+   * @param weight >= 0; with weight 0 it affects only `count`, `min` and `max`
    * @throws RangeError unless both are finite and the weight is not negative
    * @source West, Updating mean and variance estimates: an improved method, Communications of the ACM 22 (1979).
    */
@@ -70,16 +70,16 @@ export class WeightedTally {
   }
 
   /**
-   * Weighted mean of the squared deviations from the mean: the variance of what was seen, which does not change when an
-   * observation is split in two of half the weight. NaN while the weights sum to 0.
+   * Weighted population variance, which does not change when an observation is split into two of half the weight. NaN
+   * while the weights sum to 0.
    */
   get variance(): number {
     return this.weights === 0 ? NaN : this.squares / this.weights
   }
 
   /**
-   * Estimate of the variance of the law the observations were drawn from, where weights say how much each of them is to
-   * be relied on; splitting an observation changes it. NaN unless two observations have a weight.
+   * Unbiased estimate of the variance, treating the weights as reliability weights; splitting an observation changes
+   * it. NaN unless at least two observations have a positive weight.
    * @source Reliability weights: divisor W - sum(w^2) / W, with W the sum of the weights.
    */
   get unbiasedVariance(): number {
@@ -97,12 +97,12 @@ export class WeightedTally {
     return this.total === 0 ? NaN : this.highest
   }
 
-  /** Forgets every observation. */
+  /** Discards all observations. */
   reset(): void {
     Object.assign(this, new WeightedTally(this.name))
   }
 
-  /** An independent tally of the same observations. */
+  /** An independent copy of this tally. */
   copy(): WeightedTally {
     return Object.assign(new WeightedTally(this.name), this)
   }

@@ -19,8 +19,8 @@ export interface Carrier {
   /**
    * Sends a message.
    * @param bytes size on the wire, finite, >= 0
-   * @param onDelivered runs at the time the last byte is at `to`: a function, or an object whose `arrive` runs
-   * @param onDropped told once when the message does not arrive, at the time it is dropped
+   * @param onDelivered called when the last byte reaches `to`: a function, or an object whose `arrive` runs
+   * @param onDropped called once, at the time the message is dropped
    */
   send(from: number, to: number, bytes: number, onDelivered: Action, onDropped?: OnDropped): void
 }

@@ -1,7 +1,7 @@
-/** Is told of the messages of a run: see `Simulation.messageObserver`. */
+/** Observes the messages of a run: see `Simulation.messageObserver`. */
 export interface MessageObserver {
   /**
-   * A message has been taken on or refused, or has arrived: whichever tells first when it is there.
+   * Called when a message is accepted, refused or delivered, as soon as its arrival time is known.
    * @param carrier the link or the latency network that it goes through
    * @param from host that sends it; 0 on a link
    * @param to host that receives it; 1 on a link
@@ -11,5 +11,5 @@ export interface MessageObserver {
   message(carrier: object, from: number, to: number, sentAt: number, arrivesAt: number, fate: MessageFate): void
 }
 
-/** What becomes of a message: `lost` on the way, or `refused` because there is no room, or the link is down. */
+/** What happens to a message: `lost` in transit, or `refused` because the queue is full or the link is down. */
 export type MessageFate = 'arrives' | 'lost' | 'refused'

@@ -125,7 +125,7 @@ describe('a stint', () => {
     sim.begin(new Work(servers, 5).wait, listener)
     sim.schedule(1, () => servers.setCapacity(0))
     expect(() => sim.run()).toThrow(
-      'Resource "servers" at t=1 s takes a server away from a stint: expected a discipline other than preemptive.',
+      'Resource "servers" at t=1 s preempts a Stint: expected a discipline other than preemptive.',
     )
   })
 })

@@ -4,22 +4,22 @@ import type { Simulation } from '../simulation.ts'
 import type { LocalClock } from './local-clock.ts'
 import type { ProcessBody } from './waitable.ts'
 
-/** How a machine asks another for its time. */
+/** Options of a time request from one machine to another. */
 export interface ClockExchange {
-  /** Gives the time that a request is on its way, seconds. */
+  /** Returns the one-way delay of a request, seconds. */
   readonly request: () => number
-  /** Gives the time that an answer is, seconds. */
+  /** Returns the one-way delay of a reply, seconds. */
   readonly answer: () => number
-  /** Least time of either that the machine knows of, seconds. Default 0. */
+  /** Known lower bound on the one-way delay, seconds. Default 0. */
   readonly leastDelay?: number
-  /** Time from a request to its answer at who is asked, seconds. Default 0. */
+  /** Processing time at the server, seconds. Default 0. */
   readonly processing?: number
   /**
-   * Whether the answer says when the request came too, as that of NTP does. Default true; false: it has one time, as with Cristian, and
-   * `processing` counts as a part of the way.
+   * Whether the reply also carries the arrival time of the request, as in NTP. Default true; false: a single timestamp,
+   * as in Cristian's algorithm, and `processing` counts as network delay.
    */
   readonly saysArrival?: boolean
-  /** Exchanges, one after the other, of which that with the shortest round trip counts: an integer >= 1. Default 1. */
+  /** Number of successive exchanges, an integer >= 1; the one with the shortest round trip is used. Default 1. */
   readonly samples?: number
 }
 
@@ -32,17 +32,17 @@ const known: OptionNames<ClockExchange> = {
   samples: true,
 }
 
-/** What an exchange tells who has asked. */
+/** The result of a clock comparison. */
 export interface ClockReading {
-  /** How far the other clock seems to be ahead, seconds: `own.adjust(offset)` follows it. */
+  /** Estimated lead of the other clock, seconds: `own.adjust(offset)` synchronises with it. */
   readonly offset: number
   readonly roundTrip: number
-  /** How far the offset may be off at most, drift within the round trip aside, seconds. */
+  /** Maximum error of the offset, ignoring drift during the round trip, seconds. */
   readonly bound: number
 }
 
 /**
- * A machine asks another for its time, and takes both ways for equally long.
+ * Estimates the offset of another machine's clock, assuming symmetric delays.
  * @source Cristian, Probabilistic clock synchronization, Distributed Computing 3, 1989; Mills, Internet time synchronization, IEEE Trans. Communications 39(10), 1991
  *
  * @example

@@ -20,7 +20,7 @@ export class Delay implements Waitable<void> {
   }
 
   [Symbol.iterator](): Generator<Waitable<unknown>, void, unknown> {
-    if (this.begun) throw new TypeError('A delay was waited for before: ask for a new one each time')
+    if (this.begun) throw new TypeError('A delay can be waited for only once: create a new one each time')
     this.begun = true
     // Structurally an iterator whose results are the object itself; `yield*` needs no more.
     return this.sleep.begin(this.duration) as unknown as Generator<Waitable<unknown>, void, unknown>

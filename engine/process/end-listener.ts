@@ -1,18 +1,18 @@
-/** Is told what a process returned, by a call: quicker than a process that joins it. */
+/** Receives the result of a process by callback, which is faster than joining it. */
 export interface EndListener<T> {
   /** Called when it has ended. @param value undefined when it was cancelled */
   ended(value: T | undefined): void
 }
 
-/** Something that was begun by `sim.begin` and goes on. */
+/** A handle to something started by `sim.begin`. */
 export interface Begun<T> {
-  /** Who is told of its end: a call that is quicker than a process which joins it. */
+  /** The listener that is called at its end, which is faster than joining it. */
   listener: EndListener<T> | undefined
   /** Whether it is over, and what it returned. */
   readonly done: boolean
   readonly value: unknown
-  /** Gives it up; its listener is told of undefined. */
+  /** Cancels it; its listener receives undefined. */
   cancel(): void
-  /** Is told that its listener has no use for it any more but to count its end: one who waits may be kept in fewer bytes from then on. */
+  /** Signals that the listener now only counts its end, so a waiting one may be stored more compactly. */
   orphan?(): void
 }

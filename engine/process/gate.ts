@@ -3,8 +3,8 @@ import { ListedWait, settled, WaitList } from './wait-list.ts'
 import type { Waitable } from './waitable.ts'
 
 /**
- * Lets pass while it is open, holds back while it is closed: a traffic light, a connection that is up or down. Made by
- * `sim.gate`; `yield* gate` passes it.
+ * Lets processes pass while it is open and blocks them while it is closed, like a traffic light. Created by `sim.gate`;
+ * `yield* gate` passes it.
  */
 export class Gate implements Waitable<void> {
   readonly name: string
@@ -22,7 +22,7 @@ export class Gate implements Waitable<void> {
     return this.opened
   }
 
-  /** How many wait before it. */
+  /** Number of processes waiting at the gate. */
   get waiting(): number {
     return this.waits.size
   }
@@ -33,16 +33,14 @@ export class Gate implements Waitable<void> {
     return new ListedWait<void>(this.scheduler, this.waits, `gate "${this.name}"`)[Symbol.iterator]()
   }
 
-  /**
-   * Opens it: all who wait now pass, in order of arrival, in a later event of this instant, even if it closes before.
-   */
+  /** Opens the gate: all current waiters pass in FIFO order, later in this instant, even if it closes again first. */
   open(): void {
     this.opened = true
     this.scheduler.tells()
     this.waits.wakeAll(this.scheduler, undefined)
   }
 
-  /** Closes it to all who come from now on. */
+  /** Closes the gate to later arrivals. */
   close(): void {
     this.opened = false
   }

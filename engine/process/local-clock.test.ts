@@ -116,7 +116,7 @@ describe('to wait until a clock shows a time', () => {
 it('a local clock refuses what is no time or pace', () => {
   const sim = world()
   expect(() => new LocalClock(sim, { drift: -1 })).toThrow(
-    'LocalClock, drift = -1: expected the seconds that it gains in a second, a finite number > -1.',
+    'LocalClock, drift = -1: expected seconds gained per second, a finite number > -1.',
   )
   expect(() => new LocalClock(sim, { ahead: '1' as never })).toThrow(
     'LocalClock, ahead = "1" (text): expected a finite number of seconds.',

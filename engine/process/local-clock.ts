@@ -7,14 +7,14 @@ import { checkWorld, type Waitable } from './waitable.ts'
 
 /** Options of a local clock. */
 export interface LocalClockOptions {
-  /** How far it is ahead of simulated time at first, seconds; below 0: behind. Default 0. */
+  /** Initial offset from simulated time, seconds; negative: behind. Default 0. */
   ahead?: number
-  /** Seconds that it gains in a second, > -1; below 0: that it loses. Default 0. */
+  /** Drift, in seconds gained per second, > -1; negative: it runs slow. Default 0. */
   drift?: number
 }
 
 /**
- * What a machine takes for the time: ahead or behind, and a little too fast or too slow.
+ * The clock of one machine, with an offset and a drift relative to simulated time.
  *
  * @example
  * const clock = new LocalClock(sim, { ahead: 0.02, drift: 1e-5 })
@@ -33,14 +33,14 @@ export class LocalClock {
     const { ahead = 0, drift = 0 } = checkOptions('LocalClock', given, { ahead: true, drift: true })
     requireNumber(Number.isFinite(ahead), 'LocalClock', 'ahead', ahead, 'a finite number of seconds')
     const runs = drift > -1 && drift < Infinity
-    requireNumber(runs, 'LocalClock', 'drift', drift, 'the seconds that it gains in a second, a finite number > -1')
+    requireNumber(runs, 'LocalClock', 'drift', drift, 'seconds gained per second, a finite number > -1')
     this.sim = sim
     this.drift = drift
     this.aheadThen = ahead
     this.adjustedAt = sim.now
   }
 
-  /** What it shows, seconds. */
+  /** The current reading, seconds. */
   get now(): number {
     return this.shownAt(this.sim.now)
   }
@@ -50,7 +50,7 @@ export class LocalClock {
     return this.aheadAt(this.sim.now)
   }
 
-  /** Sets it forward by so many seconds, or back when they are below 0. Who waits for it to show a time goes by the new one. */
+  /** Moves the clock forward by the given seconds, or back if negative. Pending `until` waits follow the change. */
   adjust(by: number): void {
     requireNumber(Number.isFinite(by), 'LocalClock.adjust', 'by', by, 'a finite number of seconds')
     this.aheadThen = this.ahead + by

@@ -8,8 +8,8 @@ const TRIGGERED = 1
 const PROCESSED = 2
 
 /**
- * Something that happens once, with a value or an error, and is remembered: a later wait for it returns at once.
- * Made by `sim.once`.
+ * A one-shot event with a value or an error, like a promise: waiting for it afterwards returns immediately. Created by
+ * `sim.once`.
  */
 export class Once<T = void> implements Waitable<T> {
   readonly name: string
@@ -20,7 +20,7 @@ export class Once<T = void> implements Waitable<T> {
   private failed = false
   private result: unknown = undefined
 
-  /** @param endOf the process that it is the end of, where it is one */
+  /** @param endOf the process whose end it represents, if any */
   constructor(scheduler: Scheduler, name: string, endOf?: { readonly name: string }) {
     this.scheduler = scheduler
     this.endOf = endOf
@@ -32,17 +32,17 @@ export class Once<T = void> implements Waitable<T> {
     return this.state !== PENDING
   }
 
-  /** True once those who waited have been told: from then on a wait returns at once. */
+  /** True once the waiters have been resumed: from then on a wait returns immediately. */
   get happened(): boolean {
     return this.state === PROCESSED
   }
 
-  /** What it happened with; undefined before, or when it failed. */
+  /** The value it succeeded with; undefined before that, or if it failed. */
   get value(): T | undefined {
     return this.state === PROCESSED && !this.failed ? (this.result as T) : undefined
   }
 
-  /** True while somebody waits. */
+  /** True while there are waiters. */
   get hasWaiters(): boolean {
     return this.waits.size > 0
   }
@@ -53,12 +53,12 @@ export class Once<T = void> implements Waitable<T> {
     return new ListedWait<T>(this.scheduler, this.waits, this.name, this.endOf)[Symbol.iterator]()
   }
 
-  /** Makes it happen: all who wait resume in a later event of this instant, in order of arrival. */
+  /** Triggers it: all waiters resume in a later event of this instant, in order of arrival. */
   succeed(value: T): void {
     this.trigger(false, value)
   }
 
-  /** Makes it fail: the error is thrown in all who wait. */
+  /** Makes it fail: the error is thrown in all waiters. */
   fail(error: unknown): void {
     this.trigger(true, error)
   }
@@ -76,7 +76,7 @@ export class Once<T = void> implements Waitable<T> {
     this.result = error
   }
 
-  /** Has it succeed `delay` seconds from now, unless something makes it happen before. */
+  /** Makes it succeed `delay` seconds from now, unless it is triggered earlier. */
   succeedAfter(delay: number, value: T): void {
     this.scheduler.schedule(delay, () => {
       if (this.state !== PENDING) return
@@ -87,7 +87,7 @@ export class Once<T = void> implements Waitable<T> {
 
   private trigger(failed: boolean, result: unknown): void {
     if (this.state !== PENDING)
-      throw new SimulationError(`${this.name} has happened before: it can succeed or fail only once.`)
+      throw new SimulationError(`${this.name} has already happened: it can succeed or fail only once.`)
     this.state = TRIGGERED
     this.scheduler.tells()
     this.failed = failed

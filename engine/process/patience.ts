@@ -5,7 +5,7 @@ import type { Process } from './process.ts'
 
 /**
  * A time limit on whatever a process does next: when it is up, `Reneged` is thrown where the process waits. It spans
- * several waits; for one queue alone there is the `patience` of `acquire`. Made by `sim.patience`.
+ * several waits; for a single queue use the `patience` of `acquire`. Made by `sim.patience`.
  *
  * @example
  * using patience = sim.patience(2)
@@ -23,7 +23,7 @@ export class Patience implements Disposable {
     this.renew(duration)
   }
 
-  /** Starts anew: the time is up `duration` seconds from now. */
+  /** Restarts the timer: the time is up `duration` seconds from now. */
   renew(duration: number): void {
     if (!(duration >= 0 && typeof duration === 'number'))
       throw new SimulationError(`patience = ${shown(duration)}: expected a number of seconds >= 0.`)
@@ -37,7 +37,7 @@ export class Patience implements Disposable {
     this.handle = this.scheduler.timeOut(duration, runOut)
   }
 
-  /** No limit any more. */
+  /** Lifts the limit. */
   end(): void {
     if (this.handle !== undefined) this.scheduler.cancel(this.handle)
     this.handle = undefined

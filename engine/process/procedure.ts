@@ -5,8 +5,8 @@ import type { Begun, EndListener } from './end-listener.ts'
 import { checkWorld, Wait, type ProcessBody, type Waiter } from './waitable.ts'
 
 /**
- * What a process does, as a class to extend instead of a generator: while it lasts it takes its own fields and no more. Models in which millions
- * wait are built on it; everybody else writes a generator.
+ * Process behaviour as a class to extend, instead of a generator: it needs no memory beyond its own fields. Use it in
+ * models where millions wait at once; otherwise write a generator.
  */
 export abstract class Procedure<T> extends Wait<T> implements Arrival, Begun<T> {
   listener: EndListener<T> | undefined = undefined
@@ -26,7 +26,7 @@ export abstract class Procedure<T> extends Wait<T> implements Arrival, Begun<T> 
   /** It is given up: so is all that it waits for but a pause. */
   protected abstract giveUp(): void
 
-  /** To be waited for: once, as every wait. */
+  /** The waitable; like every wait, it can be used only once. */
   get wait(): ProcessBody<T> {
     return this as unknown as ProcessBody<T>
   }

@@ -261,7 +261,7 @@ describe('a once', () => {
     sim.schedule(2, () => open.succeed('yes'))
     sim.run()
     expect(log).toEqual(['2 yes', '5 yes'])
-    expect(() => open.succeed('no')).toThrow('once "open" has happened before')
+    expect(() => open.succeed('no')).toThrow('once "open" has already happened')
   })
 })
 

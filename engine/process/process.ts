@@ -37,9 +37,9 @@ const START = new Start()
 
 /** Options of `sim.spawn`. */
 export interface SpawnOptions {
-  /** For reports; default `process-<number>`. */
+  /** Name used in reports; default `process-<number>`. */
   name?: string
-  /** A daemon may wait for ever: it does not count as stalled at the end of a run. */
+  /** A daemon may wait forever: it does not count as stalled at the end of a run. */
   daemon?: boolean
 }
 
@@ -50,7 +50,7 @@ export interface SpawnOptions {
 export class Process<T = unknown> implements Waitable<T>, Waiter {
   readonly scheduler: Scheduler
   processBody: ProcessBody<T>
-  /** Which of the processes of the simulation it is, from 1. */
+  /** Sequence number of the process in its simulation, from 1. */
   readonly number: number
   /** What it waits for, or waited for last while it runs. */
   private waiting: Wait | undefined
@@ -65,9 +65,9 @@ export class Process<T = unknown> implements Waitable<T>, Waiter {
   /** What it returned, once done. */
   value: T | undefined
   private failure: { error: unknown } | undefined
-  /** One that is told when it has returned, within that event; what it throws is told to who joins. */
+  /** Called within the event in which the process returns; exceptions go to the joining processes instead. */
   listener: EndListener<T> | undefined
-  /** Whether it has ever started, scheduled or told something. */
+  /** Whether it has ever spawned, scheduled or signalled anything. */
   hasTold: boolean
 
   constructor(scheduler: Scheduler, body: ProcessBody<T>, number: number, name: string | undefined, daemon: boolean) {
@@ -88,12 +88,12 @@ export class Process<T = unknown> implements Waitable<T>, Waiter {
     this.hasTold = false
   }
 
-  /** Has it start now, after the current event. */
+  /** Starts it at this instant, after the current event. */
   startSoon(): void {
     this.scheduler.events.insertKeptNow(Order.before, this.slot)
   }
 
-  /** Starts it within the current event, be it one of another process. */
+  /** Starts it within the current event, even if another process is running. */
   startAtOnce(): void {
     const { scheduler } = this
     const { latest, inProcess } = scheduler
@@ -107,14 +107,14 @@ export class Process<T = unknown> implements Waitable<T>, Waiter {
   }
 
   /**
-   * Whether another one may have got what this one held, so that it is not lost with it: a process that it started, a callback, who waited for
-   * something that it told, or who joined it and has what it returned.
+   * Whether its leases may have been handed on rather than leaked: to a process that it started, a callback, a waiter
+   * that it signalled, or a process that joined it and received its result.
    */
   get mayHaveHandedOn(): boolean {
     return this.hasTold || (typeof this.value === 'object' && this.value !== null)
   }
 
-  /** For reports; `process-<number>` unless given. */
+  /** Name used in reports; `process-<number>` unless given. */
   get name(): string {
     return this.givenName ?? `process-${this.number}`
   }
@@ -139,8 +139,8 @@ export class Process<T = unknown> implements Waitable<T>, Waiter {
   }
 
   /**
-   * Ends the process at once: its wait is given up, its `finally` and `using` blocks run, and who joined it goes on with
-   * undefined. Does nothing when it has finished.
+   * Ends the process at once: its wait is given up, its `finally` and `using` blocks run, and processes that joined it
+   * resume with undefined. Does nothing when it has finished.
    * @throws SimulationError when the process cancels itself, or waits again while it is being ended
    */
   cancel(): void {
@@ -169,7 +169,7 @@ export class Process<T = unknown> implements Waitable<T>, Waiter {
     this.listener?.ended(undefined)
   }
 
-  /** The resource or the process that it waits for, where it is one. */
+  /** The resource or process that it waits for, if any. */
   get awaited(): { readonly name: string } | undefined {
     return this.runs ? undefined : this.waiting?.awaited
   }
@@ -295,7 +295,7 @@ export class Process<T = unknown> implements Waitable<T>, Waiter {
     return this.outcome
   }
 
-  /** As waiter, it waits for itself. */
+  /** As a waiter, a process is its own owner. */
   get owner(): this {
     return this
   }
@@ -320,12 +320,12 @@ export class Process<T = unknown> implements Waitable<T>, Waiter {
     this.step(true, error)
   }
 
-  /** Kernel side of `interrupt`: throws an error where the process waits, within this instant. */
+  /** Internal: implements `interrupt`: throws an error where the process waits, within this instant. */
   throwInside(error: Interrupted): void {
     this.scheduler.schedule(0, () => this.throwNow(error), Order.before)
   }
 
-  /** The same within the current event, which no process runs in. Does nothing when the process has finished. */
+  /** Like `throwInside`, within the current event; no process may be running. Does nothing if it has finished. */
   throwNow(error: Interrupted): void {
     if (this.done) return
     this.waiting?.detach(this)

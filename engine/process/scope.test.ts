@@ -149,7 +149,7 @@ describe('all of several requests', () => {
 
 describe('patience', () => {
   it('is for processes, and does not reach who has ended it', () => {
-    expect(() => sim.patience(1)).toThrow('is for processes')
+    expect(() => sim.patience(1)).toThrow('needs a process')
     function* worker(): ProcessBody {
       {
         using _patience = sim.patience(2)

@@ -43,8 +43,8 @@ export class Scope implements Disposable, Waitable<void> {
   }
 
   /**
-   * Waits until all children have finished, those included that they start here meanwhile. When one fails the others
-   * are cancelled, and what it threw is thrown here.
+   * Waits until all children have finished, including those spawned meanwhile. If one fails, the others are cancelled
+   * and its error is thrown here.
    */
   *[Symbol.iterator](): Generator<Waitable<unknown>, void, unknown> {
     try {

@@ -2,7 +2,7 @@ import type { Scheduler } from '../time/scheduler.ts'
 import { ListedWait, WaitList } from './wait-list.ts'
 import type { Waitable } from './waitable.ts'
 
-/** A broadcast that can happen again and again: `fire` wakes everybody who waits at that moment. Made by `sim.signal`. */
+/** A repeatable broadcast: `fire` wakes all processes waiting at that moment. Created by `sim.signal`. */
 export class Signal<T = void> implements Waitable<T> {
   readonly name: string
   private readonly scheduler: Scheduler
@@ -13,7 +13,7 @@ export class Signal<T = void> implements Waitable<T> {
     this.name = name
   }
 
-  /** How many wait. */
+  /** Number of waiting processes. */
   get waiting(): number {
     return this.waits.size
   }
@@ -23,7 +23,7 @@ export class Signal<T = void> implements Waitable<T> {
     return new ListedWait<T>(this.scheduler, this.waits, `signal "${this.name}"`)[Symbol.iterator]()
   }
 
-  /** Wakes all who wait now, in order of arrival, in a later event of this instant; who comes after waits for the next. */
+  /** Wakes all current waiters, in FIFO order, later in this instant; later arrivals wait for the next firing. */
   fire(value: T): void {
     this.scheduler.tells()
     this.waits.wakeAll(this.scheduler, value)

@@ -22,7 +22,7 @@ it.each<[string, () => unknown, string]>([
     () => run(holding(desk.acquire(), customer() as never)),
     'expected a function* as body',
   ],
-  ['no action', () => sim.schedule(1, undefined as never), 'expected a function to call when the time has come'],
+  ['no action', () => sim.schedule(1, undefined as never), 'expected a callback function'],
   [
     'nobody to tell of arrivals',
     () => arrivals(sim, { times: [1] }, undefined as never),

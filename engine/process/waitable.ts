@@ -22,7 +22,7 @@ export type ProcessBody<T = void> = Generator<Waitable<unknown>, T, unknown>
 export interface Owner {
   readonly name: string
   readonly done: boolean
-  /** It may wait for ever. */
+  /** It may wait forever. */
   readonly daemon: boolean
   /** Another one may have got what it held. */
   readonly mayHaveHandedOn: boolean
@@ -31,8 +31,8 @@ export interface Owner {
 }
 
 /**
- * Who is told when a wait is over: a process, or a combination that waits on its behalf. A waiter can be scheduled
- * itself, as the event that ends its wait with what `arrival` holds; a wait that is given up cancels that event.
+ * The party notified when a wait ends: a process, or a combination that waits on its behalf. A waiter can itself be
+ * scheduled, as the event that ends its wait with the value in `arrival`; abandoning the wait cancels that event.
  */
 export interface Waiter extends Arrival {
   /** What the wait returns when its event comes; set it no earlier than when the waiter is scheduled. */
@@ -41,11 +41,11 @@ export interface Waiter extends Arrival {
   readonly slot: number
   /** The process that waits, itself or through a combination. */
   readonly owner: Owner | undefined
-  /** The world in which it waits. */
+  /** The scheduler of its simulation. */
   readonly scheduler: Scheduler
   /** Schedules its event, which ends the wait. @param time seconds, finite and not before now */
   arriveAt(time: number): void
-  /** The same within this instant. */
+  /** Like `arriveAt`, at the current instant. */
   arriveNow(): void
   /** Cancels its event, which is pending. */
   cancelArrival(): void
@@ -86,12 +86,12 @@ export abstract class Wait<T = unknown> {
   /** Lets `yield*` wait for it. */
   [Symbol.iterator](): Generator<Waitable<unknown>, T, unknown> {
     if (this.begun)
-      throw new TypeError(`This ${this.constructor.name} was waited for before: ask for a new one each time`)
+      throw new TypeError(`This ${this.constructor.name} can be waited for only once: create a new one each time`)
     // Structurally an iterator whose results are the object itself; `yield*` needs no more.
     return this as unknown as Generator<Waitable<unknown>, T, unknown>
   }
 
-  /** Begins it for somebody who is told of its end, if it can do so without a waiter; see `sim.begin`. */
+  /** Begins it for a listener, if it can do so without a waiter; see `sim.begin`. */
   beginFor(_listener: EndListener<never> | undefined): Begun<unknown> | undefined {
     return undefined
   }
@@ -106,13 +106,13 @@ export abstract class Wait<T = unknown> {
     return { done: true, value }
   }
 
-  /** Starts the wait: `waiter` is told, in a later event, when it is over. What it throws is thrown where the waiter waits. */
+  /** Starts the wait: `waiter` is resumed, in a later event, when it is over. What it throws is thrown where the waiter waits. */
   abstract attach(waiter: Waiter): void
   /** Gives the wait up: leaves queues, cancels events. Only called while the wait lasts. */
   abstract detach(waiter: Waiter): void
-  /** Takes back what the wait has brought, when it is over and nobody will get that; by default nothing. */
+  /** Undoes the effect of a completed wait whose result will not be delivered; by default does nothing. */
   undo?(): void
-  /** The resource or the process that is waited for, where it is one. */
+  /** The resource or process that is waited for, if any. */
   get awaited(): { readonly name: string } | undefined {
     return undefined
   }

@@ -2,22 +2,22 @@ import { requireNumber } from '../errors.ts'
 import type { RandomStream } from './stream.ts'
 
 /**
- * A probability law with its parameters fixed, in the unit of its arguments: `laws.exponential(0.01)` is a law of
- * seconds if 0.01 is. Immutable, and free of randomness of its own: every variate comes from the given stream. Your own
- * is any object with these members; who draws a time from it refuses what is negative or NaN.
+ * A probability distribution with fixed parameters, in the unit of its arguments: `laws.exponential(0.01)` yields
+ * seconds if 0.01 is in seconds. Immutable, with no randomness of its own: every variate comes from the given stream.
+ * Any object with these members will do; negative or NaN variates are rejected where they are used as times.
  */
 export interface Law {
   /** Name of the family, such as `exponential`. */
   readonly name: string
-  /** Exact mean; Infinity where the law has none. */
+  /** Exact mean; Infinity if it does not exist. */
   readonly mean: number
-  /** Exact variance; Infinity where the law has none. */
+  /** Exact variance; Infinity if it does not exist. */
   readonly variance: number
-  /** One variate. */
+  /** Draws one variate. */
   sample(stream: RandomStream): number
   /**
    * Canonical text in base units, such as `exponential(0.01)`: equal texts mean equal laws, and `parseLaw` reads it. The
-   * engine prints it and needs none: your own law may keep the one that every object has.
+   * engine prints it but does not depend on it: a custom law may keep the default `toString`.
    */
   toString(): string
 }

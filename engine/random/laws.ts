@@ -79,8 +79,8 @@ function lognormal(mean: number, cv: number): Law {
 const inversions = new WeakMap<Law, (uniform: number) => number>()
 
 /**
- * Kernel side: what turns the `uniform01` of a stream into the variate that `sample` would have drawn, for who may never need it. Undefined
- * unless that is the larger part of the cost.
+ * Internal: the inverse CDF that maps a stream's `uniform01` to the variate that `sample` would draw, for lazy
+ * evaluation. Undefined unless the inversion dominates the cost.
  */
 export function inversionOf(law: Law): ((uniform: number) => number) | undefined {
   return inversions.get(law)
@@ -183,8 +183,8 @@ const listed = {
 const later = { beta, trace, triangular } as const
 
 /**
- * Factories of all laws. Arguments that carry a unit (mean, scale, minimum...) fix the unit of the variates. Programs that go
- * through the keys know what to give each of them: later laws are there by name and not among the keys.
+ * Factories of all distributions. Arguments with a unit (mean, scale, minimum...) fix the unit of the variates. Newer
+ * distributions are available by name but not enumerable, so programs that iterate over the keys keep working.
  */
 export const laws: typeof listed & typeof later = Object.defineProperties(
   listed as typeof listed & typeof later,

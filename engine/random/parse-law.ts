@@ -43,7 +43,7 @@ const TRACE_SIGNATURE = 'trace(value, value, ...)'
 export const lawForms: readonly string[] = [...forms.map(signature), EMPIRICAL_SIGNATURE, TRACE_SIGNATURE].toSorted()
 
 /**
- * Reads a law written as text: `exponential(10ms)`, `erlang(4, 10ms)`, `empirical(1ms 0.2, 5ms 0.8)`. `exp` and
+ * Parses a distribution written as text: `exponential(10ms)`, `erlang(4, 10ms)`, `empirical(1ms 0.2, 5ms 0.8)`. `exp` and
  * `constant` are accepted for exponential and deterministic; a bare quantity such as `5ms` is a deterministic law.
  * @param text what the user wrote.
  * @param parseQuantity reads one argument that carries the unit of the variates (`10ms` to 0.01) and throws an Error
@@ -52,7 +52,7 @@ export const lawForms: readonly string[] = [...forms.map(signature), EMPIRICAL_S
  */
 export function parseLaw(text: string, parseQuantity: (text: string) => number): Law {
   if (typeof text !== 'string')
-    throw new RangeError(`parseLaw(${shown(text)}): expected a text, such as "exponential(0.005)".`)
+    throw new RangeError(`parseLaw(${shown(text)}): expected a string, such as "exponential(0.005)".`)
   if (typeof parseQuantity !== 'function')
     throw new RangeError(
       `parseLaw("${text}", ${shown(parseQuantity)}): expected a function that reads "5ms" as 0.005, or Number for plain numbers.`,

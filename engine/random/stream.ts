@@ -20,7 +20,7 @@ export interface StreamOptions {
    * monotone in the draws. Default false.
    */
   antithetic?: boolean
-  /** Is told of every number taken from the generator, a multiple of 2^-32 in [0, 1). Default: nobody is. */
+  /** Called with every number taken from the generator, a multiple of 2^-32 in [0, 1). Default: none. */
   onDraw?: (draw: number) => void
 }
 
@@ -30,8 +30,8 @@ const known: OptionNames<StreamOptions> = { antithetic: true, onDraw: true }
  * A named source of random numbers. Equal simulation seed and name give equal numbers on every machine, whatever
  * other streams exist and in whatever order they were created.
  *
- * Use one stream per cause of randomness (`'interarrival'`, `'service'`), so that two designs that differ elsewhere
- * meet the same customers (common random numbers). To keep them synchronised most laws spend a fixed number of
+ * Use one stream per source of randomness (`'interarrival'`, `'service'`), so that two designs that differ elsewhere
+ * see the same customers (common random numbers). To keep them synchronised most samplers use a fixed number of
  * uniforms per variate: one for uniform, integer, bernoulli, exponential, normal, lognormal, pareto, weibull and
  * geometric (all by inversion: monotone in the uniform), two for hyperexponential, k for
  * erlang. Only gamma, zipf and poisson (mean >= 10) use rejection and spend a varying number.
@@ -177,7 +177,7 @@ export class RandomStream {
 
   /**
    * Two-phase hyperexponential with balanced means (each phase carries half of the mean), given by the mean and the
-   * coefficient of variation. Spends two uniforms. cv = 1 is the exponential law.
+   * coefficient of variation. Spends two uniforms. cv = 1 is the exponential distribution.
    * @throws RangeError unless mean > 0 and cv >= 1, both finite.
    * @source Whitt, Approximating a point process by a renewal process I, Operations Research 30 (1982), eq. 3.7.
    */
@@ -246,7 +246,7 @@ export class RandomStream {
   }
 
   /**
-   * Number of events 0, 1, ... of a Poisson law. Spends one uniform below mean 10, a varying number above.
+   * Number of events 0, 1, ... of a Poisson distribution. Spends one uniform below mean 10, a varying number above.
    * @throws RangeError unless 0 <= mean <= 2^53.
    */
   poisson(mean: number): number {

@@ -16,13 +16,13 @@ import { Schedule } from './schedule.ts'
 import { Statistics } from './statistics.ts'
 import { Users } from './users.ts'
 
-/** The kernel side of a resource: who is granted servers, who waits, who is refused, who loses them, and when. */
+/** The internals of a resource: granting, queueing, rejecting and preempting requests. */
 export abstract class Admission implements Servers {
   readonly sim: Simulation
   readonly name: string
   /** Requests refused because of the limits of the queue. */
   readonly rejected: Counter
-  /** Requests that did not join the queue, by their own rule. */
+  /** Requests that baulked: they chose not to join the queue. */
   readonly baulked: Counter
   /** Requests that left the queue because their patience ran out. */
   readonly reneged: Counter
@@ -63,7 +63,7 @@ export abstract class Admission implements Servers {
       name: `Resource "${name}"`,
       hasServer: () => this.used < this.limit,
       admit: () => this.admit(),
-      drop: (request) => this.turnAway(request, 'dropped it by the discipline of its queue'),
+      drop: (request) => this.turnAway(request, 'dropped the request (queue discipline)'),
     })
     this.limits = new QueueLimits(this.waiting, options)
     this.preemptive = discipline === 'preemptive'
@@ -89,35 +89,35 @@ export abstract class Admission implements Servers {
     this.countStaff()
   }
 
-  /** Busy servers over time. @throws SimulationError when the resource does not observe itself, as do the others */
+  /** Busy servers over time. @throws SimulationError when the resource has `observe: false`, like the other statistics */
   get busy(): TimeWeighted {
     return this.observed().busy
   }
 
-  /** Servers there are, over time: the capacity, and those beyond it who finish what they had begun. */
+  /** Servers present, over time: the capacity, plus servers that are finishing their work after a cut. */
   get staffed(): TimeWeighted {
     return this.observed().staffed
   }
 
   /**
-   * Busy servers by those there are, both over time: the share of their hours that they work, whatever the roster. NaN while
-   * there were none.
+   * Time-average busy servers divided by time-average servers present, so it holds under a schedule too. NaN while
+   * there have been no servers.
    */
   get utilisation(): number {
     return this.busy.integral / this.staffed.integral
   }
 
-  /** Requests that wait, over time. */
+  /** Queue length over time. */
   get queue(): TimeWeighted {
     return this.observed().queue
   }
 
-  /** Time from request to grant, seconds, of requests granted; after a preemption a new wait begins. */
+  /** Waiting time of granted requests, seconds; after a preemption a new wait begins. */
   get wait(): Tally {
     return this.observed().wait
   }
 
-  /** Kernel side of `acquire`: grants the request or queues it. */
+  /** Internal: implements `acquire`: grants the request or queues it. */
   enter(request: Request): void {
     if (!this.isListed) this.sim.inspected(this)
     request.since = this.sim.now
@@ -164,7 +164,7 @@ export abstract class Admission implements Servers {
     this.waiting.shelve?.(shelf)
   }
 
-  /** Kernel side: counts one more in a plain line, who is about to be put on its shelf. @returns false where nobody can come that way */
+  /** Internal: counts a request that is about to go on the shelf of a FIFO queue. @returns false if that is not possible */
   joinShelf(): boolean {
     if (!this.plain || !(this.waiting as Fifo<Request>).joinShelf()) return false
     this.statistics?.queue.set(this.waiting.length)
@@ -221,7 +221,7 @@ export abstract class Admission implements Servers {
     return this.used === 0 && this.waiting.length === 0
   }
 
-  /** Kernel side of `sim.inspect`. */
+  /** Internal: implements `sim.inspect`. */
   abstract inspect(report: ClosingReport, ended: boolean): void
 
   speedOf(request: Request): number {
@@ -263,13 +263,13 @@ export abstract class Admission implements Servers {
     this.use(request)
   }
 
-  /** Kernel side: a capacity of the schedule; admissions follow in their own order class. */
+  /** Internal: a capacity of the schedule; admissions follow in their own order class. */
   changeCapacityInKernel(capacity: number): void {
     this.changeCapacity(capacity)
     this.admitInKernel()
   }
 
-  /** Kernel side: a slot of so many services begins now. */
+  /** Internal: a slot with the given number of services begins now. */
   openSlot(size: number, capacitated: boolean): void {
     this.servers = this.checkedCapacity(size)
     if (capacitated) this.revokeExcess()
@@ -331,7 +331,7 @@ export abstract class Admission implements Servers {
   }
 
   private mayJoin(joined: boolean | void): void {
-    if (joined === false) this.refuse('refuses it by the discipline of its queue')
+    if (joined === false) this.refuse('rejected the request (queue discipline)')
   }
 
   /** @param served false for one that is turned away or gives up */
@@ -356,7 +356,7 @@ export abstract class Admission implements Servers {
   protected observed(): Statistics {
     if (this.statistics !== undefined) return this.statistics
     throw new SimulationError(
-      `Resource "${this.name}" does not observe itself: make it without observe: false to read busy, queue or wait.`,
+      `Resource "${this.name}" keeps no statistics: create it without observe: false to read busy, queue or wait.`,
     )
   }
 
@@ -384,7 +384,7 @@ export abstract class Admission implements Servers {
     const refusal = limits.refusal(request, preempted)
     if (refusal !== undefined) this.refuse(refusal)
     for (const other of limits.pushedOutBy(request, preempted)) {
-      this.turnAway(other, 'needed the place in its queue for a request of better priority')
+      this.turnAway(other, 'pushed the request out of its queue for one of higher priority')
     }
   }
 

@@ -10,22 +10,22 @@ import { reportWaits, type ClosingReport } from './closing-report.ts'
 
 /** Options of a batch. */
 export interface BatchOptions {
-  /** For reports. */
+  /** Name used in reports. */
   name: string
-  /** How many make a batch, an integer >= 1; Infinity: it goes by its time-out alone, with whoever is there. */
+  /** Batch size, an integer >= 1; Infinity: a batch leaves only at its time-out. */
   size: number
   /**
-   * An incomplete batch goes so many seconds after its first member came: a number, or what draws it for each batch. Default: it
-   * waits until complete.
+   * Seconds after its first member at which an incomplete batch leaves: a number, or a function called per batch.
+   * Default: it waits until it is full.
    */
   timeout?: number | (() => number)
 }
 
 /** What the members of one batch share. */
 export interface Batched<T> {
-  /** What they brought, in order of arrival. */
+  /** The items of the members, in order of arrival. */
   readonly members: readonly T[]
-  /** For the others to wait for while the first does what the batch does as one. */
+  /** What the other members wait for while the first acts for the whole batch. */
   readonly done: Once
 }
 
@@ -71,8 +71,8 @@ class Join<T> extends Wait<Membership<T>> {
 }
 
 /**
- * Holds processes until so many have come, then lets them go on together: pallets, a bus that leaves full, a barrier
- * between parallel workers. One of them may then act for all (position 0), the others wait for `batch.done`.
+ * Holds processes until a given number have arrived, then releases them together: a pallet, a bus that leaves full, a
+ * barrier. The first (position 0) may then act for all, while the others wait for `batch.done`.
  */
 export class Batch<T = void> {
   readonly sim: Simulation
@@ -107,7 +107,7 @@ export class Batch<T = void> {
     return new Join(this, item)
   }
 
-  /** Kernel side of `join`. */
+  /** Internal: implements `join`. */
   enter(join: Join<T>): void {
     if (!this.isListed) this.sim.inspected(this)
     join.since = this.sim.now
@@ -117,7 +117,7 @@ export class Batch<T = void> {
     else if (this.joins.length === 1) this.setDeadline()
   }
 
-  /** Kernel side: a member does not wait any longer. */
+  /** Internal: a member does not wait any longer. */
   abandon(join: Join<T>): void {
     this.joins.splice(this.joins.indexOf(join), 1)
     this.waiting.add(-1)
@@ -128,7 +128,7 @@ export class Batch<T = void> {
     return this.joins.length === 0
   }
 
-  /** Kernel side of `sim.inspect`. */
+  /** Internal: implements `sim.inspect`. */
   inspect(report: ClosingReport): void {
     reportWaits(report, this.wait, this.joins, this.sim.now)
   }

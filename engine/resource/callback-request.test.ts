@@ -80,7 +80,7 @@ describe('a request with a callback', () => {
     expect(log).toEqual(['0 low', '2 high', '2 low Preempted'])
     expect(desk.inUse).toBe(0)
     desk.request(() => {}, { priority: 1 })
-    expect(() => visit(desk, 'high', 1)).toThrow('Resource "desk" at t=5 s takes servers away')
+    expect(() => visit(desk, 'high', 1)).toThrow('Resource "desk" at t=5 s preempts a request')
   })
 
   it('does not nest in others, however many leave at once', () => {

@@ -5,11 +5,11 @@ import { Request, type AcquireOptions, type ServerRequest, type Servers } from '
 /** Options of `request`. */
 export interface RequestOptions extends AcquireOptions {
   /**
-   * Told when the servers will not be granted: within the call when the request may not join the queue, in an event of its
-   * own when it is turned away later or its patience ends. Without it, the resource only counts.
+   * Called if the request is refused: synchronously if it cannot join the queue, in a separate event if it is pushed
+   * out later or reneges. Without it, the resource only counts the refusal.
    */
   onRefused?: (reason: Baulked | Rejected | Reneged) => void
-  /** Told that the servers granted were taken away; has to be given where that can happen. */
+  /** Called when the granted servers are preempted; required where that can happen. */
   onPreempted?: (reason: Preempted) => void
 }
 
@@ -103,7 +103,7 @@ export class CallbackRequest extends Request {
     const { name, sim } = this.resource
     if (onPreempted === undefined) {
       throw new SimulationError(
-        `Resource "${name}" at t=${sim.now} s takes servers away from a request that would not know: give request(...) the ` +
+        `Resource "${name}" at t=${sim.now} s preempts a request that cannot be notified: give request(...) the ` +
           'option onPreempted.',
       )
     }

@@ -1,35 +1,35 @@
 import type { Tally } from '../monitor/tally.ts'
 import type { Waiter } from '../process/waitable.ts'
 
-/** Servers that a process which has ended never gave back, nor can another one that it may have told of them. */
+/** Servers that a finished process never released, and that it cannot have handed on. */
 export interface Leak {
   readonly resource: string
   readonly process: string
   readonly units: number
-  /** Since when it holds them, seconds. */
+  /** Time at which they were acquired, seconds. */
   readonly since: number
 }
 
-/** Servers in use when nothing is left to happen: nobody will ever release them. */
+/** Servers still in use when no events are pending: they will never be released. */
 export interface Stuck {
   readonly resource: string
   readonly process: string
   readonly units: number
 }
 
-/** A statistic of waits that misses customers who still wait: its mean is too low. */
+/** A waiting-time statistic that is biased low because it omits customers who are still waiting. */
 export interface Censored {
   /** Name of the statistic, such as `servers.wait`. */
   readonly statistic: string
-  /** How many still wait. */
+  /** Number of customers still waiting. */
   readonly waiting: number
-  /** How many have waited since the end of warm-up, which the statistic is of. */
+  /** Number of waits recorded since the end of warm-up. */
   readonly observed: number
-  /** How long the first of them has waited, seconds. */
+  /** Longest unfinished wait so far, seconds. */
   readonly longest: number
 }
 
-/** What a look around at the end of a run finds. */
+/** The findings of `sim.inspect()` at the end of a run. */
 export interface ClosingReport {
   readonly leaks: Leak[]
   readonly stuck: Stuck[]
@@ -92,7 +92,7 @@ export function reportWaits(
   if (waiting > 0) report.censored.push({ statistic: wait.name, waiting, observed: wait.count, longest: now - first })
 }
 
-/** Those who wait for something that a daemon may wait for for ever: a server loop without work is idle, not waiting. */
+/** Those who wait for something that a daemon may wait for forever: a server loop without work is idle, not waiting. */
 export function* withoutDaemons<W extends Waits>(waits: Iterable<W>): Generator<W> {
   for (const each of waits) if (each.waiter?.owner?.daemon !== true) yield each
 }

@@ -11,13 +11,13 @@ import { LevelWaits } from './level-waits.ts'
 
 /** Options of a container. */
 export interface ContainerOptions {
-  /** For reports. */
+  /** Name used in reports. */
   name: string
-  /** Most it can hold; default: no limit. */
+  /** Maximum level; default: no limit. */
   capacity?: number
-  /** What it holds at the start; default 0. */
+  /** Initial level; default 0. */
   initial?: number
-  /** A request that cannot be served holds back those behind it, so that it does not starve; default true. */
+  /** Whether a request that cannot be served blocks those behind it, so that it does not starve; default true. */
   strict?: boolean
 }
 
@@ -90,14 +90,14 @@ class Move extends Wait<void> implements Ranked {
 }
 
 /**
- * A store of a continuous quantity: puts wait for room, gets wait for enough, each by priority and in order of arrival. A container observes itself: what
- * it holds and how many wait, over time, and how long each had to wait (0 when it was served at once).
+ * A store of a continuous quantity: puts wait for room and gets for a sufficient level, each by priority, then FIFO. It
+ * records its level and queue lengths over time, and the waiting time of each request (0 if served at once).
  */
 export class Container {
   readonly sim: Simulation
   readonly name: string
   readonly capacity: number
-  /** What it holds, over time. */
+  /** The level over time. */
   readonly contents: TimeWeighted
   /** Gets that wait, over time. */
   readonly getQueue: TimeWeighted
@@ -134,7 +134,7 @@ export class Container {
     sim.inspected(this)
   }
 
-  /** What it holds now. */
+  /** The current level. */
   get level(): number {
     return this.contents.level
   }
@@ -160,19 +160,19 @@ export class Container {
   }
 
   /**
-   * Waits until it holds at least so much, and takes nothing: `yield* tank.reaches(30)`. Puts and gets pass as if nobody waited. The process goes
-   * on in a later event of the instant.
+   * Waits until the level is at least the given one, without taking anything: `yield* tank.reaches(30)`. It does not
+   * block puts or gets. The process resumes in a later event of the instant.
    */
   reaches(level: number): Waitable<void> {
     return this.levelWaits.reaches(level)
   }
 
-  /** The same until it holds at most so much. */
+  /** Like `reaches`, until the level is at most the given one. */
   fallsTo(level: number): Waitable<void> {
     return this.levelWaits.fallsTo(level)
   }
 
-  /** Kernel side: a request joins its queue. */
+  /** Internal: a request joins its queue. */
   enter(move: Move): void {
     const queue = this.queueOf(move)
     move.since = this.sim.now
@@ -188,7 +188,7 @@ export class Container {
     this.lengthOf(move).add(1)
   }
 
-  /** Kernel side: a waiting request is given up; it may have held back those behind it. */
+  /** Internal: a waiting request is given up; it may have held back those behind it. */
   abandon(move: Move): void {
     const queue = this.queueOf(move)
     queue.leave(move)
@@ -196,7 +196,7 @@ export class Container {
     this.serve(queue)
   }
 
-  /** Kernel side: a request was served, but its process did not live to hear of it. */
+  /** Internal: a request was served, but its process ended before it resumed. */
   undo(move: Move): void {
     const { change, isTentative } = move
     if (isTentative) this.reserved -= Math.abs(change)
@@ -208,20 +208,20 @@ export class Container {
     this.serve(this.queueOf(move))
   }
 
-  /** Kernel side: what was taken comes back, whoever has filled its room meanwhile. */
+  /** Internal: what was taken comes back, whoever has filled its room meanwhile. */
   takeBack(amount: number): void {
     const level = this.contents.level + amount
     this.contents.set(level <= this.capacity + slackOf(amount) ? this.within(level) : level)
     this.serve(this.gets)
   }
 
-  /** Kernel side: a request of a combination has won. */
+  /** Internal: a request of a combination has won. */
   confirm({ change }: Move): void {
     this.reserved -= Math.abs(change)
     if (change > 0) this.contents.set(this.within(this.contents.level + change))
   }
 
-  /** Kernel side: what a request has changed may be what the other side waits for. */
+  /** Internal: what a request has changed may be what the other side waits for. */
   serveOpposite(move: Move): void {
     this.serve(move.change > 0 ? this.gets : this.puts)
   }
@@ -230,7 +230,7 @@ export class Container {
     return this.gets.length === 0 && this.puts.length === 0
   }
 
-  /** Kernel side of `sim.inspect`. */
+  /** Internal: implements `sim.inspect`. */
   inspect(report: ClosingReport): void {
     reportWaits(report, this.getWait, withoutDaemons(this.gets), this.sim.now)
     reportWaits(report, this.putWait, this.puts, this.sim.now)

@@ -1,7 +1,7 @@
 /**
- * Finds a deadlock among things that wait for one another: a set in which each waits for at least one other, and none
- * for anything outside. Whoever waits for several needs one of them, as a blocked customer needs one free server of the
- * next station; a thing that waits for nothing is free.
+ * Finds a deadlock in a wait-for graph: a set in which each node waits for at least one other, and none for anything
+ * outside. A node that waits for several needs any one of them (the OR model), as a blocked customer needs one free
+ * server of the next station; a node that waits for nothing is free.
  * @param waitsFor for each thing, what it waits for
  * @returns the members of a deadlock in the order given, empty when there is none
  * @source A deadlock is a knot of the state digraph: Holt, Some deadlock properties of computer systems, ACM Computing

@@ -3,7 +3,7 @@ import type { ProcessBody, Waitable } from '../process/waitable.ts'
 import type { Lease } from './request.ts'
 
 /**
- * Waits for servers and holds them while a body runs, on every way out of it: for JavaScript that has no `using`.
+ * Acquires servers, runs a body, and releases them however it exits: for JavaScript without `using`.
  *
  * @example
  * yield* holding(desk.acquire(), function* () {

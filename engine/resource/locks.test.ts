@@ -132,7 +132,7 @@ describe('owners that wait for one another', () => {
     expect(circles).toEqual([['b', 'a']])
     locks = new Locks(sim, { name: 'rows', victim: () => 'nobody' })
     crosswise()
-    expect(() => sim.run()).toThrow('Locks "rows", victim(...) = "nobody" (text): expected one of the circle.')
+    expect(() => sim.run()).toThrow('Locks "rows", victim(...) = "nobody" (text): expected a member of the cycle.')
   })
 
   it('are found behind others who wait', () => {
@@ -216,7 +216,9 @@ describe('a process that waits for a lock', () => {
       yield* sim.allOf(locks.acquire('b', 'x'), locks.acquire('b', 'y'))
     }
     sim.spawn(hasty())
-    expect(() => sim.run()).toThrow('lock y of "rows": its owner waits for lock x of "rows", one at a time.')
+    expect(() => sim.run()).toThrow(
+      'lock y of "rows": its owner already waits for lock x of "rows", and can wait for only one.',
+    )
   })
 })
 

@@ -13,18 +13,18 @@ import type { Lease } from './request.ts'
 
 /** Options of locks. */
 export interface LocksOptions<O = unknown> {
-  /** For reports. */
+  /** Name used in reports. */
   name: string
   /**
-   * Chooses who gives way among owners of which each waits for the next. Default: the last of them to get its first lock. Who begins again is then
-   * the last again; to have everybody get through some day, go by an age that is kept.
+   * Chooses the victim among the owners in a deadlock cycle. Default: the last to acquire its first lock. A victim that
+   * restarts is again the youngest; to prevent starvation, choose by an age that survives restarts.
    */
   victim?: (circle: readonly O[]) => O
 }
 
 /** Options of `acquire`. */
 export interface LockOptions {
-  /** Others may have the lock at the same time if they share it too: to read, not to write. Default false. */
+  /** Whether to take a shared (read) lock rather than an exclusive (write) lock. Default false. */
   shared?: boolean
 }
 
@@ -101,18 +101,18 @@ class LockRequest<O, K> extends Wait<Lease> implements Lease {
 }
 
 /**
- * Locks of anything that can be a key, such as the rows of a table: many owners may share one, or a single one has it alone. Each lock has a
- * queue, in order of arrival; an owner that shares a lock and asks for it alone is ahead of all. A deadlock is found at once: one of those who wait
- * for one another gives way, and `Deadlock` is thrown where its process waits.
+ * Shared and exclusive locks on arbitrary keys, such as the rows of a table. Each lock has a FIFO queue; an upgrade
+ * from shared to exclusive goes to its front. Deadlocks are detected immediately: a victim is chosen, and `Deadlock` is
+ * thrown where its process waits.
  */
 export class Locks<O = unknown, K = unknown> {
   readonly sim: Simulation
   readonly name: string
-  /** Requests that wait, over time. */
+  /** Queue length over time. */
   readonly queue: TimeWeighted
-  /** Time from request to grant, seconds, of requests granted. */
+  /** Waiting time of granted requests, seconds. */
   readonly wait: WaitTally
-  /** How often an owner had to give way. */
+  /** Number of deadlock victims. */
   readonly deadlocks: Counter
   private readonly victim: (circle: readonly O[]) => O
   /** Those that somebody has. */
@@ -134,9 +134,9 @@ export class Locks<O = unknown, K = unknown> {
   }
 
   /**
-   * Asks for a lock: `using lease = yield* locks.acquire(owner, key)`. A free one is there at once, without an event. At that point
-   * `Deadlock` is thrown in who gives way.
-   * @param owner who is to have it, such as a transaction; waits for one lock at a time
+   * Acquires a lock: `using lease = yield* locks.acquire(owner, key)`. A free lock is granted immediately, without an
+   * event. `Deadlock` is thrown here if the owner becomes a victim.
+   * @param owner such as a transaction; it can wait for only one lock at a time
    */
   acquire(owner: O, key: K, given: LockOptions = {}): Waitable<Lease> {
     const { shared = false } = checkOptions('Lock', given, knownOfLock)
@@ -145,12 +145,12 @@ export class Locks<O = unknown, K = unknown> {
     return { [Symbol.iterator]: () => this.ask(owner, key, shared) }
   }
 
-  /** Gives back all that an owner has. */
+  /** Releases all locks of an owner. */
   release(owner: O): void {
     for (const lease of this.leases.get(owner) ?? []) this.giveBack(lease)
   }
 
-  /** Kernel side of a lease: it ends. */
+  /** Internal: ends a lease. */
   giveBack(lease: LockRequest<O, K>): void {
     const { lock, owner } = lease
     if (lock.holders.get(owner) !== lease) return
@@ -162,12 +162,14 @@ export class Locks<O = unknown, K = unknown> {
     if (lock.holders.size === 0) this.locks.delete(lock.key)
   }
 
-  /** Kernel side: a request has to wait. */
+  /** Internal: a request has to wait. */
   enter(request: LockRequest<O, K>): void {
     const { lock, owner } = request
     const other = this.requests.get(owner)
     if (other !== undefined)
-      throw new SimulationError(`${request.describe()}: its owner waits for ${other.describe()}, one at a time.`)
+      throw new SimulationError(
+        `${request.describe()}: its owner already waits for ${other.describe()}, and can wait for only one.`,
+      )
     // Who has it already goes first: the others would wait for it anyway.
     if (lock.holders.has(owner)) lock.queue.unshift(request)
     else lock.queue.push(request)
@@ -176,13 +178,13 @@ export class Locks<O = unknown, K = unknown> {
     this.resolveDeadlocks(owner)
   }
 
-  /** Kernel side: a request is given up; it may have held back those behind it. */
+  /** Internal: a request is given up; it may have held back those behind it. */
   abandon(request: LockRequest<O, K>): void {
     this.leaveQueue(request)
     this.serve(request.lock)
   }
 
-  /** Kernel side: a request was granted, but its process did not live to hear of it. What the owner had before, it has again. */
+  /** Internal: a request was granted, but its process ended before it resumed. Restores what the owner held before. */
   undo(request: LockRequest<O, K>): void {
     const { lock, owner } = request
     const lease = lock.holders.get(owner)
@@ -198,7 +200,7 @@ export class Locks<O = unknown, K = unknown> {
     return this.leases.size === 0 && this.requests.size === 0
   }
 
-  /** Kernel side of `sim.inspect`. */
+  /** Internal: implements `sim.inspect`. */
   inspect(report: ClosingReport, ended: boolean): void {
     for (const leases of this.leases.values()) reportUsers(report, this.name, leases, ended)
     reportWaits(report, this.wait, this.requests.values(), this.sim.now)
@@ -250,7 +252,9 @@ export class Locks<O = unknown, K = unknown> {
       if (circle.length === 0) return
       const victim = this.victim(circle)
       if (!circle.includes(victim))
-        throw new SimulationError(`Locks "${this.name}", victim(...) = ${shown(victim)}: expected one of the circle.`)
+        throw new SimulationError(
+          `Locks "${this.name}", victim(...) = ${shown(victim)}: expected a member of the cycle.`,
+        )
       const request = this.requests.get(victim)!
       this.deadlocks.increment()
       request.refuse(new Deadlock(request.describe(), circle.length))

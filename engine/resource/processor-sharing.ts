@@ -10,11 +10,11 @@ import { reportWaits, type ClosingReport } from './closing-report.ts'
 
 /** Options of a processor-sharing resource. */
 export interface ProcessorSharingOptions {
-  /** For reports. */
+  /** Name used in reports. */
   name: string
   /** Identical cores, an integer >= 1. */
   cores: number
-  /** Jobs that share the cores at most; the others wait in order of arrival. Default: no limit. */
+  /** Maximum number of jobs that share the cores; the others wait in FIFO order. Default: no limit. */
   limit?: number
 }
 
@@ -59,7 +59,7 @@ class Share extends Wait<void> {
 /**
  * Identical cores under processor sharing: of n jobs each progresses at rate min(1, cores / n), as under round robin with
  * a vanishing time slice. Exact, and O(log n) per job: in virtual time, which advances at that common rate, every job
- * keeps the finish it got on arrival, whoever comes and goes.
+ * keeps the finish time computed at its arrival.
  * @source Virtual time of generalised processor sharing: Parekh and Gallager, IEEE/ACM ToN 1(3), 1993.
  */
 export class ProcessorSharing {
@@ -110,15 +110,15 @@ export class ProcessorSharing {
   }
 
   /**
-   * The same in callback style.
-   * @param work time of a core it needs, seconds, >= 0
-   * @param onDone runs when it has received it; jobs that end at one instant end in the order of their arrival
+   * Like `serve`, in callback style.
+   * @param work service demand, seconds, >= 0
+   * @param onDone called on completion; jobs that end at one instant end in the order of their arrival
    */
   run(work: number, onDone: () => void): void {
     this.start(this.checked(work), onDone)
   }
 
-  /** Kernel side of `serve`. */
+  /** Internal: implements `serve`. */
   start(work: number, onDone: () => void): Job {
     const job: Job = { finish: work, number: this.started++, since: this.sim.now, admittedAt: NaN, onDone }
     if (this.sharing < this.limit) {
@@ -133,7 +133,7 @@ export class ProcessorSharing {
     return job
   }
 
-  /** Kernel side: a job is given up. */
+  /** Internal: a job is given up. */
   abandon(job: Job): void {
     if (this.waiting.delete(job)) {
       this.queue.add(-1)
@@ -152,7 +152,7 @@ export class ProcessorSharing {
     return this.waiting.size === 0
   }
 
-  /** Kernel side of `sim.inspect`. */
+  /** Internal: implements `sim.inspect`. */
   inspect(report: ClosingReport): void {
     reportWaits(report, this.wait, this.waiting, this.sim.now)
   }

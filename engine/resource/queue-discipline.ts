@@ -1,25 +1,25 @@
 import { SimulationError } from '../errors.ts'
 
-/** What a queue discipline sees of one who waits: a request for a resource, or a packet for a link. */
+/** What a queue discipline sees of a waiting item: a request for a resource, or a packet for a link. */
 export interface Queued<Tag = unknown> {
-  /** Since when it waits, seconds. */
+  /** Time at which it joined the queue, seconds. */
   readonly since: number
   /**
-   * How much it brings: the bytes of a packet, the work that a `serve` has left in seconds, and for an `acquire` what its
-   * option `size` says, 1 unless given.
+   * Its size: the bytes of a packet, the remaining work of a `serve` in seconds, or the option `size` of an `acquire`
+   * (default 1).
    */
   readonly size: number
-  /** Servers that it wants at once; 1 for a packet. */
+  /** Number of servers requested; 1 for a packet. */
   readonly units: number
-  /** As given along, 0 by default; lower is better. */
+  /** Its priority, 0 by default; a lower number is a higher priority. */
   readonly priority: number
-  /** Whatever else was given along, such as a class or a deadline; undefined otherwise. */
+  /** The caller's tag, such as a class or a deadline; undefined if none was given. */
   readonly tag: Tag
 }
 
 /**
- * The rule of a queue, before a resource and before a link alike: who may join, and who is next. Everybody passes through
- * it, also who finds a server or the link free.
+ * The discipline of the queue of a resource or a link: which items may join, and which is served next. Every item
+ * passes through it, even one that finds a server or the link free.
  *
  * @example
  * class ShortestFirst implements QueueDiscipline {
@@ -41,35 +41,35 @@ export interface Queued<Tag = unknown> {
  * new Link(sim, { name: 'wire', latency: 0, bandwidth: 1e6, queue: ShortestFirst })
  */
 export interface QueueDiscipline<Item extends Queued = Queued> {
-  /** How many wait. */
+  /** Number of waiting items. */
   readonly length: number
   /**
-   * One comes.
+   * Adds an arriving item.
    * @param now seconds
    * @param idle whether it could be served at once: where the queue has a limit, it needs no room
    * @returns false when it is refused, and is not in the queue
    */
   join(item: Item, now: number, idle: boolean): boolean | void
   /**
-   * Who is next: asked when there is a server for somebody, or the link is free. It stays in the queue until `leave`.
-   * Before it answers, it may `drop` some who wait.
-   * @returns undefined when nobody waits, or nobody may be served yet
+   * The item to serve next; called when a server or the link is free. The item stays queued until `leave`. The
+   * discipline may `drop` waiting items before it answers.
+   * @returns undefined if the queue is empty, or no item may be served yet
    */
   first(now: number): Item | undefined
   /**
-   * One leaves, wherever it stands.
-   * @param served false for one that is dropped or gives up
+   * Removes an item from any position.
+   * @param served false if it is dropped or reneges
    */
   leave(item: Item, now: number, served: boolean): void
-  /** When to ask again after `first` has named nobody though some wait, seconds. Without it: when another comes. */
+  /** When to call `first` again if it returned nothing while items wait, seconds. Default: at the next arrival. */
   readyAt?(now: number): number
 }
 
-/** What a discipline is made with: whose queue it is. */
+/** The owner of a queue, passed to the constructor of its discipline. */
 export interface QueueOwner<Item extends Queued = Queued> {
   /** For error messages, such as `Resource "desk"`. */
   readonly name: string
-  /** Turns away one who waits; `leave` is called for it. */
+  /** Drops a waiting item; `leave` is called for it. */
   drop(item: Item): void
 }
 
@@ -83,7 +83,7 @@ export function makeDiscipline(maker: DisciplineMaker, owner: QueueOwner, expect
   if (discipline !== undefined && length === 0 && [join, first, leave].every((method) => typeof method === 'function'))
     return discipline
   throw new SimulationError(
-    `${owner.name}, the discipline of its queue: expected ${expected}, or a class with join, first, leave and length, ` +
+    `${owner.name}, queue discipline: expected ${expected}, or a class with join, first, leave and length, ` +
       'or a function that makes one.',
   )
 }

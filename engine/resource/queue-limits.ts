@@ -55,7 +55,7 @@ export class QueueLimits {
     }
     const [best, worst] = this.priorities
     if (preempted || (request.priority >= best && request.priority <= worst)) return undefined
-    return `queues priorities from ${best} to ${worst} alone, not ${request.priority}`
+    return `queues only priorities from ${best} to ${worst}, not ${request.priority}`
   }
 
   /** Who has to go for a request that is not refused: those of worst priority, the last to come first. */

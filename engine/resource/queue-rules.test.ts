@@ -40,7 +40,7 @@ describe('a customer', () => {
     sim.run()
     expect(log).toEqual(['0 c Baulked', '1 a served after 0', '2 b served after 1'])
     expect(server.baulked.count).toBe(1)
-    expect(new Baulked('resource "server"', 1).message).toContain('where 1 wait')
+    expect(new Baulked('resource "server"', 1).message).toContain('with 1 waiting')
   })
 
   it('reneges in the order of patience, and the queue closes up', () => {

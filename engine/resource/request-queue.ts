@@ -9,7 +9,7 @@ import type { Request } from './request.ts'
 
 /**
  * How a resource picks the next to be served. Priority: lower numbers first, in order of arrival among equals.
- * Preemptive: the same, and a request takes a server from a user of worse priority.
+ * Preemptive: likewise, and a request preempts a user of lower priority.
  */
 export type Discipline = 'fifo' | 'lifo' | 'priority' | 'preemptive'
 

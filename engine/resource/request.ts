@@ -10,24 +10,24 @@ import type { Queued } from './queue-discipline.ts'
 
 /** Options of `acquire`. */
 export interface AcquireOptions {
-  /** Lower is served first; of the disciplines by name, `priority` and `preemptive` look at it. Default 0. */
+  /** Lower numbers are served first, under the disciplines `priority` and `preemptive`. Default 0. */
   priority?: number
-  /** For a queue discipline of one's own: how much work it brings, in whatever unit; default 1. */
+  /** For a custom queue discipline: the size of the job, in any unit; default 1. */
   size?: number
-  /** For a queue discipline of one's own: whatever else it looks at, such as a class or a deadline. */
+  /** For a custom queue discipline: any other data, such as a class or a deadline. */
   tag?: unknown
-  /** Servers wanted at once, all or none; default 1. */
+  /** Number of servers requested, all or none; default 1. */
   units?: number
-  /** Under `preemptive`, take a server from a user of worse priority; default true. */
+  /** Under `preemptive`, whether to preempt a user of lower priority; default true. */
   preempt?: boolean
-  /** Queue ahead of all of the same priority, as a preempted user does that keeps its turn; default false. */
+  /** Join the front of its priority class, as a preempted user does; default false. */
   ahead?: boolean
   /**
-   * Longest time in the queue, seconds, >= 0: then `Reneged` is thrown where the process waits. Who is served at the
-   * instant the patience ends is served. Default: no limit.
+   * Maximum waiting time, seconds, >= 0: then `Reneged` is thrown where the process waits. A request that is granted
+   * exactly at that instant is served. Default: no limit.
    */
   patience?: number
-  /** Asked when the request would have to wait; true throws `Baulked`. Default: never. */
+  /** Called when the request would have to wait; returning true throws `Baulked`. Default: never baulk. */
   baulk?: (queueLength: number) => boolean
 }
 
@@ -49,22 +49,22 @@ export const ORDINARY: AcquireOptions = {}
 /** The right to use servers of a resource until it is released: by `release()`, or at the end of a `using` block. */
 export interface Lease extends Disposable {
   /**
-   * Gives the servers back, or so many of them; does nothing when all were given back or taken away before.
+   * Releases all servers, or the given number; does nothing if all were already released or preempted.
    * @throws SimulationError when it holds fewer
    */
   release(units?: number): void
 }
 
-/** A request for servers: to wait for, and from then on the lease. */
+/** A request for servers: a waitable that becomes the lease once granted. */
 export interface ServerRequest extends Lease, Waitable<ServerRequest> {
-  /** Servers that it wants, then has. */
+  /** Number of servers requested, then held. */
   readonly units: number
-  /** How fast its server works, the slowest of several; 1 unless the resource has `speeds`. */
+  /** Speed of its server, or of the slowest of several; 1 unless the resource has `speeds`. */
   readonly speed: number
   readonly priority: number
   /**
-   * Changes the priority, of who waits and of who is served. Who waits keeps the place of its arrival among those of the new
-   * priority, and its wait goes on.
+   * Changes the priority, while waiting or in service. A waiting request is ordered by its original arrival within the
+   * new priority, and its wait continues.
    */
   changePriority(priority: number): void
 }
@@ -123,14 +123,14 @@ export class Request extends Wait<ServerRequest> implements ServerRequest, Queue
   readonly options: AcquireOptions
   priority: number
   units: number
-  /** Place and turn among those who wait, then among those who hold servers. */
+  /** Position among the waiting requests, then among the holders. */
   place = 0
   turn = 0
   /** Start of the wait, then start of use, seconds. */
   since = 0
-  /** What it is a part of, when several resources are seized together. */
+  /** The group that it belongs to, when several resources are seized together. */
   group: Group | undefined = undefined
-  /** Who waits; also tells who holds the lease. */
+  /** The waiter, which also identifies the holder of the lease. */
   waiter: Waiter | undefined = undefined
   /** True once an event is to tell the waiter how the wait has ended. */
   protected told = false
@@ -241,7 +241,7 @@ export class Request extends Wait<ServerRequest> implements ServerRequest, Queue
     resource.leaveInPart(this, units)
   }
 
-  /** Takes the servers away; the process that holds them hears of it as `Preempted`. */
+  /** Preempts the servers; `Preempted` is thrown in the process that holds them. */
   revoke(by: Request | undefined): void {
     this.holding = false
     const { owner } = this.waiter!

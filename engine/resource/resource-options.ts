@@ -5,22 +5,22 @@ import type { Schedule } from './schedule.ts'
 
 /** Limits of the queue before a resource. */
 export interface QueueOptions {
-  /** Who is served next: by name, or a class of one's own, see `QueueDiscipline`. Default `fifo`. */
+  /** The queue discipline, by name or as a custom class (see `QueueDiscipline`). Default `fifo`. */
   discipline?: Discipline | DisciplineMaker
-  /** How many may wait; one more is rejected. Default: no limit. */
+  /** Maximum number of waiting requests; further ones are rejected. Default: no limit. */
   queueLimit?: number
   /** Whether a request for several servers takes one place in the queue or several; default `requests`. */
   queueCounts?: 'requests' | 'units'
-  /** At a full queue, a request pushes out those of worse priority, the last to come first; default false: it is rejected. */
+  /** Whether a request at a full queue pushes out ones of lower priority, newest first; default false: it is rejected. */
   pushOut?: boolean
   /** Preempted customers count against the limit as well; default false: they keep a place whatever the queue holds. */
   strictLimit?: boolean
-  /** Best and worst priority that may wait; others are served at once or rejected. Default: all. */
+  /** Highest and lowest priority that may wait; others are served at once or rejected. Default: all. */
   queuePriorities?: readonly [best: number, worst: number]
 }
 
 interface Named extends QueueOptions {
-  /** For reports. */
+  /** Name used in reports. */
   name: string
   /** Which of the users of worst priority loses its server first, the last or the first to get it; default `last`. */
   victim?: 'last' | 'first'

@@ -155,7 +155,7 @@ describe('a resource', () => {
     sim.run(5)
     expect(log).toEqual(['0 a in', '4 b in'])
     expect([resource.inUse, resource.queueLength]).toEqual([1, 0])
-    expect(() => resource.wait).toThrow('Resource "r" does not observe itself: make it without observe: false')
+    expect(() => resource.wait).toThrow('Resource "r" keeps no statistics: create it without observe: false')
     expect(sim.inspect().stuck).toEqual([])
   })
 

@@ -16,9 +16,9 @@ const requestOptions: OptionNames<RequestOptions> = { ...acquireOptions, onRefus
 const serveOptions: OptionNames<ServeOptions> = { ...acquireOptions, onPreemption: true }
 
 /**
- * A number of identical servers and the queue before them. It observes itself: busy servers and queue length over time,
- * the wait of each request that was granted (0 when it was granted at once), how many were rejected, baulked, reneged
- * and preempted. `observe: false` leaves out all but the counts.
+ * Identical servers with a queue. It records busy servers and queue length over time, the waiting time of each granted
+ * request (0 if granted at once), and the numbers rejected, baulked, reneged and preempted. With `observe: false` it
+ * keeps only the counts.
  */
 export class Resource extends Admission {
   private readonly callbacks = new Callbacks()
@@ -42,12 +42,12 @@ export class Resource extends Admission {
     return this.used
   }
 
-  /** Requests that wait. */
+  /** Number of waiting requests. */
   get queueLength(): number {
     return this.waiting.length
   }
 
-  /** Who waits, first to be served first: for the conditions and reports of a model. */
+  /** The waiting requests, in order of service: for the conditions and reports of a model. */
   waitingRequests(): readonly {
     readonly process: string
     readonly priority: number
@@ -62,14 +62,14 @@ export class Resource extends Admission {
     }))
   }
 
-  /** Who holds servers, in order of grant. */
+  /** The current holders, in order of grant. */
   holders(): readonly { readonly process: string; readonly units: number; readonly since: number }[] {
     return Array.from(this.users, ({ holder, units, since }) => ({ process: holder, units, since }))
   }
 
   /**
    * Changes the number of servers. After a cut, users in excess finish; under the discipline `preemptive` they lose
-   * their servers at once, those of worst priority first.
+   * their servers at once, lowest priority first.
    */
   setCapacity(capacity: number): void {
     this.changeCapacity(capacity)
@@ -77,8 +77,8 @@ export class Resource extends Admission {
   }
 
   /**
-   * Asks for servers: `using lease = yield* resource.acquire()`. At that point `Rejected` is thrown when the queue is
-   * full, `Reneged` when the patience runs out.
+   * Requests servers: `using lease = yield* resource.acquire()`. Throws `Rejected` there if the queue is full, and
+   * `Reneged` if the patience runs out.
    * @throws SimulationError when more units are asked for than the resource has
    */
   acquire(options: AcquireOptions = ORDINARY): ServerRequest {
@@ -87,11 +87,11 @@ export class Resource extends Admission {
   }
 
   /**
-   * The same in callback style, the fast path: same queue, same statistics.
+   * Like `acquire`, in callback style (the fast path), with the same queue and statistics.
    *
    * @example
    * desk.request((lease) => sim.schedule(3, () => lease.release()))
-   * @param onGranted called as soon as there are servers: within this call, or within the release of others
+   * @param onGranted called when servers are granted: within this call, or within another request's release
    * @returns the lease, whose `release()` gives the request up while it waits
    * @throws SimulationError when more units are asked for than the resource has
    */
@@ -103,10 +103,10 @@ export class Resource extends Admission {
   }
 
   /**
-   * A whole visit in one wait: queues, holds a server for `work` seconds, leaves. A preempted customer goes on by
-   * itself as `onPreemption` says. The service ends before capacity changes and admissions of its instant, a lease that
-   * is released by a process after them.
-   * @param work seconds, >= 0, or what draws them: once a visit, and again at each preemption under `resample`
+   * A whole visit in one wait: queue, hold a server for `work` seconds, leave. After a preemption it continues as
+   * `onPreemption` says. The service ends before the capacity changes and admissions of its instant, whereas a process
+   * releases a lease after them.
+   * @param work seconds, >= 0, or a function that draws them: once per visit, and again at each preemption under `resample`
    */
   serve(work: number | (() => number), options: ServeOptions = ORDINARY): Visit {
     if (options !== ORDINARY) this.checkRequest('serve', options, serveOptions)
@@ -114,15 +114,15 @@ export class Resource extends Admission {
   }
 
   /**
-   * Waits until so many requests wait, without joining them: `yield* desk.queueReaches(10)`, then open another one. The process goes on in a later
-   * event of the instant.
-   * @throws SimulationError when the resource does not observe itself
+   * Waits until the queue reaches the given length, without joining it: `yield* desk.queueReaches(10)`. The process
+   * resumes in a later event of the instant.
+   * @throws SimulationError when the resource has `observe: false`
    */
   queueReaches(length: number): Waitable<void> {
     return this.queueWaits().reaches(length)
   }
 
-  /** The same until at most so many wait. */
+  /** Like `queueReaches`, until the queue length is at most the given one. */
   queueFallsTo(length: number): Waitable<void> {
     return this.queueWaits().fallsTo(length)
   }
@@ -131,7 +131,7 @@ export class Resource extends Admission {
     return (this.lengthWaits ??= new LevelWaits(this.sim, `queue of "${this.name}"`, this.queue, Infinity))
   }
 
-  /** Kernel side of `sim.inspect`. */
+  /** Internal: implements `sim.inspect`. */
   inspect(report: ClosingReport, ended: boolean): void {
     reportUsers(report, this.name, this.users, ended)
     const { waiting } = this
@@ -148,7 +148,7 @@ export class Resource extends Admission {
     if (units !== 1) this.checkUnits(units)
     if (priority !== 0 && !this.looksAtPriority) {
       warnOfNoEffect(
-        `Resource "${this.name}" has no priorities, so that the option priority of ${method} has no effect. Make it with discipline: 'priority' or 'preemptive'.`,
+        `Resource "${this.name}" has no priorities, so the option priority of ${method} has no effect. Create it with discipline: 'priority' or 'preemptive'.`,
       )
     }
   }

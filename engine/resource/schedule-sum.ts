@@ -8,21 +8,22 @@ const MOST_CHANGES = 100_000
 /** Options of `sumSchedules`. */
 export interface SumOptions {
   /**
-   * What a periodic summand counts before its first change of a round of the sum: `carried`, the value it really has
-   * then, its last of the period before; or `zero`, the rule of simmer, by which timetables of parts of a day are put
-   * together. Default `carried`.
+   * The value of a periodic summand before its first change in a period of the sum: `carried`, its last value from the
+   * previous period; or `zero`, as in simmer, for combining timetables of parts of a day. Default `carried`.
    */
   beforeFirst?: 'carried' | 'zero'
 }
 
 /**
- * The sum of two schedules at every instant: a permanent crew and a helper who comes for the evening. Both repeat or
+ * The pointwise sum of two schedules, such as a permanent crew and an evening helper. Both must be periodic, or
  * neither; the period of the sum is the least common multiple of theirs.
  */
 export function sumSchedules(a: Schedule, b: Schedule, given: SumOptions = {}): Schedule {
   const { beforeFirst = 'carried' } = checkOptions('sumSchedules', given, { beforeFirst: true })
   if (a.period < Infinity !== b.period < Infinity) {
-    throw new SimulationError(`Cannot add schedules with periods ${a.period} and ${b.period}: both repeat, or neither.`)
+    throw new SimulationError(
+      `Cannot add schedules with periods ${a.period} and ${b.period}: both must be periodic, or neither.`,
+    )
   }
   const period = a.period === Infinity ? Infinity : commonPeriod(a.period, b.period)
   const times = new Set([...timesOf(a, period), ...timesOf(b, period)])

@@ -59,6 +59,8 @@ describe('a schedule', () => {
     const half = new Resource(sim, { name: 'half', capacity: new Schedule([[1, 0.5]]) })
     expect(() => sim.run(2)).toThrow('Resource "half", capacity = 0.5')
     expect(half.capacity).toBe(0)
-    expect(() => sumSchedules(new Schedule(night), new Schedule(night, { period: 24 }))).toThrow('both repeat')
+    expect(() => sumSchedules(new Schedule(night), new Schedule(night, { period: 24 }))).toThrow(
+      'both must be periodic',
+    )
   })
 })

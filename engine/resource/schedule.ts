@@ -7,7 +7,7 @@ export type Change = readonly [time: number, value: number]
 
 /** Options of a schedule. */
 export interface ScheduleOptions {
-  /** Repeats after so many seconds, at least the time of the last change. Default: never. */
+  /** Period of repetition, seconds, at least the time of the last change. Default: no repetition. */
   period?: number
   /** Shifts every change, seconds, >= 0; default 0. */
   offset?: number
@@ -25,7 +25,7 @@ export interface ScheduleOptions {
 export class Schedule {
   /** Changes of the first period. */
   readonly changes: readonly Change[]
-  /** Seconds; Infinity when it does not repeat. */
+  /** Period, seconds; Infinity if the schedule does not repeat. */
   readonly period: number
   private readonly offset: number
 
@@ -42,7 +42,7 @@ export class Schedule {
     this.offset = offset
   }
 
-  /** The value at a time, seconds; a change at that very time has been made. */
+  /** The value at a time, seconds, including a change at exactly that time. */
   at(time: number): number {
     const round = this.roundAt(time)
     // The round before too: its last change may lie at its very end, or have been shifted beyond it. The one after: 0.3 / 0.1 < 3.
@@ -63,7 +63,7 @@ export class Schedule {
     }
   }
 
-  /** The value summed over the time between two instants: a rate gives what comes meanwhile. */
+  /** The integral of the value between two times; for a rate, the expected number of arrivals. */
   between(from: number, to: number): number {
     let sum = 0
     for (let time = from; time < to;) {

@@ -145,7 +145,7 @@ describe('resources seized together', () => {
     sim.spawn(impatient('wrong', { patience: NaN }, {}))
     sim.run()
     expect(log.slice(0, 2)).toEqual([
-      '0 shy: Baulked at Resource "crew", where 0 wait. Catch Baulked where the process asks to join.',
+      '0 shy: Baulked at Resource "crew", with 0 waiting. Catch Baulked where the process makes the request.',
       '0 wrong: resource "crane", patience = NaN: expected a number of seconds >= 0.',
     ])
     expect([crane.baulked.count, crew.baulked.count, crane.queueLength]).toEqual([0, 1, 0])
@@ -172,7 +172,7 @@ describe('resources seized together', () => {
   })
 
   it('have to be different resources', () => {
-    expect(() => seize(crane.acquire(), crane.acquire())).toThrow('each of another resource')
+    expect(() => seize(crane.acquire(), crane.acquire())).toThrow('each for a different resource')
     expect(() => seize()).toThrow('at least one')
   })
 })

@@ -135,16 +135,16 @@ class Seizure extends Wait<Lease> implements Lease, Group {
 /**
  * Seizes several resources at one instant or not at all: `using tools = yield* seize(crane.acquire(), crew.acquire({
  * units: 3 }))`. No server is held while others are waited for, so such requests alone cannot deadlock. In every queue
- * the request keeps its place: who comes later does not overtake it, even when a server idles meanwhile. It leaves all
+ * the request keeps its place: later requests do not overtake it, even when a server idles meanwhile. It leaves all
  * queues when the shortest patience of its members ends, when one of them baulks, or where one queue is full.
- * @param requests made by `acquire`, each of another resource; they take no server from a worse priority
+ * @param requests made by `acquire`, each for a different resource; they never preempt
  */
 export function seize(...requests: readonly Waitable<Lease>[]): Waitable<Lease> {
   const members = requests.filter((request) => request instanceof Request)
   const resources = new Set(members.map(({ resource }) => resource))
   if (members.length === 0 || members.length < requests.length || resources.size < members.length) {
     throw new SimulationError(
-      'seize(...): expected requests made by acquire(), at least one, each of another resource; ask one resource for several servers with { units }.',
+      'seize(...): expected requests made by acquire(), at least one, each for a different resource; ask one resource for several servers with { units }.',
     )
   }
   return new Seizure(members) as unknown as Waitable<Lease>

@@ -5,14 +5,14 @@ import { Order } from '../time/order.ts'
 import { Request, type AcquireOptions, type ServerRequest, type Servers } from './request.ts'
 
 /**
- * What becomes of the work of a customer that loses its server: it goes on with what was left, starts again, starts
- * again with new work, or `Preempted` is thrown where it waits.
+ * What happens to a preempted customer: it resumes the remaining work, restarts, restarts with newly drawn work, or
+ * `Preempted` is thrown where it waits.
  */
 export type OnPreemption = 'resume' | 'restart' | 'resample' | 'leave'
 
 /** Options of `serve`. */
 export interface ServeOptions extends AcquireOptions {
-  /** Default `resume`. A customer that stays keeps its turn: it waits ahead of all of its priority. */
+  /** Default `resume`. A preempted customer rejoins the queue at the front of its priority class. */
   onPreemption?: OnPreemption
 }
 
@@ -20,15 +20,15 @@ export interface ServeOptions extends AcquireOptions {
 export interface Served {
   /** Time in the queue, seconds, before the service began and after each preemption. */
   readonly waited: number
-  /** Time with a server, seconds, including what a preemption made worthless. */
+  /** Time in service, seconds, including work lost to preemption. */
   readonly activity: number
-  /** How often the server was lost. */
+  /** Number of preemptions. */
   readonly preemptions: number
 }
 
 /**
- * A visit to wait for, and its account: `const visit = server.serve(5)`, then `yield* visit`. Who is turned away in it
- * reads there what it had until then.
+ * A waitable visit with its statistics: `const visit = server.serve(5)`, then `yield* visit`. If the visit fails, they
+ * remain readable and cover the time until then.
  */
 export type Visit = Waitable<Served> & Served & Pick<ServerRequest, 'priority' | 'changePriority'>
 

@@ -7,10 +7,10 @@ import { Order } from '../time/order.ts'
 import { ORDINARY, Request, type AcquireOptions, type Servers } from './request.ts'
 
 /**
- * A visit to a resource, as a class to extend: it queues, has a server and works, in one object, one wait and one event. Models that are
- * made of millions of visits are built on it; everybody else asks the resource to `serve`. It cannot be preempted.
+ * A visit to a resource as a class to extend: queueing and service in one object, one wait and one event. Use it in
+ * models with millions of visits; otherwise use `serve`. It cannot be preempted.
  *
- * One that `sim.begin` has begun waits for itself.
+ * If started by `sim.begin`, it is its own waiter.
  */
 export abstract class Stint<T> extends Request implements Arrival, Waiter, Begun<T> {
   listener: EndListener<T> | undefined = undefined
@@ -30,7 +30,7 @@ export abstract class Stint<T> extends Request implements Arrival, Waiter, Begun
   /** It is given up in the queue or at work. @param hadServer whether it was at work; the server is free for others afterwards */
   protected abstract givenUp(hadServer: boolean): void
 
-  /** To be waited for: once, as every wait. */
+  /** The waitable; like every wait, it can be used only once. */
   get wait(): ProcessBody<T> {
     return this as unknown as ProcessBody<T>
   }
@@ -84,7 +84,7 @@ export abstract class Stint<T> extends Request implements Arrival, Waiter, Begun
 
   override revoke(): void {
     throw new SimulationError(
-      `Resource "${this.resource.name}" at t=${this.resource.sim.now} s takes a server away from a stint: expected a discipline ` +
+      `Resource "${this.resource.name}" at t=${this.resource.sim.now} s preempts a Stint: expected a discipline ` +
         'other than preemptive.',
     )
   }

@@ -3,11 +3,11 @@ import type { Arrival } from '../time/event-list.ts'
 import type { Scheduler } from '../time/scheduler.ts'
 import type { Linked } from './disciplines/fifo.ts'
 
-/** A store, as those who wait for it see it. */
+/** A store, as seen by its waiting requests. */
 interface Host<T> {
   readonly name: string
   readonly sim: { readonly scheduler: Scheduler }
-  /** Room that is kept for items of which it is not sure that they go. */
+  /** Room reserved for items whose removal is not yet final. */
   reserved: number
   enterPut(put: Put<T>): void
   confirmPut(put: Put<T>): void

@@ -14,9 +14,9 @@ import { Get, Put } from './store-requests.ts'
 
 /** Options of a store. */
 export interface StoreOptions<T = unknown> {
-  /** For reports. */
+  /** Name used in reports. */
   name: string
-  /** Items it holds at most; default: no limit. */
+  /** Maximum number of items; default: no limit. */
   capacity?: number
   /**
    * Order in which items are taken, smallest first and by arrival among equals; default: by arrival. As for Array.sort:
@@ -28,9 +28,8 @@ export interface StoreOptions<T = unknown> {
 const options: OptionNames<StoreOptions> = { name: true, capacity: true, order: true }
 
 /**
- * Typed items in order of arrival. Getters are served in order; one whose filter matches nothing does not block the
- * others. A store observes itself: items held and requests that wait, over time, and how long each had to wait (0 when it
- * was served at once).
+ * A FIFO store of typed items. Gets are served in order; one whose filter matches nothing does not block the others. It
+ * records the items held and the queue lengths over time, and the waiting time of each request (0 if served at once).
  */
 export class Store<T> extends StoreItems<T> {
   readonly sim: Simulation
@@ -46,12 +45,12 @@ export class Store<T> extends StoreItems<T> {
   readonly getWait: WaitTally
   /** Time from put to room, seconds, of puts that were admitted. */
   readonly putWait: WaitTally
-  /** Items that `offer` found no room for. */
+  /** Items that `offer` rejected because the store was full. */
   readonly rejected: Counter
   private readonly levelWaits: LevelWaits
   private readonly puts = new Fifo<Put<T>>()
   private readonly gets = new Fifo<Get<T>>()
-  /** Kernel side: room kept for items that may still come, or come back. */
+  /** Internal: room kept for items that may still come, or come back. */
   reserved = 0
   isListed = true
 
@@ -96,14 +95,14 @@ export class Store<T> extends StoreItems<T> {
   }
 
   /**
-   * Waits until it holds at least so many items, and takes none: `yield* parts.reaches(12)`. Puts and gets pass as if nobody waited. The process
-   * goes on in a later event of the instant.
+   * Waits until the store holds at least the given number of items, without taking any: `yield* parts.reaches(12)`. It
+   * does not block puts or gets. The process resumes in a later event of the instant.
    */
   reaches(items: number): Waitable<void> {
     return this.levelWaits.reaches(items)
   }
 
-  /** The same until it holds at most so many. */
+  /** Like `reaches`, until the store holds at most the given number of items. */
   fallsTo(items: number): Waitable<void> {
     return this.levelWaits.fallsTo(items)
   }
@@ -120,7 +119,7 @@ export class Store<T> extends StoreItems<T> {
     return true
   }
 
-  /** Kernel side of `put`. */
+  /** Internal: implements `put`. */
   enterPut(put: Put<T>): void {
     put.since = this.sim.now
     if (this.puts.length === 0 && this.hasRoom) {
@@ -133,7 +132,7 @@ export class Store<T> extends StoreItems<T> {
     this.servePuts()
   }
 
-  /** Kernel side of `get`. */
+  /** Internal: implements `get`. */
   enterGet(get: Get<T>): void {
     get.since = this.sim.now
     // Who waits is asked first, for an item that came in this instant may be meant for it.
@@ -148,19 +147,19 @@ export class Store<T> extends StoreItems<T> {
     this.getQueue.add(1)
   }
 
-  /** Kernel side: a waiting put is given up. */
+  /** Internal: a waiting put is given up. */
   abandonPut(put: Put<T>): void {
     this.puts.leave(put)
     this.putQueue.add(-1)
   }
 
-  /** Kernel side: a waiting get is given up. */
+  /** Internal: a waiting get is given up. */
   abandonGet(get: Get<T>): void {
     this.gets.leave(get)
     this.getQueue.add(-1)
   }
 
-  /** Kernel side: an item comes back from a getter that did not live to use it. */
+  /** Internal: returns an item whose getter ended before it resumed. */
   giveBack(get: Get<T>, item: T): void {
     this.getWait.forget(this.sim.now - get.since)
     if (get.isTentative) this.reserved--
@@ -168,7 +167,7 @@ export class Store<T> extends StoreItems<T> {
   }
 
   /**
-   * Kernel side: an item comes back, whoever has filled its room meanwhile.
+   * Internal: an item comes back, whoever has filled its room meanwhile.
    * @param ahead items that were before it
    */
   takeBack(item: T, ahead = 0): void {
@@ -177,13 +176,13 @@ export class Store<T> extends StoreItems<T> {
     this.serveGets()
   }
 
-  /** Kernel side: the put has won, its item comes into the room that was kept. */
+  /** Internal: the put has won, its item comes into the room that was kept. */
   confirmPut(put: Put<T>): void {
     this.reserved--
     this.add(put.item)
   }
 
-  /** Kernel side: a put was admitted, and its process did not live to hear of it. */
+  /** Internal: a put was admitted, but its process ended before it resumed. */
   withdraw(put: Put<T>): void {
     if (put.isTentative) this.reserved--
     else {
@@ -196,7 +195,7 @@ export class Store<T> extends StoreItems<T> {
     this.servePuts()
   }
 
-  /** Kernel side: admits puts while there is room. */
+  /** Internal: admits puts while there is room. */
   servePuts(): void {
     for (let put = this.puts.first(); put !== undefined && this.hasRoom; put = this.puts.first()) {
       this.puts.leave(put)
@@ -205,7 +204,7 @@ export class Store<T> extends StoreItems<T> {
     }
   }
 
-  /** Kernel side: serves gets while items match. */
+  /** Internal: serves gets while items match. */
   serveGets(): void {
     if (this.gets.length === 0) return
     for (const get of this.gets) {
@@ -222,7 +221,7 @@ export class Store<T> extends StoreItems<T> {
     return this.gets.length === 0 && this.puts.length === 0
   }
 
-  /** Kernel side of `sim.inspect`. */
+  /** Internal: implements `sim.inspect`. */
   inspect(report: ClosingReport): void {
     reportWaits(report, this.getWait, withoutDaemons(this.gets), this.sim.now)
     reportWaits(report, this.putWait, this.puts, this.sim.now)

@@ -57,6 +57,6 @@ export class ClockWatch {
     const latest = this.scheduler.ranLast
     const who = latest === undefined ? '' : ` Process "${latest.name}" ran last: does it wait for 0 s in a loop?`
     const events = this.looks * LOOK_INTERVAL
-    throw new SimulationError(`The clock stands still at t=${now} s: ${events} events have run at this instant.${who}`)
+    throw new SimulationError(`The clock is stuck at t=${now} s: ${events} events have run at this instant.${who}`)
   }
 }

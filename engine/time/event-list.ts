@@ -1,14 +1,14 @@
 import type { Order } from './order.ts'
 
-/** An object that events are for: cheaper than a closure for each where the object outlives them. */
+/** An object as the target of events: cheaper than one closure per event if the object outlives them. */
 export interface Arrival {
-  /** What happens when the event's time has come. */
+  /** Called when the event occurs. */
   arrive(): void
   /** Body of the process that the event resumes, if any: read ahead, so that the processor has fetched it in time. */
   readonly processBody?: { readonly next?: unknown }
 }
 
-/** What happens when an event's time has come. */
+/** What an event runs when it occurs. */
 export type Action = (() => void) | Arrival
 
 /** Does what an event is for. */
@@ -37,9 +37,9 @@ export interface FutureEventList {
    * @returns its slot: a small integer, which another event may get once this one has run or was cancelled
    */
   insert(time: number, order: Order, action: Action): number
-  /** The same for an event at `now`. */
+  /** Like `insert`, for an event at `now`. */
   insertNow(order: Order, action: Action): number
-  /** A name for the event in a slot that no other event will ever have. */
+  /** A unique handle for the event in a slot. */
   handle(slot: number): EventHandle
   /** Removes a pending event; false when it has run or was cancelled before. */
   cancel(handle: EventHandle): boolean

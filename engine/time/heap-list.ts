@@ -15,7 +15,7 @@ const SLACK = 64
 
 /**
  * The reference implementation: a binary heap of objects from heap-js, nothing clever. The fast list must order events
- * exactly as this one does; tests and `--event-list heap` hold them against each other.
+ * exactly as this one does; tests and `--event-list heap` compare the two.
  *
  * heap-js removes an element in linear time, so cancelled entries are left in place and swept out when they outnumber
  * the live ones: amortised constant cost, and the heap never holds more than twice the pending events.

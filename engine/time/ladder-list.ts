@@ -13,7 +13,7 @@ const SLACK = 1024
 export class LadderList extends Ladder implements KeepingEventList {
   private readonly ring = new InstantRing()
 
-  /** Not copied anywhere, as most runs never ask: it still lies where the event left the batch, or is put there. */
+  /** Computed on demand, since most runs never read it. */
   get key(): number {
     return this.keys[this.head - 1]!
   }

@@ -20,7 +20,7 @@ const MAX_RUNGS = 12
  * The later events of a ladder queue (Tang, Goh and Thng, ACM TOMACS 15(3), 2005), laid out in typed arrays.
  *
  * An event waits in an unsorted bucket of a rung and is sorted only when its bucket is next, with the few others in it.
- * Each rung keeps the events beyond its range in an overflow list and is laid out anew over that list when its buckets
+ * Each rung keeps the events beyond its range in an overflow list and is rebuilt over that list when its buckets
  * are used up; a bucket too full to sort becomes a finer rung below. So the layout follows the events, whatever their
  * spacing, and no event is allocated: all live in the slots of one pool.
  */

@@ -4,9 +4,8 @@ const SLACK = 16 * Number.EPSILON
 const MOST_NANOSECONDS = Number.MAX_SAFE_INTEGER
 
 /**
- * The time `delay` seconds after `now`. People think in decimals, and 0.1 + 0.1 + 0.1 is not 0.3 in binary: where both are
- * as near to a whole number of nanoseconds as doubles come, so is their sum. Random times are never that, which one look
- * tells.
+ * The time `delay` seconds after `now`. In binary, 0.1 + 0.1 + 0.1 is not 0.3; so if both arguments are the nearest
+ * doubles to whole nanoseconds, so is the result. Random times fail that quick test and are simply added.
  * @example
  * console.log(later(0.1, 0.2), 0.1 + 0.2) // 0.3 0.30000000000000004
  */

@@ -1,13 +1,13 @@
 import { requireNumber, shown, SimulationError } from '../errors.ts'
 
-/** What an event is stamped with: a number, such as one of Lamport or a time; or a vector, with a number for each machine. */
+/** A timestamp: a number (a Lamport timestamp or a time), or a vector with one entry per machine. */
 export type Stamp = number | readonly number[]
 
-/** What stamps the events of a machine so that stamps know of causes. */
+/** A logical clock: it timestamps the events of a machine consistently with causality. */
 export interface LogicalClock {
-  /** Something happens here, such as the sending of a message. @returns its stamp */
+  /** Records a local event, such as sending a message. @returns its stamp */
   happen(): Stamp
-  /** A message comes in. @param stamp that of its sending @returns that of its receipt */
+  /** Records the receipt of a message. @param stamp the sender's stamp @returns the new stamp */
   receive(stamp: Stamp): Stamp
 }
 
@@ -15,8 +15,8 @@ export interface LogicalClock {
 const LAST_MACHINE = 1_000_000
 
 /**
- * Whether a stamp says that its event came first: it is the smaller number; or the vector of which no number is larger, and one is smaller.
- * Numbers put events in some order that have nothing to do with each other. Vectors do not: neither precedes the other.
+ * Whether one stamp precedes another: it is the smaller number, or a vector with no larger entry and at least one
+ * smaller. Numbers also order concurrent events; with vectors, neither of two concurrent events precedes the other.
  * @throws SimulationError when the stamps are of different kinds
  * @source Mattern, Virtual time and global states of distributed systems, 1989
  */
@@ -37,7 +37,7 @@ function isWithin(one: readonly number[], other: readonly number[]): boolean {
 const kindOf = (stamp: unknown): string => (Array.isArray(stamp) ? 'a vector' : shown(stamp))
 
 /**
- * Numbers the events of a machine so that an effect always has a larger number than its cause. Machines can come to the same number.
+ * A Lamport clock: an effect always has a larger stamp than its cause. Different machines can produce equal stamps.
  * @source Lamport, Time, clocks, and the ordering of events in a distributed system, CACM 21(7), 1978
  *
  * @example
@@ -60,15 +60,15 @@ export class LamportClock implements LogicalClock {
 }
 
 /**
- * Stamps the events of a machine with how many events of each machine can have influenced them, themselves included. A stamp precedes
- * another exactly if its event can have influenced the other.
+ * A vector clock: a stamp counts, per machine, the events in its causal history, including its own. One stamp precedes
+ * another if and only if its event happened before the other.
  * @source Mattern, Virtual time and global states of distributed systems, 1989
  */
 export class VectorClock implements LogicalClock {
   private readonly machine: number
   private readonly latest: number[]
 
-  /** @param machine which one it is of: machines are numbered from 0, and others may join later */
+  /** @param machine the index of its machine: machines are numbered from 0, and others may join later */
   constructor(machine: number) {
     const isPlace = Number.isInteger(machine) && machine >= 0 && machine <= LAST_MACHINE
     const expected = `the number of its machine, an integer from 0 to ${LAST_MACHINE}`

@@ -2,8 +2,8 @@
  * Order classes: which of several events at one instant comes first. Inside a class the order is that of insertion,
  * so the order of all events, (time, class, insertion), is total.
  *
- * The three first classes are the kernel's own: what a process gives back is seen before capacity changes, and both
- * before anybody is admitted. User code runs in `before`, `normal` (the default) and `late`.
+ * The first three classes belong to the kernel: releases come before capacity changes, and
+ * both before admissions. User code runs in `before`, `normal` (the default) and `late`.
  */
 export const Order = {
   release: 0,

@@ -131,11 +131,11 @@ export class Scheduler {
     const where = running === undefined ? '' : ` in process "${running.name}"`
     const cause =
       delay < 0
-        ? ' Is a normal law used as a duration?'
+        ? ' Is a normal distribution used as a duration?'
         : Number.isNaN(delay)
           ? ' Was it computed from an undefined or an empty statistic?'
           : delay === Infinity
-            ? ' To wait for ever, wait for a signal instead.'
+            ? ' To wait forever, wait for a signal instead.'
             : ''
     throw new SimulationError(
       `Cannot schedule ${shown(delay)} s ahead at t=${this.now} s${where}: a delay must be a finite number >= 0.${cause}`,

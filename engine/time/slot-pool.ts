@@ -99,7 +99,9 @@ export abstract class SlotPool {
   private grow(): void {
     const size = this.link.length * 2
     if (size > HANDLE_STRIDE) {
-      throw new RangeError(`More than ${HANDLE_STRIDE / 2} events are pending: does a process schedule without end?`)
+      throw new RangeError(
+        `More than ${HANDLE_STRIDE / 2} events are pending: does a process schedule in an endless loop?`,
+      )
     }
     const stamp = new Float64Array(size)
     stamp.set(this.stamp)

@@ -42,12 +42,15 @@ describe('a list of faults', () => {
       'faults[0] (crash), fro = 3: expected no such field (did you mean "for"?): crash has hosts, pick, at, for, every, name.',
     ],
     [{ kind: 'crash', hosts: [7] }, 'faults[0] (crash), hosts = [7]: expected hosts from 0 to 3; there is no host 7.'],
-    [{ kind: 'crash', hosts: [1, 1] }, 'hosts = [1,1]: expected each host once; host 1 is there twice.'],
+    [{ kind: 'crash', hosts: [1, 1] }, 'hosts = [1,1]: expected each host once; host 1 is listed twice.'],
     [{ kind: 'crash', hosts: [] }, 'hosts = []: expected "all" or a list of hosts.'],
     [{ kind: 'crash', hosts: [0], at: -5 }, 'faults[0] (crash), at = -5: expected a time >= 0, in seconds.'],
     [{ kind: 'crash', hosts: [0], at: NaN }, 'at = NaN: expected a time >= 0'],
-    [{ kind: 'crash', hosts: [0], for: 0 }, 'for = 0: expected a duration > 0 in seconds, or a law of such.'],
-    [{ kind: 'crash', hosts: [0], every: 3 }, 'for = undefined: expected a finite time, because the fault comes again'],
+    [
+      { kind: 'crash', hosts: [0], for: 0 },
+      'for = 0: expected a duration > 0 in seconds, or a distribution of durations.',
+    ],
+    [{ kind: 'crash', hosts: [0], every: 3 }, 'for = undefined: expected a finite time, because the fault repeats'],
     [{ kind: 'crash', hosts: [0], pick: 2 }, 'pick = 2: expected an integer from 1 to 1.'],
     [{ kind: 'link', links: [2] }, 'links = [2]: expected links from 0 to 1; there is no link 2.'],
     [{ kind: 'churn', hosts: 'all', up: 0, down: 1 }, 'up = 0: expected a duration > 0'],
@@ -64,17 +67,17 @@ describe('a list of faults', () => {
           [0, 2, 4],
         ],
       },
-      'outages[1] = [0, 2, 4]: expected outages of a host one after the other; host 0 is down from 1 to 3 s.',
+      'outages[1] = [0, 2, 4]: expected outages of a host that do not overlap; host 0 is down from 1 to 3 s.',
     ],
     [{ kind: 'partition', groups: [[0, 1]] }, 'groups = [[0,1]]: expected two or more groups of hosts'],
     [
       { kind: 'partition', groups: [[0, 1], [9]] },
       'groups = [[0,1],[9]]: expected hosts from 0 to 3; there is no host 9.',
     ],
-    [{ kind: 'partition', groups: [[0, 1], [1]] }, 'expected each host once; host 1 is there twice.'],
-    [{ kind: 'partition', groups: [[0], [1], [2]], oneWay: true }, 'oneWay = true: expected two groups'],
+    [{ kind: 'partition', groups: [[0, 1], [1]] }, 'expected each host once; host 1 is listed twice.'],
+    [{ kind: 'partition', groups: [[0], [1], [2]], oneWay: true }, 'oneWay = true: expected exactly two groups'],
     [{ kind: 'loss', probability: 1.5 }, 'probability = 1.5: expected a number from 0 to 1.'],
-    [{ kind: 'delay', by: -1 }, 'by = -1: expected a duration >= 0 in seconds, or a law of such.'],
+    [{ kind: 'delay', by: -1 }, 'by = -1: expected a duration >= 0 in seconds, or a distribution of durations.'],
     [{ kind: 'delay', by: Infinity }, 'by = Infinity: expected a duration >= 0'],
     [{ kind: 'delay', by: 1, from: [5] }, 'from = [5]: expected hosts from 0 to 3; there is no host 5.'],
   ])('says what is wrong with %j', (fault, message) => {
@@ -84,9 +87,9 @@ describe('a list of faults', () => {
   it('must not contradict itself', () => {
     const crash = (hosts: unknown, at: number, length: number) => ({ kind: 'crash', hosts, at, for: length })
     expect(problem([crash([0], 1, 5), crash([1], 2, 5), crash([0, 2], 4, 1)])).toBe(
-      'faults[2] (crash): host 0 is down already at t=4 s: expected faults that do not contradict faults[0].',
+      'faults[2] (crash): host 0 is already down at t=4 s: expected faults that do not contradict faults[0].',
     )
-    expect(problem([crash('all', 1, 5), crash([1], 2, 5)])).toContain('host 1 is down already at t=2 s')
+    expect(problem([crash('all', 1, 5), crash([1], 2, 5)])).toContain('host 1 is already down at t=2 s')
     const churn = { kind: 'churn', hosts: 'all', up: 1, down: 1 }
     expect(problem([churn, churn])).toContain('churn of every host in both')
     expect(

@@ -2,7 +2,7 @@ import { nearest } from '../../nearest.ts'
 import { faultFields, faultKinds, type Duration, type Fault, type FaultProblem, type Targets } from './fault.ts'
 import { findOverlap } from './overlap.ts'
 
-/** What is known of the world that faults are for; what is not known is not checked. */
+/** The size of the network that faults are checked against; what is omitted is not checked. */
 export interface FaultWorld {
   /** Number of hosts. */
   readonly hosts?: number
@@ -10,7 +10,7 @@ export interface FaultWorld {
   readonly links?: number
 }
 
-/** The first problem of a list of faults; undefined when it is sound. */
+/** The first problem in a list of faults; undefined if the list is valid. */
 export function findFaultProblem(faults: readonly Fault[], world: FaultWorld = {}): FaultProblem | undefined {
   for (let entry = 0; entry < faults.length; entry++) {
     const found = checkEntry(faults[entry]!, world)
@@ -88,13 +88,13 @@ const isLaw = (value: unknown): value is Exclude<Duration, number> =>
 function durationOf(given: unknown, field: string, zero = false): Found | undefined {
   const value = isLaw(given) ? given.mean : given
   const sound = typeof value === 'number' && (zero ? value >= 0 && (isLaw(given) || value < Infinity) : value > 0)
-  return unless(sound, field, given, `a duration ${zero ? '>= 0' : '> 0'} in seconds, or a law of such`)
+  return unless(sound, field, given, `a duration ${zero ? '>= 0' : '> 0'} in seconds, or a distribution of durations`)
 }
 
 function whenOf({ at = 0, for: length, every }: { at?: unknown; for?: unknown; every?: unknown }): Found | undefined {
   if (!(typeof at === 'number' && at >= 0 && at < Infinity)) return problem('at', at, 'a time >= 0, in seconds')
   if (every === undefined) return length === undefined ? undefined : durationOf(length, 'for')
-  const finite = 'a finite time, because the fault comes again: give both "every" and "for"'
+  const finite = 'a finite time, because the fault repeats: give both "every" and "for"'
   return (
     durationOf(every, 'every') ??
     unless(every !== Infinity, 'every', every, 'a finite time, or no fault at all') ??
@@ -112,7 +112,7 @@ function idsOf(given: unknown, field: string, count: number | undefined, noun: s
   for (const id of given as number[]) {
     const known = Number.isSafeInteger(id) && id >= 0 && id < (count ?? Infinity)
     if (!known) return problem(field, given, `${range}; there is no ${noun} ${show(id)}`)
-    if (seen.has(id)) return problem(field, given, `each ${noun} once; ${noun} ${show(id)} is there twice`)
+    if (seen.has(id)) return problem(field, given, `each ${noun} once; ${noun} ${show(id)} is listed twice`)
     seen.add(id)
   }
   return undefined
@@ -163,7 +163,7 @@ function groupsOf(groups: unknown, oneWay: unknown, world: FaultWorld): Found | 
     return { field, given, expected: 'two or more groups of hosts, such as [[0, 1], [2]] or [[0, 1], "rest"]' }
   }
   const named = groups.filter((group) => group !== 'rest') as unknown[]
-  if (groups.length - named.length > 1) return { field, given, expected: '"rest" once at most' }
+  if (groups.length - named.length > 1) return { field, given, expected: '"rest" at most once' }
   for (const group of named) {
     const found = Array.isArray(group) ? hostsOf(group, field, world) : { field, expected: 'lists of hosts, or "rest"' }
     if (found !== undefined) return { ...found, given }
@@ -172,5 +172,5 @@ function groupsOf(groups: unknown, oneWay: unknown, world: FaultWorld): Found | 
   if (twice !== undefined) return { ...twice, given }
   if (typeof oneWay !== 'boolean') return problem('oneWay', oneWay, 'true or false')
   if (!oneWay || groups.length === 2) return undefined
-  return problem('oneWay', oneWay, 'two groups, from the first of which nothing reaches the second')
+  return problem('oneWay', oneWay, 'exactly two groups: messages from the first do not reach the second')
 }

@@ -10,15 +10,15 @@ export interface MissedHeartbeats {
   readonly misses: number
 }
 
-/** Options of a failure detector that goes by how regularly heartbeats came. */
+/** Options of a phi accrual failure detector, which adapts to the regularity of the heartbeats. */
 export interface PhiAccrual {
-  /** Time between two heartbeats that it assumes until it knows better, seconds, > 0. */
+  /** Initial estimate of the time between heartbeats, seconds, > 0. */
   readonly interval: number
-  /** Suspicion from which the node is suspected, 0 to 300: minus the logarithm, to base 10, of the probability that a heartbeat still comes. */
+  /** Suspicion threshold, 0 to 300: -log10 of the probability that a heartbeat will still arrive. */
   readonly phi: number
-  /** Latest gaps between heartbeats that mean and deviation are taken from, an integer >= 2. Default 200. */
+  /** Number of recent heartbeat intervals used for mean and deviation, an integer >= 2. Default 200. */
   readonly samples?: number
-  /** Least standard deviation of the gaps that is assumed, seconds. Default a tenth of the interval. */
+  /** Lower bound on the standard deviation of the intervals, seconds. Default: a tenth of `interval`. */
   readonly minDeviation?: number
 }
 
@@ -34,8 +34,8 @@ const known: OptionNames<MissedHeartbeats | PhiAccrual> = {
 const ROUNDING = 1e-9
 
 /**
- * Suspects a node that has not been heard of for too long: it may have crashed, be slow, or be cut off. A suspicion takes no event; who
- * wants to act on one looks at `deadline`.
+ * Suspects a node that has been silent for too long: it may have crashed, be slow, or be partitioned. The detector
+ * schedules no events; to act on a suspicion, use `deadline`.
  *
  * @example
  * const detector = new FailureDetector({ interval: 1, misses: 3 })
@@ -45,7 +45,7 @@ const ROUNDING = 1e-9
 export class FailureDetector {
   /** How long the node may be silent after the latest heartbeat, seconds. */
   patience = 0
-  /** Until when it is trusted without another heartbeat, seconds; at first no node has been heard of. */
+  /** Time until which the node is trusted without another heartbeat, seconds; it starts out untrusted. */
   deadline = 0
   /** What it knows of the gaps between heartbeats; undefined where it counts those that are missed. */
   private readonly gaps: ReturnType<typeof normalGaps> | undefined
@@ -60,13 +60,13 @@ export class FailureDetector {
     this.fixed = misses * interval
   }
 
-  /** A heartbeat has come. @param now absolute time, seconds, never before an earlier one */
+  /** Records a heartbeat. @param now absolute time, seconds, non-decreasing */
   hear(now: number): void {
     this.patience = this.gaps === undefined ? this.fixed : this.gaps.expect(now)
     this.deadline = now + this.patience
   }
 
-  /** The node has begun anew, and says so: that it was silent before tells nothing about its heartbeats. */
+  /** Records that the node has restarted: the preceding silence does not count as a heartbeat interval. */
   welcome(now: number): void {
     this.gaps?.interrupt()
     this.hear(now)
@@ -83,7 +83,7 @@ export class FailureDetector {
  * @source Hayashibara, Défago, Yared and Katayama, The phi accrual failure detector, SRDS 2004
  */
 function normalGaps({ interval: usual, phi, samples = 200, minDeviation = usual / 10 }: PhiAccrual) {
-  requireNumber(phi >= 0 && phi <= 300, 'FailureDetector', 'phi', phi, 'a suspicion from 0 to 300')
+  requireNumber(phi >= 0 && phi <= 300, 'FailureDetector', 'phi', phi, 'a suspicion level from 0 to 300')
   requireCount('FailureDetector', 'samples', samples, 2)
   requireNumber(minDeviation >= 0, 'FailureDetector', 'minDeviation', minDeviation, 'a time >= 0')
   /** Standard deviations after the mean at which the suspicion is reached. */

@@ -185,7 +185,7 @@ describe('a crash', () => {
     const before = machines.scope(0)
     machines.crash(0)
     const body = function* () {}
-    expect(() => before.spawn(body())).toThrow('Cannot start a process on host 0 in a scope of before its crash')
+    expect(() => before.spawn(body())).toThrow('Cannot start a process on host 0 in a scope from before its crash')
     expect(() => machines.scope(0)).toThrow('Host 0 is down at t=0 s')
     machines.restart(0)
     expect(() => machines.restart(0)).toThrow('Cannot restart host 0 at t=0 s: it is up.')

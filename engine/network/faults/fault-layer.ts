@@ -15,31 +15,31 @@ import { TrafficFaults } from './traffic.ts'
 export interface FaultLayerOptions {
   /** The links that faults may take down: the `links` of a packet network, or a fluid network. Default: none. */
   readonly links?: readonly (Switchable | undefined)[] | SwitchableLinks
-  /** For reports, and the first part of the names of its random streams. Default `faults`. */
+  /** Name used in reports, and the first part of the names of its random streams. Default `faults`. */
   readonly name?: string
 }
 
 /** Options of `install`. */
 export interface InstallOptions {
   /**
-   * How much is to go wrong, >= 0; default 1. Faults by law come so many times as often: times between them (`every`,
-   * and `up` of churn) are divided by it. Faults by schedule last so many times as long: `for` and the outages of a trace
-   * are multiplied by it. Probabilities, added delays and repair times (`down`, and `for` by law) stay. 0: no faults.
+   * Scales the faults, >= 0; default 1, and 0 disables them. For random faults it divides the time between them
+   * (`every`, and `up` of churn). For scheduled faults it multiplies their duration (`for`, and the outages of a
+   * trace). Probabilities, added delays and repair times (`down`, and `for` of random faults) are unchanged.
    */
   readonly intensity?: number
 }
 
 /**
- * Any network, with faults: a carrier around a carrier. While nothing is wrong it changes nothing and adds no event.
+ * Wraps a carrier and injects faults. While no fault is active it changes nothing and adds no events.
  *
- * A message is looked at twice, when it is sent and when it arrives:
- * - A host that is down sends nothing: `host down`, at once. What it had sent before is on its way and still arrives.
+ * A message is checked twice, when it is sent and when it arrives:
+ * - A host that is down sends nothing: `host down`, at once. What it had sent before still arrives.
  * - A message to a host that is down travels, and is dropped on arrival: `host down`. When the host has restarted
  *   meanwhile it gets the message; only what a host sends to itself does not survive its crash.
- * - A partition holds up what is sent while it lasts, at once, and what would arrive while it lasts: `partitioned`.
+ * - A partition drops messages that are sent (immediately) or would arrive while it lasts: `partitioned`.
  * - Loss is drawn when a message is sent; what is lost uses the network and is dropped on arrival: `lost`.
- * - Delay is added when a message has come through the network, as it was when the message was sent.
- * Messages of a host to itself know neither partition, loss nor delay. Faults begin and end in events of class
+ * - Delay is added after a message has crossed the network, by the faults active when it was sent.
+ * Partitions, loss and delay do not affect loopback messages. Faults begin and end in events of class
  * `before`: at the instant of a crash nothing arrives any more, at the instant of a restart it does again.
  */
 export class FaultLayer implements Carrier {
@@ -54,12 +54,12 @@ export class FaultLayer implements Carrier {
   readonly delivered: Counter
   /** Messages that did not arrive, whether dropped here or by the network. */
   readonly dropped: Counter
-  /** Bytes since the start, warm-up or not: `sent` = `delivered` + `dropped` + `inFlight` at every instant. */
+  /** Bytes since the start, including warm-up: `sent` = `delivered` + `dropped` + `inFlight` at every instant. */
   readonly bytes = { sent: 0, delivered: 0, dropped: 0, inFlight: 0 }
   private readonly carrier: Carrier
   private readonly links: Links
   private readonly traffic: TrafficFaults
-  /** Kernel side: those that are not under way, to serve again. */
+  /** Internal: free list of objects for reuse. */
   readonly idle: Message[] = []
 
   constructor(carrier: Carrier, given: FaultLayerOptions = {}) {
@@ -101,15 +101,15 @@ export class FaultLayer implements Carrier {
     this.carrier.send(from, to, bytes, message, message.dropped)
   }
 
-  /** Whether a partition in force keeps messages of `from` from `to`. */
+  /** Whether an active partition blocks messages from `from` to `to`. */
   separates(from: number, to: number): boolean {
     return this.traffic.separates(from, to)
   }
 
   /**
-   * Cuts groups of hosts off from each other, until the function that it returns is called.
-   * @param groups hosts of different groups cannot reach each other; hosts of none reach all; `'rest'` are all others
-   * @param oneWay only messages from the first of two groups to the second are held up
+   * Partitions the hosts into groups, until the returned function is called.
+   * @param groups hosts of different groups cannot reach each other; hosts in no group reach all; `'rest'` are all others
+   * @param oneWay only messages from the first of two groups to the second are blocked
    * @throws SimulationError when a host is unknown or in two groups
    */
   partition(groups: PartitionFault['groups'], { oneWay = false } = {}): () => void {
@@ -118,8 +118,8 @@ export class FaultLayer implements Carrier {
   }
 
   /**
-   * Loses messages that are sent from now on, until the function that it returns is called.
-   * @param probability in [0, 1]; where several apply a message has to escape each
+   * Drops messages sent from now on at random, until the returned function is called.
+   * @param probability in [0, 1]; several losses apply independently
    */
   lose(probability: number, traffic: TrafficOptions = {}): () => void {
     this.check({ kind: 'loss', probability, ...traffic })
@@ -127,27 +127,27 @@ export class FaultLayer implements Carrier {
   }
 
   /**
-   * Has messages that are sent from now on arrive later, until the function that it returns is called.
-   * @param by seconds >= 0, or a law, drawn from for each message; several add up
+   * Delays messages sent from now on, until the returned function is called.
+   * @param by seconds >= 0, or a distribution, sampled per message; several delays add up
    */
   slowDown(by: Duration, traffic: TrafficOptions = {}): () => void {
     this.check({ kind: 'delay', by, ...traffic })
     return this.traffic.slowDown(by, traffic)
   }
 
-  /** Takes a link down; it is up again when each call has been answered by `linkUp`. */
+  /** Takes a link down, until every such call has been matched by `linkUp`. */
   linkDown(link: number): void {
     this.links.down(link)
   }
 
-  /** Takes back one `linkDown`. @throws SimulationError when the link is up */
+  /** Undoes one `linkDown`. @throws SimulationError when the link is up */
   linkUp(link: number): void {
     this.links.up(link)
   }
 
   /**
-   * Has a list of faults happen. Faults by law go on for ever: give the run an end.
-   * @throws SimulationError for an entry that makes no sense, is about an unknown host or link, lies in the past, or
+   * Schedules a list of faults. Random faults recur forever, so give the run a horizon.
+   * @throws SimulationError for an entry that is invalid, names an unknown host or link, lies in the past, or
    *   contradicts another
    */
   install(faults: readonly Fault[], given: InstallOptions = {}): void {
@@ -166,7 +166,7 @@ export class FaultLayer implements Carrier {
     if (intensity > 0) installFaults({ name, machines, links, traffic }, faults, intensity)
   }
 
-  /** Kernel side: decides on a message that has come through the network. */
+  /** Internal: decides on a message that has come through the network. */
   verdict({ from, to, lost, life }: Message): DropReason | undefined {
     if (lost) return 'lost'
     const { machines, traffic } = this
@@ -174,14 +174,14 @@ export class FaultLayer implements Carrier {
     return traffic.any && traffic.separates(from, to) ? 'partitioned' : undefined
   }
 
-  /** Kernel side: the message has arrived. */
+  /** Internal: the message has arrived. */
   count(bytes: number): void {
     this.delivered.increment()
     this.bytes.delivered += bytes
     this.bytes.inFlight -= bytes
   }
 
-  /** Kernel side: the message does not arrive. */
+  /** Internal: the message does not arrive. */
   drop(bytes: number, reason: DropReason, onDropped: OnDropped | undefined): void {
     this.dropped.increment()
     this.bytes.dropped += bytes

@@ -1,22 +1,22 @@
 import type { Law } from '../../random/law.ts'
 
-/** Which hosts or links a fault is about: their numbers, or all there are. */
+/** The hosts or links that a fault affects: their ids, or all. */
 export type Targets = 'all' | readonly number[]
 
-/** Seconds, >= 0, or a law of seconds. */
+/** A duration in seconds, >= 0, or a distribution of durations. */
 export type Duration = number | Law
 
 /**
- * When a fault happens. By schedule: once, from `at` (default 0) for a time `for` (default: for ever). By law, when
- * `every` is given: from `at` on, again and again, a time `every` without the fault and then a time `for` with it.
- * A window is half-open: the fault holds at its first instant and no longer at its last.
+ * When a fault is active. Scheduled: once, from `at` (default 0) for a duration `for` (default: forever). Recurring, if
+ * `every` is given: from `at` on, a time `every` without the fault alternates with a time `for` with it. A window is
+ * half-open: it includes its start but not its end.
  */
 export interface When {
   /** Absolute time, seconds, >= 0. Default 0. */
   readonly at?: number
-  /** Length of each window, > 0; Infinity (the default by schedule) for ever. Needed with `every`. */
+  /** Length of each window, > 0; default Infinity for a scheduled fault. Required with `every`. */
   readonly for?: Duration
-  /** Time from the end of one window to the begin of the next, > 0. */
+  /** Time from the end of one window to the start of the next, > 0. */
   readonly every?: Duration
   /** Names the random streams of this entry; default: its kind, numbered from the second entry of a kind on. */
   readonly name?: string
@@ -26,7 +26,7 @@ export interface When {
 export interface CrashFault extends When {
   readonly kind: 'crash'
   readonly hosts: Targets
-  /** How many of `hosts`, drawn anew for each window; default all of them. */
+  /** Number of `hosts` to pick at random for each window; default all. */
   readonly pick?: number
 }
 
@@ -34,21 +34,21 @@ export interface CrashFault extends When {
 export interface LinkFault extends When {
   readonly kind: 'link'
   readonly links: Targets
-  /** How many of `links`, drawn anew for each window; default all of them. */
+  /** Number of `links` to pick at random for each window; default all. */
   readonly pick?: number
 }
 
-/** Each host for itself is up for a time, then down for a time, and so on; all are up at `at`. */
+/** Churn: each host independently alternates between up and down; all are up at `at`. */
 export interface ChurnFault {
   readonly kind: 'churn'
   readonly hosts: Targets
-  /** Session: time that a host is up. Any law of positive times: exponential, Weibull, Pareto... */
+  /** Session length: the time that a host is up. Any positive distribution: exponential, Weibull, Pareto... */
   readonly up: Duration
   /** Time that a host is down. */
   readonly down: Duration
   /** When churn begins, seconds. Default 0. */
   readonly at?: number
-  /** How long it lasts, seconds; then all its hosts are up. Default: for ever. */
+  /** How long it lasts, seconds; then all its hosts are up. Default: forever. */
   readonly for?: number
   /** Names the random streams of this entry, `<name>.<host>`; default `churn`. */
   readonly name?: string
@@ -65,31 +65,31 @@ export interface PartitionFault extends When {
   readonly kind: 'partition'
   /** Two or more groups of hosts; one of them may be `'rest'`, the hosts of no other group. */
   readonly groups: readonly (readonly number[] | 'rest')[]
-  /** Only messages from the first of two groups to the second are held up. Default false. */
+  /** Block only messages from the first of two groups to the second. Default false. */
   readonly oneWay?: boolean
 }
 
-/** Which messages a fault is about: those with an end in `hosts`, and from `from` and to `to`. */
+/** The messages that a fault affects: those with an endpoint in `hosts`, a sender in `from` and a receiver in `to`. */
 export interface TrafficOptions {
-  /** Messages with an end in one of these. Default: all. */
+  /** Messages from or to one of these hosts. Default: all. */
   readonly hosts?: Targets
-  /** Messages from one of these. Default: all. */
+  /** Messages from one of these hosts. Default: all. */
   readonly from?: Targets
-  /** Messages to one of these. Default: all. */
+  /** Messages to one of these hosts. Default: all. */
   readonly to?: Targets
 }
 
-/** Messages sent in the window get lost, each with a probability and independently of the others. */
+/** Messages sent in the window are lost independently, each with a given probability. */
 export interface LossFault extends When, TrafficOptions {
   readonly kind: 'loss'
-  /** In [0, 1]. */
+  /** Loss probability, in [0, 1]. */
   readonly probability: number
 }
 
 /** Messages sent in the window arrive later. */
 export interface DelayFault extends When, TrafficOptions {
   readonly kind: 'delay'
-  /** Added to the time of arrival; a law is drawn from for each message, which may make messages overtake. */
+  /** Extra delay; a distribution is sampled per message, which may reorder messages. */
   readonly by: Duration
 }
 
@@ -118,8 +118,8 @@ export interface FaultProblem {
   readonly kind: string
   /** The field in question, or empty for the entry as a whole. */
   readonly field: string
-  /** What stands there. */
+  /** The value that was given. */
   readonly given: string
-  /** What should stand there, as a noun phrase, and what to do. */
+  /** What was expected, as a noun phrase, and what to do. */
   readonly expected: string
 }

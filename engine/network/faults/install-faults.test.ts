@@ -116,7 +116,7 @@ describe('faults by schedule', () => {
     const { sim, layer } = world(2)
     sim.run(5)
     expect(() => layer.install([{ kind: 'crash', hosts: [0], at: 3 }])).toThrow(
-      'faults[0] (crash), at = 3: expected a time that is still to come, >= 5 s.',
+      'faults[0] (crash), at = 3: expected a time that is not in the past, >= 5 s.',
     )
     layer.install([
       {

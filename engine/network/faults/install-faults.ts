@@ -30,7 +30,7 @@ export function installFaults(target: FaultTarget, faults: readonly Fault[], int
     const { at = sim.now } = fault
     if (at < sim.now) {
       throw new SimulationError(
-        `faults[${i}] (${fault.kind}), at = ${at}: expected a time that is still to come, >= ${sim.now} s.`,
+        `faults[${i}] (${fault.kind}), at = ${at}: expected a time that is not in the past, >= ${sim.now} s.`,
       )
     }
     if (fault.kind === 'churn') return installChurn(machines, fault, at, intensity, label)
@@ -43,7 +43,7 @@ export function installFaults(target: FaultTarget, faults: readonly Fault[], int
   })
 }
 
-/** One label an entry: its name or else its kind, the later ones of a kind numbered from 2. */
+/** One label per entry: its name, or else its kind; later entries of the same kind are numbered from 2. */
 export function streamLabels(faults: readonly { readonly kind: string; readonly name?: string }[]): string[] {
   const seen = new Map<string, number>()
   return faults.map((fault) => {

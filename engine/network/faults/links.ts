@@ -11,7 +11,7 @@ export interface Switchable {
 export interface SwitchableLinks {
   /** Number of links. */
   readonly links: number
-  /** False for a number that is none of a link. Default: all are there. */
+  /** False if no link has this id. Default: all links exist. */
   has?(link: number): boolean
   /** Brings a link up, or takes it down. */
   setUp(link: number, up: boolean): void
@@ -46,7 +46,7 @@ export function switchedLinks(sim: Simulation, given: readonly (Switchable | und
     /** Takes back one `down`. @throws SimulationError when the link is up */
     up(link: number): void {
       check(link)
-      if (causes[link] === 0) throw new SimulationError(`Cannot take up link ${link} at t=${sim.now} s: it is up.`)
+      if (causes[link] === 0) throw new SimulationError(`Cannot bring up link ${link} at t=${sim.now} s: it is up.`)
       if (--causes[link]! === 0) network.setUp(link, true)
     },
   }

@@ -7,10 +7,10 @@ import type { ProcessBody } from '../../process/waitable.ts'
 import type { Simulation } from '../../simulation.ts'
 import { Order } from '../../time/order.ts'
 
-/** The processes of one life of a host: they end when it crashes. Made by `machines.scope`. */
+/** The processes of one incarnation of a host: they end when it crashes. Created by `machines.scope`. */
 export class HostScope extends Scope {
   private readonly host: number
-  /** Kernel side: the host has crashed. */
+  /** Internal: the host has crashed. */
   over = false
 
   constructor(sim: Simulation, host: number) {
@@ -20,12 +20,12 @@ export class HostScope extends Scope {
 
   /**
    * Starts a process that ends at the latest when the host crashes.
-   * @throws SimulationError when it has crashed since the scope was asked for
+   * @throws SimulationError when it has crashed since the scope was obtained
    */
   override spawn<T>(body: ProcessBody<T>, options?: string | SpawnOptions): Process<T> {
     if (this.over) {
       throw new SimulationError(
-        `Cannot start a process on host ${this.host} in a scope of before its crash: ask for scope(${this.host}) again when it has restarted.`,
+        `Cannot start a process on host ${this.host} in a scope from before its crash: call scope(${this.host}) again after it has restarted.`,
       )
     }
     return super.spawn(body, options)
@@ -33,8 +33,8 @@ export class HostScope extends Scope {
 }
 
 /**
- * The hosts as machines that crash and restart. A host is down while at least one cause holds it down: each `crash` is
- * answered by one `restart`, and causes may overlap. All hosts are up at first.
+ * The hosts as machines that crash and restart. Crashes may overlap: a host is down until every `crash` has been
+ * matched by a `restart`. All hosts start up.
  */
 export class Machines {
   readonly sim: Simulation
@@ -42,7 +42,7 @@ export class Machines {
   readonly count: number
   /** Number of hosts that are up, over time. */
   readonly up: TimeWeighted
-  /** Changes from up to down. */
+  /** Number of transitions from up to down. */
   readonly crashes: Counter
   private readonly causes: Int32Array
   private readonly lives: Int32Array
@@ -73,14 +73,14 @@ export class Machines {
     return causes === undefined ? this.unknown(host) : causes === 0
   }
 
-  /** How often a host has crashed so far, 0 at first: tells whether it is still the host that one knew. */
+  /** Incarnation number of a host: how often it has crashed so far, initially 0. */
   life(host: number): number {
     return this.lives[host] ?? this.unknown(host)
   }
 
   /**
-   * Takes a host down; it is up again when each `crash` has been answered by a `restart`. Its processes are cancelled,
-   * at once or, when a process asks for the crash, in a `before` event of this instant; then the hooks are told.
+   * Takes a host down until every `crash` has been matched by a `restart`. Its processes are cancelled immediately or,
+   * if the caller is a process, in a `before` event of this instant; then the hooks are called.
    * @throws SimulationError when there is no such host
    */
   crash(host: number): void {
@@ -96,7 +96,7 @@ export class Machines {
   }
 
   /**
-   * Takes back one `crash`; when it was the last, the host is up, without processes or messages of its former life.
+   * Undoes one `crash`; after the last, the host is up, without the processes or messages it had before.
    * @throws SimulationError when there is no such host, or it is up
    */
   restart(host: number): void {
@@ -107,18 +107,18 @@ export class Machines {
     for (const hook of this.restartHooks) hook(host)
   }
 
-  /** Has `hook` told of each crash, when the host is down and its processes are cancelled. */
+  /** Calls `hook` after each crash, once the host is down and its processes are cancelled. */
   onCrash(hook: (host: number) => void): void {
     this.crashHooks.push(hook)
   }
 
-  /** Has `hook` told of each restart: the place to start the processes of a host again. */
+  /** Calls `hook` after each restart: the place to start the processes of the host again. */
   onRestart(hook: (host: number) => void): void {
     this.restartHooks.push(hook)
   }
 
   /**
-   * The scope of a host's present life: processes started there are cancelled when it crashes.
+   * The scope of a host's current incarnation: processes started in it are cancelled when the host crashes.
    * @throws SimulationError when there is no such host, or it is down
    */
   scope(host: number): HostScope {
@@ -132,7 +132,7 @@ export class Machines {
     return scope
   }
 
-  /** Share of time that a host was up, since the start or the end of warm-up; NaN while no time has passed. */
+  /** Fraction of time that a host was up, since the start or the end of warm-up; NaN while no time has passed. */
   availability(host: number): number {
     const elapsed = this.sim.now - this.observedSince
     const present = this.isUp(host) ? 0 : this.sim.now - this.downSince[host]!

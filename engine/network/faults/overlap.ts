@@ -41,7 +41,7 @@ function doubleOutage(a: Outage, b: Outage, mine: Targets, its: Targets, noun: s
   if (begin >= from + ((a.for ?? Infinity) as number) || begin >= other + ((b.for ?? Infinity) as number))
     return undefined
   const id = common(mine, its)
-  return id === undefined ? undefined : `${named(noun, id)} is down already at t=${begin} s`
+  return id === undefined ? undefined : `${named(noun, id)} is already down at t=${begin} s`
 }
 
 const named = (noun: string, id: number | 'all'): string => (id === 'all' ? `every ${noun}` : `${noun} ${id}`)
@@ -62,7 +62,7 @@ function overlapInTrace(
   for (let k = 1; k < order.length; k++) {
     const [before, after] = [outages[order[k - 1]!]!, outages[order[k]!]!]
     if (before[0] !== after[0] || before[2] <= after[1]) continue
-    const expected = `outages of a host one after the other; host ${after[0]} is down from ${before[1]} to ${before[2]} s`
+    const expected = `outages of a host that do not overlap; host ${after[0]} is down from ${before[1]} to ${before[2]} s`
     return { field: `outages[${order[k]!}]`, given: `[${after.join(', ')}]`, expected }
   }
   return undefined

@@ -95,7 +95,9 @@ export class TrafficFaults {
     for (const { pairs, by } of this.delays)
       if (pairs(from, to)) sum += typeof by === 'number' ? by : by.sample(this.delayStream)
     if (sum >= 0) return sum
-    throw new SimulationError(`Faults "${this.name}" delay a message by ${sum} s: expected >= 0. Is the law normal?`)
+    throw new SimulationError(
+      `Faults "${this.name}" delay a message by ${sum} s: expected >= 0. Is the distribution normal?`,
+    )
   }
 
   private add<T>(list: T[], entry: T): () => void {

@@ -7,7 +7,7 @@ import { Order } from '../../time/order.ts'
 import type { Duration, When } from './fault.ts'
 
 /**
- * A length of time, drawn where it is a law; seconds, Infinity for ever.
+ * A length of time, drawn where it is a law; seconds, Infinity forever.
  * @throws SimulationError when the law gives a negative number or NaN
  */
 export function drawDuration(duration: Duration, stream: RandomStream): number {
@@ -15,11 +15,11 @@ export function drawDuration(duration: Duration, stream: RandomStream): number {
   const drawn = duration.sample(stream)
   if (drawn >= 0) return drawn
   throw new SimulationError(
-    `The law "${duration.name}" gives ${drawn} s as a time of a fault: expected a number >= 0. Is a normal law used as a duration?`,
+    `The law "${duration.name}" gives ${drawn} s as a fault duration: expected a number >= 0. Is a normal distribution used as a duration?`,
   )
 }
 
-/** What holds during the windows of a fault. */
+/** The effect of a fault during its windows. */
 export interface Effect {
   /** Called when a window of the fault opens. */
   begin(): void
@@ -29,17 +29,17 @@ export interface Effect {
 
 /** Options of `openWindows`. */
 export interface WindowOptions {
-  /** When the first may open, absolute time, seconds, >= now. */
+  /** Earliest start of the first window, absolute time, seconds, >= now. */
   readonly at: number
-  /** When they end for good, absolute time, seconds. Default: never. */
+  /** Time at which the windows stop for good, absolute, seconds. Default: never. */
   readonly until?: number
   /** See `InstallOptions`. */
   readonly intensity: number
-  /** Where times that are laws are drawn from. */
+  /** Stream for random durations. */
   readonly stream: RandomStream
 }
 
-/** Has an effect hold in the windows of an entry, one after the other. */
+/** Applies an effect during the successive windows of a fault. */
 export function openWindows(
   sim: Simulation,
   effect: Effect,

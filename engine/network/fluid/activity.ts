@@ -4,22 +4,22 @@ import type { Waitable } from '../../process/waitable.ts'
 import type { Simulation } from '../../simulation.ts'
 import { perform, type Action, type EventHandle } from '../../time/event-list.ts'
 
-/** Names one activity for as long as it lasts, and afterwards no other: later activities have greater numbers. */
+/** Unique id of an activity; later activities have greater ids. */
 export type ActivityId = number & { readonly __activity?: never }
 
-/** What is to be done: an amount, at a rate that is shared with others. */
+/** An amount of work that progresses at a rate shared with other activities. */
 export interface Activity {
   /** Constraints it uses while it runs, each once. */
   readonly constraints: ArrayLike<number>
-  /** Units of each constraint that a unit of the amount takes, > 0; default 1 each. */
+  /** Units of each constraint consumed per unit of the amount, > 0; default 1 each. */
   readonly weights?: ArrayLike<number> | undefined
-  /** Where a weight sums up several parts, the largest of them; default: one part. For bottleneck max fairness. */
+  /** For bottleneck max fairness: the largest part, where a weight sums several parts. Default: one part. */
   readonly largestParts?: ArrayLike<number> | undefined
   /** Units to be done, finite, > 0. */
   readonly amount: number
-  /** Its rate rises in proportion to this, > 0; default 1. */
+  /** Sharing weight: the rate is proportional to it, > 0; default 1. */
   readonly share?: number | undefined
-  /** Its rate is at most this, units per second, > 0; default: no bound of its own. */
+  /** Maximum rate, units per second, > 0; default: unbounded. */
   readonly bound?: number | undefined
   /** Seconds before it takes part in the sharing, >= 0; default 0. */
   readonly latency?: number | undefined
@@ -28,7 +28,7 @@ export interface Activity {
 /** Told why an activity failed, and how many units were left. */
 export type OnFailed = (reason: string, left: number) => void
 
-/** What an activity came to. */
+/** The result of a completed activity. */
 export interface FluidRecord {
   /** Number of the activity. */
   readonly id: ActivityId
@@ -39,7 +39,7 @@ export interface FluidRecord {
   readonly endedAt: number
 }
 
-/** A flow, computation or transfer did not come to its end: something it uses went down. Thrown where a process waits. */
+/** Thrown in a process whose flow, computation or transfer failed because something it uses went down. */
 export class FluidFailed extends Outcome {
   override readonly name = 'FluidFailed'
   /** What went down, such as `link down`. */
@@ -87,8 +87,8 @@ interface ActivityModel {
 }
 
 /**
- * A process's wait for an activity, which starts when the wait begins. Giving the wait up, by an interrupt or a lost race,
- * cancels the activity.
+ * A process's wait for an activity, which starts when the wait begins. Abandoning the wait, by an interrupt or a lost
+ * race, cancels the activity.
  * @param amount units for the record
  * @param what for reports, such as `transfer of 100 bytes`
  * @param start starts the activity with these two told of its end

@@ -4,7 +4,7 @@ import { SHARED, type Shares, type Solver } from './shares.ts'
 
 /** Assignments of variables to bottlenecks that are tried before the search is given up. */
 const ATTEMPTS = 500
-/** From this attempt on one variable moves at a time, so that two do not swap places for ever. */
+/** From this attempt on one variable moves at a time, so that two do not swap places forever. */
 const ONE_BY_ONE = 20
 /** What rounding may make of equal levels, relative. */
 const TOLERANCE = 1e-9
@@ -12,14 +12,14 @@ const OWN_BOUND = -1
 const NONE = -2
 
 /**
- * Bottleneck max fairness: each variable has a bottleneck, a full constraint on which nobody has a larger part of the
+ * Bottleneck max fairness: each variable has a bottleneck, a saturated constraint on which none has a larger part of the
  * *capacity* (weight * rate / share) than it has; max-min sharing compares rates instead, so the two differ where weights
  * do. Of a variable that stands for several parts on a constraint, the largest part counts. Where several solutions
  * exist, it finds one of them. Not incremental, and cubic in the number of bottlenecks: for parallel tasks on platforms
  * of some dozens of constraints.
  *
- * It searches the bottlenecks: given who is held back where, the levels of the constraints solve a linear system; then
- * each variable moves to where it would have least, until none moves.
+ * It searches the bottlenecks: given which variable is limited where, the levels of the constraints solve a linear
+ * system; then each variable moves to where it would have least, until none moves.
  *
  * @source Bonald and Roberts, Multi-resource fairness: objectives, algorithms and performance, SIGMETRICS 2015.
  * @throws SimulationError when the search does not end

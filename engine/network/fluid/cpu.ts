@@ -12,7 +12,7 @@ const LEAST_WORK = Number.MIN_VALUE
 
 /** Options of a processor. */
 export interface CpuOptions {
-  /** For reports. */
+  /** Name used in reports. */
   name: string
   /** Identical cores, an integer >= 1; default 1. */
   cores?: number
@@ -20,7 +20,7 @@ export interface CpuOptions {
   speed: number
   /** Factor on the capacity of all cores, in [0, 1], while n >= 1 tasks run; default: 1 always. */
   degradation?: Degradation
-  /** The model it is part of, for parallel tasks over cores and links; default: one of its own. */
+  /** The fluid model to join, for parallel tasks over cores and links; default: a new one. */
   fluid?: Fluid
 }
 
@@ -28,11 +28,11 @@ const known: OptionNames<CpuOptions> = { name: true, cores: true, speed: true, d
 
 /** Options of a task. */
 export interface TaskOptions {
-  /** Threads it runs in, each on at most one core, an integer >= 1; default 1. */
+  /** Number of threads, each using at most one core, an integer >= 1; default 1. */
   threads?: number
-  /** A thread's share of the cores is in proportion to this, > 0; default 1. */
+  /** Weight of each thread in the sharing of the cores, > 0; default 1. */
   weight?: number
-  /** Operations per second at most, > 0; default: no limit but the cores. */
+  /** Maximum operations per second, > 0; default: limited only by the cores. */
   rateLimit?: number
 }
 
@@ -46,9 +46,9 @@ const knownOfTask: OptionNames<TaskOptions> = { threads: true, weight: true, rat
 export class Cpu {
   readonly name: string
   readonly cores: number
-  /** The model behind it: suspends, resumes and cancels tasks, and knows their rates. */
+  /** The underlying fluid model: suspends, resumes and cancels tasks, and reports their rates. */
   readonly fluid: Fluid
-  /** Kernel side: the constraint that all cores are, and the one that a single core is to each thread. */
+  /** Internal: the constraint for all cores together, and the per-thread constraint of one core. */
   readonly all: number
   readonly core: number
   private coreSpeed: number
@@ -85,7 +85,7 @@ export class Cpu {
   }
 
   /**
-   * Waits until the work is done: `yield* cpu.execute(1e9)`. Giving the wait up cancels the task.
+   * Waits until the work is done: `yield* cpu.execute(1e9)`. Abandoning the wait cancels the task.
    * @param work operations of all its threads together, finite, >= 0
    * @throws FluidFailed in the process when the processor goes down
    */
@@ -95,7 +95,7 @@ export class Cpu {
     )
   }
 
-  /** The same in callback style; the task's id is for `cpu.fluid`. */
+  /** Like `execute`, in callback style; use the task's id with `cpu.fluid`. */
   start(work: number, onCompleted?: Action, onFailed?: OnFailed, options: TaskOptions = {}): ActivityId {
     const { threads = 1, weight = 1, rateLimit = Infinity } = checkOptions('Task of a cpu', options, knownOfTask)
     if (!(Number.isInteger(threads) && threads >= 1)) {
@@ -124,7 +124,7 @@ export class Cpu {
     for (const callback of this.speedCallbacks) callback()
   }
 
-  /** Kernel side: has `callback` run after each change of speed. */
+  /** Internal: calls `callback` after each change of speed. */
   onSpeed(callback: () => void): void {
     this.speedCallbacks.push(callback)
   }
@@ -134,15 +134,15 @@ export class Cpu {
     this.fluid.fail(this.all, 'host down')
   }
 
-  /** Brings it up again; what failed stays failed. */
+  /** Brings the processor up again; failed tasks stay failed. */
   repair(): void {
     this.fluid.repair(this.all)
   }
 }
 
 /**
- * A virtual machine's part of a processor: while n tasks of one thread run in it, it counts on its host as min(n, cores)
- * threads, and its tasks divide evenly what those get.
+ * A virtual machine's share of a processor: with n single-threaded tasks it counts as min(n, cores) threads on its
+ * host, and its tasks split that share evenly.
  */
 export class VirtualCpu {
   readonly name: string
@@ -163,14 +163,14 @@ export class VirtualCpu {
     host.onSpeed(() => host.fluid.setCapacity(this.all, cores * host.speed))
   }
 
-  /** Waits until the work is done: `yield* machine.execute(1e9)`. Giving the wait up cancels the task. */
+  /** Waits until the work is done: `yield* machine.execute(1e9)`. Abandoning the wait cancels the task. */
   execute(work: number): Waitable<FluidRecord> {
     const model = { sim: this.host.fluid.sim, cancel: (task: ActivityId) => this.cancel(task) }
     const what = `task of ${work} operations on virtual cpu "${this.name}"`
     return activityWait(model, work, what, (onCompleted, onFailed) => this.start(work, onCompleted, onFailed))
   }
 
-  /** The same in callback style; end it early with `cancel` of this machine, which shares its part out anew. */
+  /** Like `execute`, in callback style. To end it early use this machine's `cancel`, which redistributes its share. */
   start(work: number, onCompleted?: Action, onFailed?: OnFailed): ActivityId {
     const { host } = this
     const task: ActivityId = host.fluid.start(
@@ -189,7 +189,7 @@ export class VirtualCpu {
     return task
   }
 
-  /** Ends a task; nobody is told. False when it has ended before. */
+  /** Cancels a task without calling its callbacks. False if it has already ended. */
   cancel(task: ActivityId): boolean {
     if (!this.tasks.has(task)) return false
     this.host.fluid.cancel(task)

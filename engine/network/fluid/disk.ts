@@ -8,17 +8,17 @@ import { Fluid } from './fluid.ts'
 
 /** Options of a disk. */
 export interface DiskOptions {
-  /** For reports. */
+  /** Name used in reports. */
   name: string
-  /** Bytes per second that reads have together, finite, > 0. */
+  /** Total read bandwidth, bytes per second, finite, > 0. */
   readBandwidth: number
-  /** Bytes per second that writes have together, finite, > 0. */
+  /** Total write bandwidth, bytes per second, finite, > 0. */
   writeBandwidth: number
-  /** Bytes per second that reads and writes have together; default: the larger of both. */
+  /** Combined bandwidth of reads and writes, bytes per second; default: the larger of the two. */
   bandwidth?: number
   /** Seconds before each transfer begins, finite, >= 0; default 0. */
   latency?: number
-  /** The model it is part of; default: one of its own. */
+  /** The fluid model to join; default: a new one. */
   fluid?: Fluid
 }
 
@@ -44,7 +44,7 @@ const knownOfTransfer: OptionNames<DiskTransferOptions> = { weight: true, rateLi
 /** A disk whose transfers share its bandwidths as fluids, by weight: reads with reads, writes with writes, and all together. */
 export class Disk {
   readonly name: string
-  /** The model behind it: suspends, resumes and cancels transfers, changes their weights (`setShare`), knows their rates. */
+  /** The underlying fluid model: suspends, resumes, cancels and reweights (`setShare`) transfers, and reports rates. */
   readonly fluid: Fluid
   private readonly latency: number
   private readonly all: number
@@ -83,7 +83,7 @@ export class Disk {
   }
 
   /**
-   * Waits for a read: `yield* disk.read(4e6)`. Giving the wait up cancels it.
+   * Waits for a read: `yield* disk.read(4e6)`. Abandoning the wait cancels it.
    * @param bytes finite, > 0
    * @throws FluidFailed in the process when the disk goes down
    */
@@ -98,7 +98,7 @@ export class Disk {
     return activityWait(this.fluid, bytes, what, (...ends) => this.startWrite(bytes, ...ends, options))
   }
 
-  /** A read in callback style; its id is for `disk.fluid`. */
+  /** A read in callback style; use its id with `disk.fluid`. */
   startRead(bytes: number, onCompleted?: Action, onFailed?: OnFailed, options: DiskTransferOptions = {}): ActivityId {
     return this.fluid.start(this.activity(this.reads, bytes, options), onCompleted, onFailed)
   }
@@ -113,7 +113,7 @@ export class Disk {
     this.fluid.fail(this.all, 'disk down')
   }
 
-  /** Brings it up again; what failed stays failed. */
+  /** Brings the disk up again; failed transfers stay failed. */
   repair(): void {
     this.fluid.repair(this.all)
   }

@@ -1,17 +1,17 @@
 import { requireNotNegative, requireNumber, SimulationError } from '../../errors.ts'
 import type { OptionNames } from '../../options.ts'
 
-/** By what rules flows share links; results name it. */
+/** The rules by which flows share links; results record its name. */
 export interface FluidPreset {
-  /** For records and reports. */
+  /** Name used in records and reports. */
   readonly name: string
   /** A flow waits this many times the latency of its route before it takes part in the sharing; >= 0. */
   readonly latencyFactor: number
   /** Payload per byte on the wire, in (0, 1]: headers take the rest. */
   readonly bandwidthFactor: number
-  /** Fraction of its rate that a flow also uses on the links of the way back, for acknowledgements; in [0, 1). */
+  /** Fraction of its rate that a flow also uses on the return route, for acknowledgements; in [0, 1). */
   readonly crossTraffic: number
-  /** A flow's rate is at most this over twice the latency of its route: a TCP window, bytes; Infinity: no window. */
+  /** TCP window, bytes: caps a flow's rate at window / (2 * latency of its route). Infinity: no window. */
   readonly window: number
   /**
    * Flows on a full link have rates in proportion to their weights (`equal`), or to weight / (latency of the route + sum
@@ -19,7 +19,7 @@ export interface FluidPreset {
    * divisor is 1).
    */
   readonly sharing: 'equal' | 'round trip'
-  /** Bytes that a byte per second of each link's bandwidth delays like latency, >= 0; for `round trip`. */
+  /** Adds `weightS` / bandwidth per link to the latency used by `round trip` sharing; bytes, >= 0. */
   readonly weightS: number
   /**
    * A fat pipe caps each flow by itself (`each`), or stops all when the fastest is at the cap (`largest`, as SimGrid
@@ -39,7 +39,7 @@ const simgrid = {
   fatPipe: 'largest',
 } as const
 
-/** The rules that have a name. */
+/** The named presets. */
 export const fluidPresets = {
   /** Weighted max-min sharing and nothing else: the default. */
   'max-min': { ...simgrid, name: 'max-min', crossTraffic: 0, window: Infinity, sharing: 'equal', fatPipe: 'each' },
@@ -75,15 +75,15 @@ export function findPreset(preset: FluidPresetName | FluidPreset): FluidPreset {
 
 /** Options of a flow. */
 export interface FlowOptions {
-  /** Bits per second at most, > 0; default: no limit of its own. */
+  /** Maximum rate, bits per second, > 0; default: no limit. */
   rateLimit?: number | undefined
-  /** Its rate is in proportion to this where it shares, > 0; default 1. */
+  /** Sharing weight: the rate is proportional to it, > 0; default 1. */
   weight?: number | undefined
-  /** Links of the way back, each once, for presets with cross-traffic; default: none, and so no cross-traffic. */
+  /** Links of the return route, each once, for presets with cross-traffic; default: none, so no cross-traffic. */
   reverse?: ArrayLike<number> | undefined
   /**
-   * By link of the route: times the flow is on it, >= 1, such as 2 for a radio cell with both ends in it; on the way back
-   * as often. Default 1.
+   * How often the flow crosses each link of the route (and of the return route), >= 1, such as 2 for a radio cell that
+   * holds both ends. Default 1.
    */
   passes?: ArrayLike<number> | undefined
 }

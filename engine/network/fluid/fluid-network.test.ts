@@ -496,7 +496,11 @@ it('says that flows take one of several links between two hosts', () => {
     expect(warn).not.toHaveBeenCalled()
     of(true)
     expect(warn.mock.calls).toEqual([
-      [expect.stringMatching(/^Several links lead from host "left" to host "right": shortest paths have all flows/)],
+      [
+        expect.stringMatching(
+          /^Several links lead from host "left" to host "right": shortest-path routing puts all flows/,
+        ),
+      ],
     ])
   } finally {
     warn.mockRestore()

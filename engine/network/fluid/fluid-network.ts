@@ -16,9 +16,9 @@ const ABSENT = -1
 
 /** Options of a fluid network. */
 export interface FluidNetworkOptions {
-  /** The rules of sharing, by name or as such; default `max-min`. */
+  /** The sharing rules, as a name or an object; default `max-min`. */
   preset?: FluidPresetName | FluidPreset
-  /** The model whose capacities the links join, for studies of links, cores and disks together; default: one of its own. */
+  /** The fluid model to join, for studies of links, cores and disks together; default: a new one. */
   fluid?: Fluid
   /** Check the invariants after each change of rates; slow. Default false; not together with `fluid`. */
   check?: boolean
@@ -26,11 +26,11 @@ export interface FluidNetworkOptions {
 
 /** A link: one direction, or both of a half-duplex one when it is on the routes both ways. */
 export interface FluidLinkOptions {
-  /** Bits per second, > 0; Infinity holds no flow back. */
+  /** Bits per second, > 0; Infinity: unlimited. */
   bandwidth: number
   /** Seconds, finite, >= 0; default 0. */
   latency?: number
-  /** All flows share the bandwidth, or each may have it: a fat pipe, such as a backbone. Default `shared`. */
+  /** Whether flows share the bandwidth or each gets all of it (a fat pipe, such as a backbone). Default `shared`. */
   policy?: 'shared' | 'fatpipe'
   /** Factor on the bandwidth, in [0, 1], while n >= 1 flows use the link; default: 1 always. Not on a fat pipe for each. */
   degradation?: Degradation
@@ -40,7 +40,7 @@ const knownOfLink: OptionNames<FluidLinkOptions> = { bandwidth: true, latency: t
 
 /** Options of a network over a topology. */
 export interface OfTopologyOptions extends FluidNetworkOptions {
-  /** Which way flows go. */
+  /** How flows are routed. */
   routing: FlowRouting
   /** `half`: both directions of a connection are one link, with the properties of its first, by either id. Default `full`. */
   duplex?: 'full' | 'half'
@@ -49,9 +49,9 @@ export interface OfTopologyOptions extends FluidNetworkOptions {
 const known: OptionNames<OfTopologyOptions> = { routing: true, duplex: true, preset: true, fluid: true, check: true }
 
 /**
- * Links that bulk transfers share as fluids: a flow over a route first waits for its latency, using no bandwidth, and
- * then has its max-min fair share, which changes whenever another flow comes or goes. Costs one event a flow, whatever its
- * size. Queues, losses and packets do not exist at this level.
+ * A flow-level network: a flow first waits for the latency of its route, using no bandwidth, and then gets its max-min
+ * fair share, which changes whenever another flow starts or ends. Costs one event per flow, whatever its size. Queues,
+ * losses and packets do not exist at this level.
  *
  * @example
  * const network = new FluidNetwork(sim)
@@ -60,11 +60,11 @@ const known: OptionNames<OfTopologyOptions> = { routing: true, duplex: true, pre
  */
 export class FluidNetwork implements Carrier {
   readonly sim: Simulation
-  /** Hosts that `send` knows; 0 unless made with `FluidNetwork.of`. */
+  /** Number of hosts available to `send`; 0 unless created with `FluidNetwork.of`. */
   readonly hosts: number
   /** The rules of sharing; its name belongs in the record of a run. */
   readonly preset: FluidPreset
-  /** The model behind it: activities are its flows, rates its rates in bytes per second on the wire. */
+  /** The underlying fluid model: its activities are the flows, with rates in bytes per second on the wire. */
   readonly fluid: Fluid
   private readonly routes: HostRoutes | undefined
   /** By link; `ABSENT` for a way back that is not there. Two links may be one constraint: a half-duplex link. */
@@ -80,7 +80,7 @@ export class FluidNetwork implements Carrier {
   /** One more than the id of the flow, 0 for none: what else is in the model may have had the variable since. */
   private flow: Float64Array = new Float64Array(16)
 
-  /** @param routes kernel side: which way flows between hosts go, see `FluidNetwork.of` */
+  /** @param routes internal: the routes between hosts, see `FluidNetwork.of` */
   constructor(sim: Simulation, options: FluidNetworkOptions = {}, routes?: HostRoutes) {
     this.sim = sim
     this.hosts = routes?.hosts ?? 0
@@ -88,14 +88,14 @@ export class FluidNetwork implements Carrier {
     checkOptions<OfTopologyOptions | FluidNetworkOptions>('Fluid network', options, known)
     this.preset = findPreset(options.preset ?? 'max-min')
     if (options.fluid !== undefined && options.check === true)
-      throw new SimulationError('A fluid network, check = true: expected it on the fluid model that is given.')
+      throw new SimulationError('A fluid network, check = true: set it on the fluid model that you pass in.')
     this.fluid = options.fluid ?? new Fluid(sim, { check: options.check ?? false })
     if (this.fluid.sim !== sim) throw new SimulationError('The fluid model of a network belongs to another simulation.')
   }
 
   /**
-   * A network with the links of a topology, by the same ids, between whose hosts `send` and `transferBetween` work. The
-   * way back of a one-way link is not there, and an error where a route takes it.
+   * Creates a network with the links and link ids of a topology, so that `send` and `transferBetween` work between its
+   * hosts. The reverse of a one-way link does not exist; a route that uses it is an error.
    */
   static of(sim: Simulation, topology: TopologyLinks, options: OfTopologyOptions): FluidNetwork {
     const { duplex = 'full' } = options
@@ -109,17 +109,17 @@ export class FluidNetwork implements Carrier {
     return network
   }
 
-  /** Number of links, those of a topology that are not there included: ids are 0 to `links - 1`. */
+  /** Number of link ids (0 to `links - 1`), including the unused reverse ids of one-way links. */
   get links(): number {
     return this.constraints.length
   }
 
-  /** False for a number that is none of a link, such as the way back of a one-way link. */
+  /** False if no link has this id, as for the reverse of a one-way link. */
   has(link: number): boolean {
     return (this.constraints[link] ?? ABSENT) !== ABSENT
   }
 
-  /** Flows that have begun and not ended, in their latency too; with a `fluid` that is shared, all its activities. */
+  /** Number of unfinished flows, including those in their latency; with a shared `fluid`, all its activities. */
   get flows(): number {
     return this.fluid.activities
   }
@@ -136,7 +136,9 @@ export class FluidNetwork implements Carrier {
     requireNumber(bandwidth > 0, where, 'bandwidth', bandwidth, 'a number of bits per second > 0')
     requireOneOf(where, 'policy', policy, ['shared', 'fatpipe'])
     if (policy === 'fatpipe' && degradation !== undefined && this.preset.fatPipe === 'each')
-      throw new SimulationError(`${where}, degradation on a fat pipe: expected none, for its flows do not share it.`)
+      throw new SimulationError(
+        `${where}, degradation on a fat pipe: expected none, because its flows do not share it.`,
+      )
     const pipe = this.preset.fatPipe === 'each' ? EACH : LARGEST
     const constraint = this.fluid.addConstraint(bandwidth / 8, policy === 'fatpipe' ? pipe : SHARED, degradation)
     requireNotNegative(where, 'latency', latency, 'number of seconds')
@@ -145,7 +147,7 @@ export class FluidNetwork implements Carrier {
   }
 
   /**
-   * Waits for a transfer: `yield* network.transfer(route, bytes)`. Giving the wait up cancels the flow.
+   * Waits for a transfer: `yield* network.transfer(route, bytes)`. Abandoning the wait cancels the flow.
    * @param route ids of links, each once
    * @param bytes payload, finite, > 0
    * @throws FluidFailed in the process when a link of the route goes down, or is down
@@ -157,8 +159,8 @@ export class FluidNetwork implements Carrier {
   }
 
   /**
-   * The same in callback style.
-   * @param onCompleted runs when the last byte is there; flows that end at one instant end in the order of their ids
+   * Like `transfer`, in callback style.
+   * @param onCompleted runs when the last byte arrives; flows that end at one instant end in the order of their ids
    * @param onFailed runs at once when a link of the route goes down; in a later event of this instant when one is down
    * @returns the flow, for `suspend`, `setWeight` and the like; later flows have greater ids
    */
@@ -175,7 +177,7 @@ export class FluidNetwork implements Carrier {
   /**
    * Sends a message as a flow along the route between two hosts; one of 0 bytes takes the latency, and is dropped only
    * when a link is down as it is sent.
-   * @throws SimulationError when there is no such host, no way, or no way back that the preset needs
+   * @throws SimulationError when there is no such host, no route, or no return route that the preset needs
    */
   send(from: number, to: number, bytes: number, onDelivered: Action, onDropped?: OnDropped): void {
     const { route, reverse } = this.between(from, to)
@@ -197,17 +199,17 @@ export class FluidNetwork implements Carrier {
     return this.transfer(route, bytes, { reverse, ...options })
   }
 
-  /** Ends a flow; nobody is told. False when it has ended before. */
+  /** Cancels a flow without calling its callbacks. False if it has already ended. */
   cancel(flow: ActivityId): boolean {
     return this.fluid.cancel(flow)
   }
 
-  /** Halts a flow. False when it has ended or is suspended. */
+  /** Suspends a flow. False if it has ended or is already suspended. */
   suspend(flow: ActivityId): boolean {
     return this.fluid.suspend(flow)
   }
 
-  /** Lets a suspended flow go on. False when it has ended or is not suspended. */
+  /** Resumes a suspended flow. False if it has ended or is not suspended. */
   resume(flow: ActivityId): boolean {
     return this.fluid.resume(flow)
   }
@@ -222,7 +224,7 @@ export class FluidNetwork implements Carrier {
     return true
   }
 
-  /** Changes the rate limit of a flow, bits per second, > 0; Infinity takes it off. False when it has ended. */
+  /** Changes the rate limit of a flow, bits per second, > 0; Infinity removes it. False when it has ended. */
   setRateLimit(flow: ActivityId, rateLimit: number): boolean {
     checkLimit(rateLimit)
     const v = this.fluid.slot(flow)
@@ -242,7 +244,7 @@ export class FluidNetwork implements Carrier {
     return this.payload(this.fluid.remaining(flow))
   }
 
-  /** Changes a bandwidth from now on, for flows in progress too; bits per second, finite, >= 0: 0 brings them to a halt. */
+  /** Changes a bandwidth from now on, for flows in progress too; bits per second, finite, >= 0: 0 stalls them. */
   setBandwidth(link: number, bandwidth: number): void {
     const constraint = this.constraintOf(link)
     requireNotNegative(`Link ${link}`, 'bandwidth', bandwidth, 'number of bits per second')
@@ -251,7 +253,7 @@ export class FluidNetwork implements Carrier {
     if (this.preset.sharing === 'round trip' && this.preset.weightS > 0 && bandwidth > 0) this.renewFlows(constraint)
   }
 
-  /** Changes a latency, seconds: of flows to come, and, where shares or windows go by it, for flows in progress. */
+  /** Changes a latency, seconds: for future flows, and for current ones where shares or windows depend on it. */
   setLatency(link: number, latency: number): void {
     requireNotNegative(`Link ${link}`, 'latency', latency, 'number of seconds')
     const constraint = this.constraintOf(link)
@@ -259,7 +261,7 @@ export class FluidNetwork implements Carrier {
     if (this.preset.sharing === 'round trip' || this.preset.window < Infinity) this.renewFlows(constraint)
   }
 
-  /** Takes a link down: the flows over it, forth or back, fail now, in the order of their ids. */
+  /** Takes a link down: flows that use it in either direction fail now, in the order of their ids. */
   fail(link: number): void {
     this.fluid.fail(this.constraintOf(link), 'link down')
   }
@@ -290,18 +292,18 @@ export class FluidNetwork implements Carrier {
     return this.fluid.meter.utilisation(this.constraintOf(link))
   }
 
-  /** Kernel side: the constraint of the fluid model that a link is. */
+  /** Internal: the link's constraint in the fluid model. */
   constraintOf(link: number): number {
     const constraint = this.constraints[link]
     if (constraint !== undefined && constraint !== ABSENT) return constraint
     throw new SimulationError(
       constraint === ABSENT
-        ? `Link ${link} is the way back of the one-way link ${link - 1}: it is not there.`
-        : `There is no link ${link}: expected 0 to ${this.links - 1}, as addLink returned.`,
+        ? `Link ${link} is the reverse of the one-way link ${link - 1}: it does not exist.`
+        : `There is no link ${link}: expected 0 to ${this.links - 1}, as returned by addLink.`,
     )
   }
 
-  /** Seconds that a flow over a route waits before it shares. */
+  /** Seconds that a flow on a route waits before it gets bandwidth. */
   latency(route: ArrayLike<number>): number {
     return this.sumOfLatencies(route) * this.preset.latencyFactor
   }

@@ -29,7 +29,7 @@ const INSTANT = 1 / 1_125_899_906_842_624
 
 /** Options of a fluid model. */
 export interface FluidOptions {
-  /** Who shares out; default weighted max-min. */
+  /** The sharing algorithm; default weighted max-min. */
   solver?: Solver
   /**
    * Check after each solution that no capacity is exceeded, that sharing is max-min fair (where that is the solver), and
@@ -40,8 +40,8 @@ export interface FluidOptions {
 
 /**
  * Amounts of work that progress at shared rates: flows over links, computations on cores, transfers of a disk. Rates
- * are found anew once at the end of each instant at which something changed (order class `late`, or earlier when somebody
- * looks at a rate). One event stands for the next completion; where several fall on one instant, their order is that of
+ * are recomputed once at the end of each instant at which something changed (order class `late`, or earlier when a
+ * rate is read). One event stands for the next completion; where several fall on one instant, their order is that of
  * their starts.
  *
  * An activity waits for its latency, then takes part in the sharing, and may be suspended in either. Inside, it is known by
@@ -51,7 +51,7 @@ export class Fluid {
   readonly sim: Simulation
   readonly solver: Solver
   readonly shares = new Shares()
-  /** What constraints carried. */
+  /** Measures the amount that each constraint has carried. */
   readonly meter: Meter
   private readonly invariants: Invariants | undefined
   private readonly callbacks: Callbacks
@@ -103,8 +103,8 @@ export class Fluid {
   }
 
   /**
-   * Adds something that is shared.
-   * @param capacity units per second, >= 0; Infinity holds nobody back
+   * Adds a constraint: a capacity that activities share.
+   * @param capacity units per second, >= 0; Infinity: unlimited
    * @returns its number, from 0 on
    */
   addConstraint(capacity: number, policy: Policy = SHARED, degradation?: Degradation): number {
@@ -114,16 +114,14 @@ export class Fluid {
         `A fluid constraint, degradation = ${String(degradation)}: expected a function of a number.`,
       )
     if (degradation !== undefined && policy === EACH)
-      throw new SimulationError(
-        'A fluid constraint that each user has for itself, degradation: expected none, or SHARED.',
-      )
+      throw new SimulationError('A fluid constraint that is not shared, degradation: expected none, or SHARED.')
     this.downBecause.push(undefined)
     const constraint = this.shares.addConstraint(capacity, policy, degradation)
     this.meter.reserve()
     return constraint
   }
 
-  /** Changes a capacity from now on; 0 brings those who use it to a halt. */
+  /** Changes a capacity from now on; 0 stalls the activities that use it. */
   setCapacity(constraint: number, capacity: number): void {
     this.requireConstraint(constraint)
     this.checkCapacity(capacity)
@@ -159,7 +157,7 @@ export class Fluid {
     return id
   }
 
-  /** Ends an activity; nobody is told. False when it has ended before. */
+  /** Cancels an activity without calling its callbacks. False if it has already ended. */
   cancel(id: ActivityId): boolean {
     const v = this.slot(id)
     if (v < 0) return false
@@ -169,7 +167,7 @@ export class Fluid {
     return true
   }
 
-  /** Halts an activity, in its latency too. False when it has ended or is suspended. */
+  /** Suspends an activity, even during its latency. False if it has ended or is already suspended. */
   suspend(id: ActivityId): boolean {
     const v = this.slot(id)
     const { state } = this
@@ -187,7 +185,7 @@ export class Fluid {
     return true
   }
 
-  /** Lets a suspended activity go on. False when it has ended or is not suspended. */
+  /** Resumes a suspended activity. False if it has ended or is not suspended. */
   resume(id: ActivityId): boolean {
     const v = this.slot(id)
     const state = this.state[v]
@@ -206,7 +204,7 @@ export class Fluid {
     return true
   }
 
-  /** Changes the bound of an activity from now on, units per second, > 0; Infinity takes it off. */
+  /** Changes the bound of an activity from now on, units per second, > 0; Infinity removes it. */
   setBound(id: ActivityId, bound: number): boolean {
     requireBound(bound)
     const v = this.slot(id)
@@ -215,7 +213,7 @@ export class Fluid {
     return true
   }
 
-  /** Kernel side: changes the share and the bound of a variable that is not ended. */
+  /** Internal: changes the share and the bound of a variable that is not ended. */
   change(v: number, share: number, bound: number): void {
     const { shares } = this
     if (share === shares.share[v] && bound === shares.bound[v]) return
@@ -259,7 +257,7 @@ export class Fluid {
     if (before === 0) callbacks.run()
   }
 
-  /** Brings a constraint that is down up again; what failed stays failed. */
+  /** Brings a constraint up again; failed activities stay failed. */
   repair(constraint: number): void {
     this.requireConstraint(constraint)
     this.downBecause[constraint] = undefined
@@ -271,7 +269,7 @@ export class Fluid {
     return this.downBecause[constraint] === undefined
   }
 
-  /** Finds the rates now, where anything has changed. */
+  /** Recomputes the rates now, if anything has changed. */
   settle(): void {
     const { shares, crowds, invariants } = this
     // Whoever used nothing but what each has for itself leaves without a trace there, but not in the record of the check.
@@ -290,7 +288,7 @@ export class Fluid {
     this.renewEvent()
   }
 
-  /** Kernel side: something changed, so at the end of the instant rates are found anew. */
+  /** Internal: marks the rates for recomputation at the end of the instant. */
   touch(): void {
     if (this.solutionPending) return
     this.solutionPending = true
@@ -298,12 +296,12 @@ export class Fluid {
   }
 
   /**
-   * Kernel side: the variable of an activity; -1 when it has ended.
+   * Internal: the variable of an activity; -1 when it has ended.
    * @throws SimulationError when there never was one of that id
    */
   slot(id: ActivityId): number {
     if (!(Number.isSafeInteger(id) && id >= 0 && id < this.started * CONCURRENT))
-      throw new SimulationError(`There is no fluid activity ${id}: expected what start returned.`)
+      throw new SimulationError(`There is no fluid activity ${id}: expected an id returned by start.`)
     const v = id % CONCURRENT
     return this.ids[v] === id && this.state[v] !== ENDED ? v : -1
   }

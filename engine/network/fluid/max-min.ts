@@ -11,11 +11,11 @@ const TIE = 1 + 1e-12
 const PATIENCE = 64
 
 /**
- * Weighted max-min sharing. Each constraint has a level, rate / share, beyond which it lets none of its variables rise:
- * where all that use it, each held back elsewhere or here, fill it. A variable has the lowest level of all that it uses.
+ * Weighted max-min sharing. Each constraint has a level (rate / share) that caps its variables: the level at which they
+ * saturate it, each limited here or elsewhere. A variable gets the lowest level of the constraints it uses.
  *
- * After a change the levels of the constraints concerned are found anew, the lowest first. Where a variable's level
- * changes by it, the other constraints that it uses follow; what no such chain reaches is not looked at.
+ * After a change, the levels of the affected constraints are recomputed, lowest first. If that changes the level of a
+ * variable, its other constraints are updated too; the rest of the system is not visited.
  *
  * @source The bottleneck property: Bertsekas and Gallager, Data Networks, 2nd ed. (1992), section 6.5.2. Levels of links
  * from the levels elsewhere: Charny, Clark and Jain, Congestion control with explicit rate indication, ICC 1995.

@@ -8,9 +8,9 @@ import type { FluidNetwork } from './fluid-network.ts'
 import { EACH } from './shares.ts'
 
 /**
- * Computations and transfers that progress in step, as one activity: when a third of it is done, a third of each of its
- * parts is. It pays the longest latency of its routes first; then it shares as a whole: against others it has an equal
- * part of what holds it back, however many parts it has there; with the solver `BottleneckFair`, each part of it has.
+ * Computations and transfers that progress in lockstep, as one activity: when a third of it is done, so is a third of
+ * each part. It first waits for the longest latency of its routes. Then it gets one equal share of its bottleneck,
+ * however many parts it has there; with the solver `BottleneckFair`, each part gets a share.
  *
  * @example
  * const task = new ParallelTask(fluid).compute(cpu, 2e9).transfer(network, route, 1e6)
@@ -51,14 +51,14 @@ export class ParallelTask {
   }
 
   /**
-   * Waits until all of it is done: `yield* task.run()`. Giving the wait up cancels it.
+   * Waits until all of it is done: `yield* task.run()`. Abandoning the wait cancels it.
    * @throws FluidFailed in the process when something it uses goes down
    */
   run(): Waitable<FluidRecord> {
     return activityWait(this.fluid, 1, 'parallel task', (onCompleted, onFailed) => this.start(onCompleted, onFailed))
   }
 
-  /** The same in callback style; amounts and rates of it are fractions of the whole task. */
+  /** Like `run`, in callback style; its amounts and rates are fractions of the whole task. */
   start(onCompleted?: Action, onFailed?: OnFailed): ActivityId {
     const constraints = [...this.units.keys()]
     if (constraints.length === 0) throw new SimulationError('A parallel task has no parts: add some before it starts.')

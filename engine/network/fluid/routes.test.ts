@@ -53,8 +53,8 @@ describe('acknowledgements on the way back', () => {
       const network = new FluidNetwork(new Simulation({ seed: 'loop' }), { preset })
       for (let i = 0; i < 3; i++) network.addLink({ bandwidth: 1 })
       const start = (reverse: number[]) => () => network.start([0], 1, undefined, undefined, { reverse })
-      expect(start([1, 2, 1])).toThrow('A way back passes link 1 twice: expected no loop.')
-      expect(start([0, 0])).toThrow('A way back passes link 0 twice')
+      expect(start([1, 2, 1])).toThrow('A return route passes link 1 twice: expected no loop.')
+      expect(start([0, 0])).toThrow('A return route passes link 0 twice')
       expect(start([7])).toThrow('There is no link 7: expected 0 to 2')
     }
   })
@@ -80,7 +80,7 @@ describe('flows between hosts', () => {
     sim.run()
     expect(network.links).toBe(4)
     expect([0, 1, 2, 3, 4].map((link) => network.has(link))).toEqual([true, true, true, false, false])
-    const missing = 'Link 3 is the way back of the one-way link 2: it is not there.'
+    const missing = 'Link 3 is the reverse of the one-way link 2: it does not exist.'
     for (const act of [
       () => network.start([3], 1),
       () => network.start([2, 3], 1),
@@ -99,7 +99,7 @@ describe('flows between hosts', () => {
   it('need a way back where the preset has acknowledgements', () => {
     const { network } = world({ preset: 'tcp-lv08' })
     expect(() => network.send(0, 2, 1, never)).toThrow(
-      'A flow from host "a" to host "c": under preset "tcp-lv08" acknowledgements need a way back. No path leads from ' +
+      'A flow from host "a" to host "c": under preset "tcp-lv08" acknowledgements need a return route. No path leads from ' +
         'host "c" to host "a".',
     )
     network.send(0, 1, 1, () => undefined)
@@ -161,7 +161,7 @@ describe('flows between hosts', () => {
     expect(() => network.transferBetween(0, 1, 0)).toThrow('A flow of 0 bytes from host "a" to host "b"')
     expect(() => network.start([0, 2], 0)).toThrow('A flow of 0 bytes over links 0, 2: expected a finite number > 0.')
     expect(() => network.start([0], 1, undefined, undefined, { passes: [1, 1] })).toThrow(
-      'A flow, passes has 2 entries: expected 1, one a link.',
+      'A flow, passes has 2 entries: expected 1, one per link.',
     )
   })
 })
@@ -175,20 +175,20 @@ describe('what makes no sense', () => {
     [add({ degradation: 0.5 }), 'A fluid constraint, degradation = 0.5: expected a function of a number.'],
     [
       add({ policy: 'fatpipe', degradation: () => 1 }),
-      'Link 0, degradation on a fat pipe: expected none, for its flows do not share it.',
+      'Link 0, degradation on a fat pipe: expected none, because its flows do not share it.',
     ],
     [
       () => new Fluid(sim).addConstraint(1, EACH, () => 1),
-      'A fluid constraint that each user has for itself, degradation: expected none, or SHARED.',
+      'A fluid constraint that is not shared, degradation: expected none, or SHARED.',
     ],
-    [() => FluidNetwork.of(sim, topology, {} as never), 'routing = nothing with a path(): give routingOf(topology).'],
+    [() => FluidNetwork.of(sim, topology, {} as never), 'routing has no path(): pass routingOf(topology).'],
     [
       () => FluidNetwork.of(sim, topology, { routing: { path: () => [] }, duplex: 'semi' as 'half' }),
       'A fluid network, duplex = "semi": expected full or half.',
     ],
     [
       () => new FluidNetwork(sim, { fluid: new Fluid(sim), check: true }),
-      'A fluid network, check = true: expected it on the fluid model that is given.',
+      'A fluid network, check = true: set it on the fluid model that you pass in.',
     ],
   ])('is refused: %#', (act, message) => expect(act).toThrow(message))
 

@@ -51,7 +51,7 @@ export function findUses(
   constraints.length = 0
   weights.length = 0
   if (passes !== undefined && passes.length !== route.length) {
-    throw new SimulationError(`A flow, passes has ${passes.length} entries: expected ${route.length}, one a link.`)
+    throw new SimulationError(`A flow, passes has ${passes.length} entries: expected ${route.length}, one per link.`)
   }
   for (let i = 0; i < route.length; i++) {
     const constraint = network.constraintOf(route[i]!)
@@ -68,7 +68,7 @@ export function findUses(
   for (let i = 0; i < reverse.length; i++) {
     const constraint = network.constraintOf(reverse[i]!)
     for (let j = 0; j < i; j++)
-      if (network.constraintOf(reverse[j]!) === constraint) throw twice('way back', reverse[i]!)
+      if (network.constraintOf(reverse[j]!) === constraint) throw twice('return route', reverse[i]!)
     if (crossTraffic === 0) continue
     const at = constraints.indexOf(constraint)
     if (at < 0) {
@@ -80,9 +80,9 @@ export function findUses(
   }
 }
 
-function twice(what: 'route' | 'way back', link: number): SimulationError {
+function twice(what: 'route' | 'return route', link: number): SimulationError {
   return new SimulationError(
-    `A ${what} passes link ${link} twice: expected no loop. Where a flow is on a link several times, say so by "passes".`,
+    `A ${what} passes link ${link} twice: expected no loop. Use "passes" for a flow that crosses a link several times.`,
   )
 }
 
@@ -91,9 +91,7 @@ export type HostRoutes = ReturnType<typeof hostRoutes>
 /** Which way flows between the hosts of a topology go, and errors that name both hosts. */
 export function hostRoutes(topology: TopologyLinks, routing: FlowRouting) {
   if (typeof routing?.path !== 'function')
-    throw new SimulationError(
-      'A fluid network over a topology, routing = nothing with a path(): give routingOf(topology).',
-    )
+    throw new SimulationError('A fluid network over a topology, routing has no path(): pass routingOf(topology).')
   if (topology instanceof Topology && routing instanceof ShortestPaths) warnOfParallelLinks(topology)
   const { hosts } = topology
   const has = (host: number): boolean => Number.isInteger(host) && host >= 0 && host < hosts
@@ -129,8 +127,8 @@ export function hostRoutes(topology: TopologyLinks, routing: FlowRouting) {
       return path(to, from)
     } catch (cause) {
       throw new SimulationError(
-        `A flow${ends(from, to)}: under preset "${preset}" acknowledgements need a way back. ` +
-          `${(cause as Error).message} Or take a preset without cross-traffic, such as "max-min".`,
+        `A flow${ends(from, to)}: under preset "${preset}" acknowledgements need a return route. ` +
+          `${(cause as Error).message} Or use a preset without cross-traffic, such as "max-min".`,
         { cause },
       )
     }
@@ -148,8 +146,8 @@ function warnOfParallelLinks(topology: Topology): void {
       const other = to[outgoing[i]!]!
       if (seen[other] === host + 1) {
         warnOfNoEffect(
-          `Several links lead from host "${topology.name(host)}" to host "${topology.name(other)}": shortest paths have all flows of a fluid network on ` +
-            'one of them. Make them one link with the bandwidth of all, or give a routing that spreads flows over them.',
+          `Several links lead from host "${topology.name(host)}" to host "${topology.name(other)}": shortest-path routing puts all flows of a fluid network on ` +
+            'one of them. Merge them into one link with the total bandwidth, or give a routing that spreads flows over them.',
         )
         return
       }

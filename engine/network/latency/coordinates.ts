@@ -4,7 +4,7 @@ import type { RandomStream } from '../../random/stream.ts'
 import type { Coordinates } from '../topology/topology.ts'
 import { requireHosts, requireSeconds, type LatencyModel } from './latency-model.ts'
 
-/** Where hosts lie in a plane. */
+/** Positions of hosts in a plane. */
 export type Places = Coordinates
 
 /** Options of `coordinates`. */
@@ -13,7 +13,7 @@ export interface CoordinatesOptions {
   secondsPerUnit: number
   /** Seconds added to every latency: access lines, processing. Default 0. */
   base?: number
-  /** Side of the square whose opposite edges are joined (a torus): no host is at the rim. Default: a plane. */
+  /** Side of a square that wraps around (a torus), to avoid edge effects. Default: a plane. */
   wrap?: number
 }
 
@@ -30,7 +30,7 @@ export function coordinates({ x, y }: Places, given: CoordinatesOptions): Latenc
   requireNumber(wrap > 0, 'Latency model "coordinates"', 'wrap', wrap, 'a number > 0')
   if (x.length !== y.length || x.length === 0) {
     throw new SimulationError(
-      `Latency model "coordinates", ${x.length} x and ${y.length} y: expected as many of both, at least one.`,
+      `Latency model "coordinates", ${x.length} x and ${y.length} y: expected the same number of each, at least one.`,
     )
   }
   for (let host = 0; host < x.length; host++) {

@@ -1,15 +1,15 @@
 import { requireNotNegative, requireNumber } from '../../errors.ts'
 
 /**
- * How long messages travel between hosts, bandwidth left aside. Your own is any object with these two members;
- * `LatencyNetwork` refuses what is negative, infinite or NaN when a message is sent.
+ * The one-way delay between hosts, ignoring bandwidth. Any object with these two members will do; `LatencyNetwork`
+ * rejects a negative, infinite or NaN delay when a message is sent.
  */
 export interface LatencyModel {
-  /** Hosts it knows, ids 0 to `hosts - 1`; Infinity when it takes any. */
+  /** Number of hosts covered, ids 0 to `hosts - 1`; Infinity if any id is valid. */
   readonly hosts: number
   /**
-   * Seconds from one host to another, which differ. The same each time for a pair, unless the model draws for every
-   * message. Does not check that the hosts exist: it is asked for every message.
+   * One-way delay between two different hosts, seconds. Constant for a pair, unless the model draws it per message.
+   * Does not check that the hosts exist, because it is called for every message.
    */
   latency(from: number, to: number): number
 }

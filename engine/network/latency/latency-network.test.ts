@@ -177,7 +177,7 @@ describe('a latency network', () => {
     [() => network({ download: NaN }), 'LatencyNetwork, download = NaN'],
     [() => network({ upload: [1, 2] }), 'LatencyNetwork, upload: 2 bandwidths for 4 hosts'],
     [() => network({ upload: [1, 2, -3, 4] }), 'LatencyNetwork, upload[2] = -3'],
-    [() => network({ latency: latencies.matrix([[0]]) }), 'with 4 hosts and a latency model that knows 1'],
+    [() => network({ latency: latencies.matrix([[0]]) }), 'with 4 hosts and a latency model that covers 1'],
     [() => network().send(0, 4, 1, () => {}), 'Host 4: expected the id of a host, an integer from 0 to 3.'],
     [() => network().send(0.5, 1, 1, () => {}), 'Host 0.5'],
     [() => network().send(NaN, 1, 1, () => {}), 'Host NaN'],

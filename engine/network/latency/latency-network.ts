@@ -11,15 +11,15 @@ import { requireHosts, type LatencyModel } from './latency-model.ts'
 export interface LatencyNetworkOptions {
   /** Number of hosts. */
   hosts: number
-  /** How long messages travel. */
+  /** The model of the one-way delay between hosts. */
   latency: LatencyModel
-  /** Bandwidth from a host into the network, bit/s; messages of one host wait for each other. Default: unlimited. */
+  /** Uplink bandwidth of a host, bit/s; messages from one host queue for it. Default: unlimited. */
   upload?: AccessBandwidth
-  /** Bandwidth from the network to a host, bit/s; messages to one host wait for each other. Default: unlimited. */
+  /** Downlink bandwidth of a host, bit/s; messages to one host queue for it. Default: unlimited. */
   download?: AccessBandwidth
   /**
-   * Count what is delivered and what is on its way (see `traffic`). Where download bandwidth is unlimited this costs
-   * half as much again in a network of a million hosts. Default false.
+   * Count delivered and in-flight messages (see `traffic`). With unlimited download bandwidth this adds 50 % to the
+   * cost in a network of a million hosts. Default false.
    */
   observe?: boolean
 }
@@ -33,11 +33,11 @@ const known: OptionNames<LatencyNetworkOptions> = {
 }
 
 /**
- * A network without links inside: a message takes its turn on the sender's uplink, travels for the latency of the pair,
- * and takes its turn on the receiver's downlink, each time whole (store and forward) and first come, first served. It
- * never drops a message. One event a message; two where download bandwidth is limited.
+ * A network without internal links: a message queues for the sender's uplink, travels for the latency of the pair, and
+ * queues for the receiver's downlink (store and forward, FCFS). It never drops a message. One event per message; two if
+ * download bandwidth is limited.
  *
- * A host costs 16 bytes where bandwidths are limited and nothing where they are not, so a million hosts are few.
+ * A host costs 16 bytes if bandwidths are limited and nothing otherwise, so a million hosts are cheap.
  */
 export class LatencyNetwork implements Carrier {
   readonly sim: Simulation
@@ -64,7 +64,7 @@ export class LatencyNetwork implements Carrier {
     requireHosts('LatencyNetwork', 'hosts', hosts)
     if (hosts > latency.hosts) {
       throw new SimulationError(
-        `LatencyNetwork with ${hosts} hosts and a latency model that knows ${latency.hosts}: expected no more hosts than that.`,
+        `LatencyNetwork with ${hosts} hosts and a latency model that covers ${latency.hosts}: expected no more hosts than that.`,
       )
     }
     this.sim = sim
@@ -83,7 +83,7 @@ export class LatencyNetwork implements Carrier {
   }
 
   /**
-   * Messages and bytes sent and delivered since the start or the end of warm-up, and those on their way now. The latter
+   * Messages and bytes sent and delivered since the start or the end of warm-up, and those in flight now. The latter
    * two are NaN unless the network was made with `observe: true`.
    */
   get traffic(): { sent: MessageTraffic; delivered: MessageTraffic; inFlight: MessageTraffic } {
@@ -110,7 +110,7 @@ export class LatencyNetwork implements Carrier {
   /**
    * Sends a message; one to oneself arrives at once, in an event of its own.
    * @param bytes size on the access links, finite, >= 0
-   * @throws SimulationError when a host is unknown or the size makes no sense
+   * @throws SimulationError when a host is unknown or the size is invalid
    */
   send(from: number, to: number, bytes: number, onDelivered: Action): void {
     // `| 0` refuses fractions and NaN together with what is no number of 32 bits.
@@ -147,7 +147,7 @@ export class LatencyNetwork implements Carrier {
     this.sim.schedule(delay, message)
   }
 
-  /** Network side: a message has reached the receiver's downlink, or its end. */
+  /** Internal: a message has reached the receiver's downlink, or its destination. */
   arrived(message: Message): void {
     const { to, bytes } = message
     if (to >= 0) {

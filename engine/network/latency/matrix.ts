@@ -4,11 +4,11 @@ import { requireHosts, type LatencyModel } from './latency-model.ts'
 
 /** Options of `matrix`. */
 export interface MatrixOptions {
-  /** What rows and columns are called in messages; default: their numbers from 0. */
+  /** Names of the rows and columns in error messages; default: their indices from 0. */
   names?: readonly string[]
   /**
    * The row of each host, where several hosts are at one measured place. Default: host i is row i. Hosts of one row
-   * need the entry on the diagonal, which may else be missing.
+   * need the entry on the diagonal, which may otherwise be missing.
    */
   rowOf?: ArrayLike<number>
 }
@@ -16,7 +16,7 @@ export interface MatrixOptions {
 /**
  * Measured latencies: `rows[i][j]` is the latency from i to j, seconds, >= 0. Both directions may differ. A missing entry
  * is undefined or NaN; none may be missing but on the diagonal.
- * @throws SimulationError naming row and column of an entry that is missing or makes no sense
+ * @throws SimulationError naming row and column of an entry that is missing or is invalid
  */
 export function matrix(rows: readonly ArrayLike<number | undefined>[], given: MatrixOptions = {}): LatencyModel {
   const { names, rowOf } = checkOptions('latencies.matrix', given, { names: true, rowOf: true })

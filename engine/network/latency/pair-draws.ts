@@ -17,7 +17,7 @@ export class PairDraws {
   private readonly high: number
   private readonly symmetric: boolean
 
-  /** @param stream two numbers are drawn from it for the seed, so that pairs hang on its name */
+  /** @param stream two numbers are drawn from it for the seed, so that pairs depend on its name */
   constructor(stream: RandomStream, given: PairDrawsOptions = {}) {
     const { symmetric = true } = checkOptions('Latencies between pairs', given, { symmetric: true })
     this.low = stream.integer(0, 0xffffffff) | 0

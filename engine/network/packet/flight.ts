@@ -11,7 +11,7 @@ import type { Packet } from './packet.ts'
  * in flight.
  */
 export abstract class Flight extends LinkRecord implements Arrival {
-  /** Kernel side: schedules; a slot, unlike a handle, costs nothing to remember. */
+  /** Internal: schedules; a slot, unlike a handle, costs nothing to remember. */
   readonly scheduler: Scheduler
   private first: Packet | undefined = undefined
   private last: Packet | undefined = undefined
@@ -24,10 +24,10 @@ export abstract class Flight extends LinkRecord implements Arrival {
     this.slot = sim.scheduler.events.keepSlot(this)
   }
 
-  /** Kernel side: the packet is at the far end. */
+  /** Internal: the packet is at the far end. */
   abstract receive(packet: Packet): void
 
-  /** Kernel side: the first of the packets is at the far end. */
+  /** Internal: the first of the packets is at the far end. */
   arrive(): void {
     const packet = this.first!
     const { following } = packet

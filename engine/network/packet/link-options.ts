@@ -10,41 +10,38 @@ import { requireOption } from './require.ts'
 
 /** Options of a link. */
 export interface LinkOptions {
-  /** For reports, and in the names of the streams `<name>.loss`, `.latency`, `.jitter` and `.queue`. */
+  /** Name used in reports, and in the names of the streams `<name>.loss`, `.latency`, `.jitter` and `.queue`. */
   name: string
-  /** Propagation delay, seconds, >= 0: fixed, or a law from which each packet draws its own. */
+  /** Propagation delay, seconds, >= 0: fixed, or a distribution sampled per packet. */
   latency: number | Law
   /** Bits per second, > 0; Infinity makes transmission instantaneous. */
   bandwidth: number
   /** Added to the latency of each packet, seconds; the sum must be >= 0. Default: none. */
   jitter?: Law
   /**
-   * Whether a packet may overtake another on the way. By default a packet whose latency is drawn shorter arrives right
-   * behind the one before.
+   * Whether packets may overtake each other. By default a packet that draws a shorter latency arrives right behind its
+   * predecessor.
    */
   reorder?: boolean
   /** Bytes added to every packet on the wire, finite, >= 0; default 0. */
   headerBytes?: number
   /**
-   * Bytes of a message that fit into one packet, headers not counted, > 0; default: any number. A longer message goes in
-   * several packets: it is delivered when the last is in, and lost when any is.
+   * Maximum payload of a packet, bytes, > 0; default: unlimited. A longer message is split into packets: it is
+   * delivered when the last arrives, and lost if any is lost.
    */
   mtu?: number
-  /** Packets that may wait behind the one in transmission; one more is dropped at the tail. Default: no limit. */
+  /** Maximum number of packets waiting, excluding the one in transmission (drop-tail). Default: no limit. */
   queueLimit?: number
   /**
-   * Limits of the queue in packets and bytes, or another discipline than drop-tail, by name or a class of one's own, see
-   * `QueueDiscipline`; instead of `queueLimit`.
+   * Instead of `queueLimit`: limits in packets and bytes, or a discipline other than drop-tail, by name or as a custom
+   * class (see `QueueDiscipline`).
    */
   queue?: QueueOptions | DisciplineMaker
-  /**
-   * Probability in [0, 1] that a transmitted packet is lost on the way, independently of the others, or a channel with
-   * losses in bursts. Default 0.
-   */
+  /** Probability in [0, 1] that a packet is lost in transit (independently), or a burst-loss channel. Default 0. */
   loss?: number | GilbertElliott
-  /** Where losses are drawn from; default: the stream `<name>.loss`. */
+  /** Stream for losses; default: the stream `<name>.loss`. */
   lossStream?: RandomStream
-  /** What it transmits on; default: its own. Give it to both directions of a half-duplex connection. */
+  /** The medium to transmit on; default: a private one. Share one between both directions for half duplex. */
   medium?: Medium
   /**
    * `seconds`, the default: times are sums of doubles, and at one instant the end of a transmission comes before a packet
@@ -54,8 +51,8 @@ export interface LinkOptions {
    */
   timing?: 'seconds' | 'ns-3'
   /**
-   * Check after every packet that bytes sent are those delivered, in flight and dropped: for debugging, as it looks at
-   * all packets each time. Default false.
+   * For debugging (slow): check after every packet that bytes sent equal those delivered, in flight and dropped.
+   * Default false.
    */
   check?: boolean
 }
@@ -77,7 +74,7 @@ const known: OptionNames<LinkOptions> = {
   check: true,
 }
 
-/** @returns the options @throws SimulationError when a value makes no sense */
+/** @returns the options @throws SimulationError when a value is invalid */
 export function checkLinkOptions(options: LinkOptions): LinkOptions {
   const { name, latency, bandwidth, queue, queueLimit = Infinity } = checkOptions('Link', options, known)
   const { headerBytes = 0, mtu = Infinity, timing = 'seconds' } = options

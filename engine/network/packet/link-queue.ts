@@ -14,7 +14,7 @@ import { RandomEarlyDetection, type RedOptions } from './disciplines/red.ts'
 import { TokenBucket, type TokenBucketOptions } from './disciplines/token-bucket.ts'
 import type { Packet } from './packet.ts'
 
-/** How packets wait for a link, by the name of the rule and its settings. First come, first served in all of them. */
+/** The queue discipline of a link, by name, with its settings. All of them serve in FIFO order. */
 export type QueueOptions = DropTailOptions | RedOptions | CoDelOptions | TokenBucketOptions
 
 const limits = { kind: true, packets: true, bytes: true } as const
@@ -39,7 +39,7 @@ export interface QueueOfLink extends QueueOwner<Packet> {
   stream(): RandomStream
 }
 
-/** @throws SimulationError when a setting makes no sense */
+/** @throws SimulationError when a setting is invalid */
 export function linkQueue(options: QueueOptions | DisciplineMaker, link: QueueOfLink): LinkQueue {
   const { name } = link
   if (typeof options === 'function') {

@@ -5,10 +5,7 @@ import { Ledger, Sum, type Account, type Traffic } from './traffic.ts'
 
 const { sent, delivered, dropped, lost, cut, refused, busy, waited, begun } = Sum
 
-/**
- * What a link tells of itself. All of it is worked out when asked for, from sums that the link adds to anyway, so that
- * observing costs nothing.
- */
+/** Statistics of a link. They are computed on demand from sums that the link keeps anyway, so they cost nothing. */
 export abstract class LinkRecord {
   readonly name: string
   readonly sim: Simulation
@@ -27,7 +24,7 @@ export abstract class LinkRecord {
     sim.carriers.push(this)
   }
 
-  /** Packets taken on, whether waiting, in transmission, on the way, arrived, or lost. */
+  /** Packets accepted, whether waiting, in transmission, in flight, delivered or lost. */
   get sent(): Traffic {
     return this.ledger.traffic(sent)
   }
@@ -47,7 +44,7 @@ export abstract class LinkRecord {
     return this.ledger.traffic(lost)
   }
 
-  /** Packets caught in the queue or in transmission when the link went down, or sent while it was. */
+  /** Packets queued or in transmission when the link went down, or sent while it was down. */
   get cut(): Traffic {
     return this.ledger.traffic(cut)
   }
@@ -67,7 +64,7 @@ export abstract class LinkRecord {
     return this.ledger.gained(waited) / this.ledger.gained(this.waitsAreKnownWhenSent ? sent : begun)
   }
 
-  /** What has become of all that was ever to be sent. */
+  /** Accounts for all traffic ever offered to the link. */
   account(): Account {
     const { ledger } = this
     const flying = this.packets()
@@ -96,7 +93,7 @@ export abstract class LinkRecord {
       // Fractions of a byte may be rounded.
       if (Math.abs(found - offered[unit]) <= 1e-9 * offered[unit]) continue
       throw new SimulationError(
-        `Link "${this.name}" at t=${this.sim.now} s: ${offered[unit]} ${unit} were to be sent, but ${found} are delivered ` +
+        `Link "${this.name}" at t=${this.sim.now} s: ${offered[unit]} ${unit} were offered, but ${found} are delivered ` +
           `(${delivered[unit]}), in flight (${inFlight[unit]}) or dropped (${dropped[unit]}).`,
       )
     }

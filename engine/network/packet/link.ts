@@ -31,8 +31,8 @@ export interface LinkOfNetwork {
 
 /**
  * One direction of a wire: packets are sent one after the other in order of arrival (store and forward), each occupies
- * the link for its bits over the bandwidth and arrives a latency later. With a drop-tail queue a packet costs one event,
- * its arrival; other disciplines and ns-3's timing need a second, at the end of the transmission.
+ * the link for its bits over the bandwidth and arrives a latency later. With a drop-tail queue a packet costs one event
+ * (its arrival); other disciplines and ns-3's timing need a second, at the end of the transmission.
  *
  * At one instant the end of a transmission comes before a packet that is sent then: the wire is free for it.
  */
@@ -42,9 +42,9 @@ export class Link extends Flight implements LinkOnMedium {
   /** Bits per second; `setBandwidth` changes it. */
   readonly bandwidth: number
   readonly medium: Medium
-  /** Host at its end, in a network; -1 otherwise. */
+  /** Host at the far end, in a network; -1 otherwise. */
   readonly end: number
-  /** Kernel side: who waits; undefined for drop-tail without events. */
+  /** Internal: the waiting packets; undefined for drop-tail without events. */
   readonly queue: LinkQueue | undefined
   private readonly headerBytes: number
   /** Largest message that goes in one packet, bytes. */
@@ -70,8 +70,8 @@ export class Link extends Flight implements LinkOnMedium {
   private readonly cutsThrough: boolean
 
   /**
-   * @param network kernel side: the network that the link is part of
-   * @throws SimulationError when an option makes no sense
+   * @param network internal: the network that the link is part of
+   * @throws SimulationError when an option is invalid
    */
   constructor(sim: Simulation, options: LinkOptions, network?: LinkOfNetwork) {
     super(sim, checkLinkOptions(options).name)
@@ -132,7 +132,7 @@ export class Link extends Flight implements LinkOnMedium {
    * @param bytes size without headers, finite, >= 0
    * @param onDelivered runs when the last bit has arrived: a function, or an object whose `arrive` runs
    * @param onDropped called once: at once when the queue is full or the link is down, at the time of arrival when lost
-   * @param options what a queue discipline of one's own is to know of it
+   * @param options priority and tag, for a custom queue discipline
    * @throws SimulationError when the size is negative, NaN or infinite
    */
   send(bytes: number, onDelivered: Action, onDropped?: OnDropped, options?: SendOptions): void {
@@ -148,28 +148,28 @@ export class Link extends Flight implements LinkOnMedium {
   }
 
   /**
-   * Takes the link out of use, or puts it back. What is in the queue or in transmission is dropped, in order, and so is
-   * what is sent while it is down; what has left the sender arrives. Links that share a medium go down and up together.
+   * Takes the link down or brings it up. Packets queued or in transmission are dropped, in order, as are those sent
+   * while it is down; packets that have left the sender arrive. Links that share a medium go down and up together.
    */
   setUp(up: boolean): void {
     this.medium.setUp(up)
   }
 
   /**
-   * Changes the bandwidth, bits per second: what is left of the packet in transmission, and those that wait, take the time that
-   * they take at the new one.
-   * @throws SimulationError unless it is > 0, and on a network whose packets are cut through: they may be further on already
+   * Changes the bandwidth, bits per second. The new rate applies to the rest of the packet in transmission and to the
+   * queued packets.
+   * @throws SimulationError unless it is > 0, and in a cut-through network, where packets may already have been forwarded
    */
   setBandwidth(bandwidth: number): void {
     const owner = `Link "${this.name}"`
     const expected = 'a number of bits per second > 0. To stop it, take it down: setUp(false)'
     requireNumber(bandwidth > 0, owner, 'bandwidth', bandwidth, expected)
     if (this.cutsThrough)
-      throw new SimulationError(`${owner}: its network cuts packets through, where a bandwidth cannot change.`)
+      throw new SimulationError(`${owner}: the bandwidth cannot change in a network with cut-through switching.`)
     this.medium.changeRate(this.sim.now, () => ((this as { bandwidth: number }).bandwidth = bandwidth))
   }
 
-  /** Kernel side: sends a packet of a network, whose size has its headers. */
+  /** Internal: sends a packet of a network, whose size has its headers. */
   transmit(packet: Packet): void {
     if (!this.plain) return this.transmitWith(packet)
     const { medium, sums } = this

@@ -3,9 +3,9 @@ import { checkOptions } from '../../options.ts'
 import type { RandomStream } from '../../random/stream.ts'
 
 /**
- * Losses in bursts: a channel that is good or bad, and changes with each packet by the probabilities given.
- * In the long run it is bad for a fraction `goodToBad / (goodToBad + badToGood)` of the packets, and bad spells last
- * `1 / badToGood` packets on average.
+ * Gilbert-Elliott burst losses: a channel that switches between a good and a bad state after each packet, with the
+ * given probabilities. In the long run it is bad for a fraction `goodToBad / (goodToBad + badToGood)` of the packets,
+ * and bad periods last `1 / badToGood` packets on average.
  * @source E. N. Gilbert, "Capacity of a burst-noise channel", BSTJ 39 (1960); E. O. Elliott, BSTJ 42 (1963)
  */
 export interface GilbertElliott {

@@ -29,9 +29,8 @@ export interface LinkOnMedium extends Flight {
 }
 
 /**
- * What a link transmits on. A link has one of its own unless it is given one; links that share a medium transmit one
- * packet at a time, in the order in which packets were sent: two of them make a half-duplex connection, more a bus. Where
- * they can collide it is a `SharedMedium`.
+ * The medium that a link transmits on; by default each link has its own. Links that share a medium transmit one packet
+ * at a time, in sending order: two make a half-duplex connection, more a bus. For collisions, see `SharedMedium`.
  *
  * @example
  * const medium = new Medium()
@@ -43,11 +42,11 @@ export class Medium {
   freeAt = -Infinity
   /** Takes the packets of the links in turn, where transmissions are events of their own. */
   transmitter: Transmitter | undefined = undefined
-  /** Who transmits on it. */
+  /** The links that transmit on this medium. */
   readonly links: LinkOnMedium[] = []
 
   /**
-   * Kernel side: a link that is made.
+   * Internal: a link that is made.
    * @param evented whether its transmissions are events of their own
    * @throws SimulationError when another link on the medium does it differently
    */
@@ -62,7 +61,7 @@ export class Medium {
     this.links.push(link)
   }
 
-  /** Kernel side: all its links go up or down together. */
+  /** Internal: all its links go up or down together. */
   setUp(up: boolean): void {
     const changed = this.links.filter((link) => link.isUp !== up)
     // All are down before anybody is told of a packet, and may send another.
@@ -71,7 +70,7 @@ export class Medium {
   }
 
   /**
-   * Kernel side: a link transmits at another rate from now on, also what is left of the packet in transmission.
+   * Internal: a link transmits at another rate from now on, also what is left of the packet in transmission.
    * @param change makes the link know
    */
   changeRate(now: number, change: () => void): void {
@@ -102,7 +101,7 @@ export class Medium {
     return time
   }
 
-  /** Kernel side: nothing is transmitted, nothing waits. */
+  /** Internal: nothing is transmitted, nothing waits. */
   reset(now: number): void {
     this.freeAt = now
     this.transmitter?.halt()

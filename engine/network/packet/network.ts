@@ -5,7 +5,7 @@ import type { OnDropped } from '../carrier.ts'
 import type { LinkOptions } from './link-options.ts'
 import { Link } from './link.ts'
 
-/** A named end or relay of a network. */
+/** A named endpoint or relay of a network. */
 export interface Host {
   readonly name: string
 }
@@ -29,7 +29,7 @@ export class Network {
     this.sim = sim
   }
 
-  /** The host of that name, made when it is not there. */
+  /** The host with this name, created if it does not exist. */
   host(name: string): Host {
     let node = this.nodes.get(name)
     if (node === undefined) {
@@ -47,7 +47,7 @@ export class Network {
   connect(a: Host, b: Host, options: Omit<LinkOptions, 'name'>): [Link, Link] {
     const [from, to] = [this.known(a), this.known(b)]
     if (from === to) throw new SimulationError(`Cannot connect host "${a.name}" to itself.`)
-    if (from.links.has(to)) throw new SimulationError(`Hosts "${a.name}" and "${b.name}" are connected already.`)
+    if (from.links.has(to)) throw new SimulationError(`Hosts "${a.name}" and "${b.name}" are already connected.`)
     const forth = new Link(this.sim, { ...options, name: `${a.name}->${b.name}` })
     const back = new Link(this.sim, { ...options, name: `${b.name}->${a.name}` })
     from.links.set(to, forth)
@@ -82,7 +82,7 @@ export class Network {
   private known(host: Host): Node {
     const node = this.nodes.get(host.name)
     if (node !== host)
-      throw new SimulationError(`Host "${host.name}" is not of this network: make it with network.host().`)
+      throw new SimulationError(`Host "${host.name}" does not belong to this network: make it with network.host().`)
     return node as Node
   }
 

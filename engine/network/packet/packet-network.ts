@@ -16,31 +16,28 @@ import { PacketPool, type Packet, type Relay } from './packet.ts'
 import { requireOption } from './require.ts'
 import { Ledger, Sum, type Account, type Traffic } from './traffic.ts'
 
-/** What a topology does not say of a link. */
+/** Settings of a link that a topology does not specify. */
 export type LinkSettings = Partial<Omit<LinkOptions, 'name' | 'mtu' | 'headerBytes' | 'medium' | 'check'>>
 
 /** Options of a packet network. */
 export interface PacketNetworkOptions extends Pick<LinkOptions, 'headerBytes' | 'mtu'> {
-  /** Goes before the names of links, and so of their streams: tells several networks apart. Default: nothing. */
+  /** Prefix of the names of links, and so of their streams, to tell several networks apart. Default: none. */
   name?: string
-  /** Which way packets go, looked at unless the engine finds it. Default: that of least latency, by `routingOf`. */
+  /** How packets are routed; custom routings are checked. Default: least latency, by `routingOf`. */
   routing?: NextLink
   /** Queues, loss, jitter: for all links, or for each by its id. */
   link?: LinkSettings | ((link: number) => LinkSettings)
-  /**
-   * Bytes of a packet that a host must have before it sends them on, >= 0; its destination waits for all. Default: all
-   * (store and forward).
-   */
+  /** Bytes of a packet that a relay must receive before forwarding, >= 0. Default: all (store and forward). */
   cutThrough?: number
   /** `half`: the two directions of a connection transmit one packet at a time. Default `full`. */
   duplex?: 'full' | 'half'
   /**
-   * What equal links between the same two hosts do. `shared`: each packet takes the one that can transmit it first, as if all
-   * had one queue, though limits are those of each. `routed`: only the link that the routing names is used. Default `shared`,
-   * and `routed` where `routing` is given.
+   * How identical parallel links are used. `shared`: each packet takes the link that can transmit it first, as if they
+   * had one queue, though limits stay per link. `routed`: only the link that the routing names. Default `shared`, or
+   * `routed` if `routing` is given.
    */
   parallel?: 'shared' | 'routed'
-  /** Check after every packet that nothing is lost from the books; for debugging. Default false. */
+  /** Check after every packet that all traffic is accounted for; for debugging. Default false. */
   check?: boolean
 }
 
@@ -59,8 +56,8 @@ const known: OptionNames<PacketNetworkOptions> = {
 const { sent, delivered, dropped, refused } = Sum
 
 /**
- * Hosts that send messages as packets over links, hop by hop. A packet is one object on all its way and one event a hop;
- * forwarding takes no time.
+ * A packet-level network: hosts send messages as packets over links, hop by hop. A packet is one object for its whole
+ * path and costs one event per hop; forwarding takes no time.
  *
  * @example
  * const network = new PacketNetwork(sim, topology, { link: { queue: { kind: 'drop-tail', packets: 100 } } })
@@ -69,7 +66,7 @@ const { sent, delivered, dropped, refused } = Sum
 export class PacketNetwork implements Carrier, Relay {
   readonly sim: Simulation
   readonly hosts: number
-  /** By id, as in the topology; the way back of a one-way connection is not there. */
+  /** The links by id, as in the topology; the reverse of a one-way link is absent. */
   readonly links: readonly Link[]
   readonly topology: Topology
   private readonly routing: NextLink
@@ -82,7 +79,7 @@ export class PacketNetwork implements Carrier, Relay {
   /** By the id of each link that has equal ones beside it; undefined where none has. */
   private readonly parallel: readonly ParallelLinks[] | undefined
 
-  /** @throws SimulationError when an option makes no sense */
+  /** @throws SimulationError when an option is invalid */
   constructor(sim: Simulation, topology: Topology, options: PacketNetworkOptions = {}) {
     checkOptions('PacketNetwork', options, known)
     const { headerBytes = 0, mtu = Infinity, cutThrough = Infinity, duplex = 'full' } = options
@@ -106,12 +103,12 @@ export class PacketNetwork implements Carrier, Relay {
     sim.onWarmUpEnd(() => this.ledger.restart())
   }
 
-  /** Packets sent, whatever became of them. */
+  /** Packets sent, whether delivered or not. */
   get sent(): Traffic {
     return this.ledger.traffic(sent)
   }
 
-  /** Packets that arrived where they were sent. */
+  /** Packets that reached their destination. */
   get delivered(): Traffic {
     return this.ledger.traffic(delivered)
   }
@@ -131,9 +128,9 @@ export class PacketNetwork implements Carrier, Relay {
    * @param from id of a host
    * @param to id of a host
    * @param bytes size without headers, finite, >= 0
-   * @param onDelivered runs when the last bit is there: a function, or an object whose `arrive` runs
+   * @param onDelivered runs when the last bit arrives: a function, or an object whose `arrive` runs
    * @param onDropped called once, when the first of its packets is dropped
-   * @throws SimulationError when there is no such host, or the size makes no sense
+   * @throws SimulationError when there is no such host, or the size is invalid
    */
   send(from: number, to: number, bytes: number, onDelivered: Action, onDropped?: OnDropped): void {
     // An unsigned shift makes another number of whatever is not the id of a host.
@@ -161,7 +158,7 @@ export class PacketNetwork implements Carrier, Relay {
     this.dispatch(packet, id)
   }
 
-  /** What has become of all packets ever sent, from end to end. */
+  /** Accounts for all packets ever sent, end to end. */
   account(): Account {
     const { ledger } = this
     const flying = this.pool.all.filter(({ inUse }) => inUse)
@@ -173,7 +170,7 @@ export class PacketNetwork implements Carrier, Relay {
     }
   }
 
-  /** Kernel side: the packet, or its head, is at the end of a link. */
+  /** Internal: the packet, or its head, is at the end of a link. */
   relay(packet: Packet): void {
     const { at, to } = packet
     if (at === to) {
@@ -192,7 +189,7 @@ export class PacketNetwork implements Carrier, Relay {
     this.lose(packet)
   }
 
-  /** Kernel side: a link drops the packet. */
+  /** Internal: a link drops the packet. */
   droppedByLink(packet: Packet): void {
     this.ledger.count(dropped, packet.bytes)
   }
@@ -251,7 +248,7 @@ export class PacketNetwork implements Carrier, Relay {
     const { topology } = this
     throw new SimulationError(
       `PacketNetwork, a packet to host "${topology.name(to)}" is at host "${topology.name(at)}" after ${crossed} links, ` +
-        `more than a way between ${this.hosts} hosts can have: the routing sends it in a loop.`,
+        `more than a path among ${this.hosts} hosts can have: the routing sends it in a loop.`,
     )
   }
 

@@ -3,11 +3,11 @@ import type { Linked } from '../../resource/disciplines/fifo.ts'
 import type { Queued } from '../../resource/queue-discipline.ts'
 import type { DropReason, OnDropped } from '../carrier.ts'
 
-/** What a sender may say of a message, for the queue disciplines of the links on its way. */
+/** Attributes of a message, for the queue disciplines of the links on its path. */
 export interface SendOptions {
-  /** Lower is better; default 0. */
+  /** A lower number is a higher priority; default 0. */
   readonly priority?: number
-  /** Whatever else they look at, such as a class or a deadline. */
+  /** Any other data for a queue discipline, such as a class or a deadline. */
   readonly tag?: unknown
 }
 

@@ -56,7 +56,7 @@ export class Propagation {
     if (drawn >= 0 && drawn < Infinity) return drawn
     const what = jitter === undefined ? 'a latency' : 'latency and jitter'
     throw new SimulationError(
-      `Link "${this.name}" drew ${what} of ${drawn} s: expected a finite number >= 0. Is a normal law used as a duration?`,
+      `Link "${this.name}" drew ${what} of ${drawn} s: expected a finite number >= 0. Is a normal distribution used as a duration?`,
     )
   }
 }

@@ -23,7 +23,7 @@ describe('a packet that its routing sends in a loop', () => {
     const { sim, network: net } = network((at) => (at === 2 ? back(at) : forth(at)))
     net.send(0, 4, 100, () => expect.unreachable())
     expect(() => sim.run()).toThrow(
-      'PacketNetwork, a packet to host "host-4" is at host "host-1" after 5 links, more than a way between 5 hosts can ' +
+      'PacketNetwork, a packet to host "host-4" is at host "host-1" after 5 links, more than a path among 5 hosts can ' +
         'have: the routing sends it in a loop.',
     )
     expect(sim.now).toBe(HOSTS)
@@ -114,8 +114,8 @@ function loop() {
 
 describe('a routing of your own', () => {
   it.each([
-    [99, 'link 99, which is not there'],
-    [NaN, 'link NaN, which is not there'],
+    [99, 'link 99, which does not exist'],
+    [NaN, 'link NaN, which does not exist'],
     [4, 'link 4 (host-2->host-3), which begins elsewhere'],
   ])('that takes link %d from host 0 is refused with both hosts', (link, what) => {
     const { network: net } = network(() => link)
@@ -127,6 +127,8 @@ describe('a routing of your own', () => {
   it('of another topology is refused', () => {
     const sim = new Simulation({ seed: 'other' })
     const other = new ExplicitRoutes(topologies.line(HOSTS, { latency: 1, bandwidth: Infinity }))
-    expect(() => new PacketNetwork(sim, line, { routing: other })).toThrow('The routing is of another topology')
+    expect(() => new PacketNetwork(sim, line, { routing: other })).toThrow(
+      'The routing and the network have different topologies',
+    )
   })
 })

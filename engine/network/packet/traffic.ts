@@ -103,12 +103,12 @@ export interface Amount {
   readonly bytes: number
 }
 
-/** Where all that was ever given to a link is now; warm-up does not reset it. */
+/** Accounts for all traffic ever offered to a link; warm-up does not reset it. */
 export interface Account {
-  /** All that was to be sent. */
+  /** All traffic offered. */
   readonly offered: Amount
   readonly delivered: Amount
-  /** In the queue, in transmission or on the way; found by looking, not by subtraction. */
+  /** Queued, in transmission or propagating; counted directly, not by subtraction. */
   readonly inFlight: Amount
   /** Refused by the queue, lost on the way, or caught by the link going down. */
   readonly dropped: Amount

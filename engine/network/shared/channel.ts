@@ -7,9 +7,9 @@ import type { Access, Frame, MediumStation } from './station.ts'
 /** Part of a frame time by which two times may differ that are meant to be the same. */
 const rounding = 1e-9
 
-/** A transmission, which is heard as long as it takes, and a latency later. */
+/** A transmission, which other stations hear one latency later. */
 interface Signal {
-  /** Undefined: one of very many who are not simulated. */
+  /** The sending station; undefined for background traffic from stations that are not simulated. */
   readonly sender: MediumStation | undefined
   /** When it begins and ends at the sender, seconds. */
   readonly start: number

@@ -3,27 +3,27 @@ import type { Tally } from '../../monitor/tally.ts'
 import type { TimeWeighted } from '../../monitor/time-weighted.ts'
 import type { Simulation } from '../../simulation.ts'
 
-/** What a shared medium tells of itself. */
+/** Statistics of a shared medium. */
 export class MediumRecord {
   readonly sim: Simulation
   readonly name: string
   /** Bits per second. */
   readonly bandwidth: number
-  /** Frames that got through. */
+  /** Frames transmitted successfully. */
   readonly sent: Counter
-  /** Their bytes. */
+  /** Bytes of the frames transmitted successfully. */
   readonly bytes: Counter
-  /** Frames that met with another one, counted each time. */
+  /** Transmissions that collided; a frame counts each time. */
   readonly collided: Counter
-  /** Frames that were given up after too many tries. */
+  /** Frames dropped after too many attempts. */
   readonly givenUp: Counter
-  /** Time from the coming of a frame to the beginning of the transmission with which it got through, seconds. */
+  /** Time from the arrival of a frame to the start of its successful transmission, seconds. */
   readonly wait: Tally
-  /** Stations that have tried in vain to send the frame that is their first, over time. */
+  /** Number of backlogged stations (their first frame has had a failed attempt), over time. */
   readonly backlog: TimeWeighted
-  /** csma-cd: collisions from one on among frames that had none before until a frame got through. */
+  /** csma-cd: collisions per contention period, from a collision of new frames until a frame gets through. */
   readonly contention: Tally
-  /** Kernel side: stations with a frame. */
+  /** Internal: stations with a frame. */
   contenders = 0
 
   constructor(sim: Simulation, name: string, bandwidth: number) {
@@ -39,7 +39,7 @@ export class MediumRecord {
     this.contention = sim.tally(`${name}.contention`)
   }
 
-  /** Fraction of time in which frames are transmitted that get through, since the start or the end of warm-up. */
+  /** Fraction of time spent on successful transmissions, since the start or the end of warm-up. */
   get utilisation(): number {
     return (8 * this.bytes.rate) / this.bandwidth
   }

@@ -4,72 +4,72 @@ import type { RandomStream } from '../../random/stream.ts'
 import { requireOption } from '../packet/require.ts'
 
 interface AnyMediumOptions {
-  /** For reports, and in the name of the stream `<name>.backoff`. */
+  /** Name used in reports, and in the name of the stream `<name>.backoff`. */
   name: string
   /** Bits per second, > 0. */
   bandwidth: number
 }
 
-/** Options of all rules under which frames may meet. */
+/** Options of all access methods under which frames can collide. */
 export interface ContentionOptions extends AnyMediumOptions {
   /**
-   * How long a station waits before it tries again, seconds, by how often it has tried to send its frame in vain, from 1 on. Default
-   * `binary`: until any of the next 2^i slots after the i-th time, of 1024 at most. Under `aloha` and `csma` a slot is as long as the longest frame so
-   * far, or the `slotTime`.
+   * Backoff in seconds, as a function of the number of failed attempts (from 1). Default `binary`: a random one of the
+   * next 2^i slots after the i-th failure, capped at 1024. Under `aloha` and `csma` a slot is as long as the longest
+   * frame so far, or `slotTime`.
    */
   backoff?: 'binary' | ((tries: number) => number)
-  /** How often a station tries in vain until it gives its frame up, an integer >= 1 or Infinity; default 16. */
+  /** Number of failed attempts after which a frame is dropped, an integer >= 1 or Infinity; default 16. */
   attemptLimit?: number
-  /** Where waits are drawn from; default: the stream `<name>.backoff`. */
+  /** Stream for backoff times; default: the stream `<name>.backoff`. */
   stream?: RandomStream
 }
 
-/** Who has a frame sends at once, and has to send it again if another one is on the medium meanwhile. */
+/** ALOHA: a station transmits immediately, and retransmits after a collision. */
 export interface AlohaOptions extends ContentionOptions {
   access: 'aloha'
-  /** Slotted ALOHA: frames begin with slots of so many seconds, and have to fit. Default: they begin at any time. */
+  /** Slot length for slotted ALOHA, seconds; frames must fit into a slot. Default: unslotted. */
   slotTime?: number
 }
 
-/** Who has a frame listens first. Nobody notices a collision before the end of the frame. */
+/** CSMA: a station senses the medium before it transmits. Collisions are not detected before the frame ends. */
 export interface CsmaOptions extends ContentionOptions {
   access: 'csma'
-  /** Time until all others hear that a station sends, or has ended, seconds, >= 0. */
+  /** Time until the other stations sense the start or the end of a transmission, seconds, >= 0. */
   latency: number
   /**
-   * Who hears the medium busy, be it with the end of its own frame, sends as soon as it is free, or tries again later, as after a collision. Default:
-   * `1-persistent`.
+   * What a station does if it senses the medium busy (even with the end of its own frame): transmit as soon as it is
+   * free, or back off as after a collision. Default: `1-persistent`.
    */
   persistence?: '1-persistent' | 'non-persistent'
   /**
-   * Frames begin at any time, the default, or with slots of a latency: who has a frame listens at the end of the slot, or when the frame is ready
-   * as well.
+   * Whether frames start at any time (default) or in slots of one latency; then a station senses the medium at the end
+   * of the slot, or also when its frame is ready.
    */
   sensing?: 'unslotted' | 'at-slot-end' | 'when-ready'
 }
 
-/** Ethernet with one cable: who hears another one waits for the end of its frame, and collisions are broken off. */
+/** CSMA/CD, as in classic Ethernet: stations defer to a frame in progress and abort on a collision. */
 export interface CsmaCdOptions extends Omit<ContentionOptions, 'backoff'> {
   access: 'csma-cd'
   /**
-   * From one end of the cable to the other, seconds, > 0. A slot is twice as long: then a collision has been noticed by all. Shorter frames are
-   * filled up. Default: the time of 256 bits, as of Ethernet with 10 and 100 Mb/s.
+   * End-to-end propagation delay, seconds, > 0. The slot time is twice that, long enough for all to detect a collision;
+   * shorter frames are padded. Default: 256 bit times, as in Ethernet at 10 and 100 Mb/s.
    */
   latency?: number
-  /** `known`: each of n stations with a frame sends with probability 1/n per free slot, as if it knew n: hardly any rule does better. */
+  /** `known`: each of n ready stations transmits with probability 1/n per free slot, which is nearly optimal. */
   backoff?: ContentionOptions['backoff'] | 'known'
 }
 
-/** A token visits the stations in the order in which they have joined, and who has it may send. It never rests: give `sim.run` an end. */
+/** Token ring: a token visits the stations in joining order; its holder may transmit. Give `sim.run` a horizon. */
 export interface TokenRingOptions extends AnyMediumOptions {
   access: 'token-ring'
   /** Time that the token takes to the next station, seconds, > 0. */
   latency: number
-  /** Frames that a station sends at most before it passes the token on, an integer >= 1 or Infinity; default 1. */
+  /** Maximum number of frames that a station sends per visit of the token, an integer >= 1 or Infinity; default 1. */
   framesPerToken?: number
 }
 
-/** Options of a shared medium: who may send when, and what that rule takes. */
+/** Options of a shared medium: the access method and its settings. */
 export type SharedMediumOptions = AlohaOptions | CsmaOptions | CsmaCdOptions | TokenRingOptions
 
 const any: OptionNames<AnyMediumOptions & { access: unknown }> = { name: true, access: true, bandwidth: true }
@@ -94,7 +94,7 @@ const words = {
   sensing: ['unslotted', 'at-slot-end', 'when-ready'],
 }
 
-/** @throws SimulationError when a value makes no sense, or options do not go together */
+/** @throws SimulationError when a value is invalid, or options do not go together */
 export function checkSharedMediumOptions(options: SharedMediumOptions): void {
   const all = { ...taken.aloha, ...taken.csma, ...taken['token-ring'] }
   const { name, access, bandwidth } = checkOptions('Shared medium', options, all)
@@ -122,5 +122,5 @@ function checkTimes(options: SharedMediumOptions, owner: string): void {
   if (options.access === 'token-ring') return check('latency', options.latency)
   const { latency, sensing = 'unslotted' } = options
   if (latency !== 0) return check('latency', latency, '>= 0')
-  requireOption(sensing === 'unslotted', owner, 'sensing', sensing, 'a latency > 0 s, for slots are as long')
+  requireOption(sensing === 'unslotted', owner, 'sensing', sensing, 'a latency > 0 s, because it is the slot length')
 }

@@ -11,8 +11,8 @@ import { Frame, MediumStation, type Access, type Stations } from './station.ts'
 import { tokenRing } from './token-ring.ts'
 
 /**
- * A cable or a radio channel that many stations share: who sends while another one does destroys both frames, and has to try again. `access`
- * says who may send when. As a `Carrier` it carries messages between its stations.
+ * A cable or radio channel shared by many stations: overlapping frames collide and must be retransmitted. `access`
+ * selects the access method. As a `Carrier` it carries messages between its stations.
  *
  * @example
  * const cable = new SharedMedium(sim, { name: 'cable', access: 'csma-cd', bandwidth: 10e6 })
@@ -25,7 +25,7 @@ export class SharedMedium extends MediumRecord implements Carrier {
   private readonly stations: Stations = new Map()
   private joined = 0
 
-  /** @throws SimulationError when a value makes no sense, or options do not go together */
+  /** @throws SimulationError when a value is invalid, or options do not go together */
   constructor(sim: Simulation, options: SharedMediumOptions) {
     checkSharedMediumOptions(options)
     super(sim, options.name, options.bandwidth)
@@ -33,12 +33,12 @@ export class SharedMedium extends MediumRecord implements Carrier {
     sim.inspected(this)
   }
 
-  /** Number of stations that have ever joined: their ids, as hosts, are from 0 to one less. */
+  /** Number of stations that have ever joined; their host ids are 0 to `hosts - 1`. */
   get hosts(): number {
     return this.joined
   }
 
-  /** Puts another station on the medium. */
+  /** Adds a station to the medium. */
   join(): MediumStation {
     return new MediumStation(this, this.access, this.stations, this.joined++)
   }
@@ -46,7 +46,7 @@ export class SharedMedium extends MediumRecord implements Carrier {
   /**
    * Sends a message in one frame, which arrives a latency after it has been transmitted; one to oneself arrives at once, in an event of its own. Dropped:
    * `lost` if it is given up, `host down` if a station has left.
-   * @throws SimulationError when a host is unknown or the size makes no sense
+   * @throws SimulationError when a host is unknown or the size is invalid
    */
   send(from: number, to: number, bytes: number, onDelivered: Action, onDropped?: OnDropped): void {
     for (const host of [from, to]) {
@@ -65,8 +65,8 @@ export class SharedMedium extends MediumRecord implements Carrier {
   }
 
   /**
-   * aloha, csma: sends a frame of nobody in particular, by the same rule, but once. Many of them stand for the frames of very many stations,
-   * repeated ones included.
+   * aloha, csma: makes one anonymous transmission attempt, without retries. A stream of these models the offered load
+   * of an infinite population, retransmissions included.
    */
   attempt(bytes: number): void {
     if (!(this.access instanceof Channel))
@@ -76,7 +76,7 @@ export class SharedMedium extends MediumRecord implements Carrier {
     this.access.offer(new Frame(this, this.access, bytes))
   }
 
-  /** Kernel side of `sim.inspect`. */
+  /** Internal: implements `sim.inspect`. */
   inspect(report: ClosingReport): void {
     const frames = [...this.stations.values()].flatMap((station) => [...station.frames])
     reportWaits(report, this.wait, frames, this.sim.now)

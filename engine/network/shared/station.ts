@@ -21,13 +21,13 @@ type OnEnd = (isSent: boolean) => void
 /** Those on a medium, by number. */
 export type Stations = Map<number, MediumStation>
 
-/** One of those who share a medium, made by `medium.join()`. It sends one frame after the other, in the order in which it gets them. */
+/** A station on a shared medium, created by `medium.join()`. It sends its frames one at a time, in FIFO order. */
 export class MediumStation {
-  /** Which of the stations of its medium it is, from 0: its host id, where the medium carries messages. */
+  /** Index of the station on its medium, from 0; also its host id when the medium carries messages. */
   readonly number: number
   /** Whether it has left the medium. */
   hasLeft = false
-  /** Kernel side: those that are not over; the first is being sent, or tried again and again. */
+  /** Internal: unfinished frames; the first is being sent or retried. */
   readonly frames = new Fifo<Frame>()
   private readonly medium: MediumRecord
   private readonly access: Access
@@ -42,10 +42,10 @@ export class MediumStation {
   }
 
   /**
-   * Sends a frame. `yield* station.send(1500)` waits until that is over, and tells whether it got through; without `yield*` it is sent all the same.
-   * A process that gives up waiting takes its frame back, unless it is the next to be sent.
+   * Sends a frame. `yield* station.send(1500)` waits for the outcome and returns whether it got through; without
+   * `yield*` it is still sent. If the wait is abandoned, the frame is withdrawn unless it is the next to be sent.
    * @param bytes all that is transmitted, headers included, finite, >= 0
-   * @param onEnd told the same, for callers without a process
+   * @param onEnd receives the outcome, for callers without a process
    */
   send(bytes: number, onEnd?: OnEnd): Waitable<boolean> {
     const { medium, access, frames } = this
@@ -59,7 +59,7 @@ export class MediumStation {
     return frame
   }
 
-  /** Takes it off the medium, for good: who waits for its frames hears that they did not get through. */
+  /** Removes the station from the medium for good; its pending frames are reported as failed. */
   leave(): void {
     if (this.hasLeft) return
     const { medium, frames } = this
@@ -75,12 +75,12 @@ export class MediumStation {
     }
   }
 
-  /** Kernel side, as are those below: nobody waits for a frame any more. */
+  /** Internal, like the methods below: withdraws a frame that is no longer awaited. */
   takeBack(frame: Frame): void {
     if (!this.hasLeft && frame !== this.frames.first()) this.frames.leave(frame)
   }
 
-  /** Its first frame was tried in vain. @returns whether to try again, which it does up to a limit */
+  /** Records a failed attempt of the first frame. @returns whether to try again, which it does up to a limit */
   fail(attemptLimit: number): boolean {
     const { medium } = this
     const frame = this.frames.first()!

@@ -32,7 +32,7 @@ describe('a topology', () => {
     expect([topology.degree(0), topology.degree(2)]).toEqual([1, 2])
     expect([topology.linkBetween(2, 0), topology.linkBetween(0, 2)]).toEqual([4, -1])
     expect(topology.has(5)).toBe(false)
-    expect(() => topology.requireLink(5)).toThrow('Link 5 is the way back of the one-way link c->a: it is not there.')
+    expect(() => topology.requireLink(5)).toThrow('Link 5 is the reverse of the one-way link c->a: it does not exist.')
   })
 
   it('finds hosts by name and names by host', () => {
@@ -85,13 +85,13 @@ describe('a topology builder', () => {
     [() => builder.connect(0, 1, link, { latency: 0, bandwidth: NaN }), 'Link "b->a", bandwidth = NaN'],
     [
       () => builder.connect(0, 1, undefined as never),
-      'Link "a->b" = undefined: expected what it is like, { latency, bandwidth }.',
+      'Link "a->b" = undefined: expected its properties, { latency, bandwidth }.',
     ],
     [
       () => topologies.star(3, undefined as never),
-      'The links of a topology = undefined: expected what they are like, { latency, bandwidth }.',
+      'The links of a topology = undefined: expected their properties, { latency, bandwidth }.',
     ],
-    [() => builder.addHost('a'), 'Host 2 is to be called "a", but so is host 0'],
+    [() => builder.addHost('a'), 'Host 2 has the same name "a" as host 0'],
     [() => builder.place(0, NaN, 1), 'Host a placed at (NaN, 1): expected finite coordinates'],
     [() => builder.addHosts(-1), 'Cannot add -1 hosts'],
     [() => new TopologyBuilder().build(), 'A topology without hosts'],
@@ -112,6 +112,6 @@ describe('a topology builder', () => {
     const builder = new TopologyBuilder()
     builder.addHosts(1)
     builder.addHost('host-0')
-    expect(() => builder.build()).toThrow('Host 1 is called "host-0", which is how host 0 goes without a name')
+    expect(() => builder.build()).toThrow('Host 1 is called "host-0", the default name of host 0')
   })
 })

@@ -2,7 +2,7 @@ import { requireNumber, SimulationError } from '../../errors.ts'
 import { enlarged } from '../enlarged.ts'
 import { Topology, type Shape } from './topology.ts'
 
-/** What a link is like. */
+/** The properties of a link. */
 export interface LinkParameters {
   /** Propagation delay, seconds, finite, >= 0. */
   latency: number
@@ -11,7 +11,7 @@ export interface LinkParameters {
 }
 
 /**
- * Puts a topology together, host by host and connection by connection.
+ * Builds a topology, host by host and connection by connection.
  *
  * @example
  * const builder = new TopologyBuilder()
@@ -37,7 +37,7 @@ export class TopologyBuilder {
   private shape: Shape | undefined = undefined
   private terminals: { first: number; count: number } | undefined = undefined
 
-  /** @param prefix what hosts without a name of their own are called, followed by their id */
+  /** @param prefix unnamed hosts are called this, followed by their id */
   constructor(prefix = 'host-') {
     this.prefix = prefix
   }
@@ -58,7 +58,7 @@ export class TopologyBuilder {
     if (name !== undefined) {
       const other = this.taken.get(name)
       if (other !== undefined)
-        throw new SimulationError(`Host ${host} is to be called "${name}", but so is host ${other}: names are unique.`)
+        throw new SimulationError(`Host ${host} has the same name "${name}" as host ${other}: names must be unique.`)
       this.taken.set(name, host)
       this.names.set(host, name)
     }
@@ -88,7 +88,7 @@ export class TopologyBuilder {
     return this.ends[link]!
   }
 
-  /** Says where a host lies; all hosts must then be placed before `build`. */
+  /** Sets the position of a host; all hosts must then be placed before `build`. */
   place(host: number, x: number, y: number): void {
     this.requireHost(host, `place(${host}, ${x}, ${y})`)
     if (!(Number.isFinite(x) && Number.isFinite(y)))
@@ -110,8 +110,8 @@ export class TopologyBuilder {
   /**
    * Connects two hosts by a link each way; several connections between two hosts are allowed.
    * @param back the link from `b` to `a` where it differs
-   * @returns id of the link from `a` to `b`, which is even; the way back has the next id
-   * @throws SimulationError when a host is unknown, both are one, or a value makes no sense
+   * @returns id of the link from `a` to `b`, which is even; the reverse link has the next id
+   * @throws SimulationError when a host is unknown, both are the same, or a value is invalid
    */
   connect(a: number, b: number, forth: LinkParameters, back: LinkParameters = forth): number {
     const call = 'connect'
@@ -135,7 +135,7 @@ export class TopologyBuilder {
   }
 
   /**
-   * Adds a link with no way back. It takes an even id; the odd one behind it stays empty.
+   * Adds a one-way link. It takes an even id; the following odd id stays unused.
    * @returns its id
    */
   connectOneWay(from: number, to: number, link: LinkParameters): number {
@@ -144,12 +144,12 @@ export class TopologyBuilder {
     return id
   }
 
-  /** Builder side: says that this is a regular form, see `Topology.shape`. */
+  /** Internal: declares that the topology has a regular shape, see `Topology.shape`. */
   declareShape(shape: Shape): void {
     this.shape = shape
   }
 
-  /** Says which hosts are ends and not relays: `count` of them from `first` on. Default: all. */
+  /** Declares which hosts are endpoints rather than relays: `count` hosts starting at `first`. Default: all. */
   declareTerminals(first: number, count: number): void {
     this.terminals = { first, count }
   }
@@ -201,7 +201,7 @@ export class TopologyBuilder {
       const id = name.startsWith(this.prefix) ? Number(name.slice(this.prefix.length)) : NaN
       if (id === host || !(id >= 0 && id < this.count) || this.names.has(id) || name !== `${this.prefix}${id}`) continue
       throw new SimulationError(
-        `Host ${host} is called "${name}", which is how host ${id} goes without a name: name it.`,
+        `Host ${host} is called "${name}", the default name of host ${id}: give that host a name.`,
       )
     }
   }
@@ -210,7 +210,7 @@ export class TopologyBuilder {
     // Each of a million links comes here: names are for messages only.
     const owner = (): string => `Link "${this.nameOf(a)}->${this.nameOf(b)}"`
     if (typeof link !== 'object' || link === null)
-      throw new SimulationError(`${owner()} = ${String(link)}: expected what it is like, { latency, bandwidth }.`)
+      throw new SimulationError(`${owner()} = ${String(link)}: expected its properties, { latency, bandwidth }.`)
     const { latency, bandwidth } = link
     const slow = latency >= 0 && latency < Infinity && typeof latency === 'number'
     if (slow && bandwidth > 0 && typeof bandwidth === 'number') return

@@ -21,10 +21,10 @@ function topologyOf() {
 const topology = topologyOf()
 
 const cases: [string, number, string][] = [
-  ['that is not there', 9, 'link 9, which is not there'],
-  ['that is no number', NaN, 'link NaN, which is not there'],
-  ['that is between two', 0.5, 'link 0.5, which is not there'],
-  ['that nothing goes back over', 5, 'link 5, which is not there'],
+  ['that is not there', 9, 'link 9, which does not exist'],
+  ['that is no number', NaN, 'link NaN, which does not exist'],
+  ['that is between two', 0.5, 'link 0.5, which does not exist'],
+  ['that nothing goes back over', 5, 'link 5, which does not exist'],
   ['of another host', 2, 'link 2 (h1->h2), which begins elsewhere'],
 ]
 
@@ -51,7 +51,7 @@ describe('a routing of your own', () => {
   it('that gives whole routes is refused when one ends on the way', () => {
     const network = FluidNetwork.of(new Simulation({ seed: 'own' }), topology, { routing: { path: () => [0] } })
     expect(() => network.transferBetween(0, 2, 1)).toThrow(
-      'From host "h0" to host "h2": the route ends at host "h1", expected that it leads to its end.',
+      'From host "h0" to host "h2": the route ends at host "h1", expected it to reach the destination.',
     )
   })
 })
@@ -69,7 +69,7 @@ describe('a routing of the engine', () => {
 
   it('is refused when it is of another topology', () => {
     expect(() => checkedRouting(topology, new ShortestPaths(topologyOf()))).toThrow(
-      'The routing is of another topology than the network: expected the same one.',
+      'The routing and the network have different topologies: expected the same one.',
     )
   })
 })

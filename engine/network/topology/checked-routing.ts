@@ -12,7 +12,7 @@ import type { Topology } from './topology.ts'
 export function checkedRouting(topology: Topology, routing: NextLink): NextLink {
   const theirs = (routing as { topology?: Topology }).topology
   if (theirs !== undefined && theirs !== topology)
-    throw new SimulationError('The routing is of another topology than the network: expected the same one.')
+    throw new SimulationError('The routing and the network have different topologies: expected the same one.')
   if (routing instanceof ClosedForm || routing instanceof ShortestPaths) return routing
   return {
     nextLink(at, to) {
@@ -37,7 +37,7 @@ export function checkRoute(topology: Topology, from: number, to: number, route: 
   }
   if (at === to) return
   throw new SimulationError(
-    `${way(topology, from, to)}: the route ends at host "${topology.name(at)}", expected that it leads to its end.`,
+    `${way(topology, from, to)}: the route ends at host "${topology.name(at)}", expected it to reach the destination.`,
   )
 }
 
@@ -45,7 +45,7 @@ function refusal(topology: Topology, link: number, at: number, to: number): Simu
   const isLink = Number.isInteger(link) && link >= 0 && link < topology.links && topology.has(link)
   const what = isLink
     ? `link ${link} (${topology.linkName(link)}), which begins elsewhere`
-    : `link ${link}, which is not there`
+    : `link ${link}, which does not exist`
   return new SimulationError(
     `${way(topology, at, to)}: the routing takes ${what}; expected a link that begins at host "${topology.name(at)}".`,
   )

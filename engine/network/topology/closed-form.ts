@@ -8,7 +8,7 @@ import type { Topology } from './topology.ts'
  * Shortest paths by arithmetic where the topology is a star, bus, dumbbell, full mesh, ring, line, torus, tree or fat
  * tree: no search and no memory, so a million hosts cost nothing. While a link is down, paths are searched for instead.
  *
- * Among equal ways it takes the link of smallest id, as `ShortestPaths` does; in a fat tree it spreads the destinations
+ * Among equal paths it takes the link of smallest id, as `ShortestPaths` does; in a fat tree it spreads the destinations
  * over the links upwards.
  */
 export class ClosedForm implements Routing {
@@ -58,7 +58,7 @@ export class ClosedForm implements Routing {
   }
 }
 
-/** The routing that serves a topology best: by arithmetic where its form allows, by search otherwise. */
+/** The best routing for a topology: closed-form if its shape allows, shortest-path search otherwise. */
 export function routingOf(topology: Topology, options: ShortestPathsOptions = {}): Routing {
   return topology.shape === undefined || options.ties !== undefined
     ? new ShortestPaths(topology, options)

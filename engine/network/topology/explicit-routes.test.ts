@@ -30,7 +30,7 @@ describe('explicit routes', () => {
     routes.add(0, 3, [0, 2, 4])
     routes.add(1, 3, [1, 9, 7])
     expect([...routes.path(1, 3)]).toEqual([1, 9, 7])
-    expect(() => routes.nextLink(1, 3)).toThrow('go on from host "host-1" by different links')
+    expect(() => routes.nextLink(1, 3)).toThrow('leave host "host-1" by different links')
   })
 
   it('are not replaced by others when a link of theirs is down', () => {
@@ -53,9 +53,9 @@ describe('explicit routes', () => {
       0,
       3,
       [0, 99],
-      'Route from host "host-0" to host "host-3": link 99 is not there, expected an integer from 0 to 9.',
+      'Route from host "host-0" to host "host-3": link 99 does not exist, expected an integer from 0 to 9.',
     ],
-    [0, 3, [0, NaN], 'link NaN is not there'],
+    [0, 3, [0, NaN], 'link NaN does not exist'],
     [0, 3, [0, 4], 'link 4 (host-2->host-3) does not begin at host "host-1", where it should'],
     [0, 3, [0, 2, 3, 2, 4], 'it visits host "host-1" twice, which is a loop'],
     [0, 3, [0, 1, 9, 7], 'it visits host "host-0" twice, which is a loop'],
@@ -70,7 +70,7 @@ describe('explicit routes', () => {
     routes.add(1, 2, [2])
     expect(() => routes.add(1, 2, [2])).toThrow('there is one already')
     const bus = topologies.bus(2, links)
-    expect(() => new ExplicitRoutes(bus).add(3, 2, [1])).toThrow('link 1 is the way back of a one-way link')
-    expect(() => new ExplicitRoutes(ring, new ShortestPaths(bus))).toThrow('is of another topology')
+    expect(() => new ExplicitRoutes(bus).add(3, 2, [1])).toThrow('link 1 is the reverse of a one-way link')
+    expect(() => new ExplicitRoutes(ring, new ShortestPaths(bus))).toThrow('has a different topology')
   })
 })

@@ -6,7 +6,7 @@ import type { Topology } from './topology.ts'
 const AMBIGUOUS = -2
 
 /**
- * Routes given one by one. Pairs without one go by another routing, if that is given.
+ * Routes specified one by one. Other pairs use the fallback routing, if one is given.
  *
  * @example
  * const routes = new ExplicitRoutes(topology, new ShortestPaths(topology))
@@ -23,7 +23,7 @@ export class ExplicitRoutes implements Routing {
 
   constructor(topology: Topology, otherwise?: Routing) {
     if (otherwise !== undefined && otherwise.topology !== topology)
-      throw new SimulationError('ExplicitRoutes: the other routing is of another topology, expected the same.')
+      throw new SimulationError('ExplicitRoutes: the other routing has a different topology, expected the same.')
     this.topology = topology
     this.otherwise = otherwise
     this.states = new LinkStates(topology)
@@ -35,7 +35,7 @@ export class ExplicitRoutes implements Routing {
 
   /**
    * Gives the route from one host to another.
-   * @param links ids, in order from `from` to `to`; none where both are one
+   * @param links ids, in order from `from` to `to`; empty if both are the same
    * @throws SimulationError when a host or link is unknown, the links do not join, the route visits a host twice, or the
    *   pair has a route already
    */
@@ -52,8 +52,8 @@ export class ExplicitRoutes implements Routing {
     let at = from
     for (const link of links) {
       if (!(Number.isInteger(link) && link >= 0 && link < topology.links))
-        fail(`link ${link} is not there, expected an integer from 0 to ${topology.links - 1}`)
-      if (!topology.has(link)) fail(`link ${link} is the way back of a one-way link and is not there`)
+        fail(`link ${link} does not exist, expected an integer from 0 to ${topology.links - 1}`)
+      if (!topology.has(link)) fail(`link ${link} is the reverse of a one-way link and does not exist`)
       if (topology.from[link] !== at)
         fail(`link ${link} (${topology.linkName(link)}) does not begin at host "${topology.name(at)}", where it should`)
       at = topology.to[link]!
@@ -96,8 +96,8 @@ export class ExplicitRoutes implements Routing {
     if (link === undefined) return this.otherwise?.nextLink(at, to) ?? -1
     if (link === AMBIGUOUS) {
       throw new SimulationError(
-        `Routes to host "${this.topology.name(to)}" go on from host "${this.topology.name(at)}" by different links: ` +
-          'hop by hop, expected that they go on alike. Use a network that asks for whole paths.',
+        `Routes to host "${this.topology.name(to)}" leave host "${this.topology.name(at)}" by different links: ` +
+          'hop-by-hop forwarding needs a single next link. Use a network that routes by whole paths.',
       )
     }
     return this.states.isUp(link) ? link : -1

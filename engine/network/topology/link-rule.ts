@@ -7,7 +7,7 @@ import type { LinkParameters, TopologyBuilder } from './builder.ts'
  */
 export type LinkValue = number | ((a: number, b: number, distance: number) => number)
 
-/** What the links of a generated topology are like. */
+/** The properties of the links of a generated topology. */
 export interface LinkRule {
   /** Propagation delay, seconds, finite, >= 0. */
   latency: LinkValue
@@ -45,7 +45,7 @@ export function connectBy(builder: TopologyBuilder, a: number, b: number, rule: 
 export function parametersOf(builder: TopologyBuilder, a: number, b: number, rule: LinkRule): LinkParameters {
   if (typeof rule !== 'object' || rule === null)
     throw new SimulationError(
-      `The links of a topology = ${String(rule)}: expected what they are like, { latency, bandwidth }.`,
+      `The links of a topology = ${String(rule)}: expected their properties, { latency, bandwidth }.`,
     )
   const { latency, bandwidth } = rule
   if (typeof latency !== 'function' && typeof bandwidth !== 'function') return { latency, bandwidth }

@@ -10,12 +10,12 @@ import { grouped, type Topology } from './topology.ts'
 /** Most hosts of a random graph. */
 const MOST_HOSTS = 0x3ffffff
 
-/** Options of the generators whose graph may fall apart. */
+/** Options of the generators whose graph may be disconnected. */
 export interface RandomGraphOptions {
   /**
-   * What to do when the graph drawn is not connected: leave it `as drawn`, or `join` it: each part but that of host 0,
-   * in order of its smallest host, gets one connection from that host to one drawn among all hosts of the parts before.
-   * Default `join`, because a message to a host out of reach is an error.
+   * What to do if the graph is disconnected: leave it `as drawn`, or `join` it. Joining connects the smallest host of
+   * each further component, in order, to a random host of the earlier components. Default `join`, because a message to
+   * an unreachable host is an error.
    */
   connected?: 'join' | 'as drawn'
 }

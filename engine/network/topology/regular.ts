@@ -144,7 +144,7 @@ export function fatTree(k: number, links: LinkRule): Topology {
   return builder.build()
 }
 
-/** What the links of a dumbbell are like. */
+/** The properties of the links of a dumbbell. */
 export interface DumbbellLinks {
   /** Between a host and its router. */
   access: LinkRule

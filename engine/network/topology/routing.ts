@@ -1,10 +1,10 @@
 import { SimulationError } from '../../errors.ts'
 import type { Topology } from './topology.ts'
 
-/** Which way messages go. */
+/** Finds the paths that messages take. */
 export interface Routing {
   readonly topology: Topology
-  /** Goes up by one with each change of a link: who keeps paths asks for them anew when it has. */
+  /** Incremented on each change of a link; cached paths are stale once it has changed. */
   readonly changes: number
   /**
    * Ids of the links from one host to another, in order; none from a host to itself.
@@ -13,11 +13,11 @@ export interface Routing {
   path(from: number, to: number): Int32Array
   /**
    * The link to take at host `at` on the way to host `to`; -1 when none leads there, or `at` is `to`. Does not check
-   * that the hosts exist: this is what every packet asks at every hop.
+   * that the hosts exist: it is called for every packet at every hop.
    */
   nextLink(at: number, to: number): number
   /**
-   * Takes a link (one direction) out of use, or puts it back.
+   * Takes a link (one direction) down, or brings it up.
    * @throws SimulationError when there is no such link
    */
   setUp(link: number, up: boolean): void
@@ -44,7 +44,7 @@ export function follow(routing: Routing, from: number, to: number): Int32Array {
     }
     if (links.length === topology.hosts) {
       throw new SimulationError(
-        `The route from host "${topology.name(from)}" to host "${topology.name(to)}" goes round in a circle at host ` +
+        `The route from host "${topology.name(from)}" to host "${topology.name(to)}" has a loop at host ` +
           `"${topology.name(at)}": expected each host at most once.`,
       )
     }

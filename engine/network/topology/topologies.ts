@@ -3,8 +3,8 @@ import { bus, dumbbell, fatTree, fullMesh, line, ring, star, torus, tree } from 
 import { transitStub } from './transit-stub.ts'
 
 /**
- * The topologies there are, by name. Each takes its sizes, then what its links are like, then, where it is drawn at
- * random, a stream.
+ * The topology generators, by name. Each takes its sizes, then the properties of its links and, if it is random, a
+ * stream.
  *
  * @example
  * const links = { latency: 0.001, bandwidth: 1e9 }

@@ -1,6 +1,6 @@
 import { SimulationError } from '../../errors.ts'
 
-/** Where hosts lie in a plane; units are the generator's own (often kilometres or milliseconds). */
+/** Positions of hosts in a plane; the generator chooses the unit (often kilometres or milliseconds). */
 export interface Coordinates {
   readonly x: Float64Array
   readonly y: Float64Array
@@ -34,14 +34,14 @@ export interface TopologyParts {
 }
 
 /**
- * Hosts and the links between them, both by integer id, unchangeable. Relays (hubs, switches, routers) are hosts too;
- * those that send and receive are its terminals. A link is one direction of a connection: links 2k and 2k + 1 belong
- * together, so the way back of `link` is `link ^ 1`. A million hosts take about 60 bytes each and 24 bytes a link.
+ * An immutable graph of hosts and links, both identified by integers. Relays (hubs, switches, routers) are hosts too;
+ * endpoints are called terminals. A link is one direction of a connection: links 2k and 2k + 1 are a pair, so the
+ * reverse of `link` is `link ^ 1`. A large topology takes about 60 bytes per host and 24 bytes per link.
  */
 export class Topology {
   /** Number of hosts: ids are 0 to `hosts - 1`. */
   readonly hosts: number
-  /** Number of links, one-way; even. */
+  /** Number of directed links; always even. */
   readonly links: number
   /** Where each link begins. */
   readonly from: Int32Array
@@ -54,11 +54,11 @@ export class Topology {
   /** The links that leave host h are `outgoing[outgoingStart[h]]` to `outgoing[outgoingStart[h + 1] - 1]`, by id. */
   readonly outgoing: Int32Array
   readonly outgoingStart: Int32Array
-  /** Where hosts lie, if anywhere. */
+  /** Positions of the hosts, if they were placed. */
   readonly coordinates: Coordinates | undefined
-  /** The regular form, where a builder made one; not where different latencies make other ways shortest. */
+  /** The regular shape, if a generator declared one; absent if unequal latencies change the shortest paths. */
   readonly shape: Shape | undefined
-  /** Number of hosts that are ends, not relays. */
+  /** Number of hosts that are endpoints, not relays. */
   readonly terminals: number
   private readonly firstTerminal: number
   private readonly absent: Uint8Array | undefined
@@ -84,7 +84,7 @@ export class Topology {
     this.outgoingStart = outgoing.starts
   }
 
-  /** False for the way back of a one-way connection: a link id that nothing may take. */
+  /** False for the reverse of a one-way link, whose id must not be used. */
   has(link: number): boolean {
     return this.absent === undefined || this.absent[link] === 0
   }
@@ -96,7 +96,7 @@ export class Topology {
   }
 
   /**
-   * The i-th host that is an end, not a relay.
+   * The i-th host that is an endpoint, not a relay.
    * @param i from 0 to `terminals - 1`
    */
   terminal(i: number): number {
@@ -143,13 +143,13 @@ export class Topology {
     return -1
   }
 
-  /** How a link is called in messages: `a->b`. */
+  /** Name of a link in error messages: `a->b`. */
   linkName(link: number): string {
     this.requireLink(link)
     return `${this.nameOf(this.from[link]!)}->${this.nameOf(this.to[link]!)}`
   }
 
-  /** Whether every host can be reached from every other. Looked up each time. */
+  /** Whether every host can be reached from every other. Computed on each call. */
   get connected(): boolean {
     const { outgoing, outgoingStart, to, from, hosts } = this
     if (reached(hosts, outgoing, outgoingStart, to) < hosts) return false
@@ -157,7 +157,7 @@ export class Topology {
     return reached(hosts, items, starts, from) === hosts
   }
 
-  /** The links that end at each host, those of `outgoing` the other way round; found each time. */
+  /** The links that end at each host, laid out like `outgoing`. Computed on each call. */
   incoming(): Groups {
     return grouped(this.to, this.hosts, this.absent)
   }
@@ -168,13 +168,13 @@ export class Topology {
     throw new SimulationError(`Host ${host}: expected the id of a host, an integer from 0 to ${this.hosts - 1}.`)
   }
 
-  /** @throws SimulationError unless it is the id of a link that is there */
+  /** @throws SimulationError unless it is the id of an existing link */
   requireLink(link: number): void {
     if (!(Number.isInteger(link) && link >= 0 && link < this.links))
       throw new SimulationError(`Link ${link}: expected the id of a link, an integer from 0 to ${this.links - 1}.`)
     if (!this.has(link))
       throw new SimulationError(
-        `Link ${link} is the way back of the one-way link ${this.linkName(link ^ 1)}: it is not there.`,
+        `Link ${link} is the reverse of the one-way link ${this.linkName(link ^ 1)}: it does not exist.`,
       )
   }
 }

@@ -5,7 +5,7 @@ import { builderOf } from './builder.ts'
 import { connectBy, requireInteger, type LinkRule } from './link-rule.ts'
 import type { Topology } from './topology.ts'
 
-/** What the links of a transit-stub topology are like, by what they join. */
+/** The properties of the links of a transit-stub topology, by class. */
 export interface TransitStubLinks {
   /** Between hosts of different transit domains. */
   backbone: LinkRule
@@ -17,7 +17,7 @@ export interface TransitStubLinks {
   stub: LinkRule
 }
 
-/** How large a transit-stub topology is. */
+/** The size of a transit-stub topology. */
 export interface TransitStubOptions {
   /** Transit domains, >= 1. */
   transitDomains: number
@@ -27,11 +27,11 @@ export interface TransitStubOptions {
   stubsPerTransitHost: number
   /** Hosts in each stub domain, >= 1. */
   stubHosts: number
-  /** Probability that two transit domains not yet joined are. Default 0.5. */
+  /** Probability of an extra connection between two transit domains. Default 0.5. */
   backboneProbability?: number
-  /** Probability that two hosts of one transit domain not yet joined are. Default 0.6. */
+  /** Probability of an extra connection between two hosts of a transit domain. Default 0.6. */
   transitProbability?: number
-  /** The same in a stub domain. Default 0.4. */
+  /** Probability of an extra connection between two hosts of a stub domain. Default 0.4. */
   stubProbability?: number
 }
 

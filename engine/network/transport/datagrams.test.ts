@@ -61,7 +61,7 @@ describe('datagrams', () => {
   it('refuse ports and hosts that make no sense', () => {
     const datagrams = new Datagrams(wire)
     datagrams.bind(0, 1, () => {})
-    expect(() => datagrams.bind(0, 1, () => {})).toThrow('Port 1 of host 0 is bound already: unbind it first.')
+    expect(() => datagrams.bind(0, 1, () => {})).toThrow('Port 1 of host 0 is already bound: unbind it first.')
     datagrams.unbind(0, 1)
     datagrams.bind(0, 1, () => {})
     expect(() => datagrams.bind(3, 1, () => {})).toThrow('expected a host from 0 to 2')

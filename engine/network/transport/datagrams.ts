@@ -3,20 +3,20 @@ import { checkOptions } from '../../options.ts'
 import type { Counter } from '../../monitor/counter.ts'
 import type { Carrier } from '../carrier.ts'
 
-/** What a host does with a datagram: `to` is the host itself, `bytes` the size without header. */
+/** Handles a datagram at a host: `to` is the host itself, `bytes` the size without header. */
 export type DatagramHandler<T> = (payload: T, from: number, to: number, bytes: number) => void
 
 /** Options of datagrams. */
 export interface DatagramOptions {
   /** Bytes added to each on the wire. Default 0; UDP over IPv4 has 28. */
   readonly headerBytes?: number
-  /** For reports. Default `datagrams`. */
+  /** Name used in reports. Default `datagrams`. */
   readonly name?: string
 }
 
 /**
- * Messages that may get lost, overtake each other and say nothing of it: UDP. A port is a small integer; who has bound
- * it on a host gets what is sent there, and what nobody waits for is dropped.
+ * Unreliable, unordered messages, like UDP. A port is a small integer; the handler bound to it on a host receives what
+ * is sent there, and datagrams to an unbound port are dropped.
  */
 export class Datagrams<T = undefined> {
   readonly carrier: Carrier
@@ -26,7 +26,7 @@ export class Datagrams<T = undefined> {
   readonly delivered: Counter
   /** Datagrams that the network dropped. */
   readonly dropped: Counter
-  /** Datagrams that arrived at a port which nobody has bound. */
+  /** Datagrams that arrived at an unbound port. */
   readonly unclaimed: Counter
   private readonly headerBytes: number
   private readonly onDropped = (): void => this.dropped.increment()
@@ -46,8 +46,8 @@ export class Datagrams<T = undefined> {
   }
 
   /**
-   * Has `handler` get what arrives at a port of a host.
-   * @throws SimulationError when it is bound already, or there is no such host
+   * Binds `handler` to a port of a host.
+   * @throws SimulationError when it is already bound, or there is no such host
    */
   bind(host: number, port: number, handler: DatagramHandler<T>): void {
     const { hosts } = this.carrier
@@ -55,16 +55,16 @@ export class Datagrams<T = undefined> {
       throw new SimulationError(`Cannot bind a port of host ${host}: expected a host from 0 to ${hosts - 1}.`)
     const byHost = this.atPort(port)
     if (byHost[host] !== undefined)
-      throw new SimulationError(`Port ${port} of host ${host} is bound already: unbind it first.`)
+      throw new SimulationError(`Port ${port} of host ${host} is already bound: unbind it first.`)
     byHost[host] = handler
   }
 
-  /** Has `handler` get what arrives at a port of any host: models in which all hosts do the same need only one. */
+  /** Binds `handler` to a port on every host, for models in which all hosts behave alike. */
   bindAll(port: number, handler: DatagramHandler<T>): void {
     for (let host = 0; host < this.carrier.hosts; host++) this.bind(host, port, handler)
   }
 
-  /** Frees a port of a host; datagrams on their way there will find nobody. */
+  /** Unbinds a port of a host; datagrams in flight to it will be unclaimed. */
   unbind(host: number, port: number): void {
     this.atPort(port)[host] = undefined
   }

@@ -5,11 +5,11 @@ import { requireOption } from '../packet/require.ts'
 import { pathOptions, tcpSettings, type TcpPath } from './slow-start.ts'
 
 /**
- * What a sender does about a loss that duplicate acknowledgements tell it of.
+ * How a sender reacts to a loss signalled by duplicate acknowledgements.
  * - `tahoe`: back to one segment and to the first segment not acknowledged.
- * - `reno`: sends that segment again and goes on with half the window (fast recovery), until anything new is
+ * - `reno`: retransmits that segment and continues with half the window (fast recovery), until anything new is
  *   acknowledged; a second loss in a window halves it again, or ends in a time-out.
- * - `newreno`: the same until all is acknowledged that had been sent before the loss; of several losses in a window
+ * - `newreno`: like `reno`, until everything sent before the loss is acknowledged; of several losses in a window
  *   it repairs one each round trip.
  */
 export type TcpCongestion = 'tahoe' | 'reno' | 'newreno'
@@ -19,19 +19,19 @@ export const tcpCongestions: readonly TcpCongestion[] = ['tahoe', 'reno', 'newre
 
 /** Options of a TCP connection, packet by packet. */
 export interface PacketTcpOptions extends Omit<TcpPath, 'rtt' | 'bandwidth'> {
-  /** The host that connects and asks. */
+  /** The host that connects and sends requests. */
   readonly client: number
   /** The host that answers. */
   readonly server: number
   /** Bytes of header on each packet; connection set-up and acknowledgements consist of nothing else. Default 0. */
   readonly headerBytes?: number
-  /** What the server does about a loss. Default `tahoe`. */
+  /** The server's congestion control. Default `tahoe`. */
   readonly congestion?: TcpCongestion
-  /** Window, in segments, from which on it grows by one segment a round trip only. Default Infinity: until a loss. */
+  /** Initial slow-start threshold (ssthresh), in segments. Default Infinity: slow start lasts until a loss. */
   readonly slowStartThreshold?: number
   /** Round trips of TLS on top of the one of TCP. Default 0. */
   readonly tlsRoundTrips?: number
-  /** Shortest and first retransmission time-out, seconds, > 0. Default 1 (RFC 6298); each doubles up to 60 s. */
+  /** Minimum and initial retransmission time-out, seconds, > 0. Default 1 (RFC 6298); doubles up to 60 s. */
   readonly minTimeout?: number
   /** Time-outs in a row after which the connection breaks, an integer >= 1. Default 10; Infinity never gives up. */
   readonly maxAttempts?: number
@@ -56,7 +56,7 @@ export type PacketTcpSettings = Required<PacketTcpOptions>
 /**
  * Fills in the defaults.
  * @param hosts number of hosts of the carrier
- * @throws SimulationError for an option that makes no sense, or a host that is not there
+ * @throws SimulationError for an option that is invalid, or a host that is not there
  */
 export function packetTcpSettings(options: PacketTcpOptions, hosts: number): PacketTcpSettings {
   checkOptions<PacketTcpOptions>('PacketTcp', options, names)

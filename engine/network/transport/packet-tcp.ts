@@ -38,7 +38,7 @@ export class PacketTcp {
   private readonly setUpSteps: number
   private readonly sender: TcpSender
   private readonly receiver: TcpReceiver
-  /** Kernel side: packets that may serve again. */
+  /** Internal: free list of packets. */
   readonly idle: TcpPacket[] = []
   /** Set-up steps and requests that the client has begun, and that the server has seen. */
   private step = 0
@@ -71,12 +71,12 @@ export class PacketTcp {
     this.receiver = new TcpReceiver(sim, settings.segmentsPerAck, settings.ackDelay, (number) => this.send(ACK, number))
   }
 
-  /** Segments that the server may have under way. */
+  /** Number of segments that the server may have in flight. */
   get window(): number {
     return Math.floor(this.sender.window)
   }
 
-  /** Segments that the server has sent again so far. */
+  /** Number of segments that the server has retransmitted so far. */
   get retransmissions(): number {
     return this.sender.retransmissions
   }
@@ -86,18 +86,19 @@ export class PacketTcp {
     return this.sender.timeouts
   }
 
-  /** Sets the connection up: what it returns happens when that is done, and can be waited for. */
+  /** Opens the connection; returns a waitable that completes when the handshake is done. */
   connect(): Once<void> {
-    if (this.step > 0) throw new SimulationError('This TCP connection is set up, or about to be: connect once.')
+    if (this.step > 0)
+      throw new SimulationError('This TCP connection is already open or connecting: connect only once.')
     return this.begin('set-up')
   }
 
   /**
-   * Asks for an object: what it returns happens when its last byte is at the client, and can be waited for.
+   * Requests an object; returns a waitable that completes when its last byte reaches the client.
    * @param bytes size of the object, finite, >= 0
    * @param requestBytes size of the request, finite, >= 0
    * @param serve begins when the request is at the server; without it the whole object can go at once
-   * @throws SimulationError when the connection is not set up, or the object before has not come
+   * @throws SimulationError when the connection is not set up, or the previous fetch is unfinished
    */
   fetch(bytes: number, requestBytes = 0, serve?: Serve): Once<void> {
     checkBytes(bytes)
@@ -111,12 +112,12 @@ export class PacketTcp {
     return this.begin('object')
   }
 
-  /** Ends the connection: who waits for it is told, and packets under way are ignored. */
+  /** Closes the connection: waiting processes are notified, and packets in flight are ignored. */
   close(): void {
     this.end('was closed')
   }
 
-  /** Packet's side: it has arrived. */
+  /** Internal: a packet has arrived. */
   arrived(kind: number, number: number): void {
     if (this.over) return
     if (kind === SEGMENT) return this.gotSegment(number)
@@ -147,9 +148,9 @@ export class PacketTcp {
   }
 
   private checkIdle(): void {
-    if (this.over) throw new ConnectionBroken('This TCP connection is over: make a new one.')
+    if (this.over) throw new ConnectionBroken('This TCP connection has ended: make a new one.')
     if (this.done !== undefined)
-      throw new SimulationError('This TCP connection is busy: wait for what was asked for before.')
+      throw new SimulationError('This TCP connection is busy: wait for the previous operation.')
   }
 
   private begin(what: string): Once<void> {

@@ -8,15 +8,15 @@ export interface ReliableOptions<T> {
   readonly from: number
   /** The host that receives. */
   readonly to: number
-  /** Seconds from the first transmission of a message to its repetition, > 0: choose more than a round trip. */
+  /** Initial retransmission time-out, seconds, > 0: choose more than a round trip. */
   readonly timeout: number
-  /** Factor, >= 1, by which the time-out of a message grows with each repetition. Default 2. */
+  /** Factor, >= 1, by which the time-out of a message grows with each retransmission. Default 2. */
   readonly backoff?: number
   /** Largest time-out, seconds. Default: no limit. */
   readonly maxTimeout?: number
   /** Transmissions of a message before it is given up, >= 1. Default 10; Infinity never gives up. */
   readonly maxAttempts?: number
-  /** Messages from the oldest one not acknowledged on that may be under way, >= 1. Default 16; 1 is stop-and-wait. */
+  /** Size of the sliding window, in messages, >= 1. Default 16; 1 is stop-and-wait. */
   readonly window?: number
   /** Whether messages are received in the order sent; otherwise as they come. Default true. */
   readonly inOrder?: boolean
@@ -24,11 +24,11 @@ export interface ReliableOptions<T> {
   readonly headerBytes?: number
   /** Size of an acknowledgement. Default 0. */
   readonly ackBytes?: number
-  /** Told of each message exactly once, at the receiver. */
+  /** Called exactly once for each message, at the receiver. */
   readonly onReceived: (payload: T, bytes: number, sequence: number) => void
-  /** Told of each message that is given up, at the sender. It may have been received: only its acknowledgements are missing. */
+  /** Called at the sender for each message given up. It may have arrived, with only its acknowledgements lost. */
   readonly onFailed?: (payload: T, sequence: number) => void
-  /** For reports. Default `<from>-><to>`. */
+  /** Name used in reports. Default `<from>-><to>`. */
   readonly name?: string
 }
 
@@ -52,7 +52,7 @@ export const reliableOptions: OptionNames<ReliableOptions<unknown>> = {
 /** The options with their defaults filled in. */
 export type ReliableSettings<T> = Required<Omit<ReliableOptions<T>, 'from' | 'to' | 'onFailed' | 'name'>>
 
-/** Fills in the defaults. @throws SimulationError for an option that makes no sense, or a host that is not there */
+/** Fills in the defaults. @throws SimulationError for an option that is invalid, or a host that is not there */
 export function reliableSettings<T>(options: ReliableOptions<T>, name: string, hosts: number): ReliableSettings<T> {
   const { from, to, timeout, backoff = 2, maxTimeout = Infinity, maxAttempts = 10 } = options
   const { window = 16, inOrder = true, headerBytes = 0, ackBytes = 0, onReceived } = options

@@ -113,7 +113,7 @@ describe('a reliable channel', () => {
       [28, 'b failed'],
     ])
     expect(channel.closed).toBe(true)
-    expect(() => channel.send(1, 'c')).toThrow('Channel "0->1" is closed, or broken by a message given up.')
+    expect(() => channel.send(1, 'c')).toThrow('Channel "0->1" is closed, or broken by an undeliverable message.')
   })
 
   it('goes on after a message given up where order does not matter', () => {
@@ -150,7 +150,7 @@ describe('a reliable channel', () => {
       [1, 'a'],
       [2, 'acknowledged'],
       [11, 'b failed'],
-      [11, 'DeliveryFailed: Message 1 of channel "0->1" did not get through: it was not acknowledged in 2 attempts.'],
+      [11, 'DeliveryFailed: Message 1 of channel "0->1" was not delivered: it was not acknowledged in 2 attempts.'],
     ])
   })
 

@@ -32,12 +32,13 @@ interface OutgoingMessage<T> {
 }
 
 /**
- * Messages from one host to another over a network that may lose, delay and overtake: numbered, acknowledged one by one
- * and all together, repeated with back-off until they are, and handed over once each. Selective repeat with a window.
+ * Reliable one-way messaging over a network that may lose, delay and reorder: sequence numbers,
+ * selective and cumulative acknowledgements, retransmission with backoff, and duplicate suppression. Selective repeat
+ * with a window.
  *
- * A message that was transmitted `maxAttempts` times and not acknowledged is given up. In order, this breaks the channel:
- * all that waits fails with it, and so does what is sent later. The state of both ends is kept here and not on the hosts:
- * a model in which a crash loses it closes the channel in `onCrash`.
+ * A message that was transmitted `maxAttempts` times and not acknowledged is given up. With `inOrder` this breaks the
+ * channel: all that waits fails with it, and so does what is sent later. The state of both ends is kept here and not on
+ * the hosts: a model in which a crash loses it closes the channel in `onCrash`.
  */
 export class ReliableChannel<T = undefined> {
   readonly from: number
@@ -45,11 +46,11 @@ export class ReliableChannel<T = undefined> {
   readonly name: string
   readonly carrier: Carrier
   readonly options: ReliableSettings<T>
-  /** Transmissions of messages, the first ones and repetitions. */
+  /** Number of transmissions, including retransmissions. */
   readonly transmissions: Counter
-  /** Repetitions. */
+  /** Number of retransmissions. */
   readonly retransmissions: Counter
-  /** Copies that arrived when the message had arrived before. */
+  /** Number of duplicates received. */
   readonly duplicates: Counter
   private readonly onFailed: ((payload: T, sequence: number) => void) | undefined
   private over = false
@@ -104,8 +105,8 @@ export class ReliableChannel<T = undefined> {
   }
 
   /**
-   * Sends a message when the wait begins, and waits until it is acknowledged. Who gives up waiting does not take the
-   * message back.
+   * Sends a message when the wait begins, and waits for its acknowledgement. Abandoning the wait does not withdraw the
+   * message.
    * @throws DeliveryFailed, where the process waits, when the message is given up
    */
   deliver(bytes: number, payload: T): Waitable<void> {
@@ -116,13 +117,13 @@ export class ReliableChannel<T = undefined> {
     })
   }
 
-  /** Ends the channel: all that is not acknowledged fails, and what is under way is ignored. */
+  /** Closes the channel: unacknowledged messages fail, and those in flight are ignored. */
   close(): void {
     this.end('the channel was closed')
   }
 
   private enqueue(bytes: number, payload: T, delivery?: Delivery): number {
-    if (this.over) throw new SimulationError(`Channel "${this.name}" is closed, or broken by a message given up.`)
+    if (this.over) throw new SimulationError(`Channel "${this.name}" is closed, or broken by an undeliverable message.`)
     if (!(bytes >= 0 && Number.isFinite(bytes)))
       throw new SimulationError(
         `Channel "${this.name}", a message of ${shown(bytes)} bytes: expected a finite number >= 0.`,
@@ -212,7 +213,7 @@ export class ReliableChannel<T = undefined> {
     if (failure === undefined) return delivery?.waiter?.wake(undefined)
     this.onFailed?.(payload, sequence)
     if (delivery === undefined) return
-    const error = new DeliveryFailed(`Message ${sequence} of channel "${this.name}" did not get through: ${failure}.`)
+    const error = new DeliveryFailed(`Message ${sequence} of channel "${this.name}" was not delivered: ${failure}.`)
     // In an event of its own, because a process may have closed the channel and still runs.
     this.sim.schedule(0, () => delivery.waiter?.fail(error))
   }

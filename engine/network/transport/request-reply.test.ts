@@ -59,7 +59,7 @@ describe('a call', () => {
     sim.run()
     expect(log).toEqual([
       [2, 'asked 3 by 0'],
-      [6, 'Host 0 had no reply from host 1 within 6 s. Catch TimedOut where the call is made.'],
+      [6, 'Host 0 received no reply from host 1 within 6 s. Catch TimedOut where the call is made.'],
     ])
     expect([calls.timedOut.count, calls.late.count]).toEqual([1, 1])
   })
@@ -76,9 +76,9 @@ describe('a call', () => {
     sim.schedule(10, () => void sim.spawn(client(1, 5)))
     sim.run()
     expect(log.map(([time, what]) => `${time} ${what.slice(0, 9)}`)).toEqual([
-      '5 Host 0 ha',
+      '5 Host 0 re',
       '12 asked 1 b',
-      '15 Host 0 ha',
+      '15 Host 0 re',
     ])
     expect(calls.late.count).toBe(0)
   })
@@ -133,7 +133,7 @@ describe('a call', () => {
     expect(() => calls.request(0, 2, 0, 0, 1, 1, handler)).toThrow('Host 2 does not serve method 0: call serve first.')
     expect(() => calls.request(0, 1, 0, 0, 1, -1, handler)).toThrow('timeout = -1: expected seconds > 0')
     expect(() => calls.call({ from: 0, to: 1, question: 1, timeout: NaN })).toThrow('timeout = NaN')
-    expect(() => calls.serve(1, 0, () => {})).toThrow('Host 1 serves method 0 already.')
+    expect(() => calls.serve(1, 0, () => {})).toThrow('Host 1 already serves method 0.')
     expect(() => calls.serve(7, 0, () => {})).toThrow('Host 7 cannot serve: expected a host from 0 to 2.')
   })
 
@@ -143,6 +143,6 @@ describe('a call', () => {
       request.reply(0, 'twice')
     })
     calls.request(0, 2, 5, 0, 1, 10, handler)
-    expect(() => sim.run()).toThrow('A request of host 0 to host 2 is replied to twice: reply once.')
+    expect(() => sim.run()).toThrow('A request from host 0 to host 2 is replied to twice: reply once.')
   })
 })

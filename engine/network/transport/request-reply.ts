@@ -13,20 +13,20 @@ const MOST_METHODS = 65_536
 export interface RequestReplyOptions {
   /** Bytes added to each request and reply on the wire. Default 0. */
   readonly headerBytes?: number
-  /** For reports. Default `calls`. */
+  /** Name used in reports. Default `calls`. */
   readonly name?: string
 }
 
-/** What a host does with a request. It replies, now or later, with `request.reply(...)`, or never. */
+/** Handles a request at a host. It replies, now or later, with `request.reply(...)`, or never. */
 export type RequestHandler<Q, A> = (request: IncomingRequest<Q, A>) => void
 
 /** A request as the server sees it. */
 export interface IncomingRequest<Q, A> {
-  /** What was asked. */
+  /** The payload of the request. */
   readonly question: Q
-  /** Who asks. */
+  /** The calling host. */
   readonly from: number
-  /** Who is asked. */
+  /** The called host. */
   readonly to: number
   /** Size without header. */
   readonly bytes: number
@@ -41,22 +41,22 @@ export interface IncomingRequest<Q, A> {
 /** Thrown where a process waits for a reply that did not come in time. */
 export class TimedOut extends Outcome {
   override readonly name = 'TimedOut'
-  /** The host that asked. */
+  /** The calling host. */
   readonly from: number
   /** The host that did not answer in time. */
   readonly to: number
-  /** How long was waited, seconds. */
+  /** The time-out that expired, seconds. */
   readonly timeout: number
 
   constructor(from: number, to: number, timeout: number) {
-    super(`Host ${from} had no reply from host ${to} within ${timeout} s. Catch TimedOut where the call is made.`)
+    super(`Host ${from} received no reply from host ${to} within ${timeout} s. Catch TimedOut where the call is made.`)
     this.from = from
     this.to = to
     this.timeout = timeout
   }
 }
 
-/** Who is told how a call ended, in callback style; one object may serve all calls of a model. */
+/** Receives the outcome of a call, in callback style; one object may serve all calls of a model. */
 export interface ReplyHandler<A> {
   /** Called with the reply. @param call what `request` returned */
   replied(answer: A, call: number): void
@@ -66,16 +66,16 @@ export interface ReplyHandler<A> {
 
 /** A call in process style. */
 export interface CallOptions<Q> {
-  /** Who asks. */
+  /** The calling host. */
   readonly from: number
-  /** Who is asked. */
+  /** The called host. */
   readonly to: number
   /** Number of the procedure, as given to `serve`. Default 0. */
   readonly method?: number
   /** Size of the request without header, finite, >= 0. Default 0. */
   readonly bytes?: number
   readonly question: Q
-  /** Seconds to wait for the reply, > 0; Infinity for ever. A reply at the very end of it is in time. */
+  /** Seconds to wait for the reply, > 0; Infinity: no time-out. A reply exactly at the deadline is in time. */
   readonly timeout: number
 }
 
@@ -83,7 +83,7 @@ export interface CallOptions<Q> {
 interface OpenCall<A> {
   readonly handler: ReplyHandler<A>
   readonly startedAt: number
-  /** The event of its time-out; undefined where the caller waits for ever. */
+  /** The event of its time-out; undefined where the caller waits forever. */
   readonly timer: EventHandle | undefined
 }
 
@@ -97,9 +97,9 @@ const knownOfCall: OptionNames<CallOptions<unknown>> = {
 }
 
 /**
- * Calls over a network that may lose them: a request, a reply, and a time-out at the caller. Nothing is retransmitted:
- * who wants that calls again, and the server may then do its work twice. A caller that is interrupted or cancelled gives
- * its call up; replies that come after the end of a call are counted and otherwise ignored.
+ * Remote calls over a lossy network: a request, a reply, and a time-out at the caller. Nothing is retransmitted: if the
+ * caller retries, the server may do the work twice. A caller that is interrupted or cancelled abandons its call; late
+ * replies are counted and otherwise ignored.
  *
  * @example
  * const calls = new RequestReply<string, number>(network)
@@ -113,7 +113,7 @@ export class RequestReply<Q = undefined, A = undefined> {
   readonly begun: Counter
   /** Calls that got no reply in time. */
   readonly timedOut: Counter
-  /** Replies that came when their call was over. */
+  /** Replies that arrived after their call had ended. */
   readonly late: Counter
   /** Time from request to reply of the calls that got one, seconds. */
   readonly responseTime: Tally
@@ -136,7 +136,7 @@ export class RequestReply<Q = undefined, A = undefined> {
   }
 
   /**
-   * Has `handler` serve a method of a host.
+   * Registers `handler` for a method of a host.
    * @param method a small integer, >= 0
    * @throws SimulationError when the host serves it already, or there is no such host
    */
@@ -147,11 +147,11 @@ export class RequestReply<Q = undefined, A = undefined> {
     if (!(Number.isSafeInteger(method) && method >= 0 && method < MOST_METHODS))
       throw new SimulationError(`Method ${method}: expected an integer from 0 to ${MOST_METHODS - 1}.`)
     const byHost = (this.handlers[method] ??= [])
-    if (byHost[host] !== undefined) throw new SimulationError(`Host ${host} serves method ${method} already.`)
+    if (byHost[host] !== undefined) throw new SimulationError(`Host ${host} already serves method ${method}.`)
     byHost[host] = handler
   }
 
-  /** Has `handler` serve a method of every host. */
+  /** Registers `handler` for a method of every host. */
   serveAll(method: number, handler: RequestHandler<Q, A>): void {
     for (let host = 0; host < this.carrier.hosts; host++) this.serve(host, method, handler)
   }
@@ -159,7 +159,7 @@ export class RequestReply<Q = undefined, A = undefined> {
   /**
    * A call, to be waited for: sent when the wait begins, returns the answer.
    * @throws TimedOut, where the process waits, when no reply comes in time
-   * @throws SimulationError when nobody serves the method there
+   * @throws SimulationError when the host does not serve the method
    */
   call(options: CallOptions<Q>): Waitable<A> {
     const { from, to, method = 0, bytes = 0, question, timeout } = checkOptions('call', options, knownOfCall)
@@ -176,9 +176,9 @@ export class RequestReply<Q = undefined, A = undefined> {
   /**
    * A call in callback style.
    * @param bytes size of the request without header
-   * @param timeout seconds, > 0; Infinity for ever
+   * @param timeout seconds, > 0; Infinity forever
    * @returns the number of the call, for `cancel`
-   * @throws SimulationError when nobody serves the method there
+   * @throws SimulationError when the host does not serve the method
    */
   request(
     from: number,
@@ -199,7 +199,7 @@ export class RequestReply<Q = undefined, A = undefined> {
     let isAnswered = false
     const reply = (size: number, answer: A): void => {
       if (isAnswered)
-        throw new SimulationError(`A request of host ${from} to host ${to} is replied to twice: reply once.`)
+        throw new SimulationError(`A request from host ${from} to host ${to} is replied to twice: reply once.`)
       isAnswered = true
       this.carrier.send(to, from, size + headerBytes, () => this.replied(call, answer))
     }
@@ -211,7 +211,7 @@ export class RequestReply<Q = undefined, A = undefined> {
     return call
   }
 
-  /** Gives a call up: its handler hears no more of it. False when it was over. */
+  /** Cancels a call without calling its handler. False if it has already ended. */
   cancel(call: number): boolean {
     return this.end(call) !== undefined
   }

@@ -16,13 +16,13 @@ export interface TcpPath {
   readonly bandwidth: number
   /** Bytes of a full segment, > 0. Default 1460. */
   readonly mss?: number
-  /** Segments that may be sent at first, an integer >= 1. Default 10 (RFC 6928); the textbook formula has 1. */
+  /** Initial congestion window, in segments, an integer >= 1. Default 10 (RFC 6928); the textbook formula uses 1. */
   readonly initialWindow?: number
-  /** Segments that may be under way at most, an integer >= `initialWindow`. Default: no limit. */
+  /** Maximum number of segments in flight, an integer >= `initialWindow`. Default: no limit. */
   readonly receiveWindow?: number
   /**
    * Segments that one acknowledgement answers, 1 or 2. Default 1. With 2, delayed acknowledgements, the window grows by
-   * half a round trip instead of doubling, and a lone segment is acknowledged after `ackDelay`: then the times are an
+   * half each round trip instead of doubling, and a lone segment is acknowledged after `ackDelay`: then the times are an
    * approximation (odd segments of a window are taken to be acknowledged with the next).
    */
   readonly segmentsPerAck?: number
@@ -44,7 +44,7 @@ export const pathOptions: OptionNames<TcpPath> = {
 /** A path with its defaults filled in. */
 export type TcpSettings = Required<TcpPath>
 
-/** Fills in the defaults of a path. @throws SimulationError for a value that makes no sense */
+/** Fills in the defaults of a path. @throws SimulationError for a value that is invalid */
 export function tcpSettings(path: TcpPath): TcpSettings {
   const { rtt, bandwidth, mss = 1460, initialWindow = 10, receiveWindow = Infinity } = path
   const { segmentsPerAck = 1, ackDelay = 0.2 } = path
@@ -90,7 +90,8 @@ export function stallTime(path: TcpSettings, bytes: number, window: number): num
 }
 
 /**
- * Time from the first bit that is sent to the last bit that is received, with half a round trip for the way, seconds.
+ * Time from the first bit that is sent to the last bit that is received, including half a round trip of propagation,
+ * seconds.
  * @param bytes size of the object, finite, >= 0
  * @param window segments of the first window; default the initial one
  */
@@ -112,22 +113,22 @@ export function fetchTime(path: TcpPath, bytes: number, roundTrips = 1): number 
   return roundTrips * path.rtt + path.rtt / 2 + transferTime(path, bytes)
 }
 
-/** What `slowStartLatency` is about. */
+/** Arguments of `slowStartLatency`. */
 export interface SlowStartCase {
-  /** O, bytes, > 0. */
+  /** Object size O, bytes, > 0. */
   readonly bytes: number
-  /** S, bytes, > 0. */
+  /** Segment size S, bytes, > 0. */
   readonly mss: number
-  /** R, bit/s, > 0. */
+  /** Bandwidth R, bit/s, > 0. */
   readonly bandwidth: number
-  /** Seconds, >= 0. */
+  /** Round-trip time, seconds, >= 0. */
   readonly rtt: number
   /** w, segments of the first window. Default 1. */
   readonly initialWindow?: number
 }
 
 /**
- * The published closed form of the same without a receiver's window, seconds:
+ * The published closed form of `fetchTime` without a receive window, seconds:
  *   2 RTT + O/R + P (RTT + S/R) - w (2^P - 1) S/R,  P = min(K - 1, Q),
  * where K windows w, 2w, 4w... cover the object and the sender would stall after Q of them if the object had no end.
  * @source Kurose, Ross, Computer Networking, 3rd ed. (2005), section 3.7.2, for w = 1; the sum over windows w 2^(k-1) is

@@ -26,8 +26,8 @@ interface Direction {
 }
 
 /**
- * A TCP connection as its time: set-up, slow start, reuse. Each transfer is one delay, computed from round trips and the
- * bottleneck; the window that it has grown serves the next. Transfers of one direction follow each other.
+ * An analytic timing model of a TCP connection: set-up, slow start, reuse. Each transfer is one delay, computed from
+ * round trips and the bottleneck; the window carries over to the next. Transfers of one direction follow each other.
  *
  * The path is the connection's own: no loss, no sharing. Where connections compete, send segments over a packet network
  * (`PacketTcp`) or flows over a fluid one after `connect`.
@@ -102,7 +102,7 @@ export class TcpConnection {
     return this.transfer(this.down, bytes)
   }
 
-  /** Closes the connection, which costs nobody time: the next `connect` sets it up anew, with initial windows. */
+  /** Closes the connection instantly: the next `connect` opens it again, with initial windows. */
   close(): void {
     this.open = false
     this.up.window = this.down.window = this.path.initialWindow

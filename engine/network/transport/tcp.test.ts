@@ -196,7 +196,7 @@ describe('a connection', () => {
     const tcp = new PacketTcp(wire(sim, path), { client: 0, server: 1 })
     expect(() => tcp.fetch(1)).toThrow('is not set up')
     tcp.connect()
-    expect(() => tcp.connect()).toThrow('connect once')
+    expect(() => tcp.connect()).toThrow('connect only once')
     expect(() => tcp.fetch(1)).toThrow('is busy')
   })
 
@@ -296,7 +296,7 @@ describe('packets of a connection that get lost', () => {
     sim.schedule(5, () => other.close())
     sim.run()
     expect(told[1]![1]).toContain('was closed')
-    expect(() => other.fetch(1)).toThrow('This TCP connection is over: make a new one.')
+    expect(() => other.fetch(1)).toThrow('This TCP connection has ended: make a new one.')
   })
 
   it('of set-up and requests are asked for again after a second, then two', () => {

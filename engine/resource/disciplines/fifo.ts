@@ -6,17 +6,18 @@ export interface Linked {
 }
 
 /**
- * The front of a long line, where those are kept as numbers of whom nothing else is needed before their turn comes. Then they are made again.
+ * Compact storage for the front of a long queue: items that are not needed before their turn are kept as numbers, and
+ * rebuilt when it comes.
  */
 export interface Shelf<Item> extends Iterable<Item> {
   readonly length: number
-  /** Takes one in that comes, behind the others. @returns false when more is needed of it */
+  /** Stores a new arrival behind the others. @returns false when it cannot be stored compactly */
   keep(item: Item): boolean
-  /** Takes one in that is in the line already, and nobody waits for any more. @returns false when more is needed of it */
+  /** Stores an already queued item that is no longer awaited. @returns false when it cannot be stored compactly */
   put(item: Item): boolean
-  /** Removes the earliest item and makes it again. */
+  /** Removes the oldest item and rebuilds it. */
   takeFirst(): Item
-  /** The same for the latest item. */
+  /** Removes the newest item and rebuilds it. */
   takeLast(): Item
 }
 

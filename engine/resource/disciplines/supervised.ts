@@ -34,12 +34,12 @@ export class Supervised<Item extends Queued> implements QueueDiscipline<Item>, I
     const { length } = this.discipline
     const { size } = this.waiting
     if (length !== size) {
-      const remedy = 'join(item) has to keep the item unless it returns false, and leave(item) to take it out'
-      this.reject(now, `its length is ${length}, but ${size} wait`, remedy)
+      const remedy = 'join(item) must keep the item unless it returns false, and leave(item) must remove it'
+      this.reject(now, `its length is ${length}, but ${size} are waiting`, remedy)
     }
     const item = this.discipline.first(now) as Item | undefined
     if (item !== undefined && !this.waiting.has(item)) {
-      this.reject(now, 'first() named somebody who does not wait', 'leave(item) has to take out that very item')
+      this.reject(now, 'first() returned an item that is not waiting', 'leave(item) must remove exactly that item')
     }
     this.named = item
     return item
@@ -47,7 +47,7 @@ export class Supervised<Item extends Queued> implements QueueDiscipline<Item>, I
 
   leave(item: Item, now: number, served: boolean): void {
     if (!this.waiting.delete(item))
-      this.reject(now, 'it drops somebody who does not wait', 'drop(item) once, from first()')
+      this.reject(now, 'it dropped an item that is not waiting', 'drop(item) once, from first()')
     if (this.named === item) this.named = undefined
     this.discipline.leave(item, now, served)
   }

@@ -110,12 +110,12 @@ describe('a list of faults', () => {
     ],
     [
       '[{kind: crash, host: 1, every: 5s}]',
-      '[0] {"kind":"crash","host":"1","every":"5s"} lacks "for"; expected "for": a finite time, because the fault comes again',
+      '[0] {"kind":"crash","host":"1","every":"5s"} lacks "for"; expected "for": a finite time, because the fault repeats',
     ],
     ['{kind: loss, probability: 150%}', '["probability"] "150%": expected a number from 0 to 1'],
     [
       '[{kind: partition, groups: [[0], [0]]}]',
-      '[0,"groups"] [["0"],["0"]]: expected each host once; host 0 is there twice',
+      '[0,"groups"] [["0"],["0"]]: expected each host once; host 0 is listed twice',
     ],
     [
       '[{kind: trace, outages: [[0, 1, 2], [1, 5, 4]]}]',
@@ -123,7 +123,7 @@ describe('a list of faults', () => {
     ],
     [
       '[{kind: crash, host: 1}, {kind: crash, hosts: all, at: 3}]',
-      '[1] {"kind":"crash","hosts":"all","at":"3"} is a contradiction: host 1 is down already at t=3 s; expected faults that do not contradict faults[0]',
+      '[1] {"kind":"crash","hosts":"all","at":"3"} is a contradiction: host 1 is already down at t=3 s; expected faults that do not contradict faults[0]',
     ],
     ['[{kind: crash, host: 1]', '[] "[{kind: crash, host: 1]" has "]" at character 23, where "," or "}" was expected'],
     ['[{kind: crash, kind: crash}]', 'where "kind" once was expected'],

@@ -207,9 +207,9 @@ describe('a fault', () => {
     [{ kind: 'fail', part: 'web', share: '120%' }, 'faults[0].share is "120%": expected a number from 0 to 1.'],
     [
       { kind: 'fail', part: 'web', after: -1 },
-      'faults[0].after is -1: expected a duration >= 0 in seconds, or a law of such.',
+      'faults[0].after is -1: expected a duration >= 0 in seconds, or a distribution of durations.',
     ],
-    [{ kind: 'crash', part: 'web', every: '1h' }, 'expected "for": a finite time, because the fault comes again'],
+    [{ kind: 'crash', part: 'web', every: '1h' }, 'expected "for": a finite time, because the fault repeats'],
     [
       { kind: 'link', links: 'all' },
       'faults[0].kind is "link": expected one of crash, churn, partition, loss, delay, slow, load, fail',
