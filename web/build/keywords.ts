@@ -32,6 +32,6 @@ export async function keywordsOf(name: string, content: Content): Promise<string
   const set = Object.values(content.system ?? {}).flatMap((part) => [...Object.keys(part), part.part, part.policy])
   const given = [...parameters, ...set, ...Object.keys({ ...content.fix, ...content.vary })]
   const names = given.filter((one) => typeof one === 'string').map((one) => one.split('.').at(-1)!)
-  const text = JSON.stringify([name, model?.title, names, { ...content, claims: undefined }])
+  const text = JSON.stringify([name, model?.title, names, content])
   return [...new Set([...Object.keys(topics).filter((topic) => topics[topic]!.test(text)), ...names])]
 }
