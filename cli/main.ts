@@ -20,7 +20,7 @@ function findCurrentFolder(): void {
   try {
     process.cwd()
   } catch (cause) {
-    throw new Error('The current folder is gone: it was deleted or moved. Change into one that is there (cd).', {
+    throw new Error('The current folder was deleted or moved. Change to an existing folder (cd).', {
       cause,
     })
   }
@@ -32,7 +32,7 @@ process.on('exit', () => {
   process.exitCode = exitCodes.usage
   reportError(
     new Error(
-      'The command ended in the middle: what it was waiting for is gone. What was finished is saved; the same command goes on from there.',
+      'The command ended unexpectedly: a task it was waiting for was lost. Finished runs are saved; run the same command to resume.',
     ),
   )
 })

@@ -53,20 +53,20 @@ export function makeProgram(): Command {
       'Discrete-event simulation of distributed systems: validated models, reproducible sweeps, CSV and charts.',
     )
     .version(packageVersion())
-    .showHelpAfterError('(add --help for the usage and examples)')
+    .showHelpAfterError('(add --help for usage and examples)')
     .exitOverride()
     .examples([
-      ['meanwhile list', 'the models and studies there are'],
-      ['meanwhile run queueing/mmc --set servers=12', 'simulate one setting'],
+      ['meanwhile list', 'list the models and studies'],
+      ['meanwhile run queueing/mmc --set servers=12', 'simulate one configuration'],
       ['meanwhile sweep queueing/mmc', 'run a study: CSV, summary, charts'],
       ['meanwhile validate', 'compare every model with theory and papers'],
     ])
     .addHelpText(
       'after',
-      'Exit codes: 0 all good, 1 wrong use or input, 2 some runs failed or a claim is undecided,\n' +
+      'Exit codes: 0 success, 1 invalid usage or input, 2 some runs failed or a claim is undecided,\n' +
         '3 a claim disagrees or a comparison found a change, 4 a comparison is inconclusive,\n' +
         '130 interrupted (finished runs are saved).\n' +
-        'MEANWHILE_DEBUG=1 shows where an error happened. NO_COLOR=1 switches colours off.',
+        'MEANWHILE_DEBUG=1 prints stack traces. NO_COLOR=1 disables colours.',
     )
   for (const [group, commands] of Object.entries(groups)) {
     program.commandsGroup(`${group}:`)

@@ -18,14 +18,13 @@ export function isCheckout(): boolean {
 }
 
 /**
- * In a checkout, compiles the files of models that are newer than what was compiled of them, so that a new model is there at
- * once. One that does not compile is told of, and stops only the models that need it. Types are not checked: `npm run types`
- * and editors do that. Compiled models whose folder is gone are removed.
+ * In a checkout, recompiles changed model files (without type checks: see `npm run types`) and removes the output of
+ * deleted models. A compile error is reported and stops only the models that need the file.
  */
 export function rebuildWhenStale(): void {
   if (!isCheckout()) return
   for (const folder of removeOrphans(join(compiledRoot, 'models'), sources))
-    note(`Removed ${relative(packageRoot, folder)}: its model is gone.`)
+    note(`Removed ${relative(packageRoot, folder)}: its source was deleted.`)
   const stale = staleFiles()
   if (stale.length > 0) compile(stale)
 }

@@ -6,7 +6,7 @@ export function assignments(set: readonly string[]): Record<string, string> {
     if (equals < 1)
       throw new Error(`--set ${text}: expected name=value, such as servers=12. (Give the model or study before --set.)`)
     const name = text.slice(0, equals)
-    if (values.has(name)) throw new Error(`--set ${text}: ${name} is set to ${values.get(name)} already; give it once.`)
+    if (values.has(name)) throw new Error(`--set ${text}: ${name} is already set to ${values.get(name)}; give it once.`)
     values.set(name, text.slice(equals + 1))
   }
   return Object.fromEntries(values)

@@ -5,13 +5,13 @@ import type { ThreadOptions } from './options.ts'
 
 /** What a command says of those who make its runs. */
 export interface ExecutorOptions extends ThreadOptions {
-  /** Runs that drown are what is looked for: nothing is said of them. */
+  /** Suppresses overload warnings, for commands that search for overload. */
   readonly expectsOverload?: boolean
 }
 
 /**
- * Makes a handful of runs, a thread for each as far as there are `jobs`. They are never made in the thread of the command: it tells how far
- * they are, answers ^C, and survives a run that takes all memory.
+ * An executor for a few runs, on up to `jobs` threads. The main thread stays free to show progress, handle ^C and
+ * survive a run that exhausts memory.
  */
 export async function chosenExecutor(
   runs: number,

@@ -29,24 +29,27 @@ export interface ExecutorChoice extends ThreadOptions {
 export function addExecutorOptions(command: Command): Command {
   return command
     .addOption(
-      new Option('--executor <name>', 'where runs execute')
+      new Option(
+        '--executor <name>',
+        'where runs execute: worker threads, the main thread, Redis workers or a Slurm cluster',
+      )
         .choices(executors)
-        .default('threads', 'threads of this machine'),
+        .default('threads', 'threads'),
     )
     .takes('redis')
     .option(
       '--tasks <n>',
-      'with slurm: most tasks of the job array, as far as the cluster allows',
+      "with --executor slurm: maximum number of tasks in the job array, capped by the cluster's limit",
       positiveInteger,
       100,
     )
-    .option('--sbatch <option...>', 'with slurm: more options for sbatch, such as --sbatch=--partition=long')
+    .option('--sbatch <option...>', 'with --executor slurm: sbatch options, such as --sbatch=--partition=long')
     .takes('shard')
-    .option('--reuse <folder...>', 'use the runs of other results folders where they are the same')
+    .option('--reuse <folder...>', 'reuse identical runs saved in other results folders')
     .takes('sameCode')
     .option(
       '--time-limit <duration>',
-      'longest time of one run, such as 10min; longer ones are recorded as failed',
+      'wall-clock time limit per run, such as 10min; longer runs are recorded as failed',
       wallTime('Expected a time above 0, such as 30s or 10min.', 2e6),
     )
 }
@@ -104,14 +107,14 @@ export async function makeExecutor(choice: ExecutorChoice, out: string, limits: 
 function contradiction(choice: ExecutorChoice): string | undefined {
   const { executor = 'threads', redis, shard, timeLimit, sbatch, fresh } = choice
   if (executor === 'bullmq' && redis === undefined)
-    return '--executor bullmq: say where Redis is, with --redis redis://host:6379 or MEANWHILE_REDIS.'
+    return '--executor bullmq: specify the Redis address with --redis redis://host:6379 or MEANWHILE_REDIS.'
   if (executor !== 'slurm' && sbatch !== undefined)
     return `--sbatch: only --executor slurm submits to Slurm; this is ${executor}.`
   if (executor === 'serial' && timeLimit !== undefined)
-    return '--time-limit: --executor serial cannot break off a run; use --jobs 1 instead.'
+    return '--time-limit: --executor serial cannot abort a run; use --jobs 1 instead.'
   if (shard !== undefined && (executor === 'bullmq' || executor === 'slurm'))
-    return `--shard: --executor ${executor} shares out the runs itself; leave one of the two out.`
+    return `--shard: --executor ${executor} distributes the runs itself; use only one of the two options.`
   if (shard !== undefined && fresh === true)
-    return '--fresh: with --shard it would delete the runs of the other parts; delete the folder before the first part begins.'
+    return '--fresh: with --shard it would delete the runs of the other shards; delete the folder before the first shard starts.'
   return undefined
 }

@@ -10,36 +10,36 @@ const eventLists: readonly EventListKind[] = ['heap', 'ladder']
 
 /** Options that mean the same to every command that takes them. */
 export const sharedOptions = {
-  set: () => new Option('--set <name=value...>', 'parameters that differ from their defaults').default([]),
+  set: () => new Option('--set <name=value...>', 'set model parameters, such as servers=12').default([]),
   seed: () => new Option('--seed <text>', 'random seed'),
-  warmUp: () => new Option('--warm-up <duration>', 'warm-up, excluded from the statistics, such as 500 or 10min'),
-  horizon: () => new Option('--horizon <duration>', 'end of the simulated time, such as 5500 or 2h'),
-  json: () => new Option('--json', 'print one JSON object'),
+  warmUp: () =>
+    new Option('--warm-up <duration>', 'initial simulated time excluded from the statistics, such as 10min'),
+  horizon: () => new Option('--horizon <duration>', 'simulated time at which each run ends, such as 5500 or 2h'),
+  json: () => new Option('--json', 'print the results as a JSON object'),
   out: () => new Option('--out <folder>', 'results folder (default: results/<study>)'),
-  fresh: () => new Option('--fresh', 'delete what the results folder holds and begin anew'),
+  fresh: () => new Option('--fresh', 'delete the saved results and start over'),
   eventList: () =>
-    new Option('--event-list <name>', 'future event list; the results are the same, the speed differs').choices(
+    new Option('--event-list <name>', 'data structure of the future event list; affects speed, not results').choices(
       eventLists,
     ),
   jobs() {
     const threads = threadsOfMachine()
     return new Option('-j, --jobs <n>', 'number of worker threads')
-      .default(threads, `${threads}, one per core that it may use`)
+      .default(threads, `${threads}, one per available core`)
       .argParser(positiveInteger)
   },
   memory: () =>
     new Option(
       '--memory <size>',
-      'what one run may keep in memory (default: its share of the machine, at most 4GiB)',
+      "memory limit per run (default: the machine's memory divided among the threads, up to 4GiB)",
     ).argParser(mebibytes),
-  redis: () =>
-    new Option('--redis <url>', 'address of Redis, such as redis://:password@host:6379').env('MEANWHILE_REDIS'),
+  redis: () => new Option('--redis <url>', 'Redis URL, such as redis://:password@host:6379').env('MEANWHILE_REDIS'),
   shard: () =>
-    new Option('--shard <k/n>', 'do only the k-th of n parts; meanwhile merge puts them together').argParser(shardOf),
+    new Option('--shard <k/n>', 'run only shard k of n; combine the shards with meanwhile merge').argParser(shardOf),
   sameCode: () =>
     new Option(
       '--same-code',
-      'keep saved runs of other code too, once a sample of them has given the same results again',
+      'reuse runs saved by a different version of the code, if a rerun sample gives identical results',
     ),
 }
 

@@ -9,14 +9,14 @@ import { warn } from './terminal.ts'
 const patience = 700
 /** Milliseconds between two of them. */
 const pace = 200
-/** Milliseconds of runs after which it is told that one of them drowns: what ends sooner tells it in its results. */
+/** Milliseconds before warning of an overloaded run; shorter runs report it in their results. */
 const longRun = 5000
 
 /**
- * Has whoever waits for runs at a terminal see how far they are, hear of one that drowns, and stop them: every command that makes runs has
- * them made by such an executor. Where a command gives no signal of its own, ^C ends the iteration with `Interrupted`.
- * @param title what the runs are made for
- * @param options.expectsOverload runs that drown are what is looked for: nothing is said of them
+ * Wraps an executor with a progress bar, overload warnings and ^C handling; every command that runs models uses it.
+ * Without a signal from the command, ^C ends the iteration with `Interrupted`.
+ * @param title the command or study that the runs are for
+ * @param options.expectsOverload suppresses overload warnings
  */
 export function attended(
   executor: Executor,

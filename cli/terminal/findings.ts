@@ -9,7 +9,7 @@ export function findingLines(findings: readonly Finding[]): string[] {
   ])
   if (findings.length === 0) return []
   const example = findings[0]!.code
-  return [...lines, `To accept one, say why in the study file:  accept: { ${example}: the reason }`]
+  return [...lines, `To accept one, give a reason in the study file:  accept: { ${example}: the reason }`]
 }
 
 /**

@@ -14,9 +14,8 @@ export class Interrupted extends Error {
 }
 
 /**
- * Runs a task that can be stopped: the first ^C (or SIGTERM) aborts its signal and lets it save what is finished, the
- * second one ends the command at once.
- * @param what is told at the first
+ * Runs a task that the first ^C (or SIGTERM) aborts gracefully; a second one exits at once.
+ * @param what the message printed at the first
  */
 export async function interruptible<T>(task: (signal: AbortSignal) => Promise<T>, what?: string): Promise<T> {
   const { signal, forget } = interruption(what)

@@ -19,7 +19,7 @@ export interface Progress {
 /** Share below which the time that is left cannot be told: it holds the start of the workers. */
 const early = 0.01
 
-/** One line on a terminal, written anew at each call of `show`. To be hidden before anything else is written. */
+/** A terminal line that each call of `show` redraws. Hide it before writing anything else. */
 export class ProgressLine {
   #bar: SingleBar | undefined
 
@@ -55,7 +55,7 @@ export function describeProgress({ share, elapsed, done, total, failed, round }:
     `${Math.floor(100 * share)} %`,
     `${done}/${total} runs${round > 1 ? ` in ${round} rounds` : ''}`,
     ...(failed === 0 ? [] : [`${failed} failed`]),
-    ...(left === undefined ? [] : [`about ${left} left${round > 1 ? ' of this one' : ''}`]),
+    ...(left === undefined ? [] : [`about ${left} left${round > 1 ? ' in this round' : ''}`]),
   ].join(' · ')
 }
 

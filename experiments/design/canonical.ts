@@ -1,7 +1,4 @@
-/**
- * JSON with sorted keys and nothing left out: equal values give equal text, whatever the order in which their keys were set.
- * Infinities become the texts "Infinity" and "-Infinity", for which JSON has no number.
- */
+/** JSON with sorted keys, so equal values give equal text. Infinities become "Infinity" and "-Infinity". */
 export function canonicalJson(value: unknown): string {
   return JSON.stringify(sorted(value))
 }

@@ -1,7 +1,4 @@
-/**
- * A decimal number, exactly: `digits / 10^scale`. Levels of a factor are computed with it, because
- * 0.5 + 9 x 0.05 in binary floating point is 0.9500000000000002 and would miss the end of a range.
- */
+/** An exact decimal, `digits / 10^scale`: in binary, 0.5 + 9 x 0.05 overshoots 0.95 and misses a range's end. */
 export interface Decimal {
   readonly digits: bigint
   /** Number of decimals, an integer >= 0. */

@@ -23,11 +23,11 @@ const lawText = (name: string, arguments_: number): Record<string, ExpressionFun
 const ofLaw = (read: (law: Law) => number): ExpressionFunction => ({
   arity: [1, 1],
   call: (text) => {
-    if (typeof text !== 'string') throw new TypeError(`takes a law, and was given ${shown(text)}`)
+    if (typeof text !== 'string') throw new TypeError(`takes a distribution, and was given ${shown(text)}`)
     try {
       return read(lawOf(text, Number))
     } catch (error) {
-      throw new TypeError(`takes a law: ${(error as Error).message.replace(/\.$/, '')}`, { cause: error })
+      throw new TypeError(`takes a distribution: ${(error as Error).message.replace(/\.$/, '')}`, { cause: error })
     }
   },
 })

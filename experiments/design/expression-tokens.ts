@@ -127,14 +127,14 @@ class Scanner {
     const isOperand = this.#isOperand(i + 2)
     if (this.#touchesNext(i) && isSigned)
       throw new ExpressionProblem(
-        `"${text}%" can be a percentage or begin the remainder of a division; write ${hundredth(text)}, or put the next number into ( )`,
+        `"${text}%" can be a percentage or a modulo operation; write ${hundredth(text)}, or put the next number in parentheses`,
         at,
       )
     // `10% servers` is written by who means a part of them.
     if (this.#touchesNext(i) && isOperand && !this.#touchesNext(i + 1)) {
       const after = this.#pieces[i + 2]!.text
       throw new ExpressionProblem(
-        `"${text}% ${after}" can be a percentage or the remainder of a division; write ${hundredth(text)} * ${after} or ${text} % ${after}`,
+        `"${text}% ${after}" can be a percentage or a modulo operation; write ${hundredth(text)} * ${after} or ${text} % ${after}`,
         at,
       )
     }
@@ -144,7 +144,7 @@ class Scanner {
 
 function quoted(text: string, at: number): string {
   if (text.length === 1 || text.at(-1) !== text[0])
-    throw new ExpressionProblem(`the text that begins here has no closing ${text[0]}`, at)
+    throw new ExpressionProblem(`the string that starts here has no closing ${text[0]}`, at)
   return text.slice(1, -1).replace(/\\(.)/gs, (_, sign: string) => escapes[sign] ?? sign)
 }
 

@@ -125,7 +125,7 @@ class Parser {
       // -(x²) on paper, and (-x)² to some languages.
       const base = this.#text.slice(begin, at).trim()
       const advice = `write -(${base} ** ...) or (-${base}) ** ...`
-      throw new ExpressionProblem(`"-${base} **" can mean two things; ${advice}`, token.at)
+      throw new ExpressionProblem(`"-${base} **" is ambiguous; ${advice}`, token.at)
     }
     return { kind: 'sign', token, operands: [operand] }
   }

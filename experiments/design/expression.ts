@@ -106,7 +106,7 @@ export function compile(tree: Tree, scope: Names): Run {
   if (kind === 'value') return () => token.value!
   if (kind === 'name') return named(tree, scope)
   if (kind === 'selection')
-    throw new ExpressionProblem(`"${token.text}": only metrics of claims take a condition in brackets`, token.at)
+    throw new ExpressionProblem(`"${token.text}": only metrics in claims can have a condition in brackets`, token.at)
   const runs = operands.map((operand) => compile(operand, scope))
   if (kind === 'call') return called(tree, runs)
   const isMixed = operands.some((operand) => operand.kind === 'name' && scope.mixed?.includes(operand.token.text))
@@ -159,7 +159,7 @@ function computed({ token, operands }: Tree, [first, second, third]: readonly Ru
   }
   const same = (a: PlainValue, b: PlainValue): boolean => {
     if (isMixed || typeof a === typeof b || (numberOf(a) !== undefined && numberOf(b) !== undefined)) return a === b
-    throw wrong('compares values of one kind', `${shown(a)} and ${shown(b)}`)
+    throw wrong('compares values of the same type', `${shown(a)} and ${shown(b)}`)
   }
   if (operands.length === 1) {
     if (sign === '-') return (scope) => -number(first!(scope))

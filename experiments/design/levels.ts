@@ -103,7 +103,7 @@ function bounds(range: unknown, example: string): { from: Decimal; to: Decimal; 
   const slip = parts === null ? undefined : (numberSlip(parts[1]!) ?? numberSlip(parts[2]!))
   if (slip !== undefined) throw new ValueProblem(range, `two numbers such as ${example}`, slip)
   if (from === undefined || to === undefined)
-    throw new ValueProblem(range, `two numbers with two dots between, such as ${example}`)
+    throw new ValueProblem(range, `two numbers separated by two dots, such as ${example}`)
   if (from.unit !== to.unit)
     throw new ValueProblem(range, `both ends in the same unit, such as 1${to.unit}..10${to.unit}`)
   if (compare(from.number, to.number) > 0) throw new ValueProblem(range, 'the smaller end first')

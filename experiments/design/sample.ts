@@ -15,7 +15,7 @@ export function parseSample(text: string, option = '--sample'): SampleSize {
   const value = Number(digits)
   if (percent === '%' && value > 0 && value <= 100) return { share: value / 100 }
   if (percent === '' && Number.isInteger(value) && value >= 1) return { runs: value }
-  throw new Error(`${option} ${text}: expected a share such as 5%, or a number such as 20.`)
+  throw new Error(`${option} ${text}: expected a percentage such as 5%, or a number such as 20.`)
 }
 
 /**

@@ -3,10 +3,7 @@ import type { Model } from '../../models/definition.ts'
 import { describeParameters, resolveParameters } from '../../models/contract/resolve.ts'
 import type { DesignPoint } from './plan.ts'
 
-/**
- * The closed forms of a model at some design points: a value, perhaps infinite, for each metric to which a formula applies, or which is
- * the same in every run.
- */
+/** A model's closed-form values (possibly infinite) and constant metrics at some design points. */
 export function theoryValues(model: Model, points: readonly DesignPoint[]): TheoryValue[] {
   const formulas = Object.entries(model.theory ?? {})
   if (formulas.length === 0 && model.always === undefined) return []

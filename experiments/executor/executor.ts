@@ -51,7 +51,7 @@ export function takeBatch(next: () => RunSpec | undefined, wanted: number): RunS
 export interface UnderWay {
   /** How many are done of those that have not been handed over, each counted by the share of its simulated time. */
   readonly done: number
-  /** A sentence on one of them that drowns; undefined where there is none. */
+  /** A warning about an overloaded run in progress, if any. */
   readonly notice: string | undefined
 }
 

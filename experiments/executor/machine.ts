@@ -39,10 +39,7 @@ export function threadsOfMachine({ cores, memory }: Share = shareOfMachine()): n
   return Math.max(1, Math.min(cores, Math.floor(memory / memoryOfThread)))
 }
 
-/**
- * Folders of the control groups with a controller that this process is in: its own and those around it, each of which may have
- * a limit. In a container the paths may be those outside of it; its own limits are then in the folder at the top.
- */
+/** Folders of this process's control group and its ancestors; in a container, its limits may be in the top one. */
 function groups(root: string, controller: string): string[] {
   const lines = textOf(join(root, 'proc/self/cgroup')).matchAll(/^\d+:([^:]*):(.*)$/gm)
   return Array.from(lines).flatMap(([, controllers = '', path = '']) => {

@@ -12,7 +12,7 @@ export function memoryLimit(limit: number): () => string | undefined {
     const kept = bytesInUse()
     // Each collection takes time: the next one is due after as many bytes as would be worth one, not at the next look.
     suspicious = Math.max(bytes, kept + bytes / 10)
-    return kept > bytes ? `the run keeps more than ${limit} MiB in memory, its limit (see --memory).` : undefined
+    return kept > bytes ? `the run exceeds its memory limit of ${limit} MiB (see --memory).` : undefined
   }
 }
 

@@ -1,10 +1,7 @@
 /** Bytes for what is to be told of a run while it is made. */
 const longestNotice = 480
 
-/**
- * What two threads tell each other of the batch of runs that one of them does: which run is under way, since when, how far it has come; and
- * whether it is to end. It works while the run keeps its thread busy.
- */
+/** Shared-memory state of a batch (current run, start time, progress, stop flag), usable while the worker is busy. */
 export class RunClock {
   readonly buffer: SharedArrayBuffer
   /** Place of the run counted from 1, whether to stop, length of the notice. */

@@ -53,7 +53,7 @@ export function watched(
       if (listener.isStopped) throw new EndedEarly(`Stopped at t=${moment(now)}.`)
       const problem = listener.exceeds?.(drowning?.waiting ?? 0)
       if (problem !== undefined) {
-        const cause = drowning === undefined ? 'Does the model keep everything it has seen?' : inWords(drowning)
+        const cause = drowning === undefined ? 'Does the model leak memory?' : inWords(drowning)
         throw new EndedEarly(`Ended at t=${moment(now)}: ${problem} ${cause}`)
       }
       told(sim)
@@ -62,11 +62,11 @@ export function watched(
   }
 }
 
-/** Where a run drowns and since when, and what would be enough. @param overloads parts that are full, and those that would be next */
+/** Which queue is growing and since when, and the sizes needed. @param overloads saturated parts, and the next ones */
 function whereItDrowns({ where, since, waiting }: Drowning, overloads: readonly Overload[]): string {
-  const queue = `more and more wait at ${where} since t=${moment(since)}, ${waiting} now`
+  const queue = `the queue at ${where} has been growing since t=${moment(since)}, to ${waiting} now`
   const full = overloads.flatMap(({ part, isHidden, isClosed }) => (isHidden || isClosed ? [] : part))
   if (full.length === 0) return `${queue[0]!.toUpperCase()}${queue.slice(1)}.`
   const enough = overloads.map(({ places, enough: count }) => `${places}=${count}`)
-  return `${full.join(' and ')} ${full.length === 1 ? 'is' : 'are'} overloaded: ${queue}. Enough would be ${enough.join(' and ')}.`
+  return `${full.join(' and ')} ${full.length === 1 ? 'is' : 'are'} overloaded: ${queue}. It needs ${enough.join(' and ')}.`
 }

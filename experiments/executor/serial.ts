@@ -13,10 +13,7 @@ export interface SerialOptions {
   readonly observer?: RunObserver
 }
 
-/**
- * Does the runs one after the other in this process: no start-up cost, but a model that exits takes the command along, and one that loops within
- * an event cannot be stopped.
- */
+/** Executes runs in this process: no start-up cost, but no protection from a model that exits or loops forever. */
 export function serialExecutor({ eventList, observer }: SerialOptions = {}): Executor {
   // A run may keep three quarters of what this process may have.
   const exceeds = memoryLimit(Math.floor((0.75 * getHeapStatistics().heap_size_limit) / 1_048_576))

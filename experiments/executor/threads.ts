@@ -24,10 +24,9 @@ const targetTime = 100
 const grace = 500
 
 /**
- * Does the runs on worker threads that load the compiled models. Small runs travel in batches, sized by the time that
- * earlier ones took. When a worker dies (out of memory, `process.exit` in a model), a new one takes its place and the
- * run it was at is tried once more, alone; one that kills its worker again is recorded as failed, as is one that takes
- * longer than its limit. Where no worker can be started at all, the execution throws.
+ * Executes runs on worker threads, in batches sized by earlier run times. A dead worker (out of memory, `process.exit`)
+ * is replaced and its run retried once, alone; a second crash or a time-out is recorded as a failure. Throws if no
+ * worker can be started.
  */
 export function threadExecutor(options: ThreadOptions): ThreadExecutor {
   let workers: WorkerThreads | undefined

@@ -39,9 +39,9 @@ export function notingUnseeded<T>(work: () => T): { readonly result: T; readonly
 
 function remarkOn(called: string): RunRemark {
   const [what, remedy] = called.startsWith('Math')
-    ? ['which no seed governs', "Draw from sim.stream('name')"]
-    : ['the clock of the machine', 'Time in the model is sim.now']
-  const text = `The model calls ${called}, ${what}: another run with the same seed gives other results. ${remedy}.`
+    ? ['which ignores the seed', "Draw from sim.stream('name')"]
+    : ['which reads the wall clock', 'Use sim.now for simulated time']
+  const text = `The model calls ${called}, ${what}: runs with the same seed will give different results. ${remedy}.`
   return { kind: 'unseeded', subject: called, text }
 }
 

@@ -6,10 +6,7 @@ const patience = 60_000
 /** Why there is no thread to ask: the system or the limits let none start. */
 export class NoWorker extends Error {}
 
-/**
- * Threads that each answer one message after another. They are started when they are needed, as many as are asked for and can
- * be had; one that has died is replaced.
- */
+/** A pool of threads that each answer one message at a time; they start on demand and are replaced if they die. */
 export class WorkerPool {
   readonly #file: string
   readonly #limits: ResourceLimits

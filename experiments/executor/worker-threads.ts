@@ -27,12 +27,11 @@ export interface Outcome {
 /** MiB; beyond this a runaway model keeps a machine busy for minutes before it fails. A thread with less than the least hardly starts. */
 const largestMemory = 4096
 const leastMemory = 64
-/** The limit of V8, beyond which a thread dies, is so many times that of its runs, which end with what they have found out. */
+/** V8's heap limit, which kills a thread, as a multiple of the run's limit, which ends it with partial results. */
 const slack = 1.25
 /**
- * MiB for what a run has just made. Most of that lives for the seconds of a time-out: where there is room for it, the garbage collector copies a
- * fraction of it. A third of it can be added to the old at once: no more than the 16 MiB that Node allows a thread beyond its limit, or a model
- * that runs out of memory would end the whole process.
+ * MiB of young generation. Most objects live for a time-out's seconds, so more room means less copying. A third may be
+ * promoted at once: above Node's 16 MiB of slack per thread, running out of memory would kill the process.
  */
 const youngMemory = 48
 /** After this many milliseconds a worker returns what it has, however wrong the estimate of the batch was. */
@@ -144,23 +143,23 @@ export class WorkerThreads {
   }
 
   #tooLong(): string {
-    return `The run took longer than its limit of ${this.#timeLimit! / 1000} s (see --time-limit). Is the horizon too far, or does the model loop?`
+    return `The run exceeded its time limit of ${this.#timeLimit! / 1000} s (see --time-limit). Is the horizon too long, or is the model in an infinite loop?`
   }
 }
 
 function causeOfDeath(error: unknown, limit: number): string {
   const message = error instanceof Error ? error.message : String(error)
   if (/memory/i.test(message)) {
-    return `The worker ran out of memory (its limit is ${limit} MiB; see --memory). Does the model keep everything it has seen?`
+    return `The worker ran out of memory (its limit is ${limit} MiB; see --memory). Does the model leak memory?`
   }
   const code = /exited with code:? (\d+)/.exec(message)?.[1]
-  if (code !== undefined) return `The worker ended in mid-run (exit code ${code}). Does the model call process.exit?`
-  return `The worker died in mid-run: ${message}`
+  if (code !== undefined) return `The worker exited during a run (exit code ${code}). Does the model call process.exit?`
+  return `The worker crashed during a run: ${message}`
 }
 
 function noWorkers(message: string, limit: number): string {
   const advice = /memory/i.test(message)
     ? `its limit of ${limit} MiB is too low. Give it more, such as --memory 512MiB, or limits: { memory: 512MiB } in the study`
     : `${message}. Try fewer threads, such as --jobs 1`
-  return `No worker thread can start: ${advice}. What is finished is saved.`
+  return `No worker thread can start: ${advice}. Finished runs are saved.`
 }

@@ -31,17 +31,14 @@ export interface Limit {
   /** Of each replication; undefined where the objective holds, or fails, wherever it was looked. */
   readonly each: readonly (number | undefined)[]
   readonly runs: number
-  /**
-   * Present where the objective failed however far the parameter went, without an effect on its metrics: what limits them instead, a sentence
-   * each, as far as it is known.
-   */
+  /** Present if the parameter had no effect on a failing objective: the known bottlenecks, one sentence each. */
   readonly limitedBy?: readonly string[]
 }
 
 /**
- * Searches the largest (or smallest) value of a parameter at which an objective holds: in each replication by bisection, on the
- * same random numbers at every value, so that the limits of the replications are independent and give an interval. A run that
- * has no steady state, or ends with many waits unfinished, does not meet any objective.
+ * Finds the largest (or smallest) parameter value that meets an objective, by bisection in each replication with common
+ * random numbers; the replications' limits are independent and give an interval. A run without a steady state, or with
+ * many unfinished waits, meets no objective.
  * @throws when the objective cannot be computed
  */
 export async function findLimit(study: SingleRunStudy, question: LimitQuestion, executor: Executor): Promise<Limit> {

@@ -8,8 +8,8 @@ import type { SingleRunStudy } from '../study/single-run.ts'
 const chance = 0.05
 
 /**
- * Whether two runs with other values of a parameter show that it has no effect: neither on some metrics, nor on what is known beforehand of
- * how much comes to each part and how much it can do. Far below what is needed the metrics alone hardly change.
+ * Whether a parameter changed neither the metrics nor the predicted load of any part. The metrics alone do not tell:
+ * they barely change while capacity is far too low.
  */
 export function changesNothing(model: Model, metrics: readonly string[], before: RunRecord, after: RunRecord): boolean {
   const isSame = metrics.every((name) => {
@@ -30,10 +30,7 @@ function loads(model: Model, { parameters }: RunRecord): string {
 /** Share of its calls from which on it is told that a part refuses them. */
 const many = 0.01
 
-/**
- * What keeps a run from more, a sentence each: parts that are known to be overloaded, those that the run has shown, or those that refuse calls
- * because they are meant to.
- */
+/** The bottlenecks of a run, a sentence each: parts predicted or seen to be overloaded, else those that reject. */
 export function otherLimits(
   { model, description }: SingleRunStudy,
   { parameters, responses, remarks = [] }: RunRecord,
@@ -44,6 +41,6 @@ export function otherLimits(
   if (seen.length > 0) return seen
   return Object.keys(model.system?.parts ?? {}).flatMap((part) => {
     const refused = responses[`${part}.refused`] ?? 0
-    return refused > many ? [`${part} refuses ${Math.round(100 * refused)} % of its calls.`] : []
+    return refused > many ? [`${part} rejects ${Math.round(100 * refused)} % of its calls.`] : []
   })
 }

@@ -9,7 +9,7 @@ interface SearchOptions {
 
 /** Doublings, or halvings, from the value to begin with. */
 const farthest = 40
-/** So many of them in a row that change nothing of an objective that fails: more of them will not either. */
+/** Number of consecutive steps without effect on a failing objective after which the search gives up. */
 const mostInVain = 3
 
 /** What a run has shown at the value that was tried. */

@@ -18,18 +18,18 @@ export const chartRules: readonly LintRule[] = [
   {
     code: 'many-curves',
     severity: 'warning',
-    why: 'Readers cannot follow more than six curves, nor tell their colours and dashes apart.',
+    why: 'A chart with more than six curves is hard to read: colours and dash patterns become indistinguishable.',
     find: inEachChart((chart, report, study) => {
       // Several metrics with "by" have a panel each.
       const { length: curves } = chart.by === undefined ? yMetrics(chart) : keptLevels(study, chart, chart.by)
       if (curves > mostCurves)
-        report([], `Chart "${chart.id}" has ${curves} curves; use "where" or "facet" to show ${mostCurves} at most.`)
+        report([], `Chart "${chart.id}" has ${curves} curves; use "where" or "facet" to show at most ${mostCurves}.`)
     }),
   },
   {
     code: 'bar-without-zero',
     severity: 'error',
-    why: 'The length of a bar is read as its value; without a zero to grow from it shows any ratio one likes.',
+    why: 'Bar length is read as the value, so bars on an axis without zero distort ratios.',
     find: inEachChart(({ id, kind, yScale }, report) => {
       const text = `Chart "${id}" draws bars on a logarithmic axis, which has no zero; use kind line or a linear axis.`
       if (kind === 'bar' && yScale === 'log') report(['yScale'], text)
@@ -38,21 +38,21 @@ export const chartRules: readonly LintRule[] = [
   {
     code: 'hidden-interval',
     severity: 'warning',
-    why: 'A curve without its interval does not show which differences are chance.',
+    why: 'Without confidence intervals, a chart does not show which differences are just noise.',
     find: inEachChart(({ id, band }, report) => {
-      if (band === 'none') report(['band'], `Chart "${id}" hides the intervals; leave out "band: none".`)
+      if (band === 'none') report(['band'], `Chart "${id}" hides the confidence intervals; remove "band: none".`)
     }),
   },
   {
     code: 'uneven-bars',
     severity: 'warning',
-    why: 'Bars stand at equal distances; values that do not look as if they did.',
+    why: 'Bars are drawn evenly spaced, which misrepresents unevenly spaced x values.',
     find: inEachChart((chart, report, study) => {
       const levels = keptLevels(study, chart, chart.x)
       if (chart.kind !== 'bar' || levels.length < 3 || !levels.every((level) => typeof level === 'number')) return
       const steps = levels.slice(1).map((level, k) => level - levels[k]!)
       const even = steps.every((step) => Math.abs(step - steps[0]!) <= 1e-9 * Math.abs(steps[0]!))
-      const text = `The levels of "${chart.x}" are not evenly spaced, and the bars of chart "${chart.id}" would be; use kind line.`
+      const text = `The levels of "${chart.x}" are not evenly spaced, but the bars of chart "${chart.id}" are; use kind line.`
       if (!even) report(['x'], text)
     }),
   },

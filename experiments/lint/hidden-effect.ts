@@ -26,7 +26,7 @@ interface Along {
 export const hiddenEffect: LintRule = {
   code: 'hidden-effect',
   severity: 'warning',
-  why: 'Intervals wider than what a factor changes leave open whether it changes anything.',
+  why: 'If the confidence intervals are wider than the effect of a factor, the study cannot show whether there is one.',
   find({ study, results }, report) {
     if (results === undefined) return
     // What more replications would narrow there is an interval around a wrong value.
@@ -43,8 +43,8 @@ export const hiddenEffect: LintRule = {
       const { metric, unit, halfWidth, range, needed } = worst.reduce((a, b) => (b.needed > a.needed ? b : a))
       const written = (value: number): string => roundedQuantity(value, unit, 2)
       const others = new Set(worst.map((one) => one.metric)).size - 1
-      const and = others === 0 ? '' : `, and so for ${others} other ${others === 1 ? 'metric' : 'metrics'}`
-      const text = `What "${name}" does to ${metric} is hidden by chance: the intervals are ± ${written(halfWidth)}, the means ${written(range)} apart${and}. It takes about ${Number(needed.toPrecision(2))} replications, or runs that are longer in proportion. "meanwhile contrast ${results.folder} --factor ${name}" may show it already: it compares runs with the same random numbers.`
+      const and = others === 0 ? '' : `, and likewise for ${others} other ${others === 1 ? 'metric' : 'metrics'}`
+      const text = `The effect of "${name}" on ${metric} is hidden by noise: the intervals are ± ${written(halfWidth)}, the means ${written(range)} apart${and}. Use about ${Number(needed.toPrecision(2))} replications, or proportionally longer runs. "meanwhile contrast ${results.folder} --factor ${name}" may already show it, using common random numbers.`
       report(['vary', name], text)
     }
   },

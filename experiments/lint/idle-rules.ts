@@ -13,23 +13,23 @@ const found =
       if (codeOf(idle) === code) report(pathOf(study, idle.name), idle.text)
   }
 
-/** What a run sets in vain, but for what its study accepts. */
+/** Warnings about settings of a run that have no effect, except those that its study accepts. */
 export function idleInRun({ model, values, accepted = [] }: SingleRunStudy): string[] {
   return idleSettings(model, [values]).flatMap((idle) => (accepted.includes(codeOf(idle)) ? [] : [idle.text]))
 }
 
-/** What a study sets in vain. */
+/** Rules about settings that have no effect. */
 export const idleRules: readonly LintRule[] = [
   {
     code: 'one-key',
     severity: 'warning',
-    why: 'How much a cache saves, and how work is spread by key, depends on how many things are asked for, and how often each.',
+    why: 'Cache hit ratios and sharding depend on the number of keys and their popularity; here all requests use one key.',
     find: found('one-key'),
   },
   {
     code: 'no-effect',
     severity: 'warning',
-    why: 'Whoever reads a setting takes it for a part of what was simulated.',
+    why: 'A parameter that is set but has no effect misleads readers about what was simulated.',
     find: found('no-effect'),
   },
 ]

@@ -59,8 +59,8 @@ export function lintStudy(study: Study, resultsFolder: string): Finding[] {
   const codes = lintRules.map(({ code }) => code)
   for (const code of Object.keys(accept)) {
     if (codes.includes(code)) continue
-    const text = `"accept" names the rule "${code}", which there is not.${didYouMean(code, codes)} Rules: ${codes.join(', ')}.`
-    const why = 'A reason that silences nothing misleads its reader.'
+    const text = `"accept" names an unknown rule, "${code}".${didYouMean(code, codes)} Rules: ${codes.join(', ')}.`
+    const why = 'An "accept" entry for a rule that does not exist suppresses nothing.'
     findings.push(finding(study, { code: 'unknown-rule', severity: 'error', why }, ['accept', code], text))
   }
   return findings.sort((a, b) => a.line - b.line || a.column - b.column)

@@ -32,14 +32,14 @@ function textOf(name: string, pattern: ArrivalPattern, horizon: number): string 
   const rate = (perSecond: number): string => roundedQuantity(perSecond, '1/s')
   const { end, saidUntil = Infinity, rates, isDrawn = false } = pattern
   if (end < (1 - restOfRun) * horizon)
-    return `The log of ${name} ends at ${time(end)} and nobody comes after, but the run lasts until ${time(horizon)}: shorten its horizon.`
+    return `The log of ${name} ends at ${time(end)} and arrivals stop, but the run lasts until ${time(horizon)}: shorten the horizon.`
   if (saidUntil < horizon) {
-    const after = rates.period < Infinity ? 'begins again' : 'stays at its last rate'
-    return `${name} is given for ${time(saidUntil)} and ${after} then, as the run lasts until ${time(horizon)}: write "repeat" or "hold" at its end, or shorten the horizon.`
+    const after = rates.period < Infinity ? 'repeats' : 'stays at its last rate'
+    return `${name} is defined for ${time(saidUntil)} and then ${after}, because the run lasts until ${time(horizon)}: add "repeat" or "hold" at its end, or shorten the horizon.`
   }
   const [whole, seen] = [pattern.peak(), pattern.peak(horizon)]
   if (isDrawn || whole.rate <= seen.rate) return undefined
-  return `The run ends at ${time(horizon)}, before ${name} is highest: ${rate(whole.rate)} come from ${time(whole.from)} on, and ${rate(seen.rate)} at most until the end. Give it a longer horizon.`
+  return `The run ends at ${time(horizon)}, before ${name} peaks: the rate is ${rate(whole.rate)} from ${time(whole.from)}, but at most ${rate(seen.rate)} during the run. Use a longer horizon.`
 }
 
 /** What a run does not show of its load, or adds to it, but for what its study accepts. */
@@ -50,7 +50,7 @@ export function loadLengthInRun({ model, values, description, accepted = [] }: S
 export const loadLength: LintRule = {
   code,
   severity: 'warning',
-  why: 'Results are those of the load within the run, whatever else its file or its study says.',
+  why: 'If the run is shorter or longer than its load profile or log, the results do not reflect the intended load.',
   find({ study }, report) {
     const all = study.points.flatMap((point) => found(study.model, point, study.description.horizon))
     for (const [name, [first]] of groupBy(all, (one) => one.name)) report(pathOf(study, name), first!.text)

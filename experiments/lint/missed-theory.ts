@@ -28,13 +28,13 @@ export function missedTheory(summary: readonly SummaryRow[]): SummaryRow[] {
 export const missedTheoryRule: LintRule = {
   code: 'missed-theory',
   severity: 'warning',
-  why: 'A run that is too short ends before the system has settled: its mean is off, and more replications only narrow the interval around it.',
+  why: 'A mean far from the closed-form value suggests that the run ends before steady state; more replications do not remove this bias.',
   find({ study, results }, report) {
     const rows = missedTheory(results?.summary ?? [])
     const points = new Set(rows.map(({ point }) => point)).size
     const metrics = fewOf([...new Set(rows.map(({ metric }) => metric))])
     const where = points === 1 ? '1 point' : `${points} points`
-    const text = `The closed form lies outside the interval at ${where}: the runs are too short for ${metrics}. Make the horizon longer, unless the form is an approximation.`
+    const text = `The closed form lies outside the interval at ${where}: the runs are too short for ${metrics}. Use a longer horizon, unless the formula is an approximation.`
     if (points > 0) report(runPath(study, 'horizon'), text)
   },
 }

@@ -7,11 +7,11 @@ import { fewOf, type LintRule } from './rule.ts'
 export const factorWithoutEffect: LintRule = {
   code: 'factor-without-effect',
   severity: 'warning',
-  why: 'A factor that changes no metric at all is most likely not read by the model, or not under these settings.',
+  why: 'A varied parameter that changes no metric is probably ignored by the model, at least with these settings.',
   find({ study, results }, report) {
     const rows = results?.summary.filter(({ method, estimate }) => method !== 'theory' && !Number.isNaN(estimate)) ?? []
     for (const { name, levels } of study.description.factors) {
-      const text = `All estimates are the same to the last digit at every level of "${name}"; fix it, or see what else is the limit.`
+      const text = `All estimates are identical at every level of "${name}"; move it to "fix", or look for another bottleneck.`
       if (levels.length > 1 && hasNoEffect(name, rows)) report(['vary', name], text)
     }
   },
@@ -23,7 +23,7 @@ const enough = 0.99
 export const latencyOfFew: LintRule = {
   code: 'latency-of-few',
   severity: 'warning',
-  why: 'The latency of clients is that of requests that succeed: where many fail it can fall while all gets worse.',
+  why: 'Client latency counts only successful requests, so it can improve when many requests fail.',
   find({ results }, report) {
     const rows = results?.summary.filter(({ method }) => method !== 'theory') ?? []
     const few = new Set(
@@ -37,7 +37,7 @@ export const latencyOfFew: LintRule = {
     )
     for (const [metric, { length: points }] of groupBy(misleading, (row) => row.metric)) {
       const client = metric.slice(0, metric.lastIndexOf('.'))
-      const text = `At ${many(points, 'design point')} fewer than 99 % of the requests succeed, and ${metric} is of these alone; show ${client}.success beside it.`
+      const text = `At ${many(points, 'design point')} fewer than 99 % of the requests succeed, and ${metric} covers only those; show ${client}.success beside it.`
       report(['measure'], text)
     }
   },
@@ -49,13 +49,13 @@ const harmful = 0.8
 export const harmfulReduction: LintRule = {
   code: 'harmful-reduction',
   severity: 'warning',
-  why: 'Antithetic pairs help where a metric rises or falls with what is drawn, control variates where it follows them; elsewhere they widen the intervals.',
+  why: 'Antithetic pairs and control variates widen the confidence intervals unless the metric is monotone in, or correlated with, the random inputs.',
   find({ study, results }, report) {
     const { pairs, control } = study.description
     if (results === undefined || (pairs ?? control) === undefined) return
     const key = pairs === undefined ? 'control' : 'pairs'
     const worse = [...gainsOf(results.summary)].filter(([, gain]) => gain < harmful).map(([metric]) => metric)
-    const text = `"${key}" widens the intervals of ${fewOf(worse)}; leave it out if they matter.`
+    const text = `"${key}" widens the intervals of ${fewOf(worse)}; remove it if these metrics matter.`
     if (worse.length > 0) report(['run', key], text)
   },
 }
@@ -65,7 +65,7 @@ export const resultRules: readonly LintRule[] = [
   {
     code: 'failed-runs',
     severity: 'error',
-    why: 'Points whose runs failed are estimated from the runs that did not, which are not a fair sample.',
+    why: 'Estimates that omit failed runs are biased, because the remaining runs are not a random sample.',
     find({ results }, report) {
       const failed = results?.runs.filter(({ stop }) => stop === 'error') ?? []
       const text = `${failed.length} of ${results?.runs.length} runs failed (${results?.folder}/manifest.json says why); sweep again.`
@@ -75,14 +75,14 @@ export const resultRules: readonly LintRule[] = [
   {
     code: 'equal-replications',
     severity: 'error',
-    why: 'Replications with one trajectory are one run counted twice: the seed is not used, and the interval is too narrow.',
+    why: 'Identical replications mean that the model ignores the seed, so the confidence interval is too narrow.',
     find({ results }, report) {
       const seen = new Map<string, number>()
       for (const { point, fingerprint, replication } of results?.runs ?? []) {
         if (fingerprint === '') continue
         const key = `${point} ${fingerprint}`
         const first = seen.get(key)
-        const text = `Replications ${first} and ${replication} of point ${point} ran alike; does the model draw from sim.stream?`
+        const text = `Replications ${first} and ${replication} of point ${point} are identical; does the model draw from sim.stream?`
         if (first !== undefined) return report([], text)
         seen.set(key, replication)
       }
@@ -94,11 +94,11 @@ export const resultRules: readonly LintRule[] = [
   {
     code: 'short-run',
     severity: 'warning',
-    why: 'The warm-up reached the end of the part it may cut: the run is too short to tell where the start is over.',
+    why: 'The detected warm-up reached its allowed maximum: the run is too short to show when steady state begins.',
     find({ study, results }, report) {
       const points = new Set(results?.summary.filter(({ flags }) => flags.includes('SHORT')).map(({ point }) => point))
       const path = study.content.run?.horizon === undefined ? [] : ['run', 'horizon']
-      const text = `At ${many(points.size, 'design point')} the warm-up did not end in time (SHORT): ${fewOf([...points])}. Make the horizon longer.`
+      const text = `At ${many(points.size, 'design point')} the warm-up did not end in time (SHORT): ${fewOf([...points])}. Use a longer horizon.`
       if (points.size > 0) report(path, text)
     },
   },

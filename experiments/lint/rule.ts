@@ -7,7 +7,7 @@ import { resolveParameters } from '../../models/contract/resolve.ts'
 import type { OverloadedPart } from '../sweep/overloaded-parts.ts'
 import type { Study } from '../study/study.ts'
 
-/** `error`: the numbers of the study would mislead; `warning`: they could be better, or read wrongly. */
+/** `error`: the study's numbers would mislead; `warning`: they could be better, or be misread. */
 export type Severity = 'error' | 'warning'
 
 /** What an earlier sweep of the study left in its results folder. */

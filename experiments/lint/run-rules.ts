@@ -20,40 +20,40 @@ export const runRules: readonly LintRule[] = [
   {
     code: 'single-replication',
     severity: 'error',
-    why: 'One seed is one sample: nothing tells how far the next would be from it.',
+    why: 'A single replication gives no confidence interval, so the random error of the result is unknown.',
     find({ study }, report) {
       if (study.rules.replications.max === 1)
-        report(runPath(study, 'replications'), 'There is one replication, hence no interval; take 5 or more.')
+        report(runPath(study, 'replications'), 'One replication gives no confidence interval; use at least 5.')
     },
   },
   {
     code: 'few-replications',
     severity: 'warning',
-    why: 'An interval from so few replications is itself mostly chance.',
+    why: 'A confidence interval from very few replications is unreliable.',
     find({ study }, report) {
       const { max, min, until } = study.rules.replications
       if (max === 1) return
       const path = runPath(study, 'replications')
       if (Object.keys(until).length > 0) {
-        const text = `Precision may stop the runs after ${min} replications; a spread estimated from fewer than 10 stops too early.`
+        const text = `The stopping rule may end after ${min} replications; with fewer than 10, the variance estimate often stops it too early.`
         if (min < 10) report(path, text)
-      } else if (min < fewest) report(path, `There are ${min} replications; take ${fewest} or more, 10 by habit.`)
+      } else if (min < fewest) report(path, `There are ${min} replications; use at least ${fewest} (10 is usual).`)
     },
   },
   {
     code: 'chart-without-interval',
     severity: 'error',
-    why: 'A curve without intervals does not show which differences are chance.',
+    why: 'With too few replications, a chart has no confidence intervals to separate real differences from noise.',
     find: inEachChart(({ id }, report, { rules }) => {
       const { max } = rules.replications
-      const text = `Chart "${id}" can show no interval with ${max} replications; take ${fewestForInterval} at the very least.`
+      const text = `Chart "${id}" cannot show intervals with ${max} replications; use at least ${fewestForInterval}.`
       if (max > 1 && max < fewestForInterval) report([], text)
     }),
   },
   {
     code: 'long-warm-up',
     severity: 'warning',
-    why: 'A long warm-up is paid in every replication and leaves little to measure.',
+    why: 'A warm-up that takes up much of the run costs time in every replication and leaves little to measure.',
     find({ study }, report) {
       const { warmUp, horizon } = study.description
       const { warmUp: rule } = study.rules
@@ -61,7 +61,7 @@ export const runRules: readonly LintRule[] = [
       if (!(share > longestWarmUp)) return
       const text =
         rule.rule === 'mser-5'
-          ? `MSER-5 may cut ${percent(share, 3)} of the horizon; beyond ${percent(longestWarmUp, 3)} the run is too short.`
+          ? `MSER-5 may discard ${percent(share, 3)} of the horizon; beyond ${percent(longestWarmUp, 3)} the run is too short.`
           : `The warm-up of ${time(warmUp)} is ${percent(share, 3)} of the horizon; make the horizon ${time(Math.ceil(warmUp / longestWarmUp))} or longer.`
       report(runPath(study, 'warmUp'), text)
     },
@@ -69,32 +69,32 @@ export const runRules: readonly LintRule[] = [
   {
     code: 'no-warm-up',
     severity: 'warning',
-    why: 'A run that begins empty is measured while it still fills up: means come out too low.',
+    why: 'Without a warm-up, the statistics include the start when queues are still empty, which biases the means low.',
     find({ study }, report) {
       const { warmUp, horizon } = study.description
       const usual = study.model.run.warmUp ?? 0
       if (warmUp > 0 || usual === 0 || horizon === Infinity || study.rules.warmUp.rule !== 'fixed') return
-      report(runPath(study, 'warmUp'), `The warm-up is 0; the model's own is ${time(usual)}. Give one, or "mser-5".`)
+      report(runPath(study, 'warmUp'), `The warm-up is 0; the model's default is ${time(usual)}. Set one, or "mser-5".`)
     },
   },
   {
     code: 'short-horizon',
     severity: 'warning',
-    why: 'A few customers are a small and strongly dependent sample.',
+    why: 'A run that measures only a few customers gives a small, strongly correlated sample.',
     find({ study }, report) {
       const counted = study.points.map((point) => ({ point, count: expectedCustomers(study, point) ?? Infinity }))
       const short = counted.filter(({ count }) => count < fewestCustomers)
       if (short.length === 0) return
       const least = short.reduce((a, b) => (b.count < a.count ? b : a))
       const window = Number.isFinite(measuredTime(study)) ? ` in ${time(measuredTime(study))}` : ''
-      const text = `A run measures about ${Math.round(least.count)} customers${window} at ${pointText(study, least.point)}; make it ${fewestCustomers} or more.`
+      const text = `A run measures about ${Math.round(least.count)} customers${window} at ${pointText(study, least.point)}; lengthen it to measure at least ${fewestCustomers}.`
       report(runPath(study, 'horizon'), text)
     },
   },
   {
     code: 'few-tail-samples',
     severity: 'error',
-    why: 'A quantile needs observations beyond it: p99 from 500 customers is the fifth-largest of them, p99.9 is a guess.',
+    why: 'A percentile needs enough samples in the tail: the p99 of 500 samples is just the fifth-largest, and p99.9 is a guess.',
     find({ study }, report) {
       const counts = study.points.map((point) => expectedCustomers(study, point)).filter((count) => count !== undefined)
       if (counts.length === 0) return
@@ -107,8 +107,8 @@ export const runRules: readonly LintRule[] = [
         const count = pooled === undefined ? inRun : inRun * runs
         if (count >= needed) continue
         const at = study.content.measure?.indexOf(name) ?? -1
-        const where = pooled === undefined ? 'a run' : `in ${runs} runs`
-        const text = `"${name}" rests on about ${Math.round(count)} customers ${where}; to have ${beyondQuantile} beyond the quantile takes ${needed}, and more where neighbours are alike. Make the horizon longer.`
+        const where = pooled === undefined ? 'per run' : `in ${runs} runs`
+        const text = `"${name}" is based on about ${Math.round(count)} customers ${where}; ${needed} are needed to have ${beyondQuantile} beyond the quantile, more if they are correlated. Use a longer horizon.`
         report(at >= 0 ? ['measure', at] : runPath(study, 'horizon'), text)
       }
     },
@@ -116,7 +116,7 @@ export const runRules: readonly LintRule[] = [
   {
     code: 'unstable-point',
     severity: 'error',
-    why: 'Where more work arrives than can be done, a steady-state mean does not exist: the number only tells how long the run was.',
+    why: 'When the load reaches or exceeds capacity there is no steady state, so the mean only reflects the length of the run.',
     find({ study, results }, report) {
       const flagged = new Set(
         results?.summary.filter(({ flags }) => flags.includes('UNSTABLE')).map(({ point }) => point),
@@ -136,18 +136,18 @@ export const runRules: readonly LintRule[] = [
       const found = byTheory.length > 0 ? byTheory : byResults
       if (found.length === 0) return
       const verb = found.length === 1 ? 'point is' : 'points are'
-      const text = `${found.length} design ${verb} unstable: ${fewOf(found)}. Leave them out with "where".`
+      const text = `${found.length} design ${verb} unstable: ${fewOf(found)}. Exclude them with "where".`
       report(study.content.vary === undefined ? [] : ['vary'], text)
     },
   },
   {
     code: 'low-confidence',
     severity: 'warning',
-    why: 'Readers take an interval for one of 95 %; a narrower one looks more precise than it is.',
+    why: 'Readers assume 95 % confidence intervals; a lower level makes results look more precise than they are.',
     find({ study }, report) {
       const { confidence } = study.description
       if (confidence < 0.9)
-        report(runPath(study, 'confidence'), `Intervals are at ${percent(confidence, 3)}; 95 % is the custom.`)
+        report(runPath(study, 'confidence'), `Intervals are at ${percent(confidence, 3)}; 95 % is usual.`)
     },
   },
 ]

@@ -29,7 +29,7 @@ export const overloadedPart: LintRule = {
     }
     for (const { part, points, text, causes } of results?.overloaded ?? [])
       if (!causes.every((cause) => known.has(cause)))
-        report(pathOf(study, part), `${text} (So at ${points} of ${study.points.length} design points.)`)
+        report(pathOf(study, part), `${text} (Seen at ${points} of ${study.points.length} design points.)`)
   },
 }
 

@@ -13,7 +13,7 @@ import { importModule } from './register-model.ts'
  */
 export async function loadPart(file: string, read?: FilesRead): Promise<PartKind> {
   const shown = relative(process.cwd(), file)
-  if (!existsSync(file)) throw new Error(`There is no file "${shown}" with a part.`)
+  if (!existsSync(file)) throw new Error(`There is no part file "${shown}".`)
   const text = await compileModule(file, { read })
   const kind = (await importModule(shown, text))['default'] as Partial<PartKind> | undefined
   if (typeof kind?.name === 'string' && typeof kind.make === 'function') return kind as PartKind

@@ -78,7 +78,7 @@ async function knowFile(file: string, read: FilesRead): Promise<KnownModel> {
   if (typeof name !== 'string' || !('build' in (model as object)))
     throw new Error(`${shown}: expected a default export, "export default defineModel({ ... })".`)
   if (isBundled(name))
-    throw new Error(`${shown} calls its model "${name}", which is one of Meanwhile's: give yours a name of its own.`)
+    throw new Error(`${shown} names its model "${name}", which is the name of a bundled model: choose another name.`)
   return {
     model: { ...(model as Model), program: programValue(name, text) },
     file,
@@ -100,7 +100,7 @@ export async function importModule(shown: string, text: string): Promise<Readonl
   } catch (error) {
     const readsFiles = /\bimport\.meta\b|\b__(dir|file)name\b/.test(text)
     const hint = readsFiles
-      ? '. A model has no place on disk, for it travels: import its files (.json, .csv, .txt)'
+      ? '. Models are bundled and cannot read files from disk: import data (.json, .csv, .txt) instead'
       : ''
     throw new Error(`${shown} cannot be loaded: ${(error as Error).message}${hint}`, { cause: error })
   }

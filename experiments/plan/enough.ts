@@ -45,10 +45,10 @@ export async function tryOut(question: Question, sizes: Sizes, window: Window): 
   return tried
 }
 
-/** So many times its places, or the load that is planned for, leave a part idle. */
+/** Factor on a part's capacity, or on the planned load, that leaves the part idle. */
 const ample = 16
 
-/** Sizes with which nobody waits: what is missed with these no size will reach. */
+/** Sizes that avoid all queueing: no size meets an objective that these miss. */
 export function ampleSizes({ scenario: { values, load }, sizes }: Question): Sizes {
   const factor = ample * Math.max(1, load.by)
   return Object.fromEntries(
@@ -87,7 +87,7 @@ export async function findEnough(question: Question): Promise<Tried | undefined>
   return confirmed && (await shrink(question, confirmed, found.sizes, question.whole))
 }
 
-/** Parts that cannot bear the load that is planned for, by the traffic equations. */
+/** Parts that the planned load overloads, by the traffic equations. */
 function overloadsOf({ scenario: { study, values, load } }: Question): readonly Overload[] {
   return study.model.overloads!(resolveParameters(study.model, values).resolved, load.until)
 }

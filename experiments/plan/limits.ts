@@ -3,7 +3,7 @@ import { timesPattern } from '../../models/contract/arrival-pattern.ts'
 import type { Scenario, Values } from './scenario.ts'
 import type { PartLimit } from './plan-answer.ts'
 
-/** So many times the load that is planned for fills every part that is worth telling of. */
+/** Highest multiple of the planned load at which a saturating part is reported. */
 const most = 100
 
 /**

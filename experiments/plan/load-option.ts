@@ -1,10 +1,10 @@
 import { parseQuantity } from '../../models/contract/quantity.ts'
 import { ValueProblem } from '../../models/contract/value-problem.ts'
 
-/** A load that is planned for: so many times the usual one, or so many requests per second of all clients together. */
+/** A planned load: a multiple of the usual one, or the total requests per second of all clients. */
 export type AskedLoad = { readonly by: number } | { readonly rate: number }
 
-const expected = 'so many times the usual load, such as 3x, more of it, such as +50%, or a rate, such as 2700rps'
+const expected = 'a multiple of the usual load, such as 3x, an increase, such as +50%, or a rate, such as 2700rps'
 
 /**
  * Reads a load: `3x`, `300%`, `+50%`, `2700rps`.
@@ -39,5 +39,5 @@ function rateOf(text: string): number {
 export function readLasting(text: string): number {
   const seconds = parseQuantity(text, 's')
   if (seconds > 0 && seconds < Infinity) return seconds
-  throw new ValueProblem(text, 'a time above 0, such as 10min; a load without one stays')
+  throw new ValueProblem(text, 'a time above 0, such as 10min; omit it for a permanent load')
 }

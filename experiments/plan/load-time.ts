@@ -22,7 +22,7 @@ interface Given {
   readonly clients: readonly string[]
   /** When the runs of the study are measured, s. */
   readonly window: { readonly warmUp: number; readonly horizon: number }
-  /** Requests per second without any of it; undefined where they depend on the answers. */
+  /** Requests per second without the extra load; undefined for closed-loop clients. */
   readonly usualRate: number | undefined
 }
 
@@ -38,14 +38,14 @@ export function loadOfFaults(faults: readonly PartFault[], given: Given): Load {
     if (lasts === undefined)
       return { faults, ...timeOf(there, window), by: peakOf(there), ends: there.length > 0 && there.every(endsOnce) }
     if (there.length !== 1)
-      throw new Error(`--for says how long a load lasts, and the study has ${there.length} of them: give --load too.`)
+      throw new Error(`--for sets the duration of one load, but the study has ${there.length}: give --load too.`)
     const [one] = there as [PartFault]
     const at = one.at ?? 0
     const lasting = [...others, { ...one, for: lasts } as PartFault]
     return { faults: lasting, at, until: at + lasts, by: peakOf(there), ends: true }
   }
   if ('rate' in load && usualRate === undefined)
-    throw new Error('--load: clients who wait for answers have no rate of their own: give a factor, such as 3x.')
+    throw new Error('--load: closed-loop clients have no fixed rate: give a factor, such as 3x.')
   const by = 'by' in load ? load.by : load.rate / usualRate!
   const before = there.length === 0 ? undefined : timeOf(there, window)
   // A load without an end has begun before anything is measured.

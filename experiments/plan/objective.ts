@@ -10,7 +10,7 @@ export interface Verdict {
   /** It holds wherever in their intervals the metrics are. */
   readonly holds: boolean
   readonly figures: readonly Figure[]
-  /** What the first of most runs says of jobs that never have their turn; the figures leave these out. */
+  /** The warning about starved jobs, if most runs have one; the figures exclude those jobs. */
   readonly drowning?: string
 }
 
@@ -24,7 +24,7 @@ export function readObjective(text: string, model: Pick<Model, 'metrics'>): Expr
     const objective = parseExpression(text, names)
     if (objective.names.length === 0) throw new ExpressionProblem('it names no metric', 0)
     if (objective.yields === 'boolean') return objective
-    throw new ExpressionProblem('it is a number, and neither holds nor fails', 0)
+    throw new ExpressionProblem('it is a number, not true or false', 0)
   } catch (problem) {
     if (!(problem instanceof ExpressionProblem)) throw problem
     const share = names.find((name) => name.endsWith('.success'))
@@ -48,7 +48,7 @@ export function judge(
 ): Verdict {
   const failed = runs.find(({ stop, soFar }) => stop === 'error' && soFar === undefined)
   if (failed !== undefined) throw new Error(failed.error)
-  // A run that had to be ended has drowned: what it had found out by then is told, and is not enough.
+  // An aborted run was overloaded: its partial metrics are reported, and it fails the objective.
   const ended = runs.find(({ soFar }) => soFar !== undefined)
   const seen = runs.map((run) => ({ ...run, responses: run.soFar?.responses ?? run.responses }))
   const figures = objective.names.map((metric): Figure => {

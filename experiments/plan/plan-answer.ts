@@ -1,22 +1,22 @@
 import type { PlainValue } from '../../models/contract/parameter.ts'
 
-/** Values of sizes, by parameter. */
+/** Values of size parameters (servers, connections, copies), by name. */
 export type Sizes = Readonly<Record<string, number>>
 
-/** A part that is full from some load on, and how much that is. */
+/** A part and the load at which it saturates. */
 export interface PartLimit {
   readonly part: string
-  /** How many times the usual load fills it, if all others can do enough. */
+  /** Multiple of the usual load at which the part saturates, if no other part is the bottleneck. */
   readonly fullAt: number
-  /** Jobs per second that come to it under the usual load, and that it can do. */
+  /** Arrival rate under the usual load, and capacity, in jobs per second. */
   readonly comes: number
   readonly does: number
-  /** Mean time that a job keeps a place, s, and places over all copies. */
+  /** Mean time a job holds a server, s, and number of servers over all copies. */
   readonly held: number
   readonly places: number
 }
 
-/** What a metric of the objective was, with the ends of its interval. */
+/** Estimate of a metric in the objective, with its confidence interval. */
 export interface Figure {
   readonly metric: string
   readonly unit: string
@@ -26,20 +26,20 @@ export interface Figure {
   readonly high: number
 }
 
-/** When runs are measured, s. */
+/** The measurement window of a run, s. */
 export interface Window {
   readonly warmUp: number
   readonly horizon: number
 }
 
-/** What came of some sizes. */
+/** The result of simulating one set of sizes. */
 export interface SizesAnswer {
-  /** Those that are not as they are now, by parameter. */
+  /** The sizes that differ from the current ones, by parameter. */
   readonly sizes: Sizes
-  /** What they cost more: by price, or in added places. */
+  /** Additional cost: by price, or as added capacity. */
   readonly cost: number
   readonly holds: boolean
-  /** By name, each with the ends of its interval. */
+  /** Estimates with confidence intervals, by metric. */
   readonly metrics: Readonly<Record<string, Omit<Figure, 'metric'>>>
   /** When the metrics were measured, s. */
   readonly measured: Window
@@ -49,22 +49,22 @@ export interface SizesAnswer {
 export interface PlanAnswer {
   /** The objective. */
   readonly until: string
-  /** How many times the usual load comes, from when until when, s. */
+  /** The load as a multiple of the usual one, with its start and end, s. */
   readonly load: { readonly by: number; readonly from: number; readonly until: number }
-  /** The parts in the order in which a growing load fills them, as far as the traffic equations tell. */
+  /** The parts in the order in which a growing load saturates them, according to the traffic equations. */
   readonly limits: readonly PartLimit[]
-  /** Parts that keep the system as it is from meeting the objective. */
+  /** Bottlenecks that keep the current system from meeting the objective. */
   readonly full: readonly string[]
   readonly now: SizesAnswer
   /** Sizes that meet the objective, the cheapest first; empty where none do. */
   readonly enough: readonly SizesAnswer[]
-  /** The dearest that were tried and do not. */
+  /** The most expensive sizes tried that miss the objective. */
   readonly tooFew?: SizesAnswer
-  /** What comes of sizes with which nobody waits; present where the system as it is does not meet the objective. */
+  /** The result with enough capacity to avoid all queueing; present if the current system misses the objective. */
   readonly ample?: SizesAnswer
-  /** The highest load that the cheapest sizes take, and the lowest that they do not, in times of the usual one; `none` where none was too much. */
+  /** Load multiples for the cheapest sizes: the highest sustained, and the lowest that failed (`none` if none did). */
   readonly margin?: { readonly holdsAt: number; readonly failsAt: number | 'none' }
-  /** How long the system as it is takes to recover after the load, s, with these settings of its retries. */
+  /** Recovery time of the current system after the load, s, for each retry configuration. */
   readonly retries: readonly {
     readonly set: Readonly<Record<string, PlainValue>>
     readonly recovers: number | 'never'

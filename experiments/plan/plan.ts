@@ -77,16 +77,16 @@ export async function plan(file: string, options: PlanOptions): Promise<Plan> {
   const answer = await answerTo(question, options)
   const retriesUnder = inTimeOf(requestsToRetry)
   const isAfter = load.ends && !answer.now.verdict.holds
-  if (isAfter) options.onStep?.('What comes after the load')
+  if (isAfter) options.onStep?.('Simulating recovery after the load')
   const retries = isAfter ? await compareRetries(scenario, trials, retriesUnder) : []
   const found = { scenario, objective, sizes, limits, ...answer, retries, retriesUnder }
   if (options.draws !== true) return { ...found, runs: trials.runs }
-  options.onStep?.('The course of it')
+  options.onStep?.('Simulating the time series for the chart')
   try {
     const chart = await drawStory(found, trials)
     return { ...found, chart, runs: trials.runs }
   } catch (problem) {
-    // A system that drowns may take more memory than there is before the load is over: the answer holds without a picture.
+    // An overloaded system may run out of memory before the load ends: the answer is valid without a chart.
     if (!(problem instanceof NoSeries)) throw problem
     return { ...found, noChart: problem.message, runs: trials.runs }
   }
@@ -97,25 +97,25 @@ type Answer = Pick<Plan, 'now' | 'full' | 'ample' | 'refuses' | 'failsByFaults' 
 /** Which sizes are enough, and for how much load. */
 async function answerTo(question: Question, { onStep = () => {} }: PlanOptions): Promise<Answer> {
   const { short, whole } = question
-  onStep('The system as it is')
+  onStep('Simulating the current sizes')
   let now = await tryOut(question, {}, short)
   if (now.verdict.holds) now = await tryOut(question, {}, whole)
   if (now.verdict.holds) {
-    onStep('How much load it takes')
+    onStep('Finding the highest sustainable load')
     return { now, full: [], enough: [now], margin: await marginOf(question, now) }
   }
   const full = await fullParts(question, {}, now.window)
-  onStep('Whether any size is enough')
+  onStep('Checking whether any size is enough')
   const ample = await tryOut(question, ampleSizes(question), short)
   if (!ample.verdict.holds) {
     const refuses = await refusals(question, ample)
     return { now, full, ample, refuses, failsByFaults: await holdsWithoutFaults(question, ample), enough: [] }
   }
-  onStep('Which sizes are enough')
+  onStep('Searching for sufficient sizes')
   const cheapest = await findEnough(question)
   if (cheapest === undefined) return { now, full, ample, enough: [] }
   const enough = [cheapest, ...(await otherWays(question, cheapest))]
-  onStep('How much more load they take')
+  onStep('Measuring their headroom')
   const margin = await marginOf(question, cheapest)
   const tooFew = question.tried
     .filter(({ cost, verdict }) => !verdict.holds && cost > 0 && cost < cheapest.cost)

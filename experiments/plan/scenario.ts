@@ -50,14 +50,13 @@ export async function scenarioOf(file: string, options: ScenarioOptions): Promis
   const { content } = given
   if (content.system === undefined)
     throw new Error(
-      `A plan needs a system of parts, and ${file} has the model ${given.model.name}. How much load a model takes is told by: meanwhile limit ${given.model.name} --vary PARAMETER --until CONDITION`,
+      `A plan needs a system of parts, but ${file} uses the model ${given.model.name}. To find a model's highest load: meanwhile limit ${given.model.name} --vary PARAMETER --until CONDITION`,
     )
   const library = onDisk(dirname(given.file), read)
   const { kinds } = await library.systems!(ownParts(content.system))
   const { parts } = given.model.system!
   const clients = Object.keys(parts).filter((name) => kinds.get(parts[name]!.part)!.suffers?.includes('load'))
-  if (clients.length === 0)
-    throw new Error(`${file}: no part of the system is one of clients, whose load could change.`)
+  if (clients.length === 0) throw new Error(`${file}: the system has no client part whose load could change.`)
   const { horizon, seed: usualSeed, confidence } = content.run ?? {}
   const run = Object.fromEntries(
     Object.entries({ horizon, seed: seed ?? usualSeed, confidence }).filter(([, value]) => value !== undefined),
@@ -88,7 +87,7 @@ function changed(source: StudySource, content: unknown): StudySource {
   }
 }
 
-/** Requests per second of all clients together, where all of them have a rate; undefined where some wait for answers. */
+/** Total request rate of all clients; undefined if some are closed-loop. */
 export function rateOf({ model }: Study, kinds: ReadonlyMap<string, PartKind>, values: Values): number | undefined {
   const { resolved } = resolveParameters(model, values)
   const { parts } = model.system!

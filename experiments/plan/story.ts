@@ -104,8 +104,8 @@ export function studyOfPlan(plan: Shown): Record<string, unknown> {
     measure: [...measured],
     charts: [successChart(plan)],
     accept: {
-      'overloaded-part': 'the sizes that are too small are there to be compared',
-      'long-warm-up': 'what comes before the load is not measured',
+      'overloaded-part': 'the undersized configuration is included for comparison',
+      'long-warm-up': 'the time before the load is not measured',
     },
   }
 }

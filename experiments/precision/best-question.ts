@@ -25,22 +25,21 @@ export interface BestWords {
 export function bestSearch(study: Study, { metric: name, within, extreme, confidence, atMost }: BestWords): BestSearch {
   const { description, model, points } = study
   if (points.length < 2)
-    throw new Error(`${study.file} has one design point, so that there is none to choose: name levels under "vary".`)
+    throw new Error(`${study.file} has only one design point: add levels under "vary" to choose from.`)
   const metric = description.metrics.find((one) => one.name === name)
   if (metric === undefined) {
     const names = description.metrics.map((one) => one.name)
     const reason = Object.hasOwn(model.metrics, name)
-      ? 'it is not under "measure" of the study.'
+      ? 'it is not in the study\'s "measure" list.'
       : `there is no such metric.${didYouMean(name, names)}`
     throw new Error(`--metric ${name}: ${reason} The study measures ${names.join(', ')}.`)
   }
-  if (metric.proportion === true)
-    throw new Error(`--metric ${name}: it is the share of the runs in which something happens; best compares means.`)
+  if (metric.proportion === true) throw new Error(`--metric ${name}: it is a proportion of runs; best compares means.`)
   const best = extreme ?? model.metrics[name]!.best ?? (metric.unit === 's' ? 'smallest' : undefined)
   if (best === undefined)
     throw new Error(`--metric ${name}: the model does not say which value is best; add --smallest or --largest.`)
   if (atMost < firstOfBest)
-    throw new Error(`--at-most ${atMost}: expected at least ${firstOfBest}, from which the spread is learnt.`)
+    throw new Error(`--at-most ${atMost}: expected at least ${firstOfBest}, to estimate the variance.`)
   const forms = theoryValues(model, pointsOf({ description, points })).filter((one) => one.metric === name)
   return {
     metric,
@@ -62,7 +61,5 @@ function readZone(given: string, unit: string): PrecisionTarget {
     // Whatever is wrong with it, the message is the same.
   }
   if (value > 0 && value < (isShare ? 1 : Infinity)) return isShare ? { relative: value } : { absolute: value }
-  throw new Error(
-    `--within ${given}: expected a difference above 0 that does not matter, such as 5% of the best mean, or ${example}.`,
-  )
+  throw new Error(`--within ${given}: expected a tolerance above 0, such as 5% of the best mean, or ${example}.`)
 }

@@ -8,11 +8,10 @@ import { increment } from './until-precise.ts'
 const share = 0.1
 
 /**
- * Replications for as long as there is time, where they are needed most: first the fewest for every point, one
- * replication of each after the other, so that a short time gives a whole if rough picture; then rounds, each of which
- * adds five to that tenth of the points whose intervals are widest against what is asked for (where a study asks for
- * nothing, relative to the estimate). A round that has begun is finished: to break it off would keep the runs that
- * were quick, which are not a fair sample. It ends early when all points are good enough or have all they may.
+ * Spends a time budget: first the minimum replications, round-robin, so a short budget still covers every point; then
+ * rounds that add five to the tenth of the points with the widest intervals relative to their target (or estimate). A
+ * round is always finished, since stopping would favour quick runs and bias the sample. Ends early when all points meet
+ * their targets or their maximum.
  */
 export function whileThereIsTime(
   sampling: Sampling,

@@ -52,10 +52,7 @@ export function welchRows(starts: readonly ObservedStart[], horizon: number): (s
 export interface LongRunEstimate {
   readonly metric: string
   readonly unit: string
-  /**
-   * Undefined where an interval of the run had no observation of the metric, and for a quantile: the mean of the
-   * quantiles of batches is not the quantile.
-   */
+  /** Undefined if an interval had no observation, and for a quantile, which is not the mean of batch quantiles. */
   readonly run: LongRun | undefined
   /** End of the run that it is from, s. */
   readonly horizon: number

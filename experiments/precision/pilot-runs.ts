@@ -18,7 +18,7 @@ export function pilotSpecs(
 ): RunSpec[] {
   if (settings.horizon === Infinity) {
     throw new Error(
-      `Study "${settings.study}": the warm-up cannot be found in runs that end by themselves. Give a horizon, or a warm-up of 0.`,
+      `Study "${settings.study}": the warm-up cannot be detected in runs without a horizon. Give a horizon, or a warm-up of 0.`,
     )
   }
   // Independent of one another, also where the runs of the study are not.

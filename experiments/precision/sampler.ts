@@ -7,7 +7,7 @@ import { whileThereIsTime } from './budget.ts'
 import type { Allocation, Sampling } from './sampling.ts'
 import { untilPrecise } from './until-precise.ts'
 
-/** Decides from the records so far which runs are still wanted; a pure function of them, so that any executor and any resume gives the same runs. */
+/** Chooses the next runs as a pure function of the records so far, so every executor and resume gives the same. */
 export interface Sampler {
   /**
    * Runs of the present stage that have no record yet; none when the study is finished. The next stage is decided when
@@ -17,10 +17,7 @@ export interface Sampler {
   more(records: readonly RunRecord[]): readonly RunSpec[]
 }
 
-/**
- * The sampler of a study: pilot runs where the warm-up is to be found, then replications by a fixed number, until a
- * precision is reached, or as long as there is time.
- */
+/** A study's sampler: warm-up pilot runs if needed, then replications by count, precision target or time budget. */
 export class StudySampler implements Sampler {
   readonly #sampling: Sampling
   readonly #allocation: Allocation

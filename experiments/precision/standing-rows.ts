@@ -3,10 +3,7 @@ import { pointsOf } from '../design/plan.ts'
 import type { Study } from '../study/study.ts'
 import type { Judgement, PointStanding } from './until-best.ts'
 
-/**
- * What became of a design point: `best` the one to take; `as-good` it is within the zone of the best too; `open` it may be the best, or
- * worse than that by more; `worse` another is better; `none` it has no mean to compare.
- */
+/** A point's rank: `best`, `as-good` (within the zone), `open` (undecided), `worse`, or `none` (no mean). */
 export type Word = 'best' | 'as-good' | 'open' | 'worse' | 'none'
 
 export interface StandingRow extends PointStanding {

@@ -102,7 +102,5 @@ function zoneOf({ relative = 0, absolute = 0 }: PrecisionTarget, means: readonly
   if (means.length === 0) return 1
   const zone = Math.max(absolute, relative * Math.abs(smallest(means)))
   if (zone > 0) return zone
-  throw new Error(
-    'The best mean is 0, of which no share can be taken: say with a value what difference does not matter.',
-  )
+  throw new Error('The best mean is 0, so a relative tolerance is meaningless: give an absolute one.')
 }

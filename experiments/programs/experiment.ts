@@ -11,23 +11,23 @@ import type { Study } from '../study/study.ts'
 import { runStudy } from '../sweep/run-study.ts'
 import { Results } from './results.ts'
 
-/** How the runs of an experiment are made. */
+/** Options for running an experiment. */
 export interface Options {
-  /** Worker threads; default 1, and without threads where the model is an object: they load models from files. */
+  /** Number of worker threads (default: 1). Must be 1 for a model object, since workers load models from files. */
   readonly jobs?: number
-  /** Aborted to stop: the experiment then fails with the reason of the signal. */
+  /** Aborts the experiment, which then rejects with the signal's reason. */
   readonly signal?: AbortSignal
-  /** Told of each run as it comes, in whatever order. */
+  /** Called after each run, in order of completion. */
   readonly onRun?: (run: RunRecord, done: number, total: number) => void
 }
 
-/** A study as `defineStudy` takes it, which needs no title; the model may lie anywhere. */
+/** A study as `defineStudy` takes it, but the title is optional and the model may be any model object. */
 export type StudyObject<P extends Parameters = Parameters, M extends Metrics = Metrics> = Omit<
   StudyOf<P, M>,
   'title'
 > & { readonly title?: string }
 
-/** Settings of `replicate`; what is not given is what the model says. */
+/** Options of `replicate`; the model supplies the defaults. */
 export interface ReplicateOptions<P extends Parameters = Parameters> extends Options {
   readonly parameters?: { readonly [K in keyof P]?: PlainValue }
   readonly replications?: number
@@ -47,7 +47,7 @@ const replicateOptions: OptionNames<ReplicateOptions> = {
   horizon: true,
 }
 
-/** The study that has one setting of a model alone, and how its runs are made. */
+/** Turns the options of `replicate` into a study with one design point, and the options for running it. */
 export function studyOfSetting<P extends Parameters, M extends Metrics>(
   model: string | Model<P, M>,
   given: ReplicateOptions<P>,
@@ -60,7 +60,7 @@ export function studyOfSetting<P extends Parameters, M extends Metrics>(
 }
 
 /**
- * Runs a study and keeps what it finds in memory.
+ * Runs a study and keeps its results in memory.
  * @throws when the signal stopped it
  */
 export async function experiment<Metric extends string>(
@@ -82,8 +82,9 @@ export function stopped(signal: AbortSignal | undefined): unknown {
 }
 
 /**
+ *
  * @throws {SimulationError} for an option that `sweep` does not have
- * @throws {RangeError} when there cannot be so many threads
+ * @throws {RangeError} for an invalid number of threads
  */
 export function checkSweep(given: Options, isObject: boolean): void {
   checkOptions('sweep', given, options)
@@ -93,10 +94,10 @@ export function checkSweep(given: Options, isObject: boolean): void {
     throw new RangeError(`jobs = ${jobs}: a model object runs in this thread; give the name or the path of the model.`)
 }
 
-/** Milliseconds of work between two pauses: short enough for a page to stay alive, long against the pause. */
+/** Milliseconds of work between pauses: short enough to keep a page responsive, long compared with the pause. */
 const longestWork = 50
 
-/** Does runs one after the other in this thread, with pauses in which signals, timers and a page get their turn. */
+/** Executes runs sequentially in this thread, yielding to the event loop in between. */
 export function inThisThread(run: (spec: RunSpec) => RunRecord | Promise<RunRecord>): Executor {
   return {
     async *execute(specs, signal) {

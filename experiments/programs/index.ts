@@ -37,15 +37,15 @@ export { plan, type PlanQuestion } from './plan.ts'
 export { Chart, Results } from './results.ts'
 
 /**
- * A model by name (one of Meanwhile's, or in `models/` of the project) or by the path of its file.
- * @throws when there is none
+ * Loads a model by name (bundled, or in the project's `models/`) or by file path.
+ * @throws when there is no such model
  */
 export async function loadModel(nameOrPath: string): Promise<Model> {
   return await namedModel(nameOrPath)
 }
 
 /**
- * Runs a study: the path of its file, the name of one that comes along, or an object. Nothing is written.
+ * Runs a study: the path of its file, the name of a bundled one, or an object. Nothing is written.
  * @example
  * const results = await sweep({ model, vary: { servers: [1, 2, 4] } })
  * results.estimate('meanWait', { servers: 4 }) // { estimate, low, high, ... }
@@ -63,7 +63,7 @@ export async function sweep<P extends Parameters, M extends Metrics>(
 }
 
 /**
- * Replications of one setting of a model.
+ * Runs independent replications of a model with one set of parameter values.
  * @example
  * const results = await replicate(model, { parameters: { servers: 3 }, replications: 20 })
  * results.estimate('meanWait').high
@@ -77,7 +77,7 @@ export async function replicate<P extends Parameters, M extends Metrics>(
 }
 
 /**
- * Holds models against their claims.
+ * Validates models against their claims.
  * @param models names or paths
  * @returns a verdict for each expected value
  */

@@ -1,5 +1,5 @@
 /**
- * `meanwhile/experiments` as bundlers take it for a browser: what needs neither files nor threads.
+ * The browser build of `meanwhile/experiments`: everything that needs neither files nor threads.
  * @module
  */
 import type { Metrics } from '../../models/contract/metric.ts'
@@ -32,7 +32,7 @@ export async function sweep<P extends Parameters, M extends Metrics>(
   const model = typeof given === 'string' ? given : (given.model as string | Model)
   if (typeof model === 'string')
     throw new Error(
-      `"${model}" is a name, and a page has no files to find it in: give the model itself, such as one that is imported from "meanwhile/models/queueing/mmc".`,
+      `"${model}" is a name, which a browser cannot look up: pass the model object, such as one imported from "meanwhile/models/queueing/mmc".`,
     )
   checkSweep(options, true)
   const study = await studyOfObject({ ...(given as object), model }, holding(model))

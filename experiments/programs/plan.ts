@@ -5,24 +5,24 @@ import type { PlanAnswer, Sizes } from '../plan/plan-answer.ts'
 import { readLasting, readLoad } from '../plan/load-option.ts'
 import { plan as makePlan } from '../plan/plan.ts'
 
-/** What a plan is asked for: see docs/planning.md. */
+/** Options of `plan`: see docs/planning.md. */
 export interface PlanQuestion {
-  /** The objective, a condition on metrics that is to hold while the load lasts. */
+  /** The objective: a condition on metrics that must hold during the load. */
   readonly until: string
   /** `3x`, `+50%` or `2700rps`; default: the load faults of the study, or its usual load. */
   readonly load?: string
-  /** How long the load lasts, such as `10min`; default: as in the study, or always. */
+  /** Duration of the load, such as `10min`; default: as in the study, or permanent. */
   readonly for?: string
-  /** What one more of a size costs, such as `{ 'postgres.servers': 5 }`; default: the places that it adds. */
+  /** Cost of one more unit of each size, such as `{ 'postgres.servers': 5 }`; default: the capacity it adds. */
   readonly prices?: Sizes
-  /** Values of parameters in place of those in the study. */
+  /** Parameter values that override those in the study. */
   readonly set?: Settings
   readonly seed?: string
-  /** Default: 5. */
+  /** Number of replications of each configuration; default: 5. */
   readonly replications?: number
   /** Worker threads; default: 1. */
   readonly jobs?: number
-  /** Aborted to stop: the plan then fails with the reason of the signal. */
+  /** Aborts planning, which then rejects with the signal's reason. */
   readonly signal?: AbortSignal
 }
 
@@ -39,8 +39,8 @@ const names: OptionNames<PlanQuestion> = {
 }
 
 /**
- * Says what of a system breaks first under a load, and what would be enough.
- * @param study path of a study with a system, or name of one that comes along
+ * Capacity planning: finds which part saturates first under a load, and the sizes that meet an objective.
+ * @param study path of a study with a system, or name of a bundled one
  * @example
  * const { enough } = await plan('shop.yaml', { load: '3x', for: '10min', until: 'clients.success >= 99.9%' })
  * enough[0]?.sizes // { 'database.servers': 6 }

@@ -12,17 +12,17 @@ import { didYouMean } from '../../models/contract/suggest.ts'
 import type { Findings } from '../sweep/findings.ts'
 import { type Forms, Shown } from './shown.ts'
 
-/** What a notebook shows of a table. */
+/** Maximum number of rows that a notebook displays, and where to find the rest. */
 const shownRows = { most: 100, all: 'csv()' }
 
 const chartOptions = Object.fromEntries(chartKeys.map((key) => [key, true])) as OptionNames<ChartSpec>
 
-/** A chart, as text of SVG; a notebook shows it. */
+/** A chart as SVG text; notebooks display it inline. */
 export class Chart extends Shown {
   readonly title: string
   readonly caption: string
   readonly svg: string
-  /** What would make it hard to read, or easy to misread. */
+  /** Warnings about what makes the chart hard to read or misleading. */
   readonly warnings: readonly string[]
 
   constructor({ title, caption, svg, warnings }: Pick<Chart, 'title' | 'caption' | 'svg' | 'warnings'>) {
@@ -46,12 +46,12 @@ export class Chart extends Shown {
   }
 }
 
-/** What a sweep has found out: runs, estimates with their intervals, and what is drawn of them. */
+/** The results of a sweep: runs, estimates with confidence intervals, and charts. */
 export class Results<Metric extends string = string> extends Shown {
   readonly description: StudyDescription
-  /** Each run, in the order of the design, replications inside. */
+  /** All runs, ordered by design point, then by replication. */
   readonly runs: readonly RunRecord[]
-  /** A row for each design point and metric, and for the closed form where there is one: what `summary.csv` holds. */
+  /** The rows of `summary.csv`: one per design point and metric, plus one for each closed-form value. */
   readonly summary: readonly (SummaryRow & { readonly metric: Metric })[]
   readonly #theory: Findings['theory']
   readonly #series: NonNullable<Findings['series']>
@@ -67,8 +67,8 @@ export class Results<Metric extends string = string> extends Shown {
 
   /**
    * The estimate of a metric.
-   * @param at levels that tell the design point, such as `{ servers: 4 }`; without factors there is only one
-   * @throws when no design point has these levels, or several have
+   * @param at levels that identify the design point, such as `{ servers: 4 }`; not needed without factors
+   * @throws unless exactly one design point has these levels
    */
   estimate(metric: Metric, at: SummaryRow['factors'] = {}): SummaryRow {
     for (const [name, there, what] of [
@@ -91,7 +91,7 @@ export class Results<Metric extends string = string> extends Shown {
     throw new Error(`There are ${rows.length} estimates of ${asked}; expected the levels of one design point.`)
   }
 
-  /** The text of a table, with the same bytes as the file of this name that `meanwhile sweep` writes. */
+  /** A table as CSV text, identical to the file of the same name that `meanwhile sweep` writes. */
   csv(table: 'summary' | 'runs' | 'theory' | 'series' = 'summary'): string {
     if (table === 'runs') return runsText(this.description, this.runs)
     if (table === 'theory') return theoryText(this.description, this.#theory)
@@ -102,8 +102,8 @@ export class Results<Metric extends string = string> extends Shown {
 
   /**
    * Draws a chart.
-   * @param chart the `id` of one of the study, or one as a study would have it; default: the first of the study
-   * @throws when there is none, or it cannot be drawn
+   * @param chart the `id` of one of the study's charts, or a chart specification; default: the study's first chart
+   * @throws when there is no such chart, or it cannot be drawn
    */
   async chart(chart?: string | (Omit<ChartSpec, 'id'> & { readonly id?: string })): Promise<Chart> {
     if (typeof chart === 'object') checkOptions('chart', chart as ChartSpec, chartOptions)

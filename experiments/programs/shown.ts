@@ -1,42 +1,42 @@
-/** A value in the forms in which it can be shown, by media type; plain text always. */
+/** Representations of a value by media type; plain text is always present. */
 export type Forms = Readonly<Record<string, string>> & { readonly 'text/plain': string }
 
-/** An element of a page, where there are pages; TypeScript knows by the libraries of who compiles. */
+/** `HTMLElement` if the caller compiles with the DOM library, otherwise `unknown`. */
 type PageElement = typeof globalThis extends { HTMLElement: { prototype: infer Element } } ? Element : unknown
 
 const jupyterDisplay = Symbol.for('Jupyter.display')
 const inspect = Symbol.for('nodejs.util.inspect.custom')
 
-/** A value that shows itself: each notebook asks for its forms in a way of its own. */
+/** A value that notebooks can display; each notebook uses its own protocol. */
 export abstract class Shown {
   protected abstract forms(): Forms
 
-  /** What a page shows, as HTML in which all text is escaped. */
+  /** The value as HTML, with all text escaped. */
   abstract html(): string
 
   /**
-   * An element that shows it, for a page and for notebooks in one, such as Observable.
-   * @throws where there is no page
+   * The value as a DOM element, for web pages and browser notebooks such as Observable.
+   * @throws outside a browser
    */
   node(): PageElement {
     const { document } = globalThis as { document?: { createElement(name: string): { innerHTML: string } } }
-    if (document === undefined) throw new Error('There is no page for a node here; html() gives the text of it.')
+    if (document === undefined) throw new Error('node() needs a browser document; use html() to get the HTML text.')
     const element = document.createElement('div')
     element.innerHTML = this.html()
     return element as PageElement
   }
 
-  /** Asked by Deno's kernel for Jupyter. */
+  /** Called by Deno's Jupyter kernel. */
   [jupyterDisplay](): Forms {
     return this.forms()
   }
 
-  /** Asked by IJavascript. */
+  /** Called by IJavascript. */
   _toMime(): Forms {
     return this.forms()
   }
 
-  /** Asked by `console.log`, and so by tslab. */
+  /** Called by `console.log`, and so by tslab. */
   [inspect](): string {
     return this.forms()['text/plain']
   }

@@ -16,9 +16,8 @@ export interface Published {
 const tables = ['summary.csv', 'theory.csv', 'effects.csv', 'best.csv', 'allocation.json', 'manifest.json']
 
 /**
- * Brings the published results of a study in line with results that were made now. Where every estimate is the same to
- * the last bit, its tables stay as they are, whatever the code looks like; only charts that are drawn otherwise are
- * replaced, and the manifest where it says something else of the study, such as a label.
+ * Updates the published results of a study. If every estimate is bit-for-bit equal the tables stay, whatever the code;
+ * only changed charts are replaced, and the manifest if the study's description (a label, say) changed.
  */
 export function publish(results: string, published: string): Published {
   const before = join(published, 'summary.csv')

@@ -33,7 +33,7 @@ export async function redraw(results: string, manifest: Manifest): Promise<Redra
 
 function compareFiles(id: string, ids: readonly string[], before: string, after: string): Redrawn {
   const names = existsSync(before) ? readdirSync(before).filter((name) => chartOf(name, ids) === id) : []
-  if (names.length === 0) return { id, equal: [], different: [`${id}.* (none was there)`] }
+  if (names.length === 0) return { id, equal: [], different: [`${id}.* (no saved files)`] }
   const same = (name: string): boolean =>
     existsSync(join(after, name)) && readFileSync(join(before, name)).equals(readFileSync(join(after, name)))
   return { id, equal: names.filter(same), different: names.filter((name) => !same(name)) }

@@ -119,7 +119,7 @@ function rowDifference({ study }: Manifest, before: RunRecord, after: RunRecord)
     const index = columns.indexOf(column)
     return `${column} was ${text(old[index]) || 'empty'}, is ${text(now[index]) || 'empty'}`
   })
-  const more = apart.length > 3 ? `, and ${apart.length - 3} columns more` : ''
+  const more = apart.length > 3 ? `, and ${apart.length - 3} more columns` : ''
   const reason = after.error === undefined ? '' : ` (${after.error})`
   return [`point ${before.point}, replication ${before.replication}: ${shown.join('; ')}${more}${reason}`]
 }

@@ -59,7 +59,7 @@ const numbers = ['estimate', 'low', 'high', 'confidence', 'replications'] as con
 
 function difference(before: SummaryRow, after: SummaryRow | undefined): string | undefined {
   const where = `point ${before.point}, ${before.metric} (${before.method})`
-  if (after === undefined) return `${where}: not there any more`
+  if (after === undefined) return `${where}: now missing`
   const column = numbers.find(
     (name) => before[name] !== after[name] && !(Number.isNaN(before[name]) && Number.isNaN(after[name])),
   )

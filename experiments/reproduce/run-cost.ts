@@ -46,7 +46,7 @@ export async function runMinutes(results: string): Promise<number> {
     const before = records[position]!
     if (record!.fingerprint !== before.fingerprint)
       throw new Error(
-        `${results}: replication ${before.replication} of point ${before.point} comes out otherwise than runs.csv says (fingerprint ${before.fingerprint || 'none'}, now ${record!.fingerprint || 'none'}). Pack with the version that made the results, or make them again.`,
+        `${results}: replication ${before.replication} of point ${before.point} differs from runs.csv (fingerprint ${before.fingerprint || 'none'}, now ${record!.fingerprint || 'none'}). Pack with the version that produced the results, or run the study again.`,
       )
     events += record!.events
     seconds += (performance.now() - start) / 1000

@@ -71,8 +71,8 @@ export function surroundingsOf({ model, file }: Study): Surroundings {
     files.set(path.split(sep).join('/'), bytesOf(join(root, path)))
     if (what !== undefined) contents.push([path, what])
   }
-  add('package.json', isOwn ? 'the project of the model' : 'the package that made the results')
-  add('package-lock.json', 'the exact version of every package below it')
+  add('package.json', isOwn ? "the model's project" : 'the package that produced the results')
+  add('package-lock.json', 'exact versions of all dependencies')
   const folder = join('models', ...model.name.split('/'))
   const program = isOwn ? installedFrom(root) : undefined
   if (!existsSync(join(root, folder))) return { files, contents, program }

@@ -17,5 +17,5 @@ export async function runStudyIn(folder: string, study: string, out: string, job
   const [code] = (await once(child, 'exit')) as [number | null]
   // 2: some runs failed, which the comparison will tell.
   if (code === 0 || code === 2) return
-  throw new Error(`The study could not be run there (exit code ${code}): ${words.slice(1).join(' ')} in ${folder}`)
+  throw new Error(`The study could not be run (exit code ${code}): ${words.slice(1).join(' ')} in ${folder}`)
 }

@@ -1,7 +1,6 @@
 /**
- * The words of a JavaScript text, one a line, without comments and formatting: texts that differ only in white space,
- * comments, kind of quotes or trailing commas give the same words; any other two differ.
- * A text in which a slash cannot be told for certain (a regular expression or a division) is given back as it is.
+ * The tokens of a JavaScript text, one per line, ignoring white space, comments, quote style and trailing commas. A
+ * text with an ambiguous slash (regular expression or division) is returned unchanged.
  */
 export function codeTokens(text: string): string {
   try {

@@ -40,7 +40,7 @@ export interface FoundRun {
  */
 export async function findRun(id: string, roots: readonly string[]): Promise<FoundRun> {
   if (!/^[0-9a-f]{4,16}$/.test(id))
-    throw new Error(`"${id}" is no run id: expected the first column of a runs.csv, or at least its first 4 digits.`)
+    throw new Error(`"${id}" is not a run id: expected the first column of a runs.csv, or at least its first 4 digits.`)
   const tables = new Map<string, Manifest | undefined>()
   for (const root of roots) tables.set(root, (await savedTables(root))?.manifest)
   const found = new Map<string, FoundRun>()
@@ -56,7 +56,7 @@ export async function findRun(id: string, roots: readonly string[]): Promise<Fou
   }
   if (others.length > 0)
     throw new Error(
-      `${id} is the beginning of ${found.size} run ids: ${[...found.keys()].slice(0, 5).join(', ')}. Give more digits.`,
+      `${id} is a prefix of ${found.size} run ids: ${[...found.keys()].slice(0, 5).join(', ')}. Give more digits.`,
     )
   // Whoever makes it again need not be in this thread.
   const { program } = run.model

@@ -2,10 +2,7 @@ import { shortHash } from '../../models/contract/hash.ts'
 import { canonicalJson } from '../design/canonical.ts'
 import type { RunSpec } from '../design/plan.ts'
 
-/**
- * Hash of the code of each model in commit 8ae30d2, where it was a part of a run's id: ids that were printed then are
- * found even where no journal is left.
- */
+/** Code hash of each model at commit 8ae30d2, whose run ids included it; finds those ids without a journal. */
 const codeOfRelease: Readonly<Record<string, string>> = {
   'network/availability': 'efdc4491a51f2571',
   'network/communication-time': 'bbb31d7c9077da84',

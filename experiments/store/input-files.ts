@@ -20,10 +20,7 @@ export function saveInputs(results: string, model: Model, points: readonly Pick<
     if (modelOfProgram(value) === model.name && !Object.hasOwn(files, value)) rmSync(join(folder, value))
 }
 
-/**
- * The model that some results were made with, and the files that are kept beside them made known. Where they have kept no program it is one of
- * the package or of the project.
- */
+/** Loads the model of some results (their saved program, else by name) and registers their input files. */
 export async function modelOfResults(results: string, name: string): Promise<Model> {
   const folder = join(results, inputsFolder)
   const values = existsSync(folder) ? readdirSync(folder) : []

@@ -39,19 +39,13 @@ export type Entry =
       readonly bytes: Buffer
     }
 
-/**
- * The format that is written. In format 1 the code was a part of a run's id: such ids are read as the ids that the runs
- * have by their inputs.
- */
+/** The journal format written. Format 1 included the code in run ids; those are mapped to input-based ids. */
 const format = 2
 const closingBrace = 0x7d
 /** Milliseconds of work that a power cut may cost; a killed process loses nothing that was appended. */
 const syncInterval = 1000
 
-/**
- * One append-only file of runs: a line that names the study; before the runs that a piece of code has made, a line that
- * says which code; a line for each run. It has one writer, and may be read by others meanwhile.
- */
+/** An append-only file: a header, then a line per run and per change of code. One writer, concurrent readers. */
 export class JournalFile {
   readonly path: string
   /** Absent for a file of others: there may be more of those than a process can have open. */
@@ -197,7 +191,7 @@ export class JournalFile {
       if (writeSync(fd, bytes, 0, bytes.length, this.#end) < bytes.length) {
         // A part of a line, were anything written behind it, would make a damaged one of both.
         ftruncateSync(fd, this.#end)
-        throw Object.assign(new Error('the disk took only a part'), { code: 'ENOSPC' })
+        throw Object.assign(new Error('the write was incomplete'), { code: 'ENOSPC' })
       }
     } catch (error) {
       throw fileError(`Cannot save a run in ${this.path}`, error)
@@ -209,10 +203,7 @@ export class JournalFile {
   }
 }
 
-/**
- * The id of a run that did not fail, from a line that is one as a whole; undefined for any other line, to be looked at
- * closely. Reading every record only to know that it is there would take most of the time of a resume.
- */
+/** The id in a complete line of a successful run, else undefined. Avoids parsing, which would dominate a resume. */
 function plainRun(bytes: Buffer): string | undefined {
   const [, id] = /^\{"id":"([0-9a-f]+)",/.exec(bytes.toString('latin1', 0, 32)) ?? []
   // Two beginnings are a line that was cut off and another behind it.

@@ -57,9 +57,8 @@ const products = [
 const journalName = /^journal(\.[\w.-]+)?\.ndjson$/
 
 /**
- * The finished runs of one results folder: `journal.ndjson`, written by sweeps that have the folder to themselves, and
- * one file more for each process that did a part of the study. All are only ever appended to. A line that a crash left
- * unfinished does not count, and its run is run again. Only the places of the records are kept in memory.
+ * The finished runs of a results folder: the append-only `journal.ndjson`, plus one file per shard process. A line torn
+ * by a crash is ignored and its run repeated. Only the offsets of records are kept in memory.
  */
 export class Journal {
   /** File name within the results folder. */
@@ -137,10 +136,7 @@ export class Journal {
     this.#places.set(record.id, { file: own, ...place, ok: record.stop !== 'error', code: this.#options.code?.hash })
   }
 
-  /**
-   * The hash of the other code that has made a run, which then does not count: of several versions that give the same
-   * results, one. Null when there is no such run.
-   */
+  /** Hash of the outdated code that produced a run (one per set of equivalent versions); null without such a run. */
   otherCodeOf(id: string): string | undefined | null {
     const place = this.#ofOtherCode.get(id)
     if (place === undefined) return null
@@ -323,7 +319,7 @@ function problemOfHeader(
   const named = ({ study, model, set }: Partial<JournalIdentity>): string =>
     [`study "${study}" (model "${model}")`, commandLine(settingWords(set))].filter((text) => text !== '').join(' with ')
   if (found !== undefined && named(found) === named(wanted)) return undefined
-  const holds = typeof found?.study === 'string' ? named(found) : `a ${Journal.fileName} of something else`
+  const holds = typeof found?.study === 'string' ? named(found) : `an unrelated ${Journal.fileName}`
   return (
     `The results folder "${folder}" holds ${holds}; this is ${named(wanted)}. ` +
     'Choose another folder with --out, or give --fresh to delete those results.'
@@ -338,7 +334,7 @@ function refuseContradiction(one: Place, other: Place): void {
   if (outcome(a) === outcome(b)) return
   throw new Error(
     `Run ${a.id} has two results: ${one.file.path} says ${outcome(a)}, ${other.file.path} says ${outcome(b)}. ` +
-      'Equal runs must give equal results: does the model use something that differs between machines (Math.random, ' +
-      'Math.pow, the time)? Remove one of the two files to go on.',
+      'Identical runs must give identical results: does the model use something that differs between machines ' +
+      '(Math.random, Math.pow, the time)? Remove one of the two files to continue.',
   )
 }

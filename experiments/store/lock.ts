@@ -40,7 +40,7 @@ export function lockFolder(folder: string): () => void {
         }
         throw new Error(
           `The results folder "${folder}" is in use by another sweep (process ${holder.pid} on ${holder.host}). ` +
-            `Wait for it or choose another folder with --out. If it is certainly gone, delete ${file}.`,
+            `Wait for it or choose another folder with --out. If that process no longer exists, delete ${file}.`,
         )
       }
       takeAway(file, holder)

@@ -22,7 +22,7 @@ export interface RecordedPoint {
 export function recordedPoints(folder: string, { study, design }: Manifest): RecordedPoint[] {
   const { fixed, derived = {} } = design
   if (fixed === undefined)
-    throw new Error(`${folder} has no runs.csv, and its manifest is too old to tell all parameters without it.`)
+    throw new Error(`${folder} has no runs.csv, and its manifest is too old to record all parameters.`)
   const points = new Map<string, RecordedPoint>()
   for (const { point: id, factors, replications } of readSummary(join(folder, 'summary.csv'), { study })) {
     // A metric counts the runs that had a value; where precision did not decide, there are as many as the study says or more.

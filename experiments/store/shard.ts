@@ -17,10 +17,7 @@ export function parseShard(text: string): Shard {
   return { index, count }
 }
 
-/**
- * Whether a run belongs to a part; it does when there is none. The replications of a design point go to different parts,
- * so that slow points are spread; the place in a list plays no role, so that a study that grows keeps its parts.
- */
+/** Whether a run is in a shard. Spreads a point's replications over shards, and is stable as the study grows. */
 export function isOfShard(
   { point, replication }: { point: string; replication: number },
   shard: Shard | undefined,

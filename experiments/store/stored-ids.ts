@@ -72,7 +72,7 @@ function manifestOf(folder: string, model: string): Manifest | undefined {
     const manifest = readManifest(folder)
     return manifest.study.model === model ? manifest : undefined
   } catch {
-    // A sweep writes it anew.
+    // A sweep rewrites it.
     return undefined
   }
 }

@@ -49,7 +49,7 @@ export function codeChange(now: RunCode, before: RunCode | undefined): string {
     const [a, b] = [before.parts[name], now.parts[name]]
     if (a === b) return []
     if (a === undefined) return [`${name} is new`]
-    if (b === undefined) return [`${name} is gone`]
+    if (b === undefined) return [`${name} was removed`]
     return [name.endsWith('.js') ? name : `${name} ${a} is now ${b}`]
   })
   const more = changed.length > listed ? ` and ${changed.length - listed} more` : ''
@@ -79,11 +79,11 @@ function describer(saved: readonly SavedRun[]): (spec: RunSpec) => Described {
   }
   return (spec) => {
     const { id, point, parameters } = spec
-    if (errors.has(id)) return { text: `it failed the last time: ${errors.get(id)}` }
+    if (errors.has(id)) return { text: `it failed last time: ${errors.get(id)}` }
     if (finished.length === 0) return { text: 'nothing is saved in this folder' }
     if (byPoint.has(point)) return nearestRun(spec, byPoint.get(point)!, change)
     if (!newPoints.has(point) && newPoints.size < examined) newPoints.set(point, nearestPoint(parameters, points))
-    return { text: newPoints.get(point) ?? 'the design point is new (not looked at closely)' }
+    return { text: newPoints.get(point) ?? 'the design point is new (not compared in detail)' }
   }
 }
 
@@ -99,7 +99,7 @@ function nearestRun(spec: RunSpec, candidates: readonly SavedRun[], change: type
     if (record.horizon !== spec.horizon)
       differences.push(`the horizon is ${spec.horizon} s (saved: ${record.horizon} s)`)
     if (record.twinOf !== spec.twinOf)
-      differences.push(`the run is ${spec.twinOf === undefined ? 'no' : 'the'} mirror of another`)
+      differences.push(`the run is ${spec.twinOf === undefined ? 'no longer' : 'now'} the antithetic twin of another`)
     const isNew = record.replication !== spec.replication
     if (isNew) differences.push('replications % are new')
     if (best === undefined || differences.length < best.differences.length) best = { differences, isNew }
@@ -120,7 +120,7 @@ function nearestPoint(wanted: Values, points: readonly Values[]): string {
   }
   const difference = (name: string): string => {
     const [level, nearest] = [wanted[name], best!.point[name]]
-    if (level === undefined) return `parameter ${name} is gone`
+    if (level === undefined) return `parameter ${name} was removed`
     if (nearest === undefined) return `parameter ${name} is new`
     const levels = new Set(points.map((point) => point[name]))
     if (levels.has(level)) return `the combination is new: ${name}=${level} (nearest saved: ${name}=${nearest})`

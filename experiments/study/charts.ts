@@ -53,7 +53,7 @@ function checkId(place: Place, chart: ChartSpec, charts: readonly ChartSpec[]): 
   // Names of files that differ in case only are one file on macOS and Windows.
   const first = charts.find(({ id }) => id.toLowerCase() === chart.id.toLowerCase())!
   if (first === chart) return
-  const has = first.id === chart.id ? `"${chart.id}" too` : `"${first.id}", but for the case the same`
+  const has = first.id === chart.id ? `"${chart.id}" too` : `"${first.id}", which differs only in case`
   throw place.error(`charts[${charts.indexOf(first)}] has the id ${has}; the files of one would overwrite the other`)
 }
 

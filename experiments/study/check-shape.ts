@@ -18,10 +18,10 @@ export function checkShape(study: Place): StudyContent {
   if (model === undefined && system === undefined)
     throw study.at('model').error('"model" is missing; expected the name of a model, such as queueing/mmc')
   if (model !== undefined && system !== undefined)
-    throw study.at('system').keyError('the study has a model and a system; expected one of the two')
+    throw study.at('system').keyError('the study has both a model and a system; expected one of the two')
   if (system !== undefined || faults === undefined) return result.data
-  const problem = 'faults happen to the parts of a system, and the study has none'
-  throw study.at('faults').keyError(`${problem}; those of a model are a parameter, under "fix"`)
+  const problem = 'faults apply to the parts of a system, and the study has no system'
+  throw study.at('faults').keyError(`${problem}; a model's faults are a parameter under "fix"`)
 }
 
 /**

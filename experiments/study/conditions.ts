@@ -71,7 +71,7 @@ function checkName(place: Place, model: Model): void {
     throw place.keyError(`derive: "${name}" cannot be used in an expression; expected a name of letters and digits`)
   const meant = didYouMean(name, Object.keys(model.parameters))
   throw place.keyError(
-    `derive: model "${model.name}" has no parameter "${name}".${meant} A name of your own has no dot`,
+    `derive: model "${model.name}" has no parameter "${name}".${meant} Your own variable names cannot contain a dot`,
   )
 }
 

@@ -31,9 +31,9 @@ export function readCsvPoints(text: string, shown: string, model: Model, taken: 
     (cell) => names.find((name) => findColumn([cell], name, model.parameters[name]!.unit) === 0) ?? cell,
   )
   factors.forEach((name, i) => {
-    if (name === '') throw fail(head.line, i, `column ${i + 1} has no name; expected that of a parameter`)
+    if (name === '') throw fail(head.line, i, `column ${i + 1} has no name; expected a parameter name`)
     if (!names.includes(name)) throw fail(head.line, i, noParameter(name, model))
-    if (factors.indexOf(name) < i) throw fail(head.line, i, `the column "${name}" is there twice; keep one`)
+    if (factors.indexOf(name) < i) throw fail(head.line, i, `the column "${name}" appears twice; keep one`)
     if (taken.includes(name))
       throw fail(head.line, i, `"${name}" is set in the study file or by --set too; keep one of the two`)
   })
@@ -52,7 +52,7 @@ export function readCsvPoints(text: string, shown: string, model: Model, taken: 
     const count = `the file has ${rows.length - 1} points; expected at most ${largestPlan}`
     throw fail(rows[largestPlan + 1]!.line, 0, `${count}. Split the study`)
   }
-  if (rows.length === 1) throw fail(head.line, 0, 'the file has no points; expected a row for each below the names')
+  if (rows.length === 1) throw fail(head.line, 0, 'the file has no points; expected one row per point below the header')
   const seen = new Map<string, number>()
   return rows.slice(1).map(({ cells, line }) => {
     if (cells.length !== factors.length)
@@ -60,7 +60,7 @@ export function readCsvPoints(text: string, shown: string, model: Model, taken: 
     const point = Object.fromEntries(cells.map((cell, i) => [factors[i]!, readCell(cell, i, line)]))
     const key = JSON.stringify(point)
     const first = seen.get(key)
-    if (first !== undefined) throw fail(line, 0, `the point is that of row ${first} again; keep one`)
+    if (first !== undefined) throw fail(line, 0, `the point duplicates row ${first}; keep one`)
     seen.set(key, line)
     return point
   })

@@ -97,7 +97,7 @@ export function withSeconds<Each extends Cell>(cells: readonly Each[], path: str
     if (time === undefined) return cell
     if (!Number.isNaN(time)) return { ...cell, text: `${time} s` }
     throw new RangeError(
-      `${path}:${cell.line}: ${show(cell.text)} is no date; expected one such as 2026-01-05 09:00:00 or 2026-01-05T09:00:00+01:00`,
+      `${path}:${cell.line}: ${show(cell.text)} is not a date; expected one such as 2026-01-05 09:00:00 or 2026-01-05T09:00:00+01:00`,
     )
   })
 }
@@ -124,5 +124,5 @@ function orderOf(cells: readonly Cell[], times: readonly (DateTime | undefined)[
   const { i, time } = known.find((one) => shift(one) !== 0)!
   const [dayFirst, monthFirst] = time.map((seconds) => new Date(1000 * seconds).toISOString().slice(0, 10))
   const { text, line } = cells[i]!
-  throw new RangeError(`${path}:${line}: "${text}" can be ${dayFirst} or ${monthFirst}: write the date in this way`)
+  throw new RangeError(`${path}:${line}: "${text}" can be ${dayFirst} or ${monthFirst}: write the date in this format`)
 }

@@ -6,8 +6,7 @@ import { pointId } from '../design/run-id.ts'
 import type { StudyContent } from './schema.ts'
 
 /**
- * When the runs of those design points are measured that are slower to settle than the model's own window allows for;
- * undefined when there are none, and when the study says itself when its runs are measured.
+ * Measurement windows of points that settle slower than the model's default; undefined if none, or set by the study.
  */
 export function pointsWithLongerWindows(
   { run = {} }: StudyContent,

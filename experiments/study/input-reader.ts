@@ -37,7 +37,7 @@ function columnOf(text: string, path: string, called: string | undefined, base: 
   const chosen = by === undefined ? all : rowsOfKind(all, placeOf(header.cells, path, by), `${by} = `, wanted!, path)
   const { rows: values, totals } = withoutTotals(chosen, index)
   for (const { cells, line } of totals)
-    tellOfFile(`${path}:${line}: the row "${cells.join(' ').trim()}" sums up the others and is left out.`)
+    tellOfFile(`${path}:${line}: the row "${cells.join(' ').trim()}" is a total and is ignored.`)
   return {
     cells: withSeconds(
       values.map(({ cells, line }) => ({ text: cells[index] ?? '', line })),

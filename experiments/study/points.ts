@@ -44,9 +44,9 @@ export function makePoints(
   let made: DesignRows
   if (design.kind === 'file') {
     if (content.vary !== undefined)
-      throw study.at('vary').keyError('the design file says what varies; expected no "vary" beside it')
+      throw study.at('vary').keyError('the design file defines what varies; remove "vary"')
     const text = readText(design.file)
-    const expected = 'expected the path of a CSV file, from the folder of the study'
+    const expected = "expected the path of a CSV file, relative to the study's folder"
     const place = typeof content.design === 'string' ? study.at('design') : study.at('design', 'file')
     if (text === undefined) throw place.error(`there is no file "${design.file}"; ${expected}`)
     made = { rows: readCsvPoints(text, design.file, model, Object.keys({ ...fixed, ...content.derive })) }
@@ -59,14 +59,14 @@ export function makePoints(
   const { rows: candidates, coordinates, ...table } = made
   for (const key of ['where', 'skip'] as const) {
     if (content[key] !== undefined && complete.includes(design.kind))
-      throw study.at(key).keyError(`a "${design.kind}" design is analysed as a whole; expected no "${key}" with it`)
+      throw study.at(key).keyError(`a "${design.kind}" design needs all its points; remove "${key}"`)
   }
   const factors = axes.flat()
   const filter = pointFilter(study, content, model, fixed)
   const kept = candidates.filter((row) => filter.keeps(row))
   if (kept.length === 0) {
     const problem = `"where" leaves none of the ${candidates.length} design points`
-    throw study.at('where').error(`${problem}; expected a condition that some meet`)
+    throw study.at('where').error(`${problem}; expected a condition that keeps at least one`)
   }
   const rest = skipPoints(study.at('skip'), content, kept, factors)
   const { rows, pointOf } = design.kind === 'full' ? { rows: rest, pointOf: undefined } : distinct(rest)
@@ -112,13 +112,13 @@ function lockstep(list: Place, { together = [] }: StudyContent, factors: Factors
       const [factor, first] = [factors[names.indexOf(name)], factors[names.indexOf(group[0]!)]!]
       if (factor === undefined) {
         const choice = `Expected a factor under "vary": ${names.join(', ') || 'there is none'}`
-        throw place.error(`"${name}" is no factor of this study.${didYouMean(name, names)} ${choice}`)
+        throw place.error(`"${name}" is not a factor of this study.${didYouMean(name, names)} ${choice}`)
       }
       if (groups.has(name)) throw place.error(`"${name}" is in "together" twice; expected each factor once`)
       groups.set(name, first.name)
       if (factor.levels.length === first.levels.length) return
       const problem = `"${name}" has ${count(factor)} and "${first.name}" has ${count(first)}`
-      throw place.error(`${problem}; expected as many in factors that move together`)
+      throw place.error(`${problem}; expected the same number of levels in factors that vary together`)
     }),
   )
   return [...groupBy(factors, ({ name }) => groups.get(name) ?? name).values()]
@@ -139,7 +139,7 @@ function skipPoints(list: Place, { skip = [] }: StudyContent, rows: Rows, factor
     const pattern = Object.entries(readPoint(list.at(i), given, factors))
     const left = rest.filter((row) => !pattern.every(([name, level]) => row[name] === level))
     if (left.length < rest.length) return left
-    throw list.at(i).error(`skip[${i}] matches no design point that is left; expected levels that some have`)
+    throw list.at(i).error(`skip[${i}] matches no remaining design point; expected the levels of an existing one`)
   }, rows)
 }
 
@@ -150,8 +150,8 @@ function readAlso(list: Place, { also = [] }: StudyContent, rows: Rows, factors:
   return also.map((given, i) => {
     const point = readPoint(list.at(i), given, factors)
     const missing = names.filter((name) => !Object.hasOwn(point, name)).join(', ')
-    if (missing !== '') throw list.at(i).error(`also[${i}] does not say ${missing}; expected a level for every factor`)
-    if (known.has(key(point))) throw list.at(i).error(`also[${i}] is a point of the design already; remove it`)
+    if (missing !== '') throw list.at(i).error(`also[${i}] does not set ${missing}; expected a level for every factor`)
+    if (known.has(key(point))) throw list.at(i).error(`also[${i}] is already a design point; remove it`)
     known.add(key(point))
     return point
   })

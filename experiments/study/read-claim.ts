@@ -85,7 +85,7 @@ class Reader {
       .flatMap(({ names }) => names)
     const twice = namesIn(tree).find((name) => !this.#metrics.includes(name) && inBrackets.includes(name))
     if (twice === undefined) return relations
-    throw new ExpressionProblem(`${twice} stands in brackets and outside; write its value outside`, tree.token.at)
+    throw new ExpressionProblem(`${twice} is both inside and outside brackets; write its value outside`, tree.token.at)
   }
 
   #relations({ kind, token, operands }: Tree): Relation[] {
@@ -94,7 +94,7 @@ class Reader {
     if (operator === '&&') return operands.flatMap((operand) => this.#relations(operand))
     if (!['<', '<=', '>', '>=', '=='].includes(operator))
       throw new ExpressionProblem(
-        `"${token.text}" is no comparison; expected <, <=, >, >= or == between two sides`,
+        `"${token.text}" is not a comparison; expected <, <=, >, >= or == between two sides`,
         token.at,
       )
     // In `a < b == c` it is b that equals c, because no side is true or false.
@@ -111,7 +111,7 @@ class Reader {
   #side(tree: Tree): Side {
     const kind = this.#isMetric(tree) ? 'number' : this.#kindOf(tree)
     if (kind === 'string' || kind === 'boolean')
-      throw new ExpressionProblem(`${tree.token.text} is no number`, tree.token.at)
+      throw new ExpressionProblem(`${tree.token.text} is not a number`, tree.token.at)
     const terms: Term[] = []
     const read = (part: Tree): Run | undefined => {
       if (!this.#isMetric(part)) return undefined
@@ -146,7 +146,7 @@ class Reader {
     if (sign === '+' || sign === '-' || (sign === '*' && !(left && right)) || (sign === '/' && !right)) return true
     const advice = 'write a > 2 * b in place of a / b > 2'
     throw new ExpressionProblem(
-      `metrics can be multiplied and divided by numbers only, and added; ${advice}`,
+      `metrics can only be added, and multiplied or divided by numbers; ${advice}`,
       tree.token.at,
     )
   }
@@ -155,8 +155,8 @@ class Reader {
 function nearness({ within }: StudyClaim, relations: readonly Relation[]): Margin | undefined {
   const isEquality = relations.some(({ operator }) => operator === '==')
   if (isEquality && within === undefined)
-    throw new ExpressionProblem('"==" needs "within", such as within: 5%: means are never equal to the last digit', 0)
-  if (!isEquality && within !== undefined) throw new ExpressionProblem('"within" belongs to "=="; leave it out', 0)
+    throw new ExpressionProblem('"==" needs "within", such as within: 5%: means are never exactly equal', 0)
+  if (!isEquality && within !== undefined) throw new ExpressionProblem('"within" applies only to "=="; remove it', 0)
   if (within === undefined) return undefined
   if (String(within).endsWith('%')) return { size: Number.parseFloat(String(within)) / 100, relative: true }
   const size = typeof within === 'number' ? within : readQuantity(within)

@@ -75,7 +75,7 @@ function rowOf(axes: readonly Axis[], levelOf: (factor: DesignFactor, axis: numb
 /** Every combination, the last axis varying fastest. */
 function fullRows(vary: Place, axes: readonly Axis[]): Assignment[] {
   const count = axes.reduce((product, [first]) => product * first!.levels.length, 1)
-  const expected = `expected at most ${largestPlan}. Take fewer levels or split the study`
+  const expected = `expected at most ${largestPlan}. Use fewer levels or split the study`
   if (count > largestPlan) throw vary.keyError(`the factors have ${count} combinations; ${expected}`)
   return fullFactorial(axes.map((axis) => axis[0]!.levels.map((_, i) => rowOf([axis], ({ levels }) => levels[i]!))))
 }
@@ -86,7 +86,7 @@ function oneAtATime(place: Place, { base = {} }: Of<'one-at-a-time'>, axes: read
   if (unknown !== undefined) throw place.at(unknown).keyError(`design.base: ${noFactor(unknown, names)}`)
   const start = axes.map((axis) => {
     const at = axis.filter(({ name }) => Object.hasOwn(base, name)).map((factor) => baseLevel(place, factor))
-    if (new Set(at).size > 1) throw place.error('design.base takes different rows of factors that move together')
+    if (new Set(at).size > 1) throw place.error('design.base selects mismatched levels of factors that vary together')
     return at[0] ?? 0
   })
   const others = axes.flatMap(([first], i) =>
@@ -116,7 +116,7 @@ function twoLevelRows(study: Place, design: Of<'2k'> | Of<'2k-p'>, axes: readonl
   const twoLevel = twoLevelDesign(axes.length, generators)
   if (twoLevel.resolution < 3) {
     const same = named(membersOf(twoLevel.words[0]!), ' and ')
-    throw place.error(`these generators do not keep ${same} apart; expected products that differ`)
+    throw place.error(`these generators confound ${same}; expected distinct products`)
   }
   limited(place, twoLevel.signs.length)
   const rows = twoLevel.signs.map((signs) => rowOf(axes, (factor, i) => twoLevels(factor)![signs[i]! < 0 ? 0 : 1]))
@@ -130,7 +130,7 @@ function generatorsOf(design: Place, { p, generators }: Of<'2k-p'>, names: reado
     const best = p! < k ? bestGenerators(k, p!) : undefined
     if (best !== undefined) return best
     const runs = `${p! < k ? 2 ** (k - p!) : 1} runs (2^(${k}-${p}))`
-    throw design.error(`${k} factors in ${runs} cannot be told apart; expected a smaller p or more factors`)
+    throw design.error(`${k} factors in ${runs} cannot be separated; expected a smaller p or more factors`)
   }
   const generated = Object.keys(generators)
   if (p !== undefined && p !== generated.length)

@@ -28,7 +28,7 @@ export function readRun(place: Place, run: Run, model: Model, metrics: readonly 
   // A warm-up that is still to be found cannot be longer than the horizon.
   const problem = windowProblem(given?.rule === 'mser-5' ? 0 : warmUp, horizon)
   if (problem !== undefined) {
-    const advice = given ? '' : ' The warm-up is the default of the model; "warmUp" under "run" changes it.'
+    const advice = given ? '' : ' The warm-up is the model\'s default; "warmUp" under "run" changes it.'
     throw place.at(run.horizon === undefined ? 'warmUp' : 'horizon').error(problem + advice)
   }
   // The number of the model may be odd, which would leave one run without its twin.
@@ -41,7 +41,7 @@ export function readRun(place: Place, run: Run, model: Model, metrics: readonly 
     ...(memory !== undefined && { memory: read(place.at('limits', 'memory'), parseHeap) }),
   }
   if (run.series !== undefined && horizon === Infinity) {
-    const message = 'run.series needs runs with a horizon; these end by themselves. Give a "horizon" under "run"'
+    const message = 'run.series needs runs with a horizon; these have none. Give a "horizon" under "run"'
     throw place.at('series').error(message)
   }
   return {
@@ -66,7 +66,7 @@ function readWarmUp(place: Place, given: Run['warmUp']): WarmUpRule | undefined 
   if (typeof given !== 'object') return { rule: 'fixed', time: read(place, parseTime) }
   const atMost = given.atMost === undefined ? mostWarmUp : read(place.at('atMost'), shareOf)
   if (atMost > 0 && atMost <= 0.5) return { rule: 'mser-5', atMost }
-  throw place.at('atMost').wrong('expected a share above 0 and up to 50%')
+  throw place.at('atMost').wrong('expected a fraction above 0 and up to 50%')
 }
 
 function readReplications(
@@ -94,7 +94,7 @@ function readReplications(
 function readTarget(place: Place, unit: string): PrecisionTarget {
   if (typeof place.value === 'string') {
     if (/%\s*$/.test(place.value)) return { relative: positive(place, shareOf) }
-    throw place.wrong(`expected a share such as 2%, or { absolute: 5${unit === '1' ? '' : unit} }`)
+    throw place.wrong(`expected a percentage such as 2%, or { absolute: 5${unit === '1' ? '' : unit} }`)
   }
   const [relative, absolute] = [place.at('relative'), place.at('absolute')]
   const target = {
@@ -113,7 +113,7 @@ function readReduction(
   { min, max }: ReplicationRule,
 ): Pick<StudyDescription, 'pairs' | 'control'> {
   if (pairs !== undefined && control !== undefined) {
-    const reason = 'both take the same part of the chance away'
+    const reason = 'both remove the same part of the variance'
     throw place.at('control').keyError(`run.control and run.pairs: expected one of them, since ${reason}`)
   }
   if (pairs !== undefined) {
@@ -141,13 +141,13 @@ function read(place: Place, parse: Parse): number {
 function shareOf(given: string | number): number {
   const value = parseQuantity(String(given), '1')
   if (value >= 0 && value < 1) return value
-  throw new ValueProblem(given, 'a share below 100%, such as 2%')
+  throw new ValueProblem(given, 'a fraction below 100%, such as 2%')
 }
 
 function positiveTime(place: Place): number {
   const value = positive(place, parseTime)
   if (Number.isFinite(value)) return value
-  throw place.wrong('leave it out for no limit')
+  throw place.wrong('omit it for no limit')
 }
 
 function positive(place: Place, parse: Parse): number {

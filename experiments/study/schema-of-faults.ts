@@ -5,14 +5,14 @@ import { explained, type JsonSchema } from './schema-of-models.ts'
 export function schemaOfFaults(): JsonSchema {
   const kinds = Object.entries(partFaultKinds)
   return {
-    description: 'What happens to the parts of a system, and when.',
+    description: 'Faults to inject into the parts of a system, and when they occur.',
     type: 'array',
     items: {
       type: 'object',
       required: ['kind'],
       properties: {
-        kind: { description: 'What goes wrong.', ...explained(kinds.map(([kind, { doc }]) => [kind, doc])) },
-        part: { description: 'To which part: web is all copies, web.3 one.', type: 'string' },
+        kind: { description: 'Type of fault to inject.', ...explained(kinds.map(([kind, { doc }]) => [kind, doc])) },
+        part: { description: 'Part that the fault affects: web means all copies, web.3 one copy.', type: 'string' },
       },
       allOf: kinds.map(([kind, { must, may }]) => ({
         if: { properties: { kind: { const: kind } }, required: ['kind'] },

@@ -8,7 +8,7 @@ export function schemaOfModels(models: readonly Model[]): JsonSchema {
   return {
     properties: {
       model: {
-        description: 'Name of the model, area/name, or the path of its file.',
+        description: 'Model name (area/name), or path of a model file.',
         anyOf: [explained(models.map(({ name, title }) => [name, title])), { type: 'string', minLength: 1 }],
       },
     },

@@ -8,10 +8,10 @@ const call = {
       type: 'object',
       required: ['to'],
       properties: {
-        to: { type: 'string', description: 'The part that is called.' },
-        times: { description: 'How often, one after the other.' },
-        share: { description: 'Share of the jobs that make this call, such as 25%.' },
-        optional: { description: 'Whether a job succeeds without it.' },
+        to: { type: 'string', description: 'Name of the downstream part to call.' },
+        times: { description: 'Number of times the call is made, in sequence.' },
+        share: { description: 'Fraction of jobs that make this call, such as 25%.' },
+        optional: { description: 'Whether the job still succeeds if this call fails.' },
       },
       additionalProperties: false,
     },
@@ -22,22 +22,27 @@ const call = {
 export function schemaOfSystem(kinds: readonly PartKind[]): JsonSchema {
   return {
     type: 'object',
-    description: 'In place of a model: the parts of a system, by name, and whom each calls.',
+    description: 'The parts of a system, by name, and the calls between them; an alternative to "model".',
     additionalProperties: {
       type: 'object',
       required: ['part'],
       properties: {
         part: {
-          description: 'The kind of part, or the path of the file of your own.',
+          description: 'Kind of part, such as station, or path of a file with your own part.',
           anyOf: [explained(kinds.map(({ name, title }) => [name, title])), { pattern: '\\.m?[jt]s$' }],
         },
         calls: {
-          description: 'Whom it calls: a part, or several.',
+          description: 'Downstream part, or list of parts, that this part calls.',
           anyOf: [...call.anyOf, { type: 'array', items: call }],
         },
-        together: { description: 'All calls at once, and not one after the other.', type: 'boolean' },
-        copies: { description: 'How many there are; something has to choose among them, such as a balancer.' },
-        only: { description: 'What differs in some copies, such as { 1: { work: 300ms } }.', type: 'object' },
+        together: { description: 'Whether the calls are made in parallel instead of in sequence.', type: 'boolean' },
+        copies: {
+          description: 'Number of replicas of this part; the caller must choose among them, as a balancer does.',
+        },
+        only: {
+          description: 'Parameter overrides for individual copies, such as { 1: { work: 300ms } }.',
+          type: 'object',
+        },
       },
       allOf: kinds.map(({ name, parameters, refersTo = {} }) => ({
         if: { properties: { part: { const: name } }, required: ['part'] },

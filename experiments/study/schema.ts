@@ -27,16 +27,16 @@ export const designSchema = z.discriminatedUnion(
     z.strictObject({
       kind: z.literal('one-at-a-time'),
       base: optional(
-        'Level of each factor while others vary; the first one unless given.',
+        'Baseline level of each factor while the others vary (default: its first level).',
         levels('a map from factors to levels'),
       ),
     }),
     z.strictObject({ kind: z.literal('2k') }),
     z.strictObject({
       kind: z.literal('2k-p'),
-      p: countOf('how often the design is halved', 1).optional(),
+      p: countOf('the number of times the design is halved', 1).optional(),
       generators: optional(
-        'Product of other factors that sets each generated factor; the best resolution unless given.',
+        'Product of factors that defines each generated factor (default: the highest resolution).',
         mapOf('a map from factors to products, such as { cache: servers*load }', product),
       ),
     }),
@@ -44,12 +44,12 @@ export const designSchema = z.discriminatedUnion(
     z.strictObject({
       kind: z.literal('sobol'),
       points: countOf('a number of points', 1),
-      shift: optional('A random digital shift by the seed; true unless given.', z.boolean({ error: 'true or false' })),
+      shift: optional('Apply a seeded random digital shift (default: true).', z.boolean({ error: 'true or false' })),
     }),
     z.strictObject({
       kind: z.literal('morris'),
       trajectories: countOf('a number of trajectories', 2),
-      levels: optional('Grid levels, even; 4 unless given.', countOf('an even number of grid levels', 2)),
+      levels: optional('Number of grid levels, even (default: 4).', countOf('an even number of grid levels', 2)),
     }),
     z.strictObject({ kind: z.literal('file'), file: text('the path of a CSV file') }),
   ],
@@ -88,11 +88,11 @@ const factor = z.unknown().meta({
 const settings = mapOf('a map from parameters to values, such as { retry.attempts: 3 }', scalar(oneValue))
 
 const lesson = keys('a map with story, try, set and answer', {
-  story: text('what happens, in some sentences').describe('What happens, in some sentences.'),
-  try: text('what to try, in a sentence').describe('What a reader is to try.'),
-  set: settings.describe('The same as values of parameters.'),
-  answer: text('what comes of it, in some sentences').describe('What comes of it, shown on demand.'),
-}).describe('What `meanwhile explore` asks a reader to try before it tells the answer.')
+  story: text('a few sentences').describe('The scenario of the lesson, in a few sentences.'),
+  try: text('a sentence').describe('The change that the reader is asked to try.'),
+  set: settings.describe('The change to try, as parameter values.'),
+  answer: text('a few sentences').describe('The outcome of the change, shown on demand.'),
+}).describe('An exercise in `meanwhile explore`: the reader tries a change, then sees the answer.')
 
 const metrics = listOf('a list of metrics, such as [meanWait]', text('the name of a metric'))
 const reason = text('the reason, in words')
@@ -100,53 +100,53 @@ const reason = text('the reason, in words')
 export const claimsSchema = listOf('a list of claims, such as [{ claim: ..., expect: ... }]', claimSchema)
 
 export const studySchema = keys('a map of keys', {
-  model: optional('Name of the model, area/name.', text('the name of a model, such as queueing/mmc')),
+  model: optional('Model name (area/name) or file path.', text('the name of a model, such as queueing/mmc')),
   system: optional(
-    'In place of a model: the parts of a system and whom each calls.',
+    'The parts of a system and the calls between them; an alternative to "model".',
     mapOf('a map of parts, such as { clients: { part: open-clients, calls: web } }', z.unknown()),
   ),
-  faults: optional('What happens to the parts of a system, and when: a list of faults.', z.unknown()),
-  title: text('a title (text)').describe('One line, as a reader of a list of studies would want it.'),
-  question: optional('What the study is to find out.', text('a question (text)')),
-  description: text('a description (text)').optional(),
+  faults: optional('Faults to inject into the parts of a system, and when they occur.', z.unknown()),
+  title: text('a title (text)').describe('One-line title of the study, shown in lists and reports.'),
+  question: optional('The question that the study should answer.', text('a question (text)')),
+  description: optional('Alternative to "question".', text('a description (text)')),
   fix: optional(
-    'Parameters with one value.',
+    'Parameters that have the same value in all runs.',
     mapOf('a map from parameters to values, such as { servers: 4 }', either(oneValue, scalar(oneValue), entries)),
   ),
   vary: optional(
-    'The factors: parameters with several levels.',
+    'Parameters to vary (factors), each with its values (levels).',
     mapOf('a map from parameters to levels, such as { servers: [1, 2, 4] }', factor),
   ),
   together: optional(
-    'Groups of factors that move in lockstep: first level with first level, and so on.',
+    'Groups of factors that vary in lockstep: first level with first level, and so on.',
     listOf('a list of groups, such as [[retries, backoff]]', group),
   ),
   derive: optional(
-    'Parameters, or names for use below, computed at each design point.',
+    'Parameters or helper variables computed from expressions at each design point.',
     mapOf('a map from names to expressions, such as { arrivalRate: load * servers }', expression('an expression')),
   ),
-  where: optional('Condition that design points must meet.', expression('a condition')),
-  also: optional('Extra design points.', points),
-  skip: optional('Design points to leave out.', points),
+  where: optional('Filter: only design points that meet this condition are run.', expression('a condition')),
+  also: optional('Extra design points (parameter combinations) to run.', points),
+  skip: optional('Design points (parameter combinations) to exclude.', points),
   design: optional(
-    'full (default), one-at-a-time, 2k, 2k-p(P), lhs(POINTS), sobol(POINTS), morris(TRAJECTORIES), the path of a CSV file, or a map.',
+    'Experimental design: full (default), one-at-a-time, 2k, 2k-p(P), lhs(POINTS), sobol(POINTS), morris(TRAJECTORIES), the path of a CSV file, or a map.',
     either('a design, such as full or lhs(100)', z.string(), designSchema),
   ),
-  run: optional('Run length, replications, seed; what is not given is taken from the model.', run),
+  run: optional('Run length, replications and seed; the model supplies the defaults.', run),
   measure: optional(
-    'Metrics to keep, and the parts of those that are ratios; all unless given.',
+    "Metrics to record (default: all); a ratio's numerator and denominator are added.",
     metrics.min(1, 'at least one metric (or no "measure" at all, which takes every metric)'),
   ),
-  charts: listOf('a list of charts', chartSchema).optional(),
-  claims: optional('What the study expects to find; `meanwhile check` holds it against the results.', claimsSchema),
+  charts: optional('Charts to draw from the results.', listOf('a list of charts', chartSchema)),
+  claims: optional('Expected results, as conditions on metrics; `meanwhile check` tests them.', claimsSchema),
   lesson: lesson.optional(),
   accept: optional(
-    'Lint rules that are silenced, each with the reason.',
+    'Lint rules to suppress, each with a reason.',
     mapOf('a map from lint rules to reasons, such as { few-replications: the model is deterministic }', reason),
   ),
 })
 
-/** A function of the parameters of a design point, in a study that is written in TypeScript or JavaScript. */
+/** A function of a design point's parameters, in a study written in TypeScript or JavaScript. */
 export type ModuleFunction = (parameters: Readonly<Record<string, PlainValue>>) => PlainValue
 
 /** A study file as it was written, checked for its shape but not yet against its model. */
@@ -186,6 +186,6 @@ export function studyJsonSchema(models: readonly Model[], kinds: readonly PartKi
     },
     ...ofModels,
     anyOf: [{ required: ['model'] }, { required: ['system'] }],
-    title: 'A study of Meanwhile',
+    title: 'Meanwhile study',
   }
 }

@@ -48,7 +48,7 @@ export function studyOfRun(found: FoundModel, options: SingleRunOptions): Single
   const horizon = time('horizon', options.horizon) ?? usual.horizon ?? model.run.horizon
   const problem = windowProblem(warmUp, horizon)
   if (problem !== undefined) {
-    const advice = options.warmUp === undefined ? ' The warm-up is the default of the model; --warm-up changes it.' : ''
+    const advice = options.warmUp === undefined ? " The warm-up is the model's default; --warm-up changes it." : ''
     throw new Error(problem + advice)
   }
   const seed = seedText(options.seed ?? model.run.seed ?? defaultSeed)

@@ -1,9 +1,6 @@
 import { ValueProblem } from '../../models/contract/value-problem.ts'
 
-/**
- * Something in a study file that cannot be used. The message begins with `file:line:column` and ends with the line
- * in question and a caret under the place.
- */
+/** An error in a study file. The message starts with `file:line:column` and ends with that line and a caret. */
 export class StudyError extends Error {
   readonly file: string
   /** Counted from 1; 0 when the file as a whole is meant. */

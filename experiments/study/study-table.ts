@@ -4,10 +4,7 @@ import { columnName } from '../../models/contract/column-name.ts'
 import { dimensions, readingOf } from '../../models/contract/units.ts'
 import { isDateTime } from './date-times.ts'
 
-/**
- * The rows of a table that a study names, as people, spreadsheets and other programs save it: spaces may part the cells too, as in
- * logs and in what programs print. The column in which pandas and R number the rows is passed over.
- */
+/** The rows of a table, separated by commas or the like, or by spaces; skips the index column of pandas and R. */
 export function studyRows(text: string, fail: Fail): TableRow[] {
   const spaced = betweenSpaces(text.replace(/\r\n?/g, '\n'))
   return withoutIndex(tableRows(spaced ?? text, fail, { comments: true, spaces: spaced !== undefined }))

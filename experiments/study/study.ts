@@ -11,6 +11,7 @@ import { pointsWithLongerWindows } from './default-windows.ts'
 import type { StudyDesign } from './design.ts'
 import { drawnParts } from './drawn-parts.ts'
 import { inputReader } from './input-reader.ts'
+import { didYouMean, namesLike } from '../../models/contract/suggest.ts'
 import { choices, Place } from './place.ts'
 import { type FoundModel, type PlannedStudy, plannedStudy } from './planned.ts'
 import { makePoints } from './points.ts'
@@ -147,7 +148,8 @@ async function findModel(place: Place, given: string, library: StudyLibrary): Pr
     throw place.error((error as Error).message)
   })
   if (found !== undefined) return found
-  throw place.error(`there is no model "${given}".${choices(given, await library.modelNames(), 'Models:')}`)
+  const names = await library.modelNames()
+  throw place.error(`there is no model "${given}".${didYouMean(given, names)} Models: ${namesLike(given, names)}`)
 }
 
 function readMeasure(list: Place, { measure, run }: StudyContent, model: Model): string[] {

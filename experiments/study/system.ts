@@ -35,7 +35,7 @@ function readPart(place: Place, system: Given, kinds: Kinds): PartOf {
   const kind = kindOf(place, given['part'], kinds)
   const { parameters, refersTo = {} } = kind
   // A part of your own is named by its file.
-  const more = given['part'] === kind.name ? `. What they mean: meanwhile describe ${kind.name}` : ''
+  const more = given['part'] === kind.name ? `. For details: meanwhile describe ${kind.name}` : ''
   const parameter = (at: Place, others: readonly string[] = []): PlainValue => {
     if (Object.hasOwn(parameters, at.key)) return at.readAs(parameters[at.key]!)
     const known = [...Object.keys(parameters), ...others]
@@ -68,7 +68,7 @@ function checkCalls(place: Place, parts: System['parts'], kinds: Kinds): void {
       const at = place.at(name, 'calls', ...(Array.isArray(part.calls) ? [index] : []))
       const other = parts[to]!
       if (kinds.get(other.part)!.isCalled === false)
-        throw at.error(`${to} is a part that nobody can call (${other.part}); expected another`)
+        throw at.error(`${to} cannot be called (${other.part}); expected another part`)
       const advice = `put a balancer between them: { part: balancer, calls: ${to} }`
       if (other.copies !== undefined && kinds.get(part.part)!.calls !== 'choice')
         throw at.error(`${to} has copies, and ${name} does not choose among them; ${advice}`)
@@ -76,10 +76,10 @@ function checkCalls(place: Place, parts: System['parts'], kinds: Kinds): void {
   }
   for (const [name, { part }] of Object.entries(parts))
     if (kinds.get(part)!.isCalled !== false && !called.has(name))
-      throw place.at(name).keyError(`nobody calls ${name}; name it in "calls" of another part, or remove it`)
+      throw place.at(name).keyError(`no part calls ${name}; add it to "calls" of another part, or remove it`)
 }
 
-/** A job that always calls on in a circle never ends. */
+/** Rejects cycles of unconditional calls, in which a job would never end. */
 function checkCircles(place: Place, parts: System['parts'], kinds: Kinds): void {
   const alwaysCalled = (part: PartOf): string[] => {
     const calls = callsOf(part)
@@ -89,7 +89,7 @@ function checkCircles(place: Place, parts: System['parts'], kinds: Kinds): void 
   }
   const circle = findCircle(new Map(Object.entries(parts).map(([name, part]) => [name, alwaysCalled(part)])))
   if (circle === undefined) return
-  const problem = `calls go in a circle that no job leaves: ${[...circle, circle[0]].join(' -> ')}`
+  const problem = `the calls form an endless cycle: ${[...circle, circle[0]].join(' -> ')}`
   throw place.at(circle[0]!, 'calls').error(`${problem}; give one of them a share below 100%`)
 }
 
@@ -103,7 +103,7 @@ function kindOf(place: Place, part: unknown, kinds: Kinds): PartKind {
 
 function readCalls(place: Place, kind: PartKind, system: Given): PartOf['calls'] {
   const { value } = place
-  if (kind.calls === 'nobody') throw place.keyError(`${withArticle(kind.name)} calls nobody; remove "calls"`)
+  if (kind.calls === 'nobody') throw place.keyError(`${withArticle(kind.name)} makes no calls; remove "calls"`)
   if (!Array.isArray(value)) return isMap(value) ? [readCall(place, system)] : readName(place, system)
   if (value.length === 0) throw place.error('the list is empty; expected names of parts')
   return value.map((_, index) => readCall(place.at(index), system))
@@ -128,7 +128,7 @@ function readName(place: Place, system: Given): string {
   const { value } = place
   const names = Object.keys(system)
   if (typeof value !== 'string')
-    throw place.error(`${showGiven(value)} names no part; expected one of ${names.join(', ')}`)
+    throw place.error(`${showGiven(value)} is not a part name; expected one of ${names.join(', ')}`)
   if (names.includes(value)) return value
   // `web.3` is a copy, and no part of its own.
   throw place.error(`there is no part "${value}" in the system.${choices(value, names)}`)
@@ -145,10 +145,10 @@ function readReference(place: Place, { doc, part, hasCopies = false }: Reference
 }
 
 function readOnly(place: Place, parameter: (at: Place) => PlainValue): PartOf['only'] {
-  const expected = 'a map from numbers of copies to what differs in them, such as { 1: { work: 300ms } }'
+  const expected = 'a map from copy numbers to parameter overrides, such as { 1: { work: 300ms } }'
   return readMap(place, expected, (copy) => {
     if (/^[1-9]\d*$/.test(copy.key)) return readMap(copy, 'a map of parameters', parameter)
-    throw copy.keyError(`"${copy.key}" is no copy; expected its number, from 1`)
+    throw copy.keyError(`"${copy.key}" is not a copy number; expected an integer >= 1`)
   })
 }
 

@@ -58,10 +58,7 @@ export class StudyText implements StudySource {
     try {
       this.content = this.#document.toJS({ maxAliasCount: mostAliases })
     } catch {
-      throw this.#error(
-        `the file uses aliases (*name) more than ${mostAliases} times, counted with those within aliases`,
-        0,
-      )
+      throw this.#error(`the file uses aliases (*name) more than ${mostAliases} times, including nested ones`, 0)
     }
   }
 

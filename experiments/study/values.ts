@@ -23,5 +23,5 @@ export function noParameter(name: string, model: Model): string {
 
 export function noFactor(name: string, factors: readonly string[]): string {
   const choice = factors.length === 0 ? 'The study varies nothing' : `Expected one of ${factors.join(', ')}`
-  return `"${name}" is no factor of this study.${didYouMean(name, factors)} ${choice}`
+  return `"${name}" is not a factor of this study.${didYouMean(name, factors)} ${choice}`
 }

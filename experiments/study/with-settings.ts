@@ -14,7 +14,7 @@ export function withSettings(source: StudySource, settings: Settings): StudySour
   for (const key of ['vary', 'derive']) {
     const name = Object.keys(settings).find((each) => Object.hasOwn(Object(content[key]) as object, each))
     if (name === undefined) continue
-    const message = `"${name}" stands under "${key}" here, so that --set ${name}=${settings[name]} cannot hold; remove one of the two`
+    const message = `"${name}" is under "${key}" here, so --set ${name}=${settings[name]} cannot apply; remove one of the two`
     throw source.error([key, name], message, 'key')
   }
   // What is no map is refused with the rest of the file.

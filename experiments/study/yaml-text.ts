@@ -41,7 +41,7 @@ export function readYaml(written: string, lineCounter: LineCounter, { fail, tell
   const problem = document.errors[0] ?? document.warnings[0]
   if (problem !== undefined) {
     const fence = /^```/m.exec(text)
-    if (fence !== null) throw fail('a line of ``` belongs to the page around a study; remove it', fence.index)
+    if (fence !== null) throw fail('a ``` line is a Markdown code fence, not part of the study; remove it', fence.index)
     throw fail(explain(problem, lineOf(text, problem.pos[0])), problem.pos[0])
   }
   visit(document, {
@@ -52,7 +52,7 @@ export function readYaml(written: string, lineCounter: LineCounter, { fail, tell
     Scalar: (_, node) => settle(node, text, fail),
     Alias: (_, node) => {
       if (node.resolve(document) === undefined)
-        throw fail(`there is no &${node.source} before this; expected what *${node.source} stands for`, node.range![0])
+        throw fail(`the alias *${node.source} has no anchor; expected &${node.source} before it`, node.range![0])
     },
   })
   return document
@@ -85,8 +85,8 @@ function tellOfEnd({ key, value }: Pair, tell: Reader['tell']): void {
   if (!isScalar(key) || !isScalar(value) || !prose.test(String(key.value))) return
   const { type, source, comment, range } = value
   if (type !== 'PLAIN' || !/^\S/.test(comment ?? '')) return
-  const cut = `"${source}" ends before "#${comment!.split('\n', 1)[0]}", which YAML takes for a comment`
-  tell(`${cut}: put quotes around the whole text, or a space behind #.`, range![0])
+  const cut = `"${source}" ends before "#${comment!.split('\n', 1)[0]}", which YAML reads as a comment`
+  tell(`${cut}: put quotes around the whole text, or a space after #.`, range![0])
 }
 
 /** Quotes of word processors, around all of a text. */
@@ -108,7 +108,7 @@ function settle(node: Scalar, text: string, fail: Fail): void {
   if (!isExact && /^\d+$/.test(source)) node.value = source
 }
 
-const straightQuotes = 'quotes of a word processor are letters to YAML; write straight ones, "..."'
+const straightQuotes = 'YAML does not treat curly quotes as quotes; write straight ones, "..."'
 
 function lineOf(text: string, offset: number): string {
   return text.slice(text.lastIndexOf('\n', offset - 1) + 1).split('\n', 1)[0]!
@@ -117,9 +117,9 @@ function lineOf(text: string, offset: number): string {
 /** What was meant by a key that has no value, not even a colon, between the commas of a map. */
 function slipOf(key: string): string | undefined {
   const [, name, value] = /^([A-Za-z]\w*(?:\.[A-Za-z]\w*)*):(\S.*)$/.exec(key) ?? []
-  if (name !== undefined) return `a space is missing behind the colon; write ${name}: ${value}`
+  if (name !== undefined) return `a space is missing after the colon; write ${name}: ${value}`
   if (!/^[\d.]+\D*$/.test(key) || key.includes(')')) return undefined
-  return `"${key}" stands alone behind a comma; write several values in brackets, [8, 9], and decimals with a point, 1.5`
+  return `"${key}" stands alone after a comma; write several values in brackets, [8, 9], and decimals with a point, 1.5`
 }
 
 /** @param line in which it is */
@@ -134,9 +134,9 @@ function explain({ code, message }: YAMLError, line: string): string {
     case 'DUPLICATE_KEY':
       return 'this key is given twice in the same map; keep one of the two'
     case 'BLOCK_AS_IMPLICIT_KEY':
-      return 'a text with a colon and a space in it needs quotes around it'
+      return 'text that contains a colon and a space must be quoted'
     case 'RESOURCE_EXHAUSTION':
-      return 'lists or maps are nested too deep here'
+      return 'lists or maps are nested too deeply here'
     case 'MULTIPLE_DOCS':
       return 'a second document begins here (---); a study file holds one study'
     default:

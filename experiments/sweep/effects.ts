@@ -54,10 +54,7 @@ function morrisTable({ design, description }: Study, responses: Responses): Effe
   return { header: ['metric', 'unit', 'factor', 'mu', 'mu_star', 'sigma'], rows: table, notes: [] }
 }
 
-/**
- * Intervals are over replications, each of which gives an effect of its own: unlike pooled errors, that stays right when
- * the design points share their random numbers.
- */
+/** Intervals come from per-replication effects: unlike pooled errors, this is valid with common random numbers. */
 function twoLevelTable({ design, description }: Study, responses: Responses): EffectTable {
   const twoLevel = design.twoLevel!
   const notes: string[] = []
@@ -66,7 +63,7 @@ function twoLevelTable({ design, description }: Study, responses: Responses): Ef
     const values = twoLevel.signs.map((_, run) => responses(run, name))
     const counts = new Set(values.map(({ length }) => length))
     if (counts.size !== 1 || counts.has(0)) {
-      notes.push(`"${name}" has no effects: not every design point has as many responses`)
+      notes.push(`"${name}" has no effects: the design points have unequal numbers of responses`)
       return []
     }
     const { effects, errorSquares, totalSquares } = twoLevelEffects(twoLevel, values)

@@ -8,24 +8,24 @@ import { comparisonsOf, isOrder, type Comparison } from '../../models/contract/o
 import type { Model } from '../../models/definition.ts'
 import { claimConfidence, defaultPrecision, verdictOf, type Verdict } from '../../models/verdict.ts'
 
-/** One expected value of a claim, or one pair of settings that it compares, against the simulation. */
+/** The verdict on one expected value of a claim, or on one pair of settings that it compares. */
 export interface ClaimResult {
   readonly model: string
   readonly claim: string
   readonly source: string
   readonly metric: string
-  /** Of a comparison: the simulated mean at the setting that `mean` is compared with, NaN when no run gave a response. */
+  /** The expected value; for a comparison, the simulated mean at the other setting (NaN without a response). */
   readonly expected: number
   /** Null when no run gave a response. */
   readonly mean: number | null
-  /** Half-width of the 99.9 % interval over replications, of a comparison that of the paired difference; null under 3. */
+  /** Half-width of the 99.9 % interval (for a comparison, of the paired difference); null below 3 replications. */
   readonly halfWidth: number | null
-  /** Runs that it was judged by: those that the claim asks for, or more where their interval was too wide. */
+  /** Number of replications: as many as the claim asks for, or more if the interval was too wide. */
   readonly replications: number
   readonly verdict: Verdict
   /** The settings, where the claim says that the metric is less or greater with one than with the other. */
   readonly comparison?: Comparison
-  /** Why runs failed, where some did; the claim is then not decided. */
+  /** The error of a failed run, if any; the claim is then undecided. */
   readonly error?: string
 }
 

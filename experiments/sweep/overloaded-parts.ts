@@ -1,7 +1,7 @@
 import { groupBy } from '../../analysis/group-by.ts'
 import type { RunRecord, RunRemark } from '../../analysis/record.ts'
 
-/** A part of a system that could not bear its load. */
+/** An overloaded part of a system. */
 export interface OverloadedPart {
   readonly part: string
   /** Those that are full by themselves: itself, or others for which it waits. */

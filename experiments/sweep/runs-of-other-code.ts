@@ -7,7 +7,7 @@ import { runCode } from '../store/code-hash.ts'
 import type { Journal } from '../store/journal.ts'
 import { codeChange } from '../store/why.ts'
 
-/** Of the runs that are to be taken over, so many are done again, at least three. */
+/** Fraction of the runs to be reused that are repeated as a check (at least three). */
 const sample = { share: 0.05 }
 
 export interface TakeOverOptions {
@@ -34,8 +34,8 @@ export function lookForOtherCode(journal: Journal, options: TakeOverOptions): (w
   function lacksMetrics(runs: Runs, { series, responses }: RunRecord): boolean {
     const unknown = metrics.filter((name) => !Object.hasOwn(series ?? responses, name))
     if (unknown.length === 0) return false
-    const advice = 'A study whose "measure" leaves that out can keep them.'
-    tell(runs, `made when the model had no ${unknown.join(', ')}, and done again. ${advice}`)
+    const advice = 'To keep them, omit that from "measure" in the study.'
+    tell(runs, `produced before the model had ${unknown.join(', ')}, and will be repeated. ${advice}`)
     return true
   }
 
@@ -52,10 +52,10 @@ export function lookForOtherCode(journal: Journal, options: TakeOverOptions): (w
     }
     if (other !== undefined) {
       const run = `replication ${other.replication} of point ${other.point}`
-      tell(runs, `not taken over but done again: ${run} comes out otherwise, for ${change(code, runs)}.`)
+      tell(runs, `not reused and will be repeated: ${run} gives a different result, because ${change(code, runs)}.`)
     } else if (equal === chosen.length) {
       journal.acceptCode(code)
-      tell(runs, `taken over from other code: ${equal} of them, done again, gave the same results.`)
+      tell(runs, `reused from different code: a sample of ${equal} was repeated with identical results.`)
     }
   }
 
@@ -64,12 +64,12 @@ export function lookForOtherCode(journal: Journal, options: TakeOverOptions): (w
     const saved = wanted.filter(({ id }) => journal.has(id))
     for (const runs of groupBy(saved, ({ id }) => journal.makerOf(id)).values())
       if (lacksMetrics(runs, journal.read(runs[0]!.id)!)) for (const { id } of runs) journal.forget(id)
-    const advice = 'With --same-code they are kept, if a sample of them gives the same results.'
+    const advice = '--same-code keeps them if a sample of them gives the same results.'
     for (const [code, runs] of groupBy(wanted, ({ id }) => (journal.has(id) ? null : journal.otherCodeOf(id)))) {
       if (code === null || known.has(code)) continue
       known.add(code)
       if (sameCode && code !== undefined) await compare(code, runs)
-      else tell(runs, `made by other code and done again: ${change(code, runs)}. ${advice}`)
+      else tell(runs, `produced by different code and will be repeated: ${change(code, runs)}. ${advice}`)
     }
   }
 }

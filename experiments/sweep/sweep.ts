@@ -108,8 +108,8 @@ function oneCode(journal: Journal, records: readonly RunRecord[], out: string): 
   const [code, ...others] = journal.codesOf(records.map(({ id }) => id))
   if (others.length === 0) return code
   throw new Error(
-    `The runs of ${out} and its parts were made by ${others.length + 1} versions of the code, which may give different ` +
-      'results. Do them with one: meanwhile sweep does again what others have made, or takes it over with --same-code.',
+    `The runs of ${out} and its shards were produced by ${others.length + 1} versions of the code, which may give ` +
+      'different results. Run meanwhile sweep to repeat the outdated ones, or add --same-code to reuse them.',
   )
 }
 

@@ -40,7 +40,7 @@ interface Options {
   readonly signal?: AbortSignal | undefined
 }
 
-/** A claim gets at most so many times the replications that it asks for. */
+/** Maximum multiple of its requested replications that a claim gets. */
 const mostTimes = 6
 
 /**

@@ -94,8 +94,8 @@ function refuseOther(
   const other = cells.find((name) => others[what].test(name.trim()) && !taken.includes(name))
   if (other === undefined) return
   throw new TopologyFileError(
-    `${file}, line ${line}: there is no column "${what}", and "${other}" looks like it. Say columns: { ${what}: '${other}' }; ` +
-      `to take the default ${what} for all edges, leave that column out of the file.`,
+    `${file}, line ${line}: there is no column "${what}", and "${other}" looks like it. Set columns: { ${what}: ` +
+      `'${other}' }; to use the default ${what} for all edges, leave that column out of the file.`,
   )
 }
 
@@ -132,15 +132,12 @@ function refuseHeader({ cells, line }: TableRow, { from, to }: EdgeColumns, file
   const [first, second] = [from, to].map((column) => cells[Number(column) - 1] ?? '')
   if (!ends[0]!.test(first!) || !ends[1]!.test(second!)) return
   throw new TopologyFileError(
-    `${file}, line ${line}: "${first}" and "${second}" are names of columns, and columns by number say that there are none. ` +
-      `Give them by name: from: '${first}', to: '${second}'.`,
+    `${file}, line ${line}: "${first}" and "${second}" are column names, but numbered columns imply that there is ` +
+      `no header. Give them by name: from: '${first}', to: '${second}'.`,
   )
 }
 
-/**
- * Lists of neighbours have a host above them: `# Oslo` in what igraph calls LGL, or `Oslo 2` and dictionaries below. Their rows would be
- * taken for edges to numbers and dictionaries.
- */
+/** Rejects adjacency lists (igraph's LGL, `# Oslo`; or `Oslo 2` above dictionaries), which would parse as edges. */
 function refuseNeighbours(text: string, rows: readonly TableRow[], { from, to }: EdgeColumns, file: string): void {
   const cell = (row: TableRow, column: string | number | undefined): string => row.cells[Number(column) - 1] ?? ''
   const isBelowHost = /^\s*#\s*\S+\s*$/m.exec(text.trimStart())?.index === 0
@@ -150,7 +147,7 @@ function refuseNeighbours(text: string, rows: readonly TableRow[], { from, to }:
   const wrong = isLgl ? rows[0] : rows.find((row) => cell(row, to).startsWith('{'))
   if (wrong === undefined) return
   throw new TopologyFileError(
-    `${file}, line ${wrong.line}: "${wrong.cells.join(' ')}" is no edge but a neighbour of a host above it. Expected both hosts in each row: ` +
-      'save the network as an edge list or as GraphML.',
+    `${file}, line ${wrong.line}: "${wrong.cells.join(' ')}" is an adjacency list entry, not an edge. Expected ` +
+      'both hosts in each row: save the network as an edge list or as GraphML.',
   )
 }

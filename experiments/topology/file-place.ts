@@ -6,7 +6,7 @@ import { parseQuantity } from '../../models/contract/quantity.ts'
 import { editDistance } from '../../models/contract/suggest.ts'
 import { ValueProblem } from '../../models/contract/value-problem.ts'
 
-/** A file of hosts, links or latencies that says something impossible; the message begins with file, line and column. */
+/** An invalid file of hosts, links or latencies; the message begins with file, line and column. */
 export class TopologyFileError extends Error {
   override readonly name = 'TopologyFileError'
 }
@@ -52,7 +52,7 @@ export function readQuantity(text: string, base: 's' | 'bit/s', bareUnit: string
  */
 export function placeOf(name: string, base: string, { cells, line }: TableRow, file: string): number {
   if (cells.indexOf(name) !== cells.lastIndexOf(name))
-    throw new TopologyFileError(`${file}, line ${line}: column "${name}" is there twice.`)
+    throw new TopologyFileError(`${file}, line ${line}: column "${name}" appears twice.`)
   try {
     return findColumn(cells, name, base)
   } catch (problem) {
@@ -77,7 +77,7 @@ export function unitInName(name: string, base: 's' | 'bit/s', header: readonly s
     return columnName(name, base, header).unit ?? base
   } catch (problem) {
     if (!(problem instanceof ValueProblem)) throw problem
-    throw new TopologyFileError(`${where}: ${problem.message}; or say it in the option "units".`, { cause: problem })
+    throw new TopologyFileError(`${where}: ${problem.message}; or set it in the option "units".`, { cause: problem })
   }
 }
 

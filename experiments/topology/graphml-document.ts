@@ -61,10 +61,10 @@ export function parseGraphml(text: string, file: string): GraphmlDocument {
     throw new TopologyFileError(`${place(tagOffset)}: ${problem}`)
   }
   const opened = (name: string, attributes: Record<string, string>): void => {
-    if (REFUSED.has(name)) fail(`<${name}> is not a thing a topology has: expected nodes and edges between two nodes.`)
+    if (REFUSED.has(name)) fail(`<${name}> is not supported in a topology: expected nodes and edges between two nodes.`)
     if (name === 'graph') {
       if (item !== undefined) fail(`a graph inside ${describeItem(item)}: expected one flat graph.`)
-      if (directed !== undefined) fail('a second graph: expected one graph a file.')
+      if (directed !== undefined) fail('a second graph: expected one graph per file.')
       const { edgedefault } = attributes
       if (edgedefault !== 'directed' && edgedefault !== 'undirected')
         fail(`edgedefault is ${JSON.stringify(edgedefault) ?? 'missing'}, expected "directed" or "undirected".`)
@@ -72,7 +72,7 @@ export function parseGraphml(text: string, file: string): GraphmlDocument {
     } else if (name === 'key') {
       const { id, for: target = 'all', 'attr.name': called, 'yfiles.type': drawn } = attributes
       if (id === undefined) return fail('a key without an id.')
-      if (keys.has(id)) fail(`key "${id}" is there already: ids are unique.`)
+      if (keys.has(id)) fail(`key "${id}" is already defined: ids must be unique.`)
       key = { name: called ?? id, target, isDrawing: drawn === 'nodegraphics', fallback: undefined }
       keys.set(id, key)
     } else if (name === 'node' || name === 'edge') {

@@ -6,10 +6,7 @@ export interface LabelledNode {
   readonly label: string
 }
 
-/**
- * A name for each node that no other has: its label; its id where it has none; and both where several nodes have one
- * label, `Ottawa (17)`, for then the label alone would be any of them.
- */
+/** A unique name for each node: its label, else its id, or both if the label is shared: `Ottawa (17)`. */
 export function hostNames(nodes: readonly LabelledNode[]): string[] {
   const count = new Map<string, number>()
   for (const { id, label } of nodes) count.set(label || id, (count.get(label || id) ?? 0) + 1)

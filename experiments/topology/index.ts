@@ -1,5 +1,5 @@
 /**
- * Topologies and latencies from files: text in, so that whoever has a file reads it.
+ * Parsers for topology and latency files. They take text; the caller reads the file.
  * @module
  */
 export { TopologyFileError, type FileUnits } from './file-place.ts'

@@ -9,21 +9,21 @@ export interface EdgeListOptions {
   /** The file's name, for messages. */
   file: string
   /**
-   * Which columns hold what. Default `from`, `to`, `latency`, `bandwidth`; others are passed over. Numbers, from 1, say that
-   * the file has no header: `{ from: 1, to: 2, latency: 4 }`.
+   * Names of the columns (default: `from`, `to`, `latency`, `bandwidth`); other columns are ignored. For a file without
+   * a header, give column numbers from 1: `{ from: 1, to: 2, latency: 4 }`.
    */
   columns?: EdgeColumns
-  /** Units of bare numbers. Default: what the names of the columns say, such as `latency (ms)`, or else s and bit/s. */
+  /** Units of bare numbers. Default: the unit in the column name, such as `latency (ms)`, or else s and bit/s. */
   units?: FileUnits
-  /** Latency (seconds) or bandwidth (bit/s) of edges that have none. Default: to lack one is an error. */
+  /** Latency (seconds) or bandwidth (bit/s) of edges that have none. By default a missing value is an error. */
   defaults?: Partial<LinkRule>
-  /** Whether a row is one direction only; two rows that lead there and back are one connection. Default false. */
+  /** Whether each row is one direction; two opposite rows form one connection. Default false. */
   directed?: boolean
-  /** Whether rows that say the same edge again are links beside each other. Default false: they are refused as slips. */
+  /** Whether repeated edges are parallel links. Default false: they are rejected as mistakes. */
   parallel?: boolean
   /**
-   * The hosts there are, in order of their ids. Default: those of the rows, in order of appearance; two names that differ
-   * only in upper and lower case or the like are refused then, for people write one name in both ways.
+   * All hosts, in id order. Default: the hosts in the rows, in order of appearance; names that differ only in case or
+   * the like are then rejected as probable misspellings.
    */
   hosts?: readonly string[]
 }
@@ -94,8 +94,8 @@ function hostsOf(edges: readonly FileEdge[]): Iterable<string> {
       if (before === undefined) hosts.set(plain, { name, where })
       else if (before.name !== name)
         throw new TopologyFileError(
-          `${where}: "${name}" is almost "${before.name}" (${before.where}). Write one host in one way; ` +
-            'if they are two, name all hosts in the option "hosts".',
+          `${where}: "${name}" is almost "${before.name}" (${before.where}). Spell each host consistently; if they ` +
+            'are different hosts, list all hosts in the option "hosts".',
         )
     }
   }
@@ -110,8 +110,8 @@ function refuseDuplicates(edges: readonly FileEdge[]): void {
     const before = seen.get(key)
     if (before !== undefined) {
       throw new TopologyFileError(
-        `${where}: the edge of "${from}" and "${to}" is there already (${before.where}). ` +
-          `Remove one${directed ? '' : ', read the file as directed'}, or say "parallel: true" if there are two links.`,
+        `${where}: the edge between "${from}" and "${to}" is already defined (${before.where}). Remove ` +
+          `one${directed ? '' : ', read the file as directed'}, or set "parallel: true" if there are two links.`,
       )
     }
     seen.set(key, edge)

@@ -10,17 +10,14 @@ export interface GraphmlOptions {
   /** The file's name, for messages. */
   file: string
   /**
-   * Which attributes (`attr.name` of a `key`) hold what. Default: `latency` and `bandwidth` of edges, `x` and `y` of
-   * nodes; where these are called longitude and latitude, distances are km on the Earth. A host's name is the id of its
-   * node, or what `name` is called, such as `label`: where several nodes have one, each has its id behind it, `Bonn (7)`.
+   * Names (`attr.name` of a `key`) of the attributes. Default: `latency` and `bandwidth` of edges, `x` and `y` of
+   * nodes; if these are named longitude and latitude, distances are km on the Earth. A host is named after its node id,
+   * or after the attribute given as `name`, such as `label`; duplicate names get the id appended: `Bonn (7)`.
    */
   attributes?: { latency?: string; bandwidth?: string; x?: string; y?: string; name?: string }
-  /**
-   * Units of bare numbers. Default: what the name of the attribute says, `latency (ms)`, or another attribute of the edge
-   * that is called like it, `LinkSpeedUnits`; or else s and bit/s.
-   */
+  /** Units of bare numbers. Default: from the name (`latency (ms)`) or `LinkSpeedUnits` etc., else s and bit/s. */
   units?: FileUnits
-  /** Latency (seconds) or bandwidth (bit/s) of edges that have none. Default: to lack one is an error. */
+  /** Latency (seconds) or bandwidth (bit/s) of edges that have none. By default a missing value is an error. */
   defaults?: Partial<LinkRule>
 }
 
@@ -101,7 +98,7 @@ function refuseDuplicates(items: readonly GraphmlItem[]): void {
     if (id === undefined || item.kind === 'edge') continue
     const before = seen.get(id)
     if (before !== undefined)
-      throw new TopologyFileError(`${item.where}: node "${id}" is there already (${before.where}): ids are unique.`)
+      throw new TopologyFileError(`${item.where}: node "${id}" is already defined (${before.where}): ids are unique.`)
     seen.set(id, item)
   }
 }

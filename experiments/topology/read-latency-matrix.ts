@@ -17,9 +17,9 @@ import {
 export interface LatencyMatrixOptions {
   /** The file's name, for messages. */
   file: string
-  /** Unit of bare numbers, `{ latency: 'ms' }`. Default: what the first cell says, such as `from (ms)`, or else s. */
+  /** Unit of bare numbers, `{ latency: 'ms' }`. Default: the unit in the first cell, such as `from (ms)`, or else s. */
   units?: Pick<FileUnits, 'latency'>
-  /** The same as a text. */
+  /** Shorthand for `units.latency`. */
   unit?: string
 }
 
@@ -27,18 +27,17 @@ const known: OptionNames<LatencyMatrixOptions> = { file: true, units: true, unit
 
 /** Measured latencies: what `latencies.matrix(rows, { names })` takes. */
 export interface LatencyMatrix {
-  /** What rows and columns are called. */
+  /** Names of the rows and columns. */
   readonly names: readonly string[]
   /** `rows[i][j]` is the latency from i to j, seconds; NaN on the diagonal where it is missing. */
   readonly rows: readonly Float64Array[]
 }
 
 /**
- * Reads a matrix of measured latencies from CSV. The first line names the columns, behind a cell that is passed over;
- * each further line is a row, its name and its entries: from that place to the place of the column. Both directions may
- * differ. Cells on the diagonal may be empty, no others. A matrix of numbers alone has its places in one order in rows and
- * columns, called 0, 1, 2 and so on.
- * @throws TopologyFileError naming file, line, row and column of what is missing or no such quantity
+ * Reads a matrix of measured latencies from CSV. The first line names the columns, after an ignored corner cell; each
+ * further line has a row name and the latencies from that host to each column's host. The matrix may be asymmetric, and
+ * only the diagonal may be empty. A matrix without names gets the names 0, 1, 2 and so on.
+ * @throws TopologyFileError naming file, line, row and column of a missing or invalid entry
  */
 export function readLatencyMatrix(content: string | Uint8Array, options: LatencyMatrixOptions): LatencyMatrix {
   checkReader('readLatencyMatrix', options, known)
@@ -53,7 +52,7 @@ export function readLatencyMatrix(content: string | Uint8Array, options: Latency
   const columns = new Map<string, number>()
   for (const [column, name] of names.entries()) {
     if (name === '') throw new TopologyFileError(`${file}, line ${header.line}: column ${column + 2} has no name.`)
-    if (columns.has(name)) throw new TopologyFileError(`${file}, line ${header.line}: column "${name}" is there twice.`)
+    if (columns.has(name)) throw new TopologyFileError(`${file}, line ${header.line}: column "${name}" appears twice.`)
     columns.set(name, column)
   }
   const rows: Float64Array[] = []
@@ -66,7 +65,7 @@ export function readLatencyMatrix(content: string | Uint8Array, options: Latency
         `${where}: there is no column of that name.${didYouMean(name, names)} ` +
           'Expected the names of the columns again in the first cells of the rows.',
       )
-    if (rows[index] !== undefined) throw new TopologyFileError(`${where}: the row is there twice.`)
+    if (rows[index] !== undefined) throw new TopologyFileError(`${where}: the row appears twice.`)
     if (entries.length > names.length)
       throw new TopologyFileError(
         `${where}: ${entries.length} entries, expected one for each of ${names.length} columns.`,
@@ -96,7 +95,7 @@ function withNames(table: TableRow[], file: string): TableRow[] {
   const names = first.cells.map((_, index) => String(index))
   if (table.length !== names.length)
     throw new TopologyFileError(
-      `${file}: ${table.length} rows of numbers and ${names.length} columns, expected as many of one as of the other, or their names.`,
+      `${file}: ${table.length} rows of numbers and ${names.length} columns, expected a square matrix, or row and column names.`,
     )
   return [
     { cells: ['', ...names], line: first.line },

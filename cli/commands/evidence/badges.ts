@@ -37,17 +37,17 @@ export function badgeTable(done: readonly Reproduction[], broken: number, pack: 
   const missing = pack === undefined ? [] : missingParts(pack)
   const complete =
     pack === undefined
-      ? 'results folder, not a pack: README, study and lock file are not judged'
+      ? 'results folder, not a pack: README, study and lock file are not checked'
       : missing.length === 0
-        ? `README, study, lock file, data and charts are there; ${pack.checked} checksums agree`
-        : `missing: ${missing.join(', ')}; ${pack.checked} checksums agree`
-  const unread = broken === 0 ? '' : `; ${broken} folders could not be done again`
+        ? `README, study, lock file, data and charts are present; ${pack.checked} checksums match`
+        : `missing: ${missing.join(', ')}; ${pack.checked} checksums match`
+  const unread = broken === 0 ? '' : `; ${broken} folders could not be rerun`
   const functional = ran < rerun || broken > 0 ? 'no' : pack === undefined || missing.length > 0 ? 'partly' : 'yes'
   const ofRows = rows === 0 ? '' : `${equalRows} of ${rows} rows, `
   const agreement = `${ofRows}${estimates} of ${estimates + wrong} estimates, ${redrawn} of ${charts} figures equal`
   const badges = [
-    ['Available', 'by hand', 'needs a permanent place with a DOI, which no program can see from here'],
-    ['Functional', functional, `${complete}; ${ran} of ${rerun} runs could be done${unread}`],
+    ['Available', 'check manually', 'needs a permanent archive with a DOI, which cannot be checked automatically'],
+    ['Functional', functional, `${complete}; ${ran} of ${rerun} runs completed${unread}`],
     ['Results Reproduced', all ? 'yes' : equal + redrawn === 0 ? 'no' : 'partly', agreement],
   ]
   return table(['Badge', 'Verdict', 'Evidence'], badges)

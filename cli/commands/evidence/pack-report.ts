@@ -40,7 +40,7 @@ export async function packAndReport(folder: string, options: PackOptions): Promi
  * @throws when they do not give the published estimates
  */
 async function makeRows(folder: string, { study }: StudySources, out: string): Promise<boolean> {
-  note(`${folder} has no rows of single runs: they are made again.`)
+  note(`${folder} has no runs.csv: repeating its runs.`)
   const { complete, failures } = await runSweep(study, out, { jobs: threadsOfMachine() })
   if (!complete) process.exitCode = exitCodes.interrupted
   if (!complete || failures.length > 0) return false
@@ -48,7 +48,7 @@ async function makeRows(folder: string, { study }: StudySources, out: string): P
   const { verdict } = compareEstimates(before!, after!)
   if (verdict === 'identical') return true
   throw new Error(
-    `The runs do not give the estimates of ${folder} again (${verdict}). Pack with the version that made them, or make the results anew.`,
+    `The runs do not reproduce the estimates in ${folder} (${verdict}). Pack with the version that produced them, or run the study again.`,
   )
 }
 
@@ -67,7 +67,7 @@ async function packFolder(
   const allocation = allocationOf(results, sources)
   const extra = new Map([[program.name, program.bytes], ...around.files, ...sources.files, ...allocation])
   const contents = [
-    ...[...allocation.keys()].map((path) => [path, 'how many replications each design point got'] as const),
+    ...[...allocation.keys()].map((path) => [path, 'number of replications of each design point'] as const),
     ...sources.contents.filter(([path]) => !around.files.has(path)),
     ...around.contents,
   ]
@@ -78,14 +78,13 @@ async function packFolder(
     `${out}: ${Math.ceil(bytes.length / 1024)} KiB, ${manifest.design.runs} runs, ${manifest.study.charts.length} figures`,
   )
   print(
-    `All runs take ${minutesText(minutes)} min of one core${hadCost || scratch ? '' : ` (kept in ${join(results, costFile)})`}.`,
+    `All runs take ${minutesText(minutes)} min on one core${hadCost || scratch ? '' : ` (saved in ${join(results, costFile)})`}.`,
   )
   for (const file of sources.unreachable)
-    warn(`the study reads ${file}, a path that others do not have: write it from the folder of the study.`)
+    warn(`the study reads ${file}, a path that exists only on this machine: make it relative to the study's folder.`)
   if (manifest.version !== packageVersion())
-    warn(`the results were made with version ${manifest.version}; this is ${packageVersion()}.`)
-  if (!extra.has('package-lock.json'))
-    warn('there is no package-lock.json here, so that versions of packages are not in the pack.')
+    warn(`the results were produced by version ${manifest.version}; this is ${packageVersion()}.`)
+  if (!extra.has('package-lock.json')) warn('no package-lock.json found, so the pack does not record package versions.')
 }
 
 /**
@@ -98,7 +97,7 @@ async function studyOf(folder: string, given: string | undefined): Promise<Study
   const candidates = given === undefined ? [study.name, ...(inCommand === undefined ? [] : [inCommand])] : [given]
   const name = candidates.find(exists)
   if (name === undefined) {
-    throw new Error(`There is no study file for "${candidates.join('" or "')}". Give it with: --study <file>`)
+    throw new Error(`There is no study file for "${candidates.join('" or "')}". Specify it with: --study <file>`)
   }
   const sources = await sourcesOf(name, study.set)
   const { description, file } = sources.study
@@ -111,7 +110,7 @@ async function studyOf(folder: string, given: string | undefined): Promise<Study
   if (changed.length === 0) changed = changedValues(sources.study, folder, design.fixed)
   if (changed.length > 0) {
     throw new Error(
-      `${file} is not the study of these results: ${changed.join(', ')} ${changed.length === 1 ? 'differs' : 'differ'}. Run it again, or give the right one with --study <file>.`,
+      `${file} does not match these results: ${changed.join(', ')} ${changed.length === 1 ? 'differs' : 'differ'}. Run it again, or specify the right file with --study <file>.`,
     )
   }
   return sources

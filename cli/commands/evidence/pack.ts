@@ -4,15 +4,16 @@ import type { PackOptions } from './pack-report.ts'
 export function addPack(program: Command): void {
   program
     .command('pack')
-    .argument('<results>', 'a results folder, as sweep writes it')
-    .description('put results, study and versions into one zip that anybody can check with meanwhile reproduce')
-    .option('-o, --out <file>', 'the zip (default: <study>-pack.zip)')
-    .option('--study <file>', 'the study file, where it cannot be found by its name')
+    .argument('<results>', 'results folder written by sweep')
+    .description('archive results, study and versions in a zip file that others can verify with meanwhile reproduce')
+    .option('-o, --out <file>', 'zip file to write (default: <study>-pack.zip)')
+    .option('--study <file>', "study file to include, if it cannot be found by the study's name")
     .addHelpText(
       'after',
-      '\nIn the zip: README.md (which command makes which figure, in how many minutes), study.yaml, results with charts, the\n' +
-        'source of the model, package.json and package-lock.json, and the SHA-256 of every file. Equal content gives equal\n' +
-        'bytes. Published results have no rows of single runs: all runs are then done again. The minutes are measured once, by doing a few runs again, and kept in cost.json beside the results.',
+      '\nThe zip contains README.md (the command and run time of each figure), study.yaml, the results and charts, the model\n' +
+        'source, package.json, package-lock.json and the SHA-256 of every file. The same content gives the same bytes.\n' +
+        'Published results have no runs.csv, so all their runs are repeated. Run time is measured once, by repeating a few\n' +
+        'runs, and saved in cost.json in the results folder.',
     )
     .examples([
       ['meanwhile pack results/queueing/mmc', 'queueing-mmc-pack.zip'],

@@ -73,7 +73,7 @@ function report({ done, broken }: Outcomes, pack: OpenPack | undefined, { json }
     const tables = done.length === 0 ? [] : [studyTable(done), differences(done), badgeTable(done, broken.length, pack)]
     print(tables.join('\n'))
   }
-  for (const { folder, problem } of broken) warn(`${folder} cannot be done again. ${problem}`)
+  for (const { folder, problem } of broken) warn(`${folder} cannot be reproduced. ${problem}`)
   if (broken.length > 0 || done.some(({ reproduced }) => !reproduced)) process.exitCode = exitCodes.disagrees
 }
 
@@ -81,13 +81,13 @@ function studyTable(done: readonly Reproduction[]): string {
   const rows = done.map((one) => [
     one.manifest.study.name,
     `${one.rerun} of ${one.runs}`,
-    one.rows ? `${one.equal} equal` : 'none there',
+    one.rows ? `${one.equal} equal` : 'no runs.csv',
     `${one.summary.equal} equal${one.summary.different.length > 0 ? `, ${one.summary.different.length} not` : ''}`,
     `${one.charts.filter(({ different }) => different.length === 0).length} of ${one.charts.length} equal`,
-    one.manifest.code.hash === undefined ? 'not recorded' : one.sameCode ? 'the same' : 'another',
+    one.manifest.code.hash === undefined ? 'not recorded' : one.sameCode ? 'same' : 'different',
     one.reproduced ? 'REPRODUCED' : 'DIFFERS',
   ])
-  const headings = ['Study', 'Runs done again', 'Rows', 'Summary', 'Charts', 'Code', 'Verdict']
+  const headings = ['Study', 'Runs repeated', 'Rows', 'Summary', 'Charts', 'Code', 'Verdict']
   return `${table(headings, rows)}\n`
 }
 

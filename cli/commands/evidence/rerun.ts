@@ -7,14 +7,14 @@ import { exitCodes, note } from '../../terminal/terminal.ts'
 export function addRerun(program: Command): void {
   program
     .command('rerun')
-    .argument('<run>', 'id of a run: the first column of runs.csv, or its first digits')
-    .description('do one run of a study again and print its row; tells whether it is the same to the last byte')
-    .option('--in <folder...>', 'where to look for its results', ['results'])
-    .option('--trace <file>', 'write every event of it: .json for https://ui.perfetto.dev, .log for text')
+    .argument('<run>', 'run id (first column of runs.csv), or a prefix of it')
+    .description('repeat one run of a study, print its CSV row and check that it matches the saved row')
+    .option('--in <folder...>', 'folders to search for the run', ['results'])
+    .option('--trace <file>', 'write an event trace: .json for https://ui.perfetto.dev, .log for text')
     .examples([
-      ['meanwhile rerun 3f9a12', 'by the first digits of its id'],
-      ['meanwhile rerun 3f9a12 --trace odd.json', 'see what happened in it'],
-      ['meanwhile rerun 3f9a12 --in results/published', 'look elsewhere'],
+      ['meanwhile rerun 3f9a12', 'find the run by a prefix of its id'],
+      ['meanwhile rerun 3f9a12 --trace odd.json', 'also write an event trace'],
+      ['meanwhile rerun 3f9a12 --in results/published', 'search another folder'],
     ])
     .addHelpText('after', 'Exit code 3 when the row differs.\n')
     .action(rerun)
@@ -35,8 +35,8 @@ async function rerun(id: string, options: { in: string[]; trace?: string }): Pro
 function verdict({ row, folder, study }: FoundRun, again: string): void {
   if (row === undefined) {
     return study === undefined
-      ? note(`${folder} has no runs.csv yet, so that there is no row to compare with.`)
-      : note(`${folder} has no rows to compare with. Its estimates are compared by: meanwhile reproduce ${folder}`)
+      ? note(`${folder} has no runs.csv yet, so there is no row to compare with.`)
+      : note(`${folder} has no rows to compare with. To compare its estimates: meanwhile reproduce ${folder}`)
   }
   const [before, now] = [row, again].map((text) => ({
     id: text.slice(0, text.indexOf(',')),
@@ -46,7 +46,7 @@ function verdict({ row, folder, study }: FoundRun, again: string): void {
     process.exitCode = exitCodes.disagrees
     note(`Differs from the row in ${folder}/runs.csv, which is:\n${row}`)
   } else if (before!.id === now!.id) note(`Identical to the row in ${folder}/runs.csv.`)
-  else note(`Identical to the row in ${folder}/runs.csv, where its id still depends on the code: ${before!.id}.`)
+  else note(`Identical to the row in ${folder}/runs.csv, which has the older, code-dependent id: ${before!.id}.`)
 }
 
 async function tellChange({ spec, code, codeHash }: FoundRun): Promise<void> {

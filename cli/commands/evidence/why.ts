@@ -11,13 +11,13 @@ interface WhyOptions {
 export function addWhy(program: Command): void {
   program
     .command('why')
-    .argument('<study|run>', 'study file, bundled study, or id of a run')
-    .description('tell which runs of a study would be done again, and why; or whether one run is still current')
+    .argument('<study|run>', 'study file, bundled study or run id')
+    .description('show which runs a sweep would repeat and why, or whether one saved run is up to date')
     .option('--out <folder>', 'results folder of the study (default: results/<study>)')
-    .option('--in <folder...>', 'where to look for the run', ['results'])
+    .option('--in <folder...>', 'folders to search for the run', ['results'])
     .examples([
-      ['meanwhile why queueing/mmc', 'what has changed since it was run'],
-      ['meanwhile why 3f9a12', 'one row of a runs.csv, by the first digits of its id'],
+      ['meanwhile why queueing/mmc', 'what has changed since the last sweep'],
+      ['meanwhile why 3f9a12', 'check one run, given a prefix of its id'],
     ])
     .action(why)
 }
@@ -32,7 +32,7 @@ async function why(given: string, options: WhyOptions): Promise<void> {
   const { study: named, out } = await studyOfFolder(given, options.out)
   const study = withStoredIds(named, out)
   const { total, saved, reasons } = explainPlan(wantedRuns(study, out), out, idRuleOf(study))
-  print(`${out}: ${saved} of ${total} runs are saved and current, ${total - saved} to do.`)
+  print(`${out}: ${saved} of ${total} runs are saved and up to date, ${total - saved} to do.`)
   const width = largest(reasons.map(({ runs }) => String(runs).length))
   for (const { text, runs } of reasons) print(`${String(runs).padStart(width)}  ${text}`)
 }
@@ -54,9 +54,9 @@ async function whyRun(id: string, folders: string[]): Promise<void> {
     ['horizon', `${horizon} s`],
     ['code', codeHash ?? 'not recorded'],
   ]
-  print(table(['Ingredient', 'Value'], ingredients))
-  if (record?.stop === 'error') print(`It failed, and is tried again: ${record.error ?? ''}`)
-  else if (Journal.savedIds(folder, runCode(spec)).has(spec.id)) print('It is current: a sweep would use it.')
-  else if (codeHash === runCode(spec).hash) print('It is current, but not saved here: a sweep would do it again.')
-  else print(`It would be done again: ${codeChange(runCode(spec), code)}.`)
+  print(table(['Input', 'Value'], ingredients))
+  if (record?.stop === 'error') print(`The run failed, and a sweep would retry it: ${record.error ?? ''}`)
+  else if (Journal.savedIds(folder, runCode(spec)).has(spec.id)) print('The run is up to date: a sweep would reuse it.')
+  else if (codeHash === runCode(spec).hash) print('The run is up to date but not saved here: a sweep would repeat it.')
+  else print(`A sweep would repeat the run: ${codeChange(runCode(spec), code)}.`)
 }

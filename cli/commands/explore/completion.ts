@@ -9,11 +9,11 @@ type Shell = (typeof shells)[number]
 export function addCompletion(program: Command): void {
   program
     .command('completion')
-    .argument('[shell]', `one of ${shells.join(', ')}; default: yours`, readShell)
-    .description('print a script that completes commands, options and names of models on the tab key')
+    .argument('[shell]', `one of ${shells.join(', ')} (default: your shell)`, readShell)
+    .description('print a shell script for tab completion of commands, options and model names')
     .examples([
-      ['source <(meanwhile completion bash)', 'in ~/.bashrc; the same with zsh in ~/.zshrc'],
-      ['meanwhile completion fish | source', 'in ~/.config/fish/config.fish'],
+      ['source <(meanwhile completion bash)', 'add to ~/.bashrc (for zsh: ~/.zshrc)'],
+      ['meanwhile completion fish | source', 'add to ~/.config/fish/config.fish'],
     ])
     .action(async (shell: Shell | undefined) => {
       const { listModels } = await import('../../../models/contract/registry.ts')

@@ -6,17 +6,17 @@ export function addExplore(program: Command): void {
     .command('explore')
     .argument(
       '[study]',
-      'a bundled study, a study file, a model of yours or a link that was copied from the page; default: all that there are',
+      'bundled study, study file, your own model, or link copied from the explorer (default: list all studies)',
     )
-    .description('open a page on which models and systems run while you look')
-    .option('--port <n>', 'where the page is served, on this machine alone (default: any free port)')
+    .description('open the explorer, a web page for running models and systems interactively')
+    .option('--port <n>', 'port to listen on, localhost only (default: any free port)')
     .option('--no-open', 'do not open the browser')
     .examples([
-      ['meanwhile explore', 'look around'],
-      ['meanwhile explore queueing/mmc', 'move the load of a queue and see it wait'],
-      ['meanwhile explore my-system.yaml', 'play with a system of yours'],
-      ['meanwhile explore models/shop/tills', 'play with a model that you have written'],
-      ["meanwhile explore 'http://127.0.0.1:8080/#study=...'", 'what somebody has sent you'],
+      ['meanwhile explore', 'browse all studies'],
+      ['meanwhile explore queueing/mmc', 'change the load of a queue and watch the waiting time'],
+      ['meanwhile explore my-system.yaml', 'explore your own system'],
+      ['meanwhile explore models/shop/tills', 'explore your own model'],
+      ["meanwhile explore 'http://127.0.0.1:8080/#study=...'", 'open a shared link'],
     ])
     .action(explore)
 }
@@ -27,6 +27,6 @@ async function explore(given: string | undefined, { port, open }: { port?: strin
   const { openBrowser } = await import('./open-browser.ts')
   const { place, program } = given === undefined ? { place: '' } : await findShown(given)
   const served = `${await servePage(port, program)}${place}`
-  print(`${served}\nThe page is there until you press ^C.`)
+  print(`${served}\nPress ^C to stop the server.`)
   if (open) openBrowser(served)
 }

@@ -32,7 +32,7 @@ export async function findShown(given: string): Promise<Shown> {
 async function findLinked(place: string): Promise<Shown> {
   if (!/^#(?:study|draw)=/.test(place)) return await findShown(place.slice(1))
   const text = textInLink(place) ?? textInLink(place, 'drawing')
-  if (text === undefined) throw new Error('The link is cut off: copy it whole, and put it in quotes.')
+  if (text === undefined) throw new Error('The link is truncated: copy all of it and put it in quotes.')
   const { model } = ((await readLink(place)) ?? {}) as { readonly model?: string }
   return model === undefined ? { place } : withModel(place, (await registerModel(model)).model)
 }

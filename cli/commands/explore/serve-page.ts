@@ -22,7 +22,8 @@ const ownImports: Readonly<Record<string, string>> = { '': 'engine.js', '/models
 function forPage(program: string): string {
   return program.replaceAll(new RegExp(`"${ownCopy}([^"]*)"`, 'g'), (_, path: string) => {
     const file = ownImports[path]
-    if (file === undefined) throw new Error(`The model imports "meanwhile${path}", which the explorer does not have.`)
+    if (file === undefined)
+      throw new Error(`The model imports "meanwhile${path}", which the explorer does not provide.`)
     return `"./${file}"`
   })
 }
@@ -39,8 +40,8 @@ export async function servePage(port = '0', program?: string): Promise<string> {
   if (!existsSync(join(folder, 'index.html')))
     throw new Error(
       existsSync(join(packageRoot, 'web', 'vite.config.ts'))
-        ? 'The page is not built in this checkout; npm run build:web builds it.'
-        : `The page is missing in ${packageRoot}: install Meanwhile again.`,
+        ? 'The explorer is not built in this checkout: run npm run build:web.'
+        : `The explorer is missing from ${packageRoot}: reinstall Meanwhile.`,
     )
   if (!/^\d{1,5}$/.test(port) || Number(port) > 65_535)
     throw new Error(`--port is "${port}"; expected a number from 0 to 65535, such as 8080.`)

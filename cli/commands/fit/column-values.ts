@@ -48,7 +48,7 @@ function withAdvice<T>(read: () => T): T {
     return read()
   } catch (problem) {
     if (!(problem instanceof RangeError && problem.cause instanceof ValueProblem)) throw problem
-    throw new Error(`${problem.message}. Empty such cells, or remove their rows.`, { cause: problem })
+    throw new Error(`${problem.message}. Clear these cells or remove their rows.`, { cause: problem })
   }
 }
 

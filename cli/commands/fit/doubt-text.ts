@@ -15,32 +15,32 @@ export function doubtText(
 ): string {
   switch (doubt.kind) {
     case 'few':
-      return `${doubt.count} values are few: many laws fit them, and the parameters are rough. Some hundred tell more.`
+      return `Only ${doubt.count} values: many distributions fit, and the parameters are imprecise. Use a few hundred.`
     case 'coarse':
-      return `The values are rounded to ${shown(doubt.step)}, which is coarse for them: record more digits.`
+      return `The values are rounded to ${shown(doubt.step)}, which is too coarse: record more digits.`
     case 'trend': {
       const course = doubt.correlation > 0 ? 'grow' : 'shrink'
       const figure = doubt.correlation.toFixed(2)
-      return `The values ${course} over time (rank correlation ${figure}), so that one law is wrong for most of it. Take a part in which they are steady.`
+      return `The values ${course} over time (rank correlation ${figure}), so no single distribution describes them. Fit a stationary period.`
     }
     case 'dependence': {
-      const course = doubt.correlation > 0 ? 'are alike' : 'alternate'
+      const course = doubt.correlation > 0 ? 'are correlated' : 'alternate'
       const figure = doubt.correlation.toFixed(2)
-      return `Neighbouring values ${course} (rank correlation ${figure}); those drawn from a law are independent, and queue otherwise. ${asRecorded} keeps their order.`
+      return `Consecutive values ${course} (rank correlation ${figure}); independent samples from a distribution give different queueing behaviour. ${asRecorded} preserves their order.`
     }
     case 'frequent':
-      return `${percent(doubt.share, 2)} of the values are ${shown(doubt.value)}: a time-out, a limit or a default? Leave them out with ${without(doubt.value)}, and model them apart.`
+      return `${percent(doubt.share, 2)} of the values are ${shown(doubt.value)}: a time-out, a limit or a default? Exclude them with ${without(doubt.value)} and model them separately.`
     case 'outlier':
-      return `One value, ${shown(doubt.value)}, makes ${percent(doubt.share, 2)} of the variance: a pause of the machine? ${without(doubt.value)} leaves it out, if the study is to be without such.`
+      return `One value, ${shown(doubt.value)}, accounts for ${percent(doubt.share, 2)} of the variance: a machine pause? ${without(doubt.value)} excludes it.`
     case 'odd': {
       const { count, least, most } = doubt
       const which = least === most ? shown(least) : `from ${shown(least)} to ${shown(most)}`
       const [values, they] = count === 1 ? ['One value', 'it is'] : [`${count} values`, 'they are']
-      return `${values}, ${which}, would alone decide which law is taken, so ${they} left out of it: a failure, or a default?`
+      return `${values}, ${which}, would dominate the choice of distribution, so ${they} excluded from that choice: a failure, or a default?`
     }
     case 'groups': {
       const [low, high] = doubt.around.map(shown)
-      return `There are two groups: ${percent(doubt.share, 2)} around ${low}, the others around ${high}. If you know what makes them, fit each by itself, with --below and --above.`
+      return `The values are bimodal: ${percent(doubt.share, 2)} around ${low}, the rest around ${high}. If you know the cause, fit each group separately with --below and --above.`
     }
   }
 }

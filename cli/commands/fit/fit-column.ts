@@ -30,7 +30,7 @@ export async function fitColumn(
     const { place } = column
     const line = place.areArrivals ? recordedArrivals(place) : lawLine(formatQuantity(least, column.unit), place)
     const advice = place.areArrivals
-      ? ' Rows that are evenly apart can be intervals: then fit the column that says how many came in each.'
+      ? ' Evenly spaced rows may be intervals: if so, fit the column with the number of arrivals per interval.'
       : ''
     return {
       text: `${head}\n\n  ${line}\n\nAll values are equal.${advice}`,
@@ -53,9 +53,9 @@ export async function fitColumn(
 function warningOfNegative({ unit, values }: RecordedColumn, { sample }: Fit, readsFile: boolean): string[] {
   const count = values.filter((value) => value < 0).length
   if (count === 0 || !['s', '1'].includes(unit) || !(readsFile || sample.values[0]! < 0)) return []
-  const remedy = readsFile ? 'remove their rows' : 'leave them out with --above 0'
+  const remedy = readsFile ? 'remove their rows' : 'exclude them with --above 0'
   return [
-    `${count} of ${values.length} values ${count === 1 ? 'is' : 'are'} below 0, which no time can be: ${remedy}, or a study stops there.`,
+    `${count} of ${values.length} values ${count === 1 ? 'is' : 'are'} negative, which is invalid for a time: ${remedy}, or the study will fail.`,
   ]
 }
 
@@ -101,7 +101,7 @@ async function described(
       ...warnings,
       ...warningOfNegative(column, fit, line.includes(place.file)),
       ...(column.leftOut > 0 && line.includes(place.file)
-        ? [`The study reads all of ${place.file}, also what is left out here.`]
+        ? [`The study reads all of ${place.file}, including the values excluded here.`]
         : []),
       ...doubts.map((doubt) => doubtText(doubt, shown, without, asRecorded)),
     ],

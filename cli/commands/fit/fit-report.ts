@@ -22,14 +22,14 @@ export function verdictText({ verdict, chance, candidates, doubts }: Fit): strin
   const [best] = candidates
   const apart = `${(100 * best!.kolmogorovSmirnov).toFixed(1)} %`
   if (verdict === 'fits') {
-    return `It fits: ${Math.round(100 * chance)} % of the samples drawn from such a law lie further from it than these values.`
+    return `Good fit: ${Math.round(100 * chance)} % of samples drawn from this distribution deviate from it more than the data do.`
   }
   if (verdict === 'close')
-    return `It is close: the values follow another law, but no share of them below any limit is off by more than ${apart}.`
+    return `Close fit: the data follow a different distribution, but the CDFs differ by at most ${apart}.`
   const why = doubts.some(({ kind }) => kind === 'outlier')
-    ? 'one value stands apart from all others'
-    : 'even the nearest is too far off'
-  return `No law fits: ${why}. So the study draws from the values themselves.`
+    ? 'one value is an extreme outlier'
+    : 'even the best deviates too much'
+  return `No distribution fits: ${why}. The study samples the recorded values instead.`
 }
 
 /** Law and values side by side, in the figures that queues depend on. */
@@ -62,7 +62,7 @@ export function ranking({ candidates }: Fit, texts: readonly string[]): string {
       texts[i]!,
       figure(andersonDarling),
       kolmogorovSmirnov.toFixed(3),
-      criterion === least ? 'least' : `+${figure(criterion - least)}`,
+      criterion === least ? 'lowest' : `+${figure(criterion - least)}`,
     ])
-  return table(['Law', ...['Anderson-Darling', 'Kolmogorov-Smirnov', 'BIC'].map(right)], rows)
+  return table(['Distribution', ...['Anderson-Darling', 'Kolmogorov-Smirnov', 'BIC'].map(right)], rows)
 }

@@ -7,20 +7,20 @@ import type { FitCommandOptions } from './fit-column.ts'
 export function addFit(program: Command): void {
   program
     .command('fit')
-    .argument('<file>', 'a table, such as a log saved as CSV')
-    .argument('[column]', 'its column of service times or other values; needed where there are several')
-    .description('the law that recorded values follow, as the line for a study')
-    .option('--gaps', 'the column has times of arrivals: fit the times between them')
-    .option('--unit <unit>', 'of the numbers, such as ms, where the file does not say it')
-    .option('--above <value>', 'leave out what is not above this, such as 0')
-    .option('--below <value>', 'leave out what is not below this, such as a time-out of 30s')
-    .option('--ends <low,high>', 'least and largest value that there can be, such as 0,1 of a share', readEnds)
-    .option('--chart <file>', 'draw values against the law (Q-Q plot) into an .svg, .png or .pdf', readChart)
-    .option('--json', 'print all of it as JSON, in base units')
+    .argument('<file>', 'table of measurements, such as a log saved as CSV')
+    .argument('[column]', 'column to fit, such as service times; required if the file has several')
+    .description('fit a probability distribution to measured values and print it as a line for a study file')
+    .option('--gaps', 'treat the column as arrival times and fit the interarrival times')
+    .option('--unit <unit>', 'unit of the values, such as ms, if the file does not state it')
+    .option('--above <value>', 'use only values above this threshold, such as 0')
+    .option('--below <value>', 'use only values below this threshold, such as a time-out of 30s')
+    .option('--ends <low,high>', 'lower and upper bound of the distribution, such as 0,1 for a fraction', readEnds)
+    .option('--chart <file>', 'write a Q-Q plot of the fit to an .svg, .png or .pdf file', readChart)
+    .option('--json', 'print the fit as JSON, in base units')
     .examples([
-      ['meanwhile fit requests.csv latency', 'the law of the column "latency"'],
-      ['meanwhile fit requests.csv time --gaps', 'of the times between arrivals'],
-      ['meanwhile fit requests.csv latency --unit ms --chart qq.svg', 'with a chart that shows where it fits'],
+      ['meanwhile fit requests.csv latency', 'fit the column "latency"'],
+      ['meanwhile fit requests.csv time --gaps', 'fit the interarrival times'],
+      ['meanwhile fit requests.csv latency --unit ms --chart qq.svg', 'also write a Q-Q plot'],
     ])
     .action(fit)
 }

@@ -13,5 +13,5 @@ export function lawText({ family, law }: Candidate, { mean, variance }: Sample, 
   const later = Math.max(0, Math.floor(Math.log10(Math.abs(mean) / Math.sqrt(variance))))
   const rounded = law.map((argument) => Number(argument.toPrecision(Math.min(15, digits + later))))
   const written = `${family.name}(${rounded.join(', ')})`
-  return lawParameter({ default: '1', unit, doc: 'A law of these values.' }).format(written)
+  return lawParameter({ default: '1', unit, doc: 'Fitted distribution.' }).format(written)
 }

@@ -10,10 +10,7 @@ import { isThing } from '../../../models/contract/units.ts'
 import { arrivalPattern } from '../../../models/definition.ts'
 import type { FittedColumn } from './fit-report.ts'
 
-/**
- * The line for a column that says how many came in each interval, by the times beside it; undefined for any other. A law of such numbers would
- * lose when they came.
- */
+/** The study line for a column of arrival counts per interval (a fit would lose their timing); else undefined. */
 export function loadColumn(file: string, name: string | undefined): FittedColumn | undefined {
   const place = referenceText({ path: file, name, unit: undefined }, '1/s')
   const written = `profile(${place})`
@@ -28,9 +25,9 @@ export function loadColumn(file: string, name: string | undefined): FittedColumn
   const shown = (perSecond: number): string => roundedQuantity(perSecond, '1/s')
   const length = formatQuantity(period / changes.length, 's')
   const highest = peak()
-  const head = `${name ?? file}: ${changes.length} intervals of ${length}, with ${shown(rate)} in the mean and ${shown(highest.rate)} at most, from ${formatQuantity(highest.from, 's')} on`
+  const head = `${name ?? file}: ${changes.length} intervals of ${length}, mean ${shown(rate)}, peak ${shown(highest.rate)} at ${formatQuantity(highest.from, 's')}`
   const line = `fix: { arrivalRate: ${JSON.stringify(written)} }`
-  const text = `${head}\n\n  ${line}\n\nThese are numbers of arrivals in equal intervals, and a study takes them as its load.`
+  const text = `${head}\n\n  ${line}\n\nThese are arrival counts per interval; a study uses them as its load profile.`
   return { text, json: { line, intervals: changes.length, mean: rate, peak: highest, unit: '1/s' }, warnings: [] }
 }
 

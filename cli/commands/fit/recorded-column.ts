@@ -43,8 +43,8 @@ export function recordedColumn(file: string, column: string | undefined, options
   const gaps = within(all, limitOf('above', options, found) ?? -Infinity, limitOf('below', options, found) ?? Infinity)
   const name = `${areArrivals ? 'gaps of ' : ''}${column ?? file}`
   if (gaps.length < fewestValues) {
-    const instead = 'With fewer, write what you know as triangular(least, likeliest, most)'
-    throw new Error(`${name} has ${gaps.length} values; a law takes at least ${fewestValues}. ${instead}.`)
+    const instead = 'With fewer, estimate the distribution as triangular(min, mode, max)'
+    throw new Error(`${name} has ${gaps.length} values; a fit needs at least ${fewestValues}. ${instead}.`)
   }
   const unit = found.unit ?? '1'
   const least = smallest(gaps)
@@ -86,18 +86,18 @@ function endsOf(given: Ends | undefined, { unit, factor }: ColumnValues, [least,
   if (given === undefined) return unit === '1' && least >= 0 && most <= 1 ? [0, 1] : undefined
   const ends = [given[0] * factor, given[1] * factor] as const
   if (least >= ends[0] && most <= ends[1]) return ends
-  throw new Error(`--ends ${given.join(',')}: there are values from ${least / factor} to ${most / factor}.`)
+  throw new Error(`--ends ${given.join(',')}: the values range from ${least / factor} to ${most / factor}.`)
 }
 
 function warningsOf({ unit, missing }: ColumnValues, late: number, areArrivals: boolean): string[] {
   const warnings: string[] = []
-  if (missing === 1) warnings.push('1 cell without a value is left out.')
-  if (missing > 1) warnings.push(`${missing} cells without a value are left out.`)
-  if (late === 1) warnings.push('1 time is earlier than the one before it: all were sorted.')
-  if (late > 1) warnings.push(`${late} times are earlier than the one before them: all were sorted.`)
+  if (missing === 1) warnings.push('1 empty cell is ignored.')
+  if (missing > 1) warnings.push(`${missing} empty cells are ignored.`)
+  if (late === 1) warnings.push('1 timestamp is out of order: all were sorted.')
+  if (late > 1) warnings.push(`${late} timestamps are out of order: all were sorted.`)
   if (unit === undefined && !areArrivals)
     warnings.push(
-      'The values have no unit. A study takes bare times for seconds: for others say --unit ms or the like, for counts --unit 1.',
+      'The values have no unit, and a study reads bare times as seconds. Use --unit ms or similar, or --unit 1 for counts.',
     )
   return warnings
 }

@@ -8,11 +8,11 @@ import { print } from '../../terminal/terminal.ts'
 export function addDescribe(program: Command): void {
   program
     .command('describe')
-    .argument('<model>', 'name of a model, area/name, or path of your own; or the word for a part')
-    .description('show the parameters, metrics and claims of a model, or of a part of systems')
+    .argument('<model>', 'model name (area/name), path of your own model or study, or kind of part, such as station')
+    .description('show the parameters, metrics and validation claims of a model or a system part')
     .examples([
-      ['meanwhile describe queueing/mmc', 'what can be set and what is measured'],
-      ['meanwhile describe station', 'what a part takes and measures in a system of yours'],
+      ['meanwhile describe queueing/mmc', 'parameters and metrics of a model'],
+      ['meanwhile describe station', 'parameters and metrics of a part'],
       ['meanwhile describe my-system.yaml', 'how the parts of a system call each other'],
     ])
     .action(describe)
@@ -62,13 +62,13 @@ async function describePart(given: string, noModel: Error): Promise<void> {
   print(`${table(['Parameter', 'Default', 'Accepts', 'Meaning'], rows)}\n`)
   const metrics = Object.entries(kind.metrics).map(([metric, { unit, doc }]) => [metric, unit, doc])
   print(`${table(['Metric', 'Unit', 'Meaning'], metrics)}\n`)
-  print(`In a system: { part: ${name}, ... }   A model that shows it, with claims: meanwhile describe parts/${name}`)
+  print(`In a system: { part: ${name}, ... }   Example model with claims: meanwhile describe parts/${name}`)
 }
 
 const wiring = {
-  optional: 'Whom it calls, if anybody.',
-  required: 'Whom it calls; it has to call somebody.',
-  choice: 'Those of which it chooses one for each job.',
+  optional: 'Downstream parts that this part calls (optional).',
+  required: 'Downstream parts that this part calls (at least one).',
+  choice: 'Downstream parts; one of them is chosen for each job.',
 }
 
 /**
@@ -93,7 +93,7 @@ async function tell(
   })
   const lines = [...claims, ...more].map(claimLine)
   print(lines.length === 0 ? 'Claims: none.' : `Claims:\n${lines.join('\n')}`)
-  if (more.length > 0) print(`Hold them against its results: meanwhile check ${given}`)
+  if (more.length > 0) print(`Check them against the results: meanwhile check ${given}`)
   const swept = ofStudy === undefined ? bundledStudies().find((study) => study.name === name)?.name : given
   print(`Try: meanwhile run ${given}${swept === undefined ? '' : `   or: meanwhile sweep ${swept}`}`)
 }

@@ -10,10 +10,10 @@ import { writeNew } from './write-new.ts'
 export function addInit(program: Command): void {
   program
     .command('init')
-    .argument('[folder]', 'where the project is to be; made when it does not exist', '.')
-    .option('--model <area/name>', 'name of its first model', 'my/queue')
-    .description('begin a project of your own: a model with its claims, a study, a test, settings for editors')
-    .examples([['meanwhile init shop --model shop/checkout', 'a project in the folder shop']])
+    .argument('[folder]', 'project folder; created if it does not exist', '.')
+    .option('--model <area/name>', "name of the project's first model", 'my/queue')
+    .description('create a project with a model, its validation claims, a study, a test and editor settings')
+    .examples([['meanwhile init shop --model shop/checkout', 'create a project in the folder shop']])
     .action(init)
 }
 
@@ -22,8 +22,7 @@ async function init(given: string, { model }: { model: string }): Promise<void> 
   const { schemaFile, writeSchema } = await import('../../../experiments/study/files/editor-schema.ts')
   checkName(model)
   const folder = resolve(given)
-  if (folder === packageRoot)
-    throw new Error('This is the folder of Meanwhile itself: name another, such as ../my-project.')
+  if (folder === packageRoot) throw new Error("This is Meanwhile's own folder: choose another, such as ../my-project.")
   const file = join(folder, 'package.json')
   const before: Package = existsSync(file) ? readPackage(file) : { private: true }
   const settings = Object.entries(projectSettings).flatMap(([path, text]) =>
@@ -51,7 +50,7 @@ function readPackage(file: string): Package {
   try {
     return JSON.parse(readFileSync(file, 'utf8')) as Package
   } catch (cause) {
-    throw new Error(`${file} cannot be read: ${(cause as Error).message}. Mend it first.`, { cause })
+    throw new Error(`${file} cannot be read: ${(cause as Error).message}. Fix it first.`, { cause })
   }
 }
 

@@ -5,12 +5,12 @@ import { exitCodes, print } from '../../terminal/terminal.ts'
 export function addList(program: Command): void {
   program
     .command('list')
-    .argument('[word]', 'only those with this in their name or title, such as queueing')
+    .argument('[word]', 'list only models and studies with this word in their name or title, such as queueing')
     .description('list the models and the bundled studies')
     .examples([
       ['meanwhile list', 'names and titles'],
-      ['meanwhile list queueing', 'those about queues'],
-      ['meanwhile describe queueing/mmc', 'more about one of them'],
+      ['meanwhile list queueing', 'queueing models only'],
+      ['meanwhile describe queueing/mmc', 'details of one model'],
     ])
     .action(list)
 }

@@ -9,15 +9,15 @@ import { writeNew } from './write-new.ts'
 export function addNew(program: Command): void {
   program
     .command('new')
-    .description('begin a new model')
-    .examples([['meanwhile new model queueing/md1', 'the files of a model that already runs']])
+    .description('create a new model from a template')
+    .examples([['meanwhile new model queueing/md1', 'create a runnable model to edit']])
     .command('model')
-    .argument('<area/name>', 'name of the model, in lower case with hyphens')
-    .description('write the files of a working model, to be changed into yours')
+    .argument('<area/name>', 'model name, in lower case with hyphens, such as queueing/md1')
+    .description('create the files of a runnable model for you to edit')
     .examples([['meanwhile new model queueing/md1', 'writes models/queueing/md1/ and a study']])
     .addHelpText(
       'after',
-      'A model is one folder below models/ of your project, found on disk: there is no list to edit.\n',
+      'A model is a folder under models/ in your project. It is discovered automatically: there is no list to edit.\n',
     )
     .action(newModel)
 }

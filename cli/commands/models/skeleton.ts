@@ -5,8 +5,7 @@ export interface SkeletonFile {
 }
 
 /**
- * The files of a new model, complete and valid: a queue with one server and a constant service time, to be changed
- * bit by bit into the system that is meant.
+ * The files of a new model: a working M/D/1 queue for the user to edit.
  * @param name `area/name`, in lower case with hyphens
  */
 export function skeleton(name: string): SkeletonFile[] {
@@ -21,10 +20,7 @@ export function skeleton(name: string): SkeletonFile[] {
   ]
 }
 
-/**
- * The files of a new model in a project of the user: the same model, which imports `meanwhile`, with a test that Node runs as it
- * is and a study beside the others of the project.
- */
+/** The same model for a user's project: it imports `meanwhile`, and has a `node:test` test and a study. */
 export function projectSkeleton(name: string): SkeletonFile[] {
   const folder = `models/${name}`
   const asUser = (text: string): string =>
@@ -61,7 +57,7 @@ export default defineModel({
   },
   metrics: {
     meanWait: { unit: 's', doc: 'Mean time from arrival to start of service, Wq.' },
-    utilisation: { unit: '1', doc: 'Time-average fraction of the time the server is busy, rho.' },
+    utilisation: { unit: '1', doc: 'Fraction of time the server is busy, rho.' },
   },
   theory: { meanWait, utilisation },
   run: { warmUp: 200, horizon: 5200, replications: 10 },
@@ -114,7 +110,7 @@ export function utilisation(p: QueueParameters): number {
 const validation = `import { claim } from '../../claim.ts'
 
 export default [
-  claim('Constant service halves the wait that exponential service causes at 80 % load.')
+  claim('At 80 % load, constant service times give half the mean waiting time of exponential ones.')
     .from('Kleinrock, Queueing Systems vol. 1 (1975), ch. 5: Wq = rho D / (2 (1 - rho))')
     .with({ arrivalRate: 0.4, serviceTime: 2 })
     .run({ warmUp: 1000, horizon: 41_000, replications: 20 })
@@ -127,7 +123,7 @@ import { simulate } from '../../simulate.ts'
 import model from './model.ts'
 
 describe('${name}', () => {
-  it('never makes anyone wait when there is almost nobody', () => {
+  it('has no waiting at a very low load', () => {
     const parameters = { arrivalRate: 0.001, serviceTime: 0.001 }
     const { responses } = simulate(model, { parameters, seed: '1', replication: 0, warmUp: 0, horizon: 1e5 })
     expect(responses['meanWait']).toBe(0)
@@ -139,7 +135,7 @@ const projectTest = (name: string): string => `import assert from 'node:assert/s
 import { test } from 'node:test'
 import { loadModel, simulate } from 'meanwhile/experiments'
 
-test('nobody waits when there is almost nobody', async () => {
+test('there is no waiting at a very low load', async () => {
   const model = await loadModel('${name}')
   const { responses } = simulate(model, { parameters: { arrivalRate: 0.001, serviceTime: 0.001 }, horizon: 1e5 })
   assert.equal(responses.meanWait, 0)
@@ -152,13 +148,13 @@ A queue with one server and a constant service time: a model to start from.
 
 ## Scope
 
-Customers arrive at random at one server that needs the same time for each. The model answers how long they wait.
+Customers arrive as a Poisson process at one server with a constant service time. The model gives their waiting time.
 
 ## Mechanism
 
-1. Customers arrive one by one; the gaps are exponential with mean 1 / \`arrivalRate\` (stream \`interarrival\`).
-2. A customer takes the idle server, or waits in one first-come first-served queue without limit.
-3. The wait is counted when service starts.
+1. Customers arrive one by one; interarrival times are exponential with mean 1 / \`arrivalRate\` (stream \`interarrival\`).
+2. A customer takes the idle server, or waits in an unbounded first-come first-served queue.
+3. The waiting time is recorded when service starts.
 
 ## Parameters
 
@@ -179,11 +175,11 @@ Run \`meanwhile validate ${name}\` to see the verdicts.
 
 ## Limitations
 
-The service time does not vary, and nobody leaves the queue: real waits are longer at the same load.
+The service time does not vary, and customers never abandon the queue: real waiting times are longer at the same load.
 
 ## Figure
 
-\`meanwhile sweep ${name}\` draws the mean wait over the arrival rate, with the closed form beside it.
+\`meanwhile sweep ${name}\` plots the mean waiting time against the arrival rate, with the closed form beside it.
 
 ## References
 
@@ -191,7 +187,7 @@ The service time does not vary, and nobody leaves the queue: real waits are long
 `
 
 const study = (name: string): string => `model: ${name}
-title: The wait with a constant service time
+title: Waiting time with a constant service time
 vary:
   arrivalRate: [0.2, 0.4, 0.6, 0.7, 0.8, 0.9]
 run:

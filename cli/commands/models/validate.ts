@@ -8,30 +8,27 @@ import { exitCodes, print, stop } from '../../terminal/terminal.ts'
 export function addValidate(program: Command): void {
   program
     .command('validate')
-    .argument('[models...]', 'names of models, or of areas such as parts (default: all)')
-    .description('compare models with closed forms and published figures')
-    .option('--seed <text>', 'random seed, in place of that of the claims')
-    .option('--sample <size>', 'only some of the claims, drawn at random: a share such as 5%, or a number')
-    .option('--salt <text>', 'another text draws other claims', 'validate')
-    .option('--gaps', 'simulate nothing: tell what no claim exercises, and the reason that the README gives')
+    .argument('[models...]', 'model names, or areas such as parts (default: all)')
+    .description('validate models against closed-form results and published figures')
+    .option('--seed <text>', "random seed to use instead of each claim's own")
+    .option('--sample <size>', 'validate only a random sample of the claims: a percentage such as 5%, or a count')
+    .option('--salt <text>', 'seed for choosing the claims with --sample', 'validate')
+    .option('--gaps', 'list parameters and metrics that no claim covers, with the reasons; simulates nothing')
     .option('--json', 'print the results as JSON')
     .takes('jobs', 'memory')
     .examples([
       ['meanwhile validate', 'every claim of every model'],
-      ['meanwhile validate parts', 'every part that systems are put together from'],
-      ['meanwhile validate queueing/mmc --json', 'one model, for another program'],
-      ['meanwhile validate --seed other', 'with other random numbers: of a thousand true claims one may disagree'],
-      [
-        'meanwhile validate --sample 3% --salt "$(git rev-parse HEAD)"',
-        'a quick look at all models, another one for each commit',
-      ],
+      ['meanwhile validate parts', 'every system part'],
+      ['meanwhile validate queueing/mmc --json', 'one model, machine-readable output'],
+      ['meanwhile validate --seed other', 'another seed; 1 in 1000 true claims disagrees by chance'],
+      ['meanwhile validate --sample 3% --salt "$(git rev-parse HEAD)"', 'a quick sample, different for each commit'],
       ['meanwhile validate shop/web --gaps', 'parameters, choices and metrics without a claim'],
     ])
     .addHelpText(
       'after',
-      'A claim agrees when its 99.9 % interval is narrow enough and holds the expected value (or comes within 1 % of it).\n' +
-        'A claim that a metric is less or greater with one setting than with another agrees when the interval of their\n' +
-        'difference, over replications with the same random numbers, lies on that side of 0.\n',
+      'A claim agrees if its 99.9 % confidence interval is narrow enough and contains the expected value (or is within 1 %).\n' +
+        'A claim that a metric is lower or higher with one setting than with another agrees if the interval of the paired\n' +
+        'difference, using common random numbers, lies on that side of 0.\n',
     )
     .action(validateModels)
 }
@@ -67,7 +64,7 @@ async function validateModels(models: string[], options: ValidateOptions): Promi
   const drawn = sample === undefined ? {} : { sample: { size: parseSample(sample), salt } }
   const chosen = { ...drawn, ...(seed !== undefined && { seed }) }
   const results = await interruptible((signal) => validate(names, { ...chosen, executor, signal }))
-  if (results === undefined) return stop('Stopped; a validation is judged as a whole, so nothing is saved.')
+  if (results === undefined) return stop('Stopped. A partial validation is not saved.')
   const seconds = Math.round((Date.now() - began) / 1000)
   print(json === true ? JSON.stringify(results, undefined, 2) : `${asTable(results)} (${seconds} s)`)
   process.exitCode = exitCodeOf(results)

@@ -10,8 +10,7 @@ import type { SkeletonFile } from './skeleton.ts'
 export function writeNew(folder: string, files: readonly SkeletonFile[]): string[] {
   const shown = ({ path }: SkeletonFile): string => relative(process.cwd(), join(folder, path))
   const taken = files.find(({ path }) => existsSync(join(folder, path)))
-  if (taken !== undefined)
-    throw new Error(`There is a ${shown(taken)} already. Choose another name, or delete it first.`)
+  if (taken !== undefined) throw new Error(`${shown(taken)} already exists. Choose another name, or delete it first.`)
   for (const { path, text } of files) {
     mkdirSync(dirname(join(folder, path)), { recursive: true })
     writeFileSync(join(folder, path), text)

@@ -26,12 +26,16 @@ interface ChartCommandOptions {
 export function addChart(program: Command): void {
   program
     .command('chart')
-    .argument('<results>', 'a results folder, as sweep writes it')
-    .argument('[ids...]', 'which charts; all unless given')
-    .description('draw the charts of a results folder again, from its CSV files')
-    .addOption(new Option('--theme <name>', 'light: colours; print: black, greys and hatching').choices(chartThemes))
-    .addOption(new Option('--size <name>', 'width and letters of a paper').choices(chartSizes))
-    .option('--format <list>', `any of ${Object.keys(formats).join(',')} (default: all)`, readFormats)
+    .argument('<results>', 'results folder written by sweep')
+    .argument('[ids...]', 'ids of the charts to draw (default: all)')
+    .description('redraw the charts of a results folder from its CSV files')
+    .addOption(
+      new Option('--theme <name>', 'chart theme: light is in colour; print is black, grey and hatched').choices(
+        chartThemes,
+      ),
+    )
+    .addOption(new Option('--size <name>', "chart width and font size, to fit a paper's layout").choices(chartSizes))
+    .option('--format <list>', `file formats from ${Object.keys(formats).join(',')} (default: all)`, readFormats)
     .option('--out <folder>', 'write into <folder>/charts instead of the results folder')
     .examples([
       ['meanwhile chart results/queueing/mmc', 'SVG, PDF, PNG, Vega-Lite, CSV and caption of every chart'],

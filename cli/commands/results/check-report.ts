@@ -41,7 +41,7 @@ async function whatToCheck(
   const folder = options.results ?? (study === undefined ? target : join('results', ...study.name.split('/')))
   if (study !== undefined && !hasManifest(folder) && (await savedTables(folder)) === undefined) {
     throw new Error(
-      `There are no results of ${study.name} in ${folder}. Make them with: meanwhile sweep ${target} --out ${folder}`,
+      `No results of ${study.name} in ${folder}. Produce them with: meanwhile sweep ${target} --out ${folder}`,
     )
   }
   const results = await openResults(folder)

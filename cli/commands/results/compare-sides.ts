@@ -42,11 +42,11 @@ export async function findSides(a: string, b: string, options: SidesOptions): Pr
   const other = given.find((side) => !isResults(side))!
   if (study === undefined) {
     throw new Error(
-      `${other} is no results folder (there is no ${join(other, 'manifest.json')}). To compare revisions, name what they shall run: --study queueing/mmc`,
+      `${other} is not a results folder (there is no ${join(other, 'manifest.json')}). To compare revisions, name a study to run: --study queueing/mmc`,
     )
   }
   if (!isCheckout())
-    throw new Error('Comparing revisions needs a git checkout of Meanwhile; this is an installed package.')
+    throw new Error('Comparing revisions requires a git checkout of Meanwhile; this is an installed package.')
   for (const side of given) if (!isResults(side) && side !== '.') resolveRevision(packageRoot, side)
   using scratch = scratchFolder('compare')
   const { name, file } = findStudy(study)
@@ -83,14 +83,14 @@ async function runSide(side: string, scratch: string, study: string, out: string
 }
 
 function tellTypeError(what: string, typeError: string | undefined): void {
-  if (typeError !== undefined) note(`${what} has type errors, the first of them: ${typeError}`)
+  if (typeError !== undefined) note(`${what} has type errors; the first is: ${typeError}`)
 }
 
 /** The study file, or a copy with another number of replications. */
 function adjusted(file: string, replications: number | undefined, scratch: string): string {
   if (replications === undefined) return resolve(file)
   if (!/\.ya?ml$/i.test(file))
-    throw new Error(`--replications ${replications}: only for study files in YAML; ${file} is none.`)
+    throw new Error(`--replications ${replications}: works only with YAML study files, not with ${file}.`)
   const document = parseDocument(readFileSync(file, 'utf8'))
   document.setIn(['run', 'replications'], replications)
   const copy = join(scratch, basename(file))

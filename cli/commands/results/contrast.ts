@@ -16,13 +16,13 @@ export function addContrast(program: Command): void {
   program
     .command('contrast')
     .argument('<folder>', 'results folder of a finished sweep')
-    .description('paired differences between the levels of a factor, on the random numbers that they share')
-    .option('--factor <name>', 'factor (default: the first of the study)')
-    .option('--baseline <level>', 'level that the others are compared with (default: the first)')
-    .option('--metric <name...>', 'metrics (default: all that the study measures)', [])
+    .description('estimate paired differences between the levels of a factor, using common random numbers')
+    .option('--factor <name>', "factor (varied parameter) whose levels are compared (default: the study's first)")
+    .option('--baseline <level>', 'factor level to compare the others with (default: the first)')
+    .option('--metric <name...>', 'metrics to compare (default: all that the study measures)', [])
     .examples([
-      ['meanwhile contrast results/queueing/mmc --factor servers --baseline 10', 'what one server more changes'],
-      ['meanwhile contrast results/queueing/mmc --metric meanWait', 'of one metric'],
+      ['meanwhile contrast results/queueing/mmc --factor servers --baseline 10', 'the effect of adding servers'],
+      ['meanwhile contrast results/queueing/mmc --metric meanWait', 'one metric only'],
     ])
     .action(contrast)
 }
@@ -32,7 +32,7 @@ async function contrast(folder: string, options: ContrastOptions): Promise<void>
   const { readRuns } = await import('../../../analysis/csv/files/read-tables.ts')
   const { study } = (await openResults(folder)).manifest
   const factor = options.factor ?? study.factors[0]?.name
-  if (factor === undefined) throw new Error(`${folder}: the study varies nothing, so that there is nothing to compare.`)
+  if (factor === undefined) throw new Error(`${folder}: the study varies nothing, so there is nothing to compare.`)
   const metrics = metricNames(study, options.metric)
   const baseline = levelOf(study, factor, options.baseline)
   const found = contrasts(study, readRuns(join(folder, 'runs.csv'), study), { factor, baseline, metrics })
@@ -54,12 +54,11 @@ async function contrast(folder: string, options: ContrastOptions): Promise<void>
   const columns = [...factors, 'Metric', ...difference, ...['Corr.', 'Fewer runs', 'p (Holm)'].map(right)]
   print(table(columns, rows))
   print(
-    `\n± is the ${percent(study.confidence)} paired-t interval over replications; "Fewer runs": how many times more runs would be`,
+    `\n± is the ${percent(study.confidence)} paired-t interval over replications; "Fewer runs": how many times as many runs would be`,
   )
   print(`needed without common random numbers; p is adjusted for ${found.length} comparisons.`)
   const harmed = found.filter(({ correlation }) => correlation < 0).length
-  if (harmed > 0)
-    note(`In ${harmed} of ${found.length} comparisons the pairs are negatively correlated: sharing did harm.`)
+  if (harmed > 0) note(`Common random numbers increased the variance in ${harmed} of ${found.length} comparisons.`)
 }
 
 function metricNames({ metrics }: StudyDescription, given: readonly string[]): string[] {

@@ -13,23 +13,21 @@ interface ExportOptions {
 }
 
 export function addExport(program: Command): void {
-  const long = 'CSV with one row per run and metric: factors, metric, unit, value'
+  const long = 'write long-format CSV, one row per run and metric: factors, metric, unit, value'
   program
     .command('export')
-    .argument('<results>', 'a results folder, as sweep writes it')
-    .description('write the runs of a results folder in another form')
+    .argument('<results>', 'results folder written by sweep')
+    .description('export the runs of a results folder as long-format CSV, gnuplot data or Parquet')
     .addOption(new Option('--long', long).conflicts(['dat', 'parquet']))
-    .addOption(
-      new Option('--dat', 'columns between spaces, which gnuplot reads without any option').conflicts('parquet'),
-    )
-    .option('--parquet', 'Parquet (needs DuckDB, an optional dependency)')
+    .addOption(new Option('--dat', "write space-separated columns, gnuplot's default format").conflicts('parquet'))
+    .option('--parquet', 'write a Parquet file (requires DuckDB, an optional dependency)')
     .option(
       '--out <file>',
-      'file to write (default: long.csv, runs.dat and summary.dat, or runs.parquet beside the runs)',
+      'file to write (default: long.csv, runs.dat and summary.dat, or runs.parquet in the results folder)',
     )
     .addHelpText(
       'after',
-      '\nruns.csv and summary.csv themselves are read by pandas.read_csv, by read.csv of R, and by gnuplot after\n"set datafile separator comma".',
+      '\nruns.csv and summary.csv can be read directly with pandas.read_csv, R\'s read.csv, or gnuplot after\n"set datafile separator comma".',
     )
     .examples([
       ['meanwhile export results/queueing/mmc --long', 'results/queueing/mmc/long.csv'],
@@ -56,7 +54,7 @@ async function exportRuns(folder: string, options: ExportOptions): Promise<void>
     writeWholeFile(file, longText(study, readRecords(join(folder, 'runs.csv'), study)))
     note(`Written: ${file}`)
   } else {
-    throw new Error('Which form? Give --long, --dat or --parquet; runs.csv is there already.')
+    throw new Error('Choose a format: --long, --dat or --parquet. runs.csv already exists.')
   }
 }
 

@@ -9,12 +9,12 @@ const formats: readonly MethodsFormat[] = ['text', 'latex']
 export function addMethods(program: Command): void {
   program
     .command('methods')
-    .argument('<results>', 'a results folder, as sweep writes it')
-    .description('say in sentences for a paper how the results came about')
-    .addOption(new Option('--format <name>', 'plain text, or text for LaTeX').choices(formats).default('text'))
+    .argument('<results>', 'results folder written by sweep')
+    .description('print a methods paragraph for a paper, describing how the results were produced')
+    .addOption(new Option('--format <name>', 'output format: plain text or LaTeX').choices(formats).default('text'))
     .examples([
       ['meanwhile methods results/queueing/mmc', 'replications, seeds, warm-up, intervals, versions'],
-      ['meanwhile methods results/queueing/mmc --format latex', 'the same with LaTeX escapes'],
+      ['meanwhile methods results/queueing/mmc --format latex', 'with LaTeX escapes'],
     ])
     .action(methods)
 }

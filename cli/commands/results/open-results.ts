@@ -9,6 +9,6 @@ export async function openResults(folder: string): Promise<Results> {
   const { missingRows } = await import('../../../analysis/missing-rows.ts')
   const results = (await savedTables(folder)) ?? resultsOf(folder)
   for (const missing of missingRows(results, parseQuantity))
-    warn(`${folder} has only ${missing}. Run the study again to get the others back; finished runs are not repeated.`)
+    warn(`${folder} has only ${missing}. Run the study again to restore the rest; finished runs are not repeated.`)
   return results
 }

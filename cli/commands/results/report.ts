@@ -6,10 +6,10 @@ import { openResults } from './open-results.ts'
 export function addReport(program: Command): void {
   program
     .command('report')
-    .argument('<results>', 'a results folder, as sweep writes it')
-    .description('write report.html: charts that can be hovered, estimates, methods, provenance, in one file')
-    .option('--out <file>', 'where to write it (default: report.html in the results folder)')
-    .examples([['meanwhile report results/queueing/mmc', 'open report.html in any browser; it needs no network']])
+    .argument('<results>', 'results folder written by sweep')
+    .description('write a self-contained HTML report with interactive charts, estimates, methods and provenance')
+    .option('--out <file>', 'file to write (default: report.html in the results folder)')
+    .examples([['meanwhile report results/queueing/mmc', 'writes report.html, which works offline']])
     .action(report)
 }
 

@@ -13,21 +13,23 @@ interface SqlOptions {
 export function addSql(program: Command): void {
   program
     .command('sql')
-    .argument('<query>', 'SQL in the dialect of DuckDB, over the tables runs, summary and long')
-    .argument('<results...>', 'results folders, or folders that hold some')
-    .description('ask results folders a question in SQL; nothing is changed')
-    .addOption(new Option('--csv', 'print CSV').conflicts(['json', 'parquet']))
+    .argument('<query>', "query in DuckDB's SQL dialect, over the tables runs, summary and long")
+    .argument('<results...>', 'results folders, or folders that contain results folders')
+    .description('run a read-only SQL query on results folders')
+    .addOption(new Option('--csv', 'print the query result as CSV').conflicts(['json', 'parquet']))
     .addOption(new Option('--json', 'print a JSON array with one object per row').conflicts('parquet'))
-    .option('--parquet <file>', 'write the answer as a Parquet file')
+    .option('--parquet <file>', 'write the query result to a Parquet file')
     .addHelpText(
       'after',
-      '\nTables:\n  runs     one row per run, the columns of runs.csv\n  summary  one row per design point and metric, the columns of summary.csv\n' +
+      '\nTables:\n' +
+        '  runs     one row per run, the columns of runs.csv\n' +
+        '  summary  one row per design point and metric, the columns of summary.csv\n' +
         '  long     one row per run and metric: the columns of runs, with metric, unit and value in place of the metrics\n' +
-        'Each has a column folder. `describe runs` lists the columns; where a name has a dot, they have _: web_copies.',
+        'Each table also has a column "folder". `describe runs` lists the columns; dots in names become _: web_copies.',
     )
     .examples([
       ['meanwhile sql "select servers, avg(meanWait) from runs group by all order by all" results/queueing/mmc', ''],
-      ['meanwhile sql "select * from long" results --csv', 'all runs of all studies, tidy'],
+      ['meanwhile sql "select * from long" results --csv', 'all runs of all studies, in long format'],
       ['meanwhile sql "select * from runs" results/queueing/mmc --parquet runs.parquet', ''],
     ])
     .action(sql)

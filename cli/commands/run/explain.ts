@@ -16,13 +16,13 @@ interface ExplainOptions extends SettingOptions, Pick<ThreadOptions, 'memory'> {
 export function addExplain(program: Command): void {
   program
     .command('explain')
-    .argument('<model>', 'study with a system, or name of a model that declares signs')
+    .argument('<model>', 'study file with a system, or name of a model that supports explain')
     .description('show how one run became overloaded, what failed, and whether it recovered')
     .takes('set', 'seed', 'horizon')
-    .option('--intervals <n>', 'equal stretches of time that are looked at', positiveInteger, 100)
+    .option('--intervals <n>', 'number of equal time intervals in which the metrics are sampled', positiveInteger, 100)
     .takes('memory')
-    .examples([['meanwhile explain my-system.yaml --set clients.rate=300/s', 'what happens to it at this load']])
-    .addHelpText('after', 'Why a sweep would do a saved run again is told by: meanwhile why\n')
+    .examples([['meanwhile explain my-system.yaml --set clients.rate=300/s', 'timeline of the system at this load']])
+    .addHelpText('after', 'To see why a sweep would repeat a saved run, use: meanwhile why\n')
     .action(explain)
 }
 
@@ -32,9 +32,7 @@ async function explain(name: string, options: ExplainOptions): Promise<void> {
   const study = await settingOf(name, { ...options, warmUp: '0s', replications: 1 })
   const { model, description } = study
   if (model.signs === undefined || Object.keys(model.signs).length === 0)
-    throw new Error(
-      `${model.name} declares no signs of what happens in it: systems of parts do. Look at a run with --trace.`,
-    )
+    throw new Error(`${model.name} does not support explain; systems of parts do. Use meanwhile run --trace instead.`)
   const { series, error } = await makeRun({ ...planOf(study).specs[0]!, intervals: options.intervals }, options)
   if (series === undefined) throw new Error(error)
   const faults = faultsOf(study)
@@ -46,7 +44,7 @@ async function explain(name: string, options: ExplainOptions): Promise<void> {
   print(`${model.title}\n`)
   print(
     story.length === 0
-      ? 'Nothing out of the ordinary: nobody fails, nothing is full.'
+      ? 'Nothing unusual: no requests fail and no part is saturated.'
       : story.map(({ text }, i) => `${times[i]!.padStart(width)}  ${text}`).join('\n'),
   )
   const overloads = overloadsInRun(study)

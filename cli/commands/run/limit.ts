@@ -18,26 +18,26 @@ interface LimitOptions extends SettingOptions, ThreadOptions {
 export function addLimit(program: Command): void {
   program
     .command('limit')
-    .argument('<model>', 'name of a model, or path of a study with a system')
+    .argument('<model>', 'model name, or path of a study file with a system')
     .description('find the highest load that a system sustains, or the fewest servers that it needs')
     .requiredOption(
       '--vary <parameter>',
-      'what is made larger and smaller: a number, or arrivals such as bursts(...), of which a factor is told',
+      'parameter to search over: a number, or an arrival pattern such as bursts(...), which is scaled by a factor',
     )
-    .requiredOption('--until <condition>', 'the objective, a condition on metrics')
-    .option('--smallest', 'the smallest value that meets the objective, such as a number of servers')
-    .option('--precision <fraction>', 'how closely each replication is searched', fraction, 0.005)
+    .requiredOption('--until <condition>', "objective that must hold: a condition on metrics, such as 'p99Wait < 1s'")
+    .option('--smallest', 'find the smallest value that meets the objective, such as a number of servers')
+    .option('--precision <fraction>', 'relative tolerance of the bisection search in each replication', fraction, 0.005)
     .takes('set', 'seed')
-    .option('--replications <n>', 'independent repetitions, each with a limit of its own', positiveInteger)
+    .option('--replications <n>', 'number of independent replications; the limit is searched in each', positiveInteger)
     .takes('warmUp', 'horizon', 'json', 'jobs', 'memory')
     .examples([
-      ["meanwhile limit queueing/mmc --vary arrivalRate --until 'meanWait <= 100ms'", 'how much ten servers take'],
-      ["meanwhile limit queueing/mmc --vary servers --smallest --until 'p99Wait < 1s'", 'how many servers it takes'],
+      ["meanwhile limit queueing/mmc --vary arrivalRate --until 'meanWait <= 100ms'", 'highest load for ten servers'],
+      ["meanwhile limit queueing/mmc --vary servers --smallest --until 'p99Wait < 1s'", 'number of servers needed'],
     ])
     .addHelpText(
       'after',
-      'A load that never settles is beyond the limit. Of arrivals by the hour, in bursts or from a log the limit is a factor: so many\n' +
-        'times as many come, at all times alike, and a log is gone through so many times as fast.\n',
+      'A load with no steady state counts as above the limit. For hourly profiles, bursts and logs the limit is a scale factor:\n' +
+        'the arrival rate is multiplied by it at all times, and a log is replayed that many times faster.\n',
     )
     .action(limit)
 }
@@ -57,9 +57,7 @@ async function limit(name: string, options: LimitOptions): Promise<void> {
     else print(inWords(study, question, found))
     const end = (patternOf(study, vary)?.end ?? Infinity) / found.mean
     if (end < study.description.horizon)
-      warn(
-        `At this load the log ends at t=${Number(end.toPrecision(3))} s, and nobody comes after: give a --horizon below that.`,
-      )
+      warn(`At this load the log ends at t=${Number(end.toPrecision(3))} s and arrivals stop: use a shorter --horizon.`)
     if (!found.each.includes(undefined)) return
     note(nowhere(study, question, found))
     process.exitCode = exitCodes.incomplete
@@ -72,11 +70,10 @@ async function limit(name: string, options: LimitOptions): Promise<void> {
 function checkVaried({ model, values }: SingleRunStudy, vary: string): void {
   const numbers = Object.entries(model.parameters).filter(([, { kind }]) => kind === 'real' || kind === 'integer')
   const names = numbers.map(([name]) => name)
-  if (!names.includes(vary))
-    throw new Error(`--vary ${vary}: expected a parameter that is a number: ${names.join(', ')}.`)
+  if (!names.includes(vary)) throw new Error(`--vary ${vary}: expected a numeric parameter: ${names.join(', ')}.`)
   if (patternOf({ model, values }, vary) !== undefined) return
   if (typeof values[vary] !== 'number' || values[vary] === 0)
-    throw new Error(`--vary ${vary}: it is ${values[vary]}; say where to begin with --set ${vary}=...`)
+    throw new Error(`--vary ${vary}: it is ${values[vary]}; give a starting value with --set ${vary}=...`)
 }
 
 /** The arrivals that a parameter stands for, where they are more than a rate. */
@@ -111,18 +108,18 @@ function inWords(study: SingleRunStudy, { vary, until, smallest }: LimitQuestion
     // A part of a server is of no use: what was enough in half of the replications, and in all.
     const each = (found.each as number[]).toSorted((a, b) => a - b)
     const range = each[0] === each.at(-1) ? '' : ` (from ${each[0]} to ${each.at(-1)})`
-    return `${which}: ${each[Math.floor(each.length / 2)]}${range}\n\n${made} That in the middle, and their range.`
+    return `${which}: ${each[Math.floor(each.length / 2)]}${range}\n\n${made} Shown are the median and the range.`
   }
   const interval = Number.isNaN(found.halfWidth) ? '' : ` ± ${written(found.halfWidth)}`
-  const mean = pattern === undefined ? '' : `, which is ${format(rounded(found.mean * pattern.rate))} in the mean`
+  const mean = pattern === undefined ? '' : `, which is ${format(rounded(found.mean * pattern.rate))} on average`
   return `${which}: ${written(found.mean)}${interval}${mean}\n\n${made} ± is the ${percent(description.confidence)} interval (Student t).`
 }
 
 function nowhere({ model, description }: SingleRunStudy, { vary }: LimitQuestion, { each, limitedBy }: Limit): string {
   if (limitedBy !== undefined) {
     const what = model.parameters[vary]!.kind === 'integer' ? 'number' : 'value'
-    return [`No ${what} of ${vary} does it, for it has no effect on the objective.`, ...limitedBy].join(' ')
+    return [`No ${what} of ${vary} meets the objective: the parameter has no effect on it.`, ...limitedBy].join(' ')
   }
   const missing = each.filter((limit) => limit === undefined).length
-  return `In ${missing} of ${description.replications} replications the objective holds, or fails, at every ${vary} that was tried: begin elsewhere with --set ${vary}=..., or change the objective.`
+  return `In ${missing} of ${description.replications} replications the objective holds, or fails, at every ${vary} that was tried: start from another value with --set ${vary}=..., or change the objective.`
 }

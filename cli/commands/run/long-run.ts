@@ -13,16 +13,16 @@ interface LongRunOptions extends SettingOptions, Omit<ThreadOptions, 'jobs'> {
 export function addLongRun(program: Command): void {
   program
     .command('long-run')
-    .argument('<model>', 'name of a model, area/name')
-    .description('estimate from one run by batch means, made twice as long until the batches are independent')
+    .argument('<model>', 'model name, such as queueing/mmc')
+    .description('estimate metrics from one long run by batch means, doubling it until the batches are independent')
     .takes('set', 'seed', 'warmUp')
-    .option('--horizon <duration>', 'end of the first attempt, such as 5500 or 2h')
-    .option('--precision <fraction>', 'largest half-width, relative to the mean', fraction, 0.05)
-    .option('--doublings <n>', 'how often the run may be made twice as long', positiveInteger, 6)
+    .option('--horizon <duration>', 'initial run length in simulated time, such as 5500 or 2h')
+    .option('--precision <fraction>', 'target relative half-width of the confidence interval', fraction, 0.05)
+    .option('--doublings <n>', 'maximum number of times the run length is doubled', positiveInteger, 6)
     .takes('eventList', 'memory')
     .examples([
       ['meanwhile long-run queueing/mmc', 'every metric within 5 %'],
-      ['meanwhile long-run queueing/mmc --precision 2% --doublings 10', 'closer, if it takes a thousand times longer'],
+      ['meanwhile long-run queueing/mmc --precision 2% --doublings 10', 'within 2 %, running up to 1024 times longer'],
     ])
     .action(longRun)
 }
@@ -34,12 +34,11 @@ async function longRun(name: string, options: LongRunOptions): Promise<void> {
   const executor = await chosenExecutor(1, { ...options, jobs: 1 })
   const result = await observeLongRun(study, executor, { relative: precision, doublings })
   const rows = result.estimates.map(({ metric, unit, run, horizon: end }) => {
-    if (run === undefined)
-      return [metric, '-', '', unit, '', 'a quantile, or some batches have no observation: run replications']
-    const why = run.autocorrelated ? 'AUTOCORR: batches depend on one another; no interval' : ''
+    if (run === undefined) return [metric, '-', '', unit, '', 'a quantile, or some batches are empty: use replications']
+    const why = run.autocorrelated ? 'AUTOCORR: batches are correlated; no interval' : ''
     return [metric, formatNumber(run.mean), formatHalfWidth(run.halfWidth), unit, `${formatNumber(end)} s`, why]
   })
-  const columns = ['Metric', right('Mean'), '', 'Unit', right('Run to'), '']
+  const columns = ['Metric', right('Mean'), '', 'Unit', right('Run length'), '']
   print(`${study.model.title}\n\n${table(columns, rows)}\n`)
   const { warmUp: start, confidence, seed: root } = study.description
   print(`One run from ${start} s, seed ${root}; ± is the ${percent(confidence)} interval over 32 batches.`)

@@ -21,24 +21,25 @@ export function planText(plan: Plan, isPriced = false): string {
 function answer(plan: Plan): string[] {
   const { enough, now, objective, ample, refuses = {}, failsByFaults = false } = plan
   const [best] = enough
-  if (now.verdict.holds) return [`Nothing breaks under ${loadText(plan)}: ${objective.text} holds as it is.`]
+  if (now.verdict.holds)
+    return [`Nothing breaks under ${loadText(plan)}: ${objective.text} holds with the current sizes.`]
   if (best !== undefined) return [`${whatBreaks(plan)}\nEnough: ${sizes(best, plan)}.`]
   const nowhere = `No size is enough for ${objective.text} under ${loadText(plan)}.`
-  if (ample!.verdict.holds) return [nowhere, `${whatBreaks(plan)} It has no size that could be raised.`]
+  if (ample!.verdict.holds) return [nowhere, `${whatBreaks(plan)} It has no size parameter to increase.`]
   const figures = ample!.verdict.figures.map((one) => `${one.metric} is ${figure(one)}`).join(', ')
-  const refusing = Object.entries(refuses).map(([part, share]) => `${part} refuses ${percent(share)} of its calls`)
-  const itself = failsByFaults ? 'the objective holds without the faults' : 'that is what the work itself takes'
+  const refusing = Object.entries(refuses).map(([part, share]) => `${part} rejects ${percent(share)} of its calls`)
+  const itself = failsByFaults ? 'the objective holds without the faults' : 'that is the service time alone'
   const why = refusing.length === 0 || failsByFaults ? itself : refusing.join(', ')
-  return [`${nowhere}\nWith so many places that nobody waits, ${figures}: ${why}.`]
+  return [`${nowhere}\nEven with enough capacity to avoid all queueing, ${figures}: ${why}.`]
 }
 
 function whatBreaks({ limits, full, scenario: { load } }: Plan): string {
   const [first] = limits
   if (first === undefined || first.fullAt >= load.by)
-    return full.length === 0 ? '' : `What limits it most: ${full.join(' and ')}.`
+    return full.length === 0 ? '' : `Bottleneck: ${full.join(' and ')}.`
   const { part, comes, does } = first
   const when = load.ends ? `, ${time(timeToFill(first, load.by))} after the load begins` : ''
-  return `${part} is full first${when}: ${short(comes * load.by, 4)}/s come to it, and it does ${short(does, 4)}/s.`
+  return `${part} saturates first${when}: ${short(comes * load.by, 4)}/s arrive, and it handles ${short(does, 4)}/s.`
 }
 
 const loadText = ({ scenario: { load } }: Plan): string =>
@@ -48,7 +49,7 @@ const loadText = ({ scenario: { load } }: Plan): string =>
 function comparison({ enough, now, tooFew, scenario }: Plan, isPriced: boolean): string {
   const others = [...(tooFew === undefined ? [] : [tooFew]), ...enough].filter((tried) => tried !== now)
   const rows = [now, ...others].map((tried) => [
-    sizes(tried) || 'as it is',
+    sizes(tried) || 'current',
     ...tried.verdict.figures.map(figure),
     String(short(tried.cost, 4)),
     standing(tried),
@@ -57,10 +58,10 @@ function comparison({ enough, now, tooFew, scenario }: Plan, isPriced: boolean):
   const columns = [
     '',
     ...now.verdict.figures.map(({ metric }) => right(metric)),
-    right(isPriced ? 'Price' : 'Places added'),
+    right(isPriced ? 'Price' : 'Capacity added'),
     '',
   ]
-  return `${table(columns, rows)}\n\nMeasured while the load lasts, from ${time(load.at)} to ${time(load.until)}.`
+  return `${table(columns, rows)}\n\nMeasured during the load, from ${time(load.at)} to ${time(load.until)}.`
 }
 
 function margins({ margin, limits, enough, scenario: { load } }: Plan): string {
@@ -73,7 +74,7 @@ function margins({ margin, limits, enough, scenario: { load } }: Plan): string {
       ? `That holds at ${times(holdsAt)} the usual load too.`
       : `That holds up to ${times(holdsAt)} the usual load, and fails at ${times(failsAt)}.`
   if (next.length === 0) return upTo
-  return `${upTo} Next to be full: ${next.map(({ part, fullAt }) => `${part} at ${times(fullAt)}`).join(', ')}.`
+  return `${upTo} Next to saturate: ${next.map(({ part, fullAt }) => `${part} at ${times(fullAt)}`).join(', ')}.`
 }
 
 function afterwards({ retries, retriesUnder, scenario: { load, study } }: Plan): string {
@@ -82,9 +83,9 @@ function afterwards({ retries, retriesUnder, scenario: { load, study } }: Plan):
   const isWorkedOut = retries.some((outcome) => outcome.isWorkedOut && outcome.recovers < Infinity)
   const basis =
     isWorkedOut && retriesUnder < load.until - load.at
-      ? `\n\nWorked out from ${time(retriesUnder)} of the load for all ${time(load.until - load.at)}.`
+      ? `\n\nExtrapolated from ${time(retriesUnder)} of the load to the full ${time(load.until - load.at)}.`
       : ''
-  return `${table(['With the sizes as they are', 'After the load'], rows)}${basis}`
+  return `${table(['With the current sizes', 'After the load'], rows)}${basis}`
 }
 
 const standing = ({ verdict }: Tried): string =>
@@ -93,7 +94,7 @@ const standing = ({ verdict }: Tried): string =>
 const settings = ({ set }: RetryOutcome, { parameters }: Plan['scenario']['study']['model']): string =>
   Object.entries(set)
     .map(([name, value]) => `${name}=${parameters[name]!.format(value)}`)
-    .join(' ') || 'as it is'
+    .join(' ') || 'current'
 
 function recovery({ recovers, isWorkedOut }: RetryOutcome): string {
   if (recovers === Infinity) return 'never recovers'

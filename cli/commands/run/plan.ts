@@ -20,28 +20,28 @@ interface PlanOptions extends SettingOptions, ThreadOptions {
 export function addPlan(program: Command): void {
   program
     .command('plan')
-    .argument('<study>', 'path of a study with a system, or name of a bundled one')
-    .description('tell what of a system breaks first under a load, and how many of each part would be enough')
-    .requiredOption('--until <condition>', 'the objective over the time of the load, a condition on metrics')
-    .option('--load <load>', 'in place of the load faults of the study: 3x, +50% or 2700rps of all clients together')
-    .option('--for <duration>', 'how long the load lasts, such as 10min (default: as in the study, or always)')
+    .argument('<study>', 'study file with a system, or name of a bundled study')
+    .description('capacity planning: find which part saturates first under a load, and the size each part needs')
+    .requiredOption('--until <condition>', "objective to meet during the load, such as 'clients.success >= 99.9%'")
+    .option('--load <load>', "total load to plan for, such as 3x, +50% or 2700rps; replaces the study's load faults")
+    .option('--for <duration>', 'duration of the load, such as 10min (default: as in the study, or permanent)')
     .option(
       '--price <size=price...>',
-      'what one more costs, as in postgres.servers=5 (default: the places it adds)',
+      'cost of one more unit of a size, such as postgres.servers=5 (default: the capacity it adds)',
       [],
     )
-    .option('--set <name=value...>', 'parameters that differ from those in the study', [])
+    .option('--set <name=value...>', 'override parameters of the study', [])
     .takes('seed')
-    .option('--replications <n>', 'independent repetitions of each setting (default: 5)', positiveInteger)
+    .option('--replications <n>', 'replications of each configuration (default: 5)', positiveInteger)
     .option(
       '--out <file>',
-      'write a study that shows it, such as campaign.yaml, with its data and a chart of success beside it',
+      'write the plan as a study file, such as campaign.yaml, with its data and a chart of the success rate',
     )
     .takes('json', 'jobs', 'memory')
     .examples([
       [
         "meanwhile plan shop.yaml --load 3x --for 10min --until 'clients.success >= 99.9%'",
-        'is it enough for a campaign?',
+        'size the system for a 10-minute peak',
       ],
     ])
     .action(plan)
@@ -73,7 +73,7 @@ async function plan(name: string, options: PlanOptions): Promise<void> {
 function outFile(out: string, study: string): string {
   const file = /\.ya?ml$/i.test(out) ? out : join(out, 'plan.yaml')
   if (resolve(file) !== resolve(study)) return file
-  throw new Error(`--out ${out}: it is the study itself, which would be replaced: give another name.`)
+  throw new Error(`--out ${out}: this would overwrite the input study: choose another name.`)
 }
 
 /** Writes the study of a plan, with the files that it reads, and its chart beside it. */
@@ -88,13 +88,11 @@ async function write(found: Plan, file: string): Promise<void> {
   const missing = takeAlong(study.file, files, dirname(file))
   if (missing.length > 0)
     warn(
-      `${file} reads ${missing.join(', ')}, which is not copied: it lies outside the folder of the study, or another file has its place. Write ${file} beside the study, or put it there.`,
+      `${file} reads ${missing.join(', ')}, which was not copied: it is outside the study's folder, or a different file has that name. Write ${file} next to the study, or copy the file yourself.`,
     )
   if (found.chart === undefined) warn(`There is no chart: ${found.noChart}`)
   else writeFileSync(chart, found.chart)
-  note(
-    `${found.chart === undefined ? '' : `Chart: ${chart}. `}Study: ${file}; its runs are made by: meanwhile sweep ${file}`,
-  )
+  note(`${found.chart === undefined ? '' : `Chart: ${chart}. `}Study: ${file}; run it with: meanwhile sweep ${file}`)
 }
 
 function read<T>(option: string, value: () => T): T {

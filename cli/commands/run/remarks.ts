@@ -16,15 +16,12 @@ export function tellOverloads(study: SingleRunStudy): void {
   overloadsInRun(study).forEach((text) => warn(text))
 }
 
-/** Tells on standard error which settings of a run were made in vain, and what of its load it does not show. */
+/** Warns of settings that have no effect, and of a load profile that does not match the run length. */
 export function tellIdle(study: SingleRunStudy): void {
   for (const text of [...idleInRun(study), ...loadLengthInRun(study)]) warn(text)
 }
 
-/**
- * One line for each thing remarked on, in the words of the first run that shows it; `server-1` to `server-90` share theirs, and so do parts
- * that wait for the same one.
- */
+/** One line per remark, worded as in its first run; numbered subjects and parts with one bottleneck share a line. */
 export function remarkLines(records: readonly RunRecord[]): string[] {
   const all = records.flatMap((record) => (record.remarks ?? []).map((remark) => ({ ...remark, record })))
   const alike = groupBy(all, ({ kind, subject, causes }) =>
@@ -38,7 +35,7 @@ export function remarkLines(records: readonly RunRecord[]): string[] {
     const others = subjects.size - 1
     const like = others === 0 ? '' : ` The same holds for ${others === 1 ? next : `${others} others, such as ${next}`}.`
     const where =
-      records.length === 1 ? '' : ` (Replication ${first.replication}; so in ${runs.size} of ${records.length}.)`
+      records.length === 1 ? '' : ` (Replication ${first.replication}; seen in ${runs.size} of ${records.length}.)`
     return `${text}${like}${where}`
   })
 }

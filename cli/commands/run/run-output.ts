@@ -88,7 +88,7 @@ export function soFarTable({ description }: SingleRunStudy, ended: readonly RunR
     unit,
   ])
   const until = horizon === Infinity ? '' : ` of ${formatQuantity(horizon, 's')}`
-  const what = `Unfinished runs, by replication: what each had measured from ${formatQuantity(warmUp, 's')} until it was ended${until}.`
+  const what = `Unfinished runs, by replication: metrics measured from ${formatQuantity(warmUp, 's')} until the run was stopped${until}.`
   return `${what}\n\n${table(['Metric', ...columns, 'Unit'], rows)}`
 }
 
@@ -114,7 +114,7 @@ function howMade({ description }: SingleRunStudy, methods: readonly SummaryMetho
   const { replications, confidence, warmUp, horizon, windows = {} } = description
   const until = horizon === Infinity ? 'until the model ends' : `to ${formatQuantity(horizon, 's')}`
   const [turn] = Object.values(windows).flatMap((window) => window.turn ?? [])
-  const later = turn === undefined ? '' : `, each later by another part of ${formatQuantity(turn, 's')}`
+  const later = turn === undefined ? '' : `, staggered over ${formatQuantity(turn, 's')}`
   const runs = `${many(replications, 'replication')} from ${formatQuantity(warmUp, 's')} ${until}${later}`
   return replications < 3
     ? `${runs}; at least 3 are needed for an interval.`

@@ -23,31 +23,27 @@ interface RunOptions extends SettingOptions, ThreadOptions {
 export function addRun(program: Command): void {
   program
     .command('run')
-    .argument('<model>', 'name of a model, area/name')
-    .argument('[name=value...]', 'the same as --set', [])
-    .description('simulate one setting of a model and print its metrics')
-    .option(
-      '--set <name=value...>',
-      'parameters that differ from their defaults; units are understood (10ms, 1Gbps, 64KiB)',
-      [],
-    )
+    .argument('<model>', 'model name, such as queueing/mmc, or path of your own model or system')
+    .argument('[name=value...]', 'parameter values, as with --set', [])
+    .description('simulate a model with one set of parameter values and print its metrics')
+    .option('--set <name=value...>', 'set model parameters; values may have units (10ms, 1Gbps, 64KiB)', [])
     .takes('seed')
-    .option('--replications <n>', 'independent repetitions', positiveInteger)
+    .option('--replications <n>', 'number of independent replications', positiveInteger)
     .takes('warmUp', 'horizon')
-    .addOption(new Option('--json', 'print one JSON object').conflicts('csv'))
-    .option('--csv', 'print one row per replication, in the columns of runs.csv')
+    .addOption(new Option('--json', 'print the results as a JSON object').conflicts('csv'))
+    .option('--csv', 'print CSV with one row per replication, in the format of runs.csv')
     .takes('eventList', 'jobs', 'memory')
-    .option('--trace <file>', 'write every event of one run: .json for https://ui.perfetto.dev, .log for text')
+    .option('--trace <file>', 'write an event trace of one run: .json for https://ui.perfetto.dev, .log for text')
     .addOption(
-      new Option('--until-event <n>', 'stop one run after its n-th event and tell where it stands')
+      new Option('--until-event <n>', 'stop a single run after event number n and print its state')
         .argParser(positiveInteger)
         .conflicts(['json', 'csv']),
     )
     .examples([
-      ['meanwhile run queueing/mmc', 'the defaults'],
-      ['meanwhile run queueing/mmc servers=12 arrivalRate=10/s', 'two parameters changed'],
-      ['meanwhile run queueing/mmc --replications 20 --horizon 2h --json', 'longer, for another program'],
-      ['meanwhile run queueing/mmc --horizon 510 --trace mmc.json', 'look at it in Perfetto'],
+      ['meanwhile run queueing/mmc', 'use the default parameters'],
+      ['meanwhile run queueing/mmc servers=12 arrivalRate=10/s', 'set two parameters'],
+      ['meanwhile run queueing/mmc --replications 20 --horizon 2h --json', 'more and longer runs, as JSON'],
+      ['meanwhile run queueing/mmc --horizon 510 --trace mmc.json', 'write a trace for Perfetto'],
     ])
     .action(run)
 }
@@ -70,7 +66,7 @@ async function run(name: string, settings: readonly string[], options: RunOption
   tellIdle(study)
   if (interrupted !== undefined) {
     const finished = records.length - failures.length
-    stop(`Stopped: ${finished} of ${study.description.replications} replications were finished.`)
+    stop(`Stopped: ${finished} of ${study.description.replications} replications finished.`)
   } else if (failures.length > 0) {
     note(`error: ${failures.length} of ${records.length} runs failed. The first: ${failures[0]!.error}`)
     process.exitCode = exitCodes.incomplete
@@ -94,7 +90,7 @@ async function makeRuns(study: SingleRunStudy, options: RunOptions): Promise<Run
   const isAsked = study.model.system !== undefined && options.json !== true && options.csv !== true
   // To follow the requests that wait there takes several times the memory of the run.
   const isFollowed = isAsked && !isOverloaded(study)
-  if (isAsked && !isFollowed) note('Where the time goes is not measured, for the system is overloaded.')
+  if (isAsked && !isFollowed) note('No latency breakdown: the system is overloaded.')
   const chosen = await chosenExecutor(study.description.replications, options)
   const executor = isFollowed ? followingTheFirst(chosen) : chosen
   const made: RunRecord[] = []
@@ -138,7 +134,7 @@ const watches = ({ trace, untilEvent }: RunOptions): boolean => trace !== undefi
 
 function onlyOne({ replications = 1 }: RunOptions): number {
   if (replications === 1) return 1
-  throw new Error(`--replications ${replications}: --trace and --until-event look at one run; leave it out.`)
+  throw new Error(`--replications ${replications}: --trace and --until-event apply to a single run; omit it.`)
 }
 
 async function watch(study: SingleRunStudy, options: RunOptions): Promise<void> {

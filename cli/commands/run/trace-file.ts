@@ -22,7 +22,7 @@ export function openTraceFile(path: string, title: string): TraceFile {
   const extension = extname(path)
   if (extension !== '.json' && extension !== '.log') {
     throw new Error(
-      `--trace ${path}: expected a name that ends in .json (for https://ui.perfetto.dev) or .log (text, a line an event).`,
+      `--trace ${path}: expected a name that ends in .json (for https://ui.perfetto.dev) or .log (text, one line per event).`,
     )
   }
   const output = textFile(path)

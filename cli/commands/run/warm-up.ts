@@ -15,13 +15,13 @@ interface WarmUpOptions extends SettingOptions, ThreadOptions {
 export function addWarmUp(program: Command): void {
   program
     .command('warm-up')
-    .argument('<model>', 'name of a model, area/name')
-    .description('where the start of a run ends that should not be measured: MSER-5 and the data of a Welch plot')
+    .argument('<model>', 'model name, such as queueing/mmc')
+    .description('estimate the warm-up period to exclude from the statistics (MSER-5, and data for a Welch plot)')
     .takes('set', 'seed')
-    .option('--replications <n>', 'pilot runs to average over', positiveInteger, 10)
+    .option('--replications <n>', 'number of pilot runs to average', positiveInteger, 10)
     .takes('horizon')
-    .option('--at-most <share>', 'longest warm-up to look for, of the horizon, at most half', share, 0.2)
-    .option('--csv <file>', 'write the averages over time, and their moving averages')
+    .option('--at-most <share>', 'longest warm-up to consider, as a fraction of the run length (up to 0.5)', share, 0.2)
+    .option('--csv <file>', 'write the mean time series and their moving averages as CSV, for a Welch plot')
     .takes('jobs', 'memory', 'eventList')
     .examples([
       ['meanwhile warm-up queueing/mmc', 'one line per metric'],
@@ -59,11 +59,11 @@ async function warmUp(name: string, options: WarmUpOptions): Promise<void> {
 function share(text: string): number {
   const value = text.endsWith('%') ? Number(text.slice(0, -1)) / 100 : Number(text)
   if (text.trim() === '' || !(value > 0 && value <= 0.5))
-    throw new InvalidArgumentError('Expected a share above 0 and at most one half, such as 20% or 0.2.')
+    throw new InvalidArgumentError('Expected a fraction above 0 and at most 0.5, such as 20% or 0.2.')
   return value
 }
 
 function explained(flag: 'UNSTABLE' | 'SHORT' | undefined): string {
-  if (flag === 'UNSTABLE') return 'UNSTABLE: still grows at the end; overloaded, or far too short'
+  if (flag === 'UNSTABLE') return 'UNSTABLE: still growing at the end; overloaded, or the run is far too short'
   return flag === 'SHORT' ? 'SHORT: the run is too short to tell; lengthen it' : ''
 }

@@ -16,6 +16,6 @@ export function whereTimeGoes({ parts, basis: { requests, isAll } }: FollowedRun
     ])
   if (rows.length === 0) return undefined
   const columns = ['Where the time goes', ...['Visits', 'Wait', 'Work', 'Of the mean', 'Of the slowest 1 %'].map(right)]
-  const basis = isAll ? '' : `\nMeasured on ${requests} successful requests, an even sample of the first run.`
+  const basis = isAll ? '' : `\nMeasured on ${requests} successful requests, a uniform sample of the first run.`
   return `${table(columns, rows)}${basis}`
 }

@@ -17,19 +17,19 @@ interface BestOptions extends ExecutorChoice {
 export function addBest(program: Command): void {
   addExecutorOptions(program.command('best'))
     .argument('<study>', 'path of a study file, or name of a bundled study')
-    .description('find the best design point of a study, with as few runs as it takes')
-    .requiredOption('--metric <name>', 'what is compared: its mean over replications')
-    .requiredOption('--within <difference>', 'difference that does not matter: 5% of the best mean, or a value as 2ms')
-    .option('--smallest', 'the smallest mean is the best (default: as the model says; of times the smallest)')
-    .option('--largest', 'the largest mean is the best')
-    .option('--confidence <fraction>', 'probability of a right answer (default: that of the study, 95%)', fraction)
-    .option('--at-most <n>', 'replications of a design point after which to give up', positiveInteger, 1000)
+    .description("find a study's best design point (parameter combination) with as few runs as possible")
+    .requiredOption('--metric <name>', 'metric to optimise; its mean over the replications is compared')
+    .requiredOption('--within <difference>', 'largest difference that counts as a tie, such as 5% of the best or 2ms')
+    .option('--smallest', 'minimise the metric (default: the direction that the model declares; times are minimised)')
+    .option('--largest', 'maximise the metric')
+    .option('--confidence <fraction>', 'probability of a correct selection (default: as in the study, 95%)', fraction)
+    .option('--at-most <n>', 'maximum number of replications per design point', positiveInteger, 1000)
     .takes('out', 'jobs', 'fresh', 'eventList', 'memory')
     .examples([
-      ['meanwhile best threads/thread-pool --metric meanResponse --within 5%', 'how many threads answer soonest'],
-      ['meanwhile best shop.yaml --metric clients.p99Latency --within 10ms', 'of a system of your own'],
+      ['meanwhile best threads/thread-pool --metric meanResponse --within 5%', 'the fastest thread count'],
+      ['meanwhile best shop.yaml --metric clients.p99Latency --within 10ms', 'best configuration of your own system'],
     ])
-    .addHelpText('after', 'Runs that a sweep of the study has saved count, and it goes on where it was stopped.\n')
+    .addHelpText('after', 'Runs saved by a sweep of the study are reused, and an interrupted search resumes.\n')
     .action(best)
 }
 
@@ -37,7 +37,7 @@ async function best(name: string, options: BestOptions): Promise<void> {
   const { smallest = false, largest = false, metric, within, confidence, atMost } = options
   if (smallest && largest) throw new Error('--smallest and --largest: give one of them.')
   if (options.shard !== undefined)
-    throw new Error('--shard: which runs are next depends on all so far; --executor bullmq or slurm shares them out.')
+    throw new Error('--shard: each round depends on all earlier runs; use --executor bullmq or slurm instead.')
   const { loadStudy } = await import('../../../experiments/study/files/load-study.ts')
   const { bestSearch } = await import('../../../experiments/precision/best-question.ts')
   const { firstOfBest, untilBest } = await import('../../../experiments/precision/until-best.ts')
@@ -67,14 +67,14 @@ async function best(name: string, options: BestOptions): Promise<void> {
   writeBest(out, study.description.factors, search.metric, rows)
   print(standingTable(study, search.metric, rows))
   print(`\n${answer(study, search, found, rows)}`)
-  const earlier = result.reused === 0 ? '' : `, ${result.reused} of which were there already`
+  const earlier = result.reused === 0 ? '' : `, ${result.reused} of them reused`
   print(`\n${result.total} runs${earlier}. Results: ${out}/{best.csv,runs.csv,summary.csv,manifest.json}`)
   reportFailures(result)
   const candidates = new Set(rows.filter(({ isOut }) => !isOut).map(({ point }) => point))
   const isLacking = (row: SummaryRow): boolean =>
     row.metric === metric && candidates.has(row.point) && row.flags.some((flag) => /^(MISSING|FAILED)=/.test(flag))
   if (result.summary.some(isLacking))
-    warn(`Some runs of those that may be the best have no ${metric}: only the others are compared (see summary.csv).`)
+    warn(`Some runs of the remaining candidates have no ${metric} and are not compared (see summary.csv).`)
   if (found.best !== undefined) return
   note(`Not found after ${atMost} replications: allow more with --at-most, or a larger --within.`)
   process.exitCode = exitCodes.incomplete

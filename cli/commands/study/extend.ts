@@ -10,12 +10,12 @@ export function addExtend(program: Command): void {
   program
     .command('extend')
     .argument('<study>', 'path of a study file, or name of a bundled study')
-    .description('add replications to finished results; the runs that are there stay as they are')
-    .requiredOption('--by <n>', 'replications to add to every design point', positiveInteger)
+    .description('add replications to a finished sweep, keeping the existing runs')
+    .requiredOption('--by <n>', 'number of replications to add to every design point', positiveInteger)
     .takes('out', 'jobs', 'eventList', 'memory', 'sameCode')
     .examples([
       ['meanwhile extend queueing/mmc --by 20', '20 more replications of every design point'],
-      ['meanwhile extend my-study.yaml --by 5 --out /tmp/mine', 'of results elsewhere'],
+      ['meanwhile extend my-study.yaml --by 5 --out /tmp/mine', 'extend results in another folder'],
     ])
     .action(extend)
 }

@@ -15,19 +15,19 @@ export function addLint(program: Command): void {
     .command('lint')
     .argument('[studies...]', 'paths of study files, or names of bundled studies (default: all bundled)')
     .description(
-      'look for the mistakes that studies make: too few replications, tails from few samples, unreadable charts',
+      'check studies for common mistakes: too few replications, percentiles from few samples, unreadable charts',
     )
-    .option('--results <folder>', 'results to look at too, of one study (default: results/<study>, if there)')
+    .option('--results <folder>', 'also check this results folder; one study only (default: results/<study>, if any)')
     .option('--json', 'print the findings as JSON')
-    .option('--rules', 'list the rules, with their reasons')
+    .option('--rules', 'list the lint rules and the reason for each')
     .examples([
-      ['meanwhile lint my-study.yaml', 'what a reviewer would ask about'],
-      ['meanwhile lint --rules', 'what is looked for, and why'],
+      ['meanwhile lint my-study.yaml', 'check one study'],
+      ['meanwhile lint --rules', 'list the rules'],
     ])
     .addHelpText(
       'after',
-      'Exit code 1 when there is an error that the study does not accept, else 0, warnings or not.\n' +
-        'To accept a finding, say why in the study file:  accept: { few-replications: the model has no randomness }\n',
+      'Exit code 1 if there is an error that the study does not accept; otherwise 0, even with warnings.\n' +
+        'To accept a finding, give a reason in the study file:  accept: { few-replications: the model has no randomness }\n',
     )
     .action(lintStudies)
 }
@@ -43,7 +43,7 @@ async function lintStudies(names: string[], { results, json, rules }: LintOption
     return
   }
   if (results !== undefined && names.length !== 1)
-    throw new Error('--results is of one study; name that study, and no other.')
+    throw new Error('--results applies to a single study; name exactly one.')
   const all: Finding[] = []
   let unreadable = 0
   for (const name of names.length > 0 ? names : bundledStudies().map((study) => study.name)) {

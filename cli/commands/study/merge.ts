@@ -6,12 +6,12 @@ export function addMerge(program: Command): void {
   program
     .command('merge')
     .argument('<study>', 'path of a study file, or name of a bundled study')
-    .argument('[folders...]', 'results folders of the parts, where they are not the one of --out')
-    .description('put the parts of a study together that were done with sweep --shard')
+    .argument('[folders...]', 'results folders of the shards, if they differ from --out')
+    .description('merge the shards of a study that was run with sweep --shard')
     .takes('out')
     .examples([
-      ['meanwhile merge queueing/mmc', 'parts that were done on one file system, into one folder'],
-      ['meanwhile merge my-study.yaml --out all node1/results node2/results', 'parts that were copied here'],
+      ['meanwhile merge queueing/mmc', 'shards that wrote to the same folder'],
+      ['meanwhile merge my-study.yaml --out all node1/results node2/results', 'shards copied from other machines'],
     ])
     .action(merge)
 }
@@ -26,8 +26,8 @@ async function merge(name: string, folders: string[], options: { out?: string })
   if (result.complete) return reportSweep(result, study)
   const sweep = commandLine(['meanwhile', 'sweep', name, ...settingWords(study.description.set), '--out', out])
   note(
-    `${result.missing} of ${result.total} runs are not there; the others are. Do the parts that are missing ` +
-      `(meanwhile why ${name} --out ${out} tells which runs), or all that is left with ${sweep}.`,
+    `${result.missing} of ${result.total} runs are missing. Run the missing shards (meanwhile why ${name} --out ` +
+      `${out} lists the runs), or run the rest with ${sweep}.`,
   )
   process.exitCode = exitCodes.incomplete
 }

@@ -22,6 +22,6 @@ export function ownFolder({ name, file }: { readonly name: string; readonly file
   if (other === undefined || !existsSync(other) || !existsSync(file) || realpathSync(other) === realpathSync(file))
     return folder
   throw new Error(
-    `${folder} has the results of ${other}, another study of this name. Give this one a folder with --out, or another name.`,
+    `${folder} holds the results of ${other}, another study with the same name. Choose another folder with --out, or rename the study.`,
   )
 }

@@ -5,10 +5,10 @@ import { note, print, stop } from '../../terminal/terminal.ts'
 export function addQuickstart(program: Command): void {
   program
     .command('quickstart')
-    .description('run a bundled study or two of every area and show what came out')
-    .option('--all', 'every bundled study, which takes some ten minutes', false)
+    .description('run one or two bundled studies from each area and summarise the results')
+    .option('--all', 'run every bundled study (about ten minutes)', false)
     .takes('jobs')
-    .option('--out <folder>', 'where the results go', 'results/quickstart')
+    .option('--out <folder>', 'folder for the results', 'results/quickstart')
     .examples([['meanwhile quickstart', 'CSV, summary and charts in results/quickstart']])
     .action(quickstart)
 }
@@ -22,7 +22,7 @@ async function quickstart({ jobs, out, all }: { jobs: number; out: string; all: 
     note(`${name} ...`)
     const result = await runSweep(await loadStudy(name), folder, { jobs })
     if (!result.complete)
-      return stop(`${result.saved} of ${result.total} runs of ${name} saved; run the same command to go on.`)
+      return stop(`${result.saved} of ${result.total} runs of ${name} saved; run the same command to resume.`)
     reportFailures(result)
     const row = headline(result)
     const { compared, inside } = theoryAgreement(result.summary)

@@ -65,7 +65,7 @@ export async function describePlan(asked: Study, out: string, options: PlanOptio
     ...(options.pilot && left > 0 ? await costLines(pilot, left, options.jobs) : []),
     `Charts: ${description.charts.map(({ id }) => id).join(', ') || 'none'}`,
     `Results: ${out}`,
-    ...(refusal === undefined ? [] : ['', `This sweep would be refused. ${refusal}`]),
+    ...(refusal === undefined ? [] : ['', `This sweep would be rejected. ${refusal}`]),
     ...(findings.length === 0 ? [] : ['', ...findingLines(findings)]),
   ].join('\n')
 }
@@ -113,7 +113,7 @@ function designLines({ design }: Study): string[] {
   const changes = [
     excluded > 0 ? `${excluded} excluded by "where"` : '',
     skipped > 0 ? `${skipped} skipped` : '',
-    repeated > 0 ? `${repeated} fall on others` : '',
+    repeated > 0 ? `${repeated} duplicates` : '',
     added > 0 ? `${added} added` : '',
   ].filter((text) => text !== '')
   if (kind === 'full' && changes.length === 0) return []
@@ -176,9 +176,9 @@ function precisionLines({ rules }: Study, points: number): string[] {
 
 function limitLines({ rules: { limits, budget } }: Study): string[] {
   const parts = [
-    limits.time === undefined ? '' : `${formatQuantity(limits.time, 's')} a run`,
-    limits.memory === undefined ? '' : `${formatQuantity(limits.memory, 'B')} a run`,
-    budget === undefined ? '' : `${formatQuantity(budget, 's')} in all`,
+    limits.time === undefined ? '' : `${formatQuantity(limits.time, 's')} per run`,
+    limits.memory === undefined ? '' : `${formatQuantity(limits.memory, 'B')} per run`,
+    budget === undefined ? '' : `${formatQuantity(budget, 's')} in total`,
   ].filter((text) => text !== '')
   return parts.length === 0 ? [] : [`Limits: ${parts.join(', ')}`]
 }
@@ -197,7 +197,7 @@ async function costLines(pilot: readonly RunSpec[], missing: number, jobs: numbe
       ? `1 run took ${duration(least)}`
       : `${seconds.length} runs took ${duration(least)} to ${duration(most)} each`
   const least_ = unfinished > 0 ? 'at least ' : 'about '
-  const cost = `${took}${unfinished > 0 ? `, another more than the ${pilotLimit} s of the pilot` : ''}`
+  const cost = `${took}${unfinished > 0 ? `, another exceeded the pilot's limit of ${pilotLimit} s` : ''}`
   const range = total(least) === total(most) ? '' : ` (${total(least)} to ${total(most)})`
   return [
     ...failed,

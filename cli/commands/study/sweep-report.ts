@@ -44,8 +44,8 @@ export function reportSweep(result: SweepResult, asked: Study): void {
 function tellResult(result: SweepResult): void {
   if (result.shard !== undefined && result.left === 0) return reportShard(result, result.shard)
   const { out, description, points, total, reused, saved, complete } = result
-  if (!complete) return stop(`${saved} of ${total} runs saved in ${out}; run the same command to go on.`)
-  const earlier = reused === 0 ? '' : ` (${reused} were there already)`
+  if (!complete) return stop(`${saved} of ${total} runs saved in ${out}; run the same command to resume.`)
+  const earlier = reused === 0 ? '' : ` (${reused} reused)`
   const { replications, warmUp, warmUpRule } = description
   const made = points * replications === total ? ` x ${many(replications, 'replication')} =` : ','
   print(`${description.name}: ${many(points, 'design point')}${made} ${many(total, 'run')}${earlier}`)
@@ -61,9 +61,9 @@ function tellResult(result: SweepResult): void {
 
 function reportShard(result: SweepResult, { index, count }: Shard): void {
   const { out, description, missing } = result
-  print(`${description.name}: part ${index} of ${count} is done; results so far: ${out}`)
-  if (missing > 0) print(`Runs of other parts not yet there: ${missing}`)
-  print(`When all parts are done: meanwhile merge <study> --out ${out}`)
+  print(`${description.name}: shard ${index} of ${count} is done; results so far: ${out}`)
+  if (missing > 0) print(`Runs still missing from other shards: ${missing}`)
+  print(`When all shards are done: meanwhile merge <study> --out ${out}`)
   reportFailures(result)
 }
 
@@ -71,14 +71,12 @@ function reportShard(result: SweepResult, { index, count }: Shard): void {
 export function reportFailures({ failures, total, out }: SweepResult): void {
   if (failures.length === 0) return
   process.exitCode = exitCodes.incomplete
-  warn(`${failures.length} of ${total} runs failed; the others are saved. The same command tries them again.`)
+  warn(`${failures.length} of ${total} runs failed; the others are saved. The same command retries them.`)
   for (const { point, replication, error } of failures.slice(0, listedFailures)) {
     note(`  point ${point}, replication ${replication}: ${error}`)
   }
   if (failures.length > listedFailures)
     note(`  ... and ${failures.length - listedFailures} more, all in ${out}/manifest.json`)
   if (failures.some(({ soFar }) => soFar !== undefined))
-    note(
-      `  What a run had measured when it was ended is there too, under "soFar" in ${out}/manifest.json, and in no table.`,
-    )
+    note(`  Partial metrics of aborted runs are under "soFar" in ${out}/manifest.json, not in the tables.`)
 }

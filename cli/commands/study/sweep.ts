@@ -16,29 +16,29 @@ interface SweepCommandOptions extends ExecutorChoice {
 export function addSweep(program: Command): void {
   addExecutorOptions(program.command('sweep'))
     .argument('<study>', 'path of a study file (.yaml, .mjs, .ts), or name of a bundled study')
-    .description('run a study; the same command again goes on where it was stopped')
+    .description('run a study (a parameter sweep) and write CSV files and charts; resumes if it was interrupted')
     .option(
       '--set <name=value...>',
-      'parameters that differ from the study file, as if they stood under its "fix"; kept with the results',
+      'override parameters, as if listed under "fix" in the study file; recorded with the results',
       [],
     )
     .takes('out', 'jobs')
-    .option('--plan', 'only show what would be run, what it would cost, and what lint finds')
-    .option('--no-pilot', 'with --plan: do not time a few runs (which takes up to 5 s)')
-    .option('--watch', 'do it again whenever the study or a model of your project changes')
+    .option('--plan', 'dry run: show the planned runs, the estimated time and lint findings')
+    .option('--no-pilot', 'with --plan: skip the pilot runs that estimate the time (up to 5 s)')
+    .option('--watch', 'rerun whenever the study file or a model in your project changes')
     .takes('fresh')
     .addOption(
-      new Option('--budget <duration>', 'spend about this time, on the design points that are least certain')
+      new Option('--budget <duration>', 'wall-clock time to spend, on the least precise design points first')
         .argParser(wallTime('Expected a duration, such as 10min or 90s.'))
         .conflicts('allocation'),
     )
-    .option('--allocation <file>', 'as many replications of each design point as an earlier sweep with a budget made')
+    .option('--allocation <file>', 'reuse the replication counts (allocation.json) of an earlier sweep with --budget')
     .takes('eventList', 'memory')
     .examples([
-      ['meanwhile sweep queueing/mmc --plan', 'what it would run, and what is there already'],
+      ['meanwhile sweep queueing/mmc --plan', 'show the planned and the saved runs'],
       ['meanwhile sweep queueing/mmc', 'results/queueing/mmc: CSV, summary, manifest, charts'],
-      ['meanwhile sweep my-study.yaml --budget 10min', 'the best figure that ten minutes can buy'],
-      ['meanwhile sweep my-study.yaml --set servers=3 --out results/three', 'with another value of a parameter'],
+      ['meanwhile sweep my-study.yaml --budget 10min', 'the most precise results possible in ten minutes'],
+      ['meanwhile sweep my-study.yaml --set servers=3 --out results/three', 'override a parameter'],
       ['meanwhile sweep my-study.yaml --out /tmp/mine --jobs 1', 'your own study, one core'],
     ])
     .action(sweepStudy)

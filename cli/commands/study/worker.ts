@@ -12,19 +12,19 @@ interface WorkerOptions extends ExecutorChoice {
 export function addWorker(program: Command): void {
   program
     .command('worker')
-    .description('do runs for sweeps that are started elsewhere with --executor bullmq')
+    .description('start a worker that executes runs for sweeps started with --executor bullmq')
     .takes('redis', 'jobs', 'eventList')
     // What the tasks of a Slurm array call; not for users.
     .addOption(new Option('--order <file>').hideHelp())
     .addOption(sharedOptions.shard().hideHelp())
     .examples([
-      ['meanwhile worker --redis redis://head-node:6379', 'all cores of this machine, until ^C'],
-      ['meanwhile worker --redis redis://head-node:6379 --jobs 4', 'four of them'],
+      ['meanwhile worker --redis redis://head-node:6379', 'use all cores of this machine, until ^C'],
+      ['meanwhile worker --redis redis://head-node:6379 --jobs 4', 'use four cores'],
     ])
     .addHelpText(
       'after',
-      'The worker needs the same commit as the sweep, built; it refuses work of other code.\n' +
-        'MEANWHILE_REDIS=redis://:password@host keeps the password out of the list of processes.\n',
+      'The worker must be built from the same commit as the sweep; it rejects runs from other code.\n' +
+        'MEANWHILE_REDIS=redis://:password@host keeps the password out of the process list.\n',
     )
     .action(work)
 }
@@ -36,10 +36,10 @@ async function work({ redis, jobs, eventList, order, shard }: WorkerOptions): Pr
     return note(`${count} runs done.`)
   }
   if (redis === undefined)
-    throw new Error('Say where Redis is: --redis redis://host:6379, or MEANWHILE_REDIS in the environment.')
+    throw new Error('Specify the Redis address: --redis redis://host:6379, or MEANWHILE_REDIS in the environment.')
   const { serve } = await import('../../../experiments/executor/bullmq/serve.ts')
   const serving = (signal: AbortSignal): Promise<void> =>
     serve({ redis, jobs, ...(eventList && { eventList }), signal, notice: note })
-  await interruptible(serving, 'Leaving after the runs in progress, which a sweep waits for')
+  await interruptible(serving, 'Exiting after the runs in progress, which a sweep is waiting for')
   endSoon()
 }

@@ -26,7 +26,7 @@ export async function connect(url: string, notice: (text: string) => void, signa
   redis.on('error', (error: Error) => {
     reason = error
     if (connected && !lost)
-      notice(`The connection to Redis at ${publicUrl(url)} is lost (${error.message}); trying again.`)
+      notice(`The connection to Redis at ${publicUrl(url)} was lost (${error.message}); retrying.`)
     lost = connected
   })
   redis.on('ready', () => {
@@ -52,12 +52,11 @@ function parsed(url: string, options: RedisOptions): Redis {
     throw new Error(`--redis ${shown}: expected an address such as redis://localhost:6379.`)
   const encode = 'In a password, write % as %25, # as %23, / as %2F and ? as %3F.'
   // An @ behind what ends the host belongs to a password that was cut there.
-  if (/^\w+:\/\/[^@/?#]*[/?#][^=]*@/.test(url))
-    throw new Error(`--redis ${shown}: the address cannot be read. ${encode}`)
+  if (/^\w+:\/\/[^@/?#]*[/?#][^=]*@/.test(url)) throw new Error(`--redis ${shown}: invalid address. ${encode}`)
   try {
     return new Redis(url, options)
   } catch (cause) {
-    throw new Error(`--redis ${shown}: the address cannot be read (${(cause as Error).message}). ${encode}`, { cause })
+    throw new Error(`--redis ${shown}: invalid address (${(cause as Error).message}). ${encode}`, { cause })
   }
 }
 
@@ -69,8 +68,8 @@ function connectionProblem(url: string, error: unknown, event: Error | undefined
   const place = publicUrl(url)
   const text =
     event === undefined
-      ? `Redis at ${place} hangs up. ${withoutPassword} With TLS, the address begins with rediss.`
-      : `There is no Redis at ${place}: ${event.message}. Start one (redis-server), or give its address with --redis.`
+      ? `Redis at ${place} closed the connection. ${withoutPassword} With TLS, the address begins with rediss.`
+      : `Cannot reach Redis at ${place}: ${event.message}. Start one (redis-server), or give its address with --redis.`
   return new Error(text, { cause: error })
 }
 

@@ -2,7 +2,7 @@ import { publicUrl } from './public-url.ts'
 
 /** What to do about a Redis that answers nobody from elsewhere. */
 export const withoutPassword =
-  'Without a password it answers its own machine alone: start it with --requirepass, and put the password into the address.'
+  'Without a password Redis accepts only local connections: start it with --requirepass and put the password in the address.'
 
 /** What Redis says when it refuses for good, by how it begins, and what to do about it. */
 const lasting: readonly (readonly [RegExp, string])[] = [
@@ -13,7 +13,7 @@ const lasting: readonly (readonly [RegExp, string])[] = [
   [/^DENIED/, withoutPassword],
   [
     /^NOPERM|ACL failure/,
-    'Its user needs the rights +@all -@dangerous +info +client, the keys bull:meanwhile:* and meanwhile:*.',
+    'The Redis user needs +@all -@dangerous +info +client, and the keys bull:meanwhile:* and meanwhile:*.',
   ],
   [/^(CROSSSLOT|MOVED|CLUSTERDOWN)|keys.+same slot/, 'Redis in cluster mode is not supported: start one without it.'],
 ]
@@ -29,7 +29,7 @@ export function lastingRefusal(error: unknown, url: string): Error | undefined {
   const said = refusal(error)
   const advice = lasting.find(([begins]) => said !== undefined && begins.test(said))?.[1]
   if (advice === undefined) return undefined
-  return new Error(`Redis at ${publicUrl(url)} refuses: ${said}. ${advice}`, { cause: error })
+  return new Error(`Redis at ${publicUrl(url)} rejected the request: ${said}. ${advice}`, { cause: error })
 }
 
 /** Whether Redis has refused what it may take later: its memory or disk is full, or another takes its place. */
@@ -59,7 +59,7 @@ export function listenForRefusals(
     if (lasts !== undefined) return broken(lasts)
     const said = refusal(error)
     if (said === undefined || said === told) return
-    notice(`Redis at ${publicUrl(url)} refuses for now: ${said}. Trying again; what is finished is kept.`)
+    notice(`Redis at ${publicUrl(url)} is temporarily rejecting requests: ${said}. Retrying; finished runs are kept.`)
     told = said
   }
   return { hear, over: () => (told = undefined) }
@@ -71,5 +71,5 @@ export function serverProblem(info: string): string | undefined {
   if (value('cluster_enabled') === '1') return 'it is in cluster mode, which is not supported. Start one without it.'
   const version = value('redis_version')
   if (version === undefined || Number.parseInt(version, 10) >= 5) return undefined
-  return `it has version ${version}; 5.0 is the least that will do.`
+  return `it is version ${version}; 5.0 or newer is required.`
 }

@@ -96,7 +96,7 @@ export async function serve(options: ServeOptions): Promise<void> {
   await worker.waitUntilReady().catch(refusals.hear)
   signal.addEventListener('abort', leave)
   if (signal.aborted) leave()
-  notice(`Worker on ${hostname()} with ${jobs} threads waits for runs at ${publicUrl(url)}; ^C to leave.`)
+  notice(`Worker on ${hostname()} with ${jobs} threads is waiting for runs at ${publicUrl(url)}; ^C to quit.`)
   await left
   // The runs under way are finished, unless there is nobody to give them to: they go to another worker.
   await Promise.race([worker.pause(), allDone(underWay), absence(redis)])
@@ -147,7 +147,8 @@ function disagreement({ code, version }: JobData, specs: readonly RunSpec[]): st
   }
   if (own === code && version === packageVersion()) return undefined
   return (
-    `The worker on ${hostname()} has other code for model "${model}" than the sweep: version ${packageVersion()}, ` +
-    `code ${own}; the sweep has version ${version}, code ${code}. Bring both to the same commit, build, and start the worker again.`
+    `The worker on ${hostname()} has different code for model "${model}" than the sweep: version ` +
+    `${packageVersion()}, code ${own}; the sweep has version ${version}, code ${code}. Check out the same commit on ` +
+    'both, build, and restart the worker.'
   )
 }

@@ -51,7 +51,7 @@ export async function fetchFiles(redis: Redis, values: readonly string[] = []): 
   const files: Record<string, string> = {}
   for (const value of values) {
     const text = textOfValue(value) ?? (await redis.get(fileKey(value)))
-    if (text === null) throw new Error(`Redis does not have the file ${value} any more`)
+    if (text === null) throw new Error(`Redis no longer has the file ${value}`)
     files[value] = text
   }
   return files

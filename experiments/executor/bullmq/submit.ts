@@ -48,9 +48,8 @@ interface Batch {
 }
 
 /**
- * Has the runs done by a fleet of workers (`meanwhile worker --redis URL`) over a BullMQ queue on Redis. Results come
- * back through Redis and are found there by the id of the run, so that a sweep that was killed finds what has been done
- * meanwhile. The jobs of a worker that dies go to another; a run that is lost twice is recorded as failed.
+ * Executes runs on workers (`meanwhile worker --redis URL`) through a BullMQ queue. Redis keeps results by run id, so a
+ * killed sweep can resume. A dead worker's jobs go to another; a run lost twice is recorded as failed.
  */
 export function bullmqExecutor(options: BullmqOptions): Executor {
   return { execute: (specs, signal) => submit(options, specs[Symbol.iterator](), signal) }
@@ -187,7 +186,7 @@ async function* submit(
     if (failure === undefined) await add({ specs: left, second: batch.second })
     else if (failure.startsWith(refusal)) await retryElsewhere(left, batch.second, failure)
     else if (batch.second) {
-      for (const spec of left) yield failedRun(spec, `No worker could finish the run, in two tries: ${failure}.`)
+      for (const spec of left) yield failedRun(spec, `No worker could finish the run in two attempts: ${failure}.`)
     } else for (const spec of left) again.push({ specs: [spec], second: true })
   }
 

@@ -55,10 +55,7 @@ function placeOf(job: string): string[] {
   return cluster === undefined ? [id] : [id, `--clusters=${cluster}`]
 }
 
-/**
- * What users have set for their own looks at the queue would hide jobs, or keep them from being cancelled; and a sweep would wait
- * for an order to be taken until all is done, or look for messages of its tasks in the wrong file.
- */
+/** User settings that would hide jobs, block cancelling, make sbatch wait, or redirect the tasks' messages. */
 const misleading = /^(?:SQUEUE_|SCANCEL_|SCONTROL_|SBATCH_(?:WAIT|ERROR|INPUT)$)/
 const environment = (): NodeJS.ProcessEnv =>
   Object.fromEntries(Object.entries(process.env).filter(([name]) => !misleading.test(name)))
@@ -74,8 +71,8 @@ function call(
       if ((error as NodeJS.ErrnoException | null)?.code === 'ENOENT')
         reject(
           new Error(
-            `There is no command "${command}": --executor slurm needs a machine from which jobs can be submitted to Slurm. ` +
-              'For any other batch system, give each of its jobs a --shard.',
+            `There is no command "${command}": --executor slurm must run on a Slurm submit host. For any other ` +
+              'batch system, give each of its jobs a --shard.',
           ),
         )
       else resolve({ code: error === null ? 0 : typeof error.code === 'number' ? error.code : 1, out, err })

@@ -32,9 +32,8 @@ const looksPerQuestion = 4
 const fruitless = 3
 
 /**
- * Has the runs done by a Slurm job array: each task does a part and appends its results to a file of its own. What
- * counts is what lies in the files, never what the queue says: tasks that were killed or lost are submitted again, and a
- * sweep that was itself killed finds the array it had submitted.
+ * Executes runs as a Slurm job array; each task appends to its own results file. The files are the source of truth, not
+ * the queue: lost tasks are resubmitted, and a killed sweep finds its array again.
  */
 export function slurmExecutor(options: SlurmOptions): Executor {
   return { execute: (specs, signal) => jobArray(options, [...specs], signal) }
@@ -63,7 +62,8 @@ async function* jobArray(
   if (job !== undefined && wanted.size > 0) {
     if (!(await scancel(job)))
       options.notice?.(
-        `Slurm does not answer, so job ${job} goes on: end it with scancel, or take its results with the same command.`,
+        `Slurm is not responding, so job ${job} keeps running: cancel it with scancel, or rerun this command to ` +
+          'resume.',
       )
     yield* harvest()
   }

@@ -26,8 +26,7 @@ export function writeOrder(file: string, order: TaskOrder): void {
 /** @throws when there is no such file, or it is something else */
 export function readOrder(file: string): TaskOrder {
   const order = fromJson(readFileSync(file, 'utf8')) as Omit<TaskOrder, 'specs'> & { readonly specs: string }
-  if (typeof order?.specs !== 'string')
-    throw new Error(`${file} is no list of runs; expected one that a sweep has written.`)
+  if (typeof order?.specs !== 'string') throw new Error(`${file} is not a list of runs written by a sweep.`)
   return { ...order, specs: decodeSpecs(order.specs) }
 }
 

@@ -53,6 +53,6 @@ function readAllocation(file: string): Record<string, number> {
     return content as Record<string, number>
   }
   throw new Error(
-    `"${file}" is no allocation: expected the number of replications of each design point, as a sweep with a budget writes it.`,
+    `"${file}" is not an allocation file: expected the number of replications of each design point, as a sweep with a budget writes it.`,
   )
 }

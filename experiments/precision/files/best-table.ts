@@ -7,10 +7,7 @@ import type { StandingRow } from '../standing-rows.ts'
 /** File in a results folder that says how the design points stand against the best. */
 export const bestFile = 'best.csv'
 
-/**
- * Writes a row for each design point, in the order of the study. `behind` is by how much the best is better at most; empty where that
- * is not known.
- */
+/** Writes a row per design point, in study order. `behind` bounds the gap to the best; empty if unknown. */
 export function writeBest(
   out: string,
   factors: readonly Quantity[],

@@ -26,7 +26,7 @@ export function extendedStudy(asked: Study, out: string, more: number, sameCode 
   const allocation = new Map<string, number>()
   for (const { point } of rows) allocation.set(point, (allocation.get(point) ?? 0) + 1)
   const reason = otherRuns(study, out, rows, allocation) ?? (sameCode ? undefined : otherCode(study, out, rows))
-  if (reason !== undefined) throw new Error(`${reason} Run "meanwhile sweep" first; it does the runs that are missing.`)
+  if (reason !== undefined) throw new Error(`${reason} Run "meanwhile sweep" first to complete the missing runs.`)
   const extended = [...allocation].map(([point, count]): [string, number] => [point, count + more])
   const fewest = extended.reduce((least, [, count]) => Math.min(least, count), Infinity)
   return {
@@ -50,7 +50,7 @@ function otherRuns(study: Study, out: string, rows: Runs, counts: ReadonlyMap<st
   const other = rows.filter(({ id }) => !planned.has(id)).length
   return other === 0
     ? undefined
-    : `${other} of ${rows.length} runs in "${out}" are not runs that this study makes now: parameters, data, seed, warm-up or horizon have changed.`
+    : `${other} of ${rows.length} runs in "${out}" no longer match this study: parameters, data, seed, warm-up or horizon have changed.`
 }
 
 function otherCode(study: Study, out: string, rows: Runs): string | undefined {
@@ -58,5 +58,5 @@ function otherCode(study: Study, out: string, rows: Runs): string | undefined {
   const other = rows.filter(({ id }) => !current.has(id)).length
   return other === 0
     ? undefined
-    : `${other} of ${rows.length} runs in "${out}" were made by other code, for the code has changed: with --same-code they stay, if a sample of them gives the same results.`
+    : `${other} of ${rows.length} runs in "${out}" are out of date because the code has changed: --same-code keeps them if a sample of them gives the same results.`
 }

@@ -5,10 +5,7 @@ import type { Study } from '../../study/study.ts'
 import { idRuleOf } from '../../store/id-rule.ts'
 import { savedRuns } from '../../store/saved-runs.ts'
 
-/**
- * The runs that a sweep of the study into a folder would ask for, as far as what is saved there tells: where replications
- * follow from a precision, or the warm-up from pilot runs, later ones are decided only when the earlier are there.
- */
+/** The runs that a sweep would request, as far as the saved runs determine: adaptive rules decide the rest later. */
 export function wantedRuns(study: Study, folder: string): RunSpec[] {
   const saved = new Map<string, RunRecord>()
   for (const { record } of savedRuns(folder, undefined, idRuleOf(study)))

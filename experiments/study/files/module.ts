@@ -33,7 +33,7 @@ export function defineStudy<P extends Parameters, M extends Metrics>(study: Stud
   return { ...study, model: typeof model === 'object' ? model.name : model } as StudyInput
 }
 
-/** What a study says. With the model itself in place of its name, an editor knows its parameters and metrics. */
+/** The keys of a study. Given the model object instead of its name, editors complete parameters and metrics. */
 export type StudyOf<P extends Parameters, M extends Metrics> = Omit<StudyInput, 'model' | 'fix' | 'measure'> & {
   /** Name, path of a file, or a model that lies in `models/` of the project; none where there is a `system`. */
   readonly model?: string | Model<P, M>
@@ -72,7 +72,7 @@ export async function readModule(file: string, text: string, read?: FilesRead): 
 async function importModule(file: string, read: FilesRead): Promise<{ default?: unknown }> {
   if (/\.m?ts$/.test(file))
     return await importProgram(await compileModule(resolve(file), { inPlace: true, read }), packageRoot)
-  // A file that was changed is imported anew, not taken from the cache of the process.
+  // A changed file is imported again, not taken from the module cache.
   return (await import(/* @vite-ignore */ `${pathToFileURL(resolve(file)).href}?${statSync(file).mtimeMs}`)) as object
 }
 

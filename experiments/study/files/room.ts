@@ -10,8 +10,7 @@ const ofRow = 140
 const ofCell = 125
 
 /**
- * Why a table, such as a log, has no room in the memory, judged by its size and its first rows; undefined where it has. What is too
- * large would end the command, minutes later.
+ * Why a table would not fit in memory, judged by its size and first rows (better than crashing later); or undefined.
  */
 export function roomProblem(file: string, room = getHeapStatistics().heap_size_limit): string | undefined {
   // One that is not there is told of by whoever reads it.
@@ -24,8 +23,8 @@ export function roomProblem(file: string, room = getHeapStatistics().heap_size_l
   if (size <= most) return undefined
   const mega = (bytes: number): string => `${Math.floor(bytes / 1e6)} MB`
   return (
-    `has ${mega(size)}; expected at most ${mega(most)} of such rows. A million rows tell as much: ` +
-    `head -n 1000000 "${file}" > part.csv`
+    `has ${mega(size)}; expected at most ${mega(most)} of such rows. A sample of a million rows is enough: head -n ` +
+    `1000000 "${file}" > part.csv`
   )
 }
 
