@@ -121,7 +121,7 @@ describe('names with dots', () => {
     ],
     ['lint', ['lint', 'STUDY'], /^0 errors, 0 warnings/m],
     ['sweep --plan', ['sweep', 'STUDY', '--plan', '--out', 'RESULTS'], /^ *4(?:\/s)? +2 +full$/m],
-    ['why', ['why', 'STUDY', '--out', 'RESULTS'], /20 of 20 runs are saved and current/],
+    ['why', ['why', 'STUDY', '--out', 'RESULTS'], /20 of 20 runs are saved and up to date/],
     ['check', ['check', 'STUDY', '--results', 'RESULTS'], /^2 of 2 claims pass/m],
     ['contrast', ['contrast', 'RESULTS', '--factor', 'clients.rate'], /^ *2 +full +8 +clients\.meanWait /m],
     ['compare', ['compare', 'RESULTS', 'RESULTS'], /Verdict: IDENTICAL/],
@@ -142,7 +142,7 @@ describe('names with dots', () => {
     expect(checked.err).toContain('there is no "web.utilization". Did you mean "web.utilisation"?')
     for (const [slip, told] of [
       ['derive: { web.wok: 1 }', 'has no parameter "web.wok". Did you mean "web.work"?'],
-      ['fix: { web.copies:4 }', 'a space is missing behind the colon; write web.copies: 4'],
+      ['fix: { web.copies:4 }', 'a space is missing after the colon; write web.copies: 4'],
     ] as const) {
       writeFileSync(at('slip.yaml'), `model: ./model.mjs\ntitle: Slip\n${slip}\n`)
       expect((await run('lint', at('slip.yaml'))).err).toContain(told)

@@ -55,6 +55,12 @@ it('ends with code 1 when a model refuses its parameters, or a study is bad', ()
   )
 })
 
+it('shows no empty list as a default in the help', () => {
+  const { out } = copy.run('run', '--help')
+  expect(out).toContain('--set <name=value...>')
+  expect(out).not.toContain('[])')
+})
+
 describe('run', () => {
   it('prints one JSON object whose shape other programs can rely on', async () => {
     const { code, out } = await runHere(
@@ -97,7 +103,7 @@ describe('run', () => {
   it('warns of a queue whose waits are not over at the end, beside data that other programs read', async () => {
     const overloaded = ['run', 'queueing/mmc', '--set', 'servers=7', '--horizon', '600', '--replications', '2']
     const { code, out, err } = await runHere(...overloaded, '--jobs', '1', '--json')
-    expect(err).toMatch(/^warning: servers\.wait leaves out \d+ waits .+ \(Replication 0; so in 2 of 2\.\)$/m)
+    expect(err).toMatch(/^warning: servers\.wait leaves out \d+ waits .+ \(Replication 0; seen in 2 of 2\.\)$/m)
     expect([code, Object.keys(JSON.parse(out) as object)]).toEqual([0, expect.arrayContaining(['model', 'responses'])])
     expect((await runHere('run', 'queueing/mmc', '--replications', '1', '--jobs', '1')).err).not.toContain('warning')
   })
@@ -135,7 +141,7 @@ describe('sweep', () => {
       'model: faulty/moody\ntitle: moods\nvary: { mood: [fine, throws, exits, hoards, waits, missing] }\nrun: { replications: 1 }\n'
     copy.write('moods.yaml', study)
     const { code, err } = copy.run('sweep', 'moods.yaml', '--memory', '32MiB')
-    expect(err).toContain('warning: 4 of 6 runs failed; the others are saved. The same command tries them again.')
+    expect(err).toContain('warning: 4 of 6 runs failed; the others are saved. The same command retries them.')
     const rows = readFileSync(join(copy.folder, 'results/moods/runs.csv'), 'utf8').trim().split('\n').slice(1)
     expect(rows.map((row) => row.split(',')[6] + (row.includes(',error,') ? ' failed' : ''))).toEqual([
       'fine',
@@ -147,7 +153,7 @@ describe('sweep', () => {
     ])
     const manifest = readFileSync(join(copy.folder, 'results/moods/manifest.json'), 'utf8')
     expect(manifest).toContain('The worker ran out of memory (its limit is 32 MiB; see --memory).')
-    expect(manifest).toContain('The worker ended in mid-run (exit code 7). Does the model call process.exit?')
+    expect(manifest).toContain('The worker exited during a run (exit code 7). Does the model call process.exit?')
     expect(code).toBe(2)
   })
 
@@ -211,7 +217,7 @@ describe('the command', () => {
   it('describes a part by its word, with what it takes and not what the model that shows it does', () => {
     const { out } = copy.run('describe', 'open-clients')
     expect(out).toMatch(/^keys +deterministic\(0\) /m)
-    expect(out).toMatch(/^calls .*has to call somebody/m)
+    expect(out).toMatch(/^calls .*at least one/m)
     expect(out).not.toMatch(/^span /m)
     expect(copy.run('describe', 'statoin').err).toContain('Did you mean the part "station"?')
     expect(copy.run('describe', 'autoscaler').out).toMatch(/^scales +the name of a part +Names the station/m)

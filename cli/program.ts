@@ -54,6 +54,7 @@ export function makeProgram(): Command {
     )
     .version(packageVersion())
     .showHelpAfterError('(add --help for usage and examples)')
+    .configureHelp({ styleDescriptionText: (text) => text.replace(' (default: [])', '') })
     .exitOverride()
     .examples([
       ['meanwhile list', 'list the models and studies'],
@@ -63,10 +64,9 @@ export function makeProgram(): Command {
     ])
     .addHelpText(
       'after',
-      'Exit codes: 0 success, 1 invalid usage or input, 2 some runs failed or a claim is undecided,\n' +
-        '3 a claim disagrees or a comparison found a change, 4 a comparison is inconclusive,\n' +
-        '130 interrupted (finished runs are saved).\n' +
-        'MEANWHILE_DEBUG=1 prints stack traces. NO_COLOR=1 disables colours.',
+      'Exit codes: 0 all good, 1 invalid usage or input, 2 some runs failed or a claim is undecided,\n3 a claim ' +
+        'disagrees or a comparison found a change, 4 a comparison is inconclusive,\n130 interrupted (finished runs ' +
+        'are saved).\nMEANWHILE_DEBUG=1 prints stack traces. NO_COLOR=1 disables colours.',
     )
   for (const [group, commands] of Object.entries(groups)) {
     program.commandsGroup(`${group}:`)

@@ -13,7 +13,7 @@ const drowning = {
 describe('runs that take their time', () => {
   it('tell how far they are and where they drown, and end before the page does', async ({ page, address }) => {
     await page.goto(address + linkTo(drowning))
-    await page.getByText(/of the simulated time is done\. More and more wait at servers since t=/).waitFor()
+    await page.getByText(/of the simulated time is done\. The queue at servers has been growing since t=/).waitFor()
     await settled(page)
     expect(await page.getByText('of the simulated time is done').count()).toBe(0)
   })

@@ -13,7 +13,10 @@ export const sharedOptions = {
   set: () => new Option('--set <name=value...>', 'set model parameters, such as servers=12').default([]),
   seed: () => new Option('--seed <text>', 'random seed'),
   warmUp: () =>
-    new Option('--warm-up <duration>', 'initial simulated time excluded from the statistics, such as 10min'),
+    new Option(
+      '--warm-up <duration>',
+      'simulated time at the start of a run that is excluded from the statistics, such as 500 or 10min',
+    ),
   horizon: () => new Option('--horizon <duration>', 'simulated time at which each run ends, such as 5500 or 2h'),
   json: () => new Option('--json', 'print the results as a JSON object'),
   out: () => new Option('--out <folder>', 'results folder (default: results/<study>)'),

@@ -14,6 +14,6 @@ it('promises nothing while next to nothing is done', () => {
 
 it('tells of failures, and that the runs after this round are not known', () => {
   expect(describeProgress({ ...progress, failed: 1, round: 3 })).toBe(
-    '25 % · 1/4 runs in 3 rounds · 1 failed · about 30 s left of this one',
+    '25 % · 1/4 runs in 3 rounds · 1 failed · about 30 s left in this round',
   )
 })

@@ -53,9 +53,7 @@ it('ends a run that keeps more in memory than it may, and does the others', asyn
     records.push(record)
   const [ended, other] = records
   expect(ended).toMatchObject({ id: 'a', stop: 'error', responses: {} })
-  expect(ended!.error).toMatch(
-    /^Ended at t=.*: the run keeps more than 64 MiB in memory.* More and more wait at servers /,
-  )
+  expect(ended!.error).toMatch(/^Ended at t=.*: the run exceeds its memory limit of 64 MiB.* The queue at servers /)
   expect(ended!.soFar!.responses!['utilisation']).toBeCloseTo(1, 2)
   expect(other).toMatchObject({ id: 'b', stop: 'horizon' })
 })

@@ -192,7 +192,7 @@ run: { warmUp: 10s, horizon: 60s, replications: 5 }
     const told = (records: RunRecord[]) =>
       lintSummary(shop, 'r', [], overloadedParts(records)).flatMap(({ text }) => (text.startsWith('mails') ? text : []))
     expect(told([ran(0, [remark]), ran(1, [remark]), ran(2, [])])).toEqual([
-      'mails cannot. (So at 1 of 2 design points.)',
+      'mails cannot. (Seen at 1 of 2 design points.)',
     ])
     expect(told([ran(0, [remark]), ran(1, []), ran(2, [])])).toEqual([])
     // Of what it waits for is told already.
@@ -229,7 +229,7 @@ run: { warmUp: 10s, horizon: 60s, replications: 5 }
         'latency-of-few',
         subject(await study, [of('a.success', success), of('a.p99Latency', 1), of('b.p99Latency', 1)]),
       )
-    expect(await found(0.98)).toEqual([expect.stringContaining('and a.p99Latency is of these')])
+    expect(await found(0.98)).toEqual([expect.stringContaining('and a.p99Latency covers only those')])
     expect(await found(0.995)).toEqual([])
   })
 

@@ -12,11 +12,11 @@ const told = (arrivalRate: string, horizon: string): string[] =>
   loadLengthInRun(studyOfRun({ model }, { parameters: { arrivalRate }, warmUp: '0s', horizon }))
 
 it.each([
-  [`profile(${counts}, 1min)`, '4min', 'arrivalRate is given for 3min and begins again then'],
-  [`profile(${counts}, 1min)`, '2min', 'before arrivalRate is highest: 3/s come from 2min on, and 2/s at most'],
-  ['steps(1/s for 1min, 2/s for 2min)', '4min', 'arrivalRate is given for 3min and stays at its last rate then'],
-  ['steps(1/s, 2/s at 2min)', '1min', 'The run ends at 1min, before arrivalRate is highest'],
-  [`trace(${log})`, '10min', 'The log of arrivalRate ends at 90s and nobody comes after'],
+  [`profile(${counts}, 1min)`, '4min', 'arrivalRate is defined for 3min and then repeats'],
+  [`profile(${counts}, 1min)`, '2min', 'before arrivalRate peaks: the rate is 3/s from 2min, but at most 2/s'],
+  ['steps(1/s for 1min, 2/s for 2min)', '4min', 'arrivalRate is defined for 3min and then stays at its last rate'],
+  ['steps(1/s, 2/s at 2min)', '1min', 'The run ends at 1min, before arrivalRate peaks'],
+  [`trace(${log})`, '10min', 'The log of arrivalRate ends at 90s and arrivals stop'],
 ])('%s in a run of %s is told of', (load, horizon, text) => {
   expect(told(load, horizon)).toEqual([expect.stringContaining(text)])
 })

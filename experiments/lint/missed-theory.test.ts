@@ -24,7 +24,7 @@ describe('an estimate beside a closed form', () => {
     const findings = lintSummary(await loadStudy('queueing/mmc'), 'nowhere', summary)
     const texts = findings.map(({ text }) => text).join('\n')
     expect(texts).toContain(
-      'The closed form lies outside the interval at 1 point: the runs are too short for meanWait. Make the horizon longer',
+      'The closed form lies outside the interval at 1 point: the runs are too short for meanWait. Use a longer horizon',
     )
     expect(texts).not.toContain('replications')
   })

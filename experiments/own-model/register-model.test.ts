@@ -45,7 +45,7 @@ describe('a model of the user', () => {
   it('has a name of its own, and is a model', async () => {
     write('mmc.ts', "export default { name: 'queueing/mmc', build() {} }")
     await expect(registerModel('./mmc.ts', folder)).rejects.toThrow(
-      "is one of Meanwhile's: give yours a name of its own.",
+      'is the name of a bundled model: choose another name.',
     )
     write('nothing.ts', 'export const x = 1')
     await expect(registerModel('./nothing.ts', folder)).rejects.toThrow('expected a default export')
@@ -53,7 +53,7 @@ describe('a model of the user', () => {
 
   it('that reads files where it lies is told to import them', async () => {
     write('reads.ts', "new URL('data.txt', import.meta.url)\nexport default { name: 'a/b', build() {} }")
-    await expect(registerModel('./reads.ts', folder)).rejects.toThrow('import its files (.json, .csv, .txt)')
+    await expect(registerModel('./reads.ts', folder)).rejects.toThrow('import data (.json, .csv, .txt)')
   })
 
   it('that is not there is told of with those that are', async () => {

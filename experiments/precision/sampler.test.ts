@@ -215,6 +215,6 @@ describe('a sampler that finds the warm-up', () => {
 
   it('says that it needs a horizon', () => {
     const endless = sampling({ min: 3, max: 3, until: {} }, { warmUp, settings: { ...settings, horizon: Infinity } })
-    expect(() => new StudySampler(endless)).toThrow('cannot be found in runs that end by themselves')
+    expect(() => new StudySampler(endless)).toThrow('cannot be detected in runs without a horizon')
   })
 })

@@ -89,7 +89,7 @@ describe('a budget', () => {
     expect(() => withSpending(of, { allocation: file })).toThrow('cannot be read')
     writeFileSync(file, '{"a": "many"}')
     expect(() => withSpending(of, { allocation: file })).toThrow(
-      'is no allocation: expected the number of replications',
+      'is not an allocation file: expected the number of replications',
     )
   })
 })
@@ -112,7 +112,7 @@ describe('extending results', () => {
 
   it('is refused where the study is not the one that was run', async () => {
     const longer = await study('warmUp: 60, replications: 3')
-    expect(() => extendedStudy(longer, join(root, 'extended'), 2)).toThrow('are not runs that this study makes now')
+    expect(() => extendedStudy(longer, join(root, 'extended'), 2)).toThrow('no longer match this study')
     const wider = await study('warmUp: 50, replications: 3', '[0.3, 0.5, 0.9]')
     expect(() => extendedStudy(wider, join(root, 'extended'), 2)).toThrow('have 2 design points, the study has 3')
   })

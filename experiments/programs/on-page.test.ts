@@ -64,9 +64,9 @@ describe('a sweep on a page', () => {
   })
 
   it('says what to do about a name, and about threads', async () => {
-    const named = 'a page has no files to find it in: give the model itself'
-    await expect(onPage.sweep('queueing/mmc')).rejects.toThrow(`"queueing/mmc" is a name, and ${named}`)
-    await expect(onPage.sweep({ model: 'shop/till' })).rejects.toThrow(`"shop/till" is a name, and ${named}`)
+    const named = 'which a browser cannot look up: pass the model object'
+    await expect(onPage.sweep('queueing/mmc')).rejects.toThrow(`"queueing/mmc" is a name, ${named}`)
+    await expect(onPage.sweep({ model: 'shop/till' })).rejects.toThrow(`"shop/till" is a name, ${named}`)
     await expect(onPage.sweep({ model: mmc }, { jobs: 2 })).rejects.toThrow('a model object runs in this thread')
   })
 })

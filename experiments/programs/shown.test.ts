@@ -37,7 +37,7 @@ describe('results and charts show themselves', () => {
   })
 
   it('on a page and in Observable, which show elements', () => {
-    expect(() => chart.node()).toThrow('There is no page for a node here')
+    expect(() => chart.node()).toThrow('node() needs a browser document')
     vi.stubGlobal('document', { createElement: (name: string) => ({ name }) })
     expect(chart.node()).toEqual({ name: 'div', innerHTML: chart.svg })
     expect(results.node()).toEqual({ name: 'div', innerHTML: results.html() })

@@ -134,9 +134,7 @@ describe('the minutes of all runs', () => {
 
   it('are not told of runs that come out otherwise', async () => {
     change('runs.csv', /[0-9a-f]{16}$/gm, '0123456789abcdef')
-    await expect(runMinutes(results)).rejects.toThrow(
-      'comes out otherwise than runs.csv says (fingerprint 0123456789abcdef',
-    )
+    await expect(runMinutes(results)).rejects.toThrow('differs from runs.csv (fingerprint 0123456789abcdef')
     expect(existsSync(join(results, 'cost.json'))).toBe(false)
   })
 })
@@ -159,6 +157,8 @@ describe('a sample', () => {
   })
 
   it.each(['0', '0%', '101%', 'some', '2.5', '-1'])('cannot be %s', (given) => {
-    expect(() => parseSample(given)).toThrow(`--sample ${given}: expected a share such as 5%, or a number such as 20.`)
+    expect(() => parseSample(given)).toThrow(
+      `--sample ${given}: expected a percentage such as 5%, or a number such as 20.`,
+    )
   })
 })

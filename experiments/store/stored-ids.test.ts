@@ -92,7 +92,7 @@ describe('results from before a model gained a parameter', () => {
     expect(await merge('all', 'old-1', 'old-2')).toMatchObject({ complete: true, missing: 0 })
     expect(ids('all')).toEqual(ids('whole'))
     // The newer one calls its runs otherwise; that they are the same, and by other code, is seen all the same.
-    await expect(merge('mixed', 'old-1', 'now')).rejects.toThrow('made by 2 versions of the code')
+    await expect(merge('mixed', 'old-1', 'now')).rejects.toThrow('produced by 2 versions of the code')
     expect(await merge('newer', 'now', 'old-1')).toMatchObject({ complete: true, missing: 0 })
     expect(ids('newer')).toEqual(ids('whole'))
   })
@@ -149,7 +149,7 @@ describe('results from before a model gained a parameter', () => {
     const all = { ...study.description, metrics: [...metrics, { ...metrics[0]!, name: 'turned' }] }
     const told: string[] = []
     await run({ ...study, description: all }, 'out', { notice: (text) => told.push(text) })
-    expect(told.join()).toContain('made when the model had no turned')
+    expect(told.join()).toContain('produced before the model had turned')
   })
 })
 

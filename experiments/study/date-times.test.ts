@@ -63,5 +63,5 @@ it('tells day and month by the whole column', () => {
 })
 
 it.each(['2026-02-30', "2026-02-03 25 o'clock", '31/04/2026'])('refuses %s', (text) => {
-  expect(() => read(text)).toThrow(`log.csv:2: "${text}" is no date; expected one such as 2026-01-05 09:00:00`)
+  expect(() => read(text)).toThrow(`log.csv:2: "${text}" is not a date; expected one such as 2026-01-05 09:00:00`)
 })

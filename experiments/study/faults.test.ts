@@ -34,7 +34,7 @@ describe('the faults of a system in a study', () => {
       '7:25: faults[1].part is "databse"; expected a part of the system (did you mean "database"?)',
     )
     await expect(read(`model: queueing/some\nfaults: [${fault}]\n`)).rejects.toThrow(
-      '3:1: faults happen to the parts of a system, and the study has none',
+      '3:1: faults apply to the parts of a system, and the study has no system',
     )
   })
 })

@@ -160,7 +160,7 @@ describe('a table as people have it', () => {
     told.take()
     seconds('user,wait\na,3\nb,-\nc,5\nTotal,8\n', 'wait')
     expect(told.take()).toEqual([
-      'log.csv:5: the row "Total 8" sums up the others and is left out.',
+      'log.csv:5: the row "Total 8" is a total and is ignored.',
       'log.csv: 1 of 3 cells of "wait" have no value and are left out.',
     ])
   })

@@ -36,6 +36,6 @@ describe('the JSON Schema of study files', () => {
     expect(schema).toMatchObject({ additionalProperties: false, required: ['title'] })
     expect(schema).toMatchObject({ anyOf: [{ required: ['model'] }, { required: ['system'] }] })
     const silent = Object.entries(schema.properties).filter(([, { description }]) => description === undefined)
-    expect(silent.map(([key]) => key)).toEqual(['description', 'charts'])
+    expect(silent.map(([key]) => key)).toEqual([])
   })
 })

@@ -34,12 +34,12 @@ describe('a bad study', () => {
       `${head}run:\n\thorizon: 5\n`,
       '4:1: a tab is used for indentation; YAML allows only spaces: put two spaces in its place',
     ],
-    [`\`\`\`yaml\n${head}`, '1:1: a line of ``` belongs to the page around a study; remove it'],
+    [`\`\`\`yaml\n${head}`, '1:1: a ``` line is a Markdown code fence, not part of the study; remove it'],
     [`${head}vary: { servers: [f(1, 2)] }\n`, '3:19: YAML ends this text at its comma; put quotes around all of it'],
-    [`${head}fix: {servers:8}\n`, '3:7: a space is missing behind the colon; write servers: 8'],
+    [`${head}fix: {servers:8}\n`, '3:7: a space is missing after the colon; write servers: 8'],
     [
       `${head}vary: { servers: 8, 9 }\n`,
-      '3:21: "9" stands alone behind a comma; write several values in brackets, [8, 9], and decimals with a point, 1.5',
+      '3:21: "9" stands alone after a comma; write several values in brackets, [8, 9], and decimals with a point, 1.5',
     ],
     [`${head}title: Again\n`, '3:1: this key is given twice in the same map; keep one of the two'],
     [`${head}vary: { servers: [1, 2 }\n`, '3:24: this is not valid YAML: a closing ] is missing'],
@@ -53,7 +53,7 @@ describe('a bad study', () => {
       `${head}run: { horizont: 5 }\n`,
       '3:8: unknown key "horizont" in "run". Did you mean "horizon"? Keys: warmUp, horizon, replications, seed, confidence, intervals, pairs, control, limits, series, budget',
     ],
-    [`${head}lesson: { story: a }\n`, '3:9: "lesson.try" is missing; expected what to try, in a sentence'],
+    [`${head}lesson: { story: a }\n`, '3:9: "lesson.try" is missing; expected a sentence'],
     [
       `${head}lesson: { story: a, try: b, set: { servers: no }, answer: c }\n`,
       '3:45: lesson.set.servers is "no"; expected an integer >= 1 (unit servers)',
@@ -114,7 +114,7 @@ describe('a bad study', () => {
     ],
     [
       `${head}vary: { servers: { range: 1-5, step: 1 } }\n`,
-      '3:27: vary.servers.range is "1-5"; expected two numbers with two dots between, such as 0.5..0.95',
+      '3:27: vary.servers.range is "1-5"; expected two numbers separated by two dots, such as 0.5..0.95',
     ],
     [
       `${head}vary: { servers: { range: 1..5, stp: 1 } }\n`,
@@ -155,11 +155,11 @@ describe('a bad study', () => {
     [
       `${head}run: { horizon: 1min }\n`,
       '3:17: Horizon is 60 s with a warm-up of 500 s: expected a horizon after the warm-up, since it is the end time of the clock. ' +
-        'The warm-up is the default of the model; "warmUp" under "run" changes it.',
+        'The warm-up is the model\'s default; "warmUp" under "run" changes it.',
     ],
     [
       `${head}vary:\n  servers: { range: 1..2000, step: 1 }\n  arrivalRate: { range: 1..2000, step: 1 }\n`,
-      '3:1: the factors have 4000000 combinations; expected at most 2000000. Take fewer levels or split the study',
+      '3:1: the factors have 4000000 combinations; expected at most 2000000. Use fewer levels or split the study',
     ],
     // Metrics and charts.
     [
@@ -192,7 +192,7 @@ describe('a bad study', () => {
     ],
     [
       `${varied}charts:\n  - { id: a, kind: line, x: servers, y: meanWait }\n  - { id: A, kind: line, x: servers, y: p99Wait }\n`,
-      '6:11: charts[0] has the id "a", but for the case the same; the files of one would overwrite the other',
+      '6:11: charts[0] has the id "a", which differs only in case; the files of one would overwrite the other',
     ],
     [
       `${varied}charts: [{ id: a, kind: line, x: servers, y: meanWait, where: { servers: 11 } }]\n`,
@@ -263,7 +263,7 @@ describe('a study', () => {
     const often = `${head}fix: { arrivalRate: &seven 7 }\nvary: { servers: [${many}] }\n`
     expect((await complaint(often))[0]).toMatch(/^wait.yaml:4:\d+: vary.servers has the level 7 twice; keep one$/)
     expect((await complaint(`${head}fix: { servers: *nope }\n`))[0]).toBe(
-      'wait.yaml:3:17: there is no &nope before this; expected what *nope stands for',
+      'wait.yaml:3:17: the alias *nope has no anchor; expected &nope before it',
     )
   })
 

@@ -44,19 +44,19 @@ describe('a system in a study', () => {
     ['part: balancer', 'part: balancr', '4:21: there is no part "balancr". Did you mean "balancer"? Parts: '],
     ['calls: database', 'calls: databse', '5:68: there is no part "databse" in the system. Did you mean "database"?'],
     ['calls: balancer', 'calls: web', '3:54: web has copies, and clients does not choose among them; put a balancer'],
-    ['calls: balancer', 'calls: clients', '3:54: clients is a part that nobody can call (open-clients)'],
+    ['calls: balancer', 'calls: clients', '3:54: clients cannot be called (open-clients)'],
     ['servers: 16', 'servers: 0', '6:39: system.database.servers is 0; expected an integer >= 1'],
     ['servers: 16', 'severs: 16', '6:30: a station has no "severs". Did you mean "servers"?'],
-    ['servers: 16', 'severs: 16', 'only. What they mean: meanwhile describe station'],
-    ['servers: 16', 'calls: database', '6:37: calls go in a circle that no job leaves: database -> database'],
+    ['servers: 16', 'severs: 16', 'only. For details: meanwhile describe station'],
+    ['servers: 16', 'calls: database', '6:37: the calls form an endless cycle: database -> database'],
     [', calls: balancer', '', '3:3: "calls" is missing: an open-clients calls another part'],
     [
       'calls: database',
       'calls: [{ to: database, share: 0% }]',
       '5:92: share is "0%"; expected more than 0 and at most 100%',
     ],
-    ['only: { 1:', 'only: { one:', '"one" is no copy; expected its number, from 1'],
-    ['  database:', '  other: { part: station }\n  database:', '6:3: nobody calls other'],
+    ['only: { 1:', 'only: { one:', '"one" is not a copy number; expected an integer >= 1'],
+    ['  database:', '  other: { part: station }\n  database:', '6:3: no part calls other'],
   ])('where %s is %s, is explained with its place', async (right, wrong, message) => {
     await expect(read(parts.replace(right, wrong))).rejects.toThrow(message)
   })

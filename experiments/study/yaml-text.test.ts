@@ -41,13 +41,13 @@ describe('a study file', () => {
     told.stop()
     read('title: Desk #3')
     expect(told.take()).toEqual([
-      'desk.yaml:1: "Is desk" ends before "#2 needed?", which YAML takes for a comment: put quotes around the whole text, or a space behind #.',
+      'desk.yaml:1: "Is desk" ends before "#2 needed?", which YAML reads as a comment: put quotes around the whole text, or a space after #.',
     ])
   })
 
   it.each([
-    ['vary: { policy: [“a, b”] }', '1:18: quotes of a word processor are letters to YAML; write straight ones, "..."'],
-    ['title: “Desks: two”', '1:8: quotes of a word processor are letters to YAML; write straight ones, "..."'],
+    ['vary: { policy: [“a, b”] }', '1:18: YAML does not treat curly quotes as quotes; write straight ones, "..."'],
+    ['title: “Desks: two”', '1:8: YAML does not treat curly quotes as quotes; write straight ones, "..."'],
   ])('%s is told about straight quotes', (text, problem) => {
     expect(() => read(text)).toThrow(`desk.yaml:${problem}`)
   })

@@ -53,7 +53,10 @@ describe('effects', () => {
       study,
       runs(study, 2, (servers, _rate, r) => (servers === 1 && r === 1 ? NaN : 1)),
     )!
-    expect([rows, notes]).toEqual([[], ['"meanWait" has no effects: not every design point has as many responses']])
+    expect([rows, notes]).toEqual([
+      [],
+      ['"meanWait" has no effects: the design points have unequal numbers of responses'],
+    ])
   })
 
   it('of a screening are the change over the whole range of a factor, the largest first', async () => {

@@ -59,7 +59,7 @@ describe('an edge list', () => {
     ],
     ['from,to,bandwith\na,b,10\n', {}, 'line 1: column "bandwidth" is missing. Did you mean "bandwith"?'],
     ['from,to\na,b\n', { columns: { latency: 'delay' } }, 'line 1: column "delay" is missing.'],
-    ['source,target\na,b\n', { columns: byNumber }, 'line 1: "source" and "target" are names of columns'],
+    ['source,target\na,b\n', { columns: byNumber }, 'line 1: "source" and "target" are column names'],
     [
       "New York Boston {'latency': 1}\n",
       {},
@@ -68,9 +68,9 @@ describe('an edge list', () => {
     [
       '# Faro\nPorto 1\n# Porto\nBraga 2\n',
       { columns: byNumber },
-      'line 2: "Porto 1" is no edge but a neighbour of a host',
+      'line 2: "Porto 1" is an adjacency list entry, not an edge',
     ],
-    ['Faro 1\nPorto {}\nPorto 1\nBraga {}\n', { columns: byNumber }, 'line 2: "Porto {}" is no edge but a neighbour'],
+    ['Faro 1\nPorto {}\nPorto 1\nBraga {}\n', { columns: byNumber }, 'line 2: "Porto {}" is an adjacency list entry'],
     [
       "a b {'at': (1, 2)}\n",
       {},

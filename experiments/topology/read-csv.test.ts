@@ -33,8 +33,8 @@ describe('a list of edges in CSV', () => {
     const text = 'from,to,delay_ms,colour\na,b,7,red\n'
     const defaults = { latency: 1, bandwidth: 10 }
     expect(() => read(text, { defaults })).toThrow(
-      'net.csv, line 1: there is no column "latency", and "delay_ms" looks like it. Say columns: { latency: \'delay_ms\' }; ' +
-        'to take the default latency for all edges, leave that column out of the file.',
+      'net.csv, line 1: there is no column "latency", and "delay_ms" looks like it. Set columns: { latency: \'delay_ms\' }; ' +
+        'to use the default latency for all edges, leave that column out of the file.',
     )
     expect(read(text, { defaults, columns: { latency: 'delay_ms' } }).latency[0]).toBe(0.007)
     expect(read('from,to,colour\na,b,red\n', { defaults }).latency[0]).toBe(1)
@@ -63,7 +63,7 @@ describe('a list of edges in CSV', () => {
   it('has links beside each other when told', () => {
     const text = 'from,to,latency,bandwidth\na,b,1,1\nb,a,1,1\n'
     expect(read(text, { parallel: true }).links).toBe(4)
-    expect(() => read(text)).toThrow('is there already')
+    expect(() => read(text)).toThrow('is already defined')
   })
 
   it('leaves out edges from a host to itself, but not the host', () => {
@@ -76,14 +76,17 @@ describe('a list of edges in CSV', () => {
     ['', 'net.csv: the file is empty, expected a header and edges.'],
     [header, 'net.csv: there is no edge'],
     ['from,to,latenzy,bandwidth\n', 'net.csv, line 1: column "latency" is missing. Did you mean "latenzy"?'],
-    ['from,to,latency,bandwidth,to\n', 'net.csv, line 1: column "to" is there twice.'],
+    ['from,to,latency,bandwidth,to\n', 'net.csv, line 1: column "to" appears twice.'],
     [`${header}a,b,1,1\na,c,,1\n`, 'net.csv, line 3, column "latency": the cell is empty.'],
     [`${header}a,,1,1\n`, 'net.csv, line 2, column "to": the cell is empty.'],
     [`${header}a,b,1\n`, 'net.csv, line 2, column "bandwidth": the cell is empty.'],
     [`${header}a,b,1,1,1\n`, 'net.csv, line 2: 5 cells, expected the 4 of the header.'],
     [`${header}a,b,soon,1\n`, 'net.csv, line 2, column "latency": "soon": expected a duration'],
     [`${header}a,b,1,0\n`, 'net.csv, line 2: Link "a->b", bandwidth = 0: expected a number of bits per second > 0.'],
-    [`${header}a,b,1,1\nb,a,1,1\n`, 'net.csv, line 3: the edge of "b" and "a" is there already (net.csv, line 2).'],
+    [
+      `${header}a,b,1,1\nb,a,1,1\n`,
+      'net.csv, line 3: the edge between "b" and "a" is already defined (net.csv, line 2).',
+    ],
     [`${header}"a,b,1,1\n`, 'net.csv, line 2: this is not valid CSV: quote not closed'],
   ])('says where it is wrong (%#)', (text, message) => {
     expect(() => read(text)).toThrow(message)
@@ -145,11 +148,11 @@ describe('a latency matrix in CSV', () => {
       'x,Bern,b\nBERN,0,1\nb,1,0\n',
       'rtt.csv, line 2, row "BERN": there is no column of that name. Did you mean "Bern"?',
     ],
-    ['x,a,b\na,0,1\na,0,1\n', 'rtt.csv, line 3, row "a": the row is there twice.'],
+    ['x,a,b\na,0,1\na,0,1\n', 'rtt.csv, line 3, row "a": the row appears twice.'],
     ['x,a,b\na,0,1,2\n', 'rtt.csv, line 2, row "a": 3 entries, expected one for each of 2 columns.'],
     ['x,a,,b\na,0,1,2\n', 'rtt.csv, line 1: column 3 has no name.'],
-    ['0,1,2\n1,0,3\n', 'rtt.csv: 2 rows of numbers and 3 columns, expected as many of one as of the other'],
-    ['x,a,a\n', 'rtt.csv, line 1: column "a" is there twice.'],
+    ['0,1,2\n1,0,3\n', 'rtt.csv: 2 rows of numbers and 3 columns, expected a square matrix'],
+    ['x,a,a\n', 'rtt.csv, line 1: column "a" appears twice.'],
   ])('says where it is wrong (%#)', (text, message) => {
     expect(() => matrix(text)).toThrow(message)
   })

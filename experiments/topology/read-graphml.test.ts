@@ -101,7 +101,7 @@ describe('a GraphML file', () => {
     [graph(`${nodes}\n ${edge('a', 'd')}`), `${at(9, 2)}there is no host "d".`],
     [
       graph(`${nodes}\n  <node id="b"/>`),
-      `${at(9, 3)}node "b" is there already (net.graphml, line 8, column 15): ids are unique.`,
+      `${at(9, 3)}node "b" is already defined (net.graphml, line 8, column 15): ids are unique.`,
     ],
     [
       graph(`${nodes}\n${edge('a', 'b', '10 potatoes')}`),
@@ -121,7 +121,7 @@ describe('a GraphML file', () => {
       `${at(9, 1)}node "a" has data of key "d8", which no <key> declares.`,
     ],
     [graph('<node id="a"><graph edgedefault="directed"/></node>'), 'a graph inside node "a": expected one flat graph.'],
-    [graph('<node id="a"/>\n<hyperedge/>'), `${at(9, 1)}<hyperedge> is not a thing a topology has`],
+    [graph('<node id="a"/>\n<hyperedge/>'), `${at(9, 1)}<hyperedge> is not supported in a topology`],
     [graph('', 'sometimes'), `${at(7, 3)}edgedefault is "sometimes", expected "directed" or "undirected".`],
     [graph(''), 'net.graphml: the graph has no node'],
     ['<graphml/>', 'net.graphml: there is no <graph>'],

@@ -57,9 +57,9 @@ describe('parts of a study', () => {
 
   it('that were done apart are merged to the bytes of the whole, as soon as none is missing', async () => {
     await sweep('whole')
-    expect((await sweep('parts', '--shard', '2/2')).out).toContain('part 2 of 2 is done')
+    expect((await sweep('parts', '--shard', '2/2')).out).toContain('shard 2 of 2 is done')
     const early = await merge('--out', at('parts'))
-    expect(early.err).toMatch(/^4 of 8 runs are not there; the others are\./)
+    expect(early.err).toMatch(/^4 of 8 runs are missing\./)
     expect(early).toMatchObject({ code: 2, out: '' })
     await sweep('parts', '--shard', '1/2')
     expect((await merge(at('parts'), '--out', at('all'))).code).toBe(0)
@@ -68,7 +68,7 @@ describe('parts of a study', () => {
 
   it('do not go with an executor that shares out the runs itself', async () => {
     const { code, err } = await runHere('sweep', at('parts.yaml'), '--shard', '1/3', '--executor', 'slurm')
-    expect(err).toBe('error: --shard: --executor slurm shares out the runs itself; leave one of the two out.\n')
+    expect(err).toBe('error: --shard: --executor slurm distributes the runs itself; use only one of the two options.\n')
     expect(code).toBe(1)
   })
 })
@@ -78,7 +78,7 @@ describe('why', () => {
     copy.write('again.yaml', study('10, 20, 30', 6))
     const { out } = copy.run('why', 'again.yaml')
     expect(out.split('\n')).toEqual([
-      'results/again: 8 of 18 runs are saved and current, 10 to do.',
+      'results/again: 8 of 18 runs are saved and up to date, 10 to do.',
       '6  work=30 is new (saved: 10, 20)',
       '4  replications 4 to 5 are new',
       '',
@@ -91,10 +91,10 @@ describe('why', () => {
     expect(copy.run('why', 'again.yaml').out).toContain('8 of 18 runs are saved')
     copy.write(model(), text.replace('stream.uniform01() }', 'stream.uniform01() + 0 }'))
     expect(copy.run('why', 'again.yaml').out).toContain(
-      '0 of 18 runs are saved and current, 18 to do.\n8  the code has changed: models/faulty/moody/model.js\n',
+      '0 of 18 runs are saved and up to date, 18 to do.\n8  the code has changed: models/faulty/moody/model.js\n',
     )
     const { out } = copy.run('why', rows[1]!.slice(0, 16))
-    expect(out).toMatch(/^It would be done again: the code has changed: models\/faulty\/moody\/model\.js\.$/m)
+    expect(out).toMatch(/^A sweep would repeat the run: the code has changed: models\/faulty\/moody\/model\.js\.$/m)
     const again = copy.run('rerun', rows[1]!.slice(0, 16))
     expect(again.err).toMatch(
       /^Since run [0-9a-f]{16} was made, the code has changed: models\/faulty\/moody\/model\.js\.$/m,
@@ -121,7 +121,7 @@ describe('runs of other code', () => {
     copy.write(model(), text.replace('stream.uniform01() }', 'stream.uniform01() + 0 }'))
     const taken = sweep('--same-code')
     expect(taken.err).toContain(
-      '8 saved runs were taken over from other code: 3 of them, done again, gave the same results.\n',
+      '8 saved runs were reused from different code: a sample of 3 was repeated with identical results.\n',
     )
     expect(taken.out).toContain('8 runs (8 were there already)')
     expect(sweep()).toMatchObject({ code: 0, out: expect.stringContaining('(8 were there already)') as string })
@@ -130,11 +130,11 @@ describe('runs of other code', () => {
   it('are done again where the results differ, and otherwise unless one asks for them', () => {
     copy.write(model(), text.replace('stream.uniform01() }', '2 * stream.uniform01() }'))
     expect(sweep('--same-code').err).toMatch(
-      /^8 saved runs were not taken over but done again: replication \d of point \w+ comes out otherwise, for the code has changed: models\/faulty\/moody\/model\.js\.$/m,
+      /^8 saved runs were not reused and will be repeated: replication \d of point \w+ gives a different result, because the code has changed: models\/faulty\/moody\/model\.js\.$/m,
     )
     copy.write(model(), text.replace('stream.uniform01() }', '3 * stream.uniform01() }'))
     const { out, err } = sweep()
-    expect(err).toContain('8 saved runs were made by other code and done again: the code has changed: ')
+    expect(err).toContain('8 saved runs were produced by different code and will be repeated: the code has changed: ')
     expect(out).toContain('8 runs\n')
   })
 
@@ -145,7 +145,7 @@ describe('runs of other code', () => {
     expect(sweep().out).toContain('(8 were there already)')
     copy.write(data, '1,2,4')
     expect(copy.run('why', 'code.yaml').out).toContain(
-      '0 of 8 runs are saved and current, 8 to do.\n8  a data file of the model has changed\n',
+      '0 of 8 runs are saved and up to date, 8 to do.\n8  a data file of the model has changed\n',
     )
     rmSync(data)
   })
@@ -159,7 +159,7 @@ describe('a limit of time', () => {
     )
     const { code, err } = copy.run('sweep', 'long.yaml', '--time-limit', '300ms', '--jobs', '2')
     expect(err).toContain('warning: 2 of 6 runs failed; the others are saved.')
-    expect(err).toContain('The run took longer than its limit of 0.3 s (see --time-limit).')
+    expect(err).toContain('The run exceeded its time limit of 0.3 s (see --time-limit).')
     expect(
       table('long')
         .split('\n')

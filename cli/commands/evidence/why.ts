@@ -56,7 +56,7 @@ async function whyRun(id: string, folders: string[]): Promise<void> {
   ]
   print(table(['Input', 'Value'], ingredients))
   if (record?.stop === 'error') print(`The run failed, and a sweep would retry it: ${record.error ?? ''}`)
-  else if (Journal.savedIds(folder, runCode(spec)).has(spec.id)) print('The run is up to date: a sweep would reuse it.')
-  else if (codeHash === runCode(spec).hash) print('The run is up to date but not saved here: a sweep would repeat it.')
+  else if (Journal.savedIds(folder, runCode(spec)).has(spec.id)) print('It is current: a sweep would reuse it.')
+  else if (codeHash === runCode(spec).hash) print('It is current but not saved here: a sweep would repeat it.')
   else print(`A sweep would repeat the run: ${codeChange(runCode(spec), code)}.`)
 }

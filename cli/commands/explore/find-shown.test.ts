@@ -30,5 +30,5 @@ it('opens a link that was copied from the page, of a study and of a drawing, and
   for (const link of [linkTo(study), linkTo('title: Shop\n', 'drawing')])
     expect(await findShown(`http://127.0.0.1:8080/${link}`)).toEqual({ place: link })
   expect(await findShown('https://example.org/page/#queueing/mmc')).toEqual({ place: '#queueing/mmc' })
-  await expect(findShown(`http://127.0.0.1:8080/${linkTo(study).slice(0, -9)}`)).rejects.toThrow('copy it whole')
+  await expect(findShown(`http://127.0.0.1:8080/${linkTo(study).slice(0, -9)}`)).rejects.toThrow('copy all of it')
 })

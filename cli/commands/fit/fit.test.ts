@@ -54,9 +54,9 @@ describe('fit', () => {
     const { code, out, err } = await run('fit', at('log.csv'), 'latency')
     expect([code, err]).toEqual([0, ''])
     expect(out).toMatch(
-      /^latency: 400 values from [\d.]+ms to [\d.]+ms\n\n {2}fix: \{ service: "lognormal\(1\d\.\d+ms, 0\.\d+\)" \}\n\nIt fits: /,
+      /^latency: 400 values from [\d.]+ms to [\d.]+ms\n\n {2}fix: \{ service: "lognormal\(1\d\.\d+ms, 0\.\d+\)" \}\n\nGood fit: /,
     )
-    expect(out).toMatch(/\nlognormal\(.*\) +[\d.]+ +0\.\d{3} +least\n/)
+    expect(out).toMatch(/\nlognormal\(.*\) +[\d.]+ +0\.\d{3} +lowest\n/)
   })
 
   it('makes a rate of arrivals out of their times', async () => {
@@ -67,14 +67,14 @@ describe('fit', () => {
   it('takes counts beside the times of their intervals for a load', async () => {
     write('counts.csv', 'minute,requests', ['0,600', '1,1200', '2,900'])
     const { out } = await run('fit', at('counts.csv'), 'requests')
-    expect(out).toContain('requests: 3 intervals of 1min, with 15/s in the mean and 20/s at most, from 1min on')
+    expect(out).toContain('requests: 3 intervals of 1min, mean 15/s, peak 20/s at 1min')
     expect(out).toContain(`fix: { arrivalRate: "profile(${at('counts.csv')} requests)" }`)
   })
 
   it('has the study draw from the file where no law fits, and says why', async () => {
     const { out, err } = await run('fit', at('two.csv'))
     expect(out).toContain(`fix: { service: "empirical(${at('two.csv')})" }`)
-    expect(err).toMatch(/warning: There are two groups: 57 % around 9\.\d+ms, the others around 8\d\dms\./)
+    expect(err).toMatch(/warning: The values are bimodal: 57 % around 9\.\d+ms, the rest around 8\d\dms\./)
   })
 
   it('leaves out what is beyond a limit', async () => {
@@ -86,7 +86,7 @@ describe('fit', () => {
 
   it('asks for the unit that a file does not say', async () => {
     expect((await run('fit', at('bare.csv'))).err).toContain(
-      'The values have no unit. A study takes bare times for seconds',
+      'The values have no unit, and a study reads bare times as seconds',
     )
     const { out, err } = await run('fit', at('bare.csv'), '--unit', 'ms')
     expect([out, err]).toEqual([expect.stringContaining('"lognormal(1'), ''])
@@ -95,13 +95,10 @@ describe('fit', () => {
 
   it('leaves out cells without a value, and refuses words', async () => {
     const { out, err } = await run('fit', at('gaps.csv'))
-    expect([out, err]).toEqual([
-      expect.stringContaining('400 values'),
-      'warning: 2 cells without a value are left out.\n',
-    ])
+    expect([out, err]).toEqual([expect.stringContaining('400 values'), 'warning: 2 empty cells are ignored.\n'])
     expect(await run('fit', at('word.csv'))).toMatchObject({
       code: 1,
-      err: `error: ${at('word.csv')}:402: "timeout": expected a duration in s, such as 10ms. Empty such cells, or remove their rows.\n`,
+      err: `error: ${at('word.csv')}:402: "timeout": expected a duration in s, such as 10ms. Clear these cells or remove their rows.\n`,
     })
   })
 
@@ -110,7 +107,9 @@ describe('fit', () => {
     write('drift.csv', 'drift (ms)', drift)
     const below = drift.filter((value) => value < 0).length
     const { err } = await run('fit', at('drift.csv'))
-    expect(err).toContain(`${below} of 400 values are below 0, which no time can be: leave them out with --above 0`)
+    expect(err).toContain(
+      `${below} of 400 values are negative, which is invalid for a time: exclude them with --above 0`,
+    )
   })
 
   it('takes equal values for a constant', async () => {
@@ -118,10 +117,10 @@ describe('fit', () => {
   })
 
   it.each([
-    [['few.csv'], 'has 5 values; a law takes at least 10.'],
+    [['few.csv'], 'has 5 values; a fit needs at least 10.'],
     [['log.csv'], 'has several columns: name one of time, latency, code'],
     [['log.csv', 'latency', '--unit', 'parsecs'], '--unit parsecs: there is no such unit'],
-    [['log.csv', 'latency', '--ends', '0,5'], '--ends 0,5: there are values from'],
+    [['log.csv', 'latency', '--ends', '0,5'], '--ends 0,5: the values range from'],
     [['log.csv', 'latency', '--ends', '5'], 'Expected two numbers in the unit of the column'],
     [['log.csv', 'latency', '--chart', 'qq'], 'Expected a file that ends in .svg, .png or .pdf.'],
     [['gone.csv'], 'There is no file'],

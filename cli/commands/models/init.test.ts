@@ -50,7 +50,7 @@ describe('a new project', () => {
   it('is not written over one that is there', () => {
     const before = readFileSync(file('shop/models/shop/till/model.ts'), 'utf8')
     expect(copy.run('init', 'shop', '--model', 'shop/till').err).toBe(
-      'error: There is a shop/models/shop/till/model.ts already. Choose another name, or delete it first.\n',
+      'error: shop/models/shop/till/model.ts already exists. Choose another name, or delete it first.\n',
     )
     expect(readFileSync(file('shop/models/shop/till/model.ts'), 'utf8')).toBe(before)
     expect(copy.run('init', 'other', '--model', 'Till').err).toContain('expected area/name in lower case')

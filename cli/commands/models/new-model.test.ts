@@ -42,7 +42,7 @@ describe('a new model', () => {
     const before = readFileSync(join(root, 'models/queueing/mmc/model.ts'), 'utf8')
     const { status, stderr } = run('new', 'model', 'queueing/mmc')
     expect(stderr).toBe(
-      'error: There is a models/queueing/mmc/model.ts already. Choose another name, or delete it first.\n',
+      'error: models/queueing/mmc/model.ts already exists. Choose another name, or delete it first.\n',
     )
     expect(status).toBe(1)
     expect(readFileSync(join(root, 'models/queueing/mmc/model.ts'), 'utf8')).toBe(before)

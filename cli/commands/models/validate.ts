@@ -13,7 +13,7 @@ export function addValidate(program: Command): void {
     .option('--seed <text>', "random seed to use instead of each claim's own")
     .option('--sample <size>', 'validate only a random sample of the claims: a percentage such as 5%, or a count')
     .option('--salt <text>', 'seed for choosing the claims with --sample', 'validate')
-    .option('--gaps', 'list parameters and metrics that no claim covers, with the reasons; simulates nothing')
+    .option('--gaps', 'list the parameters and metrics that no validation claim covers, without simulating')
     .option('--json', 'print the results as JSON')
     .takes('jobs', 'memory')
     .examples([

@@ -35,7 +35,11 @@ export function addChart(program: Command): void {
       ),
     )
     .addOption(new Option('--size <name>', "chart width and font size, to fit a paper's layout").choices(chartSizes))
-    .option('--format <list>', `file formats from ${Object.keys(formats).join(',')} (default: all)`, readFormats)
+    .option(
+      '--format <list>',
+      `comma-separated chart formats: any of ${Object.keys(formats).join(',')} (default: all)`,
+      readFormats,
+    )
     .option('--out <folder>', 'write into <folder>/charts instead of the results folder')
     .examples([
       ['meanwhile chart results/queueing/mmc', 'SVG, PDF, PNG, Vega-Lite, CSV and caption of every chart'],

@@ -79,7 +79,7 @@ describe('compare', () => {
   it.each([
     [
       ['compare', 'nowhere', '.'],
-      'error: nowhere is no results folder (there is no nowhere/manifest.json). To compare revisions, name what they shall run: --study',
+      'error: nowhere is not a results folder (there is no nowhere/manifest.json). To compare revisions, name a study to run: --study',
     ],
     [
       ['compare', 'no-such-revision', '.', '--study', 'queueing/mmc'],
@@ -145,7 +145,7 @@ describe('check', () => {
     expect(err).toContain('claims.yaml: claims[0] (It is so.): "worth > 1", character 1: there is no "worth".')
     expect(code).toBe(1)
     expect((await run('check', at('small.yaml'))).err).toContain(
-      'There are no results of small in results/small. Make them with: meanwhile sweep',
+      'No results of small in results/small. Produce them with: meanwhile sweep',
     )
   })
 })
@@ -175,7 +175,7 @@ describe('sql and export', () => {
     expect((await run('export', at('small'), '--dat')).err).toBe(
       `Written: ${at('small', 'runs.dat')}\nWritten: ${at('small', 'summary.dat')}\n`,
     )
-    expect((await run('export', at('small'))).err).toContain('error: Which form? Give --long, --dat or --parquet')
+    expect((await run('export', at('small'))).err).toContain('error: Choose a format: --long, --dat or --parquet')
   })
 })
 
@@ -185,8 +185,8 @@ describe('pack and reproduce', () => {
     await run('pack', `${at('small')}/`, '--study', at('small.yaml'), '-o', at('b.zip'))
     expect(readFileSync(at('b.zip')).equals(readFileSync(at('a.zip')))).toBe(true)
     const { code, out } = await run('reproduce', at('a.zip'), '--sample', '100%', '--jobs', '1')
-    expect(out).toMatch(/^small +8 of 8 +8 equal +4 equal +0 of 0 equal +the same +REPRODUCED$/m)
-    expect(out).toMatch(/^Functional +(yes|partly) .*8 of 8 runs could be done$/m)
+    expect(out).toMatch(/^small +8 of 8 +8 equal +4 equal +0 of 0 equal +same +REPRODUCED$/m)
+    expect(out).toMatch(/^Functional +(yes|partly) .*8 of 8 runs completed$/m)
     expect(out).toMatch(/^Results Reproduced +yes +8 of 8 rows, 4 of 4 estimates, 0 of 0 figures equal$/m)
     expect(code).toBe(0)
   })
@@ -220,16 +220,16 @@ describe('pack and reproduce', () => {
 
   it('refuse to pack with another study, or with none', async () => {
     expect((await run('pack', at('small'), '--study', at('other.yaml'))).err).toContain(
-      'other.yaml is not the study of these results: seed differs.',
+      'other.yaml does not match these results: seed differs.',
     )
     const edited = study('a').replace('vary:', 'fix: { serviceRate: 2/s }\nvary:')
     writeFileSync(at('edited.yaml'), edited)
     expect((await run('pack', at('small'), '--study', at('edited.yaml'))).err).toContain(
-      'edited.yaml is not the study of these results: serviceRate differs.',
+      'edited.yaml does not match these results: serviceRate differs.',
     )
     rmSync(at('other.yaml'))
     expect((await run('pack', at('other'))).err).toContain(
-      'error: There is no study file for "other". Give it with: --study <file>',
+      'error: There is no study file for "other". Specify it with: --study <file>',
     )
     expect(existsSync(at('other-pack.zip'))).toBe(false)
   })
@@ -254,7 +254,7 @@ describe('several results folders', () => {
     const { code, out, err } = await run('reproduce', at('group'), '--jobs', '1')
     expect(out).toMatch(/^small +3 of 8 .* REPRODUCED$/m)
     expect(err).toContain(
-      `${at('group', 'b')} cannot be done again. ${at('group', 'b', 'runs.csv')}, line 1: the file is truncated`,
+      `${at('group', 'b')} cannot be reproduced. ${at('group', 'b', 'runs.csv')}, line 1: the file is truncated`,
     )
     expect(code).toBe(3)
   })

@@ -17,7 +17,12 @@ export function addLongRun(program: Command): void {
     .description('estimate metrics from one long run by batch means, doubling it until the batches are independent')
     .takes('set', 'seed', 'warmUp')
     .option('--horizon <duration>', 'initial run length in simulated time, such as 5500 or 2h')
-    .option('--precision <fraction>', 'target relative half-width of the confidence interval', fraction, 0.05)
+    .option(
+      '--precision <fraction>',
+      'target half-width of the confidence interval, relative to the mean',
+      fraction,
+      0.05,
+    )
     .option('--doublings <n>', 'maximum number of times the run length is doubled', positiveInteger, 6)
     .takes('eventList', 'memory')
     .examples([

@@ -32,7 +32,11 @@ export function addPlan(program: Command): void {
     )
     .option('--set <name=value...>', 'override parameters of the study', [])
     .takes('seed')
-    .option('--replications <n>', 'replications of each configuration (default: 5)', positiveInteger)
+    .option(
+      '--replications <n>',
+      'number of independent replications of each configuration (default: 5)',
+      positiveInteger,
+    )
     .option(
       '--out <file>',
       'write the plan as a study file, such as campaign.yaml, with its data and a chart of the success rate',

@@ -10,15 +10,15 @@ const run = (replication: number, ...remarks: RunRemark[]): RunRecord => sampleR
 describe('remarks on several runs', () => {
   it('are one line for each thing remarked on, with the number of runs that show it', () => {
     expect(remarkLines([run(0), run(1, waits(5)), run(2, leak, waits(9)), sampleRun(1, 0.5, 3)])).toEqual([
-      '5 waits go on. (Replication 1; so in 2 of 4.)',
-      '1 server leaks. (Replication 2; so in 1 of 4.)',
+      '5 waits go on. (Replication 1; seen in 2 of 4.)',
+      '1 server leaks. (Replication 2; seen in 1 of 4.)',
     ])
   })
 
   it('are one line for things that differ by a number alone', () => {
     const ofServer = (n: number): RunRemark => ({ kind: 'leak', subject: `server-${n}`, text: `server-${n} leaks.` })
     expect(remarkLines([run(0, ofServer(4), ofServer(7)), run(1, ofServer(4), ofServer(12))])).toEqual([
-      'server-4 leaks. The same holds for 2 others, such as server-7. (Replication 0; so in 2 of 2.)',
+      'server-4 leaks. The same holds for 2 others, such as server-7. (Replication 0; seen in 2 of 2.)',
     ])
     expect(remarkLines([run(0, ofServer(4), ofServer(7))])).toEqual(['server-4 leaks. The same holds for server-7.'])
   })
@@ -31,7 +31,7 @@ describe('remarks on several runs', () => {
       causes: ['db'],
     })
     expect(remarkLines([run(0, ofPart('web', 3)), run(1, ofPart('web', 2), ofPart('db', 2))])).toEqual([
-      'web waits. db.servers=3 would be enough. The same holds for db. (Replication 0; so in 2 of 2.)',
+      'web waits. db.servers=3 would be enough. The same holds for db. (Replication 0; seen in 2 of 2.)',
     ])
   })
 

@@ -46,16 +46,16 @@ const bad: readonly (readonly [study: string | { study: string; csv: string }, s
   ],
   [
     'together: [[servers, arrivalRate]]\n',
-    '3:13: "servers" is no factor of this study. Expected a factor under "vary": there is none',
+    '3:13: "servers" is not a factor of this study. Expected a factor under "vary": there is none',
   ],
   [`${two}together: [[servers]]\n`, '4:12: together[0] is ["servers"]; expected a list of two factors or more'],
   [
     `${two}together: [[servers, arivalRate]]\n`,
-    '4:22: "arivalRate" is no factor of this study. Did you mean "arrivalRate"? Expected a factor under "vary": servers, arrivalRate',
+    '4:22: "arivalRate" is not a factor of this study. Did you mean "arrivalRate"? Expected a factor under "vary": servers, arrivalRate',
   ],
   [
     'vary: { servers: [1, 2], arrivalRate: [1, 2, 3] }\ntogether: [[servers, arrivalRate]]\n',
-    '4:22: "arrivalRate" has 3 levels and "servers" has 2 levels; expected as many in factors that move together',
+    '4:22: "arrivalRate" has 3 levels and "servers" has 2 levels; expected the same number of levels in factors that vary together',
   ],
   [
     `${two}together: [[servers, arrivalRate], [servers, arrivalRate]]\n`,
@@ -88,7 +88,7 @@ const bad: readonly (readonly [study: string | { study: string; csv: string }, s
   [`${two}where: servers\n`, '4:8: where is 9 at servers=9, arrivalRate=7; expected true or false, such as load < 1'],
   [
     `${two}where: servers > 100\n`,
-    '4:8: "where" leaves none of the 4 design points; expected a condition that some meet',
+    '4:8: "where" leaves none of the 4 design points; expected a condition that keeps at least one',
   ],
   [`${two}where: servers < 10 && lod < 1\n`, '4:24: where: there is no "lod".'],
   [`${two}where: "servers < 10 & 1"\n`, '4:22: where: "&" is not expected here; write &&'],
@@ -99,13 +99,13 @@ const bad: readonly (readonly [study: string | { study: string; csv: string }, s
   ],
   [`${two}where: process.exit(1)\n`, '4:8: where: there is no function "process.exit". Functions: '],
   [`${two}where: [servers, 1]\n`, '4:8: where is ["servers",1]; expected a condition, such as load * servers < 3'],
-  [`${two}also: [{ servers: 3 }]\n`, '4:8: also[0] does not say arrivalRate; expected a level for every factor'],
-  [`${two}also: [{ servers: 9, arrivalRate: 7 }]\n`, '4:8: also[0] is a point of the design already; remove it'],
+  [`${two}also: [{ servers: 3 }]\n`, '4:8: also[0] does not set arrivalRate; expected a level for every factor'],
+  [`${two}also: [{ servers: 9, arrivalRate: 7 }]\n`, '4:8: also[0] is already a design point; remove it'],
   [`${two}also: { servers: 9 }\n`, '4:7: also is {"servers":9}; expected a list of points'],
-  [`${two}skip: [{ servers: 11 }]\n`, '4:8: skip[0] matches no design point that is left; expected'],
+  [`${two}skip: [{ servers: 11 }]\n`, '4:8: skip[0] matches no remaining design point; expected'],
   [
     `${two}skip: [{ server: 9 }]\n`,
-    '4:10: "server" is no factor of this study. Did you mean "servers"? Expected one of servers, arrivalRate',
+    '4:10: "server" is not a factor of this study. Did you mean "servers"? Expected one of servers, arrivalRate',
   ],
   [`${two}skip: [{ servers: nine }]\n`, '4:19: skip[0].servers is "nine"; expected an integer >= 1 (unit servers)'],
   [
@@ -131,28 +131,25 @@ const bad: readonly (readonly [study: string | { study: string; csv: string }, s
   ],
   [
     `${two}design: 2k-p(1)\n`,
-    '4:9: 2 factors in 2 runs (2^(2-1)) cannot be told apart; expected a smaller p or more factors',
+    '4:9: 2 factors in 2 runs (2^(2-1)) cannot be separated; expected a smaller p or more factors',
   ],
   [
     `${ranges}design: { kind: 2k-p, generators: { serviceRate: servers*arrivalRate } }\n`,
-    '4:37: "serviceRate" is no factor of this study. Expected one of servers, arrivalRate',
+    '4:37: "serviceRate" is not a factor of this study. Expected one of servers, arrivalRate',
   ],
   [
     `${ranges}design: { kind: 2k-p }\n`,
     '4:9: design has neither "p" nor "generators"; expected one of them, such as { kind: 2k-p, p: 1 }',
   ],
-  [
-    `${ranges}design: 2k\nwhere: servers < 9\n`,
-    '5:1: a "2k" design is analysed as a whole; expected no "where" with it',
-  ],
+  [`${ranges}design: 2k\nwhere: servers < 9\n`, '5:1: a "2k" design needs all its points; remove "where"'],
   [
     `${two}design: { kind: one-at-a-time, base: { servers: 11 } }\n`,
     '4:49: design.base.servers is 11; expected one of the levels 9, 10',
   ],
-  [`${two}design: points.csv\n`, '3:1: the design file says what varies; expected no "vary" beside it'],
+  [`${two}design: points.csv\n`, '3:1: the design file defines what varies; remove "vary"'],
   [
     'design: other.csv\n',
-    '3:9: there is no file "other.csv"; expected the path of a CSV file, from the folder of the study',
+    '3:9: there is no file "other.csv"; expected the path of a CSV file, relative to the study\'s folder',
   ],
   [
     csv('servers,arivalRate\n1,2\n'),
@@ -160,10 +157,10 @@ const bad: readonly (readonly [study: string | { study: string; csv: string }, s
   ],
   [csv('servers,arrivalRate\n1,2\n0,2\n'), '3:1: servers is "0"; expected an integer >= 1 (unit servers)'],
   [csv('servers,arrivalRate\n1,2\n1\n'), '3:1: the row has 1 cells; expected 2, one for each name in row 1'],
-  [csv('servers,arrivalRate\n1,2\n1,2\n'), '3:1: the point is that of row 2 again; keep one'],
-  [csv('servers,servers\n1,2\n'), '1:9: the column "servers" is there twice; keep one'],
+  [csv('servers,arrivalRate\n1,2\n1,2\n'), '3:1: the point duplicates row 2; keep one'],
+  [csv('servers,servers\n1,2\n'), '1:9: the column "servers" appears twice; keep one'],
   [csv(''), '1:1: the file is empty; expected a row of parameter names, then a row for each point'],
-  [csv('servers\n'), '1:1: the file has no points; expected a row for each below the names'],
+  [csv('servers\n'), '1:1: the file has no points; expected one row per point below the header'],
   [csv('servers\n"1\n'), '2:1: this is not valid CSV: quote not closed: the parsing is finished with an opening quote'],
   ['run: { replications: 0 }\n', '3:22: run.replications is 0; expected an integer >= 1'],
   [
@@ -193,7 +190,7 @@ const bad: readonly (readonly [study: string | { study: string; csv: string }, s
   ['run: { warmUp: mser }\n', '3:16: run.warmUp is "mser"; expected a duration in s, such as 10ms'],
   [
     'run: { warmUp: { rule: mser-5, atMost: 90% } }\n',
-    '3:40: run.warmUp.atMost is "90%"; expected a share above 0 and up to 50%',
+    '3:40: run.warmUp.atMost is "90%"; expected a fraction above 0 and up to 50%',
   ],
   [
     'run: { warmUp: 1h, horizon: 1min }\n',

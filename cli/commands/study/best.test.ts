@@ -27,7 +27,7 @@ describe('best', () => {
     // More arrives than seven can serve.
     expect(text).toMatch(/^ +7 +10 +- +- +UNSTABLE$/m)
     expect(text).toMatch(/^Best: servers=12, .*at 95 % confidence\.$/m)
-    expect(text).toMatch(/^\d+ runs, 16 of which were there already\. Results: /m)
+    expect(text).toMatch(/^\d+ runs, 16 of them reused\. Results: /m)
     const table = readFileSync(join(folder, 'out', 'best.csv'), 'utf8')
     expect(table).toMatch(/^point,servers,metric,unit,replications,mean,behind,standing\n\w+,7,meanWait,s,10,/)
     const { out: again } = await best('servers.yaml', '--metric', 'meanWait', '--within', '50ms')
@@ -52,17 +52,20 @@ describe('best', () => {
   })
 
   it.each([
-    [['one.yaml', '--metric', 'meanWait', '--within', '5%'], 'has one design point, so that there is none to choose'],
+    [['one.yaml', '--metric', 'meanWait', '--within', '5%'], 'has only one design point: add levels'],
     [['servers.yaml', '--metric', 'meanWeight', '--within', '5%'], 'there is no such metric. Did you mean "meanWait"?'],
-    [['servers.yaml', '--metric', 'p99Wait', '--within', '5%'], 'it is not under "measure" of the study.'],
-    [['servers.yaml', '--metric', 'meanWait', '--within', '0'], '--within 0: expected a difference above 0'],
+    [['servers.yaml', '--metric', 'p99Wait', '--within', '5%'], 'it is not in the study\'s "measure" list.'],
+    [['servers.yaml', '--metric', 'meanWait', '--within', '0'], '--within 0: expected a tolerance above 0'],
     [
       ['servers.yaml', '--metric', 'meanWait', '--within', '5 apples'],
-      '--within 5 apples: expected a difference above 0',
+      '--within 5 apples: expected a tolerance above 0',
     ],
     [['servers.yaml', '--metric', 'throughput', '--within', '5%'], 'add --smallest or --largest'],
     [['servers.yaml', '--metric', 'meanWait', '--within', '5%', '--at-most', '5'], '--at-most 5: expected at least 10'],
-    [['servers.yaml', '--metric', 'meanWait', '--within', '5%', '--shard', '1/2'], '--shard: which runs are next'],
+    [
+      ['servers.yaml', '--metric', 'meanWait', '--within', '5%', '--shard', '1/2'],
+      '--shard: each round depends on all earlier runs',
+    ],
   ])('explains what it cannot do: %j', async ([study, ...words], message) => {
     expect((await best(study!, ...words)).err).toContain(message)
   })

@@ -22,7 +22,11 @@ export function addBest(program: Command): void {
     .requiredOption('--within <difference>', 'largest difference that counts as a tie, such as 5% of the best or 2ms')
     .option('--smallest', 'minimise the metric (default: the direction that the model declares; times are minimised)')
     .option('--largest', 'maximise the metric')
-    .option('--confidence <fraction>', 'probability of a correct selection (default: as in the study, 95%)', fraction)
+    .option(
+      '--confidence <fraction>',
+      "required probability of selecting the best design point (default: the study's confidence level, 95%)",
+      fraction,
+    )
     .option('--at-most <n>', 'maximum number of replications per design point', positiveInteger, 1000)
     .takes('out', 'jobs', 'fresh', 'eventList', 'memory')
     .examples([

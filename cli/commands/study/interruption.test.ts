@@ -58,7 +58,7 @@ describe('a sweep that is interrupted', () => {
 
   it('by ^C saves what is finished, says so, and ends with code 130', async () => {
     const { code, err, saved } = await interrupted('stopped', 'SIGINT')
-    expect(err).toContain(`${saved} of ${total} runs saved in stopped; run the same command to go on.`)
+    expect(err).toContain(`${saved} of ${total} runs saved in stopped; run the same command to resume.`)
     expect(code).toBe(130)
     expect(copy.run('sweep', 'slow.yaml', '--out', 'stopped').code).toBe(0)
     expect(tables('stopped')).toEqual(tables('whole'))
@@ -79,7 +79,7 @@ describe.skipIf(process.platform !== 'linux')('a long run on a terminal', () => 
     expect(await ended).toBe(130)
     expect(Date.now() - pressed).toBeLessThan(patience)
     expect(seen).toMatch(/Metric +0: to .* Unit/)
-    expect(seen).toContain('Stopped: 0 of 1 replications were finished.')
+    expect(seen).toContain('Stopped: 0 of 1 replications finished.')
   })
 })
 
@@ -95,7 +95,7 @@ describe('a current folder that is deleted', () => {
 
   it('is told of at once', () => {
     const { status, stderr } = spawnSync(...shell('mkdir gone; cd gone; rmdir ../gone', 'sweep', 'slow.yaml'))
-    expect(stderr).toContain('error: The current folder is gone')
+    expect(stderr).toContain('error: The current folder was deleted')
     expect(status).toBe(1)
   })
 

@@ -34,7 +34,7 @@ it('keeps the results of a study file apart from those of another one of its nam
   expect(ownFolder(wait)).toBe('results/wait')
   sweptBy("meanwhile sweep --jobs 1 'old one'\\''s/wait.yaml'")
   expect(() => ownFolder(wait)).toThrow(
-    "results/wait has the results of old one's/wait.yaml, another study of this name",
+    "results/wait holds the results of old one's/wait.yaml, another study with the same name",
   )
   rmSync("old one's", { recursive: true })
   expect(ownFolder(wait)).toBe('results/wait')

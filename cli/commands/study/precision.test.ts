@@ -49,13 +49,13 @@ describe('warm-up', () => {
   it('gives no warm-up to a queue that grows', async () => {
     const words = ['--set', 'servers=6', '--horizon', '1000', '--replications', '5', '--jobs', '1']
     const { out, code } = await runHere('warm-up', 'queueing/mmc', ...words)
-    expect(out).toMatch(/^meanWait +- +UNSTABLE: still grows/m)
+    expect(out).toMatch(/^meanWait +- +UNSTABLE: still growing/m)
     expect(code).toBe(2)
   })
 
   it('refuses a share that cannot be deleted', async () => {
     const { err } = await runHere('warm-up', 'queueing/mmc', '--at-most', '80%')
-    expect(err).toContain('at most one half')
+    expect(err).toContain('at most 0.5')
   })
 })
 
@@ -64,7 +64,7 @@ describe('long-run', () => {
     const words = ['--set', 'servers=12', '--horizon', '2500', '--precision', '20%', '--doublings', '4']
     const { out: text } = await runHere('long-run', 'queueing/mmc', ...words)
     expect(text).toMatch(/^utilisation +0\.6\d+ +± 0\.0\d+ +1 +[\d.]+ s/m)
-    expect(text).toMatch(/^p99Wait +- .*run replications/m)
+    expect(text).toMatch(/^p99Wait +- .*use replications/m)
     expect(text).toContain('interval over 32 batches')
   })
 })

@@ -27,11 +27,11 @@ describe.skipIf(redisProblem !== undefined)(`a Redis in trouble${skipped}`, () =
   })
 
   it.each([
-    ['half:x', /refuses: NOPERM .+ Its user needs the rights \+@all -@dangerous \+info \+client, the keys/],
-    ['elsewhere:x', /refuses: NOPERM .+ keys?\b.* Its user needs the rights/],
-    ['half:y', /refuses: WRONGPASS .+ Give its password/],
-    [':p#ss', /the address cannot be read.* In a password, write % as %25, # as %23/],
-    [':p%ss', /the address cannot be read.* In a password, write % as %25, # as %23/],
+    ['half:x', /rejected the request: NOPERM .+ The Redis user needs \+@all -@dangerous \+info \+client, and the keys/],
+    ['elsewhere:x', /rejected the request: NOPERM .+ keys?\b.* The Redis user needs/],
+    ['half:y', /rejected the request: WRONGPASS .+ Give its password/],
+    [':p#ss', /invalid address.* In a password, write % as %25, # as %23/],
+    [':p%ss', /invalid address.* In a password, write % as %25, # as %23/],
   ])('tells a worker that comes as %s why it can do nothing', async (user, message) => {
     const { code, err } = await runHere('worker', '--jobs', '1', '--redis', redis.url.replace('//', `//${user}@`))
     expect(err).toMatch(message)
@@ -54,7 +54,7 @@ describe.skipIf(redisProblem !== undefined)(`a Redis in trouble${skipped}`, () =
     const sweep = fleet.start(env, 'sweep', 'fleet.yaml', '--out', 'full', '--executor', 'bullmq')
     await until(() => fleet.runsIn('full', 'journal.ndjson') > 0)
     redis.ask('config', 'set', 'maxmemory', '1')
-    await until(() => worker.said().includes('refuses for now: OOM'))
+    await until(() => worker.said().includes('is temporarily rejecting requests: OOM'))
     redis.ask('config', 'set', 'maxmemory', '0')
     expect([await sweep.ended, sweep.said()]).toEqual([0, expect.stringContaining(`= ${fleet.total} runs`) as string])
     expect(fleet.tables('full')).toEqual(fleet.tables('alone'))
@@ -80,7 +80,7 @@ describe.skipIf(redisProblem !== undefined)(`a Redis in trouble${skipped}`, () =
     const sweep = fleet.start(redis.env, ...words, '--executor', 'bullmq', '--fresh')
     await until(() => fleet.runsIn('away', 'journal.ndjson') > 0)
     await redis.stop()
-    await until(() => [sweep, worker].every(({ said }) => said().includes('is lost')))
+    await until(() => [sweep, worker].every(({ said }) => said().includes('was lost')))
     const began = performance.now()
     for (const { child } of [sweep, worker]) child.kill('SIGINT')
     expect(await Promise.all([sweep.ended, worker.ended])).toEqual([130, 0])

@@ -31,7 +31,7 @@ describe.skipIf(redisProblem !== undefined)(`a sweep on a real Redis${skipped}`,
     expect(await worker.ended).toBe(1)
     for (const { said } of [sweep, worker]) {
       const refusal =
-        /error: The worker on \S+ has other code for model "faulty\/moody" than the sweep: .+ Bring both to/
+        /error: The worker on \S+ has different code for model "faulty\/moody" than the sweep: .+ Check out the same commit/
       expect(said()).toMatch(refusal)
     }
     other.remove()
@@ -100,7 +100,7 @@ describe.skipIf(redisProblem !== undefined)(`a sweep on a real Redis${skipped}`,
       'redis://:secret@127.0.0.1:1',
     ]
     const { code, err } = fleet.run(...words)
-    expect(err).toMatch(/^error: There is no Redis at redis:\/\/\*\*\*@127\.0\.0\.1:1: .*ECONNREFUSED.* Start one/m)
+    expect(err).toMatch(/^error: Cannot reach Redis at redis:\/\/\*\*\*@127\.0\.0\.1:1: .*ECONNREFUSED.* Start one/m)
     expect(code).toBe(1)
   })
 })

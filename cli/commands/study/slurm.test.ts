@@ -92,7 +92,7 @@ describe.skipIf(slurmProblem !== undefined)(`a sweep on a real Slurm${skipped}`,
     sweep.child.kill('SIGINT')
     expect(await sweep.ended).toBe(130)
     expect(performance.now() - began).toBeLessThan(4000)
-    expect(sweep.said()).toMatch(/Slurm does not answer, so job \d+ goes on/)
+    expect(sweep.said()).toMatch(/Slurm is not responding, so job \d+ keeps running/)
     await other.restart()
     await other.stop()
   })

@@ -39,12 +39,12 @@ describe('a plan', () => {
         '      then more where needed, up to 50 replications (50 runs), until meanWait ± 5 %, throughput ± 1 % or 0.1\n' +
         'Each run: warm-up by MSER-5, at most 20 % of the horizon, ',
     )
-    expect(text).toContain('\nLimits: 1min a run, 10min in all\n')
+    expect(text).toContain('\nLimits: 1min per run, 10min in total\n')
   })
 
   it('ends with what lint finds', async () => {
     expect(await plan('run: { replications: 1 }\n')).toMatch(
-      /p\.yaml:3:8: error: There is one replication, .+ \[single-replication\]\n.+\nTo accept one, say why in the study file: {2}accept: \{ single-replication: the reason \}$/,
+      /p\.yaml:3:8: error: One replication gives .+ \[single-replication\]\n.+\nTo accept one, give a reason in the study file: {2}accept: \{ single-replication: the reason \}$/,
     )
   })
 })

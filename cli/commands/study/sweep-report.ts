@@ -45,7 +45,7 @@ function tellResult(result: SweepResult): void {
   if (result.shard !== undefined && result.left === 0) return reportShard(result, result.shard)
   const { out, description, points, total, reused, saved, complete } = result
   if (!complete) return stop(`${saved} of ${total} runs saved in ${out}; run the same command to resume.`)
-  const earlier = reused === 0 ? '' : ` (${reused} reused)`
+  const earlier = reused === 0 ? '' : ` (${reused} were there already)`
   const { replications, warmUp, warmUpRule } = description
   const made = points * replications === total ? ` x ${many(replications, 'replication')} =` : ','
   print(`${description.name}: ${many(points, 'design point')}${made} ${many(total, 'run')}${earlier}`)

@@ -58,14 +58,14 @@ describe('a sweep with --set', () => {
     expect(code).toBe(1)
     expect(runs('set')).toBe(before)
     const { out } = await sweep('bank.yaml', 'set', ...words, '--plan', '--no-pilot')
-    expect(out).toContain(`This sweep would be refused. ${err.slice('error: '.length).trim()}`)
+    expect(out).toContain(`This sweep would be rejected. ${err.slice('error: '.length).trim()}`)
   })
 
   it.each([
     ['sever=3', '--set sever=3: model "queueing/mmc" has no parameter "sever". Did you mean "servers"?'],
     ['servers=2.5', '--set servers=2.5: servers is "2.5"; expected an integer >= 1'],
-    ['arrivalRate=3/s', 'bank.yaml:4:9: "arrivalRate" stands under "vary" here, so that --set arrivalRate=3/s cannot'],
-    ['serviceRate=3/s', 'bank.yaml:5:11: "serviceRate" stands under "derive" here, so that --set serviceRate=3/s can'],
+    ['arrivalRate=3/s', 'bank.yaml:4:9: "arrivalRate" is under "vary" here, so --set arrivalRate=3/s cannot'],
+    ['serviceRate=3/s', 'bank.yaml:5:11: "serviceRate" is under "derive" here, so --set serviceRate=3/s can'],
   ])('refuses %s', async (setting, message) => {
     const { code, err } = await sweep('bank.yaml', 'refused', '--set', setting)
     expect(err).toContain(message)
@@ -85,7 +85,7 @@ describe('results of a sweep with --set', () => {
   const of = (command: string, ...words: string[]) => runHere(command, at('bank.yaml'), ...words)
 
   it('are current, and extended with the same settings', async () => {
-    expect((await of('why', '--out', at('set'))).out).toContain('10 of 10 runs are saved and current')
+    expect((await of('why', '--out', at('set'))).out).toContain('10 of 10 runs are saved and up to date')
     await sweep('bank.yaml', 'longer', '--set', 'servers=3')
     expect((await of('extend', '--out', at('longer'), '--by', '1')).out).toContain('12 runs (10 were there already)')
     expect(readManifest(at('longer'))).toMatchObject({
@@ -97,7 +97,7 @@ describe('results of a sweep with --set', () => {
   it('are merged from parts that have them', async () => {
     await sweep('bank.yaml', 'one', '--set', 'servers=3', '--shard', '1/2')
     const early = await of('merge', at('one'), '--out', at('all'))
-    expect(early.err).toMatch(/^\d of 10 runs are not there; .* meanwhile sweep \S+ --set servers=3 --out /)
+    expect(early.err).toMatch(/^\d of 10 runs are missing\. .* meanwhile sweep \S+ --set servers=3 --out /)
     await sweep('bank.yaml', 'two', '--set', 'servers=3', '--shard', '2/2')
     expect((await of('merge', at('one'), at('two'), '--out', at('all'))).code).toBe(0)
     expect(runs('all')).toBe(runs('set'))

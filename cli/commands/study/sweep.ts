@@ -28,11 +28,17 @@ export function addSweep(program: Command): void {
     .option('--watch', 'rerun whenever the study file or a model in your project changes')
     .takes('fresh')
     .addOption(
-      new Option('--budget <duration>', 'wall-clock time to spend, on the least precise design points first')
+      new Option(
+        '--budget <duration>',
+        'wall-clock time budget; extra replications go to the design points with the widest confidence intervals',
+      )
         .argParser(wallTime('Expected a duration, such as 10min or 90s.'))
         .conflicts('allocation'),
     )
-    .option('--allocation <file>', 'reuse the replication counts (allocation.json) of an earlier sweep with --budget')
+    .option(
+      '--allocation <file>',
+      'repeat an earlier --budget sweep, with the replication counts in its allocation.json',
+    )
     .takes('eventList', 'memory')
     .examples([
       ['meanwhile sweep queueing/mmc --plan', 'show the planned and the saved runs'],

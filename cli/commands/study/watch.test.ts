@@ -14,7 +14,7 @@ const study = (moods: string): string => `model: faulty/moody\ntitle: Moods\nvar
 it('sweeps again when the study has changed, also after a mistake in it, until it is told to leave', async () => {
   copy.write('moods.yaml', study('fine'))
   const { child, said, ended } = started(copy.start('sweep', 'moods.yaml', '--watch', '--jobs', '1'))
-  const waits = (times: number) => () => said().split('Waits for a change of moods.yaml').length > times
+  const waits = (times: number) => () => said().split('Waiting for a change to moods.yaml').length > times
   await until(waits(1))
   expect(said()).toContain('1 design point x 3 replications')
   copy.write('moods.yaml', study('oh no'))

@@ -30,7 +30,7 @@ export async function repeatOnChange(study: string, words: readonly string[]): P
     ])
     await once(spawn(process.execPath, [process.argv[1]!, ...words], { stdio: 'inherit' }), 'close')
     if (left) return change.forget()
-    note(`Watching ${study} and the project's models for changes; ^C to quit.`)
+    note(`Waiting for a change to ${study} or a model; ^C to quit.`)
     process.once('SIGINT', change.forget)
     await change.came
     process.off('SIGINT', change.forget)

@@ -25,7 +25,7 @@ describe('a file of claims', () => {
   it.each([
     ['- claim: It is so.\n  expct: a > 1\n', '2:3: unknown key "expct" in "claims[0]". Did you mean "expect"?'],
     ['- claim: It is so.\n', '1:3: "claims[0].expect" is missing; expected a comparison, such as'],
-    ['claims:\n- claim: It is so: always.\n', '2:10: a text with a colon and a space in it needs quotes around it'],
+    ['claims:\n- claim: It is so: always.\n', '2:10: text that contains a colon and a space must be quoted'],
     ['claims: meanWait > 1\n', '1:9: claims is "meanWait > 1"; expected a list of claims'],
     ['', '1:1: the file is empty; expected a list of claims under "claims"'],
   ])('is told what is wrong, and where: %j', async (content, problem) => {
