@@ -5,7 +5,7 @@ import { rebuildWhenStale } from './rebuild.ts'
 import { endSoon, Interrupted } from './terminal/interrupt.ts'
 import { exitCodes, reportError, stop } from './terminal/terminal.ts'
 
-// Whoever reads our output may stop reading (`| head`); that is no error.
+// The reader of our output may close the pipe (`| head`); that is not an error.
 for (const stream of [process.stdout, process.stderr]) {
   stream.on('error', (error: NodeJS.ErrnoException) => {
     if (error.code === 'EPIPE') process.exit(process.exitCode ?? exitCodes.ok)
@@ -43,7 +43,7 @@ try {
   await makeProgram().parseAsync()
 } catch (error) {
   if (error instanceof Interrupted) stop(error.message)
-  // Commander has already told the user; asking for help is no error.
+  // Commander has already printed its message; asking for help is not an error.
   else if (error instanceof CommanderError) process.exitCode = error.exitCode
   else {
     reportError(error)

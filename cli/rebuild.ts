@@ -58,7 +58,7 @@ function replaceBroken(file: string, message: string): void {
   warn(`does not compile: ${message}`)
   const compiled = compiledFile(file)
   writeFileSync(compiled, `throw new Error(${JSON.stringify(message)})\n`)
-  // It stays stale, so that each command says so until it is mended.
+  // It stays stale, so every command warns until it is fixed.
   utimesSync(compiled, 0, 0)
 }
 

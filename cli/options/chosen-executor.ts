@@ -3,7 +3,7 @@ import type { RunSpec } from '../../experiments/design/plan.ts'
 import { type Executor, recordsOf } from '../../experiments/executor/executor.ts'
 import type { ThreadOptions } from './options.ts'
 
-/** What a command says of those who make its runs. */
+/** Options for the executor of a command. */
 export interface ExecutorOptions extends ThreadOptions {
   /** Suppresses overload warnings, for commands that search for overload. */
   readonly expectsOverload?: boolean

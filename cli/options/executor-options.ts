@@ -55,8 +55,8 @@ export function addExecutorOptions(command: Command): Command {
 }
 
 /**
- * Reads a time on the clock of the machine, in seconds.
- * @param expected what is told where there is none
+ * Parses a wall-clock duration, in seconds.
+ * @param expected the error message for invalid input
  */
 export function wallTime(expected: string, most = Infinity): (text: string) => number {
   return (text) => {
@@ -64,7 +64,7 @@ export function wallTime(expected: string, most = Infinity): (text: string) => n
       const seconds = parseQuantity(text, 's')
       if (seconds > 0 && seconds < most) return seconds
     } catch {
-      // Told below, in the words of the command line.
+      // Reported below as a command-line error.
     }
     throw new InvalidArgumentError(expected)
   }

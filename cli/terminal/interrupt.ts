@@ -4,7 +4,7 @@ import { exitCodes, note } from './terminal.ts'
 /** What ends a command whose runs the user has stopped, unless it has something to say of those that are there. */
 export class Interrupted extends Error {
   override readonly name = 'Interrupted'
-  /** What the runs had found out that were under way. */
+  /** Partial results of the runs that were in progress. */
   readonly unfinished: readonly RunRecord[]
 
   constructor(done: number, total: number, unfinished: readonly RunRecord[]) {

@@ -16,7 +16,7 @@ export interface Progress {
   readonly round: number
 }
 
-/** Share below which the time that is left cannot be told: it holds the start of the workers. */
+/** Progress below which start-up time would distort the estimate of the time left. */
 const early = 0.01
 
 /** A terminal line that each call of `show` redraws. Hide it before writing anything else. */

@@ -33,7 +33,7 @@ export function warn(text: string): void {
   note(`${colours.yellow('warning:')} ${text}`)
 }
 
-/** Says what became of a command that the user has stopped, and sets the exit code. */
+/** Reports that the user stopped a command, and sets the exit code. */
 export function stop(text: string): void {
   note(text)
   process.exitCode = exitCodes.interrupted

@@ -16,7 +16,7 @@ const numeric = (call: (...values: number[]) => number, least: number, most = le
     return call(...values.map((value) => numberOf(value)!))
   },
 })
-/** Writes a law: `exponential(1 / rate)` for a parameter that is one. */
+/** Builds the text of a distribution, such as `exponential(1 / rate)`. */
 const lawText = (name: string, arguments_: number): Record<string, ExpressionFunction> => ({
   [name]: { arity: [arguments_, arguments_], call: (...values) => `${name}(${values.join(', ')})` },
 })

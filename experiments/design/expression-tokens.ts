@@ -130,7 +130,7 @@ class Scanner {
         `"${text}%" can be a percentage or a modulo operation; write ${hundredth(text)}, or put the next number in parentheses`,
         at,
       )
-    // `10% servers` is written by who means a part of them.
+    // `10% servers` probably means a percentage of them.
     if (this.#touchesNext(i) && isOperand && !this.#touchesNext(i + 1)) {
       const after = this.#pieces[i + 2]!.text
       throw new ExpressionProblem(

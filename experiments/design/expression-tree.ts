@@ -44,7 +44,7 @@ export function readTree(text: string, names: readonly string[]): Tree {
   if (text.length > longest)
     throw new ExpressionProblem(`the expression has ${text.length} characters; expected at most ${longest}`, 0)
   const tokens = readTokens(text, names)
-  // So many would exhaust the stack before the end shows that they are not closed.
+  // This many would overflow the stack before the parser finds them unclosed.
   if (tokens.filter((token) => token.text === '(').length > longest / 2)
     throw new ExpressionProblem('a closing ) is missing', tokens.at(-1)!.at)
   return new Parser(text, tokens).whole()

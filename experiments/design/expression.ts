@@ -96,8 +96,8 @@ export interface Names {
 }
 
 /**
- * Turns a part of an expression into a function. What that returns may be no finite number.
- * @throws {ExpressionProblem} for a name or a function that there is not
+ * Turns a part of an expression into a function. Its result may be infinite or NaN.
+ * @throws {ExpressionProblem} for an unknown name or function
  */
 export function compile(tree: Tree, scope: Names): Run {
   const { kind, token, operands } = tree

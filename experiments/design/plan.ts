@@ -126,7 +126,7 @@ export function specOf(settings: PlanSettings, { id: point, parameters }: Design
   return { id, study, model, point, replication, ...twin, seed, warmUp, horizon, parameters, ...along }
 }
 
-/** What the record of a run says of it: all but what it takes along. */
+/** A run spec without its files and program, as its record holds it. */
 export function withoutFiles({ files: _files, program: _program, ...named }: RunSpec): RunSpec {
   return named
 }

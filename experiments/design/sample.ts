@@ -21,7 +21,7 @@ export function parseSample(text: string, option = '--sample'): SampleSize {
 /**
  * Picks some items, in their order. Which ones depends on their names and the salt alone, so that the same sample can
  * be had again, and another one by another salt.
- * @returns positions, ascending; at least 3 for a share, where there are so many
+ * @returns positions, ascending; at least 3 for a share, if there are that many
  */
 export function sampleOf(names: readonly string[], size: SampleSize, salt: string): number[] {
   const asked = 'runs' in size ? size.runs : Math.max(fewest, Math.ceil(size.share * names.length))

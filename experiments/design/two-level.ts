@@ -1,4 +1,4 @@
-/** A two-level design: which sign each factor has in each run, and what cannot be told apart. */
+/** A two-level design: which sign each factor has in each run, and which effects are confounded. */
 export interface TwoLevelDesign {
   /** Number of factors, k. */
   readonly factors: number

@@ -18,8 +18,8 @@ import { type Listener, watched } from './run-watch.ts'
 const models = new Map<string, Promise<Model>>()
 
 /**
- * Does one run in this thread. Never rejects: a run that throws gives a record with `stop: 'error'`.
- * @param listener is told of the run while it is made
+ * Executes one run in this thread. Never rejects: a run that throws gives a record with `stop: 'error'`.
+ * @param listener receives progress reports
  */
 export async function executeRun(spec: RunSpec, eventList?: EventListKind, listener?: Listener): Promise<RunRecord> {
   return await recordOf(() => modelOf(spec), spec, eventList, listener)
@@ -52,7 +52,7 @@ export async function recordOf(
   }
 }
 
-/** The same run in this thread, which gets its turn for signals and timers whenever the listener is told of the run. */
+/** Like `executeRun`, but yields to the event loop at each progress report. */
 export async function executeInTurns(
   spec: RunSpec,
   listener: Listener,
@@ -77,7 +77,7 @@ function failureOf(spec: RunSpec, error: unknown): RunRecord {
   return failedRun(spec, error instanceof EndedEarly ? error : describe(error))
 }
 
-/** A run that has told where the time of its requests went. */
+/** A run record with a latency breakdown. */
 export interface FollowedRun extends RunRecord {
   readonly timeSpent: { readonly parts: readonly TimeOfPart[]; readonly basis: TimeSpent['basis'] }
 }

@@ -4,11 +4,12 @@ import type { RunSpec } from '../design/plan.ts'
 /** Turns run specs into run records, here or elsewhere. */
 export interface Executor {
   /**
-   * Does the runs. Records come in any order, as soon as they are there, one for each spec. A run that fails is a
-   * record with `stop: 'error'`; it never ends the others.
-   * @param signal when aborted, no further run begins, those under way end, and the iteration ends with what was finished
-   * @param unfinished is told what the runs had found out that the signal has ended, as far as they can say
-   * @throws when the runs cannot be done at all; what was finished has been handed over before
+   * Executes the runs, yielding one record per spec in order of completion. A failed run is a record with `stop:
+   * 'error'`; it never stops the others.
+   * @param signal when aborted, no new run starts, those in progress stop, and the iteration ends with the finished
+   * ones
+   * @param unfinished receives the partial results of the runs that the signal stopped
+   * @throws when the runs cannot be executed at all; finished records have been yielded by then
    */
   execute(
     specs: Iterable<RunSpec>,
@@ -32,7 +33,7 @@ export async function recordsOf(
   return specs.flatMap(({ id }) => records.get(id) ?? [])
 }
 
-/** Runs in a batch at most. */
+/** Maximum number of runs in a batch. */
 const largestBatch = 500
 
 /** Takes runs for one batch. @param wanted how many would take the time that a batch is to take */
@@ -55,7 +56,7 @@ export interface UnderWay {
   readonly notice: string | undefined
 }
 
-/** What one run may use before it is broken off and recorded as failed. */
+/** Limits per run; a run that exceeds one is aborted and recorded as failed. */
 export interface Limits {
   /** Wall-clock seconds, above 0. */
   readonly time?: number | undefined

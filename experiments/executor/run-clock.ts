@@ -1,4 +1,4 @@
-/** Bytes for what is to be told of a run while it is made. */
+/** Maximum size of a run's notice, in bytes. */
 const longestNotice = 480
 
 /** Shared-memory state of a batch (current run, start time, progress, stop flag), usable while the worker is busy. */
@@ -63,7 +63,7 @@ export class RunClock {
     return Atomics.load(this.#words, 1) === 1
   }
 
-  /** A sentence on the run under way; empty where there is nothing to tell. */
+  /** A warning about the run in progress; empty if there is none. */
   get notice(): string {
     // A decoder takes no shared memory.
     return new TextDecoder().decode(this.#notice.slice(0, Atomics.load(this.#words, 2)))

@@ -40,7 +40,7 @@ export function* runInStretches(
   }
 }
 
-/** What `simulate` is told of a run. */
+/** The options of `simulate` for a run. */
 export function runOf(spec: RunSpec, eventList?: EventListKind): Run {
   const { parameters, seed, replication, twinOf, warmUp, horizon, intervals } = spec
   return {
@@ -55,7 +55,7 @@ export function runOf(spec: RunSpec, eventList?: EventListKind): Run {
   }
 }
 
-/** The record of a run that gave no responses. @param error its message, or what says in addition what it had found out */
+/** The record of a failed run. @param error its message, or an error that carries partial results */
 export function failedRun(spec: RunSpec, error: string | EndedEarly): RunRecord {
   const failed = { ...withoutFiles(spec), responses: {}, events: 0, stop: 'error', fingerprint: '' } as const
   if (typeof error === 'string') return { ...failed, error }

@@ -6,11 +6,11 @@ import { resolveParameters } from '../../models/contract/resolve.ts'
 import { EndedEarly, type RunObserver } from '../../models/simulate.ts'
 import type { RunSpec } from '../design/plan.ts'
 
-/** Who hears how far a run has come, and may end it. */
+/** Receives the progress of a run, and may stop it. */
 export interface Listener {
   /** Share of the simulated time that is done; 0 where it has no end. */
   share: number
-  /** What is to be told of the run while it is made. */
+  /** A warning about the run in progress. */
   notice: string
   /** Whether the run is to end now. */
   readonly isStopped: boolean
@@ -21,7 +21,7 @@ export interface Listener {
   readonly exceeds?: (waiting: number) => string | undefined
 }
 
-// That of the run notes whoever asks for it: see `notingUnseeded`.
+// The original clock: during a run, `notingUnseeded` records calls of `performance.now`.
 const { now: clockOfMachine } = performance
 const clock = (): number => clockOfMachine.call(performance)
 
@@ -29,8 +29,8 @@ const clock = (): number => clockOfMachine.call(performance)
 const pace = 50
 
 /**
- * Tells a listener of a run while it is made, and ends it when the listener says so. It changes nothing of the run.
- * @param told is called whenever the listener has been told
+ * Reports a run's progress to a listener, and stops the run on request. It does not affect the results.
+ * @param told called after each report
  */
 export function watched(
   model: Model,

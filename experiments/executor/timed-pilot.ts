@@ -35,7 +35,7 @@ export async function runPilot(specs: readonly RunSpec[], limit: number): Promis
   }
   try {
     await Promise.race([timeAll(), setTimeout(limit * 1000, undefined, { ref: false })])
-    // Copies: the run that `close` breaks off is no failure.
+    // Copies, so the run that `close` aborts does not count as a failure.
     return { seconds: [...seconds], unfinished: seconds.length < specs.length ? 1 : 0, failures: [...failures] }
   } finally {
     await workers.close()

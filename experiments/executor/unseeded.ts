@@ -1,9 +1,9 @@
 import type { RunRemark } from '../../analysis/record.ts'
 
 /**
- * Notes whether some work asks for numbers that no seed governs: its results then differ from run to run. The functions are
- * replaced while it lasts, so that who does not call them pays nothing.
- * @param work ends before it returns
+ * Detects calls of unseeded random numbers and clocks, which make results irreproducible. The functions are replaced
+ * meanwhile, so code that does not call them pays nothing.
+ * @param work must be synchronous
  */
 export function notingUnseeded<T>(work: () => T): { readonly result: T; readonly remarks: readonly RunRemark[] } {
   const called = new Set<string>()

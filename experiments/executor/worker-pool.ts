@@ -13,7 +13,7 @@ export class WorkerPool {
   /** Threads that wait for work, each with what ends it when none comes. */
   readonly #idle = new Map<Worker, NodeJS.Timeout>()
   readonly #all = new Set<Worker>()
-  /** Threads at most. */
+  /** Maximum number of threads. */
   #size: number
   #waiting: (() => void)[] = []
   #failure: NoWorker | undefined

@@ -11,14 +11,14 @@ import { RunClock } from './run-clock.ts'
 import { NoWorker, WorkerPool } from './worker-pool.ts'
 import type { Batch, BatchResult } from './worker.ts'
 
-/** What became of a batch. */
+/** The outcome of a batch. */
 export interface Outcome {
   readonly records: readonly RunRecord[]
   /** Runs of the batch to be done again, by whichever worker. */
   readonly remaining: readonly RunSpec[]
   /** The worker died of one of these: do each alone. */
   readonly suspects: readonly RunSpec[]
-  /** What the run had found out that was under way when the batch was stopped. */
+  /** Partial results of the run in progress when the batch was stopped. */
   readonly unfinished?: RunRecord
   /** Milliseconds that the worker spent; absent where it died. */
   readonly elapsed?: number
@@ -73,7 +73,7 @@ export class WorkerThreads {
     return [...this.#clocks].reduce((sum, { done }) => sum + done, 0)
   }
 
-  /** What is to be told of the runs under way: the first sentence that there is. */
+  /** The first warning about a run in progress, if any. */
   get notice(): string | undefined {
     return [...this.#clocks].map(({ notice }) => notice).find((text) => text !== '')
   }

@@ -26,7 +26,7 @@ export interface Batch {
 /** What a worker sends back: records of the first runs of the batch, at least one unless it was stopped. */
 export interface BatchResult {
   readonly records: readonly RunRecord[]
-  /** What the run had found out that was under way when the batch was stopped. */
+  /** Partial results of the run in progress when the batch was stopped. */
   readonly unfinished?: RunRecord
   /** Milliseconds spent. */
   readonly elapsed: number

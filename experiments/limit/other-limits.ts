@@ -27,7 +27,7 @@ function loads(model: Model, { parameters }: RunRecord): string {
   return JSON.stringify(overloads.map(({ part, comes, does }) => [part, comes / does]))
 }
 
-/** Share of its calls from which on it is told that a part refuses them. */
+/** Fraction of rejected calls above which a part is reported. */
 const many = 0.01
 
 /** The bottlenecks of a run, a sentence each: parts predicted or seen to be overloaded, else those that reject. */

@@ -19,7 +19,7 @@ interface Outcome {
   readonly isInVain: boolean
 }
 
-/** A search yields each value to try, and is told its outcome. It ends with the limit, or with the reason why it has found none. */
+/** A search yields each value to try and receives its outcome. It returns the limit, or why there is none. */
 export type Search = Generator<number, number | 'no effect' | 'out of range', Outcome>
 
 /** The bisection of one replication. @param valueAt the value of the parameter that a number stands for */

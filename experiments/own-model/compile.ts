@@ -4,7 +4,7 @@ import type { Message, Plugin } from 'esbuild'
 import { withSourceExcerpt } from '../../analysis/source-excerpt.ts'
 import { ownCopy } from '../../models/contract/import-program.ts'
 
-/** Gathers the absolute paths of the user's files that are read, for a caller who has to take them along. */
+/** Collects the absolute paths of the user's files that are read, for callers that must copy them. */
 export type FilesRead = Set<string> | undefined
 
 /** A model or study whose file does not compile: the message shows each place. */

@@ -114,7 +114,7 @@ async function grow(question: Question, from: Sizes, window: Window): Promise<Tr
   return undefined
 }
 
-/** Takes away what the objective does not need, from the dearest part on. @param least sizes that are known to be too small, or just enough */
+/** Removes unneeded capacity, most expensive part first. @param least sizes known to be too small, or just enough */
 async function shrink(question: Question, enough: Tried, least: Sizes, window: Window): Promise<Tried> {
   const { sizes, scenario } = question
   const dearest = sizes.toSorted((a, b) => b.price - a.price).map(({ parameter }) => parameter)

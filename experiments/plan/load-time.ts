@@ -8,7 +8,7 @@ export interface Load {
   /** From when until when it lasts, s: the objective is measured over this time. */
   readonly at: number
   readonly until: number
-  /** How many times the usual load it is at most. */
+  /** Peak load as a multiple of the usual one. */
   readonly by: number
   /** Whether it is over some time, and all is as usual again. */
   readonly ends: boolean

@@ -66,7 +66,7 @@ export function placesOf(sizes: readonly Size[], values: Values, part: string): 
   return sizes.reduce((all, size) => (size.part === part ? all * Number(values[size.parameter]) : all), 1)
 }
 
-/** The ways to give a part at least so many places, each by one of its sizes alone, the cheapest first. */
+/** The ways to give a part at least this capacity by changing a single size, cheapest first. */
 export function waysTo(sizes: readonly Size[], values: Values, part: string, places: number): Sizes[] {
   const own = sizes.filter((size) => size.part === part)
   const now = placesOf(sizes, values, part)

@@ -18,7 +18,7 @@ export interface PlanOptions extends TrialOptions, ScenarioOptions {
   readonly prices?: Sizes
   /** Whether the chart of success over time is drawn. */
   readonly draws?: boolean
-  /** Told of what is done next. */
+  /** Called at the start of each step. */
   readonly onStep?: ((step: string) => void) | undefined
 }
 
@@ -29,13 +29,13 @@ export interface Plan extends Pick<PlanAnswer, 'limits' | 'full' | 'runs'> {
   readonly sizes: readonly Size[]
   /** The system as it is. */
   readonly now: Tried
-  /** Present where it does not: what comes of sizes with which nobody waits. */
+  /** If the current system misses the objective: the result with enough capacity to avoid all queueing. */
   readonly ample?: Tried
   /** Share of its calls that each part still refuses then, by its name. */
   readonly refuses?: Readonly<Record<string, number>>
   /** Whether such sizes are enough without the faults of the study that are no load. */
   readonly failsByFaults?: boolean
-  /** The dearest sizes that were tried and are not enough, though dearer than those that there are. */
+  /** The most expensive sizes tried that are larger than the current ones and still not enough. */
   readonly tooFew?: Tried | undefined
   /** Sizes that are enough, the cheapest first; empty where none are. */
   readonly enough: readonly Tried[]
@@ -51,7 +51,7 @@ export interface Plan extends Pick<PlanAnswer, 'limits' | 'full' | 'runs'> {
   readonly noChart?: string
 }
 
-/** Requests of one run in the beginning of a load: of so many a hundred are slower than the 99.9th percentile. */
+/** Requests per comparison run, from the start of the load: 100 of them lie above the 99.9th percentile. */
 const requestsToCompare = 100_000
 const requestsToRetry = 60_000
 

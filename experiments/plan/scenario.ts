@@ -103,7 +103,7 @@ export function rateOf({ model }: Study, kinds: ReadonlyMap<string, PartKind>, v
   return sum
 }
 
-/** The same system under so many times the load, for as long as it lasts. */
+/** The same system with the load multiplied by a factor while it lasts. */
 export function underLoad({ study, load, clients }: Scenario, values: Values, times: number): Values {
   if (times === 1) return values
   const more = { kind: 'load', parts: clients, by: times, at: load.at, for: load.until - load.at }

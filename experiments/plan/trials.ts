@@ -16,7 +16,7 @@ export interface TrialOptions {
   readonly signal?: AbortSignal | undefined
 }
 
-/** A run over time that broke off, or had to be ended. */
+/** A time-series run failed or was aborted. */
 export class NoSeries extends Error {
   override readonly name = 'NoSeries'
 }

@@ -7,7 +7,7 @@ import type { PointNote } from '../../analysis/summary.ts'
 
 /** Where the warm-up of one metric at one design point ends. */
 export interface MetricWarmUp {
-  /** Seconds from the start; 0 where nothing can be told. */
+  /** Seconds from the start; 0 if undetermined. */
   readonly cut: number
   readonly flag?: PointNote['flag']
 }

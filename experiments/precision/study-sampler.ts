@@ -5,14 +5,14 @@ import { theoryValues } from '../design/theory.ts'
 import type { Sampling } from './sampling.ts'
 import { StudySampler } from './sampler.ts'
 
-/** Where the numbers of replications are known already, these by the id of each design point; or who decides on them. */
+/** Known replication counts by design point id, or a function that decides them. */
 type Allocated = Pick<Sampling, 'allocation' | 'allocate'>
 
 export type AllocatedStudy = Study & Allocated
 
 /**
- * The sampler of a study: by its allocation where it has one, or who decides on it, else for as long as its budget lasts from now on, else
- * by its rule of replications.
+ * The sampler of a study: by its allocation or allocator if it has one, else by its time budget (from now), else by its
+ * replication rule.
  * @param clock milliseconds of wall-clock time
  */
 export function samplerOf(

@@ -42,9 +42,9 @@ export interface Judgement {
 }
 
 /**
- * Replications until it is known which design point is best, or as good as the best: ten of each, then five more at a time of
- * those that may still be it.
- * @param judged is told what is known after each stage; the last time, of the result
+ * Replications until it is known which design point is best, or as good as the best: ten of each, then five more at a
+ * time of those that may still be it.
+ * @param judged called with the standings after each stage; the last call has the result
  * @throws while runs are asked for, when the zone is a share of 0
  */
 export function untilBest(search: BestSearch, judged: (judgement: Judgement) => void) {

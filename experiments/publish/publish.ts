@@ -4,7 +4,7 @@ import { compareEstimates, type EstimatesComparison } from '../../analysis/compa
 import { inputsFolder } from '../store/input-files.ts'
 import { readSummary } from '../../analysis/csv/files/read-tables.ts'
 
-/** What became of the published results of a study. */
+/** The outcome of publishing a study. */
 export interface Published {
   /** Undefined when the study was not published before. */
   readonly comparison: EstimatesComparison | undefined

@@ -8,7 +8,7 @@ export interface Redrawn {
   readonly id: string
   /** Files that are equal to the byte. */
   readonly equal: readonly string[]
-  /** Files that came out otherwise, or not at all. */
+  /** Files that differ or are missing. */
   readonly different: readonly string[]
 }
 

@@ -16,7 +16,7 @@ import { runsOfRows } from '../store/runs-of-rows.ts'
 import { resummarise, type Resummarised } from './resummarise.ts'
 import { sampleOf, type SampleSize } from '../design/sample.ts'
 
-/** What came of doing the runs of a results folder again. */
+/** The outcome of reproducing a results folder. */
 export interface Reproduction {
   readonly results: string
   readonly manifest: Manifest
@@ -26,13 +26,13 @@ export interface Reproduction {
   readonly rerun: number
   /** Runs among them whose whole row is equal to the byte, the id apart; without rows, those of points with equal estimates. */
   readonly equal: number
-  /** What came out otherwise, a line for each run. */
+  /** The differences, one line per run. */
   readonly different: readonly string[]
   /** Whether the code of today is the code that made the results. */
   readonly sameCode: boolean
   readonly summary: Resummarised
   readonly charts: readonly Redrawn[]
-  /** Whether all of it came out equal. */
+  /** Whether everything matched. */
   readonly reproduced: boolean
 }
 
@@ -109,7 +109,7 @@ async function redoPoints(
   return { runs: manifest.design.runs, rerun: again.length, equal, different: [], summary }
 }
 
-/** Where a row comes out otherwise, in words; nothing when it is equal. */
+/** Describes how a row differs; empty if it is equal. */
 function rowDifference({ study }: Manifest, before: RunRecord, after: RunRecord): string[] {
   const columns = runColumns(study)
   const [old, now] = [runCells(study, before), runCells(study, after)]

@@ -10,9 +10,9 @@ import { theoryValues } from '../design/theory.ts'
 /** `summary.csv`, computed again. */
 export interface Resummarised {
   readonly equal: number
-  /** Design points with a row that came out otherwise. */
+  /** Design points with a row that differs. */
   readonly points: readonly string[]
-  /** Rows that came out otherwise, in words. */
+  /** Descriptions of the rows that differ. */
   readonly different: readonly string[]
   /** Rows that need more than `runs.csv` tells: pooled quantiles. */
   readonly skipped: number
@@ -21,7 +21,7 @@ export interface Resummarised {
 /**
  * Computes the summary of a results folder again and compares every estimate to the last bit. Flags are left out: some
  * of them tell of remarks, which are no columns of `runs.csv`.
- * @param records the rows of `runs.csv`, or what all runs of some design points have given anew
+ * @param records the rows of `runs.csv`, or all repeated runs of some design points
  * @param anew these design points; then pooled quantiles are compared too
  */
 export function resummarise(

@@ -13,13 +13,13 @@ import { sampleOf } from '../design/sample.ts'
 /** File beside the results that keeps what was measured, so that packing twice gives equal bytes. */
 export const costFile = 'cost.json'
 
-/** Enough runs to see the cheap and the dear ones. */
+/** Enough runs to sample both cheap and expensive ones. */
 const measured = 8
 
 /**
- * Minutes of one core that all runs of a results folder take: those of a few runs done again here, carried over by
- * their numbers of events. Measured once and kept in `cost.json`.
- * @throws when the folder has no sound results, or a run comes out otherwise than it says
+ * Single-core minutes for all runs of a results folder, extrapolated by event count from a few repeated runs. Measured
+ * once and saved in `cost.json`.
+ * @throws when the folder has no valid results, or a repeated run differs
  */
 export async function runMinutes(results: string): Promise<number> {
   const file = join(results, costFile)

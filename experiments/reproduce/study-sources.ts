@@ -30,7 +30,7 @@ export interface StudySources {
 export async function sourcesOf(given: string, set: Settings = {}): Promise<StudySources> {
   const read = new Set<string>()
   const study = await loadStudy(given, set, read)
-  // What a study in JavaScript imports is known only to who compiles it.
+  // Only compiling a JavaScript study reveals its imports.
   if (isModule(study.file)) await compileModule(resolve(study.file), { inPlace: true, read })
   const own = resolve(study.file)
   const written = textOfFile(readFileSync(own), (_, problem) => new Error(problem))

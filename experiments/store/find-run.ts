@@ -58,7 +58,7 @@ export async function findRun(id: string, roots: readonly string[]): Promise<Fou
     throw new Error(
       `${id} is a prefix of ${found.size} run ids: ${[...found.keys()].slice(0, 5).join(', ')}. Give more digits.`,
     )
-  // Whoever makes it again need not be in this thread.
+  // The run may be repeated in another thread.
   const { program } = run.model
   const files = filesOfRun(run.spec.parameters, program)
   return { ...run, spec: { ...run.spec, ...(program !== undefined && { program }), ...(files && { files }) } }

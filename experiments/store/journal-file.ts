@@ -54,7 +54,7 @@ export class JournalFile {
   #unsynced = false
   #lastSync = performance.now()
   #code: string | undefined
-  /** How runs are called by whoever reads; undefined: as they are written. */
+  /** The reader's rule for run ids; undefined: use them as written. */
   readonly #rule: IdRule | undefined
   /** Makes the ids of the runs to come; undefined where they are as written. */
   #idOf: ((run: RunRecord) => string) | undefined
@@ -78,7 +78,7 @@ export class JournalFile {
     return new JournalFile(path, rule)
   }
 
-  /** The entries since the last call. Damaged lines are passed over: their runs are run again. */
+  /** The entries since the last call. Damaged lines are skipped, so their runs are repeated. */
   *news(): Generator<Entry> {
     const fd = this.#fd ?? openSync(this.path, 'r')
     try {

@@ -3,7 +3,7 @@ import { hostname } from 'node:os'
 import { join } from 'node:path'
 import { sleep } from '../../analysis/sleep.ts'
 
-/** What a lock file holds: who has the folder. */
+/** Content of a lock file: the process that holds the folder. */
 interface Holder {
   pid: number
   host: string

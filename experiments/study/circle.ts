@@ -9,7 +9,7 @@ export function findCircle(calls: ReadonlyMap<string, readonly string[]>): strin
   const pairs = [...calls].flatMap(([from, others]) => others.map((to) => ({ from, to })))
   const callers = groupBy(pairs, ({ to }) => to)
   const left = new Map([...calls].map(([name, others]) => [name, others.length]))
-  // Whoever calls only those whose calls come to an end is in no circle; the list grows while it is gone through.
+  // A part whose callees all terminate is in no cycle; the list grows during the iteration.
   const ended = [...calls.keys()].filter((name) => left.get(name) === 0)
   for (const name of ended) {
     left.delete(name)

@@ -36,7 +36,7 @@ const kinds = ['full', 'one-at-a-time', '2k', '2k-p', 'lhs', 'sobol', 'morris']
 
 /**
  * Reads the design of a study; full factorial when it names none.
- * @throws {StudyError} for a design that there is not, or one that lacks a number
+ * @throws {StudyError} for an unknown design, or one that lacks a number
  */
 export function readDesign(place: Place, { design = 'full' }: StudyContent): DesignContent {
   if (typeof design !== 'string') return checkMap(place, design)

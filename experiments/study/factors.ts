@@ -50,7 +50,7 @@ function tellOfMixedUnits({ source, path, name }: Place, { kind, unit }: Paramet
 function fromText(text: string): Record<string, unknown> | undefined {
   const form = /^\s*(log\s+)?([-+.\d]\S*\.\.[-+.\d]\S*)(?:\s+(step|factor|points)\s+(\S+))?\s*$/
   const [, log, range, key, amount] = form.exec(text.replace(/(?<!\.)\s*\.\.\s*(?!\.)/, '..')) ?? []
-  // Three dots, or a comma behind the range, are told about.
+  // Three dots, or a comma after the range, get their own error message.
   if (range === undefined || /\.{3}|,$/.test(range)) return undefined
   const detail = key === undefined ? {} : { [key]: key === 'points' ? Number(amount) : amount }
   return log === undefined ? { range, ...detail } : { log: range, ...detail }

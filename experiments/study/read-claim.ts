@@ -131,7 +131,7 @@ class Reader {
 
   #term({ token, operands: [condition] }: Tree): Term {
     const metric = /^[^\s[]+/.exec(token.text)![0]
-    // It says what is wrong with a name that there is not.
+    // Throws the error for an unknown name.
     compile({ kind: 'name', token: { ...token, text: metric }, operands: [] }, { names: this.#metrics })
     const isMeant = condition === undefined ? () => true : this.condition(condition)
     return { metric, text: token.text, isMeant, names: condition === undefined ? [] : namesIn(condition) }

@@ -18,7 +18,7 @@ const call = {
   ],
 }
 
-/** What the JSON Schema of study files says of a system: which parts there are, and what each can be told. */
+/** The JSON Schema of a system: the kinds of parts and their parameters. */
 export function schemaOfSystem(kinds: readonly PartKind[]): JsonSchema {
   return {
     type: 'object',

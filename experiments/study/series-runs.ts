@@ -5,7 +5,7 @@ import type { RunRecord, StudyDescription } from '../../analysis/record.ts'
 export interface SeriesRule {
   /** Equal intervals of [0, horizon] in which the metrics are observed. */
   readonly intervals: number
-  /** The first so many replications of each design point. */
+  /** Number of replications of each design point, from the first. */
   readonly replications: number
 }
 

@@ -4,7 +4,7 @@ import { choices, type Place } from './place.ts'
 
 /**
  * A map from parameters to one value each, such as `fix`, read by the parameters.
- * @throws {StudyError} for a parameter that there is not, or a value that it does not take
+ * @throws {StudyError} for an unknown parameter, or a value that it does not take
  */
 export function readValues(map: Place, given: object | undefined, model: Model): Record<string, PlainValue> {
   const places = Object.keys(given ?? {}).map((name) => map.at(name))

@@ -29,9 +29,9 @@ export interface StudyOptions {
   /** Aborted when the user wants to stop; what is finished is in the store. */
   readonly signal?: AbortSignal | undefined
   readonly onProgress?: ((progress: Progress) => void) | undefined
-  /** Told of each run that the estimates may need, as it comes. */
+  /** Called after each run that the estimates may need. */
   readonly onRun?: ((run: RunRecord, done: number, total: number) => void) | undefined
-  /** Do only a part; the findings are for whoever merges the parts. */
+  /** Run only one shard; the findings come from merging the shards. */
   readonly shard?: Shard | undefined
   /** The runs that others have saved as failed count as done. */
   readonly merging?: boolean
@@ -43,7 +43,7 @@ export interface StudyOptions {
   readonly look?: (wanted: readonly RunSpec[]) => Promise<void>
 }
 
-/** What came of the runs of a study. */
+/** The outcome of a study's runs. */
 export interface StudyRuns {
   readonly total: number
   /** Runs that the store had already. */

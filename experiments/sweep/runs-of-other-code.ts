@@ -12,7 +12,7 @@ const sample = { share: 0.05 }
 
 export interface TakeOverOptions {
   readonly executor: Executor
-  /** Have them count where a sample gives the same results; otherwise they are only told of. */
+  /** Reuse them if a sample gives the same results; otherwise only report them. */
   readonly sameCode?: boolean | undefined
   readonly notice?: (text: string) => void
   readonly signal?: AbortSignal | undefined
@@ -25,7 +25,7 @@ type Runs = readonly RunSpec[]
 /** Looks among wanted runs for saved ones that other code has made, and takes them over where that is asked for and right. */
 export function lookForOtherCode(journal: Journal, options: TakeOverOptions): (wanted: Runs) => Promise<void> {
   const { executor, sameCode = false, notice, signal, metrics } = options
-  /** Hashes of code that the user has been told of. */
+  /** Code hashes already reported to the user. */
   const known = new Set<string | undefined>()
   const tell = (runs: Runs, text: string): void => notice?.(`${runsText(runs.length)} ${text}`)
   const change = (code: string | undefined, [run]: Runs): string => codeChange(runCode(run!), journal.codeOf(code))
@@ -76,7 +76,7 @@ export function lookForOtherCode(journal: Journal, options: TakeOverOptions): (w
 
 const runsText = (count: number): string => (count === 1 ? '1 saved run was' : `${count} saved runs were`)
 
-/** Whether a run tells all that another one told; metrics that the model has gained since may come on top. */
+/** Whether a run reproduces all results of another; it may have extra metrics that the model has gained. */
 function hasOutcomeOf(before: RunRecord, now: RunRecord): boolean {
   const plain = ({ events, stop, fingerprint }: RunRecord): string => JSON.stringify([events, stop, fingerprint])
   return (

@@ -39,7 +39,7 @@ export interface SweepOptions extends Omit<StudyOptions, 'store' | 'onRun' | 'lo
   readonly reuse?: readonly string[] | undefined
   /** Use saved runs of other code too, once a sample of them has been done again and has given the same results. */
   readonly sameCode?: boolean | undefined
-  /** Told, in a sentence or two, what the user should know before the runs begin. */
+  /** Receives messages for the user before the runs start. */
   readonly notice?: (text: string) => void
 }
 
@@ -74,7 +74,7 @@ export async function sweep(asked: AllocatedStudy, options: SweepOptions): Promi
   // Before the folder is touched: a closed form with a mistake should show at once.
   const theory = theoryValues(study.model, points)
   const identity = { study: study.name, model: description.model, set: description.set }
-  // Whoever merges takes the runs as they are.
+  // Merging accepts runs from any code.
   const code = merging ? undefined : runCode(planSettings(study))
   const journal = Journal.open(out, identity, { fresh, shard, reuse, ids: idRuleOf(study), code })
   try {

@@ -20,11 +20,11 @@ export type { ClaimResult } from './judge-claim.ts'
 export interface PlannedClaim {
   readonly claim: Claim | OrderClaim
   readonly model: Model
-  /** The runs of so many replications of a setting, the first of which are those of fewer. */
+  /** The runs for a number of replications of a setting; a smaller number gives a prefix. */
   readonly specs: (replications: number, setting: Setting) => readonly RunSpec[]
   /** What the claim compares, each beside its own parameters. */
   readonly settings: readonly Setting[]
-  /** At most so many are made. */
+  /** Maximum number of replications. */
   readonly mostReplications: number
   replications: number
 }
@@ -71,7 +71,7 @@ export async function validate(names: readonly string[], options: Options): Prom
     const made = await recordsOf(executor, [...specs.values()], signal)
     if (made.length < specs.size) return undefined
     for (const record of made) records.set(record.id, record)
-    // How many runs an interval needs depends on the seed: those that came out too wide get more.
+    // The number of runs needed depends on the seed: claims with too wide an interval get more.
     wanted = planned.filter((one) => extended(one, records))
     if (wanted.length === 0) return planned.flatMap((one) => judge(one, records)).map(({ result }) => result)
   }

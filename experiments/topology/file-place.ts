@@ -20,14 +20,14 @@ export function readText(content: string | Uint8Array, file: string): string {
   return text.normalize('NFC').replaceAll('\u00a0', ' ')
 }
 
-/** The rows of a table; lines that begin with # are passed over. */
+/** The rows of a table; lines that begin with # are skipped. */
 export function readRows(text: string, file: string, form: TableForm = {}): TableRow[] {
   const fail = (line: number, problem: string): Error => new TopologyFileError(`${file}, line ${line}: ${problem}.`)
   return tableRows(text, fail, { comments: true, ...form })
 }
 
 /**
- * Reads a latency or a bandwidth: with a unit (`10ms`, `1Gbps`), or a bare number in the unit that the reader was told.
+ * Reads a latency or a bandwidth: with a unit (`10ms`, `1Gbps`), or a bare number in the given unit.
  * @param base `s` or `bit/s`
  * @param bareUnit unit of bare numbers
  * @param where for the message, such as `net.csv, line 3, column "latency"`

@@ -34,10 +34,10 @@ export interface GraphmlDocument {
 const REFUSED = new Set(['hyperedge', 'port', 'locator'])
 
 /**
- * Reads GraphML without asking what its attributes mean. Elements of other vocabularies inside `data` are passed over.
+ * Reads GraphML without asking what its attributes mean. Elements of other vocabularies inside `data` are skipped.
  * @param file its name, for messages
  * @throws TopologyFileError when the XML is not well-formed, data is of an undeclared key, or the file has no graph,
- *   several, or one inside a node
+ * several, or one inside a node
  */
 export function parseGraphml(text: string, file: string): GraphmlDocument {
   const parser = new SaxesParser({ xmlns: true })

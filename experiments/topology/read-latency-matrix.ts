@@ -110,7 +110,7 @@ function unitAbove(text: string, { cells: [corner = ''], line }: TableRow): stri
     if (comment === undefined || columnName(corner, 's').unit !== undefined) return undefined
     return columnName(comment, 's').unit
   } catch {
-    // A comment need not be a name, and what is wrong with the corner is told there.
+    // A comment need not be a name; a bad corner cell is reported where it is read.
     return undefined
   }
 }

@@ -37,7 +37,7 @@ async function findLinked(place: string): Promise<Shown> {
   return model === undefined ? { place } : withModel(place, (await registerModel(model)).model)
 }
 
-/** The page reads a system as the text of its file where it has one, so that whoever goes on drawing it keeps the comments. */
+/** A system goes to the page as the text of its file, if any, so that the editor keeps the comments. */
 async function findStudy(given: string): Promise<Shown> {
   const { content, model, file } = await loadStudy(given)
   if (content.system === undefined) return withModel(linkTo({ ...content, model: model.name }), model)

@@ -2,7 +2,7 @@ import type { Doubt } from '../../../analysis/fit/warnings.ts'
 import { percent } from '../../../analysis/methods/words.ts'
 
 /**
- * What speaks against a law, in words, and what to do about it.
+ * A warning about a fitted distribution, with its remedy.
  * @param shown a value with its unit
  * @param without the option that leaves out a value at an end
  * @param asRecorded how a study takes the values in their order

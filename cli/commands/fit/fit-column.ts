@@ -49,7 +49,7 @@ export async function fitColumn(
   return described(head, column, fit, options.chart)
 }
 
-/** Times below 0 stop a study, be they drawn from a law or from the file. */
+/** Negative times make a study fail, whether sampled from a distribution or from the file. */
 function warningOfNegative({ unit, values }: RecordedColumn, { sample }: Fit, readsFile: boolean): string[] {
   const count = values.filter((value) => value < 0).length
   if (count === 0 || !['s', '1'].includes(unit) || !(readsFile || sample.values[0]! < 0)) return []

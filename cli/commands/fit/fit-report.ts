@@ -17,7 +17,7 @@ const mostShown = 5
 
 const figure = (value: number): string => String(Number(value.toPrecision(3)))
 
-/** Whether the best law is that of the values, in a sentence. */
+/** A sentence on how well the best distribution fits. */
 export function verdictText({ verdict, chance, candidates, doubts }: Fit): string {
   const [best] = candidates
   const apart = `${(100 * best!.kolmogorovSmirnov).toFixed(1)} %`
@@ -53,7 +53,7 @@ export function comparison({ candidates: [best], sample }: Fit, shown: (value: n
   )
 }
 
-/** The laws that were tried, the best first. */
+/** The candidate distributions, best first. */
 export function ranking({ candidates }: Fit, texts: readonly string[]): string {
   const least = smallest(candidates.map(({ criterion }) => criterion))
   const rows = candidates

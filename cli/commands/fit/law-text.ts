@@ -5,7 +5,7 @@ import { law as lawParameter } from '../../../models/definition.ts'
 const digits = 4
 
 /**
- * A law as studies write it, such as `lognormal(12.31ms, 0.8412)`.
+ * A distribution as studies write it, such as `lognormal(12.31ms, 0.8412)`.
  * @param unit base unit of its values
  */
 export function lawText({ family, law }: Candidate, { mean, variance }: Sample, unit: string): string {

@@ -3,7 +3,7 @@ import { quantileChart } from '../../../analysis/chart/quantile-chart.ts'
 import type { Fit } from '../../../analysis/fit/fit-laws.ts'
 import { quantilePairs } from '../../../analysis/fit/quantile-pairs.ts'
 
-/** Draws values against the best law into a file whose name tells the format. */
+/** Writes a Q-Q plot of the best fit; the file's extension selects the format. */
 export async function drawQuantiles(
   file: string,
   { name, law, unit, fit }: { name: string; law: string; unit: string; fit: Fit },

@@ -9,21 +9,21 @@ export interface Place {
   readonly given: string | undefined
   /** Base unit of the values. */
   readonly unit: string
-  /** Whether they are times of arrivals, and the law one of the times between them. */
+  /** Whether the values are arrival times, so that the distribution is of interarrival times. */
   readonly areArrivals: boolean
 }
 
-/** The recorded values themselves, in place of a law. */
+/** The recorded values themselves, instead of a distribution. */
 export function fromFile(way: 'empirical' | 'trace', { file, column, given, unit }: Place): string {
   return `${way}(${referenceText({ path: file, name: column, unit: given }, unit)})`
 }
 
-/** The line that gives a parameter this law: that of sizes is called so in most models, that of times `service`. */
+/** The study line that sets this distribution: most models call the parameter `size` or, for times, `service`. */
 export function lawLine(law: string, { unit }: Place): string {
   return `fix: { ${unit === 'B' ? 'size' : 'service'}: ${/[(,]/.test(law) ? JSON.stringify(law) : law} }`
 }
 
-/** The line for a study: the law, or the file where none fits. Arrivals come at a rate or as they were recorded. */
+/** The study line: the distribution, or the file if none fits. Arrivals become a rate or a trace. */
 export function studyLine(
   { verdict, candidates: [best], doubts }: Fit,
   law: string,

@@ -21,7 +21,7 @@ export interface CompareCommandOptions extends SidesOptions {
 /** More rows than this are counted; --csv and --json have them all. */
 const listed = 200
 
-/** Compares two sides, prints what came of it and sets the exit code. */
+/** Compares two sides, prints the result and sets the exit code. */
 export async function compareAndReport(a: string, b: string, options: CompareCommandOptions): Promise<void> {
   const [sideA, sideB] = await findSides(a, b, options)
   const load = ({ results, name }: FoundSide): Side => loadSide(results, name, savedSketches)

@@ -102,7 +102,7 @@ function recovery({ recovers, isWorkedOut }: RetryOutcome): string {
   return `recovers in ${isWorkedOut ? 'about ' : ''}${time(recovers)}`
 }
 
-/** @param plan given where the present sizes are told too */
+/** @param plan given if the current sizes are shown too */
 function sizes(tried: Tried, plan?: Plan): string {
   return Object.entries(tried.sizes)
     .map(

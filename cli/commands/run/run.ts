@@ -73,7 +73,7 @@ async function run(name: string, settings: readonly string[], options: RunOption
   }
 }
 
-/** What came of the runs; those that were stopped are among the failed ones. */
+/** The outcome of the runs; stopped runs count as failed. */
 interface RunsMade {
   readonly findings: Findings
   readonly interrupted?: Interrupted
@@ -124,7 +124,7 @@ async function show(study: SingleRunStudy, findings: Findings, { json, csv }: Ru
   }
 }
 
-/** What the runs had found out that were ended before their time. */
+/** Prints the partial metrics of aborted runs. */
 async function showSoFar(study: SingleRunStudy, failures: readonly RunRecord[]): Promise<void> {
   const ended = failures.filter(({ soFar }) => soFar?.responses !== undefined)
   if (ended.length > 0) print(`\n${(await import('./run-output.ts')).soFarTable(study, ended)}`)

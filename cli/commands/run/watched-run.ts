@@ -20,13 +20,13 @@ export interface Watch {
   readonly eventList?: EventListKind | undefined
 }
 
-/** What became of a run under observation: one of the first four is there. */
+/** The outcome of an observed run: exactly one of the first four is present. */
 export interface Watched {
   /** When it ended by itself. */
   readonly record?: RunRecord
   /** In words, when it was stopped where it was to be. */
   readonly whereItStands?: string
-  /** In words, when it broke off. */
+  /** The error, if it failed. */
   readonly failure?: string
   /** When the user stopped it. */
   readonly interrupted?: Interrupted
@@ -34,8 +34,7 @@ export interface Watched {
 }
 
 /**
- * Does a run in this process under observation. The trace of a run that breaks off holds everything
- * up to there.
+ * Executes a run in this process under observation. The trace of a run that fails is complete up to the failure.
  * @throws when the trace cannot be written, or the run not begun
  */
 export async function watchRun(

@@ -12,7 +12,7 @@ function studyFileIn(command: string): string | undefined {
 }
 
 /**
- * Where the results of a study go that was told no other place: `results/<name>`.
+ * The default results folder of a study: `results/<name>`.
  * @throws Error when results of another study file of the same name are there, which would be lost.
  */
 export function ownFolder({ name, file }: { readonly name: string; readonly file: string }): string {

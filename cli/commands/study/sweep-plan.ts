@@ -17,7 +17,7 @@ import { average } from '../../../analysis/statistics/moments.ts'
 /** Runs of the pilot, and the seconds after which it ends. */
 const pilotRuns = 5
 const pilotLimit = 5
-/** Levels of a factor that are listed; of more, the ends and their number are told. */
+/** Maximum number of levels listed; beyond it, only the range and the count are shown. */
 const listedLevels = 15
 /** Design points that are listed. */
 const listedPoints = 8

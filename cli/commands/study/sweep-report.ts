@@ -29,7 +29,7 @@ export async function runSweep(study: AllocatedStudy, out: string, options: Exec
   }
 }
 
-/** Tells what became of a sweep, writes the effects that its design was made for, and sets the exit code. */
+/** Reports the outcome of a sweep, writes the effects that its design was made for, and sets the exit code. */
 export function reportSweep(result: SweepResult, asked: Study): void {
   tellResult(result)
   if (!result.complete) return

@@ -11,9 +11,9 @@ import { exitCodes, note } from '../../terminal/terminal.ts'
 const settling = 100
 
 /**
- * Does a command, and again whenever the study or a model of the project changes, until ^C. Each time in a process of its own, which
- * loads everything anew; what is saved already is not run again.
- * @param words of the command, without the one that has brought us here
+ * Reruns a command whenever the study or a project model changes, until ^C. Each time a new process reloads everything;
+ * saved runs are reused.
+ * @param words the command line without `--watch`
  */
 export async function repeatOnChange(study: string, words: readonly string[]): Promise<void> {
   const file = resolve(findStudy(study).file)

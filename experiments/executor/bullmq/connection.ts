@@ -8,7 +8,7 @@ const answerTime = 700
 
 /**
  * Connects to Redis. Once connected, a lost connection is made again for as long as it takes.
- * @param notice told, once, when the connection is lost
+ * @param notice called once when the connection is lost
  * @param signal when aborted, a lost connection stays lost: what Redis was asked for fails instead of waiting
  * @throws when there is no Redis at the address, or it cannot be used
  */

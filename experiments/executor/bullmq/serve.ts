@@ -36,8 +36,8 @@ const saveAgain = 500
 type Save = (key: string, text: string) => Promise<void>
 
 /**
- * Does runs for sweeps on other machines until it is told to leave.
- * @throws when there is no Redis, or when a sweep runs other code than this worker
+ * Executes runs for remote sweeps until the signal aborts.
+ * @throws when Redis is unreachable, or a sweep uses different code than this worker
  */
 export async function serve(options: ServeOptions): Promise<void> {
   const { redis: url, jobs, eventList, signal, notice } = options

@@ -27,7 +27,7 @@ export interface BullmqOptions extends Limits {
   readonly redis: string
   /** Do not take results that Redis still holds from an earlier sweep. */
   readonly fresh?: boolean
-  /** Told what the user should know while it waits. */
+  /** Receives status messages for the user. */
   readonly notice?: (text: string) => void
 }
 
@@ -209,7 +209,7 @@ async function* submit(
     clearTimeout(timer)
   }
 
-  /** Looks after every job: one whose event was lost, or that Redis has forgotten, would be waited for in vain. */
+  /** Polls every job, in case an event was lost or Redis has dropped the job. */
   async function* askForAll(): AsyncGenerator<RunRecord> {
     if (isStopped()) return
     const workers = await queue.getWorkersCount()

@@ -19,7 +19,7 @@ export interface SlurmOptions extends Limits {
   readonly jobs: number
   /** More options for sbatch, such as `--partition=long`. */
   readonly sbatch?: readonly string[]
-  /** Told what the user should know while it waits. */
+  /** Receives status messages for the user. */
   readonly notice?: (text: string) => void
 }
 

@@ -35,7 +35,7 @@ export async function writeSchema(project: string): Promise<void> {
   if (!existsSync(file) || readFileSync(file, 'utf8') !== text) writeFileSync(file, text)
 }
 
-/** A model that is being worked on may not load; whoever runs it hears why. */
+/** A model being edited may not load; running it reports why. */
 async function load(name: string, project: string): Promise<Model | undefined> {
   try {
     return (await registerModel(name, project)).model

@@ -13,7 +13,7 @@ const ofCell = 125
  * Why a table would not fit in memory, judged by its size and first rows (better than crashing later); or undefined.
  */
 export function roomProblem(file: string, room = getHeapStatistics().heap_size_limit): string | undefined {
-  // One that is not there is told of by whoever reads it.
+  // A missing file is reported by its reader.
   const size = statSync(file, { throwIfNoEntry: false })?.size ?? 0
   if (size <= small) return undefined
   const start = beginningOf(file)
