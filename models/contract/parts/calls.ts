@@ -37,6 +37,8 @@ class Several implements Service {
   readonly name: string
   private readonly sim: Simulation
   private readonly branches: readonly Branch[]
+  /** The first n branches, for each n: most jobs call one of these lists, and need none of their own. */
+  private readonly firsts: readonly (readonly Branch[])[]
   private readonly together: boolean
   private readonly stream: RandomStream
 
@@ -44,6 +46,7 @@ class Several implements Service {
     this.name = name
     this.sim = sim
     this.branches = branches
+    this.firsts = Array.from({ length: branches.length + 1 }, (_, n) => branches.slice(0, n))
     this.together = together
     this.stream = sim.stream(`${name}.branches`)
   }
@@ -59,12 +62,12 @@ class Several implements Service {
 
   /** Those that a job calls, drawn for all of them before the first: what one takes changes nothing of the others. */
   private choose(): readonly Branch[] {
-    let made: readonly Branch[] = []
-    for (const branch of this.branches) {
-      const { share = 1, times = 1 } = branch
+    const { branches, firsts } = this
+    let made = firsts[0]!
+    for (let i = 0; i < branches.length; i++) {
+      const { share = 1, times = 1 } = branches[i]!
       if ((share >= 1 || this.stream.uniform01() < share) && times > 0)
-        // Most jobs call one or two: a list that grows would have room for many.
-        made = made.length === 0 ? [branch] : [...made, branch]
+        made = made.length === i ? firsts[i + 1]! : [...made, branches[i]!]
     }
     return made
   }

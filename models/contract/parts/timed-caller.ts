@@ -71,7 +71,7 @@ export abstract class TimedCaller<Host extends Calling = Calling> extends Proced
     }
     for (let i = from; i < to; i++) {
       const one = some[i]
-      if (one instanceof TimedCaller) sum += one.job.key + one.job.attempt + one.job.enteredAt
+      if (one instanceof TimedCaller) sum += (one.job.waits ? 1 : 0) + one.job.key + one.job.enteredAt
     }
     return sum
   }
@@ -147,7 +147,7 @@ export abstract class TimedCaller<Host extends Calling = Calling> extends Proced
 
 /** One call of a caller with a time-out. */
 class Attempt extends LeavableCall {
-  /** Undefined once it has left, so that work for nobody keeps no more than itself. */
+  /** Undefined once it has left, so that wasted work keeps no more than itself. */
   private caller: TimedCaller | undefined
 
   constructor(caller: TimedCaller) {

@@ -6,7 +6,7 @@ import { type Parking, TimedCaller } from '../../contract/parts/timed-caller.ts'
 const most = 1024
 const few = 64
 /** Callers that are fetched from memory together. */
-const ahead = 16
+const ahead = 32
 
 /** What is kept of each visit as a number. They lie side by side, since they are written and read together. */
 const ENTERED = 0

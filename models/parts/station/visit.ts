@@ -8,6 +8,7 @@ import {
   type TimeWeighted,
   type Waiter,
 } from '../../../engine/index.ts'
+import { InTurn } from '../../contract/parts/in-turn.ts'
 import type { Job } from '../../contract/parts/job.ts'
 import type { Failure, Outcome, Service } from '../../contract/parts/service.ts'
 import type { Blocked } from './blocked.ts'
@@ -161,7 +162,8 @@ export class Visit extends Stint<Outcome> implements EndListener<Outcome> {
 
   override wake(outcome: unknown): void {
     super.wake(outcome)
-    if (this.isOrphan) this.station.spares.push(this)
+    const isForgotten = this.isOrphan || (this.listener instanceof InTurn && !this.told && !this.station.byPriority)
+    if (isForgotten) this.station.spares.push(this)
   }
 
   /** Notes how it has ended. */
