@@ -1,7 +1,7 @@
 import type { Simulation } from '../../../engine/index.ts'
 import type { Resolved } from '../model.ts'
 import type { Parameters } from '../parameter.ts'
-import { Occupied } from './occupied.ts'
+import { Occupied } from './service.ts'
 import { type PartOptions, readOptions } from './options.ts'
 import type { PartKind, Connections } from './part.ts'
 

@@ -1,7 +1,6 @@
 import type { Counter, EndListener, Quantiles, Simulation, Tally } from '../../../engine/index.ts'
 import { Job } from './job.ts'
-import { Occupied } from './occupied.ts'
-import type { Outcome } from './service.ts'
+import { Occupied, type Outcome } from './service.ts'
 
 /** The metrics of clients of any kind. */
 export const clientMetrics = {

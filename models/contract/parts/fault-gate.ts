@@ -1,7 +1,6 @@
 import type { Gate, Process, ProcessBody, Simulation, Waitable } from '../../../engine/index.ts'
 import type { Job } from './job.ts'
-import { Occupied } from './occupied.ts'
-import { calling, type Failure, failure, type Outcome, type Service } from './service.ts'
+import { calling, type Failure, failure, Occupied, type Outcome, type Service } from './service.ts'
 
 /** A callable part, with its optional hooks for faults. */
 export type Called = Service & {

@@ -1,7 +1,6 @@
 import type { Simulation } from '../../../engine/index.ts'
 import { Copies } from './copies.ts'
-import { Occupied } from './occupied.ts'
-import type { Service } from './service.ts'
+import { Occupied, type Service } from './service.ts'
 
 /** A part that is called, or clients. */
 export type Measured = Service | { readonly name: string; readonly seen: object }

@@ -1,8 +1,7 @@
 import type { ProcessBody, Signal, Simulation } from '../../../engine/index.ts'
 import type { Copies } from '../../contract/parts/copies.ts'
 import type { Job } from '../../contract/parts/job.ts'
-import { Occupied } from '../../contract/parts/occupied.ts'
-import type { Outcome, Service } from '../../contract/parts/service.ts'
+import { Occupied, type Outcome, type Service } from '../../contract/parts/service.ts'
 
 /** Takes the jobs that find no copy: they wait until one has started. */
 export class Starter extends Occupied implements Service {

@@ -1,7 +1,7 @@
 import type { Simulation } from '../../../engine/index.ts'
 import type { Job } from '../../contract/parts/job.ts'
 import type { Failure, Outcome, Service } from '../../contract/parts/service.ts'
-import { TimedCaller } from '../../contract/parts/timed-caller.ts'
+import { TimedCaller } from '../../contract/parts/attempt.ts'
 
 const nobody = (): void => {}
 

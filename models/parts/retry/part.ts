@@ -1,17 +1,15 @@
-import type { ProcessBody, Simulation } from '../../../engine/index.ts'
+import type { Begun, EndListener, ProcessBody, Simulation } from '../../../engine/index.ts'
 import type { Resolved } from '../../contract/model.ts'
-import { cancellations, type Cancels } from '../../contract/parts/attempt.ts'
+import { cancellations, type Cancels, TimedCaller } from '../../contract/parts/attempt.ts'
 import { calledBy } from '../../contract/parts/calls.ts'
 import type { Job } from '../../contract/parts/job.ts'
-import { Occupied } from '../../contract/parts/occupied.ts'
+import { type Failure, failure, Occupied, type Outcome, type Service } from '../../contract/parts/service.ts'
 import { type PartOptions, readOptions } from '../../contract/parts/options.ts'
-import { definePart, type Connections } from '../../contract/parts/part.ts'
+import { type Connections, definePart } from '../../contract/parts/part.ts'
 import { observations } from '../../contract/parts/seen.ts'
-import { type Failure, failure, type Outcome, type Service } from '../../contract/parts/service.ts'
 import { amount, choice, count, duration } from '../../definition.ts'
 import { type BackingOff, backoffDependencies, backoffLaw, backoffParameters } from '../../shared/retry/backoff.ts'
 import { RetryBudget } from '../../shared/retry/budget.ts'
-import { Tries } from './tries.ts'
 
 const parameters = {
   attempts: count(3, 'attempts', 'Maximum number of attempts per call, including the first.', { unlimited: true }),
@@ -94,6 +92,104 @@ export class Retry extends Occupied implements Service {
 
   call(job: Job): ProcessBody<Outcome> {
     return new Tries(this, job).wait
+  }
+}
+
+/** Until when a caller waits for all attempts together, and from when on none begins any more, s. */
+interface Times {
+  readonly deadline: number
+  readonly expiry: number
+}
+
+/** One job, called until it is served or given up. */
+class Tries extends TimedCaller<Retry> implements EndListener<Outcome>, BackingOff {
+  backoff = 0
+  /** Undefined where the caller waits for as long as there are attempts: a number here would take as much as an object. */
+  private times: Times | undefined = undefined
+  /** The call that lasts, where it has no time-out. */
+  private call: Begun<Outcome> | undefined = undefined
+
+  describe(): string {
+    return `"${this.host.name}"`
+  }
+
+  protected start(): void {
+    const { host } = this
+    const { sim, p } = host
+    if (p.deadline < Infinity) this.times = { deadline: sim.deadline(p.deadline), expiry: sim.expiry(p.deadline) }
+    host.inside++
+    host.budget.earn()
+    this.resume()
+  }
+
+  /** Makes the next attempt, and others at once where they end at once and there is no pause. */
+  protected resume(): void {
+    const { host, job } = this
+    const { sim, next, p } = host
+    const deadline = this.times?.deadline ?? Infinity
+    for (;;) {
+      // There was no time for another one, and the caller has waited in vain.
+      if (this.attempts > 0 && sim.now >= deadline) return this.finish(host.late)
+      this.attempts++
+      const until = Math.min(sim.deadline(p.timeout), deadline)
+      if (until < Infinity) return this.callUntil(next, until)
+      const call = sim.enter(next.call(job), this)
+      if (!call.done) {
+        this.call = call
+        return
+      }
+      if (!this.triesAgain(call.value as Outcome)) return
+    }
+  }
+
+  protected answered(outcome: Outcome): void {
+    if (this.triesAgain(outcome)) this.resume()
+  }
+
+  ended(outcome: Outcome): void {
+    this.call = undefined
+    if (this.triesAgain(outcome)) this.resume()
+  }
+
+  protected override giveUp(): void {
+    const { call, host } = this
+    super.giveUp()
+    if (call !== undefined) {
+      call.listener = undefined
+      call.cancel()
+    }
+    host.inside--
+  }
+
+  /** An attempt is over. @returns whether the next one is made at once */
+  private triesAgain(outcome: Outcome): boolean {
+    const { host, attempts } = this
+    const { sim, p, seen, late } = host
+    seen.attempts.increment()
+    if (outcome === late) seen.lateAnswers.increment()
+    if (outcome === undefined || attempts >= p.attempts || !host.budget.spend()) {
+      this.finish(outcome)
+      return false
+    }
+    const pause = host.pause(this)
+    const { times } = this
+    if (times !== undefined && sim.now + pause >= times.expiry) {
+      if (times.deadline > sim.now) this.pauseUntil(times.deadline)
+      else this.finish(late)
+      return false
+    }
+    if (pause === 0) return true
+    this.pause(pause)
+    return false
+  }
+
+  private finish(outcome: Outcome): void {
+    const { ended, attemptsOfEnded, unserved } = this.host.seen
+    ended.increment()
+    attemptsOfEnded.increment(this.attempts)
+    if (outcome !== undefined) unserved.increment()
+    this.host.inside--
+    this.end(outcome)
   }
 }
 

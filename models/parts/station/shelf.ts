@@ -1,8 +1,7 @@
 import type { Begun, EndListener, Shelf } from '../../../engine/index.ts'
-import { LeavableCall } from '../../contract/parts/attempt.ts'
+import { LeavableCall, type Parking, type TimedCaller } from '../../contract/parts/attempt.ts'
 import { Job } from '../../contract/parts/job.ts'
 import type { Outcome } from '../../contract/parts/service.ts'
-import type { Parking, TimedCaller } from '../../contract/parts/timed-caller.ts'
 import { Records } from './records.ts'
 import { type Host, Visit } from './visit.ts'
 
