@@ -26,8 +26,8 @@ describe('the search of the explorer', () => {
 
   it.for([
     ['ttl', 'timeToLive', 'parts/cache'],
-    ['max_connections', 'size', 'parts/bulkhead'],
-    ['Max Connections', 'size', 'parts/bulkhead'],
+    ['max_connections', 'bulkhead.size', 'parts/bulkhead'],
+    ['Max Connections', 'bulkhead.size', 'parts/bulkhead'],
     ['threads', 'servers', 'parts/station'],
     ['resetTimeout', 'opensFor', 'parts/circuit-breaker'],
     ['maxReceiveCount', 'deliveries', 'parts/queue'],

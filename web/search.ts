@@ -1,4 +1,4 @@
-import { ourNameFor } from '../models/contract/synonyms.ts'
+import { synonymOf } from '../models/contract/synonyms.ts'
 import type { Entry } from './catalogue.ts'
 
 /** In lower case, with one space before each word and no punctuation. */
@@ -16,15 +16,15 @@ const plain = (text: string): string =>
  */
 export function search(entries: readonly Entry[], query: string): { found: Entry[]; hint: string } {
   const given = query.trim()
-  const known = entries.flatMap(({ keywords }) => keywords)
-  const ours = ourNameFor(given.replaceAll(' ', ''), known)
+  const ours = synonymOf(given.replaceAll(' ', ''))
   const words = given.split(/\s+/).map(plain)
   const joined = (text: string): string => plain(text).replaceAll(' ', '')
   const found = entries.filter(({ name, title, question, keywords }) => {
     const text = `${name} ${title} ${question}`
     const spellings = plain(`${text} ${text.replaceAll('-', '')}`)
-    const isKeyword = keywords.some((keyword) => keyword === ours || joined(keyword).startsWith(joined(given)))
-    return isKeyword || words.every((word) => spellings.includes(word))
+    const isSynonym = ours?.split('.').every((word) => keywords.includes(word) || name === `parts/${word}`)
+    const isKeyword = keywords.some((keyword) => joined(keyword).startsWith(joined(given)))
+    return isSynonym || isKeyword || words.every((word) => spellings.includes(word))
   })
   return { found, hint: ours === undefined ? '' : `The setting "${given}" is called "${ours}" here.` }
 }

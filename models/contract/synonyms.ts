@@ -1,7 +1,9 @@
-/** Our names, each with what other products and libraries call the same parameter or choice. */
+/** Our names, each with what other products and libraries call the same parameter or choice; a common name has its part. */
 const synonyms: Readonly<Record<string, readonly string[]>> = {
-  size: ['max_connections', 'maxConcurrentCalls', 'poolSize', 'max_requests', 'batchSize'],
-  wait: ['maxWaitDuration', 'connectionTimeout', 'query_wait_timeout', 'linger'],
+  'bulkhead.size': ['max_connections', 'maxConcurrentCalls', 'poolSize', 'max_requests'],
+  'bulkhead.wait': ['maxWaitDuration', 'connectionTimeout', 'query_wait_timeout'],
+  'batcher.size': ['batchSize'],
+  'batcher.wait': ['linger'],
   servers: ['threads', 'workers', 'concurrency'],
   work: ['latency', 'serviceTime', 'duration'],
   room: ['queue', 'capacity', 'backlog', 'maxQueue'],
@@ -12,7 +14,7 @@ const synonyms: Readonly<Record<string, readonly string[]>> = {
   backoffBase: ['initialBackoff', 'baseDelay', 'delay'],
   backoffCap: ['maxBackoff', 'maxDelay'],
   timeToLive: ['ttl', 'maxAge'],
-  policy: ['eviction', 'maxmemory-policy'],
+  'cache.policy': ['eviction', 'maxmemory-policy'],
   sharesFetch: ['coalescing', 'proxy_cache_lock', 'singleflight'],
   visibility: ['visibilityTimeout'],
   deliveries: ['maxReceiveCount'],
@@ -23,13 +25,17 @@ const synonyms: Readonly<Record<string, readonly string[]>> = {
 
 const plain = (word: string): string => word.toLowerCase().replaceAll(/[_-]/g, '')
 
+/** Our name for another product's word: `timeToLive`, `bulkhead.size`. */
+export function synonymOf(word: string): string | undefined {
+  return Object.keys(synonyms).find((ours) => synonyms[ours]!.some((theirs) => plain(theirs) === plain(word)))
+}
+
 /**
  * The candidate that others call by the given word, whatever its case, hyphens and underscores. The name of a part before it stays:
  * `cache.ttl` is `cache.timeToLive`.
  */
 export function ourNameFor(given: string, candidates: readonly string[]): string | undefined {
   const part = given.slice(0, given.lastIndexOf('.') + 1)
-  const word = plain(given.slice(part.length))
-  const [ours] = Object.entries(synonyms).find(([, theirs]) => theirs.some((one) => plain(one) === word)) ?? []
+  const ours = synonymOf(given.slice(part.length))?.split('.').at(-1)
   return candidates.find((candidate) => ours !== undefined && candidate === part + ours)
 }

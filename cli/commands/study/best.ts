@@ -15,7 +15,10 @@ interface BestOptions extends ExecutorChoice {
 }
 
 export function addBest(program: Command): void {
-  addExecutorOptions(program.command('best'))
+  const command = addExecutorOptions(program.command('best'))
+  // Known only to be refused with the reason.
+  command.options.find(({ long }) => long === '--shard')?.hideHelp()
+  command
     .argument('<study>', 'path of a study file, or name of a bundled study')
     .description("find a study's best design point (parameter combination) with as few runs as possible")
     .requiredOption('--metric <name>', 'metric to optimise; its mean over the replications is compared')

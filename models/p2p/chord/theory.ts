@@ -47,7 +47,7 @@ export function meanHops(p: Chord): number | undefined {
 export function shareAtHops(p: Chord): number | undefined {
   const law = p.destination === 'predecessor' ? hopsToPredecessor(p) : undefined
   const share = law?.[p.countedHops] ?? 0
-  return share === 0 || share * p.lookups < 20 ? undefined : share
+  return share * p.lookups < 20 ? undefined : share
 }
 
 /**

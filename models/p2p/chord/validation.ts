@@ -103,7 +103,7 @@ const protocol: Claim[] = [
   claim(
     `With all fingers refreshed every two minutes and one-hour lifetimes, ${(100 * freshFingers).toFixed(2)} % of fingers point to a departed node.`,
   )
-    .from('Renewal-reward theorem: an entry is as good as new at each refresh (shared/renewal.ts)')
+    .from('Renewal-reward theorem: an entry is as good as new at each refresh (shared/overlay/renewal.ts)')
     .with({ ...silent, nodes: 3000, stabilisePeriod: 'constant(2min)', fingersPerRound: 52, successors: 8 })
     .run({ warmUp: 1000, horizon: 6400, replications: 10 })
     .precision(0.08)

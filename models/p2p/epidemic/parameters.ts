@@ -29,9 +29,7 @@ export const parameters = {
   hunts: count(0, 'contacts', 'Number of other partners a site tries in the same cycle after being refused.', {
     min: 0,
   }),
-  cycles: count(10_000, 'cycles', 'Maximum number of gossip cycles in a run; unlimited: no limit.', {
-    unlimited: true,
-  }),
+  cycles: count(10_000, 'cycles', 'Maximum number of gossip cycles in a run.'),
 }
 
 export type Epidemic = Resolved<typeof parameters>

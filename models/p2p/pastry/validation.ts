@@ -40,7 +40,7 @@ const entries = (nodes: number, digitBits: string): Claim => {
 const sessions = { protocol: 'running', lookups: 1e9 } as const
 /** Makes lookups negligibly rare. */
 const silent = { ...sessions, lookupInterval: 1e7 } as const
-const renewal = 'Renewal-reward theorem: an entry is as good as new after each round (shared/renewal.ts)'
+const renewal = 'Renewal-reward theorem: an entry is as good as new after each round (shared/overlay/renewal.ts)'
 const deadAfter = (period: number): number => deadShareBetweenChecks(laws.deterministic(period), 3600)!
 
 const protocol: Claim[] = [

@@ -5,8 +5,8 @@ export const lookupParameters = {
   lookups: count(
     2000,
     'lookups',
-    'Number of lookups in a run (one at a time if protocol = at rest); unlimited: until a finite horizon (running only).',
-    { max: 1e9, unlimited: true },
+    'Number of lookups in a run (one at a time if protocol = at rest), after which it ends.',
+    { max: 1e9 },
   ),
   underlay: choice(
     ['pairs', 'transit-stub'],

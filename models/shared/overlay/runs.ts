@@ -48,7 +48,6 @@ export function runProtocol(
 
 /** Reports settings that conflict with the choice of `protocol`. */
 export function protocolProblem(p: RunningParameters): string | undefined {
-  if (p.protocol === 'at rest' && p.lookups === Infinity) return 'lookups = unlimited needs protocol = running.'
   const hasBoth = p.protocol === 'running' && p.failedFraction > 0
   const both = 'protocol = running has its own departures (lifetime); leave failedFraction at 0.'
   return failureProblem(p) ?? (hasBoth ? both : undefined)
