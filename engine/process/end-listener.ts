@@ -2,6 +2,8 @@
 export interface EndListener<T> {
   /** Called when it has ended. @param value undefined when it was cancelled */
   ended(value: T | undefined): void
+  /** True if nobody keeps the handle once this listener is called, so that the object may be reused. */
+  readonly dropsHandle?: boolean
 }
 
 /** A handle to something started by `sim.begin`. */

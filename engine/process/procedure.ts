@@ -39,6 +39,13 @@ export abstract class Procedure<T> extends Wait<T> implements Arrival, Begun<T> 
     else this.waiter?.wake(value)
   }
 
+  /** Makes one that has ended ready to begin again. */
+  protected rewind(): void {
+    this.begun = this.done = false
+    this.value = this
+    this.listener = undefined
+  }
+
   /** It goes on after so many seconds. */
   protected pause(seconds: number): void {
     this.slot = this.scheduler.insert(seconds, this)

@@ -6,6 +6,9 @@ import type { Failure, Outcome, Service } from './service.ts'
 export const cancellations = ['nothing', 'queued', 'all'] as const
 export type Cancels = (typeof cancellations)[number]
 
+/** Whether a few numbers say all about a job. */
+const isPlain = (job: Job): boolean => job.served === undefined && job.frame === undefined
+
 /**
  * A call that its caller may abandon before it ends. The downstream work continues, as in most real systems,
  * unless something is cancelled.
@@ -57,7 +60,7 @@ export abstract class LeavableCall extends Job implements EndListener<Outcome> {
 
   /** Whether all that still matters is whether it succeeds. */
   get isOrphaned(): boolean {
-    return this.isOver && this.served === undefined && this.frame === undefined
+    return this.isOver && isPlain(this)
   }
 }
 
@@ -111,7 +114,7 @@ export interface Parks extends Service {
 /** Makes calls with a time-out, one at a time. */
 export abstract class TimedCaller<Host extends Calling = Calling> extends Procedure<Outcome> {
   readonly host: Host
-  readonly job: Job
+  job: Job
   /** Attempts so far, the present one included. */
   attempts = 0
   /** The call that lasts is one of these two. */
@@ -128,7 +131,16 @@ export abstract class TimedCaller<Host extends Calling = Calling> extends Proced
     super()
     this.host = host
     this.job = job
-    this.parkedAt = job.served === undefined && job.frame === undefined ? 0 : -1
+    this.parkedAt = isPlain(job) ? 0 : -1
+  }
+
+  /** Makes one that has ended the caller for another job. */
+  restart(job: Job): this {
+    this.rewind()
+    this.job = job
+    this.attempts = 0
+    this.parkedAt = isPlain(job) ? 0 : -1
+    return this
   }
 
   /**

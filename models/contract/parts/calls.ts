@@ -150,6 +150,10 @@ export class InTurn extends Procedure<Outcome> implements EndListener<Outcome> {
     this.end(undefined)
   }
 
+  get dropsHandle(): boolean {
+    return true
+  }
+
   ended(outcome: Outcome): void {
     this.call = undefined
     if (this.goesOn(outcome)) this.resume()

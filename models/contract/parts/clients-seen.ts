@@ -1,6 +1,6 @@
 import type { Counter, EndListener, Quantiles, Simulation, Tally } from '../../../engine/index.ts'
 import { Job } from './job.ts'
-import { Occupied, type Outcome } from './service.ts'
+import { Occupied, type Outcome, type Service } from './service.ts'
 
 /** The metrics of clients of any kind. */
 export const clientMetrics = {
@@ -21,6 +21,8 @@ export const clientSigns = {
 export class ClientsSeen extends Occupied {
   readonly p99Latency: Quantiles
   readonly succeeded: Counter
+  /** Requests that have ended and can be reused. */
+  readonly spares: Request[] = []
   private readonly sim: Simulation
   private readonly latency: Tally
   private readonly ended: Counter
@@ -61,17 +63,42 @@ export class ClientsSeen extends Occupied {
   }
 }
 
+/** A service that says when nothing refers to a job after its call has ended, so that clients may reuse the object. */
+export interface DropsJobs extends Service {
+  readonly dropsJobs?: boolean
+}
+
 /** A job that reports its end to its clients. */
 export class Request extends Job implements EndListener<Outcome> {
+  declare number: number
+  declare enteredAt: number
   private readonly clients: ClientsSeen
+  /** Whether nothing refers to it after its end. */
+  isReusable = false
 
   constructor(number: number, enteredAt: number, clients: ClientsSeen) {
     super(number, enteredAt)
     this.clients = clients
+  }
+
+  /**
+   * A request that arrives now, in an old object if there is one. Under overload requests live for seconds, so the garbage collector would copy
+   * each new one twice.
+   */
+  static of(number: number, enteredAt: number, clients: ClientsSeen): Request {
+    const request = clients.spares.pop() ?? new Request(number, enteredAt, clients)
+    request.number = number
+    request.enteredAt = enteredAt
     clients.inside++
+    return request
+  }
+
+  get dropsHandle(): boolean {
+    return true
   }
 
   ended(outcome: Outcome): void {
     this.clients.end(this.enteredAt, outcome)
+    if (this.isReusable) this.clients.spares.push(this)
   }
 }

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { Simulation } from '../../../engine/index.ts'
 import { simulate } from '../../simulate.ts'
-import { failure, OpenClients, type Service, Station } from '../index.ts'
+import { failure, type Job, OpenClients, Retry, type Service, Station } from '../index.ts'
 import model from './model.ts'
 
 it('ask on while nobody answers, and count who still waits', () => {
@@ -41,4 +41,25 @@ it('come one by one, so that short spans have as many on average as they vary by
   const { dispersion } = simulate(model, { ...run, parameters: { span: '50ms' } }).responses
   // 10 000 spans with a mean of 1: three standard errors are 0.05.
   expect(Math.abs(dispersion! - 1)).toBeLessThan(0.06)
+})
+
+it.for([
+  ['behind', '1s'],
+  ['behind', 'unlimited'],
+  ['in front of', '1s'],
+])('never change a job that a part %s a retry has kept (timeout %s)', ([where, timeout]) => {
+  const sim = new Simulation({ seed: 'open' })
+  const kept: Job[] = []
+  const keeping = (next: Service): Service => ({
+    name: 'log',
+    inside: 0,
+    call: (job) => (kept.push(job), next.call(job)),
+  })
+  const retrying = (calls: Service) => new Retry(sim, { name: 'retry', timeout, calls })
+  const web = new Station(sim, { name: 'web', work: '1ms' })
+  const calls = where === 'behind' ? retrying(keeping(web)) : keeping(retrying(web))
+  const clients = new OpenClients(sim, { name: 'clients', rate: 10, calls })
+  sim.run(10)
+  expect(clients.seen.throughput).toBeGreaterThan(5)
+  expect(kept.map(({ number }) => number)).toEqual([...kept.keys()])
 })

@@ -1,6 +1,6 @@
 import type { Simulation } from '../../../engine/index.ts'
 import { calledBy } from '../../contract/parts/calls.ts'
-import { clientMetrics, clientSigns, ClientsSeen, Request } from '../../contract/parts/clients-seen.ts'
+import { clientMetrics, clientSigns, ClientsSeen, type DropsJobs, Request } from '../../contract/parts/clients-seen.ts'
 import { type PartOptions, readOptions } from '../../contract/parts/options.ts'
 import { definePart, type Connections } from '../../contract/parts/part.ts'
 import { arrivalPattern } from '../../definition.ts'
@@ -23,11 +23,12 @@ export class OpenClients {
     const { name } = options
     const { rate, pace, ...p } = readOptions(name, parameters, options)
     this.name = name
-    const next = calledBy(sim, options)
+    const next: DropsJobs = calledBy(sim, options)
     const describe = describer(sim, name, p)
     this.seen = new ClientsSeen(sim, name)
     this.source = new Arrivals(sim, name, { rate, pace }, (number) => {
-      const request = new Request(number, sim.now, this.seen)
+      const request = Request.of(number, sim.now, this.seen)
+      request.isReusable = next.dropsJobs === true
       describe(request)
       sim.begin(next.call(request), request)
     })

@@ -74,6 +74,8 @@ export class Retry extends Occupied implements Service {
   /** Counts work that succeeds after its caller has timed out. */
   readonly onLate: () => void
   readonly budget: RetryBudget
+  /** Those that have ended and can be reused. */
+  readonly spares: Tries[] = []
 
   constructor(sim: Simulation, options: PartOptions<typeof parameters> & Connections) {
     super()
@@ -91,9 +93,16 @@ export class Retry extends Occupied implements Service {
   }
 
   call(job: Job): ProcessBody<Outcome> {
-    return new Tries(this, job).wait
+    return (this.spares.pop()?.restart(job) ?? new Tries(this, job)).wait
+  }
+
+  /** Attempts with a time-out are copies of the job. Faults, observers and subclasses replace `call`, and see the job itself. */
+  get dropsJobs(): boolean {
+    return this.p.timeout < Infinity && this.call === ownCall
   }
 }
+
+const { call: ownCall } = Retry.prototype
 
 /** Until when a caller waits for all attempts together, and from when on none begins any more, s. */
 interface Times {
@@ -117,6 +126,7 @@ class Tries extends TimedCaller<Retry> implements EndListener<Outcome>, BackingO
     const { host } = this
     const { sim, p } = host
     if (p.deadline < Infinity) this.times = { deadline: sim.deadline(p.deadline), expiry: sim.expiry(p.deadline) }
+    this.backoff = 0
     host.inside++
     host.budget.earn()
     this.resume()
@@ -190,6 +200,7 @@ class Tries extends TimedCaller<Retry> implements EndListener<Outcome>, BackingO
     if (outcome !== undefined) unserved.increment()
     this.host.inside--
     this.end(outcome)
+    if (this.listener?.dropsHandle === true) this.host.spares.push(this)
   }
 }
 

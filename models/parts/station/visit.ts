@@ -8,7 +8,6 @@ import {
   type TimeWeighted,
   type Waiter,
 } from '../../../engine/index.ts'
-import { InTurn } from '../../contract/parts/calls.ts'
 import type { Job } from '../../contract/parts/job.ts'
 import type { Failure, Outcome, Service } from '../../contract/parts/service.ts'
 import type { Blocked } from './blocked.ts'
@@ -129,6 +128,10 @@ export class Visit extends Stint<Outcome> implements EndListener<Outcome> {
     else this.call = call
   }
 
+  get dropsHandle(): boolean {
+    return true
+  }
+
   /** What it has called has answered. */
   ended(outcome: Outcome): void {
     this.call = undefined
@@ -162,8 +165,8 @@ export class Visit extends Stint<Outcome> implements EndListener<Outcome> {
 
   override wake(outcome: unknown): void {
     super.wake(outcome)
-    // Calls in turn drop the visit when it ends. A refusal or a priority would stay with it.
-    const isForgotten = this.isOrphan || (this.listener instanceof InTurn && !this.told && !this.station.byPriority)
+    // A refusal or a priority would stay with it.
+    const isForgotten = this.isOrphan || (this.listener?.dropsHandle === true && !this.told && !this.station.byPriority)
     if (isForgotten) this.station.spares.push(this)
   }
 
