@@ -55,7 +55,7 @@ it.for([
     inside: 0,
     call: (job) => (kept.push(job), next.call(job)),
   })
-  const retrying = (calls: Service) => new Retry(sim, { name: 'retry', timeout, calls })
+  const retrying = (calls: Service) => new Retry(sim, { name: 'retry', timeout: timeout!, calls })
   const web = new Station(sim, { name: 'web', work: '1ms' })
   const calls = where === 'behind' ? retrying(keeping(web)) : keeping(retrying(web))
   const clients = new OpenClients(sim, { name: 'clients', rate: 10, calls })
