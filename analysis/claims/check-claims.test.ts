@@ -143,8 +143,8 @@ describe('a claim', () => {
 
 describe('a claim that cannot be used', () => {
   it.each<[string, object, string]>([
-    ['meanWait', {}, '"meanWait" is no comparison; expected <, <=, >, >= or =='],
-    ['meanWait < 1 or meanWait > 2', {}, 'character 14: "or" is no comparison'],
+    ['meanWait', {}, '"meanWait" is not a comparison; expected <, <=, >, >= or =='],
+    ['meanWait < 1 or meanWait > 2', {}, 'character 14: "or" is not a comparison'],
     ['waits < 2', {}, '"waits < 2", character 1: there is no "waits". Names: meanWait, utilisation, servers, load'],
     [
       'meanWait[server == 1] < 2',
@@ -154,21 +154,21 @@ describe('a claim that cannot be used', () => {
     ['meanWait[servers == 1', {}, 'character 21: a closing ] is missing'],
     ['meanWait[servers = 1] < 2', {}, 'character 18: "=" is not expected here; write =='],
     ['meanWait[servers == 1] < 10parsecs', {}, '"10parsecs" has the unknown unit "parsecs"'],
-    ['max(meanWait, 1) < 2', {}, 'metrics can be multiplied and divided by numbers only'],
+    ['max(meanWait, 1) < 2', {}, 'metrics can only be added, and multiplied or divided by numbers'],
     ['meanWait < sqr(load)', {}, 'character 12: there is no function "sqr". Did you mean "sqrt"?'],
-    ['meanWait * utilisation < 2', {}, 'metrics can be multiplied and divided by numbers only'],
+    ['meanWait * utilisation < 2', {}, 'metrics can only be added, and multiplied or divided by numbers'],
     ['meanWait[servers] < 2', {}, 'expected a condition such as servers == 11'],
     ['1 < 2', {}, 'it names no metric'],
     ['servers < 2', {}, 'it names no metric'],
-    ['meanWait[servers == 1] < servers', {}, 'servers stands in brackets and outside; write its value outside'],
-    ['meanWait[servers == 1] > 1 and meanWait < servers', {}, 'servers stands in brackets and outside'],
+    ['meanWait[servers == 1] < servers', {}, 'servers is both inside and outside brackets; write its value outside'],
+    ['meanWait[servers == 1] > 1 and meanWait < servers', {}, 'servers is both inside and outside brackets'],
     ['meanWait > 2', { at: "load * 'x' > 2" }, 'character 6: "*" takes numbers, and was given the text "x"'],
     ['meanWait.x < 2', {}, 'there is no "meanWait.x". Did you mean "meanWait"?'],
     ['meanWait[servers == 3] < 2', {}, 'no design point is meanWait[servers == 3]'],
     ['meanWait > 2', { at: 'load > 2' }, 'no design point satisfies "load > 2"'],
     ['meanWait[servers > 0] > 2', {}, 'meanWait[servers > 0] matches 2 design points at load=0.5; expected one'],
     ['meanWait == 2', {}, '"==" needs "within"'],
-    ['meanWait < 2', { within: '5%' }, '"within" belongs to "=="'],
+    ['meanWait < 2', { within: '5%' }, '"within" applies only to "=="'],
   ])('%s %j', (expectation, more, message) => {
     expect(() => checked(expectation, more)).toThrow(message)
     expect(() => checked(expectation, more)).toThrow('study.yaml: claims[0] (It is so.): ')

@@ -3,7 +3,7 @@
  *
  *     node dist/engine/random/battery.js interleaved | dieharder -g 200 -d 0
  *
- * The arguments are a way of taking words from the streams, see `sources`, and a seed. Verdicts: docs/random.md.
+ * The arguments are a way of taking words from the streams, see `sources`, and a seed. Verdicts: bench/README.md.
  */
 import { RandomStream } from './stream.ts'
 

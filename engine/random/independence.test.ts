@@ -3,7 +3,7 @@ import { RandomStream } from './stream.ts'
 
 /*
  * Seeds are fixed, so each test passes always or never. A bound of 5 standard deviations is exceeded by chance once in
- * 1.7 million scores; some 3000 scores are looked at here. docs/random.md has the verdict of a public battery.
+ * 1.7 million scores; some 3000 scores are looked at here. bench/README.md has the verdict of a public battery.
  */
 const BOUND = 5
 const LENGTH = 100_000
