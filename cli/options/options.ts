@@ -42,7 +42,7 @@ export const sharedOptions = {
   sameCode: () =>
     new Option(
       '--same-code',
-      'reuse runs saved by a different version of the code, if a rerun sample gives identical results',
+      'reuse runs saved by a different version of the code, if repeating a sample of them gives identical results',
     ),
 }
 

@@ -73,7 +73,7 @@ export const designRules: readonly LintRule[] = [
   {
     code: 'few-samples',
     severity: 'warning',
-    why: 'A sampled design with too few points misses most of the parameter space, and screening mistakes noise for effects.',
+    why: 'A sampled design with too few points misses most of the parameter space, and noise can be mistaken for an effect.',
     find({ study }, report) {
       const { kind, candidates, axes } = study.design
       const trajectories = candidates / (axes.length + 1)

@@ -49,7 +49,7 @@ const harmful = 0.8
 export const harmfulReduction: LintRule = {
   code: 'harmful-reduction',
   severity: 'warning',
-  why: 'Antithetic pairs and control variates widen the confidence intervals unless the metric is monotone in, or correlated with, the random inputs.',
+  why: 'Variance reduction can widen confidence intervals: antithetic pairs need a metric that is monotone in the random inputs, and a control variate must be correlated with the metric.',
   find({ study, results }, report) {
     const { pairs, control } = study.description
     if (results === undefined || (pairs ?? control) === undefined) return

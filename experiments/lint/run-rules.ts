@@ -80,7 +80,7 @@ export const runRules: readonly LintRule[] = [
   {
     code: 'short-horizon',
     severity: 'warning',
-    why: 'A run that measures only a few customers gives a small, strongly correlated sample.',
+    why: 'A run that measures only a few jobs or requests gives a small, strongly correlated sample.',
     find({ study }, report) {
       const counted = study.points.map((point) => ({ point, count: expectedCustomers(study, point) ?? Infinity }))
       const short = counted.filter(({ count }) => count < fewestCustomers)

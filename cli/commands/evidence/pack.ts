@@ -5,7 +5,9 @@ export function addPack(program: Command): void {
   program
     .command('pack')
     .argument('<results>', 'results folder written by sweep')
-    .description('archive results, study and versions in a zip file that others can verify with meanwhile reproduce')
+    .description(
+      'archive the results, the study and software versions in a zip file that others can verify with meanwhile reproduce',
+    )
     .option('-o, --out <file>', 'zip file to write (default: <study>-pack.zip)')
     .option('--study <file>', "study file to include, if it cannot be found by the study's name")
     .addHelpText(

@@ -8,7 +8,7 @@ export function addReproduce(program: Command): void {
     .description('verify results: repeat a sample of the runs, redraw the charts and compare them byte for byte')
     .option(
       '--sample <size>',
-      'runs to repeat per study (design points if there is no runs.csv): a percentage (at least 3 runs) or a count',
+      'runs to repeat per study, as a count or a percentage (at least 3 runs); without runs.csv, whole design points are sampled',
       '5%',
     )
     .option('--studies <size>', 'how many of the studies in a folder to verify: a percentage or a count', '100%')

@@ -12,7 +12,7 @@ export function addWhy(program: Command): void {
   program
     .command('why')
     .argument('<study|run>', 'study file, bundled study or run id')
-    .description('show which runs a sweep would repeat and why, or whether one saved run is up to date')
+    .description('show which runs a sweep would have to recompute and why, or whether one saved run is up to date')
     .option('--out <folder>', 'results folder of the study (default: results/<study>)')
     .option('--in <folder...>', 'folders to search for the run', ['results'])
     .examples([

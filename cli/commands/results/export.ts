@@ -23,7 +23,7 @@ export function addExport(program: Command): void {
     .option('--parquet', 'write a Parquet file (requires DuckDB, an optional dependency)')
     .option(
       '--out <file>',
-      'file to write (default: long.csv, runs.dat and summary.dat, or runs.parquet in the results folder)',
+      'file to write (default: in the results folder, named by format: long.csv; runs.dat and summary.dat; runs.parquet)',
     )
     .addHelpText(
       'after',

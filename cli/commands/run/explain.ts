@@ -19,7 +19,12 @@ export function addExplain(program: Command): void {
     .argument('<model>', 'study file with a system, or name of a model that supports explain')
     .description('show how one run became overloaded, what failed, and whether it recovered')
     .takes('set', 'seed', 'horizon')
-    .option('--intervals <n>', 'number of equal time intervals in which the metrics are sampled', positiveInteger, 100)
+    .option(
+      '--intervals <n>',
+      'number of equal intervals into which the run is divided; each gives one value per metric',
+      positiveInteger,
+      100,
+    )
     .takes('memory')
     .examples([['meanwhile explain my-system.yaml --set clients.rate=300/s', 'timeline of the system at this load']])
     .addHelpText('after', 'To see why a sweep would repeat a saved run, use: meanwhile why\n')

@@ -28,7 +28,11 @@ export function addLimit(program: Command): void {
     .option('--smallest', 'find the smallest value that meets the objective, such as a number of servers')
     .option('--precision <fraction>', 'relative tolerance of the bisection search in each replication', fraction, 0.005)
     .takes('set', 'seed')
-    .option('--replications <n>', 'number of independent replications; the limit is searched in each', positiveInteger)
+    .option(
+      '--replications <n>',
+      'number of independent replications; each gives one estimate of the limit',
+      positiveInteger,
+    )
     .takes('warmUp', 'horizon', 'json', 'jobs', 'memory')
     .examples([
       ["meanwhile limit queueing/mmc --vary arrivalRate --until 'meanWait <= 100ms'", 'highest load for ten servers'],

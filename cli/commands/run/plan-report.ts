@@ -7,8 +7,7 @@ import { formatQuantity } from '../../../models/contract/quantity.ts'
 import { right, table } from '../../terminal/table.ts'
 
 const short = (value: number, digits = 2): number => Number(value.toPrecision(digits))
-const time = (seconds: number): string =>
-  formatQuantity(seconds < 600 ? short(seconds) : 60 * short(seconds / 60), 's')
+const time = (seconds: number): string => formatQuantity(seconds < 600 ? short(seconds) : 60 * short(seconds / 60), 's')
 const times = (factor: number): string => `${short(factor, 3)}x`
 const percent = (share: number): string => `${short(100 * share, 4)} %`
 

@@ -22,12 +22,15 @@ export function addPlan(program: Command): void {
     .command('plan')
     .argument('<study>', 'study file with a system, or name of a bundled study')
     .description('capacity planning: find which part saturates first under a load, and the size each part needs')
-    .requiredOption('--until <condition>', "objective to meet during the load, such as 'clients.success >= 99.9%'")
-    .option('--load <load>', "total load to plan for, such as 3x, +50% or 2700rps; replaces the study's load faults")
+    .requiredOption(
+      '--until <condition>',
+      "objective that must hold during the peak, such as 'clients.success >= 99.9%'",
+    )
+    .option('--load <load>', 'peak load to plan for, such as 3x, +50% or 2700rps; replaces any load surge in the study')
     .option('--for <duration>', 'duration of the load, such as 10min (default: as in the study, or permanent)')
     .option(
       '--price <size=price...>',
-      'cost of one more unit of a size, such as postgres.servers=5 (default: the capacity it adds)',
+      'price of one more server, copy or slot, such as postgres.servers=5 (default: 1 per server or slot added)',
       [],
     )
     .option('--set <name=value...>', 'override parameters of the study', [])

@@ -21,7 +21,11 @@ const parameters = {
     default: '1',
     doc: 'Weights of the services under the weighted policy, in order; a list that is too short is repeated.',
   }),
-  points: count(100, 'points', 'Virtual nodes per service on the consistent-hash ring; more balance the keys better.'),
+  points: count(
+    100,
+    'points',
+    'Virtual nodes per service on the consistent-hash ring; more nodes spread the keys more evenly.',
+  ),
 }
 
 const metrics = {

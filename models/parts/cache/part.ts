@@ -22,7 +22,10 @@ const parameters = {
   renews: boolean('Whether a cache hit resets the time to live of its key (sliding expiration).'),
   starts: choice(['empty', 'full'], 'Initial state of the cache: cold, or filled with the keys 1, 2, 3 and so on.'),
   sharesFetch: boolean('Whether concurrent misses for the same key share one fetch (request coalescing).'),
-  hitRatio: orWord('by keys', share('90%', 'Fixed hit ratio of reads; "by keys": hits depend on the cached keys.')),
+  hitRatio: orWord(
+    'by keys',
+    share('90%', 'A fixed hit ratio of reads, or "by keys" to simulate which keys the cache holds.'),
+  ),
   writes: choice(['through', 'back'], 'Write policy: write-through, or write-back when the key is evicted.'),
 }
 

@@ -13,7 +13,7 @@ import { Streak, Window } from '../../shared/circuit-breaker/trips.ts'
 const parameters = {
   trips: choice(['in-a-row', 'rate'], 'What opens the breaker: consecutive failures, or failures in a sliding window.'),
   failures: count(5, 'calls', 'Failures needed to open the breaker; unlimited: it never opens.', { unlimited: true }),
-  window: count(20, 'calls', 'Size of the sliding window of recent calls in which failures count, with trips: rate.'),
+  window: count(20, 'calls', 'Number of recent calls among which failures are counted; used only if trips = rate.'),
   opensFor: duration('10s', 'How long the breaker stays open before it sends probes (half-open).', { above: 0 }),
   probes: count(1, 'calls', 'Number of trial calls in the half-open state; all must succeed to close the breaker.'),
 }

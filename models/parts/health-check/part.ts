@@ -120,7 +120,7 @@ export class HealthCheck {
 
 export default definePart({
   name: 'health-check',
-  title: 'Probes services, and takes those that fail out of a balancer',
+  title: 'Probes services, and removes failing ones from a load balancer',
   parameters,
   metrics,
   looksAt: () => ({}),

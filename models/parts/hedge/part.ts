@@ -16,7 +16,7 @@ const parameters = {
   more: count(1, 'calls', 'Maximum number of hedged requests per job, besides the first call.', { unlimited: true }),
   picks: choice(
     ['random', 'first', 'last-good'],
-    'Which service is called first: a random one, the first listed, or the last to succeed. Hedges go to random others (random) or to the next in the list.',
+    'Which service is called first: a random one, the first listed, or the one that succeeded most recently. Hedged requests go to the next in the list, or to a random other one if picks = random.',
   ),
   cancels: choice(cancellations, {
     default: 'queued',

@@ -11,7 +11,7 @@ import { Line } from '../../shared/queue/line.ts'
 import { metrics, observe, type QueueSeen } from './seen.ts'
 
 const parameters = {
-  consumers: count(1, 'consumers', 'Number of consumers, one job each; any further servers behind them stay idle.', {
+  consumers: count(1, 'consumers', 'Number of consumers; each passes one message at a time to the next part.', {
     unlimited: true,
   }),
   visibility: duration('unlimited', 'Visibility time-out, after which an unfinished job is redelivered.', { above: 0 }),

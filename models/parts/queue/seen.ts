@@ -4,7 +4,7 @@ import { observations } from '../../contract/parts/seen.ts'
 import type { Message } from './delivery.ts'
 
 export const metrics = {
-  utilisation: { unit: '1', doc: 'Time-average fraction of busy consumers; 0 if consumers are unlimited.' },
+  utilisation: { unit: '1', doc: 'Time-average fraction of busy consumers; 0 if their number is unlimited.' },
   queueLength: { unit: 'jobs', doc: 'Time-average number of jobs waiting for a consumer (backlog).' },
   meanWait: { unit: 's', doc: 'Mean waiting time: from when a job is enqueued until its first delivery.' },
   meanTime: { unit: 's', doc: 'Mean time in system: from when a job is enqueued until it is completed.' },

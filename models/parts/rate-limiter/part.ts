@@ -11,7 +11,7 @@ import { Adaptive, Bucket, type Limit, SlidingWindow } from './limits.ts'
 const parameters = {
   policy: choice(
     ['token-bucket', 'leaky-bucket', 'sliding-window', 'adaptive'],
-    'Limiting algorithm: three that limit the rate, or an adaptive concurrency limit driven by latency.',
+    'Algorithm: token bucket, leaky bucket, sliding window, or an adaptive concurrency limit driven by latency.',
   ),
   rate: rate(100, 'Sustained rate of calls that the limiter admits.', { unlimited: true }),
   burst: count(10, 'calls', 'Maximum burst size; with the adaptive policy, the initial concurrency limit.', {

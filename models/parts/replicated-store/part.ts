@@ -15,10 +15,12 @@ const parameters = {
   replicas: count(3, 'nodes', 'Replication factor: number of nodes that store each key, N.'),
   reads: count(2, 'answers', 'Read quorum: number of replies that a read waits for, R.'),
   writes: count(2, 'answers', 'Write quorum: number of acknowledgements that a write waits for, W.'),
-  leader: boolean("Whether writes go through a leader, the key's first replica; reads then go to a random quorum."),
+  leader: boolean(
+    'Whether writes go through a leader (the first replica of the key). If so, reads go to a random quorum.',
+  ),
   asks: choice(
     ['all', 'quorum'],
-    'Which replicas get a request: all, or only a random quorum, in which case the others never see a write.',
+    'Which replicas receive each read or write: all, or only a random quorum; the other replicas then miss that write.',
   ),
   handOff: duration(
     'unlimited',

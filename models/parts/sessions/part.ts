@@ -14,7 +14,7 @@ const parameters = {
   requests: law({
     default: 'geometric(0.1)',
     unit: 'requests',
-    doc: 'Number of requests per session; samples are rounded, and at least 1.',
+    doc: 'Distribution of the number of requests per session, rounded to a whole number >= 1.',
   }),
   ...thinkingParameters,
 }

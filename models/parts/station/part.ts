@@ -22,7 +22,9 @@ import { metrics, StationSeen } from './seen.ts'
 import { Visit } from './visit.ts'
 
 const parameters = {
-  servers: count(1, 'servers', 'Number of servers (threads, workers); each serves one job.', { unlimited: true }),
+  servers: count(1, 'servers', 'Number of servers (threads, workers); each serves one job at a time.', {
+    unlimited: true,
+  }),
   work: durations('exponential(10ms)', 'Service time of a job, excluding calls to other parts.'),
   room: count('unlimited', 'jobs', 'Maximum number of jobs, waiting or in service; further jobs are rejected.'),
   discipline: choice(['fifo', 'lifo', 'priority'], 'Queue discipline: the order in which waiting jobs are served.'),
