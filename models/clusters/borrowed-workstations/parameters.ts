@@ -3,7 +3,7 @@ import { choice, count, duration, rate, type Resolved, times } from '../../defin
 export const parameters = {
   work: times('1h', 'Run time of a job on an undisturbed workstation, x.', { above: 0 }),
   ownerReturns: rate('1/h', 'Rate at which the owner returns and interrupts the job, g; 0: never.', { min: 0 }),
-  ownerStays: times('30min', 'Time the returning owner keeps the workstation while the job waits, mean D.'),
+  ownerStays: times('30min', 'Time for which a job is suspended whenever the owner returns, with mean D.'),
   onReturn: choice(
     ['restart', 'resume', 'checkpoint'],
     "How a job continues after the workstation's owner interrupts it.",

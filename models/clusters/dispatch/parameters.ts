@@ -26,11 +26,11 @@ export const parameters = {
   skew: amount(0.8, '1', 'Zipf exponent of file popularity; 0: all files are equally popular.'),
   cacheSize: count(100, 'files', 'Number of files that fit in the LRU cache of each server.', { min: 0 }),
   disk: times('28ms', 'Time to read a file from the single disk of a server after a cache miss.'),
-  tLow: count(25, 'requests', 'locality-aware: load below which a server takes over files of others.', { min: 0 }),
+  tLow: count(25, 'requests', 'Load (in requests) below which a LARD server takes files from busy ones.', { min: 0 }),
   tHigh: count(
     65,
     'requests',
-    'locality-aware: load above which a server hands files to a server below tLow; at twice this load, to any server.',
+    'If policy = locality-aware, a file is reassigned when its server has more than this number of requests and another has fewer than `tLow`, or when its server has twice this number.',
   ),
 }
 

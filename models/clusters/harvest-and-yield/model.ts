@@ -16,9 +16,15 @@ export default defineModel({
     harvest: { unit: '1', doc: 'Mean fraction of the total data that a response reflects.' },
     meanTime: { unit: 's', doc: 'Mean response time of the queries that are not rejected.' },
     uptime: { unit: '1', doc: 'Time-average fraction of nodes that are up.' },
-    dqLost: { unit: 's', doc: 'Capacity lost to node downtime, in seconds of the whole cluster.' },
-    nodeLoad: { unit: '1', doc: 'Time-average offered load per live node over its capacity; 0 if all are down.' },
-    queriesLost: { unit: 's', doc: 'Load above the capacity of the live nodes, in seconds of the whole cluster.' },
+    dqLost: {
+      unit: 's',
+      doc: 'Capacity lost to node downtime, expressed as the length of an equivalent outage of the whole cluster.',
+    },
+    nodeLoad: { unit: '1', doc: 'Time average of offered load divided by live capacity (0 while no node is up).' },
+    queriesLost: {
+      unit: 's',
+      doc: 'Total work offered in excess of the capacity of the live nodes, expressed as the time that the whole cluster would need to serve it.',
+    },
     lastInTime: { unit: 's', doc: 'Arrival time of the last query that was answered within `patience`.' },
   },
   theory: formulas,

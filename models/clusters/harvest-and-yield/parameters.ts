@@ -4,15 +4,23 @@ import { amount, choice, count, duration, law, rate, type Resolved } from '../..
 export const parameters = {
   nodes: count(4, 'nodes', 'Number of nodes in the cluster, n.', { max: 10_000 }),
   dqPerNode: rate(1, 'Capacity of a node in queries per second over the full data; less data allows more queries.'),
-  layout: choice(['replicated', 'partitioned'], 'Each node holds all data, or one shard that all queries read.'),
+  layout: choice(['replicated', 'partitioned'], 'Whether each node holds all the data or only one shard of it.'),
   load: amount(0.7, '1', 'Offered load as a fraction of the capacity of the whole cluster.', { above: 0 }),
-  cost: law({ default: 'exponential(1)', unit: 'queries', doc: 'Relative cost of a query; dqPerNode assumes 1.' }),
+  cost: law({
+    default: 'exponential(1)',
+    unit: 'queries',
+    doc: 'Work that a query needs, as a multiple of the standard query in which node capacity (`dqPerNode`) is measured.',
+  }),
   admission: choice(
     ['none', 'bound', 'cheap-first', 'less-data'],
     'Admission control under overload: none; reject at queueBound queries in the system; serve cheap queries first and reject expensive ones; or answer from part of the data.',
   ),
-  queueBound: count(10, 'queries', 'Queries in the system at which admission control acts; cheap-first: per class.'),
-  patience: duration('unlimited', 'Deadline of a query; late queries are still served but do not count.', { above: 0 }),
+  queueBound: count(
+    10,
+    'queries',
+    'Number of queries in the system at which admission control starts. If admission = cheap-first, cheap and expensive queries are counted separately.',
+  ),
+  patience: duration('unlimited', 'Deadline of a query; a late one is served but counts as unanswered.', { above: 0 }),
   upgrade: choice(
     ['none', 'rolling', 'big-flip', 'fast-reboot'],
     'Upgrade strategy, starting at time 0: none, one node at a time, half of the nodes at a time, or all at once.',

@@ -10,19 +10,21 @@ export const graham = {
 export const parameters = {
   graph: choice(
     ['independent', 'fork-join', 'reduction-tree', 'file'],
-    'Shape of the task graph: no dependencies, fork-join stages, a binary reduction tree, or the file in `list`.',
+    'Shape of the task graph: independent tasks, fork-join stages, a binary reduction tree, or a graph read from the file given by `list`.',
   ),
-  tasks: count(100, 'tasks', 'Number of tasks, n; per stage for fork-join, leaves for a tree.', { max: 1_000_000 }),
+  tasks: count(100, 'tasks', 'Number of tasks, n (in each fork-join stage, or as leaves of a tree).', {
+    max: 1_000_000,
+  }),
   stages: count(5, 'stages', 'Number of consecutive stages of a fork-join graph.', { max: 10_000 }),
   taskTime: times('exponential(1s)', 'Run time of a task, x, unless the graph is read from a file.', { above: 0 }),
   list: file({ default: graham, doc: 'Task graph file, one task per line: name, seconds, names of its dependencies.' }),
   machines: count(10, 'machines', 'Number of machines that run tasks, m.', { max: 1_000_000 }),
   order: choice(
     ['as-listed', 'longest-first', 'critical-path', 'random'],
-    'Which ready task starts first: first in the list, longest, head of the longest remaining path, or random.',
+    'Which ready task starts first: the first in the list, the longest, the one with the longest chain of work remaining, or a random one.',
   ),
   serialPart: duration(0, 'Time the master needs to prepare each task; it prepares one at a time.'),
-  transfer: bytes(0, 'Bytes that the master sends for each task before it prepares the next.'),
+  transfer: bytes(0, 'Size of the input data that the master sends to a machine for each task.'),
   bandwidth: bandwidth('10Mbps', 'Bandwidth at which the master sends task data.'),
   link: duration(0, 'Run time of a final task that depends on all others, such as the link step of a build.'),
 }

@@ -1,18 +1,23 @@
 import { boolean, choice, count, type Resolved, times } from '../../definition.ts'
 
-const work = (time: string, whose: string) => times(time, `CPU time per call of the ${whose}.`)
+const work = (time: string, whose: string) => times(time, `CPU time that the ${whose} needs to handle one call.`)
 const cores = (where: string) => count(1, 'cores', `Number of cores of the ${where}.`)
 const threads = (where: string) =>
   count('unlimited', 'threads', `Thread pool size of the ${where}; further calls wait for a thread.`)
 const calls = (text: string) => count(1, 'calls', text, { min: 0 })
 
 export const parameters = {
-  tiers: count(3, 'tiers', 'Machines for web, application and database; 2: the first two share one.', { max: 3 }),
+  tiers: count(
+    3,
+    'tiers',
+    'Number of machines for the web, application and database tiers. With 2, the web and application tiers share a machine.',
+    { max: 3 },
+  ),
   clients: count(10, 'clients', 'Number of closed-loop clients, N.'),
   think: times('0s', 'Think time of a client between a response and its next request, Z.'),
   holds: boolean({ default: true, doc: 'Whether a thread blocks while the next tier handles its call.' }),
   discipline: choice(['processor-sharing', 'fifo'], 'Whether concurrent calls share the cores or queue for them.'),
-  'front.work': work('exponential(9.8ms)', 'front-end dispatcher (one core, no thread limit)'),
+  'front.work': work('exponential(9.8ms)', 'front-end dispatcher, which has one core and no thread limit,'),
   'web.work': work('exponential(9.8ms)', 'web tier'),
   'web.cores': cores('web tier'),
   'web.threads': threads('web tier'),
@@ -20,7 +25,7 @@ export const parameters = {
   'application.work': work('exponential(2.5ms)', 'application tier'),
   'application.cores': cores('application tier'),
   'application.threads': threads('application tier'),
-  'database.calls': calls('Number of sequential database calls per call of the application tier.'),
+  'database.calls': calls('Number of sequential database calls that the application tier makes per call.'),
   'database.work': work('exponential(0.72ms)', 'database'),
   'database.cores': cores('database'),
   'database.threads': threads('database'),

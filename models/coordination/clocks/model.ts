@@ -12,9 +12,12 @@ export default defineModel({
   parameters,
   dependsOn,
   metrics: {
-    error: { unit: 's', doc: 'Mean clock error just after synchronisation, against the server or mean clock.' },
+    error: {
+      unit: 's',
+      doc: 'Mean error of a clock just after synchronisation, relative to the time server or, if there is none, to the mean of all clocks.',
+    },
     p95Error: { unit: 's', doc: '95th percentile of the clock error after synchronisation.', quantile: 0.95 },
-    bound: { unit: 's', doc: 'Mean error bound known to a client: half the round-trip time minus minDelay.' },
+    bound: { unit: 's', doc: 'Mean bound on the clock error, computed as half the round trip minus `minDelay`.' },
     worstShare: { unit: '1', doc: "Largest ratio of a clock's actual error to its known error bound." },
     maxSkew: { unit: 's', doc: 'Largest clock skew: difference between any two clocks during the run.' },
     meanSkew: { unit: 's', doc: 'Mean of the largest skew between two clocks just before each synchronisation.' },

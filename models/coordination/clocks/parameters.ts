@@ -10,11 +10,17 @@ export const parameters = {
   offset: duration(0, 'Maximum initial clock offset; offsets are spread evenly from minus to plus this value.'),
   resync: duration('1min', 'Interval between clock synchronisation rounds, R.', { above: 0 }),
   samples: count(1, 'exchanges', 'Number of time queries per round; the one with the shortest round trip is used.'),
-  requestDelay: times('exponential(10ms)', 'Request delay above minDelay, d1; average: to lower-numbered machines.'),
-  answerDelay: times('exponential(10ms)', 'Response delay above minDelay, d2; average: to higher-numbered machines.'),
-  minDelay: duration(0, 'Minimum one-way message delay, known to all machines, min.'),
+  requestDelay: times(
+    'exponential(10ms)',
+    'Network delay of a time request, d1, in addition to `minDelay`. If algorithm = average, it applies to messages sent to a machine with a lower index.',
+  ),
+  answerDelay: times(
+    'exponential(10ms)',
+    'Network delay of a response, d2, in addition to `minDelay`. If algorithm = average, it applies to messages sent to a machine with a higher index.',
+  ),
+  minDelay: duration(0, 'Minimum one-way network delay of a message; all machines know this value.'),
   processing: duration(0, 'Time that a queried machine takes to answer a time request.'),
-  tolerance: duration('unlimited', 'berkeley: only the largest group of clocks within this spread is averaged.'),
+  tolerance: duration('unlimited', 'Maximum spread of the clocks that the Berkeley algorithm includes in its average.'),
   stepEvery: duration('unlimited', 'Mean time between sudden jumps of a clock, exponential.', { above: 0 }),
   step: real({ default: '1s', unit: 's', doc: 'Amount by which a clock jumps ahead when it jumps.' }),
 }

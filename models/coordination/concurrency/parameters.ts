@@ -5,7 +5,7 @@ export const parameters = {
   control: controlKind,
   writeLocks: choice(
     ['at-read', 'at-write'],
-    'locking: when a transaction takes the exclusive lock on an object that it will write: when it reads the object, or only when it writes it.',
+    'Whether a transaction takes the exclusive lock on an object that it will update as soon as it reads the object, or only when it writes it. Used only if control = locking.',
   ),
   restartDelay: duration(0, 'Delay before an aborted transaction restarts.'),
   terminals: count(200, 'terminals', 'Number of terminals: closed-loop clients with one transaction at a time.'),
@@ -13,11 +13,11 @@ export const parameters = {
   multiprogramming: count('unlimited', 'transactions', 'Maximum number of concurrent transactions; the others wait.'),
   objects: count(1000, 'objects', 'Number of objects in the database.', { max: 1_000_000 }),
   reads: count(8, 'objects', 'Mean number of objects that a transaction reads.'),
-  spread: count(4, 'objects', "Maximum deviation of a transaction's size from `reads`, uniform.", { min: 0 }),
+  spread: count(4, 'objects', 'Half-width of the uniform distribution of objects read per transaction.', { min: 0 }),
   writes: share(0.25, 'Fraction of the objects read that a transaction also writes.'),
   cpu: times('15ms', 'CPU time per object read, and per object written.'),
   disk: times('35ms', 'Disk time per object read, and per object written.'),
-  units: count(1, 'units', 'Resource units (one CPU, two disks each); unlimited: no queueing.', { unlimited: true }),
+  units: count(1, 'units', 'Number of hardware units, each with one CPU and two disks.', { unlimited: true }),
 }
 
 export type Settings = Resolved<typeof parameters>

@@ -16,7 +16,7 @@ export default defineModel({
     quickest: { unit: 's', doc: 'Shortest time from a crash until the node is suspected.' },
     slowest: { unit: 's', doc: 'Longest time from a crash until the node is suspected.' },
     unnoticed: { unit: '1', doc: 'Fraction of crashes from which the node recovers before they are detected.' },
-    patience: { unit: 's', doc: 'Mean time-out: silence after a heartbeat that makes the node suspected.' },
+    patience: { unit: 's', doc: 'Mean time that the detector waits after a heartbeat before suspecting a crash.' },
     alarms: { unit: '1', doc: 'Number of false alarms per heartbeat received.' },
     falseAlarms: { unit: 'alarms', doc: 'Number of times the node is suspected although it is up.' },
     trusted: { unit: 'heartbeats', doc: 'Number of heartbeats that the node sends while it is not suspected.' },

@@ -3,16 +3,19 @@ import { amount, choice, count, duration, durations, type Resolved, share } from
 
 export const parameters = {
   detector: choice(['misses', 'phi'], 'Failure detector: a count of missed heartbeats, or phi accrual.'),
-  misses: count(3, 'heartbeats', 'misses: consecutive missed heartbeats until the node is suspected, k.'),
+  misses: count(3, 'heartbeats', 'If detector = misses, a crash is suspected after this many misses in a row, k.'),
   threshold: amount(
     10,
     '1',
-    'phi: suspicion level at which the node is suspected; phi is -log10 of the probability that the next heartbeat is still to arrive.',
+    'If detector = phi, the value of phi at which the node is suspected of having crashed. Phi is -log10 of the probability that a heartbeat arrives this late or later.',
     { above: 0, max: 300 },
   ),
-  samples: count(200, 'gaps', 'phi: window of heartbeat inter-arrival times.', { min: 2, max: 1_000_000 }),
-  minDeviation: duration('100ms', 'phi: lower bound on the standard deviation of heartbeat inter-arrival times.'),
-  interval: durations('1s', 'Interval between heartbeats, eta; a normal distribution is truncated at 0.'),
+  samples: count(200, 'gaps', 'Number of recent heartbeat gaps that the phi detector uses.', {
+    min: 2,
+    max: 1_000_000,
+  }),
+  minDeviation: duration('100ms', 'Minimum standard deviation that the phi detector assumes for heartbeat gaps.'),
+  interval: durations('1s', 'Interval between heartbeats, eta. A negative random value counts as 0.'),
   delay: durations('10ms', 'Network delay of a heartbeat to the detector, delta.'),
   loss: share(0.01, 'Probability that a heartbeat is lost, p.', { below: 1 }),
   meanUp: duration('1h', 'Mean time until a node crashes, exponential.', { above: 0, unlimited: true }),

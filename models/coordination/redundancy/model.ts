@@ -8,14 +8,20 @@ export default defineModel({
   source: 'Gray, Why do computers stop and what can be done about it?, Tandem Technical Report 85.7, 1985',
   parameters: {
     machines: count(3, 'machines', 'Number of redundant machines, such as replicas, n.', { max: 1000 }),
-    needed: count(2, 'machines', 'Machines that must be up, k: 1 to read any replica, a majority, or all to write.'),
+    needed: count(2, 'machines', 'Number of machines that must be up for the system to be available, k.'),
     meanUp: duration('10min', 'Mean time that a machine runs until it fails (MTBF), exponential.', { above: 0 }),
     meanDown: duration('30s', 'Mean time to repair a machine (MTTR), exponential.', { above: 0 }),
   },
   metrics: {
     unavailable: { unit: '1', doc: 'Unavailability: fraction of time with fewer than `needed` machines up.' },
-    survived: { unit: 's', doc: 'Sum of all times to system failure, each measured from when all machines are up.' },
-    losses: { unit: 'losses', doc: 'Number of system failures; one counts only after a full repair.' },
+    survived: {
+      unit: 's',
+      doc: 'Total time at risk, used to estimate the MTTF: the sum of the periods that start with all machines up and end with a system failure.',
+    },
+    losses: {
+      unit: 'losses',
+      doc: 'Number of times the system fails (fewer than `needed` machines are up). After a failure, no other is counted until all machines are up again.',
+    },
     mttf: {
       unit: 's',
       doc: 'Mean time to failure (MTTF) of the system: from all machines up until fewer than `needed` are.',

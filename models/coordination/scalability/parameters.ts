@@ -21,13 +21,16 @@ export const parameters = {
     doc: 'Table of measured throughput by number of processors.',
     columns: ['processors', 'throughput'],
   }),
-  rate: amount(1, 'jobs', 'law = given: jobs per unit of time on a single processor, gamma.', { above: 0 }),
-  contention: share(0.02, 'law = given: serial fraction of a job, spent on the shared resource, sigma (or alpha).'),
-  coherency: share(0.0001, 'law = given: time to update each other processor as a fraction of a job, kappa (or beta).'),
+  rate: amount(1, 'jobs', 'Throughput of a single processor, gamma; used only if law = given.', { above: 0 }),
+  contention: share(0.02, 'Serial fraction of a job (contention), sigma or alpha; used only if law = given.'),
+  coherency: share(
+    0.0001,
+    'Coherency coefficient of the Universal Scalability Law, kappa (or beta): the time that a job spends updating one other processor, divided by its time on a single processor. Used only if law = given.',
+  ),
   medium: choice(['bus', 'switched'], 'Shared interconnect: a single bus, or a switch with parallel `paths`.'),
-  paths: count(16, 'paths', 'switched: number of processors that can use the switch at once (its bisection).'),
+  paths: count(16, 'paths', 'If medium = switched, the number of processors that can use the switch at once.'),
   pace: choice(['together', 'apart'], 'Whether processors wait at a barrier after each job or run independently.'),
-  times: choice(['exponential', 'constant'], 'Distribution of the private and shared times of a job.'),
+  times: choice(['exponential', 'constant'], 'Distribution of the times for computing and for using the interconnect.'),
 }
 
 export type Settings = Resolved<typeof parameters>

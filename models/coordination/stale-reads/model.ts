@@ -13,7 +13,7 @@ export default defineModel({
   parameters: {
     delays: choice(
       ['lnkd-disk', 'lnkd-ssd', 'ymmr', 'wan'],
-      'Measured message delays to use: LinkedIn with hard disks or with SSDs, Yammer, or LinkedIn with one data centre per replica.',
+      'Production system whose measured message delays are used: LinkedIn with hard disks, LinkedIn with SSDs, Yammer, or LinkedIn with each replica in a different data centre.',
     ),
     replicas: count(3, 'replicas', 'Number of replicas of each key, N.', { max: 100 }),
     reads: count(1, 'answers', 'Read quorum: number of replica responses that a read waits for, R.'),

@@ -8,7 +8,7 @@ export const parameters = {
   }),
   binding: choice(
     bindings,
-    'How the program is bound to its resource: to that very one, to one with the same content, or to any of its type.',
+    'What the program requires of a resource that it uses, such as a file: the same instance ("identifier"), the same content ("value"), or only the same kind of resource ("type").',
   ),
   attachment: choice(
     attachments,

@@ -18,8 +18,11 @@ export default defineModel({
     sent: { unit: 'B', doc: 'Total memory transferred, in all pre-copy rounds and the final copy.' },
     firstRound: { unit: 's', doc: 'Duration of the first pre-copy round.' },
     lastRate: { unit: 'bit/s', doc: 'Transfer rate of the last pre-copy round.' },
-    firstServed: { unit: 'bit/s', doc: 'Throughput that the VM serves to its clients in the first pre-copy round.' },
-    laterServed: { unit: 'bit/s', doc: 'Mean throughput that the VM serves to clients in later pre-copy rounds.' },
+    firstServed: { unit: 'bit/s', doc: 'Throughput from the VM to its clients during the first pre-copy round.' },
+    laterServed: {
+      unit: 'bit/s',
+      doc: 'Mean throughput from the VM to its clients during all pre-copy rounds after the first, while the migration shares its network link.',
+    },
   },
   theory: formulas,
   run: { horizon: Infinity, replications: 3 },

@@ -3,22 +3,22 @@ import { amount, bandwidth, boolean, choice, count, duration, law, type Resolved
 export const parameters = {
   approach: choice(
     ['pre-copy', 'stop-and-copy'],
-    'pre-copy: memory is sent in rounds while the VM runs, and it stops only for the final copy; stop-and-copy: it stops for the whole transfer.',
+    'Migration method. With "pre-copy", memory is sent in rounds while the VM runs, and the VM stops only for the final copy. With "stop-and-copy", it stops for the whole transfer.',
   ),
-  memory: amount('800MB', 'B', 'Memory of the VM, all sent in the first round, M.', { above: 0 }),
+  memory: amount('800MB', 'B', 'Size of the memory of the VM, M.', { above: 0 }),
   writes: choice(
     ['steady', 'recorded'],
     'How the VM dirties memory: cyclically through its hot set at a steady rate, or by the amounts in `recorded`.',
   ),
   dirtyRate: bandwidth('40Mbps', "Rate at which steady writes dirty the VM's hot memory, D.", { min: 0 }),
-  hot: amount('unlimited', 'B', 'Writable working set that steady writes cycle through, H; unlimited: all memory.', {
+  hot: amount('unlimited', 'B', 'Size of the memory that the VM keeps rewriting, H; unlimited: all of it.', {
     above: 0,
   }),
   elsewhere: bandwidth(0, 'Rate at which steady writes dirty VM memory outside the hot set.', { min: 0 }),
   recorded: law({
     default: 'exponential(20MB)',
     unit: 'B',
-    doc: 'Memory dirtied during each pre-copy round, if writes is recorded.',
+    doc: 'Amount of memory dirtied during each pre-copy round; used only if writes = recorded.',
   }),
   minRate: bandwidth('100Mbps', 'Transfer rate of the first pre-copy round, and the minimum for later ones.'),
   maxRate: bandwidth('500Mbps', 'Maximum transfer rate of a pre-copy round, and the rate of the final copy.'),

@@ -8,20 +8,20 @@ export const parameters = {
   length: count(10_000_000, 'instructions', 'Total number of instructions that the program executes.'),
   instruction: duration('1ns', 'Native execution time of an instruction, c.', { above: 0 }),
   sensitive: share(0.001, 'Fraction of instructions that are sensitive (privileged), f; they are evenly spaced.'),
-  trap: duration('1us', 'traps: time to trap and emulate a sensitive instruction.'),
-  inlined: duration('50ns', 'translation: time of the code that replaces a sensitive instruction.'),
+  trap: duration('1us', 'Time to trap and emulate a privileged instruction; used only if monitor = traps.'),
+  inlined: duration('50ns', 'Time to run the code that binary translation substitutes for a privileged instruction.'),
   blocks: count(100, 'blocks', 'Number of code blocks in the program.'),
   blockLength: count(1000, 'instructions', 'Number of instructions per code block.'),
   popularity: amount(1, '1', 'Zipf exponent of how often each code block runs; 0: all equally often.'),
   translate: duration('50ns', 'One-off time per instruction to translate or compile code.'),
-  interpreted: amount(20, '1', 'process: factor by which interpreted code is slower than native code.', {
+  interpreted: amount(20, '1', 'Slowdown of interpreted code relative to native code, in a process VM.', {
     above: 0,
   }),
-  compiled: amount(1.2, '1', 'process: factor by which compiled code is slower than native code.', { above: 0 }),
+  compiled: amount(1.2, '1', 'Slowdown of JIT-compiled code relative to native code, in a process VM.', { above: 0 }),
   threshold: count(
     10,
     'executions',
-    'process: number of executions after which a code block is compiled; unlimited: never.',
+    'Number of executions after which a code block is JIT-compiled (unlimited: never); used only if monitor = process.',
     { min: 0, unlimited: true },
   ),
 }

@@ -18,8 +18,14 @@ export default defineModel({
     }),
   },
   metrics: {
-    received: { unit: 'quanta', doc: 'Mean number of time slices that the observed process gets per window.' },
-    deviation: { unit: 'quanta', doc: 'Standard deviation of the time slices received per window.' },
+    received: {
+      unit: 'quanta',
+      doc: 'Mean number of CPU time slices that the observed process gets out of every `window` consecutive slices.',
+    },
+    deviation: {
+      unit: 'quanta',
+      doc: 'Standard deviation of the number of CPU time slices that the observed process gets out of every `window` consecutive slices.',
+    },
   },
   theory: {
     received: ({ window, weight, others }) => (window * weight) / (weight + others),

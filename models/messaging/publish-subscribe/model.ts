@@ -16,7 +16,10 @@ export default defineModel({
     untilAll: { unit: 's', doc: 'Mean time from an event until the last of its recipients has received it.' },
     messageRate: { unit: '1/s', doc: 'Number of messages per second, polls included.' },
     messagesPerEvent: { unit: 'messages', doc: 'Number of messages per event, polls included.' },
-    useless: { unit: '1', doc: 'Fraction of messages to nodes that carry no event the node subscribes to.' },
+    useless: {
+      unit: '1',
+      doc: 'Fraction of the messages sent to nodes that are wasted: broadcasts to non-subscribers and empty replies to polls.',
+    },
   },
   theory: formulas,
   laws: { load, queues },

@@ -16,7 +16,10 @@ export default defineModel({
     sent: { unit: 'deliveries', doc: 'Mean number of deliveries per message.' },
     executed: { unit: 'executions', doc: 'Mean number of times a message is processed, crashes included.' },
     effects: { unit: 'effects', doc: 'Mean number of times a message takes effect; 1 is exactly once.' },
-    processed: { unit: '1', doc: 'Fraction of the finished messages that took effect at least once.' },
+    processed: {
+      unit: '1',
+      doc: 'Fraction of the messages leaving the queue (deleted, dropped or dead-lettered) that a consumer processed successfully at least once.',
+    },
     deadLetters: { unit: '1', doc: 'Fraction of messages that end in the dead-letter queue.' },
     goodDead: { unit: '1', doc: 'Fraction of non-poison messages that end in the dead-letter queue.' },
     refused: { unit: '1', doc: 'Fraction of messages rejected because the queue is full.' },
@@ -25,7 +28,10 @@ export default defineModel({
     oldest: { unit: 's', doc: 'Longest waiting time of a message until its first delivery.' },
     backlog: { unit: 'messages', doc: 'Largest number of messages waiting for a consumer.' },
     catchUp: { unit: 's', doc: 'Time to drain the backlog after an outage: until a message finds an idle consumer.' },
-    lastFree: { unit: 's', doc: 'Last time a message found an idle consumer; an early one means overload.' },
+    lastFree: {
+      unit: 's',
+      doc: 'Time in the run at which a message last found an idle consumer. A value long before the end of the run indicates overload.',
+    },
   },
   theory: formulas,
   laws: { slow: (p) => [fading('redelivered messages', p.visibility, 0)], load, queues },

@@ -13,11 +13,14 @@ export const parameters = {
   crash: share(0, 'Fraction of processing attempts that crash without taking effect, c.', { below: 1 }),
   poison: share(0, 'Fraction of poison messages, which crash every consumer, f.'),
   visibility: duration('30s', 'Visibility time-out: how long a delivered message stays hidden, V.', { above: 0 }),
-  lateDelete: choice(['counts', 'ignored'], 'Whether a delete arriving after the visibility time-out counts.'),
-  maxReceives: count(5, 'deliveries', 'Maximum deliveries before a message is dead-lettered, R.', { unlimited: true }),
-  retention: duration('5min', 'exactly-once: how long consumers remember a processed message.', { unlimited: true }),
-  order: choice(['any', 'fifo'], 'Delivery order; fifo: a message waits until the previous one is processed or dead.'),
-  capacity: count('unlimited', 'messages', 'Maximum messages in the queue, in flight included; more are rejected.'),
+  lateDelete: choice(['counts', 'ignored'], 'Whether a message can still be deleted after its visibility time-out.'),
+  maxReceives: count(5, 'deliveries', 'Number of deliveries before dead-lettering, R.', { unlimited: true }),
+  retention: duration('5min', 'Time for which consumers remember a message to detect duplicates.', { unlimited: true }),
+  order: choice(
+    ['any', 'fifo'],
+    'Order of delivery. With "fifo", a message is delivered only after the previous one has been processed or moved to the dead-letter queue.',
+  ),
+  capacity: count('unlimited', 'messages', 'Maximum number of queued and in-flight messages; more are rejected.'),
   outage: duration(0, 'Duration of an outage of all consumers at the start of the run, D.'),
 }
 

@@ -9,15 +9,15 @@ export const parameters = {
   loss: share(0.01, 'Fraction of packets that the network loses.', { below: 1 }),
   playout: choice(['fixed', 'adaptive'], 'Whether the play-out delay is fixed or adapts to the measured delays.'),
   playoutDelay: duration('40ms', 'Fixed play-out delay (jitter buffer) on top of the minimum network delay, d.'),
-  deviations: amount(4, '1', 'Adaptive play-out: number of mean deviations added to the mean delay.'),
-  weight: share(0.002, 'Adaptive play-out: weight of the latest packet in the moving averages of delay.', { above: 0 }),
+  deviations: amount(4, '1', 'Safety margin of adaptive play-out, in mean deviations of the packet delay.'),
+  weight: share(0.002, 'Weight of the latest packet in the delay estimates of adaptive play-out.', { above: 0 }),
   clockDrift: amount(
     0,
     '1',
     "Fraction by which the receiver's clock runs faster than the sender's; 0.0001 is 100 ppm.",
     { above: -1 },
   ),
-  bucket: choice(['none', 'policing', 'shaping'], 'Token bucket: policing drops excess packets, shaping delays them.'),
+  bucket: choice(['none', 'policing', 'shaping'], 'Whether a token bucket drops excess packets or delays them.'),
   tokenRate: rate(50, 'Refill rate of the token bucket, r; tokens are evenly spaced.'),
   tokenDepth: count(5, 'tokens', 'Capacity of the token bucket, which starts full.'),
 }
