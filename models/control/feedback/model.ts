@@ -15,10 +15,13 @@ export default defineModel({
   dependsOn,
   metrics: {
     servers: { unit: 'servers', doc: 'Number of servers running at the end of the run.' },
-    error: { unit: '1', doc: 'Fraction of the required servers missing at the end; negative if there are too many.' },
-    settling: { unit: 'samples', doc: 'Settling time: samples until the server count stays in a 2 % band.' },
-    overshoot: { unit: '1', doc: 'Peak excess over the required number of servers, as a fraction of the step.' },
-    growth: { unit: '1', doc: 'Growth factor of server-count changes per sample; below 1 the loop settles.' },
+    error: { unit: '1', doc: 'Final shortfall of servers, as a fraction of those required; negative for a surplus.' },
+    settling: { unit: 'samples', doc: 'Settling time: number of samples until the server count stays in a 2 % band.' },
+    overshoot: {
+      unit: '1',
+      doc: 'Peak overshoot of the server count, as a fraction of the step from the initial to the required count.',
+    },
+    growth: { unit: '1', doc: 'Ratio of each change in server count to the one before; below 1 the loop settles.' },
     changes: { unit: 'orders', doc: 'Number of times that the controller changes the requested server count.' },
   },
   theory: formulas,

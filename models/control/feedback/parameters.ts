@@ -3,10 +3,14 @@ import { amount, choice, duration, type Resolved, share } from '../../definition
 export const parameters = {
   controller: choice(
     ['integral', 'proportional', 'pi', 'hpa', 'threshold'],
-    'Scaling controller: integral, proportional or pi (both) control of the number of missing servers; hpa: the Kubernetes autoscaler rule; threshold: one server more or fewer per sample.',
+    'Scaling controller. "integral", "proportional" and "pi" (proportional-integral) act on the control error, which is the required minus the running servers; "hpa" follows the rule of the Kubernetes autoscaler; "threshold" adds or removes one server per sample.',
   ),
-  integralGain: amount(0.5, '1', 'Integral gain K_I: fraction of the missing servers added at each sample.'),
-  gain: amount(0.5, '1', 'Proportional gain K_P: servers requested per missing server.'),
+  integralGain: amount(
+    0.5,
+    '1',
+    'Integral gain K_I. At each sample, the requested server count changes by K_I x (required - running servers).',
+  ),
+  gain: amount(0.5, '1', 'Proportional gain K_P. The controller requests K_P x (required - running) servers.'),
   plantGain: amount(1, '1', 'Plant gain b: servers obtained for each server requested.', { above: 0 }),
   goal: choice(['utilisation', 'waiting'], 'Metric to control: utilisation, or the probability of waiting (M/M/c).'),
   target: amount(0.75, '1', 'Target value (set point) of the controlled metric.', { above: 0 }),
@@ -19,7 +23,7 @@ export const parameters = {
   lag: duration(0, 'Time constant with which capacity follows a scaling decision; 0: instantly.'),
   tolerance: share(
     0.1,
-    'Dead band as a fraction of the target. hpa: no scaling while the metric is within it; threshold: a server is removed only if the metric is further below the target (1: never).',
+    'Dead band, as a fraction of the target. If controller = hpa, nothing is scaled while the metric is within the band. If controller = threshold, a server is removed only when the metric is below the band, so with 1 none is ever removed.',
   ),
 }
 

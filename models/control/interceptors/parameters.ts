@@ -8,8 +8,10 @@ export const parameters = {
   cost: duration('50us', 'Time that each request-level interceptor takes per call, c.'),
   messageInterceptors: count(0, 'interceptors', 'Number of interceptors that process each message of a call.'),
   messageCost: duration('50us', 'Time that each message-level interceptor takes per message.'),
-  size: amount('15kB', 'B', 'Size of the request of a call.'),
-  compression: share(1, 'Fraction of the request size left by message-level interceptors; 1: all.', { above: 0 }),
+  size: amount('15kB', 'B', 'Size of a request message.'),
+  compression: share(1, 'Compressed size of a request as a fraction of its original size; 1: no compression.', {
+    above: 0,
+  }),
   messages: count(10, 'messages', 'Number of messages that a call is split into, m.'),
   bandwidth: bandwidth('unlimited', 'Bandwidth between callers and server, shared by all calls.'),
   latency: duration(0, 'One-way network delay.'),

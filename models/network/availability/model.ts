@@ -11,7 +11,7 @@ export default defineModel({
     hosts: count(10, 'hosts', 'Number of hosts, connected in a full mesh, n.', { min: 2, max: 200 }),
     faults: faults({
       default: '[{kind: churn, hosts: all, up: exponential(55min), down: exponential(5min)}]',
-      doc: 'List of faults to inject. The links of the full mesh are numbered 0 to n (n - 1) - 1.',
+      doc: 'List of faults to inject. A link fault names links by index; n hosts have n x (n - 1) links, numbered from 0.',
     }),
     intensity: amount(1, '1', 'Multiplier of the rate of random faults, and of the duration of scheduled ones.'),
     quorum: count(6, 'hosts', 'Number of hosts that must be up for the service to be available, k.'),

@@ -7,7 +7,7 @@ import { formulas } from './theory.ts'
 
 export default defineModel({
   name: 'network/communication-time',
-  title: 'Communication time against service time',
+  title: 'Network time compared with service time',
   source: 'Kermani and Kleinrock, Computer Networks 3 (1979); Culler et al., LogP, PPoPP 1993',
   parameters,
   dependsOn,

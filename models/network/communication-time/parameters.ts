@@ -5,7 +5,7 @@ import { networkNames } from './networks.ts'
 export const parameters = {
   operation: choice(
     ['call', 'broadcast'],
-    'What is simulated. call: clients send requests to a server and wait for the replies; broadcast: one processor sends a value to all others (LogP model).',
+    'What is simulated. "call": clients send requests to a server and wait for the replies; "broadcast": one processor sends a value to all others (LogP model).',
   ),
   network: choice(networkNames, 'A predefined network, or custom to set bandwidth, latency, hops and mtu.'),
   bandwidth: bandwidth('10Mbps', 'Bandwidth of each link of a custom network, B.'),
@@ -15,9 +15,9 @@ export const parameters = {
   headerBytes: bytes(0, 'Size of the header of each packet; must be less than the MTU.'),
   switching: choice(
     ['packets', 'message', 'cut-through'],
-    'How relays forward a message. packets: store-and-forward, packet by packet; message: store-and-forward of the whole message; cut-through: as soon as its first bytes have arrived.',
+    'How relays forward a message. "packets": store-and-forward, packet by packet; "message": store-and-forward of the whole message; "cut-through": as soon as its first bytes have arrived.',
   ),
-  head: bytes(40, 'Bytes that a cut-through relay must receive before it starts forwarding.'),
+  head: bytes(40, 'Number of bytes that a cut-through relay must receive before it forwards.'),
   medium: choice(['switched', 'bus'], 'Whether each client has its own links (switched) or all share one bus.'),
   request: bytes('1kB', 'Mean size of a request.'),
   reply: bytes('8kB', 'Mean size of a reply.'),
@@ -32,7 +32,7 @@ export const parameters = {
   gap: duration('4us', 'LogP gap g: minimum time between two messages sent by one processor.'),
   tree: choice(
     ['optimal', 'binomial', 'flat', 'chain'],
-    'Broadcast tree. optimal: every informed processor sends as fast as it can; binomial: the informed set doubles each round; flat: the root sends to all; chain: each sends to the next.',
+    'Broadcast tree. "optimal": every informed processor sends as fast as it can; "binomial": the informed set doubles each round; "flat": the root sends to all; "chain": each sends to the next.',
   ),
 }
 

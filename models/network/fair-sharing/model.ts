@@ -15,7 +15,10 @@ export default defineModel({
     meanFlows: { unit: 'flows', doc: 'Time-average number of flows in progress.' },
     utilisation: { unit: '1', doc: 'Fraction of the bandwidth in use on the link shared by the most flows.' },
     shortRate: { unit: 'bit/s', doc: 'Mean rate of the short-route flows while all flows of a batch are active.' },
-    longRate: { unit: 'bit/s', doc: "Mean rate of a batch's flows on the long route of the parking-lot topology." },
+    longRate: {
+      unit: 'bit/s',
+      doc: 'Mean rate of the flows that cross all links of the parking lot, if load = batch.',
+    },
     fairness: { unit: '1', doc: "Jain's fairness index of the rates x of a batch, (sum x)^2 / (n sum x^2)." },
     makespan: { unit: 's', doc: 'Time until the last flow of a batch ends.' },
   },

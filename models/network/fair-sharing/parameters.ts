@@ -7,11 +7,11 @@ const presets = Object.keys(fluidPresets) as [FluidPresetName, ...FluidPresetNam
 export const parameters = {
   pattern: choice(
     ['single', 'parking-lot', 'incast', 'all-to-all', 'dumbbell'],
-    'Topology and traffic pattern. single: one link; parking-lot: a chain of links with one long route and a short route per link; incast: all hosts send to one; all-to-all: every host sends to every other; dumbbell: pairs of hosts across one bottleneck.',
+    'Topology and traffic pattern. "single": one link; "parking-lot": a chain of links with one long route and a short route per link; "incast": all hosts send to one; "all-to-all": every host sends to every other; "dumbbell": pairs of hosts across one bottleneck.',
   ),
   load: choice(
     ['arrivals', 'batch'],
-    'How flows start. arrivals: as a Poisson process, each on a random route; batch: all at time 0.',
+    'How flows start. "arrivals": as a Poisson process, each on a random route; "batch": all at time 0.',
   ),
   width: count(
     4,
@@ -21,14 +21,20 @@ export const parameters = {
   ),
   flowRate: rate(70, 'Arrival rate of flows when load = arrivals, lambda.'),
   flows: count(1, 'flows', 'Number of flows per route in a batch (per short route, in the parking-lot topology).'),
-  longFlows: count(1, 'flows', 'Number of flows in a batch on the long route of the parking-lot topology.'),
+  longFlows: count(1, 'flows', 'Number of flows that cross all links of the parking-lot topology, if load = batch.'),
   size: law({ default: 'exponential(125kB)', unit: 'B', doc: 'Size of a flow.' }),
   rateLimit: bandwidth(0, 'Maximum rate of each flow, r; 0 or unlimited: no limit.', { min: 0, unlimited: 0 }),
   bandwidth: bandwidth('100Mbps', 'Bandwidth of the links, C.'),
   otherBandwidth: bandwidth('100Mbps', 'Bandwidth of parking-lot links after the first, or of dumbbell access links.'),
   latency: duration(0, 'Delay of each link; a flow starts using bandwidth after the total delay of its route.'),
-  duplex: choice(['full', 'half'], 'Full- or half-duplex links; half matters for TCP presets that model ACK traffic.'),
-  preset: choice(presets, { default: 'max-min', doc: 'Sharing model: max-min, weighted by round-trip time, or TCP.' }),
+  duplex: choice(
+    ['full', 'half'],
+    'Whether each direction of a link has its own bandwidth ("full") or both share it ("half").',
+  ),
+  preset: choice(presets, {
+    default: 'max-min',
+    doc: 'How flows share bandwidth. "max-min" is max-min fairness; "round-trip" weights it by round-trip time; "tcp-cm02" and "tcp-lv08" are the TCP models of SimGrid.',
+  }),
 }
 
 /** The parameters as the model receives them. */

@@ -5,14 +5,14 @@ import { formulas } from './theory.ts'
 
 export default defineModel({
   name: 'network/firewall',
-  title: 'A firewall: the cost of its rules, and drop against reject',
+  title: 'A firewall: the cost of its rules, and dropping versus rejecting',
   source: 'RFC 2979 (2000), Behavior of and requirements for Internet firewalls',
   parameters,
   dependsOn: { repeats: { action: 'drop' } },
   metrics: {
     addedDelay: { unit: 's', doc: 'Mean time that a packet spends in the firewall; no value if it is overloaded.' },
     largestRate: { unit: '1/s', doc: 'Capacity of the firewall in packets per second.' },
-    refusedKnows: { unit: 's', doc: 'Mean time until a connection attempt that the firewall blocks fails.' },
+    refusedKnows: { unit: 's', doc: 'Mean time until a client learns that its blocked connection attempt has failed.' },
     requests: { unit: 'requests', doc: 'Mean number of connection requests that a blocked client sends.' },
   },
   theory: formulas,

@@ -4,7 +4,7 @@ export const parameters = {
   rules: count(300, 'rules', 'Number of firewall rules, evaluated in order.', { min: 0 }),
   decides: choice(
     ['last', 'any'],
-    'Which rule matches a packet: the last, so that all are evaluated, or a random one.',
+    'Position of the rule that matches a packet. With "last", all rules are evaluated; with "any", evaluation stops at a random rule.',
   ),
   ruleTime: duration('10ns', 'Time to evaluate one rule.'),
   baseTime: duration('2us', 'Fixed processing time per packet, in addition to the rules.', { above: 0 }),
@@ -12,7 +12,7 @@ export const parameters = {
   watched: count(
     10_000,
     'packets',
-    'Number of packets simulated after the warm-up. The packet queue settles in milliseconds, whereas the run lasts minutes so that blocked clients can time out.',
+    'Number of packets to simulate after the warm-up. A short sample is enough, because the packet queue settles in milliseconds. The run continues for minutes so that blocked clients can time out.',
   ),
   action: choice(['drop', 'reject'], 'How the firewall blocks a connection: drop it silently, or reject it.'),
   refusals: rate('1/s', 'Arrival rate of connections that the firewall blocks (Poisson).', { min: 0 }),

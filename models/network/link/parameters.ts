@@ -28,7 +28,9 @@ export const parameters = {
   roomBytes: bytes(0, 'Link buffer in bytes, excluding the packet being sent; 0 or unlimited: no limit.', noLimit),
   queue: choice(['drop-tail', 'red', 'codel'], 'Queue management: drop when full, or drop early with RED or CoDel.'),
   redMin: amount(5, 'packets', 'RED minimum threshold: average queue length at which drops start.'),
-  redMax: amount(15, 'packets', 'RED maximum threshold: average queue at which all packets drop.', { above: 0 }),
+  redMax: amount(15, 'packets', 'RED maximum threshold: mean queue length at which all arrivals are dropped.', {
+    above: 0,
+  }),
   redProbability: share(0.1, 'RED drop probability just below the maximum threshold, redMax.'),
   redWeight: share(0.002, "Weight of the newest sample in RED's moving average of the queue length.", { above: 0 }),
   codelTarget: duration('5ms', 'CoDel target: the acceptable standing queueing delay.', { above: 0 }),

@@ -9,7 +9,7 @@ export default defineModel({
   parameters: {
     access: choice(
       ['slotted-aloha', 'aloha', 'csma'],
-      'Access protocol. slotted-aloha: send at the start of the next slot; aloha: send immediately; csma: send immediately if the medium is sensed idle.',
+      'Access protocol. "slotted-aloha": send at the start of the next slot; "aloha": send immediately; "csma": send immediately if the medium is sensed idle.',
     ),
     propagation: share(0.01, 'Propagation delay between stations under CSMA, in frame times, a.'),
     stations: count(20, 'stations', 'Number of stations; each buffers one frame.', { max: 100_000 }),

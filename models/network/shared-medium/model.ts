@@ -26,8 +26,11 @@ export default defineModel({
     },
     meanDelay: { unit: 's', doc: 'Mean time from the arrival of a frame to the end of its successful transmission.' },
     collisions: { unit: 'collisions', doc: 'Mean number of collisions per frame, delivered or discarded.' },
-    untilResolved: { unit: 'collisions', doc: 'Mean collisions to resolve a contention among new frames (csma-cd).' },
-    givenUp: { unit: '1', doc: 'Fraction of frames discarded after too many collisions (csma-cd).' },
+    untilResolved: {
+      unit: 'collisions',
+      doc: 'Mean number of collisions until one of several stations with new frames gets through, if access = csma-cd.',
+    },
+    givenUp: { unit: '1', doc: 'Fraction of frames that CSMA/CD discards after too many collisions.' },
     busiestShare: { unit: '1', doc: 'Fraction of delivered frames sent by the station that sends the most.' },
   },
   theory: formulas,

@@ -3,7 +3,7 @@ import { amount, bandwidth, bytes, choice, count, duration, type Resolved } from
 export const parameters = {
   access: choice(['aloha', 'slotted-aloha', 'csma', 'csma-cd', 'token-ring'], {
     default: 'csma-cd',
-    doc: 'Access protocol. aloha: send immediately; slotted-aloha: at the start of the next slot; csma: when the medium is sensed idle; csma-cd: also abort on a collision (Ethernet); token-ring: when holding the token.',
+    doc: 'Access protocol. "aloha": send immediately; "slotted-aloha": at the start of the next slot; "csma": when the medium is sensed idle; "csma-cd": also abort on a collision (Ethernet); "token-ring": when holding the token.',
   }),
   attempts: amount(
     0.5,
@@ -14,11 +14,11 @@ export const parameters = {
   stations: count(16, 'stations', 'Number of stations under csma-cd or token-ring, N.', { max: 100_000 }),
   persistence: choice(
     ['non-persistent', '1-persistent'],
-    'What a CSMA station does when the medium is busy. non-persistent: retry after a random time; 1-persistent: send as soon as it is idle.',
+    'What a CSMA station does when the medium is busy. "non-persistent": retry after a random time; "1-persistent": send as soon as it is idle.',
   ),
   sensing: choice(
     ['unslotted', 'at-slot-end', 'when-ready'],
-    'When a CSMA station senses the medium. unslotted: at any time; at-slot-end: at the end of each slot of one propagation delay; when-ready: slotted, and the medium must already be idle when the frame is ready.',
+    'When a CSMA station senses the medium. With "unslotted", it senses at any time. With "at-slot-end", time is divided into slots of one propagation delay, and it senses at the end of a slot. "when-ready" also uses slots, but the station sends only if the medium was already idle when its frame became ready.',
   ),
   propagation: amount(0.01, 'frame times', 'Propagation delay between stations under CSMA, a.', { max: 1 }),
   frame: bytes(1250, 'Size of a frame.', { min: 1 }),
@@ -26,10 +26,12 @@ export const parameters = {
   slotTime: duration('51.2us', 'CSMA/CD slot time: the round-trip time of the longest cable, T.', { above: 0 }),
   backoff: choice(
     ['binary', 'known'],
-    'CSMA/CD back-off. binary: binary exponential back-off; known: the model of Metcalfe and Boggs, in which each of the Q ready stations knows Q and sends with probability 1/Q per idle slot.',
+    'CSMA/CD back-off. "binary": binary exponential back-off; "known": the model of Metcalfe and Boggs, in which each of the Q ready stations knows Q and sends with probability 1/Q per idle slot.',
   ),
-  attemptLimit: count(16, 'collisions', 'Collisions after which CSMA/CD discards a frame.', { unlimited: true }),
-  framesPerToken: count(1, 'frames', 'Maximum frames sent per visit of the token, k.', { unlimited: true }),
+  attemptLimit: count(16, 'collisions', 'Number of collisions after which CSMA/CD discards a frame.', {
+    unlimited: true,
+  }),
+  framesPerToken: count(1, 'frames', 'Maximum number of frames sent per visit of the token, k.', { unlimited: true }),
   walk: duration('0.05ms', 'Time to pass the token to the next station of the ring, r.', { above: 0 }),
 }
 

@@ -13,7 +13,10 @@ export default defineModel({
   metrics: {
     latency: { unit: 's', doc: 'Mean time from opening the connection to the last byte of the object.' },
     throughput: { unit: 'bit/s', doc: 'Mean of the object size divided by the time from request to last byte.' },
-    overhead: { unit: '1', doc: 'Ratio of the latency to the pure transmission time of the object, O / R.' },
+    overhead: {
+      unit: '1',
+      doc: 'Latency of a transfer divided by the time just to transmit the object (size / bandwidth).',
+    },
     retransmissions: { unit: 'segments', doc: 'Mean number of retransmitted segments per transfer.' },
     timeouts: { unit: 'time-outs', doc: 'Mean number of retransmission time-outs per transfer.' },
   },

@@ -4,7 +4,7 @@ export const parameters = {
   detail: choice(['packets', 'formula'], 'Level of detail: simulate every TCP packet, or compute delays by formula.'),
   objectBytes: bytes('100kB', 'Size of the requested object, O.', { min: 1 }),
   mss: bytes(1460, 'Maximum segment size (MSS): the payload of a full TCP segment, S.', { min: 1 }),
-  headerBytes: bytes(0, 'Header size of every packet, acknowledgements included (detail = packets).'),
+  headerBytes: bytes(0, 'Size of the header of every packet, ACKs included, if detail = packets.'),
   rtt: duration('100ms', 'Round-trip propagation time, RTT.'),
   bandwidth: bandwidth('10Mbps', 'Bandwidth of the path in each direction, R.'),
   initialWindow: count(10, 'segments', 'Initial congestion window, w.'),
@@ -12,13 +12,13 @@ export const parameters = {
   delayedAcks: boolean('Whether the receiver acknowledges only every second segment (delayed ACKs).'),
   ackDelay: duration('200ms', 'Delayed-ACK timer: how long the acknowledgement of a single segment is held back.'),
   tlsRoundTrips: count(0, 'round trips', 'Round trips of the TLS handshake: 1 for TLS 1.3, 0 for no TLS.'),
-  loss: share(0, 'Probability that a data segment is lost, p (detail = packets).', { max: 0.5 }),
+  loss: share(0, 'Probability p that a data segment is lost, if detail = packets.', { max: 0.5 }),
   congestion: choice(
     ['tahoe', 'reno', 'newreno'],
-    'TCP congestion control (detail = packets). After a loss, tahoe returns to slow start; reno and newreno halve the window (fast recovery).',
+    'TCP congestion control; used only if detail = packets. After a loss, "tahoe" returns to slow start, while "reno" and "newreno" halve the window (fast recovery).',
   ),
-  queue: count(0, 'packets', 'Buffer of the link from the server; 0 or unlimited: no limit.', { unlimited: 0 }),
-  minTimeout: duration('1s', 'Minimum retransmission time-out (detail = packets).', { above: 0 }),
+  queue: count(0, 'packets', "Size of the server's outgoing link buffer; 0 or unlimited: no limit.", { unlimited: 0 }),
+  minTimeout: duration('1s', 'Minimum retransmission time-out, if detail = packets.', { above: 0 }),
   transfers: count(1, 'transfers', 'Number of consecutive transfers in a run, each over a new connection.'),
 }
 

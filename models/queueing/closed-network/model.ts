@@ -22,8 +22,11 @@ export default defineModel({
       unit: '1',
       doc: 'Utilisation of the bottleneck, the station with the largest service demand.',
     },
-    meanWaiting: { unit: 'customers', doc: 'Time-average number of customers waiting for a response.' },
-    knee: { unit: 'customers', doc: 'Population at the knee of the throughput curve, (D + Z) / Dmax, as measured.' },
+    meanWaiting: { unit: 'customers', doc: 'Time-average number of customers queued or in service, not thinking.' },
+    knee: {
+      unit: 'customers',
+      doc: 'Number of customers at which throughput saturates: (total service demand + think time) / bottleneck demand, from measured values.',
+    },
   },
   theory: formulas,
   laws: {

@@ -14,7 +14,10 @@ export default defineModel({
     p99Response: { unit: 's', doc: '99th percentile of the response time.', quantile: 0.99 },
     meanTaskTime: { unit: 's', doc: 'Mean time from the fork to the end of a single task.' },
     meanSyncDelay: { unit: 's', doc: 'Mean time that a finished task waits for the other tasks of its job.' },
-    utilisation: { unit: '1', doc: 'Time-average fraction of busy servers; at a barrier, the parallel efficiency.' },
+    utilisation: {
+      unit: '1',
+      doc: 'Time-average fraction of busy servers; the parallel efficiency if load = barrier.',
+    },
     throughput: { unit: '1/s', doc: 'Jobs completed per second.' },
   },
   theory: formulas,

@@ -18,7 +18,7 @@ export default defineModel({
     waitProbability: { unit: '1', doc: 'Fraction of customers who have to wait.' },
     meanQueueLength: { unit: 'customers', doc: 'Time-average number of waiting customers, Lq.' },
     meanBusyPeriod: { unit: 's', doc: 'Mean time from an arrival at an idle server until it is idle again.' },
-    utilisation: { unit: '1', doc: 'Time-average fraction of the time the server is busy, rho.' },
+    utilisation: { unit: '1', doc: 'Fraction of time that the server is busy, rho.' },
     throughput: { unit: '1/s', doc: 'Departures per second.' },
   },
   theory: formulas,

@@ -18,9 +18,12 @@ export default defineModel({
     meanSlowdown: { unit: '1', doc: 'Mean slowdown (time in system over service demand, T / S) of jobs with S > 0.' },
     shortSlowdown: {
       unit: '1',
-      doc: 'Slowdown of jobs of at most the mean size: their total time in system over their total service demand.',
+      doc: 'Slowdown of jobs no larger than the mean size: their total time in system divided by their total service demand.',
     },
-    longSlowdown: { unit: '1', doc: 'Total time in system over total service demand of jobs above the mean size.' },
+    longSlowdown: {
+      unit: '1',
+      doc: 'Slowdown of jobs larger than the mean size: their total time in system divided by their total service demand.',
+    },
     meanJobs: { unit: 'jobs', doc: 'Time-average number of jobs in the system.' },
     utilisation: { unit: '1', doc: 'Time-average fraction of busy processors.' },
     throughput: { unit: '1/s', doc: 'Jobs completed per second.' },

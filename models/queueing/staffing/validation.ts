@@ -10,7 +10,7 @@ const impatient = steadyState({ arrivalRate: 100, service: laws.exponential(1), 
 
 /**
  * Columns: load, grade, servers, run length. The limit is compared where the integer number of servers gives a
- * probability within 5 % of it. Grades of 1.5 and 2 would need loads of 800 and 3000 and longer runs than all others
+ * probability within 5 % of it. Grades of 1.5 and 2 would need loads of 700 and 2200 and longer runs than all others
  * here; `model.test.ts` follows the exact values to the limit instead.
  */
 const limits = rows([144, 0.25, 147, 1220], [144, 0.5, 150, 2020], [400, 1, 420, 520]).map(

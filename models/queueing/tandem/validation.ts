@@ -23,7 +23,7 @@ export default [
     .run({ warmUp: 100, horizon: 6100, replications: 30 })
     .gives({ meanCustomers: 13 / 3, emptyProbability: 0.09375, throughput: 3, bottleneckUtilisation: 0.75 }),
   claim('Each multi-server station behaves as an M/M/c queue.')
-    .from(`${jackson}; Erlang C: with rho = 0.8, 5 / (2 / 0.36) waiting of 2 servers and 0.596432 of 4`)
+    .from(`${jackson}; Erlang C: at rho = 0.8, P(wait) is 0.711111 with 2 servers and 0.596432 with 4`)
     .with({
       arrivalRate: 8,
       firstServers: 2,

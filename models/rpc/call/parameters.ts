@@ -5,7 +5,7 @@ const order = (machine: string) => choice(['little', 'big'], `Byte order of the 
 export const parameters = {
   mode: choice(
     ['synchronous', 'asynchronous', 'future'],
-    'How calls are made. synchronous: the caller blocks until the reply arrives; asynchronous: it continues once the request is buffered or sent; future: it issues a batch of calls, computes for the think time, then waits for all results.',
+    'How calls are made. "synchronous": the caller blocks until the reply arrives; "asynchronous": it continues once the request is buffered or sent; "future": it issues a batch of calls, computes for the think time, then waits for all results.',
   ),
   callers: count(1, 'callers', 'Number of client threads that make calls.', { max: 10_000 }),
   thinkTime: times('0s', 'Think time: how long a caller computes between calls (or batches of futures), Z.'),
@@ -17,7 +17,7 @@ export const parameters = {
   ),
   buffering: choice(
     ['kernel', 'user'],
-    'Where an asynchronous request is buffered. kernel: it is copied (copyTime) and the caller continues; user: it stays in user memory and the caller blocks until it is transmitted.',
+    'Where an asynchronous request is buffered. "kernel": it is copied (copyTime) and the caller continues; "user": it stays in user memory and the caller blocks until it is transmitted.',
   ),
   copyTime: duration(0, 'Time to copy one word of the arguments into the kernel.'),
   argumentWords: count(4, 'words', 'Size of the arguments of a call.', { min: 0 }),
@@ -28,7 +28,7 @@ export const parameters = {
   marshalTime: duration('1us', 'CPU time to marshal or unmarshal one word; incurred at both ends.'),
   encoding: choice(
     ['xdr', 'receiver-makes-right'],
-    'Byte order on the wire. xdr: always big-endian, so little-endian machines convert; receiver-makes-right: the byte order of the sender, and the receiver converts if necessary.',
+    'Byte order on the wire. "xdr": always big-endian, so little-endian machines convert; "receiver-makes-right": the byte order of the sender, and the receiver converts if necessary.',
   ),
   clientOrder: order('client'),
   serverOrder: order('server'),
@@ -55,7 +55,10 @@ export const parameters = {
   ),
   cached: boolean({ default: true, doc: "Whether the client caches the server's port until a call is rejected." }),
   lookupTime: duration('0.2ms', 'Time that the portmapper takes for one look-up, L.'),
-  serverMoves: rate(0, 'Rate at which the server restarts on a new port, making cached ports stale (portmapper only).'),
+  serverMoves: rate(
+    0,
+    'Rate at which the server restarts on a new port, which makes cached ports stale; used only if binding = portmapper.',
+  ),
 }
 
 export type Settings = Resolved<typeof parameters>

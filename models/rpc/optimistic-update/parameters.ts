@@ -5,7 +5,7 @@ export const parameters = {
   delay: durations('normal(10ms, 2ms)', 'One-way network delay; a negative sample is replaced by its absolute value.'),
   backoff: choice(['none', 'exponential'], {
     default: 'exponential',
-    doc: 'Back-off after a rejected update. none: retry at once; exponential: wait backoffBase x backoffFactor^n after the n-th failure.',
+    doc: 'Back-off after a rejected update. "none": retry at once; "exponential": wait backoffBase x backoffFactor^n after the n-th failure.',
   }),
   backoffBase: duration('5ms', 'Base delay of the exponential back-off, B.', { above: 0 }),
   backoffFactor: amount(2, '1', 'Multiplier of the back-off after each failure, b.', { min: 1 }),

@@ -21,7 +21,7 @@ export default defineModel({
     fresh: { unit: '1', doc: 'Fraction of calls that return a fresh result from the replicas.' },
     cacheAge: { unit: 's', doc: 'Mean age of the cached results returned in place of failed calls.' },
     messages: { unit: 'messages', doc: 'Mean number of requests sent to replicas per call.' },
-    rebindings: { unit: 'round trips', doc: 'Mean number of redirects per call to a replica that has moved.' },
+    rebindings: { unit: 'round trips', doc: 'Mean number of times that a call is redirected because a replica moved.' },
   },
   theory: formulas,
   laws: { slow: (p) => [failures('failures of replicas', { up: p.meanUp, down: p.meanDown, of: p.replicas })] },

@@ -8,7 +8,7 @@ export const parameters = {
   }),
   calling: choice(
     ['all', 'one'],
-    'Which replicas the stub calls. all: all in parallel; one: one at a time, failing over to the next after a time-out (requires pass = first).',
+    'Which replicas the stub calls. "all": all in parallel; "one": one at a time, failing over to the next after a time-out (requires pass = first).',
   ),
   callRate: rate(20, 'Arrival rate of calls (Poisson), lambda.'),
   serviceTime: times('exponential(10ms)', 'Service time of a call at one replica.'),
@@ -16,14 +16,14 @@ export const parameters = {
   latency: duration(0, 'One-way propagation delay.'),
   timeout: duration(
     '1s',
-    'Time-out after which the stub fails over to the next replica (calling = one) or fails the call (calling = all).',
+    'Time-out of a request to a replica. If calling = one, the stub then fails over to the next replica; if calling = all, the call fails.',
     { above: 0 },
   ),
   meanUp: duration('unlimited', 'Mean time to failure of a replica (exponential).', { above: 0 }),
   meanDown: duration('10s', 'Mean time to repair of a crashed replica (exponential).', { above: 0 }),
   rebinding: choice(
     ['none', 'sticky'],
-    'Which replica the stub tries first (calling = one). none: always the same; sticky: the last one that replied.',
+    'Which replica the stub tries first; used only if calling = one. With "none" it always starts with the same replica, and with "sticky" with the one that replied last.',
   ),
   moveRate: rate(
     0,

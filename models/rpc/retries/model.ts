@@ -23,7 +23,7 @@ export default defineModel({
     executions: { unit: 'executions', doc: 'Mean number of times that the procedure is executed per call.' },
     increase: {
       unit: '1',
-      doc: 'Mean increase of a counter per call that adds 1000 to it; retries can repeat the increment.',
+      doc: 'Mean amount by which a call increases a counter on the server. Each execution adds 1000, so a value above 1000 shows that retries execute calls more than once.',
     },
     executed: { unit: '1', doc: 'Fraction of calls that are executed at least once.' },
     repeated: { unit: '1', doc: 'Fraction of calls that are executed more than once.' },
@@ -52,7 +52,7 @@ export default defineModel({
     tableSize: { unit: 'records', doc: "Time-average number of records in the server's duplicate-detection table." },
     unacknowledged: {
       unit: '1',
-      doc: 'Fraction of calls whose duplicate-detection record is not freed by an acknowledgement (exactly-once only).',
+      doc: 'Fraction of calls whose duplicate-detection record is not freed by an acknowledgement, if semantics = exactly-once.',
     },
   },
   theory: formulas,

@@ -20,11 +20,11 @@ const noLimit = { min: 0, unlimited: 0 } as const
 export const parameters = {
   semantics: choice(['maybe', 'at-least-once', 'at-most-once', 'exactly-once'], {
     default: 'at-least-once',
-    doc: 'Call semantics. maybe: no retries; at-least-once: retries; at-most-once: retries, and the server filters duplicates; exactly-once: filters duplicates, retries without limit and acknowledges the reply.',
+    doc: 'Call semantics. "maybe": no retries; "at-least-once": retries; "at-most-once": retries, and the server filters duplicates; "exactly-once": filters duplicates, retries without limit and acknowledges the reply.',
   }),
   load: choice(
     ['open', 'serial'],
-    'Type of workload. open: Poisson arrivals of calls (open loop); serial: each client makes one call at a time, with think time in between (closed loop).',
+    'Type of workload. "open": Poisson arrivals of calls (open loop); "serial": each client makes one call at a time, with think time in between (closed loop).',
   ),
   callRate: rate(100, 'Arrival rate of calls when load = open, lambda.'),
   clients: count(10, 'clients', 'Number of closed-loop clients when load = serial.'),
@@ -47,7 +47,7 @@ export const parameters = {
   attempts: count(
     4,
     'requests',
-    'Maximum number of attempts per call, R; 0 or unlimited: no limit. Applies to at-least-once and at-most-once semantics: maybe makes one attempt, exactly-once has no limit.',
+    'Maximum number of attempts per call, R; 0 or unlimited: no limit. Used only if semantics is "at-least-once" or "at-most-once": "maybe" always makes one attempt, and "exactly-once" has no limit.',
     noLimit,
   ),
   ...backoffParameters('50ms', '1s'),
@@ -74,7 +74,7 @@ export const parameters = {
   }),
   acknowledging: choice(
     ['client', 'server'],
-    'Which side retransmits under exactly-once. client: it resends the request until a reply arrives, and acknowledges once; server: the server resends its reply until it is acknowledged.',
+    'Which side retransmits if semantics = exactly-once. With "client", the client resends its request until a reply arrives, and acknowledges once. With "server", the server resends its reply until it is acknowledged.',
   ),
   deadline: duration('unlimited', 'Deadline of a call, retries included, after which the client gives up.', {
     above: 0,

@@ -8,7 +8,7 @@ import { slow, steadyState } from './theory.ts'
 
 export default defineModel({
   name: 'servers/organisation',
-  title: 'Iterative, concurrent and super-server',
+  title: 'Server architectures: iterative, concurrent and super-server',
   source:
     'Comer and Stevens, Internetworking with TCP/IP vol. 3 (1993), ch. 8; Baskett, Chandy, Muntz, Palacios, JACM 22(2), 1975',
   parameters,

@@ -8,7 +8,7 @@ export const parameters = {
     ['iterative', 'thread-per-request', 'pool', 'super-server', 'event-driven', 'event-driven-helpers', 'staged'],
     {
       default: 'pool',
-      doc: 'Server architecture. iterative: one request at a time; thread-per-request; pool: a fixed thread pool; super-server: one listener forks a process per request for all ports (inetd); event-driven: one event loop (SPED); event-driven-helpers: a loop with helpers for blocking I/O (AMPED); staged: a CPU and an I/O stage with self-sizing thread pools (SEDA).',
+      doc: 'Server architecture. "iterative": one request at a time; "thread-per-request": a new thread for each request; "pool": a fixed thread pool; "super-server": one listener forks a process per request for all ports (inetd); "event-driven": one event loop (SPED); "event-driven-helpers": a loop with helpers for blocking I/O (AMPED); "staged": a CPU and an I/O stage with self-sizing thread pools (SEDA).',
     },
   ),
   arrivalRate: rate(80, 'Poisson arrival rate over all ports, lambda.'),
@@ -18,9 +18,9 @@ export const parameters = {
   cores: count(1, 'cores', 'Number of cores, shared equally by all runnable threads, m.', { max: 10_000 }),
   spawn: times(
     'deterministic(0.64ms)',
-    'CPU time to create the thread or process of a request (thread-per-request and super-server).',
+    'CPU time to create the thread or process of a request; used only if organisation is "thread-per-request" or "super-server".',
   ),
-  poolSize: count(8, 'threads', "Number of threads per port's pool, c, or of helpers of an event loop.", {
+  poolSize: count(8, 'threads', 'Number of threads in each pool, c. An event loop uses them as I/O helpers.', {
     max: 10_000,
   }),
   threadLimit: count(
@@ -38,7 +38,7 @@ export const parameters = {
   ports: count(
     1,
     'ports',
-    'Number of equally loaded services on the host; iterative, pool and thread-per-request run one daemon for each.',
+    'Number of services on the host, each with its own port and an equal share of the load. If organisation is "iterative", "pool" or "thread-per-request", each service has its own daemon.',
     { max: 10_000 },
   ),
   stageThreads: count(20, 'threads', 'Maximum number of threads per SEDA stage.', { max: 10_000 }),

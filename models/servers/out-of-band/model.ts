@@ -16,11 +16,11 @@ import { load, meanWait, type PriorityQueue, queueing, weightedWait } from '../.
 const parameters = {
   channel: choice(['in-band', 'tcp-urgent', 'separate-port'], {
     default: 'separate-port',
-    doc: 'Channel for urgent data. in-band: queued with all other data; tcp-urgent: in order on the wire, but handled first by the server; separate-port: a separate connection and a higher-priority thread.',
+    doc: 'Channel for urgent data. "in-band": queued with all other data; "tcp-urgent": in order on the wire, but handled first by the server; "separate-port": a separate connection and a higher-priority thread.',
   }),
   scheduling: choice(
     ['non-preemptive', 'preemptive'],
-    'Whether urgent data waits for the message in service or preempts it; no effect in band.',
+    'Whether an urgent message waits for the message in service or preempts it; has no effect if channel = in-band.',
   ),
   wirePriority: boolean('Whether the network also gives priority to packets of the separate port.'),
   urgentRate: rate(4, 'Poisson arrival rate of urgent messages, lambda_1.'),
@@ -82,7 +82,10 @@ export default defineModel({
     },
     urgentWait: { unit: 's', doc: 'Mean waiting time of an urgent message at the server.' },
     bulkWait: { unit: 's', doc: 'Mean waiting time of a bulk message at the server, including time spent preempted.' },
-    weightedWait: { unit: 's', doc: 'Load-weighted mean wait at the server; equal for all non-preemptive orders.' },
+    weightedWait: {
+      unit: 's',
+      doc: 'Mean waiting time at the server of urgent and bulk messages, each class weighted by its utilisation. Without preemption it does not depend on priorities (conservation law).',
+    },
     urgentWireWait: { unit: 's', doc: 'Mean queueing delay of an urgent message at the link.' },
     bulkWireWait: { unit: 's', doc: 'Mean queueing delay of a bulk message at the link.' },
     utilisation: { unit: '1', doc: 'Fraction of time that the server is busy.' },

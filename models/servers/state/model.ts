@@ -25,7 +25,7 @@ export default defineModel({
     relativeTotal: { unit: '1', doc: 'Total server traffic relative to validating the cache on every read.' },
     aboveUnlimited: {
       unit: '1',
-      doc: 'Lease renewal messages relative to all other messages: the overhead of a finite term over an unlimited one.',
+      doc: 'Ratio of lease renewal messages to all other messages. It measures the extra traffic compared with leases that never expire.',
     },
     addedDelay: { unit: 's', doc: 'Mean delay that cache consistency adds to a read or write.' },
     writeWait: { unit: 's', doc: 'Mean time that a write waits at the server for approvals or lease expiry.' },
@@ -38,7 +38,7 @@ export default defineModel({
     meanRecovered: { unit: 's', doc: "Mean time from the server's restart until a file is reopened." },
     falseExpiry: {
       unit: '1',
-      doc: 'Probability, per received refresh, that the server then drops a live client because of lost refreshes.',
+      doc: 'Probability that the server wrongly drops a live client after a soft-state refresh, because the next `missedRefreshes` refreshes are all lost.',
     },
     orphanTime: { unit: 's', doc: 'Mean time that the server keeps the state of a dead client.' },
   },

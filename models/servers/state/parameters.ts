@@ -3,7 +3,7 @@ import { choice, count, duration, rate, type Resolved, share } from '../../defin
 export const parameters = {
   protocol: choice(['check', 'ttl', 'callback', 'lease'], {
     default: 'lease',
-    doc: 'Cache consistency protocol. check: validate on every read (Sprite, at open); ttl: trust a copy for a fixed time (NFS attributes); callback: the server notifies clients of changes (AFS); lease: a callback with a limited term.',
+    doc: 'Cache consistency protocol. "check": validate on every read (Sprite, at open); "ttl": trust a copy for a fixed time (NFS attributes); "callback": the server notifies clients of changes (AFS); "lease": a callback with a limited term.',
   }),
   clients: count(20, 'clients', 'Number of caching clients, N.', { max: 100_000 }),
   sharing: count(1, 'clients', 'Number of clients that share each file, S; there are N / S files.', {
@@ -25,7 +25,7 @@ export const parameters = {
   ),
   onWrite: choice(
     ['invalidate', 'approve-only'],
-    "Effect of a write on other clients' copies. invalidate: only lease holders are asked, and refetch on their next read; approve-only: all S sharers are asked and keep their copies, as in Gray and Cheriton's formula.",
+    'What happens to other clients\' cached copies when a file is written. With "invalidate", the server asks the current lease holders to discard their copies, which they refetch on the next read. With "approve-only", it asks all other clients that share the file to approve the write, and they keep their copies, as Gray and Cheriton\'s analysis of leases assumes.',
   ),
   silentHolders: share(
     0,
@@ -45,7 +45,7 @@ export const parameters = {
   crashAt: duration(0, 'Time at which the server crashes and loses its leases and callbacks, if outage > 0.'),
   outage: duration(0, "Time from the server's crash to its restart; 0: it never crashes."),
   retryInterval: duration('1.1s', "Time between a client's retries while the server is down.", { above: 0 }),
-  handles: count(0, 'files', 'Number of open files per client, h, to reopen after a server with callbacks restarts.'),
+  handles: count(0, 'files', 'Number of files that each client reopens after a server crash, if protocol = callback.'),
   reopenTime: duration('2ms', 'Server CPU time to reopen a file, c.'),
   recoverySpread: duration(0, 'Window over which clients randomly start to reopen files, J; 0: all at once.'),
   refreshInterval: duration(0, "Time between a client's soft-state refreshes, tau; 0 or unlimited: never.", {

@@ -13,7 +13,7 @@ export default defineModel({
     throughput: { unit: '1/s', doc: 'Steps (a CPU burst plus a blocking call) completed per second, X.' },
     meanCycle: {
       unit: 's',
-      doc: 'Mean cycle time: per request of a thread, from barrier to barrier, or from fork to fork, by workload.',
+      doc: 'Mean duration of one cycle of the workload: one request of a thread, the time between two barriers, or one fork-join round.',
     },
     efficiency: { unit: '1', doc: 'Fraction of total core time spent on useful work, excluding overheads.' },
     coreUtilisation: { unit: '1', doc: 'Time-average fraction of busy cores, including overheads.' },

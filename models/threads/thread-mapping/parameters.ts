@@ -14,18 +14,22 @@ export const parameters = {
   cores: count(1, 'cores', 'Number of cores, k.', { max: 10_000 }),
   cpu: times('exponential(2ms)', 'CPU time of one step of a thread, C.'),
   blocking: times('exponential(8ms)', 'Duration of the blocking system call after each CPU burst, B.'),
-  imbalance: amount(0, '1', 'Extra CPU time of the first thread relative to the others (barrier and fork-join).'),
+  imbalance: amount(
+    0,
+    '1',
+    'Fraction by which one thread needs more CPU time than the rest, unless workload = requests.',
+  ),
   quantum: duration('unlimited', 'Time slice of the kernel scheduler; unlimited: no preemption.', { above: 0 }),
   userSwitch: duration(0, 'CPU time of a context switch between user threads.'),
   kernelSwitch: duration(0, 'CPU time of a context switch between kernel threads.'),
   upcall: duration(
     0,
-    'CPU time of the scheduler-activation upcalls for one blocking call; 2.4 ms in the untuned prototype.',
+    "CPU time of the kernel's upcalls to the user-level scheduler for one blocking call; used only if mapping = scheduler-activations. Anderson et al. measured 2.4 ms in their prototype.",
   ),
-  userSync: duration('37us', 'Signal-and-wait cost per user thread at each barrier.'),
-  kernelSync: duration('441us', 'Signal-and-wait cost per kernel thread at each barrier (one-to-one).'),
-  userCreation: duration('34us', 'CPU time to create a user thread (fork-join).'),
-  kernelCreation: duration('948us', 'CPU time to create a kernel thread (fork-join, one-to-one).'),
+  userSync: duration('37us', 'CPU time for a user thread to signal and wait at a barrier.'),
+  kernelSync: duration('441us', 'CPU time for a kernel thread to signal and wait at a barrier.'),
+  userCreation: duration('34us', 'CPU time to create a user thread in a fork-join workload.'),
+  kernelCreation: duration('948us', 'CPU time to create a kernel thread in a fork-join workload.'),
 }
 
 export type Mapping = Resolved<typeof parameters>

@@ -29,7 +29,7 @@ export default defineModel({
     creationsPerRequest: { unit: 'threads', doc: 'Threads created per completed request.' },
     knee: {
       unit: 'threads',
-      doc: 'Number of threads needed to saturate all cores, as measured: cores x (1 + blocked threads / busy cores).',
+      doc: 'Number of threads needed to saturate all cores, estimated from the run as cores x (1 + blocking time / CPU time).',
     },
   },
   theory: closedForms(

@@ -2,9 +2,9 @@ import { amount, choice, count, duration, rate, type Resolved, times } from '../
 
 export const parameters = {
   load: choice(['closed', 'open'], 'Workload: closed-loop clients with think time, or open-loop Poisson arrivals.'),
-  clients: count(32, 'clients', 'Closed load: number of clients, N.', { max: 2_000_000 }),
-  think: times('exponential(100ms)', 'Closed load: think time between a response and the next request, Z.'),
-  arrivalRate: rate(300, 'Open load: Poisson arrival rate, lambda.'),
+  clients: count(32, 'clients', 'Number of clients, N; used only if load = closed.', { max: 2_000_000 }),
+  think: times('exponential(100ms)', 'Think time between a response and the next request, Z, if load = closed.'),
+  arrivalRate: rate(300, 'Poisson arrival rate, lambda; used only if load = open.'),
   threads: count(8, 'threads', 'Number of worker threads, c.', { max: 10_000 }),
   cores: count(1, 'cores', 'Number of cores that the threads share, m.', { max: 10_000 }),
   cpu: times('exponential(2ms)', 'CPU time of one stage of a request, C.'),
@@ -18,7 +18,7 @@ export const parameters = {
   tolerated: count(
     0,
     'threads',
-    'Number of threads in the run queue whose working sets still fit in the caches and add no context-switch cost.',
+    'Run-queue length up to which the working sets of all threads fit in the CPU caches. Each further thread adds `crowding` to the cost of a context switch.',
     { max: 10_000 },
   ),
   interference: amount(0, '1', 'Relative slowdown of a CPU burst per other busy core, from memory contention.'),
