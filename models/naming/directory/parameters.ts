@@ -12,10 +12,10 @@ export const parameters = {
     1000,
     'Service rate of one name server for lookups, updates and forwarded requests (exponential service times), mu.',
   ),
-  servers: count(10, 'servers', 'Number of servers that the names are sharded over, S; strategy = servers only.', {
+  servers: count(10, 'servers', 'Number of servers, S, that the names are sharded over if strategy = servers.', {
     max: 1_000_000,
   }),
-  cached: share(0, 'Hit ratio of the local lookup cache of a node, h; ignored if strategy = everywhere.'),
+  cached: share(0, 'Hit ratio, h, of the local lookup cache of a node; ignored if strategy = everywhere.'),
   latency: duration(0, 'One-way network delay of a message.'),
 }
 

@@ -19,7 +19,10 @@ export default defineModel({
     rootQueries: { unit: '1/s', doc: 'Number of queries per second to the root servers.' },
     topQueries: { unit: '1/s', doc: 'Number of queries per second to the top-level domain servers.' },
     zoneQueries: { unit: '1/s', doc: 'Number of queries per second to the authoritative servers of zones.' },
-    serverHits: { unit: '1', doc: 'Fraction of root queries answered from a root or top-level server cache.' },
+    serverHits: {
+      unit: '1',
+      doc: 'Fraction of the queries sent to the root that the root or a top-level domain server answers from its own cache, which happens only in recursive resolution.',
+    },
     rootErrors: { unit: '1', doc: 'Fraction of root queries that are for non-existent names (NXDOMAIN).' },
     packets: { unit: 'packets', doc: 'Mean number of packets per lookup, counting queries and replies.' },
   },

@@ -3,11 +3,11 @@ import { amount, boolean, choice, count, duration, rate, type Resolved, share } 
 export const parameters = {
   resolution: choice(
     ['iterative', 'recursive'],
-    'Whether the resolver follows referrals, or the root resolves for it.',
+    'How a name is resolved: the resolver queries the root, top-level and authoritative servers in turn ("iterative"), or it queries only the root, and each server queries the next ("recursive").',
   ),
   names: count(100_000, 'names', 'Number of distinct domain names.', { max: 10_000_000 }),
   exponent: amount(0.91, '1', 'Exponent of the Zipf distribution of name popularity.'),
-  zones: count(10_000, 'zones', 'Number of DNS zones that the names are spread over; at most one per name is used.'),
+  zones: count(10_000, 'zones', 'Number of DNS zones that the names are spread over; surplus zones stay empty.'),
   topLevels: count(100, 'domains', 'Number of top-level domains that the zones are spread over.'),
   resolvers: count(1, 'resolvers', 'Number of resolvers, each with its own cache.', { max: 10_000 }),
   requestRate: rate(0.1, 'Poisson rate of client lookups per resolver.'),
@@ -18,9 +18,9 @@ export const parameters = {
     '1d',
     'Time to live of cached referrals (NS records); 0: iterative lookups always start at the root.',
   ),
-  serversCache: boolean({ default: true, doc: 'Whether servers cache the answers they relay; recursive only.' }),
+  serversCache: boolean({ default: true, doc: 'Whether name servers cache answers in recursive resolution.' }),
   roundTrip: duration('100ms', 'Round-trip time between a resolver and a name server.'),
-  serverRoundTrip: duration('100ms', 'Round-trip time between two name servers; recursive only.'),
+  serverRoundTrip: duration('100ms', 'Round-trip time between two name servers in recursive resolution.'),
 }
 
 export type Settings = Resolved<typeof parameters>

@@ -23,13 +23,16 @@ export default defineModel({
     hits: { unit: '1', doc: 'Cache hit ratio: fraction of lookups served from the cache or a pending query.' },
     stale: {
       unit: '1',
-      doc: 'Fraction of answers from the cache, including expired ones, whose address has since changed.',
+      doc: 'Fraction of the answers served from the cache that are out of date because the address has changed. Answers served past their TTL are included.',
     },
     answered: { unit: '1', doc: 'Fraction of lookups that return an address.' },
     meanLookup: { unit: 's', doc: 'Mean response time of a lookup, successful or not.' },
     queries: { unit: '1/s', doc: 'Number of queries per second that the resolver sends upstream.' },
     packets: { unit: 'packets', doc: 'Mean number of packets per lookup, counting queries and replies.' },
-    lostPackets: { unit: '1', doc: 'Fraction of packets that belong to unanswered queries.' },
+    lostPackets: {
+      unit: '1',
+      doc: 'Fraction of all upstream packets that are spent on queries that get no reply, including retransmissions.',
+    },
   },
   theory: { hits, stale, queries },
   laws: { slow: (p) => [keptFor('the TTL of addresses', p.ttl)] },

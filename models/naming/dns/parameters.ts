@@ -8,7 +8,7 @@ export const parameters = {
   gaps: law({
     default: 'exponential(1)',
     unit: '1',
-    doc: 'Distribution of the time between bursts of lookups; rescaled to requestRate.',
+    doc: 'Distribution of the time between bursts of lookups. Only its shape matters: requestRate sets the mean.',
   }),
   burst: count(1, 'look-ups', 'Number of back-to-back lookups of the same name by a client.'),
   ttl: duration('5min', 'Time to live (TTL) of a cached address, T.'),
@@ -19,7 +19,7 @@ export const parameters = {
   timeout: duration('2s', 'Time-out of each attempt of an upstream query.', { above: 0 }),
   staleFor: duration(
     0,
-    'How long past its TTL an address is served if no server answers (serve-stale); 0: never; unlimited: no limit.',
+    'How long past its TTL a cached address may be served if no server answers (serve-stale); 0: never; unlimited: no limit.',
     { unlimited: true },
   ),
 }

@@ -5,11 +5,11 @@ export const parameters = {
   cycles: count(20, 'cycles', 'Number of gossip cycles in a run (one epoch).', { max: 1000 }),
   start: choice(
     ['peak', 'uniform'],
-    'Initial values, with mean 1: one node holds the node count and the others 0 (peak), or uniform between 0 and 2.',
+    'Initial node values, with mean 1: one node holds the number of nodes and all others hold 0 ("peak"), or values are uniform between 0 and 2 ("uniform").',
   ),
   pairing: choice(
     ['each calls once', 'random pairs', 'matching twice'],
-    'Partner selection per cycle: each node contacts a random one; N random pairs for N nodes; or two perfect matchings.',
+    'How gossip partners are paired in a cycle: each node contacts a random node ("each calls once"), N random pairs are drawn from the N nodes ("random pairs"), or two perfect matchings are used ("matching twice").',
   ),
   neighbours: count(
     'unlimited',

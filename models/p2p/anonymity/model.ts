@@ -14,7 +14,7 @@ export default defineModel({
     ...pathMetrics,
     otherExposed: {
       unit: '1',
-      doc: 'Fraction of paths on which the adversary suspects one given member other than the sender.',
+      doc: 'Probability that a path makes the adversary suspect a particular innocent member, because that member forwarded the request to the first corrupt node.',
     },
   },
   theory: formulas,

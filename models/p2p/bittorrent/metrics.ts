@@ -26,7 +26,7 @@ export const metrics = {
     unit: '1',
     doc: 'Fraction of downloaded bits that were wasted on duplicate or interrupted blocks.',
   },
-  maxServed: { unit: 'files', doc: 'Largest amount any leecher uploaded before completing, in file sizes.' },
+  maxServed: { unit: 'files', doc: 'Most data that any leecher uploaded before completing, divided by the file size.' },
   fairness: { unit: '1', doc: "Jain's fairness index of the amounts that leechers uploaded; 1: all equal." },
   meanLeechers: { unit: 'leechers', doc: 'Time-average number of leechers, x.' },
   meanSeeds: { unit: 'seeds', doc: 'Time-average number of seeds, excluding the initial seeds, y.' },

@@ -15,7 +15,7 @@ import {
 export const parameters = {
   distribution: choice(
     ['swarm', 'client-server'],
-    'Who uploads: all peers (swarm), or only the initial seeds, to all leechers at once (client-server).',
+    'Which peers upload: all of them ("swarm"), or only the initial seeds, which serve all leechers at once ("client-server").',
   ),
   fileSize: bytes('102.4MB', 'Size of the file, F.', { min: 1 }),
   pieces: count(400, 'pieces', 'Number of equal pieces that the file is split into.', { max: 65_535 }),
@@ -35,11 +35,11 @@ export const parameters = {
   ),
   afterDownload: choice(
     ['leave', 'linger', 'stay'],
-    'What a peer does after its download: leave at once, seed for an exponential time (linger), or seed for ever (stay).',
+    'What a peer does after its download: it leaves at once ("leave"), seeds for an exponentially distributed time ("linger"), or seeds for ever ("stay").',
   ),
   departure: choice(
     ['at-once', 'uploads-end'],
-    'How a finished leecher leaves: it aborts its uploads, or announces its last piece and completes the pieces in flight.',
+    'How a peer leaves when its download is complete: it aborts its uploads ("at-once"), or it first announces its last piece and finishes the uploads in progress ("uploads-end").',
   ),
   meanLinger: duration('10min', 'Mean time a peer keeps seeding after its download, 1/gamma.', { above: 0 }),
   abortRate: rate(0, 'Rate at which each leecher aborts its download, theta.', { min: 0 }),
@@ -61,7 +61,7 @@ export const parameters = {
 
   bandwidth: choice(
     ['uplink-share', 'equal-share', 'max-min'],
-    'Bandwidth sharing: uplinks split equally and downlinks max-min fairly (uplink-share), both split equally (equal-share), or max-min fair over all links (max-min).',
+    'How transfers share bandwidth: uplinks are split equally and downlinks max-min fairly ("uplink-share"), both are split equally ("equal-share"), or all links are shared max-min fairly ("max-min").',
   ),
   pieceSelection: choice(
     ['rarest', 'random', 'in-order'],
@@ -76,30 +76,30 @@ export const parameters = {
     ['piece', 'block'],
     'Unit of transfer: a whole piece from one neighbour, or a block, so that several neighbours can send parts of a piece.',
   ),
-  blocksPerPiece: count(16, 'blocks', 'Number of blocks per piece; transferUnit=block only.', { max: 65_535 }),
+  blocksPerPiece: count(16, 'blocks', 'Number of blocks per piece if transferUnit = block.', { max: 65_535 }),
   pipeline: count(
     5,
     'requests',
-    'Maximum number of outstanding block requests per neighbour; transferUnit=block only.',
+    'Maximum number of outstanding block requests per neighbour; used only if transferUnit = block.',
     { max: 1000 },
   ),
-  roundTrip: duration(0, 'Round-trip time from requesting a block to its first bit; transferUnit=block only.'),
+  roundTrip: duration(0, 'Time from requesting a block to receiving its first bit, if transferUnit = block.'),
   endGame: boolean({
     default: true,
-    doc: 'End-game mode: once all missing blocks are requested, a peer also requests them from other neighbours and cancels duplicates; transferUnit=block only.',
+    doc: 'End-game mode: once all missing blocks are requested, a peer also requests them from other neighbours and cancels duplicates; used only if transferUnit = block.',
   }),
   seedChoking: choice(
     ['fastest', 'round-robin'],
-    'Which peers a seed uploads to: the fastest downloaders (original client), or all in turn (mainline 4).',
+    'Which peers a seed uploads to: the fastest downloaders, as in the original client ("fastest"), or all in turn, as in Mainline 4 ("round-robin").',
   ),
   leecherChoking: choice(
     ['rate', 'pairwise', 'random'],
-    'Which neighbours a leecher uploads to: those that send it most (rate, tit-for-tat), likewise but limited by pairwiseCredit (pairwise), or random ones.',
+    'Which neighbours a leecher uploads to: those it downloads from fastest, as in tit-for-tat ("rate"), the same with a cap of pairwiseCredit unreturned pieces per neighbour ("pairwise"), or random neighbours ("random").',
   ),
   pairwiseCredit: amount(
     2,
     'pieces',
-    'Maximum number of pieces a leecher sends a neighbour beyond what it received from it; leecherChoking=pairwise only.',
+    'Maximum number of pieces a leecher sends a neighbour beyond what it received from it; used only if leecherChoking = pairwise.',
     { above: 0 },
   ),
   snubAfter: duration(
@@ -115,11 +115,11 @@ export const parameters = {
   chokeInterval: duration('10s', 'Time between choke rounds, in which a peer picks whom to upload to.', { above: 0 }),
   chokeAt: choice(
     ['piece-end', 'at-once', 'leechers-at-once'],
-    'When a choke stops an upload: after the current piece or block, at once, or at once for leechers only. An interrupted piece is resumed later; an interrupted block is lost.',
+    'When an upload in progress stops after the uploader chokes (stops serving) the receiver: after the current piece or block ("piece-end"), immediately ("at-once"), or immediately unless the uploader is a seed ("leechers-at-once"). An interrupted piece is resumed later; an interrupted block is lost.',
   ),
   rateCount: choice(
     ['continuous', 'by-piece'],
-    'How the rate of a neighbour is measured for choking: continuously, or in whole pieces (sent ones count when they start, received ones when they end).',
+    'How a peer measures transfer rates when it chooses whom to upload to: bit by bit ("continuous"), or in whole pieces ("by-piece"). A whole piece counts as sent when its transfer starts and as received when it ends.',
   ),
   optimisticRounds: count(3, 'rounds', 'Number of choke rounds between rotations of the optimistic unchokes.'),
   trackerList: count(50, 'peers', 'Number of random peers that the tracker returns per request.'),

@@ -17,7 +17,7 @@ export default defineModel({
   parameters,
   dependsOn,
   metrics: {
-    meanHops: { unit: 'hops', doc: 'Mean path length of successful lookups; 0 if the origin owns the key.' },
+    meanHops: { unit: 'hops', doc: 'Mean number of overlay hops of a successful lookup.' },
     p99Hops: { unit: 'hops', doc: '99th percentile of the lookup path length.', quantile: 0.99 },
     meanLatency: { unit: 's', doc: 'Mean one-way time from origin to key owner, including time-outs.' },
     hopLatency: { unit: 's', doc: 'Mean network delay per overlay hop.' },
@@ -31,7 +31,7 @@ export default defineModel({
     stuckShare: { unit: '1', doc: 'Fraction of lookups that found no live neighbour closer to the key.' },
     lostShare: { unit: '1', doc: 'Fraction of keys whose owners have failed in every coordinate space.' },
     neighbours: { unit: 'zones', doc: 'Mean neighbour count of a zone, summed over all coordinate spaces.' },
-    peers: { unit: 'nodes', doc: 'Mean number of other nodes that share the zone of a node, per reality.' },
+    peers: { unit: 'nodes', doc: "Mean number of other nodes that share a node's zone, per coordinate space." },
     shareAtVolume: {
       unit: '1',
       doc: 'Fraction of zones whose volume is 2^countedVolume times the mean, to the nearest power of two.',
@@ -39,7 +39,7 @@ export default defineModel({
     largestVolume: { unit: '1', doc: 'Volume of the largest zone divided by the mean zone volume.' },
     takeOverRequests: {
       unit: 'requests',
-      doc: 'Mean number of requests to find two sibling zones that can merge, after a non-sibling takes over a failed zone.',
+      doc: "Mean number of requests needed to reassign a failed node's zone that cannot be merged directly. The requests search for two nodes whose zones can merge, which frees one of them to take the vacant zone.",
     },
   },
   theory: { meanHops, meanLatency, lostShare, neighbours, shareAtVolume },

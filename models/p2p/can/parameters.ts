@@ -10,7 +10,7 @@ export const parameters = {
     'Number of independent coordinate spaces (realities), r; each holds a zone of every node and a copy of every key.',
     { max: 16 },
   ),
-  placement: choice(['random', 'even'], 'Zone layout: from joins at random points, or equal zones for comparison.'),
+  placement: choice(['random', 'even'], 'Whether zones result from joins at random points or are all of equal size.'),
   peersPerZone: count(1, 'nodes', 'Maximum number of nodes that share a zone before it is split, MAXPEERS.', {
     max: 16,
   }),
@@ -23,7 +23,7 @@ export const parameters = {
   ),
   measuredTo: choice(
     ['zone', 'centre'],
-    'Where the distance from a neighbour to the key is measured: the nearest point of its zone, or its centre (may loop).',
+    'How routing measures a neighbour\'s distance to the key: from the nearest point of the neighbour\'s zone ("zone"), or from the centre of that zone ("centre"), which can cause routing loops.',
   ),
   lookups: count(2000, 'lookups', 'Number of lookups in a run, made one at a time.', { max: 1e9 }),
   underlay: choice(

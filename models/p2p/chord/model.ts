@@ -31,7 +31,7 @@ export default defineModel({
     p50Latency: { unit: 's', doc: 'Median lookup latency.' },
     p99Latency: { unit: 's', doc: '99th percentile of the lookup latency.' },
     timeouts: { unit: 'timeouts', doc: 'Mean number of dead nodes contacted per lookup.' },
-    messages: { unit: 'messages', doc: 'Messages per lookup: requests, including to dead nodes, and replies.' },
+    messages: { unit: 'messages', doc: 'Number of requests and replies per lookup, including requests to dead nodes.' },
     unansweredShare: { unit: '1', doc: 'Fraction of lookups that got no answer because of dead nodes.' },
     wrongShare: { unit: '1', doc: 'Fraction of lookups that returned a node other than the current key owner.' },
     lostShare: {

@@ -13,7 +13,7 @@ export const parameters = {
   successors: count(20, 'entries', 'Length of the successor list of each node, r.', { max: 1024 }),
   routing: choice(
     ['fingers', 'fingers-and-successors'],
-    'Next hop: the best finger, with the successor list as fallback (SIGCOMM 2001), or the best entry of both (ToN 2003).',
+    'How the next hop is chosen: from the finger table, with the successor list as a fallback ("fingers", SIGCOMM 2001), or from both ("fingers-and-successors", ToN 2003).',
   ),
   style: choice(
     ['iterative', 'recursive'],

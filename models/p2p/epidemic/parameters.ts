@@ -8,9 +8,13 @@ export const parameters = {
   ),
   interest: choice(['for ever', 'counter', 'coin'], {
     default: 'counter',
-    doc: 'When a site stops spreading: never (anti-entropy), after k contacts (counter), or with probability 1/k per contact (coin).',
+    doc: 'When a site stops spreading the rumour: never, as in anti-entropy ("for ever"), after k contacts ("counter"), or with probability 1/k after each contact ("coin").',
   }),
-  k: count(1, 'contacts', 'Number of contacts after which a site stops spreading; the mean if interest = coin.'),
+  k: count(
+    1,
+    'contacts',
+    'Number of contacts after which a site stops spreading the rumour. If interest = coin, the number is random and k is its mean.',
+  ),
   feedback: boolean({
     default: true,
     doc: 'Whether only contacts with already informed sites count towards stopping, rather than all contacts (blind).',
@@ -21,7 +25,7 @@ export const parameters = {
   }),
   judged: choice(
     ['at start of cycle', 'at once'],
-    'A contact is redundant if the partner knew the rumour at the start of the cycle, or at the moment of contact (at once).',
+    'When a contact counts as redundant: if the partner already knew the rumour when the cycle began ("at start of cycle"), or if it knows the rumour at the moment of contact ("at once").',
   ),
   connections: count('unlimited', 'contacts', 'Maximum number of contacts that a site accepts per cycle.', {
     max: 65_535,

@@ -29,7 +29,7 @@ export default defineModel({
     meanLatency: { unit: 's', doc: 'Mean lookup latency, from the start until the origin has the answer.' },
     p50Latency: { unit: 's', doc: 'Median lookup latency.', quantile: 0.5 },
     p99Latency: { unit: 's', doc: '99th percentile of the lookup latency.', quantile: 0.99 },
-    messages: { unit: 'messages', doc: 'Messages per lookup: requests, including to dead nodes, and replies.' },
+    messages: { unit: 'messages', doc: 'Number of requests and replies per lookup, including requests to dead nodes.' },
     timeouts: { unit: 'timeouts', doc: 'Mean number of time-outs on dead nodes per lookup.' },
     wrongShare: { unit: '1', doc: 'Fraction of lookups that did not end at the live node closest to the key.' },
     ...runningMetrics,

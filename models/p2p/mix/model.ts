@@ -21,7 +21,10 @@ export default defineModel({
     entropy: { unit: 'bits', doc: "Sender anonymity: mean entropy of the adversary's guess at the sender." },
     effectiveSet: { unit: 'members', doc: 'Effective size of the anonymity set of a sender, 2^entropy.' },
     lostInCrash: { unit: 'messages', doc: 'Time-average number of messages in the mix, which a crash would lose.' },
-    suspects: { unit: 'members', doc: 'Mean number of members online for all `rounds` messages of one sender.' },
+    suspects: {
+      unit: 'members',
+      doc: 'Mean number of possible senders left after an intersection attack: the members who were online each time the target sent one of the observed messages.',
+    },
     messagesToAlone: {
       unit: 'messages',
       doc: 'Mean number of messages until an intersection attack finds the sender.',

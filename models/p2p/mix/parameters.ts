@@ -5,8 +5,12 @@ export const parameters = {
   rate: rate('10/s', 'Poisson arrival rate of messages from all members together, lambda.'),
   ...mixParameters,
   members: count(1000, 'members', 'Number of members (possible senders), n.', { max: 10_000_000 }),
-  online: share(1, 'Probability that a member is online when another sends, b; below 1 allows an intersection attack.'),
-  rounds: count(1, 'messages', 'Number of messages of one sender after which the suspects are counted, r.'),
+  online: share(1, 'Probability, b, that a member is online when another sends; if b < 1, intersection attacks work.'),
+  rounds: count(
+    1,
+    'messages',
+    'Number of messages from one sender, r, that an intersection attack observes before the remaining possible senders are counted.',
+  ),
 }
 
 export type Settings = Resolved<typeof parameters>

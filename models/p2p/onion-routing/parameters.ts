@@ -12,7 +12,7 @@ export const parameters = {
   guards: count(
     0,
     'relays',
-    'Number of entry guards (fixed first-hop relays) per sender; 0 or unlimited: no limit, any relay can be the first hop.',
+    'Number of entry guards per sender: the fixed set of relays from which it picks its first hop. With 0 or unlimited, any relay can be the first hop.',
     { min: 0, max: 1000, unlimited: 0 },
   ),
   circuits: count(100, 'circuits', 'Number of circuits per sender; the sender is found if any is compromised.'),

@@ -35,14 +35,14 @@ export default defineModel({
     p99Latency: { unit: 's', doc: '99th percentile of the lookup latency.', quantile: 0.99 },
     directLatency: { unit: 's', doc: 'Mean direct network delay from the origin to the destination.' },
     stretch: { unit: '1', doc: 'Lookup latency divided by direct delay.', ratio: ['meanLatency', 'directLatency'] },
-    messages: { unit: 'messages', doc: 'Messages per lookup: requests, including to dead nodes, and replies.' },
+    messages: { unit: 'messages', doc: 'Number of requests and replies per lookup, including requests to dead nodes.' },
     timeouts: { unit: 'timeouts', doc: 'Mean number of dead nodes contacted per lookup.' },
     wrongShare: { unit: '1', doc: 'Fraction of lookups that did not end at the live node closest to the key.' },
-    tableEntries: { unit: 'nodes', doc: 'Mean number of entries in a routing table; needs protocol = at rest.' },
+    tableEntries: { unit: 'nodes', doc: 'Mean number of entries in a routing table if protocol = at rest.' },
     ...runningMetrics,
     deadLeafShare: {
       unit: '1',
-      doc: 'Time-average fraction of leaf set entries that point to a departed node; needs protocol = running.',
+      doc: 'Time-average fraction of leaf set entries that point to a departed node; measured only if protocol = running.',
     },
   },
   theory: {

@@ -16,17 +16,17 @@ export const parameters = {
   ),
   style: choice(
     ['one-way', 'recursive', 'iterative'],
-    'Lookup style: forwarded without a reply (one-way, as in the paper), forwarded with a reply (recursive), or the origin queries each hop (iterative).',
+    'How a lookup travels: it is forwarded hop by hop and gets no reply ("one-way"), it is forwarded and the destination replies ("recursive"), or the origin queries each hop itself ("iterative").',
   ),
   ...lookupParameters,
   timeout: duration('500ms', 'Time-out on a dead node, after which another is tried.'),
   leafSetPeriod: durations(
     'constant(30s)',
-    'Time between rounds in which a node probes its leaf set and replaces dead members; protocol = running only.',
+    'Time between rounds in which a node probes its leaf set and replaces dead members; used only if protocol = running.',
   ),
   tablePeriod: durations(
     'constant(20min)',
-    'Time between rounds in which a node probes and repairs its routing table; protocol = running only.',
+    'Time between rounds in which a node probes and repairs its routing table; used only if protocol = running.',
   ),
   ...runningParameters,
   countedHops: count(3, 'hops', 'Path length that the metric shareAtHops counts. Affects nothing else.', {

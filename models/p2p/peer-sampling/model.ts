@@ -29,9 +29,12 @@ export default defineModel({
     deadLinks: { unit: 'peers', doc: 'Mean number of view entries per live node that point to crashed nodes.' },
     outsideLargest: {
       unit: '1',
-      doc: 'Fraction of remaining nodes outside the largest connected component after the fraction `removed` is deleted.',
+      doc: 'Fraction of the remaining nodes that are outside the largest connected component after some nodes are deleted at the end of the run (see `removed`).',
     },
-    components: { unit: 'components', doc: 'Number of connected components after the fraction `removed` is deleted.' },
+    components: {
+      unit: 'components',
+      doc: 'Number of connected components of the overlay after some nodes are deleted at the end of the run. The parameter `removed` sets the fraction deleted.',
+    },
   },
   theory: formulas,
   check({ protocol, shuffle, view, healer, swapper }) {

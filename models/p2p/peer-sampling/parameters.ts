@@ -7,42 +7,47 @@ export const parameters = {
     'View exchange protocol: Newscast, Cyclon, the generic framework of 2004 (whole views) or 2007 (half views), or none.',
   ),
   view: count(30, 'peers', 'View size: number of peers that each node knows, c.', { max: 1000 }),
-  shuffle: count(8, 'peers', 'Number of view entries that Cyclon swaps per exchange, including its own, l.', {
+  shuffle: count(8, 'peers', "Number of view entries, l, sent per Cyclon exchange, including the sender's own.", {
     max: 1000,
   }),
   peerSelection: choice(
     ['rand', 'head', 'tail'],
-    'Gossip partner in the framework protocols: a random peer of the view, the freshest (head) or the oldest (tail).',
+    'Which peer of its view a node gossips with if protocol = framework-2004 or framework-2007: a random one ("rand"), the freshest ("head") or the oldest ("tail").',
   ),
   viewSelection: choice(['rand', 'head', 'tail'], {
     default: 'head',
-    doc: 'Which view entries a node keeps in framework-2004: random ones, the freshest (head) or the oldest (tail).',
+    doc: 'Which view entries a node keeps if protocol = framework-2004: random ones ("rand"), the freshest ("head") or the oldest ("tail").',
   }),
   freshness: choice(
     ['age', 'hops'],
-    'How framework-2004 ages a view entry: by cycles since it was created (age), or by times it was forwarded (hops).',
+    'How the age of a view entry is counted: in cycles since it was created ("age"), or in times it was forwarded ("hops"); used only if protocol = framework-2004.',
   ),
   propagation: choice(['push', 'pull', 'pushpull'], {
     default: 'pushpull',
-    doc: 'Who sends its view in the framework protocols: the caller (push), the callee (pull), or both.',
+    doc: 'Which side sends its view if protocol = framework-2004 or framework-2007: the caller ("push"), the callee ("pull") or both ("pushpull").',
   }),
   healer: count(
     0,
     'descriptors',
-    'Number of oldest entries dropped first from an overfull view in framework-2007, H; blind selection is H = swapper = 0.',
+    'Healing parameter, H: the number of oldest entries dropped first from an overfull view; used only if protocol = framework-2007. With healer = swapper = 0, entries are dropped at random.',
     { min: 0, max: 500 },
   ),
-  swapper: count(0, 'descriptors', 'Number of just-sent entries dropped from an overfull view in framework-2007, S.', {
-    min: 0,
-    max: 500,
-  }),
+  swapper: count(
+    0,
+    'descriptors',
+    'Swap parameter, S: the number of entries just sent to the partner that are dropped from an overfull view; used only if protocol = framework-2007.',
+    {
+      min: 0,
+      max: 500,
+    },
+  ),
   selectsLive: boolean({
     default: true,
-    doc: 'Whether the framework protocols choose only live partners; otherwise an exchange with a crashed peer is wasted.',
+    doc: 'Whether nodes choose only live partners if protocol = framework-2004 or framework-2007. Otherwise an exchange with a crashed peer is wasted.',
   }),
   start: choice(
     ['random', 'lattice', 'growing'],
-    'Initial views: random peers, the nearest on a ring (lattice), or nodes join gradually knowing only node 0 (growing).',
+    'How the overlay starts: each node knows random peers ("random") or its nearest peers on a ring ("lattice"), or nodes join gradually and at first know only node 0 ("growing").',
   ),
   joining: count(500, 'nodes', 'Number of nodes that join per cycle if start = growing.'),
   cycles: count(50, 'cycles', 'Number of gossip cycles; each live node starts one exchange per cycle.', {

@@ -27,13 +27,13 @@ export const parameters = {
   check: count(4, 'hops', 'Number of hops after which a walker checks with the origin whether to continue.'),
   memory: choice(['none', 'not back', 'unused links'], {
     default: 'unused links',
-    doc: 'Random walker: picks any link (none), avoids the node it came from (not back), or prefers links this query has not used.',
+    doc: 'How a random walker picks its next link: it takes any link ("none"), avoids the node it came from ("not back"), or prefers links that the query has not yet used ("unused links").',
   }),
   objects: count(100, 'objects', 'Number of distinct objects that can be searched for, m.', { max: 100_000 }),
   popularityExponent: amount(1.2, '1', 'Exponent of the Zipf distribution of object popularity.', { max: 10 }),
   allocation: choice(
     ['uniform', 'proportional', 'square-root', 'path'],
-    'Copies per object: equal, proportional to popularity or to its square root, or created by searches (path; needs probes).',
+    'How many copies each object has: the same number ("uniform"), a number proportional to its popularity ("proportional") or to the square root of its popularity ("square-root"), or as many as successful searches create ("path", which needs strategy = probes).',
   ),
   replicationRatio: share(
     0.00125,

@@ -18,7 +18,7 @@ export default defineModel({
   dependsOn,
   metrics: {
     superPeers: { unit: 'peers', doc: 'Number of super-peers.' },
-    fewest: { unit: 'peers', doc: 'Minimum number of super-peers that could serve all other peers; sg-1 only.' },
+    fewest: { unit: 'peers', doc: 'Minimum number of super-peers needed for all peers, if formation = sg-1.' },
     superPeerLoad: { unit: 'bit/s', doc: 'Mean bandwidth used by a super-peer, sent plus received.' },
     clientLoad: { unit: 'bit/s', doc: 'Mean bandwidth used by a client, sent plus received.' },
     aggregateLoad: { unit: 'bit/s', doc: 'Total bandwidth sent by all peers.' },

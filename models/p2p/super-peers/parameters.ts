@@ -3,10 +3,10 @@ import { amount, bytes, choice, count, duration, rate, type Resolved, share } fr
 const size = (value: number, doc: string) => bytes(value, doc, { max: 1e9 })
 
 export const parameters = {
-  peers: count(10_000, 'peers', 'Total number of peers, super-peers and clients together.', { max: 5_000_000 }),
+  peers: count(10_000, 'peers', 'Total number of peers, counting both super-peers and clients.', { max: 5_000_000 }),
   formation: choice(
     ['equal', 'sg-1'],
-    'How clusters form: all of size clusterSize (equal), or by the SG-1 gossip protocol according to peer capacity.',
+    'How clusters form: all have clusterSize peers ("equal"), or the SG-1 gossip protocol sizes them by peer capacity ("sg-1").',
   ),
   clusterSize: count(10, 'peers', 'Number of peers per cluster, including its super-peers.'),
   partners: count(1, 'peers', 'Number of super-peers that share the load of a cluster, k; 2 for redundancy.', {
@@ -14,22 +14,24 @@ export const parameters = {
   }),
   capacity: choice(
     ['uniform', 'power-law'],
-    'Distribution of the number of clients that a peer can serve, from 1 to maxCapacity; sg-1 only.',
+    'If formation = sg-1, the distribution of the number of clients that a peer can serve, from 1 to maxCapacity.',
   ),
-  maxCapacity: count(500, 'clients', 'Maximum number of clients that any peer can serve; sg-1 only.', {
+  maxCapacity: count(500, 'clients', 'Maximum number of clients that any peer can serve if formation = sg-1.', {
     max: 1_000_000,
   }),
   capacityExponent: amount(2, '1', 'Exponent of the power-law distribution of peer capacities.', { max: 10 }),
   attempts: count(
     30,
     'peers',
-    'Number of peers a super-peer samples per cycle to find a weaker super-peer; sg-1 only.',
+    'If formation = sg-1, the number of peers that a super-peer samples per cycle to find a weaker super-peer.',
   ),
-  formationCycles: count(30, 'cycles', 'Number of gossip cycles before the traffic starts; sg-1 only.', { min: 0 }),
+  formationCycles: count(30, 'cycles', 'Number of gossip cycles that form the clusters if formation = sg-1.', {
+    min: 0,
+  }),
   crashAt: count(
     'unlimited',
     'cycles',
-    'Cycle of cluster formation after which a fraction of the peers crash; unlimited: never; sg-1 only.',
+    'Gossip cycle after which a fraction of the peers crash if formation = sg-1; unlimited: never.',
     { min: 0 },
   ),
   crash: share(0.01, 'Fraction of peers that crash after cycle crashAt.', { below: 1 }),

@@ -2,7 +2,7 @@ import { system } from '../index.ts'
 
 export default system({
   name: 'parts/balancer',
-  title: 'Part: a balancer',
+  title: 'Part: a load balancer',
   parts: {
     clients: { part: 'open-clients', rate: '160/s', calls: 'balancer' },
     balancer: { part: 'balancer', calls: 'web' },

@@ -5,7 +5,7 @@ import { system } from '../index.ts'
 
 const model = system({
   name: 'parts/faults',
-  title: 'Faults of parts: crashes, slow and failing servers, bursts',
+  title: 'Fault injection: crashes, slow servers, errors and load bursts',
   parts: {
     clients: { part: 'open-clients', rate: '50/s', calls: 'balancer' },
     balancer: { part: 'balancer', policy: 'random', calls: 'web' },

@@ -6,17 +6,17 @@ import { watchEntries } from './staleness.ts'
 /** Metrics shared by all overlays whose maintenance protocol can run. */
 export const runningMetrics = {
   failedShare: { unit: '1', doc: 'Fraction of lookups that got no answer or a wrong one.' },
-  bandwidth: { unit: 'B/s', doc: 'Bytes sent per second by a live node; needs protocol = running.' },
+  bandwidth: { unit: 'B/s', doc: 'Bytes sent per second by a live node; measured only if protocol = running.' },
   maintenanceBandwidth: {
     unit: 'B/s',
-    doc: 'Maintenance bytes sent per second by a live node; needs protocol = running.',
+    doc: 'Maintenance bytes sent per second by a live node if protocol = running.',
   },
-  lookupBandwidth: { unit: 'B/s', doc: 'Lookup bytes sent per second by a live node; needs protocol = running.' },
+  lookupBandwidth: { unit: 'B/s', doc: 'Lookup bytes sent per second by a live node if protocol = running.' },
   deadShare: {
     unit: '1',
-    doc: 'Time-average fraction of routing entries that point to a departed node; needs protocol = running.',
+    doc: 'Time-average fraction of routing entries that point to a departed node; measured only if protocol = running.',
   },
-  livingNodes: { unit: 'nodes', doc: 'Time-average number of live nodes; needs protocol = running.' },
+  livingNodes: { unit: 'nodes', doc: 'Time-average number of live nodes; measured only if protocol = running.' },
 } as const
 
 /**

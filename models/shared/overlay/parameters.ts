@@ -20,7 +20,7 @@ export const lookupParameters = {
 export const runningParameters = {
   protocol: choice(
     ['at rest', 'running'],
-    'Routing tables are static and correct (at rest), or maintained by the protocol as nodes join and leave (running).',
+    'Whether routing tables are static and correct ("at rest") or maintained by the protocol as nodes join and leave ("running").',
   ),
   churn: boolean({ default: true, doc: 'Whether nodes join and leave while the protocol runs.' }),
   lifetime: durations(

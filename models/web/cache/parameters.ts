@@ -7,7 +7,7 @@ export const parameters = {
   proxies: count(1, 'proxies', 'Number of caching proxies between the clients and the origin.', { max: 10_000 }),
   group: choice(
     ['separate', 'hashed'],
-    'How requests are routed to proxies. separate: to a random proxy; hashed: by consistent hashing, so that each object is cached by one proxy.',
+    'How requests are routed to proxies: at random ("separate"), or by consistent hashing, so that each object is cached by one proxy ("hashed").',
   ),
   capacity: count(1000, 'objects', 'Cache size of each proxy, in objects, C.', { min: 0, unlimited: true }),
   policy: choice(['lru', 'fifo', 'random', 'lfu'], 'Eviction policy: LRU, FIFO, random or LFU.'),

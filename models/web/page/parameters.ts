@@ -3,13 +3,16 @@ import { bandwidth, bytes, choice, count, duration, type Resolved, share } from 
 export const parameters = {
   mode: choice(['non-persistent', 'persistent', 'pipelined'], {
     default: 'persistent',
-    doc: 'HTTP connection mode. non-persistent: a new connection per request; persistent: connections are reused, one request at a time; pipelined: all requests are sent without waiting for responses.',
+    doc: 'How HTTP uses connections: each request opens a new one ("non-persistent"), they are reused for one request at a time ("persistent"), or requests are sent without waiting for responses ("pipelined").',
   }),
   connections: count(1, 'connections', 'Maximum number of parallel connections, k.', { max: 1000 }),
   objects: count(42, 'objects', 'Number of embedded objects in the page, such as images, n.', { min: 0, max: 100_000 }),
   htmlSize: bytes('40kB', 'Size of the HTML document.'),
   objectSize: bytes('3kB', 'Size of each embedded object.'),
-  cached: share(0, "Fraction of the page and its objects that is in the browser's cache and unchanged."),
+  cached: share(
+    0,
+    "Fraction of the page's files (HTML and embedded objects) for which the browser has an up-to-date cached copy.",
+  ),
   fresh: share(0, 'Fraction of the cached objects that are used without revalidation.'),
   requestSize: bytes(0, 'Size of an HTTP request.'),
   headSize: bytes(0, 'Size of the HTTP response headers; a 304 Not Modified response has nothing else.'),
@@ -24,6 +27,4 @@ export const parameters = {
 export type Settings = Resolved<typeof parameters>
 
 /** Parameters that take effect only with certain values of others. */
-export const dependsOn = {
-  fresh: { cached: { not: 0 } },
-}
+export const dependsOn = { fresh: { cached: { not: 0 } } }

@@ -9,7 +9,7 @@ export default defineModel({
   source: 'Yoshikawa et al., Using smart clients to build scalable services, USENIX 1997',
   parameters: {
     members: count(100, 'members', 'Number of members per chat room, n.'),
-    messageRate: rate('0.1/s', 'Messages posted per second by each member, m.'),
+    messageRate: rate('0.1/s', 'Rate at which each member posts messages, m.'),
     messageSize: bytes('200B', 'Size of a message.', { min: 1 }),
     uplink: bandwidth('10Mbps', "Bandwidth of the server's uplink."),
     rooms: count(1, 'rooms', 'Number of chat rooms that share the uplink, r.'),
@@ -18,9 +18,9 @@ export default defineModel({
     meanDelay: { unit: 's', doc: 'Mean time from posting a message until a member receives it.' },
     p99Delay: { unit: 's', doc: '99th percentile of the delay of a message.', quantile: 0.99 },
     lastDelay: { unit: 's', doc: 'Mean time from posting a message until the last member receives it.' },
-    copies: { unit: '1/s', doc: 'Message copies that the server sends per second.' },
+    copies: { unit: '1/s', doc: 'Number of message copies that the server sends per second.' },
     utilisation: { unit: '1', doc: "Fraction of time that the server's uplink is busy." },
-    largestRoom: { unit: 'members', doc: 'Room size that would saturate the uplink; load grows as its square.' },
+    largestRoom: { unit: 'members', doc: "Number of members per room at which the server's uplink would saturate." },
   },
   theory: {
     meanDelay,

@@ -3,7 +3,7 @@ import { amount, choice, count, duration, rate, type Resolved } from '../../defi
 export const parameters = {
   cooperation: choice(
     ['peers', 'none', 'one-cache'],
-    'On a local miss, ask the other caches (peers) or go to the origin (none); one-cache: one cache of the total size.',
+    'How the proxy caches cooperate: a miss is looked up in the other caches first ("peers"), a miss goes straight to the origin ("none"), or all caches are merged into one of the same total size ("one-cache").',
   ),
   proxies: count(10, 'proxies', 'Number of caching proxies, each with an equal share of the clients, n.'),
   cacheSize: count(100, 'objects', 'Capacity of each proxy cache, in objects.', { min: 0 }),

@@ -15,8 +15,14 @@ export default defineModel({
     otherUpdates: rate('50/h', 'Total rate of file updates by all other clients, v.', { min: 0 }),
   },
   metrics: {
-    conflicts: { unit: 'files', doc: 'Files per reconnection that both the offline client and others changed.' },
-    replayed: { unit: 'files', doc: 'Files per reconnection that only the offline client changed.' },
+    conflicts: {
+      unit: 'files',
+      doc: 'Mean number of files per offline period that both the offline client and another client changed.',
+    },
+    replayed: {
+      unit: 'files',
+      doc: 'Mean number of files per offline period that the offline client changed and no other client did, so that they merge without conflict.',
+    },
   },
   theory: formulas,
   laws: { slow: (p) => [fading('the offline periods of a client', p.offline / 3, p.offline)] },

@@ -15,7 +15,7 @@ export default defineModel({
     ownerSlowdown: { unit: '1', doc: "Run time of the machine owner's tasks relative to running without guests." },
     ownerShare: { unit: '1', doc: "Fraction of the CPU that the machine's owner gets." },
     guestShare: { unit: '1', doc: 'Fraction of the CPU used by all guests, including sandbox overhead.' },
-    refusedCalls: { unit: '1/s', doc: 'System calls denied by the sandbox per second of guest CPU time.' },
+    refusedCalls: { unit: '1/s', doc: 'Number of system calls denied per second of guest CPU time.' },
     outOfMemory: { unit: '1', doc: 'Fraction of guest jobs terminated for exceeding the memory limit.' },
   },
   theory: formulas,

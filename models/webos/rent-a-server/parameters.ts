@@ -4,13 +4,13 @@ export const parameters = {
   rate: rate('80/s', 'Initial request rate.'),
   growth: rate(1, 'Increase in the request rate every second, g; 0: constant load.', { min: 0 }),
   peak: rate('unlimited', 'Peak request rate; the load then ramps down to the initial rate and up again.'),
-  arrivals: choice(['even', 'poisson'], 'Arrival process: evenly spaced, as the closed forms assume, or Poisson.'),
+  arrivals: choice(['even', 'poisson'], 'Whether requests arrive at even intervals or as a Poisson process.'),
   capacity: rate('100/s', 'Requests per second that one server can handle, mu.'),
   servers: count(1, 'servers', 'Initial and minimum number of servers, c.'),
   maxServers: count(10, 'servers', 'Maximum number of servers.', { unlimited: true }),
   threshold: amount(0.8, '1', 'Scale-out threshold, u, as a ratio of load to running capacity.', { above: 0 }),
   startDelay: duration('60s', 'Time from ordering a server until it accepts requests, D.'),
-  lowThreshold: amount(0.3, '1', 'Scale-in threshold: ratio of load to running capacity that releases a server.'),
+  lowThreshold: amount(0.3, '1', 'Ratio of load to running capacity below which a server is released.'),
   price: amount(0.1, 'dollars', 'Price per server hour, charged from when the server is ordered.'),
 }
 

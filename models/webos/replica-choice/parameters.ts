@@ -4,19 +4,23 @@ import { choice, count, duration, rate, type Resolved, times } from '../../defin
 export const parameters = {
   choice: choice(
     ['least-loaded', 'round-robin', 'random', 'by-capacity', 'optimal-split'],
-    'Replica selection policy; optimal-split: the weighted random choice that minimises mean response time.',
+    'How a client picks a replica. "optimal-split" picks at random, with the weights that minimise the mean response time.',
   ),
   replicas: count(4, 'replicas', 'Number of replicas of the service, s.', { max: 10_000 }),
   capacity: weights({
     default: '100',
-    doc: 'Capacity of each replica in requests per second, such as 100:20; the list repeats if there are more replicas.',
+    doc: 'Capacities of the replicas in requests per second, separated by colons, such as 100:20. The list is repeated if it is shorter than the number of replicas.',
   }),
-  service: times('exponential(10ms)', 'Service time at a replica of capacity 100/s; others scale inversely.', {
-    above: 0,
-  }),
-  callRate: rate('200/s', 'Requests per second, lambda.'),
+  service: times(
+    'exponential(10ms)',
+    'Service time of a request at a replica with a capacity of 100 requests/s. A replica with twice that capacity takes half as long.',
+    {
+      above: 0,
+    },
+  ),
+  callRate: rate('200/s', 'Total arrival rate of requests, lambda.'),
   pickers: count(1000, 'pickers', 'Number of clients that each pick a replica; 1: one proxy.', { max: 10_000_000 }),
-  loadPeriod: duration('1s', 'Time between load reports (least-loaded); 0: current loads are always known.'),
+  loadPeriod: duration('1s', 'Time between load reports if choice = least-loaded; 0: loads are always current.'),
 }
 
 export type Settings = Resolved<typeof parameters>

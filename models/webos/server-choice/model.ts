@@ -19,7 +19,7 @@ export default defineModel({
   dependsOn,
   metrics: {
     firstResponse: { unit: 's', doc: "Mean response time of a session's first request, with redirects and time-outs." },
-    laterResponse: { unit: 's', doc: 'Mean response time of the requests of a session after the first.' },
+    laterResponse: { unit: 's', doc: 'Mean response time, excluding the first request of each session.' },
     mainUtilisation: { unit: '1', doc: 'Fraction of time that the main site is busy.' },
     lost: { unit: 'requests', doc: 'Number of requests that get no response.' },
     delayed: { unit: 'requests', doc: 'Number of requests that succeed only after one or more time-outs.' },

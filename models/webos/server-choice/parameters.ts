@@ -3,17 +3,17 @@ import { choice, count, duration, rate, type Resolved, share, times } from '../.
 export const parameters = {
   policy: choice(['central', 'dns-alias', 'http-redirect', 'smart-client', 'smart-proxy'], {
     default: 'smart-client',
-    doc: 'What picks the replica: nothing (all use the main site), DNS, the main site by redirect, the client, or a proxy.',
+    doc: 'How clients are directed to a replica: not at all, so all use the main site ("central"), by DNS ("dns-alias"), by a redirect from the main site ("http-redirect"), by their own choice ("smart-client"), or by a proxy ("smart-proxy").',
   }),
   choice: choice(['nearest', 'random', 'round-robin', 'least-loaded'], 'Policy for picking among live replicas.'),
   replicas: count(4, 'replicas', 'Number of replicas of the service, s.', { max: 10_000 }),
-  service: times('10ms', 'Service time of a request at a replica or at the central site.', { above: 0 }),
-  callRate: rate('100/s', 'Requests per second, lambda.'),
+  service: times('10ms', 'Service time of a request at a replica or at the main site.', { above: 0 }),
+  callRate: rate('100/s', 'Total arrival rate of requests, lambda.'),
   sessionLength: count(5, 'requests', 'Number of sequential requests per session, k.'),
   clients: count(1000, 'clients', 'Number of clients, each near one of the replicas.', { max: 10_000_000 }),
-  resolvers: count(20, 'resolvers', 'Number of DNS resolvers that the clients use (dns-alias).', { max: 1_000_000 }),
+  resolvers: count(20, 'resolvers', 'Number of DNS resolvers if policy = dns-alias.', { max: 1_000_000 }),
   ttl: duration('300s', 'DNS time to live: how long a resolver caches an address; 0: no caching.'),
-  loadPeriod: duration('1s', 'Time between load reports (least-loaded); 0: current loads are always known.'),
+  loadPeriod: duration('1s', 'Time between load reports if choice = least-loaded; 0: loads are always current.'),
   rttMain: duration('80ms', 'Round-trip time to the main site and to distant replicas.'),
   rttNear: duration('20ms', 'Round-trip time to the nearest replica.'),
   redirectTime: duration('1ms', 'Service time of an HTTP redirect at the main site, r.'),
@@ -21,7 +21,10 @@ export const parameters = {
   failsAt: duration('unlimited', 'Time at which one machine fails permanently; unlimited: never.'),
   fails: choice(['replica', 'main-site'], 'Which machine fails: the first replica or the main site.'),
   detection: duration('10s', 'Time until DNS and the main site stop sending clients to a failed replica, d.'),
-  availability: share(1, 'Probability that a machine is up for a session, a; DNS does not know which are.'),
+  availability: share(
+    1,
+    'Probability, a, that a given machine is up during a session. DNS may return the address of a machine that is down.',
+  ),
 }
 
 export type Settings = Resolved<typeof parameters>

@@ -10,7 +10,7 @@ export default defineModel({
   source: 'Vahdat et al., WebOS: operating system services for wide area applications, HPDC 1998',
   parameters,
   metrics: {
-    messages: { unit: '1/s', doc: 'Consistency messages per second per client and file, including replies.' },
+    messages: { unit: '1/s', doc: 'Rate of consistency messages per client and file, including replies.' },
     fetches: { unit: '1', doc: 'Fraction of reads that fetch the file from the server.' },
     stale: { unit: '1', doc: 'Fraction of reads that return a stale version.' },
     readTime: { unit: 's', doc: 'Mean time that a read waits for the network.' },

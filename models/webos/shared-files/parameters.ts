@@ -3,7 +3,7 @@ import { amount, choice, count, duration, rate, type Resolved } from '../../defi
 export const parameters = {
   policy: choice(['last-writer-wins', 'append-only', 'invalidation', 'push'], {
     default: 'invalidation',
-    doc: 'Consistency policy. last-writer-wins: no caching, and the last close replaces the file; append-only: no caching, and all changes are appended; invalidation: writes invalidate cached copies; push: writes update them.',
+    doc: 'Consistency policy. Without caching, the last writer to close a file replaces it ("last-writer-wins"), or all changes are appended ("append-only"). With caching, a write invalidates the cached copies ("invalidation") or updates them ("push").',
   }),
   clients: count(2, 'clients', 'Number of clients that share the files, n.', { max: 10_000 }),
   files: count(1000, 'files', 'Number of shared files, F.', { max: 1_000_000 }),
