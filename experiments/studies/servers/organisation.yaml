@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../study.schema.json
 model: servers/organisation
-title: Iterative, concurrent and super-server
+title: Iterative servers, concurrent servers and super-servers
 question: Up to what arrival rate does each server architecture respond promptly, and what happens beyond it?
 fix:
   cpu: exponential(2ms)

@@ -13,7 +13,11 @@ export const pathParameters = {
   ),
   page: bytes('55kB', 'Size of the response (the web page).'),
   bandwidth: bandwidth('unlimited', 'Bandwidth of each link of a path.'),
-  sightings: count(1, 'paths', 'Number of paths that must expose a sender, for the metric roundsToExpose.'),
+  sightings: count(
+    1,
+    'paths',
+    'Number of times the adversary must see a sender as the apparent origin of a path; used only by the metric roundsToExpose.',
+  ),
 }
 
 /** Metrics shared by all such systems. */
@@ -32,7 +36,10 @@ export const pathMetrics = {
     ratio: ['exposed', 'watched'],
   },
   found: { unit: '1', doc: 'Fraction of senders that the adversary identifies as its top suspect.' },
-  roundsToExpose: { unit: 'paths', doc: 'Mean number of paths until a sender is exposed `sightings` times.' },
+  roundsToExpose: {
+    unit: 'paths',
+    doc: 'Mean number of paths that a sender uses until the adversary has seen it as the apparent origin as many times as the parameter `sightings` specifies.',
+  },
   roundsToLead: {
     unit: 'paths',
     doc: 'Mean number of paths until the sender becomes the top suspect of the adversary.',
