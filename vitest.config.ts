@@ -31,7 +31,7 @@ export default defineConfig({
     maxWorkers: '100%',
     include: ['{engine,models,analysis,experiments,cli,bench,tools,examples,.ci}/**/*.test.ts'],
     exclude,
-    // Files share a process: what one of them changes there, it puts back. Loading all anew for each took longer than the tests.
+    // Files share a process: what one of them changes there, it puts back. Loading all again for each took longer than the tests.
     isolate: false,
     // Compiled code is loaded as Node does it, so that there is one copy of it.
     server: { deps: { external: [/\/dist\//] } },

@@ -4,7 +4,7 @@ import { median } from '../analysis/statistics/sample-quantile.ts'
 import { Simulation } from '../engine/index.ts'
 import { Balancer, copies, OpenClients, Retry, Station } from '../models/parts/index.ts'
 
-/** What requests cost in a system to which more comes than it can do. */
+/** What requests cost in an overloaded system. */
 export interface Overload {
   /** Processor time of a request beyond capacity over that of one below it. */
   readonly slowdown: number

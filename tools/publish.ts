@@ -37,7 +37,7 @@ async function main(given: readonly string[]): Promise<void> {
 
 function describe(name: string, { comparison, files }: Published): string {
   const drawn = files.filter((file) => file.startsWith('charts/')).length
-  const charts = drawn === 0 ? '' : `, ${drawn} charts drawn anew`
+  const charts = drawn === 0 ? '' : `, ${drawn} charts redrawn`
   if (comparison === undefined) return `${name}: new${charts}`
   const { verdict, differences, unmatched } = comparison
   const lines = differences.slice(0, told).map(differenceText)

@@ -33,7 +33,7 @@ describe('the explorer', () => {
     expect(await page.evaluate('document.activeElement.textContent')).toContain('What one more server')
   })
 
-  it('runs anew when a slider or a field changes, and keeps the setting in the address', async ({ page, address }) => {
+  it('runs again when a slider or a field changes, and keeps the setting in the address', async ({ page, address }) => {
     await page.goto(`${address}#queueing/mmc`)
     await settled(page)
     const before = await estimateOf(page, 'Mean wait')

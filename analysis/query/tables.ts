@@ -16,7 +16,7 @@ export const tableDocs = {
   long: 'one row per run and metric: the columns of runs, with metric, unit and value in place of the metrics',
 } as const
 
-/** Files written anew for DuckDB, in a folder of their own. */
+/** Files written again for DuckDB, in a folder of their own. */
 export interface Copies {
   readonly folder: string
   /** The file that each copy stands for. */

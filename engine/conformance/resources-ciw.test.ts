@@ -113,7 +113,7 @@ describe('processor sharing', () => {
 })
 
 describe('servers that go off duty', () => {
-  it('come back to work that is restarted, resumed or drawn anew (C39)', () => {
+  it('come back to work that is restarted, resumed or drawn again (C39)', () => {
     const capacity = new Schedule([
       [0, 1],
       [5, 0],

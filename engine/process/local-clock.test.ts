@@ -76,7 +76,7 @@ describe('to wait until a clock shows a time', () => {
       const time = draws.uniform(0, 10) + Math.max(0, ahead)
       const drift = draws.uniform(-0.01, 0.01)
       const clock = new LocalClock(sim, { ahead, drift })
-      // Reckons anew from there.
+      // Reckons again from there.
       sim.schedule(3, () => clock.adjust(0))
       return { time, due: (time - ahead) / (1 + drift), seen: waits(sim, clock, time) }
     })

@@ -114,7 +114,7 @@ describe('processor sharing', () => {
     for (const [job, finish] of exact.entries()) expect(finish).toBeCloseTo(expected[job]!, 8)
   })
 
-  it('lets only so many share and queues the others', () => {
+  it('limits the number of jobs that share and queues the others', () => {
     const sim = new Simulation({ seed: 'sharing' })
     const sharing = new ProcessorSharing(sim, { name: 'cores', cores: 1, limit: 3 })
     const ends: number[] = []

@@ -16,7 +16,7 @@ const ONLOOKER_INTERVAL = 1 << 12
 export class ClockWatch {
   /**
    * Number of the event after which to look. The first look comes early, before V8 has compiled the run loop: code that
-   * runs in it for the first time later would have it compiled anew.
+   * runs in it for the first time later would have it compiled again.
    */
   nextLook = 1000
   private readonly scheduler: Scheduler

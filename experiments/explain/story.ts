@@ -22,7 +22,7 @@ export interface Observed {
 /** Intervals in a row that it takes to begin or to end something: one alone is chance. */
 const steady = 2
 
-/** The story of one run in order of time, each sentence from measured figures. */
+/** The timeline of one run, each sentence from measured figures. */
 export function storyOf(metrics: Metrics, signs: Signs, observed: Observed): Sentence[] {
   // Of what begins at one time, what was called tells before who called.
   return Object.entries(signs)

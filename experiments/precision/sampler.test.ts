@@ -102,7 +102,7 @@ describe('a sequential sampler', () => {
     expect(allocated({ relative: 0.1 }, 0, new Map([['a lost', 0]]))).toEqual({ a: 10, b: 60 })
   })
 
-  it('wants the same runs whatever the order in which they finish, and however often it is started anew', () => {
+  it('wants the same runs whatever the order in which they finish, and however often it is started again', () => {
     const first = new StudySampler(sampling(rule))
     const records = finish(first)
     const resumed = new StudySampler(sampling(rule))

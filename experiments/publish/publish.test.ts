@@ -51,7 +51,7 @@ it('touches nothing where only the code has changed', () => {
   expect(publish(copy, published)).toMatchObject({ comparison: { verdict: 'identical', differences: [] }, files: [] })
 })
 
-it('draws charts anew without touching the tables', () => {
+it('draws charts again without touching the tables', () => {
   writeFileSync(join(published, 'charts', 'wait.svg'), 'old')
   mkdirSync(join(published, 'charts'), { recursive: true })
   writeFileSync(join(published, 'charts', 'gone.svg'), 'old')

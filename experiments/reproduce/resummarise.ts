@@ -22,22 +22,24 @@ export interface Resummarised {
  * Computes the summary of a results folder again and compares every estimate to the last bit. Flags are left out: some
  * of them tell of remarks, which are no columns of `runs.csv`.
  * @param records the rows of `runs.csv`, or all repeated runs of some design points
- * @param anew these design points; then pooled quantiles are compared too
+ * @param repeated these design points; then pooled quantiles are compared too
  */
 export function resummarise(
   model: Model,
   results: string,
   { study }: Manifest,
   records: readonly RunRecord[],
-  anew?: ReadonlySet<string>,
+  repeated?: ReadonlySet<string>,
 ): Resummarised {
   const points = new Map(records.map(({ point, parameters }) => [point, { id: point, parameters } as DesignPoint]))
   const again = new Map(
     summarise(study, records, theoryValues(model, [...points.values()])).map((row) => [keyOf(row), row]),
   )
-  const before = readSummary(join(results, 'summary.csv'), { study }).filter(({ point }) => anew?.has(point) ?? true)
+  const before = readSummary(join(results, 'summary.csv'), { study }).filter(
+    ({ point }) => repeated?.has(point) ?? true,
+  )
   const checkable = before.filter(
-    ({ method, flags }) => anew !== undefined || (method !== 'pooled+jackknife-t' && !flags.includes('UNSTABLE')),
+    ({ method, flags }) => repeated !== undefined || (method !== 'pooled+jackknife-t' && !flags.includes('UNSTABLE')),
   )
   const wrong = checkable.flatMap((row) => {
     const text = difference(row, again.get(keyOf(row)))

@@ -111,7 +111,7 @@ describe('a journal', () => {
     expect([...Journal.savedIds(folder)]).toEqual(['a'])
   })
 
-  it('begins anew on request, and only in a folder that is its own', () => {
+  it('begins again on request, and only in a folder that is its own', () => {
     saved(record('a'))
     writeFileSync(join(folder, 'runs.csv'), 'old')
     writeFileSync(join(folder, 'notes.txt'), 'mine')

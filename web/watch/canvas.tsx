@@ -41,12 +41,12 @@ function coloursOf(canvas: HTMLCanvasElement): Colours {
   return Object.fromEntries(found) as Colours
 }
 
-/** A picture that is drawn anew whenever there is something else to see. */
+/** A picture that is drawn again whenever there is something else to see. */
 export function Canvas({ label, height: most, width: fixed, isSquare = false, draw, onPick }: CanvasProps) {
   const canvas = useRef<HTMLCanvasElement>(null)
   const colours = useRef<Colours | undefined>(undefined)
   const [, setLooks] = useState(0)
-  // A run that stands still has to be drawn anew too when the page gets other colours or another width.
+  // A run that stands still has to be drawn again too when the page gets other colours or another width.
   useEffect(() => {
     const scheme = matchMedia('(prefers-color-scheme: dark)')
     const again = (): void => {

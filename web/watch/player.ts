@@ -161,7 +161,7 @@ export class Player {
     else if (!frame.isThere || this.isStale) this.ask()
   }
 
-  /** The first events are there: the run begins anew, at a speed at which they can be followed. */
+  /** The first events are there: the run begins again, at a speed at which they can be followed. */
   private begin({ events, time, problem, monitors }: Frame): void {
     this.isSampled = true
     const wanted = events === 0 ? 1 : (followed * time) / events

@@ -89,7 +89,7 @@ export interface PartsShown {
   readonly inside: readonly Inside[]
   /**
    * The latest moves, each as four numbers: when, s; index of the part from which and to which, -1 for clients; and what it was: 0 a call,
-   * 1 an answer, 2 a failure, 3 an answer for nobody.
+   * 1 an answer, 2 a failure, 3 an answer after the caller timed out.
    */
   readonly moves: Float64Array
 }

@@ -173,7 +173,7 @@ describe('a virtual machine', () => {
     for (const task of outside) expect(cpu.fluid.rate(task)).toBeCloseTo(given.rates[0]!, 12)
   })
 
-  it('shares its part out anew when a task ends, is given up, or the speed changes', () => {
+  it('shares its part out again when a task ends, is given up, or the speed changes', () => {
     const { sim, cpu } = world()
     const machine = new VirtualCpu(cpu, { name: 'vm', cores: 1 })
     const ends: number[] = []

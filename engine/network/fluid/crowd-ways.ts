@@ -100,7 +100,7 @@ export class CrowdWays {
     return true
   }
 
-  /** Has the users of narrow constraints looked at anew where somebody came or left: all others have another part there. */
+  /** Has the users of narrow constraints looked at again where somebody came or left: all others have another part there. */
   markNarrow(): void {
     const { shares } = this
     for (let i = 0; i < shares.dirtyCount; i++)

@@ -6,7 +6,7 @@ import type { Shares } from './shares.ts'
 
 /** What rounding may make of a sum of caps that just fill a capacity, relative. */
 const ROUNDING = 1e-12
-/** A sum of which so little is left after subtractions is added up anew. */
+/** A sum of which so little is left after subtractions is added up again. */
 const CANCELLED = 1e-4
 /** So is what was received, once the level has fallen to this part of its highest: by then it counts in small steps. */
 const FALLEN = 0.25
@@ -124,7 +124,7 @@ export class Crowd {
     return this.held.has(v) ? this.level * this.shares.share[v]! : this.shares.rate[v]!
   }
 
-  /** Finds the level anew: who is at its cap, who is held back, and who of them is done first. */
+  /** Finds the level again: who is at its cap, who is held back, and who of them is done first. */
   settle(): void {
     const { below, capped, shares, constraint } = this
     this.advance()

@@ -369,7 +369,7 @@ export class FluidNetwork implements Carrier {
     return sum
   }
 
-  /** Finds the shares and bounds of the flows over a link anew. */
+  /** Finds the shares and bounds of the flows over a link again. */
   private renewFlows(constraint: number): void {
     const { fluid } = this
     const { shares } = fluid

@@ -1,6 +1,6 @@
 import { enlarged } from '../enlarged.ts'
 
-/** Above one change in so many items, putting all in order anew is quicker than moving each to its place. */
+/** Above one change in so many items, putting all in order again is quicker than moving each to its place. */
 const REORDER = 8
 
 /** What heaps know of each item. Several heaps may have it in common while each item is in one of them at most. */

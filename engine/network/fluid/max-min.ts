@@ -174,7 +174,7 @@ export class MaxMin implements Solver {
     this.changed[this.changedCount++] = v
   }
 
-  /** The rates of variables whose level was found anew; those that have another rate than before stay in `changed`. */
+  /** The rates of variables whose level was found again; those that have another rate than before stay in `changed`. */
   private collect({ level, share, rate }: Shares): void {
     const { changed, found, isChanged, cap, capLevel } = this
     let count = 0

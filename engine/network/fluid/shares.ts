@@ -26,7 +26,7 @@ export interface Solver {
   readonly changedCount: number
   /** By variable: the rate found, units per second. What was not looked at keeps the rate it has in the system. */
   readonly found: Float64Array
-  /** Finds the rates anew after changes in the system; those that differ from before are listed in `changed`. */
+  /** Finds the rates again after changes in the system; those that differ from before are listed in `changed`. */
   solve(shares: Shares): void
 }
 

@@ -47,7 +47,7 @@ export function lognormal(mean: number, cv: number, stream: RandomStream, option
 }
 
 /**
- * A latency drawn anew for every message, so that messages may overtake each other.
+ * A latency drawn again for every message, so that messages may overtake each other.
  * @param law seconds; must not give negative numbers
  */
 export function perMessage(law: Law, stream: RandomStream): LatencyModel {

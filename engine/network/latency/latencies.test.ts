@@ -97,7 +97,7 @@ describe('latency models', () => {
     expect(latencies.lognormal(0.08, 0, stream('flat')).latency(1, 2)).toBe(0.08)
   })
 
-  it('per message: drawn anew each time', () => {
+  it('per message: drawn again each time', () => {
     const model = latencies.perMessage(laws.uniform(1, 2), stream('message'))
     const draws = stream('message')
     expect([model.latency(0, 1), model.latency(0, 1)]).toEqual([draws.uniform(1, 2), draws.uniform(1, 2)])

@@ -89,7 +89,7 @@ export class Ledger {
     }
   }
 
-  /** Starts observation anew. */
+  /** Starts observation again. */
   restart(): void {
     this.base = this.sums.slice()
     this.since = this.clock.now

@@ -40,7 +40,7 @@ describe('a sender that hears of one loss by seven duplicates', () => {
     for (const congestion of ['tahoe', 'reno', 'newreno'] as const) expect(eightSent(congestion).on(0, 2)).toEqual([])
   })
 
-  it('by Tahoe begins anew with one segment, and grows by one an acknowledgement up to half the window', () => {
+  it('by Tahoe begins again with one segment, and grows by one an acknowledgement up to half the window', () => {
     const { sender, on } = eightSent('tahoe')
     expect(on(0, 7)).toEqual([0])
     expect(sender.window).toBe(1)
@@ -124,7 +124,7 @@ describe('a sender that has lost two segments of a window, 0 and 3', () => {
 })
 
 describe('a sender in fast recovery', () => {
-  it('begins its time-out anew at the first repair only', () => {
+  it('begins its time-out again at the first repair only', () => {
     const { sim, sender, on } = eightSent('newreno')
     sim.schedule(0.5, () => on(0, 3))
     sim.schedule(0.9, () => on(1))

@@ -130,7 +130,7 @@ export class TcpSender implements Arrival {
   /** Part of what had been sent before the loss is acknowledged: the segment after it is lost as well. */
   private repairNext(acknowledged: number): void {
     this.window = Math.max(this.window - acknowledged, 0) + 1
-    // Only the first of them has the time-out begin anew: where many are missing, starting slowly is quicker.
+    // Only the first of them has the time-out begin again: where many are missing, starting slowly is quicker.
     if (this.firstRepair) this.stopTimer()
     this.firstRepair = false
     this.repeatOldest()

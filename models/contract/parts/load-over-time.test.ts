@@ -3,7 +3,7 @@ import { system } from '../../parts/index.ts'
 import { resolveParameters } from '../resolve.ts'
 import type { System } from './description.ts'
 
-/** Of a server that does 100/s, when more comes than that, and how many servers that would take. */
+/** Of a server that does 100/s, when the load exceeds that, and how many servers that would take. */
 function overloadBy(rate: string, faults: System['faults'] = 'none', horizon?: number): unknown {
   const parts = {
     clients: { part: 'open-clients', rate, calls: 'web' },

@@ -58,7 +58,7 @@ it('counts pauses, and attempts that were given up, as time of who made them', (
   expect(api!.rounded.slice(0, 3)).toEqual([1, 0, 1])
 })
 
-it('leaves out what is done for nobody', () => {
+it('leaves out wasted work', () => {
   const times = timesOf({
     clients: { ...clients, keys: 'zipf(9, 0)', writes: 1, calls: 'cache' },
     cache: { part: 'cache', size: 1, writes: 'back', calls: 'database' },

@@ -24,7 +24,7 @@ describe('hosts', () => {
     expect(run({ faults: 'none' }, 100)['meanDelay']).toBeCloseTo(0.01008, 12)
   })
 
-  it('count messages anew after a warm-up', () => {
+  it('count messages again after a warm-up', () => {
     const parameters = { faults: '[{kind: loss, probability: 1, at: 0, for: 40}]', messageRate: 5 }
     const { responses } = simulate(model, { parameters, seed: '1', replication: 0, warmUp: 50, horizon: 150 })
     expect(responses).toMatchObject({ delivered: 1, hostDown: 0, linkDown: 0, partitioned: 0, lost: 0 })

@@ -15,7 +15,7 @@ it('two stations that always send at once block each other for good', () => {
   expect([throughput, backlog]).toEqual([0, 2])
 })
 
-it('stations begin anew whenever too many have collided', () => {
+it('stations begin again whenever too many have collided', () => {
   // Both collide in their first slot, each time.
   expect(run({ stations: 2, newFrame: 1, retry: 1, crowd: 2 })['untilCrowd']).toBe(1)
   for (const access of ['slotted-aloha', 'aloha', 'csma']) {

@@ -29,7 +29,7 @@ describe('a shared medium', () => {
     expect(run({ access: 'csma', attempts: 5, propagation: 0 })['collisions']).toBe(0)
   })
 
-  it('gives frames up after so many collisions, and with them their station begins anew', () => {
+  it('gives frames up after so many collisions, and with them their station begins again', () => {
     const busy = { attempts: 'unlimited', stations: 20, frame: 64 }
     expect(run({ ...busy, attemptLimit: 'unlimited' }, 0.1)['givenUp']).toBe(0)
     expect(run({ ...busy, attemptLimit: 2 }, 0.1)['givenUp']).toBeGreaterThan(0.5)

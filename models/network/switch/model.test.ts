@@ -27,7 +27,7 @@ describe('a switch', () => {
     expect(switched! / bus!).toBeGreaterThan(14)
   })
 
-  it('has frames pile up where more comes than it can pass on', () => {
+  it('has frames pile up at an overloaded port', () => {
     expect(run({ load: 1 })['waiting']).toBeGreaterThan(500)
     expect(run({ load: 0.4 })['waiting']).toBeLessThan(10)
   })

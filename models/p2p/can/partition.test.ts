@@ -81,7 +81,7 @@ describe('a partition of the torus', () => {
     }
   })
 
-  it('stays the same when its zones are numbered anew, the neighbours in space being near in number', () => {
+  it('stays the same when its zones are numbered again, the neighbours in space being near in number', () => {
     for (const dimensions of [1, 2, 3]) {
       const partition = grown(dimensions, 300)
       for (const zone of [7, 12, 200, 41]) {

@@ -73,7 +73,7 @@ describe('an autoscaler', () => {
     expect(web[0]!.seen.utilisation).toBeCloseTo(3 / 50, 10)
   })
 
-  it('decides the same, whoever begins to observe anew meanwhile', () => {
+  it('decides the same, whoever begins to observe again meanwhile', () => {
     const copiesLater = (every: number): number => {
       const sim = new Simulation({ seed: '1' })
       const web = copies('web', 2, (name) => new Station(sim, { name, servers: 4, work: '1h' }))

@@ -49,7 +49,7 @@ export class Contents {
     return this.entries.keys()
   }
 
-  /** Whether a key may be used. Who only looks changes nothing of who makes room. */
+  /** Whether a key may be used. Asking does not change the eviction order. */
   has(key: number, now: number): boolean {
     const entry = this.entries.get(key)
     return entry !== undefined && entry.until > now
@@ -86,7 +86,7 @@ export class Contents {
 
   /**
    * Takes a key in, or renews it.
-   * @param onOut is told who makes room
+   * @param onOut is called with each evicted key
    * @returns undefined when there is no room at all, or all that are inside are asked for more often
    */
   put(key: number, until: number, now: number, onOut?: (entry: Entry) => void): Entry | undefined {

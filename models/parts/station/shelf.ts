@@ -160,7 +160,7 @@ export class VisitShelf implements Shelf<Visit> {
     return visit
   }
 
-  /** Makes the job anew, and a visit for it. @param caller undefined where it has left */
+  /** Makes the job again, and a visit for it. @param caller undefined where it has left */
   private remake(records: Records<Waiting>, index: number, caller: TimedCaller | undefined): Visit {
     const job = caller?.unpark() ?? records.orphanAt(index)
     job.waits = true

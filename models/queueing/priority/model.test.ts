@@ -40,7 +40,7 @@ describe('a queue with priorities', () => {
     expect(busy[0]).toBeCloseTo(busy[1]!, 9)
   })
 
-  it('has all its servers busy when more comes than they can do', () => {
+  it('has all its servers busy under overload', () => {
     const p = resolveParameters(model, { servers: 4, bulkRate: 10 }).resolved
     expect(model.theory?.utilisation?.(p)).toBe(1)
     expect(run({ servers: 4, bulkRate: 10 }, 500)['utilisation']).toBeCloseTo(1, 1)

@@ -19,7 +19,7 @@ describe('outcomes', () => {
     expect(outcomes.shareAt(4)).toBe(0.5)
   })
 
-  it('begin anew after the warm-up', () => {
+  it('begin again after the warm-up', () => {
     const sim = new Simulation({ seed: '1' })
     const outcomes = new Outcomes(sim)
     outcomes.answer(2, 0.1, false)
@@ -49,7 +49,7 @@ describe('traffic', () => {
 })
 
 describe('the share of dead entries', () => {
-  it('weighs every entry alike, and begins anew after the warm-up', () => {
+  it('weighs every entry alike, and begins again after the warm-up', () => {
     const sim = new Simulation({ seed: '1' })
     const roster = new Roster(1)
     roster.enter(5)

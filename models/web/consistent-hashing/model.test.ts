@@ -31,7 +31,7 @@ it('with a bound that nobody reaches the ring is as without', () => {
   expect(run({ scheme: 'bounded', bound: 20, rounds: 3 })).toEqual(run({ scheme: 'ring', rounds: 3 }))
 })
 
-it('places its servers anew each second, from the start on, and ends after the last round', () => {
+it('places its servers again each second, from the start on, and ends after the last round', () => {
   const during = (horizon: number) =>
     simulate(model, { parameters: { keys: 10, rounds: 3 }, seed: '1', replication: 0, warmUp: 0, horizon })
   expect(during(1.5)).toMatchObject({ events: 2, stop: 'horizon' })

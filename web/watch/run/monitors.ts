@@ -29,7 +29,7 @@ class Followed<M extends Monitor = Monitor> {
 
   /** Notes the mean of what a tally has recorded since the last time, which is one observation as a rule. */
   noteObservations(time: number, { count, sum }: Tally): void {
-    // The end of the warm-up has it begin anew.
+    // The end of the warm-up has it begin again.
     const [before, sumBefore] = count > this.count ? [this.count, this.sum] : [0, 0]
     if (count > before) this.note(time, (sum - sumBefore) / (count - before))
     this.count = count
