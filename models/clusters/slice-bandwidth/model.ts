@@ -11,7 +11,10 @@ export default defineModel({
   metrics: {
     rate: { unit: 'bit/s', doc: 'Mean sending rate of the observed slice (tenant).' },
     sent: { unit: 'B', doc: 'Total bytes sent by the observed slice (tenant).' },
-    firstRate: { unit: 'bit/s', doc: 'Sending rate of the observed tenant after its burst, before it is throttled.' },
+    firstRate: {
+      unit: 'bit/s',
+      doc: 'Sustained sending rate of the measured tenant on a shared link: after any initial token-bucket burst, and before it is throttled for nearing its daily traffic quota.',
+    },
     cappedAfter: { unit: 's', doc: 'Time from midnight until the daily quota starts to throttle the observed tenant.' },
     cappedRate: { unit: 'bit/s', doc: 'Sending rate of the observed tenant once its daily quota throttles it.' },
     excess: {

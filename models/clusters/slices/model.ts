@@ -14,7 +14,7 @@ export default defineModel({
     share: { unit: '1', doc: 'Mean fraction of a CPU that the observed slice (tenant) gets while it is active.' },
     slowest: { unit: '1', doc: 'Mean slowdown of a parallel task, which is that of its slowest subtask.' },
     wait: { unit: 's', doc: 'Mean time from when the observed slice (tenant) wakes up until it runs.' },
-    crowded: { unit: '1', doc: 'Fraction of machines with more active slices (tenants) than `guarantees`.' },
+    crowded: { unit: '1', doc: 'Fraction of machines with more active tenants than can be guaranteed a CPU share.' },
   },
   theory: formulas,
   run: { horizon: 300, replications: 10 },

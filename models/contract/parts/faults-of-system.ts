@@ -31,7 +31,7 @@ const intensity = amount(
 
 const recovery: Metric = {
   unit: 's',
-  doc: 'Recovery time: from the end of the last fault until the part holds no more jobs than before the first fault, or until the run ends.',
+  doc: 'Time that this component needs to clear its backlog after the last injected fault ends: until it has no more requests in progress than before the first fault. If it never does, the time until the run ends.',
 }
 
 /** The faults that happen at a design point: none at intensity 0. */

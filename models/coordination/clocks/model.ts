@@ -18,7 +18,10 @@ export default defineModel({
     },
     p95Error: { unit: 's', doc: '95th percentile of the clock error after synchronisation.', quantile: 0.95 },
     bound: { unit: 's', doc: 'Mean bound on the clock error, computed as half the round trip minus `minDelay`.' },
-    worstShare: { unit: '1', doc: "Largest ratio of a clock's actual error to its known error bound." },
+    worstShare: {
+      unit: '1',
+      doc: "Largest ratio of a clock's true error just after synchronisation to the maximum error that the machine can infer from its time query (half the round trip minus the minimum delay). Up to 1, that bound holds.",
+    },
     maxSkew: { unit: 's', doc: 'Largest clock skew: difference between any two clocks during the run.' },
     meanSkew: { unit: 's', doc: 'Mean of the largest skew between two clocks just before each synchronisation.' },
     ahead: { unit: 's', doc: 'Offset of the mean of all clocks from true time at the end of the run.' },

@@ -13,7 +13,7 @@ export default defineModel({
   parameters,
   dependsOn,
   metrics: {
-    throughput: { unit: 'jobs', doc: 'Number of jobs completed per unit of time, in the unit of the measurements.' },
+    throughput: { unit: 'jobs', doc: 'Total throughput of all processors, in the same unit as the input data.' },
     speedUp: { unit: '1', doc: 'Throughput relative to that of a single processor.' },
     measured: { unit: 'jobs', doc: 'Measured throughput at this number of processors, if `measurements` has it.' },
     fittedRate: { unit: 'jobs', doc: 'Single-processor throughput in the Universal Scalability Law, gamma.' },

@@ -21,16 +21,22 @@ export const parameters = {
     doc: 'Table of measured throughput by number of processors.',
     columns: ['processors', 'throughput'],
   }),
-  rate: amount(1, 'jobs', 'Throughput of a single processor, gamma; used only if law = given.', { above: 0 }),
-  contention: share(0.02, 'Serial fraction of a job (contention), sigma or alpha; used only if law = given.'),
+  rate: amount(1, 'jobs', 'Throughput of a single processor, gamma, if not fitted to data.', { above: 0 }),
+  contention: share(
+    0.02,
+    'Contention coefficient of the Universal Scalability Law, sigma (or alpha): the fraction of a job that cannot run in parallel. Used only if the coefficients are set by hand (law = given), not fitted to measurements.',
+  ),
   coherency: share(
     0.0001,
-    'Coherency coefficient of the Universal Scalability Law, kappa (or beta): the time that a job spends updating one other processor, divided by its time on a single processor. Used only if law = given.',
+    'Coherency coefficient of the Universal Scalability Law, kappa (or beta): the time that a job spends updating one other processor, divided by its time on a single processor. Used only if the coefficients are set by hand (law = given).',
   ),
   medium: choice(['bus', 'switched'], 'Shared interconnect: a single bus, or a switch with parallel `paths`.'),
   paths: count(16, 'paths', 'If medium = switched, the number of processors that can use the switch at once.'),
   pace: choice(['together', 'apart'], 'Whether processors wait at a barrier after each job or run independently.'),
-  times: choice(['exponential', 'constant'], 'Distribution of the times for computing and for using the interconnect.'),
+  times: choice(
+    ['exponential', 'constant'],
+    'Whether the two phases of a job take exponential or constant times: a processor first computes alone, then uses a bus or switch shared with the other processors.',
+  ),
 }
 
 export type Settings = Resolved<typeof parameters>

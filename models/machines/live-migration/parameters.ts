@@ -10,11 +10,19 @@ export const parameters = {
     ['steady', 'recorded'],
     'How the VM dirties memory: cyclically through its hot set at a steady rate, or by the amounts in `recorded`.',
   ),
-  dirtyRate: bandwidth('40Mbps', "Rate at which steady writes dirty the VM's hot memory, D.", { min: 0 }),
+  dirtyRate: bandwidth(
+    '40Mbps',
+    'Rate at which the running virtual machine overwrites its frequently written (hot) memory, D; the migration must copy those pages again. Used only if the write rate is constant (writes = steady).',
+    { min: 0 },
+  ),
   hot: amount('unlimited', 'B', 'Size of the memory that the VM keeps rewriting, H; unlimited: all of it.', {
     above: 0,
   }),
-  elsewhere: bandwidth(0, 'Rate at which steady writes dirty VM memory outside the hot set.', { min: 0 }),
+  elsewhere: bandwidth(
+    0,
+    'Rate at which the running virtual machine overwrites memory outside its frequently written (hot) region; the migration must copy those pages again. Used only if the write rate is constant (writes = steady).',
+    { min: 0 },
+  ),
   recorded: law({
     default: 'exponential(20MB)',
     unit: 'B',
@@ -39,7 +47,7 @@ export const parameters = {
   service: law({
     default: 'uniform(800Mbps, 900Mbps)',
     unit: 'bit/s',
-    doc: 'Throughput that the VM would serve to clients if the migration did not share its link; drawn per round.',
+    doc: "Network bandwidth that the virtual machine's clients demand, sampled once per round of memory copying. They get this amount minus the bandwidth that the migration uses.",
   }),
 }
 

@@ -32,7 +32,12 @@ export const parameters = {
   nodes: count(1, 'nodes', 'Number of nodes in the mail server cluster.'),
   nodeRate: rate('105/s', 'Number of messages that one mail server node can store per second.'),
   bandwidth: bandwidth('1Gbps', "Bandwidth of the mail cluster's internal network."),
-  crossings: count(4, 'crossings', 'Number of times a message crosses the cluster network to be stored.', { min: 0 }),
+  crossings: count(
+    4,
+    'crossings',
+    'Number of times that a message is sent over the internal network of the mail server cluster before it is stored, for example from the node that accepts it to the node with the mailbox.',
+    { min: 0 },
+  ),
 }
 
 export type Settings = Resolved<typeof parameters>

@@ -21,7 +21,7 @@ export default defineModel({
     zoneQueries: { unit: '1/s', doc: 'Number of queries per second to the authoritative servers of zones.' },
     serverHits: {
       unit: '1',
-      doc: 'Fraction of the queries sent to the root that the root or a top-level domain server answers from its own cache, which happens only in recursive resolution.',
+      doc: "Cache hit ratio of the upper DNS servers in recursive resolution, where the root forwards a query to a top-level domain server and that to the zone's server: the fraction of queries to the root that one of the first two answers from its cache.",
     },
     rootErrors: { unit: '1', doc: 'Fraction of root queries that are for non-existent names (NXDOMAIN).' },
     packets: { unit: 'packets', doc: 'Mean number of packets per lookup, counting queries and replies.' },

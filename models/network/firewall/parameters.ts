@@ -12,7 +12,7 @@ export const parameters = {
   watched: count(
     10_000,
     'packets',
-    'Number of packets to simulate after the warm-up. A short sample is enough, because the packet queue settles in milliseconds. The run continues for minutes so that blocked clients can time out.',
+    'Sample size for measuring the delay of packets in the firewall: the number of packets simulated after the warm-up. It does not set the length of the run.',
   ),
   action: choice(['drop', 'reject'], 'How the firewall blocks a connection: drop it silently, or reject it.'),
   refusals: rate('1/s', 'Arrival rate of connections that the firewall blocks (Poisson).', { min: 0 }),

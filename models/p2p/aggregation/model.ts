@@ -22,7 +22,7 @@ export default defineModel({
     mean: { unit: '1', doc: 'Mean of the node values at the end of the run; initially 1.' },
     sizeEstimate: {
       unit: '1',
-      doc: 'Estimated network size divided by the true size, computed as 1 / (mean node value).',
+      doc: 'Number of nodes as estimated by gossip, divided by the true initial number; 1 is exact. Nodes count themselves by averaging a value that only one holds at first, so lost messages and crashes bias the estimate.',
     },
     exchanges: { unit: 'exchanges', doc: 'Number of gossip exchanges per live node and cycle.' },
   },

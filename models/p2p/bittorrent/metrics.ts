@@ -8,7 +8,7 @@ export const metrics = {
   makespan: { unit: 's', doc: 'Time until the last leecher is done; no value while leechers remain.' },
   lowerBound: {
     unit: 's',
-    doc: 'Lower bound on the makespan of the flash crowd under any protocol: max(F/us, F/dmin, N F/(us + sum u)).',
+    doc: 'Lower bound, for any protocol, on the time until all peers of an initial crowd have the file. It is the longest of three times: for the original source to upload one copy, for the slowest peer to download one, and for all uplinks together to upload one per peer.',
   },
   typicalTime: { unit: 's', doc: 'Mean download time of leechers with typical (neither fast nor slow) links.' },
   fastTime: { unit: 's', doc: 'Mean download time of leechers with fast links.' },

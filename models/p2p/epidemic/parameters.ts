@@ -17,11 +17,11 @@ export const parameters = {
   ),
   feedback: boolean({
     default: true,
-    doc: 'Whether only contacts with already informed sites count towards stopping, rather than all contacts (blind).',
+    doc: 'A node stops spreading an update (rumour) after some number of contacts. If true, only contacts with nodes that already had the update count; if false, all contacts do.',
   }),
   reset: boolean({
     default: true,
-    doc: 'Whether a useful contact resets the stop counter, so that only consecutive redundant contacts count.',
+    doc: 'Whether passing the rumour to a node that lacked it resets the count of contacts after which the sender stops spreading, so that only consecutive redundant contacts count.',
   }),
   judged: choice(
     ['at start of cycle', 'at once'],

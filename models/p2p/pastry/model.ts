@@ -38,11 +38,11 @@ export default defineModel({
     messages: { unit: 'messages', doc: 'Number of requests and replies per lookup, including requests to dead nodes.' },
     timeouts: { unit: 'timeouts', doc: 'Mean number of dead nodes contacted per lookup.' },
     wrongShare: { unit: '1', doc: 'Fraction of lookups that did not end at the live node closest to the key.' },
-    tableEntries: { unit: 'nodes', doc: 'Mean number of entries in a routing table if protocol = at rest.' },
+    tableEntries: { unit: 'nodes', doc: 'Mean number of entries in a routing table, in a static network.' },
     ...runningMetrics,
     deadLeafShare: {
       unit: '1',
-      doc: 'Time-average fraction of leaf set entries that point to a departed node; measured only if protocol = running.',
+      doc: 'Time-average fraction of leaf set entries that point to a departed node. Measured only when joins, departures and table repair are simulated (protocol = running).',
     },
   },
   theory: {

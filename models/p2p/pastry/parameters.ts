@@ -22,11 +22,11 @@ export const parameters = {
   timeout: duration('500ms', 'Time-out on a dead node, after which another is tried.'),
   leafSetPeriod: durations(
     'constant(30s)',
-    'Time between rounds in which a node probes its leaf set and replaces dead members; used only if protocol = running.',
+    'Time between rounds in which a node probes its leaf set and replaces dead members. Used only when joins and departures are simulated (protocol = running).',
   ),
   tablePeriod: durations(
     'constant(20min)',
-    'Time between rounds in which a node probes and repairs its routing table; used only if protocol = running.',
+    'Time between rounds in which a node probes and repairs its routing table. Used only when joins and departures are simulated (protocol = running).',
   ),
   ...runningParameters,
   countedHops: count(3, 'hops', 'Path length that the metric shareAtHops counts. Affects nothing else.', {

@@ -22,7 +22,7 @@ export default defineModel({
     inDegreeMax: { unit: 'peers', doc: 'Maximum in-degree (number of views that contain a node).' },
     shareAtDegree: {
       unit: '1',
-      doc: 'Fraction of nodes whose in-degree is within countedWithin of countedDegree.',
+      doc: 'One bin of the in-degree histogram: the fraction of nodes that are known to countedDegree others, plus or minus countedWithin.',
     },
     clustering: { unit: '1', doc: 'Clustering coefficient of the undirected overlay.' },
     pathLength: { unit: 'hops', doc: 'Mean shortest path length between two nodes in the undirected overlay.' },

@@ -60,12 +60,17 @@ export const parameters = {
   removed: share(0.85, 'Fraction of nodes deleted at the end to test whether the overlay stays connected.', {
     below: 1,
   }),
-  countedDegree: count(30, 'peers', 'In-degree that the metric shareAtDegree counts. Affects nothing else.', {
+  countedDegree: count(30, 'peers', 'In-degree (number of nodes that know a node) counted by shareAtDegree.', {
     min: 0,
   }),
-  countedWithin: count(0, 'peers', 'Tolerance around countedDegree, used only by the metric shareAtDegree.', {
-    min: 0,
-  }),
+  countedWithin: count(
+    0,
+    'peers',
+    'Half-width of the histogram bin for which the metric shareAtDegree reports the fraction of nodes. Nodes are binned by in-degree (how many others know them), and the bin is centred on countedDegree.',
+    {
+      min: 0,
+    },
+  ),
   sample: count(500, 'nodes', 'Number of nodes sampled to measure the clustering coefficient.'),
   sources: count(5, 'nodes', 'Number of source nodes sampled to measure path length.'),
 }

@@ -26,7 +26,10 @@ export default defineModel({
     hops: { unit: 'hops', doc: 'Mean number of hops or probes to the first copy, over successful queries.' },
     checks: { unit: 'messages', doc: 'Mean number of times per query that walkers checked back with the origin.' },
     busiest: { unit: 'messages', doc: 'Mean number of messages per query received by the busiest node.' },
-    slope: { unit: '1', doc: 'Least-squares slope of log(copies of an object) against log(its popularity).' },
+    slope: {
+      unit: '1',
+      doc: 'Exponent b in "copies of an object are proportional to its query rate^b", fitted over all objects: 0 if all have equally many copies, 0.5 for square-root and 1 for proportional replication.',
+    },
   },
   theory: formulas,
   run: { horizon: Infinity, replications: 10 },

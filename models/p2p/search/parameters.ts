@@ -37,14 +37,19 @@ export const parameters = {
   ),
   replicationRatio: share(
     0.00125,
-    'Mean fraction of nodes that hold a copy of an object; not used by path replication.',
+    'Mean fraction of nodes that hold a copy of an object; unused if searches create copies.',
     { above: 0 },
   ),
-  storage: count(1, 'copies', 'Number of copies a node can store, with path replication.', { max: 1000 }),
-  copying: amount(0.01, 'copies', 'Mean number of copies that path replication creates per probe of a search.', {
-    above: 0,
-    max: 1,
-  }),
+  storage: count(1, 'copies', 'Number of copies a node can store, if searches create the copies.', { max: 1000 }),
+  copying: amount(
+    0.01,
+    'copies',
+    'Mean number of new copies of an object that a successful search creates for each node it had to query. Used only if searches create the copies (allocation = path).',
+    {
+      above: 0,
+      max: 1,
+    },
+  ),
   origins: choice(
     ['any', 'largest component'],
     'Nodes that issue queries: any, or only those in the largest connected component (a random graph has isolated nodes).',

@@ -18,7 +18,10 @@ export default defineModel({
   dependsOn,
   metrics: {
     superPeers: { unit: 'peers', doc: 'Number of super-peers.' },
-    fewest: { unit: 'peers', doc: 'Minimum number of super-peers needed for all peers, if formation = sg-1.' },
+    fewest: {
+      unit: 'peers',
+      doc: 'Smallest possible number of super-peers (peers that serve others as clients), reached if those with the highest capacity serve all the rest. Reported only if super-peers are elected by gossip (formation = sg-1).',
+    },
     superPeerLoad: { unit: 'bit/s', doc: 'Mean bandwidth used by a super-peer, sent plus received.' },
     clientLoad: { unit: 'bit/s', doc: 'Mean bandwidth used by a client, sent plus received.' },
     aggregateLoad: { unit: 'bit/s', doc: 'Total bandwidth sent by all peers.' },

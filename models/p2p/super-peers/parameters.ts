@@ -14,27 +14,27 @@ export const parameters = {
   }),
   capacity: choice(
     ['uniform', 'power-law'],
-    'If formation = sg-1, the distribution of the number of clients that a peer can serve, from 1 to maxCapacity.',
+    'Distribution of the number of clients a peer can serve (1 to maxCapacity), if super-peers are elected by gossip.',
   ),
-  maxCapacity: count(500, 'clients', 'Maximum number of clients that any peer can serve if formation = sg-1.', {
+  maxCapacity: count(500, 'clients', 'Maximum number of clients that any peer can serve as an elected super-peer.', {
     max: 1_000_000,
   }),
   capacityExponent: amount(2, '1', 'Exponent of the power-law distribution of peer capacities.', { max: 10 }),
   attempts: count(
     30,
     'peers',
-    'If formation = sg-1, the number of peers that a super-peer samples per cycle to find a weaker super-peer.',
+    'Maximum number of others that a super-peer (a peer that serves clients) contacts per round, to find one of lower capacity and take over its clients. Used only if super-peers are elected by gossip (formation = sg-1).',
   ),
-  formationCycles: count(30, 'cycles', 'Number of gossip cycles that form the clusters if formation = sg-1.', {
+  formationCycles: count(30, 'cycles', 'Number of gossip rounds in which super-peers are elected.', {
     min: 0,
   }),
   crashAt: count(
     'unlimited',
     'cycles',
-    'Gossip cycle after which a fraction of the peers crash if formation = sg-1; unlimited: never.',
+    'Round of the gossip-based election of super-peers (formation = sg-1) after which a fraction of all peers crash at once; unlimited: never.',
     { min: 0 },
   ),
-  crash: share(0.01, 'Fraction of peers that crash after cycle crashAt.', { below: 1 }),
+  crash: share(0.01, 'Fraction of peers that crash during the election of super-peers.', { below: 1 }),
   uptime: duration('unlimited', 'Mean time to failure of a super-peer; unlimited: it never fails.', { above: 0 }),
   replacement: duration(60, 'Mean time to replace a failed super-peer with a peer of its cluster.', { above: 0 }),
   overlay: choice(['random', 'complete'], 'Topology between clusters: a random regular graph, or a full mesh.'),

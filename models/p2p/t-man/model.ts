@@ -14,14 +14,17 @@ export default defineModel({
   parameters,
   dependsOn,
   metrics: {
-    missing: { unit: '1', doc: 'Fraction of the links of the target topology still missing at the end.' },
-    complete: { unit: '1', proportion: true, doc: '1 if the target topology is complete at the end, else 0.' },
+    missing: { unit: '1', doc: 'Fraction of the links of the desired topology not yet found at the end.' },
+    complete: { unit: '1', proportion: true, doc: '1 if the desired topology is fully built at the end, else 0.' },
     lastCycle: { unit: 'cycles', doc: 'Number of cycles to complete the topology; no value if never complete.' },
     nearlyAll: {
       unit: 'cycles',
-      doc: 'Number of cycles until at most 1 % of the target links are missing; no value if never reached.',
+      doc: 'Number of gossip cycles until 99 % of the links of the desired topology are found; no value if never.',
     },
-    growth: { unit: '1', doc: 'Largest factor by which the number of known target links grew in one cycle.' },
+    growth: {
+      unit: '1',
+      doc: 'Peak convergence speed: nodes gossip to find their neighbours in a desired topology, such as a ring, and this is the largest factor by which the number of neighbours found grew in one round.',
+    },
   },
   theory: { missing: theory.missing },
   run: { horizon: Infinity, replications: 10 },

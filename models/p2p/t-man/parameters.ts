@@ -4,11 +4,15 @@ export const parameters = {
   target: choice(['ring', 'torus', 'tree'], 'Topology to build: a ring, a square torus or a binary tree.'),
   nodes: count(1024, 'nodes', 'Number of nodes, N; must be a square for a torus.', { min: 3, max: 4_000_000 }),
   view: count(20, 'peers', 'View size: number of peers that each node keeps, c.', { min: 2, max: 1000 }),
-  nearest: count(10, 'peers', 'Number of closest peers from which a node picks its gossip partner at random, psi.'),
+  nearest: count(
+    10,
+    'peers',
+    'Number of candidates from which a node picks its gossip partner at random, psi. They are the known peers fewest hops from it in the topology being built, such as a ring.',
+  ),
   message: count(
     'unlimited',
     'descriptors',
-    'Maximum number of view entries per message, closest to the receiver first, m.',
+    'Maximum number of peer addresses in a gossip message, m. The sender picks the peers fewest hops from the receiver in the topology being built, such as a ring.',
   ),
   random: count(
     0,

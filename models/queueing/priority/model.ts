@@ -12,7 +12,7 @@ import {
 
 const arriving = (name: string, value: number, more = '') =>
   rate(value, `Poisson arrival rate of ${name} customers${more}.`, { min: 0 })
-const service = (name: string) => times('exponential(1s)', `Distribution of ${name} customers' service time.`)
+const service = (name: string) => times('exponential(1s)', `Service time distribution of ${name} customers.`)
 
 const parameters = {
   discipline: choice(['fifo', 'non-preemptive', 'preemptive-resume'], {
@@ -20,12 +20,12 @@ const parameters = {
     doc: 'Scheduling discipline: FIFO, non-preemptive priority or preemptive-resume priority.',
   }),
   servers: count(1, 'servers', 'Number of identical servers, c.', { max: 100_000 }),
-  urgentRate: arriving('urgent', 0.2),
-  normalRate: arriving('normal', 0.3),
-  bulkRate: arriving('bulk', 0.3, '; 0 for two classes only'),
-  urgentService: service('urgent'),
-  normalService: service('normal'),
-  bulkService: service('bulk'),
+  urgentRate: arriving('highest-priority (urgent)', 0.2),
+  normalRate: arriving('middle-priority (normal)', 0.3),
+  bulkRate: arriving('lowest-priority (bulk)', 0.3, '; 0 removes this class'),
+  urgentService: service('highest-priority (urgent)'),
+  normalService: service('middle-priority (normal)'),
+  bulkService: service('lowest-priority (bulk)'),
 }
 
 type Given = Resolved<typeof parameters>

@@ -4,11 +4,11 @@ export const parameters = {
   replicas: count(3, 'replicas', 'Number of replicas of the service, n.', { max: 10_000 }),
   pass: choice(['first', 'majority', 'all'], {
     default: 'majority',
-    doc: 'How many replies the stub waits for before it returns to the caller: the first, a majority, or all.',
+    doc: 'How many replies from the replicas the client library (stub) waits for before it returns to the caller: the first, a majority, or all.',
   }),
   calling: choice(
     ['all', 'one'],
-    'Which replicas the stub calls. "all": all in parallel; "one": one at a time, failing over to the next after a time-out (requires pass = first).',
+    'How the client library (stub) calls a replicated service. "all": every replica in parallel; "one": one replica at a time, trying the next after a time-out. "one" requires that a single reply is enough (pass = first).',
   ),
   callRate: rate(20, 'Arrival rate of calls (Poisson), lambda.'),
   serviceTime: times('exponential(10ms)', 'Service time of a call at one replica.'),
@@ -23,13 +23,13 @@ export const parameters = {
   meanDown: duration('10s', 'Mean time to repair of a crashed replica (exponential).', { above: 0 }),
   rebinding: choice(
     ['none', 'sticky'],
-    'Which replica the stub tries first; used only if calling = one. With "none" it always starts with the same replica, and with "sticky" with the one that replied last.',
+    'Which replica the client library (stub) tries first when it calls them one at a time (calling = one). With "none" it always starts with the same replica, and with "sticky" with the one that replied last.',
   ),
   moveRate: rate(
     0,
     'Rate at which each replica migrates to another machine; the next call is redirected, at the cost of one extra round trip.',
   ),
-  cacheTime: duration(0, 'Maximum age of a cached result that the stub may return when a call fails; 0: no cache.'),
+  cacheTime: duration(0, 'Maximum age of a cached result that the client may return when a call fails; 0: no cache.'),
 }
 
 export type Settings = Resolved<typeof parameters>

@@ -33,14 +33,14 @@ export const parameters = {
   layers: count(1, 'layers', 'Number of nested retry layers, k; a call sends up to attempts^k requests.', { max: 8 }),
   requestLoss: share(0.05, 'Probability that a request is lost, p.'),
   replyLoss: share(0.05, 'Probability that a reply is lost, q.'),
-  ackLoss: share(0.05, 'Probability that an acknowledgement is lost, a.'),
+  ackLoss: share(0.05, 'Probability of losing the acknowledgement that a client sends on receiving a reply, a.'),
   latency: duration('5ms', 'One-way propagation delay.'),
   delaySpread: durations('0s', 'Random extra delay of each packet (jitter), which can reorder packets.'),
   bandwidth: bandwidth('10Mbps', 'Bandwidth per direction, shared by all clients; 0 or unlimited: no limit.', noLimit),
   queueLimit: count(0, 'packets', 'Size of the drop-tail queue of each link; 0 or unlimited: no limit.', noLimit),
   requestSize: bytes(200, 'Size of a request on the wire.'),
   replySize: bytes(200, 'Size of a reply on the wire.'),
-  ackSize: bytes(40, 'Size of an acknowledgement on the wire.'),
+  ackSize: bytes(40, 'Size on the wire of the acknowledgement with which the client confirms a reply.'),
   timeout: duration('100ms', 'Time-out of the first attempt of a call, T0.', { above: 0 }),
   timeoutFactor: amount(1, '1', 'Factor by which the time-out grows with each retry.', { min: 1 }),
   timeoutCap: duration(0, 'Maximum time-out of an attempt; 0 or unlimited: no limit.', noLimit),
@@ -99,9 +99,13 @@ export const parameters = {
   hedgeCancel: boolean({ default: true, doc: 'Whether the first reply to a hedged call cancels the other request.' }),
   sliceStart: duration(
     0,
-    'Start of the time window measured by sliceRequests and sliceGoodput; sweep it for a time series.',
+    'Start of an extra window for measuring request rate and goodput; sweep it for a time series.',
   ),
-  sliceLength: duration('unlimited', 'Length of the time window of sliceRequests and sliceGoodput.', { above: 0 }),
+  sliceLength: duration(
+    'unlimited',
+    'Length of an extra measurement window, in which the request rate and the goodput are reported separately (sliceRequests, sliceGoodput), for example just after an outage.',
+    { above: 0 },
+  ),
 }
 
 export type Settings = Resolved<typeof parameters>

@@ -30,7 +30,7 @@ const parameters = {
   urgentSize: bytes('64B', 'Size of an urgent message on the wire.'),
   bulkSize: bytes('1500B', 'Size of a bulk message on the wire.'),
   bandwidth: bandwidth('unlimited', 'Bandwidth of the link shared by urgent and bulk messages.'),
-  latency: duration(0, 'Propagation delay.'),
+  latency: duration(0, 'One-way propagation delay of the link from the client to the server, added to every message.'),
 }
 
 type Settings = Resolved<typeof parameters>

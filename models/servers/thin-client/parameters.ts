@@ -2,7 +2,6 @@ import { amount, bandwidth, choice, count, duration, durations, rate, type Resol
 
 const roundTrips = (standard: number, doc: string) => amount(standard, 'round trips', doc, { max: 1_000_000 })
 const bytes = (standard: string, doc: string) => amount(standard, 'B', doc)
-const work = (standard: string, who: string) => durations(standard, `Service time per call at the ${who}.`)
 const calls = (standard: number, doc: string) => amount(standard, 'calls', doc, { max: 10_000 })
 
 export const parameters = {
@@ -26,17 +25,23 @@ export const parameters = {
   think: durations('exponential(10s)', "Think time between a user's screen updates under closed load, Z."),
   arrivalRate: rate('1/s', 'Arrival rate of screen updates, lambda; used only if load = open.'),
   frameRate: rate('24/s', 'Number of video frames per second; used only if load = video.'),
-  editorTime: work('exponential(10ms)', 'editor'),
-  fileTime: work('exponential(5ms)', 'file service'),
-  blockTime: work('exponential(10ms)', 'block service'),
-  fileCalls: calls(2, 'Mean number of calls that the editor makes to the file service for an update.'),
-  blockCalls: calls(1, 'Mean number of block-service calls needed to serve one file-service call.'),
+  editorTime: durations('exponential(10ms)', 'Service time per screen update in the server-side application.'),
+  fileTime: durations(
+    'exponential(5ms)',
+    'Service time per call at the file service, which the server-side application calls.',
+  ),
+  blockTime: durations(
+    'exponential(10ms)',
+    "Service time per call at the disk storage (block) service, which the application's file service calls.",
+  ),
+  fileCalls: calls(2, 'Mean number of file service calls that the server-side application makes per screen update.'),
+  blockCalls: calls(1, 'Mean number of calls to the disk storage (block) service per call to the file service.'),
   room: count('unlimited', 'updates', 'Maximum number of updates in service or queued, K; more are rejected.'),
   faultyRate: rate(0, 'Poisson rate at which a faulty client requests updates without waiting for responses.'),
   quota: count(
     'unlimited',
     'updates',
-    'Per-client quota: maximum number of concurrent updates of the faulty client, q.',
+    'Per-client quota, q: maximum number of requests that one client may have in the server; more are rejected. It restrains a misbehaving client that sends without waiting for responses.',
   ),
 }
 

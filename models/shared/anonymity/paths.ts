@@ -4,7 +4,10 @@ import { Pursuit } from './pursuit.ts'
 
 /** Parameters shared by systems that send requests over paths of other nodes. */
 export const pathParameters = {
-  rate: rate('10/s', 'Poisson arrival rate of requests; senders are observed one after another.'),
+  rate: rate(
+    '10/s',
+    'Poisson arrival rate of anonymous requests. All come from the one sender that an attacker is trying to identify; when that attempt ends, the next sender takes over.',
+  ),
   members: count(1000, 'members', 'Number of members (possible senders), n.', { max: 10_000_000 }),
   linkRtt: duration('100ms', 'Round-trip time between adjacent nodes of a path, r.'),
   queueing: durations(
@@ -42,7 +45,7 @@ export const pathMetrics = {
   },
   roundsToLead: {
     unit: 'paths',
-    doc: 'Mean number of paths until the sender becomes the top suspect of the adversary.',
+    doc: 'Mean number of relay paths that an anonymous sender uses until an attacker, who controls some relays, has seen it as the apparent origin more often than any other node.',
   },
 } as const
 

@@ -6,17 +6,17 @@ import { watchEntries } from './staleness.ts'
 /** Metrics shared by all overlays whose maintenance protocol can run. */
 export const runningMetrics = {
   failedShare: { unit: '1', doc: 'Fraction of lookups that got no answer or a wrong one.' },
-  bandwidth: { unit: 'B/s', doc: 'Bytes sent per second by a live node; measured only if protocol = running.' },
+  bandwidth: { unit: 'B/s', doc: 'Total traffic sent per online node; no value in a static network.' },
   maintenanceBandwidth: {
     unit: 'B/s',
-    doc: 'Maintenance bytes sent per second by a live node if protocol = running.',
+    doc: 'Traffic sent per online node to keep routing tables up to date; no value in a static network.',
   },
-  lookupBandwidth: { unit: 'B/s', doc: 'Lookup bytes sent per second by a live node if protocol = running.' },
+  lookupBandwidth: { unit: 'B/s', doc: 'Key lookup traffic sent per online node; no value in a static network.' },
   deadShare: {
     unit: '1',
-    doc: 'Time-average fraction of routing entries that point to a departed node; measured only if protocol = running.',
+    doc: 'Time-average fraction of routing entries that point to a departed node; no value in a static network.',
   },
-  livingNodes: { unit: 'nodes', doc: 'Time-average number of live nodes; measured only if protocol = running.' },
+  livingNodes: { unit: 'nodes', doc: 'Time-average number of nodes that are online; no value in a static network.' },
 } as const
 
 /**

@@ -5,7 +5,7 @@ export const lookupParameters = {
   lookups: count(
     2000,
     'lookups',
-    'Number of lookups in a run (one at a time if protocol = at rest), after which it ends.',
+    'Number of key lookups to simulate; the run ends after the last. In a static network (protocol = at rest) they run one at a time.',
     { max: 1e9 },
   ),
   underlay: choice(
@@ -32,7 +32,7 @@ export const runningParameters = {
     0,
     'Initial period during which nodes join one by one at equal intervals; 0: start with a fully built network.',
   ),
-  lookupInterval: duration('10min', 'Mean time between lookups of one node (Poisson), if protocol = running.', {
+  lookupInterval: duration('10min', 'Mean time between lookups of one node (Poisson), in a dynamic network.', {
     above: 0,
   }),
   headerBytes: bytes(20, 'Size of the fixed header of a message.', { max: 65_536 }),

@@ -7,12 +7,12 @@ export const parameters = {
   arrivalRate: rate(300, 'Poisson arrival rate, lambda; used only if load = open.'),
   threads: count(8, 'threads', 'Number of worker threads, c.', { max: 10_000 }),
   cores: count(1, 'cores', 'Number of cores that the threads share, m.', { max: 10_000 }),
-  cpu: times('exponential(2ms)', 'CPU time of one stage of a request, C.'),
+  cpu: times('exponential(2ms)', 'CPU time of each burst that a request computes before it blocks (as on I/O), C.'),
   blocking: times(
     'exponential(8ms)',
-    'Blocking time (disk, lock, remote call) at the end of each stage, B; it holds the thread but not the core.',
+    'Blocking time (disk, lock, remote call) after each CPU burst, B; it holds the thread but not the core.',
   ),
-  stages: count(1, 'stages', 'Number of stages per request, s; each computes, then blocks.', { max: 1000 }),
+  stages: count(1, 'stages', 'Number of times that a request computes and then blocks (as on I/O), s.', { max: 1000 }),
   contextSwitch: duration(0, 'Core time lost on each context switch to a different thread.'),
   crowding: duration(0, 'Extra context-switch cost per thread in the run queue, from cache and TLB pollution.'),
   tolerated: count(

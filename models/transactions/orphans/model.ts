@@ -12,8 +12,8 @@ export default defineModel({
   parameters,
   dependsOn,
   metrics: {
-    delay: { unit: 's', doc: "Mean time from a client's crash until its last handle is freed." },
-    orphans: { unit: 'handles', doc: 'Time-average number of handles still held for crashed clients.' },
+    delay: { unit: 's', doc: "Mean time from a client's crash until all its server resources are freed." },
+    orphans: { unit: 'handles', doc: 'Time-average number of resources still held for crashed clients.' },
     halfDone: { unit: '1', doc: 'Fraction of crashed clients whose writes persist at some servers but not all.' },
   },
   theory: formulas,

@@ -12,7 +12,7 @@ export const parameters = {
   ),
   dies: choice(
     ['working', 'anywhere', 'at-step'],
-    'When a client crashes: while it holds all its handles ("working"), before a random protocol step ("anywhere"), or after `step` steps ("at-step").',
+    'When a client crashes. It opens a resource, such as a file, on each server, works, and then releases them; it crashes during the work ("working"), before a random call or commit step ("anywhere"), or after a set number of these steps ("at-step").',
   ),
   step: count(
     0,
@@ -26,14 +26,18 @@ export const parameters = {
     'Number of servers that a client calls, n. Each server writes data and keeps a handle (such as an open file) for the client.',
     { max: 1000 },
   ),
-  work: times('exponential(30s)', 'Time that a client works while holding all its handles.'),
+  work: times('exponential(30s)', 'Time that a client works while it holds resources on its servers.'),
   call: duration('0.66ms', 'Time of a call to a server.'),
   detection: duration('10ms', "Time until a client's crash is detected; used only if cleanup = transactions."),
   timeout: duration('10s', "How long a server waits for a client's heartbeat before it times out.", { above: 0 }),
   misses: count(3, 'time-outs', 'Number of consecutive time-outs after which a server declares a client dead, k.'),
-  lease: duration('10s', 'Term of the lease on a handle.', { above: 0 }),
+  lease: duration('10s', "Term of a client's lease on a server resource, such as an open file.", { above: 0 }),
   renewal: duration('5s', 'Interval at which a client renews its leases.', { above: 0 }),
-  sweep: duration('10min', 'Time between sweeps for the on-disk records of crashed clients.', { above: 0 }),
+  sweep: duration(
+    '10min',
+    'Time between runs of a cleaner that frees the server resources of crashed clients. It finds them in records that each client keeps on disk (cleanup = breadcrumbs).',
+    { above: 0 },
+  ),
   repair: duration('2min', 'Time for a crashed machine to restart.'),
 }
 

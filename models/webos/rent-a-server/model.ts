@@ -13,7 +13,7 @@ export default defineModel({
   metrics: {
     overloadAfter: {
       unit: 's',
-      doc: 'Time from ordering the first extra server until the running ones are overloaded.',
+      doc: "Time from the autoscaler's first request for an extra server until the growing arrival rate reaches the capacity of the running servers. A new server must start within this time to avoid a backlog.",
     },
     peakBacklog: { unit: 'requests', doc: 'Maximum number of waiting requests.' },
     catchUp: { unit: 's', doc: 'Time from when the first extra server comes online until the queue is empty.' },
