@@ -18,7 +18,7 @@ describe('the explorer', () => {
   it("answers another product's word with ours, and finds the part", async ({ page, address }) => {
     await page.goto(address)
     await page.getByLabel('Find a system').fill('ttl')
-    await page.getByText('The setting "ttl" is called "timeToLive" here.').waitFor()
+    await page.getByText('"ttl" is called "timeToLive" here.').waitFor()
     expect(await page.locator('a[href="#parts/cache"]').count()).toBe(1)
   })
 

@@ -33,7 +33,7 @@ describe('the search of the explorer', () => {
     ['maxReceiveCount', 'deliveries', 'parts/queue'],
     ['leastconn', 'least-loaded', 'parts/balancer'],
   ])('says that "%s" is called "%s" here, and finds %s', ([theirs, ours, name]) => {
-    expect(search(entries, theirs!).hint).toBe(`The setting "${theirs}" is called "${ours}" here.`)
+    expect(search(entries, theirs!).hint).toBe(`"${theirs}" is called "${ours}" here.`)
     expect(found(theirs!)).toContain(name)
   })
 

@@ -26,5 +26,5 @@ export function search(entries: readonly Entry[], query: string): { found: Entry
     const isKeyword = keywords.some((keyword) => joined(keyword).startsWith(joined(given)))
     return isSynonym || isKeyword || words.every((word) => spellings.includes(word))
   })
-  return { found, hint: ours === undefined ? '' : `The setting "${given}" is called "${ours}" here.` }
+  return { found, hint: ours === undefined ? '' : `"${given}" is called "${ours}" here.` }
 }

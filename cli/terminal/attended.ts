@@ -44,7 +44,7 @@ export function attended(
       const now = performance.now()
       if (!hasTold && underWay?.notice !== undefined && now - start > longRun) {
         line.hide()
-        warn(underWay.notice)
+        warn(`${underWay.notice} (In one of the runs under way.)`)
         hasTold = true
       }
       if (!process.stderr.isTTY || now - began < patience) return

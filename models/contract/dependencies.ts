@@ -55,7 +55,7 @@ export function idleParameters(
     if (missing === undefined) return []
     const [other, wanted] = missing
     const write = (value: PlainValue): string => parameters[other]!.format(value)
-    const needed = `${isNot(wanted) ? 'anything but ' : ''}${listed(wanted).map(write).join(' or ')}`
+    const needed = `${prefix}${other} ${isNot(wanted) ? '!=' : '='} ${listed(wanted).map(write).join(' or ')}`
     const text = `"${prefix}${name}" has no effect while ${prefix}${other} is ${write(values[other]!)}: it needs ${needed}.`
     return [{ name: `${prefix}${name}`, text }]
   })

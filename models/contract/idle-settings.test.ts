@@ -15,9 +15,9 @@ describe('a setting without effect', () => {
     const web = { part: 'retry', backoff: 'fixed', backoffCap: '1s', cancels: 'all', calls: 'db' }
     const breaker = { part: 'circuit-breaker', failures: 'unlimited', probes: 3, calls: 'disk' }
     expect(told({ clients, web, db: breaker, disk: { part: 'station' } })).toEqual([
-      '"web.backoffCap" has no effect while web.backoff is fixed: it needs exponential.',
-      '"web.cancels" has no effect while web.timeout is unlimited: it needs anything but unlimited.',
-      '"db.probes" has no effect while db.failures is unlimited: it needs anything but unlimited.',
+      '"web.backoffCap" has no effect while web.backoff is fixed: it needs web.backoff = exponential.',
+      '"web.cancels" has no effect while web.timeout is unlimited: it needs web.timeout != unlimited.',
+      '"db.probes" has no effect while db.failures is unlimited: it needs db.failures != unlimited.',
     ])
   })
 
@@ -26,7 +26,7 @@ describe('a setting without effect', () => {
     const db = { part: 'station', copies: 2 }
     expect(told({ clients, web, db })).toEqual([])
     expect(told({ clients, web, db }, { 'web.policy': 'random' })).toEqual([
-      '"web.weights" has no effect while web.policy is random: it needs weighted.',
+      '"web.weights" has no effect while web.policy is random: it needs web.policy = weighted.',
     ])
   })
 

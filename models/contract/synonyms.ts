@@ -1,10 +1,11 @@
-/** Our names, each with what other products and libraries call the same parameter or choice; a common name has its part. */
+/** Our names, each with what other products and libraries call the same parameter, choice or part; a common name has its part. */
 const synonyms: Readonly<Record<string, readonly string[]>> = {
   'bulkhead.size': ['max_connections', 'maxConcurrentCalls', 'poolSize', 'max_requests'],
   'bulkhead.wait': ['maxWaitDuration', 'connectionTimeout', 'query_wait_timeout'],
   'batcher.size': ['batchSize'],
   'batcher.wait': ['linger'],
-  servers: ['threads', 'workers', 'concurrency'],
+  servers: ['threads', 'workers', 'concurrency', 'cores', 'cpus'],
+  copies: ['instances', 'replicas', 'pods'],
   work: ['latency', 'serviceTime', 'duration'],
   room: ['queue', 'capacity', 'backlog', 'maxQueue'],
   failures: ['failureRateThreshold', 'errorThresholdPercentage'],
@@ -21,6 +22,9 @@ const synonyms: Readonly<Record<string, readonly string[]>> = {
   'least-loaded': ['least_conn', 'least_request'],
   'best-of-2': ['p2c'],
   hash: ['ip_hash', 'consistent'],
+  bulkhead: ['connection-pool', 'pool', 'semaphore'],
+  station: ['server', 'service', 'database', 'thread-pool'],
+  balancer: ['load-balancer'],
 }
 
 const plain = (word: string): string => word.toLowerCase().replaceAll(/[_-]/g, '')
