@@ -154,9 +154,10 @@ export abstract class TimedCaller<Host extends Calling = Calling> extends Proced
       const one = some[i]
       if (one instanceof TimedCaller) sum += one.attempts + one.timeOut
     }
+    // The start, the middle and the end of each job.
     for (let i = from; i < to; i++) {
       const one = some[i]
-      if (one instanceof TimedCaller) sum += (one.job.waits ? 1 : 0) + one.job.key + one.job.enteredAt
+      if (one instanceof TimedCaller) sum += (one.job instanceof Job ? 1 : 0) + one.job.key + one.job.enteredAt
     }
     return sum
   }

@@ -26,7 +26,10 @@ export const backoffDependencies = {
 
 export type BackoffSettings = Resolved<ReturnType<typeof backoffParameters>>
 
-/** Back-off state of a caller: the delay that the last back-off was drawn from, s; 0 before the first. */
+/**
+ * Back-off state of a caller, 0 before the first: how often the delay has grown or, with decorrelated jitter, the last delay in s. A whole
+ * number needs no object of its own, which would be one more cache miss for each retry.
+ */
 export interface BackingOff {
   backoff: number
 }
@@ -48,8 +51,13 @@ export function backoffLaw(stream: RandomStream, p: BackoffSettings): (who: Back
       return who.backoff
     }
   }
-  const grow = (who: BackingOff): number =>
-    (who.backoff = who.backoff === 0 ? base : Math.min(cap, who.backoff * factor))
+  const delays = [base]
+  const grow = (who: BackingOff): number => {
+    const delay = delays[who.backoff]!
+    const next = Math.min(cap, delay * factor)
+    if (next !== delay) delays[++who.backoff] = next
+    return delay
+  }
   if (jitter === 'none') return grow
   const certain = jitter === 'equal' ? 0.5 : 0
   return (who) => {
