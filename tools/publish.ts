@@ -1,6 +1,10 @@
 #!/usr/bin/env node
 // npm run results:publish [-- STUDY ...]: brings results/published in line with the code, and says what has changed in value.
-import { join } from 'node:path'
+import { cpSync, rmSync } from 'node:fs'
+import { basename, join } from 'node:path'
+import { chartSource } from '../analysis/chart/check-chart.ts'
+import { drawCharts } from '../analysis/chart/files/draw-charts.ts'
+import type { ChartSpec } from '../analysis/chart/chart-spec.ts'
 import type { ChangedEstimate } from '../analysis/compare/compare-estimates.ts'
 import { runSweep } from '../cli/commands/study/sweep-report.ts'
 import { exitCodes, note, print, warn } from '../cli/terminal/terminal.ts'
@@ -28,11 +32,21 @@ async function main(given: readonly string[]): Promise<void> {
       process.exitCode = exitCodes.incomplete
       continue
     }
+    await drawWithoutRuns(out, study.description.charts)
     const result = publish(out, join(packageRoot, 'results', 'published', ...study.name.split('/')))
     if (result.comparison?.verdict !== 'identical') changed++
     print(describe(study.name, result))
   }
   note(`${names.length - changed} of ${names.length} studies are identical.`)
+}
+
+/** Single runs can decide where an axis ends. They are not published, and a published chart must follow from the tables beside it. */
+async function drawWithoutRuns(out: string, charts: readonly ChartSpec[]): Promise<void> {
+  const tables = `${out}.tables`
+  cpSync(out, tables, { recursive: true, filter: (path) => basename(path) !== 'runs.csv' })
+  const ids = charts.filter((chart) => chartSource(chart) === 'summary.csv').map(({ id }) => id)
+  await drawCharts(tables, { ids, formats: ['svg'], out })
+  rmSync(tables, { recursive: true })
 }
 
 function describe(name: string, { comparison, files }: Published): string {
