@@ -1,11 +1,12 @@
 #!/usr/bin/env node
 // npm run results:publish [-- STUDY ...]: brings results/published in line with the code, and says what has changed in value.
-import { cpSync, rmSync } from 'node:fs'
+import { cpSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { chartSource } from '../analysis/chart/check-chart.ts'
 import { drawCharts } from '../analysis/chart/files/draw-charts.ts'
 import type { ChartSpec } from '../analysis/chart/chart-spec.ts'
 import type { ChangedEstimate } from '../analysis/compare/compare-estimates.ts'
+import { scratchFolder } from '../analysis/scratch-folder.ts'
 import { runSweep } from '../cli/commands/study/sweep-report.ts'
 import { exitCodes, note, print, warn } from '../cli/terminal/terminal.ts'
 import { formatNumber, formatPoint } from '../cli/terminal/table.ts'
@@ -42,11 +43,10 @@ async function main(given: readonly string[]): Promise<void> {
 
 /** Single runs can decide where an axis ends. They are not published, and a published chart must follow from the tables beside it. */
 async function drawWithoutRuns(out: string, charts: readonly ChartSpec[]): Promise<void> {
-  const tables = `${out}.tables`
-  cpSync(out, tables, { recursive: true, filter: (path) => basename(path) !== 'runs.csv' })
+  using tables = scratchFolder('publish')
+  cpSync(out, tables.path, { recursive: true, filter: (path) => basename(path) !== 'runs.csv' })
   const ids = charts.filter((chart) => chartSource(chart) === 'summary.csv').map(({ id }) => id)
-  await drawCharts(tables, { ids, formats: ['svg'], out })
-  rmSync(tables, { recursive: true })
+  await drawCharts(tables.path, { ids, formats: ['svg'], out })
 }
 
 function describe(name: string, { comparison, files }: Published): string {
