@@ -33,7 +33,7 @@ const metrics = {
 
 const check = (p: Resolved<typeof parameters>): string | undefined =>
   p.attempts === Infinity && p.budget === Infinity && (p.backoff === 'none' || p.backoffBase === 0)
-    ? 'attempts is unlimited: expected a back-off or a budget, or a call that fails at once is retried in an endless loop.'
+    ? 'attempts is unlimited: expected a back-off (fixed or exponential, with backoffBase above 0) or a budget, such as budget: 0.1. Otherwise a call that fails at once is retried for ever.'
     : undefined
 
 /** Retries that a client can save up, so that a few failures in a row do not exhaust the budget. */

@@ -165,7 +165,7 @@ export class Visit extends Stint<Outcome> implements EndListener<Outcome> {
 
   override wake(outcome: unknown): void {
     super.wake(outcome)
-    // A refusal or a priority would stay with it.
+    // A visit that was refused or has a priority is not reused: `standFor` resets neither.
     const isForgotten = this.isOrphan || (this.listener?.dropsHandle === true && !this.told && !this.station.byPriority)
     if (isForgotten) this.station.spares.push(this)
   }
