@@ -2,12 +2,12 @@ import { describe, expect } from 'vitest'
 import { linkTo } from '../experiments/study/study-link.ts'
 import { it, settled } from './in-chromium.ts'
 
-/** A queue at three times its capacity: more wait in the end than a page has memory for. */
+/** 10 % overload: the queue reaches the page's limit after 10 million events, well after the 700 ms from which progress is shown. */
 const drowning = {
-  title: 'Three times too much',
+  title: 'A tenth too much',
   model: 'queueing/mmc',
-  fix: { servers: 1, serviceRate: '1000/s', arrivalRate: '3000/s' },
-  run: { warmUp: '1s', horizon: '2000s', replications: 1 },
+  fix: { servers: 1, serviceRate: '1000/s', arrivalRate: '1100/s' },
+  run: { warmUp: '1s', horizon: '20000s', replications: 1 },
 }
 
 describe('runs that take their time', () => {
