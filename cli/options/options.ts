@@ -17,7 +17,7 @@ export const sharedOptions = {
       '--warm-up <duration>',
       'simulated time at the start of a run that is excluded from the statistics, such as 500 or 10min',
     ),
-  horizon: () => new Option('--horizon <duration>', 'simulated time at which each run ends, such as 5500 or 2h'),
+  horizon: () => new Option('--horizon <duration>', 'simulated time at which each run ends, such as 5500s or 2h'),
   json: () => new Option('--json', 'print the results as a JSON object'),
   out: () => new Option('--out <folder>', 'results folder (default: results/<study>)'),
   fresh: () => new Option('--fresh', 'delete the saved results and start over'),

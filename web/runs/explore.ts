@@ -3,7 +3,7 @@ import { experiment, stopped } from '../../experiments/programs/experiment.ts'
 import { Results } from '../../experiments/programs/results.ts'
 import { findingsOf } from '../../experiments/sweep/findings.ts'
 import type { Study } from '../../experiments/study/study.ts'
-import { crew } from './crew.ts'
+import { webWorkers } from './web-workers.ts'
 import type { Report } from './worker.ts'
 
 /** How far a study has come. */
@@ -39,7 +39,7 @@ export async function explore(
     onReport(now)
     reportedAt = performance.now()
   }
-  const results = await experiment(study, crew(JSON.stringify(study.content), report), {
+  const results = await experiment(study, webWorkers(JSON.stringify(study.content), report), {
     signal,
     onRun(run, done, total) {
       runs.push(run)

@@ -28,7 +28,7 @@ function modelOf(study: string): Promise<Model> {
 export interface Report {
   /** Share of its simulated time that is done. */
   readonly share: number
-  /** Where it drowns and since when; empty where it does not. */
+  /** Which queue keeps growing, and since when; empty if none does. */
   readonly notice: string
 }
 

@@ -1,6 +1,6 @@
 import type { Report } from '../runs/worker.ts'
 
-/** How far runs are that take their time, and where one of them drowns. */
+/** The progress of long runs, and any overload warning. */
 export function UnderWay({ report: { share, notice } }: { readonly report: Report }) {
   return (
     <p role="status">

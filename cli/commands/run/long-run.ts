@@ -16,7 +16,7 @@ export function addLongRun(program: Command): void {
     .argument('<model>', 'model name, such as queueing/mmc')
     .description('estimate metrics from one long run by batch means, doubling it until the batches are independent')
     .takes('set', 'seed', 'warmUp')
-    .option('--horizon <duration>', 'initial run length in simulated time, such as 5500 or 2h')
+    .option('--horizon <duration>', 'initial run length in simulated time, such as 5500s or 2h')
     .option(
       '--precision <fraction>',
       'target half-width of the confidence interval, relative to the mean',

@@ -42,7 +42,7 @@ export function addPlan(program: Command): void {
     )
     .option(
       '--out <file>',
-      'write the plan as a study file, such as campaign.yaml, with its data and a chart of the success rate',
+      'write a study file that compares the current and the recommended sizes under the peak load, and chart the fraction of successful requests over time',
     )
     .takes('json', 'jobs', 'memory')
     .examples([

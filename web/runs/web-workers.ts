@@ -13,9 +13,9 @@ const hire = (): Worker => idle.pop() ?? new Worker(new URL('worker.js', documen
 /**
  * Does the runs of a study in Web Workers, one for each core.
  * @param study its content, as text
- * @param onReport is told how much of the simulated time of all runs is done, and of one that drowns
+ * @param onReport receives the fraction of simulated time that is done, and any overload warning
  */
-export function crew(study: string, onReport: (report: Report) => void): Executor {
+export function webWorkers(study: string, onReport: (report: Report) => void): Executor {
   return {
     async *execute(specs, signal) {
       const waiting = [...specs]
