@@ -2,11 +2,11 @@ import { describe, expect } from 'vitest'
 import { linkTo } from '../experiments/study/study-link.ts'
 import { it, settled } from './in-chromium.ts'
 
-/** 10 % overload: the queue reaches the page's limit after 10 million events, well after the 700 ms from which progress is shown. */
+/** 25 % overload: the queue reaches the page's limit after 4.5 million events, well after the 700 ms from which progress is shown. */
 const drowning = {
-  title: 'A tenth too much',
+  title: 'A quarter too much',
   model: 'queueing/mmc',
-  fix: { servers: 1, serviceRate: '1000/s', arrivalRate: '1100/s' },
+  fix: { servers: 1, serviceRate: '1000/s', arrivalRate: '1250/s' },
   run: { warmUp: '1s', horizon: '20000s', replications: 1 },
 }
 
