@@ -5,7 +5,7 @@ import './page.css'
 import { OpenDraw } from './draw/open-draw.tsx'
 import { usePlace } from './use-place.ts'
 import { Gallery } from './views/gallery.tsx'
-import { Subject } from './subject.tsx'
+import { Subject } from './subject/subject.tsx'
 
 /** How the gallery was left, for whoever comes back to it. */
 interface Left {

@@ -1,3 +1,4 @@
+import './gallery.css'
 import { useState } from 'preact/hooks'
 import { groupBy } from '../../analysis/group-by.ts'
 import type { Curve, Entry } from '../catalogue.ts'

@@ -1,3 +1,4 @@
+import './sweep.css'
 import { useEffect, useState } from 'preact/hooks'
 import { inWords } from '../../analysis/chart/text.ts'
 import type { Study } from '../../experiments/study/study.ts'

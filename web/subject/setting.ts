@@ -1,0 +1,20 @@
+import type { Study } from '../../experiments/study/study.ts'
+import type { Content } from '../catalogue.ts'
+
+/** One setting of a model or system, read and found sound. */
+export interface Setting {
+  /** The study as it was written, with every value that is set under `fix`, also those of its factors. */
+  readonly content: Content
+  /** The study of this setting alone: one design point. */
+  readonly study: Study
+  /** Equal for equal settings. */
+  readonly key: string
+}
+
+/** The setting that another is compared with. */
+export interface Baseline extends Setting {
+  /** What tells it from the other, such as `2 attempts`. */
+  readonly label: string
+  /** The same of the other: `3 attempts`. */
+  readonly otherLabel: string
+}
