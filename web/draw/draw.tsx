@@ -6,7 +6,7 @@ import { followInAddress } from '../address.ts'
 import { useExplored } from '../runs/use-explored.ts'
 import { oneSetting } from '../settings.ts'
 import { Outcome } from '../views/outcome.tsx'
-import { Sweep } from '../views/sweep.tsx'
+import { Sweep } from '../sweep/sweep.tsx'
 import { OpenWatch } from '../watch/open-watch.tsx'
 import { withNewPart } from './add-part.ts'
 import { Canvas } from './canvas.tsx'
@@ -128,7 +128,7 @@ export function Draw({ given }: { readonly given: string }) {
       {study && (
         <div class="more" key={drawn.map(({ name }) => name).join()}>
           <OpenWatch study={study} />
-          <Sweep study={study} content={content} />
+          <Sweep setting={{ study, content, key: JSON.stringify(study.content) }} given={content} />
         </div>
       )}
     </article>

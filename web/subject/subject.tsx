@@ -14,7 +14,7 @@ import { withValue } from '../settings.ts'
 import { Stage } from '../stage/stage.tsx'
 import { Controls } from '../views/controls.tsx'
 import { Outcome } from '../views/outcome.tsx'
-import { Sweep } from '../views/sweep.tsx'
+import { Sweep } from '../sweep/sweep.tsx'
 import { OpenWatch } from '../watch/open-watch.tsx'
 import './subject.css'
 import { useSetting } from './use-setting.ts'
@@ -64,7 +64,7 @@ export function Subject({ given }: { readonly given: Content }) {
         setting={study.content as Content}
         first={content.measure ?? []}
       />
-      <Sweep study={study} content={content} />
+      <Sweep {...{ setting, given }} />
       {study.description.parts && <DrawThis study={study} content={content} />}
     </article>
   )

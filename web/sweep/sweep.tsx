@@ -1,23 +1,30 @@
 import './sweep.css'
 import { useEffect, useState } from 'preact/hooks'
 import { inWords } from '../../analysis/chart/text.ts'
-import type { Study } from '../../experiments/study/study.ts'
 import type { PlainValue } from '../../models/contract/parameter.ts'
 import type { Content } from '../catalogue.ts'
 import type { Progress } from '../runs/explore.ts'
 import { useExplored } from '../runs/use-explored.ts'
 import { Select } from '../select.tsx'
 import { asWritten, sweepOf, timeOf } from '../settings.ts'
-import { Downloads } from './downloads.tsx'
-import { UnderWay } from './under-way.tsx'
+import type { Setting } from '../subject/setting.ts'
+import { Downloads } from '../views/downloads.tsx'
+import { UnderWay } from '../views/under-way.tsx'
 import { usualLevels } from './usual-levels.ts'
 
 /** Stands for simulated time where a factor could be chosen. */
 const time = '(time)'
 
 interface SweepProps {
-  readonly study: Study
-  readonly content: Content
+  readonly setting: Setting
+  /** The study as it was opened. */
+  readonly given: Content
+  /** `area/name` of a bundled study, whose published charts are shown. */
+  readonly name?: string | undefined
+  /** Which chart is shown: what `onAsk` was told, or anything that an address holds. */
+  readonly asked?: unknown
+  /** Is told a JSON value for the link, or undefined for the first chart. Without it the choice is kept here. */
+  readonly onAsk?: ((asked: unknown) => void) | undefined
 }
 
 /** Levels of a factor, and of one that tells curves apart. */
@@ -31,7 +38,7 @@ const levelsOf = (text: string): PlainValue[] =>
     .filter((level) => level !== '')
 
 /** How a metric changes over a range: the study as it was written, or one that is put together here. */
-export function Sweep({ study, content }: SweepProps) {
+export function Sweep({ setting: { study, content } }: SweepProps) {
   const names = Object.keys(study.model.parameters)
   const metrics = study.description.metrics.map(({ name }) => name)
   const hasOwn = content.vary !== undefined && (content.charts ?? []).length > 0
