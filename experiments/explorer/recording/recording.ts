@@ -1,0 +1,59 @@
+/** One value for each interval of a recording. */
+export type Series = readonly number[]
+
+/** One copy of a part, or the only one. Numbers of jobs are means over an interval. */
+export interface CopyRecording {
+  /** From 1, as in `web.3`. */
+  readonly number: number
+  /** 1 while it takes calls, 0 before an autoscaler adds it and after one has removed it. */
+  readonly present: Series
+  /** Servers, or other slots; 0 where it has none, or no limit. */
+  readonly servers: Series
+  readonly busy: Series
+  /** Servers that are busy with a request whose caller has gone. */
+  readonly wasted: Series
+  readonly queue: Series
+  /** Calls that arrive, 1/s. */
+  readonly calls: Series
+  /** Calls that end, 1/s; and those of them that fail. */
+  readonly ended: Series
+  readonly failed: Series
+}
+
+/** What passes between two parts, each in 1/s. */
+export interface WireRecording {
+  readonly from: string
+  readonly to: string
+  readonly calls: Series
+  /** Calls that are not the first attempt. */
+  readonly repeated: Series
+  /** Successful answers in time. */
+  readonly answers: Series
+  readonly failures: Series
+  /** Answers that come after the caller has gone. */
+  readonly late: Series
+}
+
+/** A fault while it lasts. */
+export interface FaultRecording {
+  readonly part: string
+  /** Numbers of the copies that it strikes. */
+  readonly copies: readonly number[]
+  readonly kind: 'slow' | 'load' | 'loss' | 'crash' | 'churn' | 'partition' | 'delay' | 'fail'
+  /** The factor of `slow` and `load`, the share of `loss` and `fail`, the mean of `delay` in seconds. */
+  readonly size: number
+  /** s */
+  readonly from: number
+  readonly until: number
+}
+
+/** What the parts of a system did in one run, from its start. Plain data: it can be written as JSON. */
+export interface Recording {
+  /** When each interval ends, s. One ends with the warm-up. */
+  readonly ends: Series
+  readonly warmUp: number
+  /** By the name of the part. */
+  readonly parts: Readonly<Record<string, readonly CopyRecording[]>>
+  readonly wires: readonly WireRecording[]
+  readonly faults: readonly FaultRecording[]
+}
