@@ -36,9 +36,14 @@ export interface FoundRun {
 /**
  * Finds a run by its id, or by the first digits of it. An id of which the code was a part is found too.
  * @param roots folders that are, or hold, results folders
+ * @param remedy what to do if the run is in none of them
  * @throws when there is no such run, or several
  */
-export async function findRun(id: string, roots: readonly string[]): Promise<FoundRun> {
+export async function findRun(
+  id: string,
+  roots: readonly string[],
+  remedy = 'Give the folder of its results with --in.',
+): Promise<FoundRun> {
   if (!/^[0-9a-f]{4,16}$/.test(id))
     throw new Error(`"${id}" is not a run id: expected the first column of a runs.csv, or at least its first 4 digits.`)
   const tables = new Map<string, Manifest | undefined>()
@@ -52,7 +57,7 @@ export async function findRun(id: string, roots: readonly string[]): Promise<Fou
   if (run === undefined) {
     const where =
       folders.length === 0 ? `there are no results in ${roots.join(', ')}` : `looked in ${folders.join(', ')}`
-    throw new Error(`There is no run ${id}: ${where}. Give the folder of its results with --in.`)
+    throw new Error(`There is no run ${id}: ${where}. ${remedy}`)
   }
   if (others.length > 0)
     throw new Error(

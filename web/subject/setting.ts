@@ -7,6 +7,8 @@ export interface Setting {
   readonly content: Content
   /** The study of this setting alone: one design point. */
   readonly study: Study
+  /** The replication that is shown, from 0; the first if absent. */
+  readonly replication?: number | undefined
   /** Equal for equal settings. */
   readonly key: string
 }

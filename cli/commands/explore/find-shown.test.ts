@@ -1,8 +1,11 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { execFileSync } from 'node:child_process'
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, it } from 'vitest'
+import { compiledRoot } from '../../../experiments/package-root.ts'
 import { linkTo, readLink, textInLink } from '../../../experiments/study/study-link.ts'
+import { runHere } from '../../testing/run-here.ts'
 import { findShown } from './find-shown.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'shown-'))
@@ -31,4 +34,49 @@ it('opens a link that was copied from the page, of a study and of a drawing, and
     expect(await findShown(`http://127.0.0.1:8080/${link}`)).toEqual({ place: link })
   expect(await findShown('https://example.org/page/#queueing/mmc')).toEqual({ place: '#queueing/mmc' })
   await expect(findShown(`http://127.0.0.1:8080/${linkTo(study).slice(0, -9)}`)).rejects.toThrow('copy all of it')
+})
+
+/** The metrics in a row of runs.csv, and what else tells the run: all that follows the design point. */
+const fromReplication = (header: string, row: string): Record<string, string> =>
+  Object.fromEntries(
+    header
+      .split(',')
+      .map((name, i) => [name, row.split(',')[i]!] as const)
+      .filter(([name]) => /^(replication|seed|events|fingerprint)$|[wW]ait|Latency/.test(name)),
+  )
+
+/** The same of the run that an address shows. */
+async function shownBy(place: string): Promise<Record<string, string>> {
+  const [link, replication = '0'] = place.split('&replication=')
+  const [file, out] = [join(folder, 'shown.yaml'), mkdtempSync(join(folder, 'shown-'))]
+  writeFileSync(file, JSON.stringify(await readLink(link!)))
+  await runHere('sweep', file, '--out', out, '--jobs', '1')
+  const [header, ...rows] = readFileSync(join(out, 'runs.csv'), 'utf8').split('\n')
+  return fromReplication(header!, rows[Number(replication)]!)
+}
+
+it('shows the run of `meanwhile run` with the same options, not the setting of the study of that name', async () => {
+  const options = { set: ['servers=9'], seed: 'mine', replications: 1, warmUp: '5s', horizon: '1min' }
+  const words = '--set servers=9 --seed mine --replications 1 --warm-up 5s --horizon 1min --csv --jobs 1'.split(' ')
+  const [header, row] = (await runHere('run', 'queueing/mmc', ...words)).out.split('\n')
+  expect(await shownBy((await findShown('queueing/mmc', options)).place)).toEqual(fromReplication(header!, row!))
+})
+
+it('shows the study of a results folder, or the design point and replication of one of its rows', async () => {
+  const [file, out] = [join(folder, 'swept.yaml'), join(folder, 'swept')]
+  const system = { clients: { part: 'open-clients', calls: 'web' }, web: { part: 'station' } }
+  const run = { warmUp: '1s', horizon: '3s', replications: 3, seed: 'other' }
+  writeFileSync(file, JSON.stringify({ title: 'Shop', system, vary: { 'clients.rate': ['20/s', '70/s'] }, run }))
+  // A process of its own, because results keep its command line.
+  const words = ['sweep', file, '--set', 'web.servers=2', '--out', out, '--jobs', '1']
+  execFileSync(process.execPath, [join(compiledRoot, 'cli', 'main.js'), ...words], { stdio: 'ignore' })
+  expect(await readLink((await findShown(out)).place)).toMatchObject({ fix: { 'web.servers': '2' }, run })
+  const [header, ...rows] = readFileSync(join(out, 'runs.csv'), 'utf8').split('\n')
+  const { place } = await findShown(out, { set: [], run: rows[5]!.slice(0, 8) })
+  expect(place).toMatch(/&replication=2$/)
+  expect(await shownBy(place)).toEqual(fromReplication(header!, rows[5]!))
+
+  await expect(findShown(out, { set: [], seed: '3' })).rejects.toThrow('apply to a model or a system')
+  rmSync(file)
+  await expect(findShown(out)).rejects.toThrow('swept.yaml, which is not here')
 })

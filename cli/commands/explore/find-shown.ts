@@ -1,3 +1,6 @@
+import { existsSync } from 'node:fs'
+import { join } from 'node:path'
+import { hasManifest } from '../../../analysis/manifest.ts'
 import { registerModel } from '../../../experiments/own-model/register-model.ts'
 import { bundledStudies } from '../../../experiments/study/files/bundled.ts'
 import { textOf } from '../../../experiments/study/files/library.ts'
@@ -8,6 +11,8 @@ import type { Study } from '../../../experiments/study/study.ts'
 import { textOfValue } from '../../../models/contract/input-texts.ts'
 import { hasCode } from '../../../models/contract/parts/description.ts'
 import type { Model } from '../../../models/definition.ts'
+import type { SettingOptions } from '../../options/options.ts'
+import { runOfOptions, runOfResults, type ShownRun, studyOfResults } from './shown-run.ts'
 
 /** What the explorer is to show. */
 export interface Shown {
@@ -19,15 +24,35 @@ export interface Shown {
   readonly withCode?: Study
 }
 
+/** The options that select one run. */
+export interface RunOptions extends SettingOptions {
+  /** Id of a run in a results folder, or its first digits. */
+  readonly run?: string | undefined
+}
+
+const isResults = (folder: string): boolean => hasManifest(folder) || existsSync(join(folder, 'runs.csv'))
+
 /**
- * Finds what is to be explored: a study, or a model at its defaults.
- * @throws when there is no such study or model
+ * Finds what is to be explored: a study, a model at its defaults, the study of a results folder, or one run.
+ * @throws when there is none, or the options do not apply to it
  */
-export async function findShown(given: string): Promise<Shown> {
-  const [, inAddress] = /^(?:https?:\/\/[^#]*)?(#.+)$/.exec(given) ?? []
+export async function findShown(given?: string, options: RunOptions = { set: [] }): Promise<Shown> {
+  const { set, seed, replications, warmUp, horizon, run } = options
+  const isSet = set.length > 0 || (seed ?? replications ?? warmUp ?? horizon) !== undefined
+  const [, inAddress] = /^(?:https?:\/\/[^#]*)?(#.+)$/.exec(given ?? '') ?? []
+  if (isSet) {
+    if (given === undefined || (run ?? inAddress) !== undefined || isResults(given))
+      throw new Error(
+        '--set, --seed, --replications, --warm-up and --horizon apply to a model or a system, as in: meanwhile explore queueing/mmc --set servers=12',
+      )
+    return ofRun(await runOfOptions(given, options))
+  }
+  if (run !== undefined) return ofRun(await runOfResults(run, given ?? 'results'))
+  if (given === undefined) return { place: '' }
   if (inAddress !== undefined) return await findLinked(inAddress)
   if (bundledStudies().some(({ name }) => name === given)) return { place: `#${given}` }
-  if (/\.(ya?ml|study\.m?[jt]s)$/i.test(given)) return await findStudy(given)
+  if (/\.(ya?ml|study\.m?[jt]s)$/i.test(given)) return ofStudy(await loadStudy(given))
+  if (isResults(given)) return ofStudy(await studyOfResults(given))
   const { model } = await registerModel(given)
   return withModel(linkTo({ title: model.title, model: model.name }), model)
 }
@@ -42,14 +67,19 @@ async function findLinked(place: string): Promise<Shown> {
 }
 
 /** A system goes to the page as the text of its file, if any, so that the editor keeps the comments. */
-async function findStudy(given: string): Promise<Shown> {
-  const study = await loadStudy(given)
-  const { content, model, file } = study
+function ofStudy(study: Study): Shown {
+  const { content, model, file, description } = study
   if (content.system === undefined) return withModel(linkTo({ ...content, model: model.name }), model)
   return {
-    place: linkTo(isModule(file) ? content : textOf(file, 'study ')),
+    place: linkTo(isModule(file) || description.set ? content : textOf(file, 'study ')),
     ...(hasCode(model.system) && { withCode: study }),
   }
+}
+
+function ofRun({ model, system, content, replication }: ShownRun): Shown {
+  const place = linkTo(content) + (replication === 0 ? '' : `&replication=${replication}`)
+  if (system === undefined) return withModel(place, model)
+  return { place, ...(hasCode(model.system) && { withCode: system }) }
 }
 
 function withModel(place: string, { program }: Model): Shown {

@@ -10,6 +10,7 @@ import { pointsOf } from '../../../experiments/design/plan.ts'
 import { theoryValues } from '../../../experiments/design/theory.ts'
 import type { Findings } from '../../../experiments/sweep/findings.ts'
 import { defaultOf } from '../../../models/contract/defaults.ts'
+import { hasCode } from '../../../models/contract/parts/description.ts'
 import { formatQuantity, roundedQuantity } from '../../../models/contract/quantity.ts'
 import { commandLine } from '../../../analysis/command-line.ts'
 import { formatHalfWidth, formatNumber, right, table } from '../../terminal/table.ts'
@@ -76,7 +77,7 @@ export function asTable(study: SingleRunStudy, findings: Findings): string {
   const methods = [...new Set(estimates.map(([, { method }]) => method))]
   const more = [...(withTheory ? [right('Theory')] : []), ...(withReasons ? [''] : [])]
   const columns = ['Metric', right('Mean'), '', 'Unit', ...more]
-  return `${model.title}\n\n${table(columns, rows)}\n\n${howMade(study, methods)}\n${reproduce(study)}`
+  return `${model.title}\n\n${table(columns, rows)}\n\n${howMade(study, methods)}\n${commands(study)}`
 }
 
 /** The metrics of runs that were ended before their time, each for itself: they make no mean. @param ended with responses so far */
@@ -124,7 +125,8 @@ function howMade({ description }: SingleRunStudy, methods: readonly SummaryMetho
 
 const fileHash = /@[0-9a-f]{16}\b/
 
-function reproduce({ model, called, given, measure, values, description }: SingleRunStudy): string {
+/** The command that gives the same results and, for the user's code, the one that shows their first run. */
+function commands({ model, called, given, measure, values, description }: SingleRunStudy): string {
   const changed = Object.entries(values)
     .filter(([name, value]) => value !== defaultOf(model.parameters, name, values))
     // The content of a file is not at hand when it is called again: its path is.
@@ -134,10 +136,11 @@ function reproduce({ model, called, given, measure, values, description }: Singl
     )
   const { seed, replications, warmUp, horizon, windows } = description
   const measured = measure === undefined ? [] : ['--measure', ...measure]
-  const words = ['meanwhile', 'run', called, ...(changed.length > 0 ? ['--set', ...changed] : []), ...measured]
-  words.push('--seed', seed, '--replications', String(replications))
+  const setting = [called, ...(changed.length > 0 ? ['--set', ...changed] : [])]
+  const run = ['--seed', seed, '--replications', String(replications)]
   // What is not the same in each replication follows from the model.
   if (windows === undefined)
-    words.push('--warm-up', `${warmUp}s`, '--horizon', horizon === Infinity ? 'Infinity' : `${horizon}s`)
-  return `Again: ${commandLine(words)}`
+    run.push('--warm-up', `${warmUp}s`, '--horizon', horizon === Infinity ? 'Infinity' : `${horizon}s`)
+  const again = `Again: ${commandLine(['meanwhile', 'run', ...setting, ...measured, ...run])}`
+  return hasCode(model.system) ? `${again}\nWatch: ${commandLine(['meanwhile', 'explore', ...setting, ...run])}` : again
 }

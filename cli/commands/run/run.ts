@@ -55,6 +55,7 @@ export function addRun(program: Command): void {
       ['meanwhile run queueing/mmc --measure p50Wait p95Wait p99.9Wait', 'other percentiles than p99Wait'],
       ['meanwhile run queueing/mmc --horizon 510 --trace mmc.json', 'write a trace for Perfetto'],
     ])
+    .addHelpText('after', 'To watch the run in the browser, give the same model and settings to: meanwhile explore\n')
     .action(run)
 }
 

@@ -6,7 +6,7 @@ import { readManifest } from '../../../analysis/manifest.ts'
 const words = /(?:'[^']*'|\\.|[^\s'\\])+/g
 
 /** The path of the study file in a command, if it has one. */
-function studyFileIn(command: string): string | undefined {
+export function studyFileIn(command: string): string | undefined {
   const plain = (command.match(words) ?? []).map((word) => word.replace(/'([^']*)'|\\(.)/g, '$1$2'))
   return plain.find((word) => /\.(ya?ml|[cm]?[jt]s)$/.test(word))
 }
