@@ -5,6 +5,7 @@ import { scalar, text } from '../../analysis/schema-parts.ts'
 import type { PlainValue } from '../../models/contract/parameter.ts'
 import type { Model } from '../../models/definition.ts'
 import type { PartKind } from '../../models/contract/parts/part.ts'
+import { keysOfLesson, lessonSchema } from './lesson-schema.ts'
 import { schemaOfFaults } from './schema-of-faults.ts'
 import { schemaOfSystem } from './schema-of-system.ts'
 import { schemaOfModels } from './schema-of-models.ts'
@@ -85,15 +86,6 @@ const factor = z.unknown().meta({
   ],
 })
 
-const settings = mapOf('a map from parameters to values, such as { retry.attempts: 3 }', scalar(oneValue))
-
-const lesson = keys('a map with story, try, set and answer', {
-  story: text('a few sentences').describe('The scenario of the lesson, in a few sentences.'),
-  try: text('a sentence').describe('The change that the reader is asked to try.'),
-  set: settings.describe('The change to try, as parameter values.'),
-  answer: text('a few sentences').describe('The outcome of the change, shown on demand.'),
-}).describe('An exercise in `meanwhile explore`: the reader tries a change, then sees the answer.')
-
 const metrics = listOf('a list of metrics, such as [meanWait]', text('the name of a metric'))
 const reason = text('the reason, in words')
 
@@ -139,7 +131,7 @@ export const studySchema = keys('a map of keys', {
   ),
   charts: optional('Charts to draw from the results.', listOf('a list of charts', chartSchema)),
   claims: optional('Expected results, as conditions on metrics; `meanwhile check` tests them.', claimsSchema),
-  lesson: lesson.optional(),
+  lesson: lessonSchema.optional(),
   accept: optional(
     'Lint rules to suppress, each with a reason.',
     mapOf('a map from lint rules to reasons, such as { few-replications: the model is deterministic }', reason),
@@ -164,7 +156,7 @@ export function keysAt([key, inner, below]: readonly (string | number)[]): reado
   if (key === 'charts') return chartKeys
   if (key === 'claims') return claimKeys
   if (key === 'design') return [...new Set(designSchema.options.flatMap(({ shape }) => Object.keys(shape)))]
-  if (key === 'lesson') return Object.keys(lesson.shape)
+  if (key === 'lesson') return keysOfLesson(inner)
   if (below === 'until') return ['relative', 'absolute']
   return Object.keys((inner === undefined ? run : mapsOfRun[inner as keyof typeof mapsOfRun]).shape)
 }

@@ -14,6 +14,7 @@ import { pointsWithLongerWindows } from './default-windows.ts'
 import type { StudyDesign } from './design.ts'
 import { drawnParts } from './drawn-parts.ts'
 import { inputReader } from './input-reader.ts'
+import { checkLesson } from './lesson.ts'
 import { namedPercentiles } from './named-percentiles.ts'
 import { choices, Place } from './place.ts'
 import { type FoundModel, type PlannedStudy, plannedStudy, withRatioParts } from './planned.ts'
@@ -24,7 +25,6 @@ import { readRun } from './run.ts'
 import type { StudyContent } from './schema.ts'
 import { readParts } from './system.ts'
 import type { StudySource } from './text.ts'
-import { readValues } from './values.ts'
 
 export type { FoundModel, PlannedStudy } from './planned.ts'
 
@@ -110,7 +110,7 @@ export async function readStudy(name: string, source: StudySource, library: Stud
       throw place.error(`${place.name}: ${error.problem.message}`, error.problem.offset)
     }
   }
-  readValues(root.at('lesson', 'set'), content.lesson?.set, model)
+  if (content.lesson !== undefined) checkLesson(root.at('lesson'), content.lesson, model)
   const question = content.question ?? content.description
   return { ...planned, name, file: source.file, question, design, content, source }
 }

@@ -5,7 +5,6 @@ description: >-
   Target tracking multiplies the number of servers by the metric over its target. CPU utilisation stops at 100 %, however large the
   overload, so with a target of 80 % one step adds at most 25 %. Segment, whose traffic spikes by up to 300 % without warning, describes
   this limit on the speed of scaling. The sizes and the start-up time are ours.
-  Source: Tyson Mote, When AWS Autoscale Doesn't, Segment, 2019, https://segment.com/blog/when-aws-autoscale-doesn-t/.
 system:
   clients: { part: open-clients, rate: 'steps(9/s, 36/s at 5min)', calls: balancer }
   balancer: { part: balancer, calls: web }
@@ -42,11 +41,21 @@ claims:
     expect: clients.success[autoscaler.target == 0.5] > 0.89
     source: 8 servers handle 56 % of the load for four minutes, and then 16 handle nearly all, which makes 91 %
 lesson:
+  name: Slow scale-out
+  teaser: After a spike, 16 minutes of errors
+  headline: The traffic quadruples. How soon does the autoscaler catch up?
   story: >-
-    Five servers run at 72 % CPU under AWS target tracking with a target of 80 %. The traffic quadruples. The group grows to 7, 9, 12
-    and 15 servers, one step every four minutes, and rejects requests for 16 minutes.
+    Five servers run at 72 % CPU under AWS target tracking with a target of 80 %. After the spike the group grows to 7, 9, 12 and
+    15 servers, one step every four minutes, and rejects requests for 16 minutes.
+  picture: { overTime: [clients.success, autoscaler.copies] }
+  objective: clients.success > 85%
   try: Lower the target to 50 %, which takes eight servers before the spike. How long are requests rejected now?
   set: { autoscaler.target: 50%, web.copies: 8 }
+  whatIf: What if the target is 50 %, with 8 servers?
+  verdict: One step is enough.
   answer: >-
-    For four minutes. A saturated CPU reports 100 % however many requests it rejects, so a step multiplies the servers by at most 100 % over the
-    target. The target sets both the spare capacity and the speed of scaling.
+    Requests are rejected for four minutes. A saturated CPU reports 100 % however large the overload, so the target sets both the
+    spare capacity and the size of a step.
+  source:
+    text: Tyson Mote, When AWS Autoscale Doesn't, Segment, 2019
+    url: https://segment.com/blog/when-aws-autoscale-doesn-t/

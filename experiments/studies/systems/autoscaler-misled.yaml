@@ -4,7 +4,6 @@ question: The backend of the web servers became slow. Why were web servers remov
 description: >-
   A blocked thread uses no CPU. With 30 ms of its own work and 100 ms of waiting for the backend, its CPU utilisation never
   exceeds 23 %, so an autoscaler that follows CPU concludes that there are too many servers.
-  Source: Slack Engineering, 2021, https://slack.engineering/slacks-outage-on-january-4th-2021/.
 system:
   clients: { part: open-clients, rate: 600/s, calls: balancer }
   balancer: { part: balancer, policy: least-loaded, calls: web }
@@ -45,11 +44,20 @@ claims:
     expect: clients.success[autoscaler.follows == 'utilisation'] > 0.99
     source: 600/s for 130 ms each occupy 78 threads, 60 % of the threads of 17 servers
 lesson:
+  name: Misled autoscaler
+  teaser: It removes servers when threads run out
+  headline: The backend slows down. Why does the autoscaler remove servers?
   story: >-
     The threads of the web servers block on a backend that has become five times slower. The autoscaler follows CPU utilisation
     and removes half of the eight servers. Six in ten requests fail.
+  picture: { overTime: [clients.throughput, autoscaler.copies] }
+  objective: clients.success > 99%
   try: Scale on busy threads instead, with a target of 60 %. What does the autoscaler do now?
   set: { autoscaler.follows: utilisation, autoscaler.target: 60% }
+  whatIf: What if it counts busy threads?
+  verdict: It adds servers.
   answer: >-
-    It scales up to 17 servers, and all requests succeed. A blocked thread uses no CPU, so CPU utilisation never exceeds 23 %.
-    That looks like too many servers just when there are too few.
+    With 17 of them all requests succeed. A blocked thread uses no CPU, so the servers looked idle just when there were too few.
+  source:
+    text: Slack Engineering, 2021
+    url: https://slack.engineering/slacks-outage-on-january-4th-2021/

@@ -4,8 +4,6 @@ question: A downstream service rejects one record in a hundred, every time. How 
 description: >-
   A Kafka consumer reads each partition in order. While it retries a record and does not commit its offset, all later records of that
   partition wait (head-of-line blocking). Uber therefore moves a failed record to a retry topic at once, and commits it. The sizes here are ours.
-  Source: Xia, Building Reliable Reprocessing and Dead Letter Queues with Apache Kafka, Uber Engineering, 2018,
-  https://www.uber.com/blog/reliable-reprocessing/.
 system:
   orders: { part: open-clients, rate: 120/s, keys: 'uniform(1, 1000000000)', calls: topic }
   topic: { part: queue, like: kafka, partitions: 6, consumers: 6, pause: 1s, calls: router }
@@ -43,11 +41,21 @@ claims:
     at: topic.deliveries > 30
     source: Each partition meets such a record after five seconds on average, and never gets past it
 lesson:
+  name: Blocked partition
+  teaser: 1 bad record in 100 stops a Kafka topic
+  headline: One record in a hundred fails. Why does the whole topic stop?
   story: >-
-    Six Kafka consumers can process 600 records per second, and 120 arrive. One record in a hundred always fails, and its consumer tries
-    it again every second. Soon no record is processed at all, although the consumers are nearly idle.
+    Six Kafka consumers can process 600 records per second, and 120 arrive. A consumer tries a failed record again every second,
+    for ever. Soon no record is processed at all, although the consumers are nearly idle.
+  picture: { overTime: [topic.done, topic.queueLength] }
+  objective: topic.queueLength < 100
   try: >-
     Move a failed record to another topic at once: one delivery. How many records are processed?
   set: { topic.deliveries: 1 }
+  whatIf: What if failed records move aside at once?
+  verdict: All good records pass.
   answer: >-
-    All the good ones, 119 per second. A partition is read in order, so a record that is retried in place holds up every record behind it.
+    That is 119 per second. A partition is read in order, so a record that is retried in place holds up every record behind it.
+  source:
+    text: Xia, Building Reliable Reprocessing and Dead Letter Queues with Apache Kafka, Uber Engineering, 2018
+    url: https://www.uber.com/blog/reliable-reprocessing/

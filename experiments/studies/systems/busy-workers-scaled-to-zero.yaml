@@ -5,7 +5,7 @@ description: >-
   KEDA scales to zero when no poll has found a message for five minutes. If its trigger counts only waiting messages, workers that keep up
   look idle: each message is taken at once, so every poll finds an empty queue. Users reported this for the Temporal trigger, and earlier
   for the SQS trigger, which now counts messages in progress by default. The sizes and the start-up time are ours.
-  Sources: https://github.com/kedacore/keda/issues/7368, 2026; https://github.com/kedacore/keda/issues/1663, 2021.
+  The report on the SQS trigger is https://github.com/kedacore/keda/issues/1663, 2021.
 system:
   producer: { part: open-clients, rate: 3/s, calls: queue }
   queue: { part: queue, calls: balancer }
@@ -34,10 +34,19 @@ claims:
     expect: queue.meanWait[autoscaler.follows == 'backlog'] < 0.01
     source: 3 messages are in progress on average, so ten polls in a row find none with probability exp(-30)
 lesson:
+  name: Scaled to zero
+  teaser: KEDA removes workers that keep up
+  headline: The workers keep up. Why does KEDA remove them all?
   story: >-
-    One worker handles a steady stream of messages with ease, so KEDA finds the queue empty at every poll. After five minutes it scales to zero.
-    Messages pile up for 75 s until new workers are ready, and then the cycle repeats.
+    One worker handles a steady stream of messages, so KEDA finds the queue empty at every poll. After five minutes it scales to
+    zero. Messages pile up for 75 s until new workers are ready, and the cycle repeats.
+  picture: { overTime: [queue.queueLength, autoscaler.copies] }
+  objective: queue.meanWait < 1s
   try: Count the messages in progress as well as the waiting ones. How long do messages wait now?
   set: { autoscaler.follows: backlog }
-  answer: >-
-    Hardly at all. An empty queue shows that the workers keep up, not that they are idle. A minimum of one worker also ends the cycle.
+  whatIf: What if messages in progress count too?
+  verdict: Hardly any message waits.
+  answer: An empty queue shows that the workers keep up, not that they are idle.
+  source:
+    text: KEDA, issue 7368, 2026
+    url: https://github.com/kedacore/keda/issues/7368

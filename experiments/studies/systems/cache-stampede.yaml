@@ -4,7 +4,6 @@ question: A page is cached for 10 s and takes 1 s to generate. What does it cost
 description: >-
   From when a page expires until it is regenerated, every request for it goes to the database, so the most popular pages hurt
   most. If one request fetches the page and the others wait for it, the database load hardly depends on the request rate.
-  Source: Nishtala et al., Scaling Memcache at Facebook, NSDI 2013, section 3.2.1, https://www.usenix.org/conference/nsdi13/technical-sessions/presentation/nishtala.
 system:
   clients: { part: open-clients, rate: 100/s, calls: cache }
   cache: { part: cache, size: 1, timeToLive: 10s, sharesFetch: false, calls: database }
@@ -38,10 +37,19 @@ claims:
     within: 3%
     source: One fetch in a cycle of 1 s, 10 s and the time until the next request
 lesson:
+  name: Cache stampede
+  teaser: One expired page is built 100 times
+  headline: A popular page expires. How often is it built again?
   story: >-
-    A page takes one second to generate and is cached for ten. It gets 100 requests per second, and every miss regenerates it.
-    That is 100 regenerations every twelve seconds.
+    The page takes one second to build and is cached for ten. It gets 100 requests per second, and every miss goes to the
+    database. That is 100 builds every twelve seconds.
+  picture: { overTime: [database.calls] }
+  objective: database.calls < 1
   try: Let the first miss fetch the page and the others wait for it. How often is it generated now?
   set: { cache.sharesFetch: true }
-  answer: >-
-    Once every eleven seconds. No request waits longer than before, and the database load hardly depends on the request rate.
+  whatIf: What if one request fetches for all?
+  verdict: It is built once.
+  answer: The database gets one call every eleven seconds, whatever the load. No request waits longer than before.
+  source:
+    text: Nishtala et al., Scaling Memcache at Facebook, NSDI 2013, section 3.2.1
+    url: https://www.usenix.org/conference/nsdi13/technical-sessions/presentation/nishtala

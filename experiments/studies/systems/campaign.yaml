@@ -6,7 +6,6 @@ description: >-
   servers, requests time out and are retried. With a retry budget b and no reserve the database gets 1 + b times the load, and clears
   the backlog with its remaining capacity. Without a budget it gets three times the load, which exceeds its capacity, and never
   recovers.
-  Source: Huang et al., Metastable Failures in the Wild, OSDI 2022, https://www.usenix.org/conference/osdi22/presentation/huang-lexiang.
 system:
   clients: { part: open-clients, rate: 10/s, calls: retry }
   retry: { part: retry, attempts: 3, timeout: 2s, budget: unlimited, budgetReserve: 0/s, calls: balancer }
@@ -48,11 +47,21 @@ claims:
     at: database.servers == 2 && retry.budget > 1.5
     source: Three attempts are 1.2 times the capacity; Huang et al., OSDI 2022
 lesson:
+  name: Marketing campaign
+  teaser: A 10-minute peak, and a lasting outage
+  headline: The load triples for ten minutes. When does the shop recover?
   story: >-
-    A shop has a database sized for 2.5 times its normal load. A campaign triples the load for ten minutes. Twenty-five minutes
-    after it ends, all requests still fail, and only one in eleven has succeeded since the start.
+    The database is sized for 2.5 times the normal load. Callers time out after two seconds and make three attempts. 25 minutes
+    after the campaign has ended, all requests still fail.
+  picture: { overTime: [clients.success] }
+  objective: clients.success > 99%
   try: Give the database a third server. How many requests succeed?
   set: { database.servers: 3 }
+  whatIf: What if the database has a third server?
+  verdict: There is no outage.
   answer: >-
-    All of them. The campaign keeps 2.4 servers busy. With two, requests time out and are sent three times each, so even the
-    normal load exceeds the capacity of the database.
+    The campaign keeps 2.4 servers busy. With two, requests time out and are sent three times each, so that even the normal load
+    exceeds the capacity.
+  source:
+    text: Huang et al., Metastable Failures in the Wild, OSDI 2022
+    url: https://www.usenix.org/conference/osdi22/presentation/huang-lexiang

@@ -3,7 +3,6 @@ title: How much load can a system take with a cold cache?
 question: Cache servers were replaced by empty ones. How much load can the database behind them take until they are warm?
 description: >-
   Cache misses slowed the database so much that queries timed out, and a query that times out never fills the cache.
-  Source: Slack Engineering, 2022, https://slack.engineering/slacks-incident-on-2-22-22/.
 system:
   clients: { part: open-clients, rate: 1200/s, keys: 'zipf(20000, 1)', calls: cache }
   cache: { part: cache, policy: lru, size: 5000, starts: full, calls: patience }
@@ -36,11 +35,21 @@ claims:
     at: clients.rate >= 1200
     source: Slack Engineering, 2022
 lesson:
+  name: Cold cache
+  teaser: After a restart, half of the requests fail
+  headline: A cache shields the database. What happens after a restart?
   story: >-
-    A cache serves most of 1200 requests per second, and a database with a capacity of 400 serves the rest. A query that takes
-    longer than half a second times out and is not cached. All requests succeed.
+    The cache serves most of 1,200 requests per second, and a database that handles 400 serves the rest. A query that takes longer
+    than half a second times out and is not cached.
+  picture: { overTime: [clients.success] }
+  objective: clients.success > 99%
   try: Start with an empty cache, as after a restart. How many requests succeed in the second minute?
   set: { cache.starts: empty }
+  whatIf: What if the cache starts empty?
+  verdict: More than half fail.
   answer: >-
-    Fewer than half. An empty cache sends everything to the database, which becomes so slow that queries time out, so the cache
-    hardly fills. At 800 requests per second it does fill.
+    The misses make the database so slow that queries time out, so the cache does not fill within two minutes. At 800 requests per
+    second it does.
+  source:
+    text: Slack Engineering, 2022
+    url: https://slack.engineering/slacks-incident-on-2-22-22/

@@ -6,7 +6,6 @@ description: >-
   error of the overloaded databases for an invalid value too, and deleted the cache key, so the queries continued after the value
   had been fixed. The site was down for about 2.5 hours, and had to be turned off to end the loop. The sizes are ours: one key, a
   database that handles 100 queries per second, and a value that is invalid for 6 s.
-  Source: R. Johnson, More Details on Today's Outage, Facebook Engineering, 2010, https://www.facebook.com/notes/facebook-engineering/more-details-on-todays-outage/431441338919.
 system:
   clients: { part: open-clients, rate: 2000/s, calls: memcached }
   memcached: { part: cache, like: memcached, timeToLive: 5s, deletesOnError: true, calls: connections }
@@ -45,12 +44,21 @@ claims:
     at: clients.rate <= 300
     source: The key is missing for the fraction 1 - C / L of the time, so the load L = rate x (1 - C / L) needs a rate of at least 4 times the capacity C
 lesson:
+  name: Errors delete keys
+  teaser: The outage outlasts its cause
+  headline: A bad value is fixed after 6 seconds. Why does the outage go on?
   story: >-
-    A configuration value is read 2000 times a second. For six seconds it is invalid, and the reads overload the database. Each query
-    that waits more than a second fails, and its client deletes the key that another has just cached. Long after the fix, fewer than
-    one read in five succeeds.
+    Clients read a cached value 2,000 times a second. A client whose query fails deletes the key that another has just cached, so
+    the database stays overloaded. After the fix, fewer than one read in five succeeds.
+  picture: { overTime: [clients.success] }
+  objective: clients.success > 99%
   try: Let a failed query leave the cache alone. How many reads succeed after the fix?
   set: { memcached.deletesOnError: false }
+  whatIf: What if errors leave the cache alone?
+  verdict: It recovers at once.
   answer: >-
-    All of them. One successful query fills the cache, and the queue drains. An error says nothing about the cached value: treating
-    it as an invalid value turns overload into more load.
+    One successful query fills the cache, and the queue drains. An error says nothing about the cached value: deleting it turns
+    overload into more load.
+  source:
+    text: R. Johnson, More Details on Today's Outage, Facebook Engineering, 2010
+    url: https://www.facebook.com/notes/facebook-engineering/more-details-on-todays-outage/431441338919

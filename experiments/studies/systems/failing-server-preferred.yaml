@@ -3,7 +3,6 @@ title: How many requests does one failing server of ten attract?
 question: A server fails every request immediately. Which balancing policies send it more than its share?
 description: >-
   A server that fails fast is never busy, so a least-loaded balancer prefers the broken one.
-  Source: Google, Site Reliability Engineering, chapter 20, 2016, https://sre.google/sre-book/load-balancing-datacenter.
 system:
   clients: { part: open-clients, rate: 400/s, calls: balancer }
   balancer: { part: balancer, policy: least-loaded, calls: web }
@@ -41,11 +40,19 @@ claims:
     within: 3%
     source: Two of ten servers are sampled, and the broken one is preferred
 lesson:
+  name: Least-loaded trap
+  teaser: 1 broken server of 10 fails 61 % of requests
+  headline: One server of ten is broken. Why do most requests fail?
   story: >-
-    Ten servers share 400 requests per second, and one of them fails every request immediately. The balancer sends each request
-    to the least loaded server. Six in ten requests fail.
+    Ten servers share 400 requests per second, and one of them fails every request immediately. The balancer sends each request to
+    the least loaded server. Six in ten requests fail.
+  picture: { copies: web, show: calls }
+  objective: clients.success > 85%
   try: Let the balancer choose at random. Do more requests succeed, or fewer?
   set: { balancer.policy: random }
-  answer: >-
-    More: nine in ten. A server that fails fast is never busy, so least-loaded balancing prefers it. Random balancing sends it
-    only its share.
+  whatIf: What if the balancer chooses at random?
+  verdict: Nine in ten succeed.
+  answer: A server that fails fast is never busy, so least-loaded balancing prefers it. Random balancing sends it only its share.
+  source:
+    text: Google, Site Reliability Engineering, chapter 20, 2016
+    url: https://sre.google/sre-book/load-balancing-datacenter

@@ -5,7 +5,6 @@ description: >-
   Around 2001, Amazon's web servers queried the supply chain database whenever their cache of shipping speeds was down. When all
   caches failed at about the same time, the database locked up, every web server process blocked on it, and the fulfilment
   centres that shared it stopped too. The 25 products of a page are from the article; all other sizes are ours.
-  Source: Amazon Builders' Library, 2019, https://aws.amazon.com/builders-library/avoiding-fallback-in-distributed-systems/.
 system:
   shoppers: { part: open-clients, rate: 200/s, calls: browser }
   browser: { part: retry, attempts: 1, timeout: 2s, calls: web }
@@ -53,11 +52,21 @@ claims:
   - claim: Without the fallback every page is served, without its shipping speeds.
     expect: shoppers.success[speeds.fallbackOn == 'none'] > 0.99
 lesson:
+  name: Harmful fallback
+  teaser: A fallback turns a detail into an outage
+  headline: The cache crashes. Should pages ask the database instead?
   story: >-
-    A fifth of the pages show shipping speeds from a cache, and the cache has crashed. The web servers fall back to the database,
-    which the warehouses use too. Soon every thread is waiting for it: no page is served, and the warehouses stop.
+    A fifth of the pages show shipping speeds from a cache. When it crashes they fall back to the database, which the warehouses
+    use too. Soon every thread waits for it: no page is served, and the warehouses stop.
+  picture: { overTime: [shoppers.success, warehouses.success] }
+  objective: shoppers.success > 99%
   try: Turn the fallback off, so that pages go without shipping speeds. How many pages are served?
   set: { speeds.fallbackOn: none }
+  whatIf: What if there is no fallback?
+  verdict: Every page is served.
   answer: >-
-    All of them, and the warehouses keep working. The cache was there because the database could not take the load, so falling
-    back to the database turned a missing detail into a full outage.
+    Shipping speeds are missing, and the warehouses keep working. The cache was there because the database could not take the
+    load.
+  source:
+    text: Amazon Builders' Library, 2019
+    url: https://aws.amazon.com/builders-library/avoiding-fallback-in-distributed-systems/

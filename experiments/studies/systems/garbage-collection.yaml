@@ -4,7 +4,6 @@ question: Each request in memory slows down all the others. How long a burst mak
 description: >-
   Requests pile up in a burst, garbage collection takes longer the more there are, and the service stays too slow to clear them.
   With n requests in memory it serves 400 / (1 + 0.0002 n) per second. From n = 2143 that is less than the 280 that arrive.
-  Source: Huang et al., Metastable Failures in the Wild, OSDI 2022, section 5.1, https://www.usenix.org/conference/osdi22/presentation/huang-lexiang.
 system:
   clients: { part: open-clients, rate: 280/s, calls: service }
   service: { part: station, servers: 4, room: 1000000, work: exponential(10ms), crowding: 0.02% }
@@ -37,11 +36,21 @@ claims:
     at: intensity >= 0.75
     source: Huang et al., OSDI 2022
 lesson:
+  name: Garbage collection
+  teaser: A 20 s burst slows a service for good
+  headline: The load doubles for 20 seconds. Why does the service stay slow?
   story: >-
-    Every request in memory slows the others down a little. For twenty seconds the load doubles, and all requests are admitted.
-    Minutes later the throughput is only a ninth of the arrival rate.
+    Every request in memory slows the others down a little, and all requests are admitted. Minutes after the burst, the service
+    completes only a ninth of the 280 requests that arrive per second.
+  picture: { overTime: [clients.throughput] }
+  objective: clients.meanLatency < 1s
   try: Admit only 1000 requests at a time, and reject the rest. How many are served minutes after the burst?
   set: { service.room: 1000 }
+  whatIf: What if only 1,000 requests are let in?
+  verdict: It recovers.
   answer: >-
-    All that arrive. With 1000 requests in memory the service is still fast enough to clear them. Beyond 2143 it is slower than
-    the arrivals, and never recovers.
+    With 1,000 requests in memory the service is still fast enough to clear them. Beyond 2,143 it is slower than the arrivals, and
+    never catches up.
+  source:
+    text: Huang et al., Metastable Failures in the Wild, OSDI 2022, section 5.1
+    url: https://www.usenix.org/conference/osdi22/presentation/huang-lexiang

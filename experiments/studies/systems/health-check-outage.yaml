@@ -4,7 +4,6 @@ question: The home page becomes slow, and it is also the health check. What happ
 description: >-
   On 20 July 2016 a post made a regular expression on the home page of Stack Overflow very slow. The load balancer used that page as its
   health check and took the servers out of rotation, so the whole site was down for 34 minutes. The sizes and the settings of the check are ours.
-  Source: Stack Exchange, Outage Postmortem, July 20, 2016, https://stackstatus.net/post/147710624694/outage-postmortem-july-20-2016.
 system:
   clients: { part: open-clients, rate: 40/s, class: "home 5%, other 95%", calls: balancer }
   balancer: { part: balancer, like: haproxy, calls: web }
@@ -34,11 +33,21 @@ claims:
     expect: clients.other.success[check.class == 'other'] >= 0.99
     source: The postmortem expects that everything but the home page would have been accessible without the health check
 lesson:
+  name: Health check outage
+  teaser: One slow page takes every server out
+  headline: The home page becomes slow. Why is the whole site down?
   story: >-
-    One request in twenty is for the home page, which now takes three seconds. The servers have capacity to spare, but the health check
-    fetches the home page and waits only two seconds. Every request fails.
+    One request in twenty is for the home page, which now takes three seconds. The servers have capacity to spare, but the health
+    check fetches that page and waits only two seconds.
+  picture: { overTime: [clients.success] }
+  objective: clients.success > 99%
   try: Let the health check fetch another page. How many requests succeed?
   set: { check.class: other }
+  whatIf: What if the check fetches another page?
+  verdict: All requests succeed.
   answer: >-
-    All of them. A check that fails on every server at once says nothing about which server to avoid, and removing them all turns one slow
-    page into an outage.
+    A check that fails on every server at once does not say which one to avoid. Removing them all turns one slow page into an
+    outage.
+  source:
+    text: Stack Exchange, Outage Postmortem, July 20, 2016
+    url: https://stackstatus.net/post/147710624694/outage-postmortem-july-20-2016

@@ -4,7 +4,6 @@ question: Each shard serves 100 requests per second, and a fifth of 1000 per sec
 description: >-
   A hot key lives on one shard and saturates it, however many other shards there are. More servers help only if each can serve
   every key.
-  Source: Amazon DynamoDB developer guide, hot partitions, https://docs.aws.amazon.com/amazondynamodb/latest/developerguide/throttling-key-range-limit-exceeded-mitigation.html.
 system:
   clients: { part: open-clients, rate: 1000/s, keys: 'zipf(100, 1)', calls: router }
   router: { part: balancer, policy: hash, calls: shard }
@@ -34,11 +33,21 @@ claims:
     at: shard.copies >= 12
     source: M/M/1 with room for 50 at a load of 5/6
 lesson:
+  name: Hot shard
+  teaser: 8 times the shards, and 1 in 8 still rejected
+  headline: One key gets a fifth of the requests. Do more shards help?
   story: >-
-    Each of 16 shards can serve 100 requests per second, and 1000 arrive. A fifth of them are for the same key, which is stored
-    on one shard. Nearly a fifth of all requests are rejected.
+    Each of 16 shards handles 100 requests per second, and 1,000 arrive. The popular key is stored on one shard. Nearly a fifth of
+    all requests are rejected.
+  picture: { copies: shard, show: utilisation }
+  objective: clients.success > 99%
   try: Use 128 shards, eight times as many. How many requests are rejected now?
   set: { shard.copies: 128 }
+  whatIf: What if there are 128 shards?
+  verdict: They help little.
   answer: >-
-    Still one in eight. A key is stored on one shard, which serves what it can and rejects the rest, however many other shards
-    there are. It would help if every server could serve every key: let the router choose at random.
+    One request in eight is still rejected. A key lives on one shard, however many others there are. It would help if every server
+    could serve every key.
+  source:
+    text: Amazon DynamoDB developer guide, hot partitions
+    url: https://docs.aws.amazon.com/amazondynamodb/latest/developerguide/throttling-key-range-limit-exceeded-mitigation.html

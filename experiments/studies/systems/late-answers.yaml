@@ -4,7 +4,6 @@ question: The load exceeds the capacity of a server, and clients time out after 
 description: >-
   In a FIFO queue every request waits too long, so all work is wasted on clients that have timed out. LIFO serves the newest
   request first, and fails as few as possible.
-  Source: Maurer, Fail at Scale, ACM Queue, 2015, https://queue.acm.org/detail.cfm?id=2839461.
 system:
   clients: { part: open-clients, rate: 120/s, calls: patience }
   patience: { part: retry, attempts: 1, timeout: 1s, calls: server }
@@ -36,12 +35,21 @@ claims:
     within: 5%
     source: Capacity over load; a request that is served at all waits for a busy period of M/M/1 with the two rates exchanged
 lesson:
+  name: Late answers
+  teaser: Every answer comes after the caller left
+  headline: The server works at full speed. Why is no answer in time?
   story: >-
-    A server can serve 100 requests per second, and 120 arrive. Clients time out after one second. Not a single request is
-    answered in time.
+    The server handles 100 requests per second in the order of their arrival, and 120 arrive. Clients time out after one second.
+  picture: { overTime: [clients.success] }
+  objective: clients.success > 99%
   try: >-
     Serve the newest request first (lifo). Does that help?
   set: { server.discipline: lifo }
+  whatIf: What if the newest request goes first?
+  verdict: Five in six succeed.
   answer: >-
-    Yes: five in six are answered in time. With FIFO every request waits too long, and all work is wasted on clients that have
-    timed out. LIFO fails only as many requests as it must.
+    With FIFO every request waits too long, and all work is wasted on clients that have timed out. LIFO fails only as many
+    requests as it must.
+  source:
+    text: Maurer, Fail at Scale, ACM Queue, 2015
+    url: https://queue.acm.org/detail.cfm?id=2839461

@@ -6,7 +6,6 @@ description: >-
   others wait. For a set of keys prone to such thundering herds, Facebook measured a peak of 17 000 database queries per second
   without leases, and 1300 with them. The paper gives no sizes for these keys. Ours are chosen to match its two figures: at the
   peak, each of 100 keys is read 700 times and written 13 times a second, and a query takes 34 ms.
-  Source: Nishtala et al., Scaling Memcache at Facebook, NSDI 2013, section 3.2.1, https://www.usenix.org/conference/nsdi13/technical-sessions/presentation/nishtala.
 system:
   readers: { part: open-clients, rate: 70000/s, keys: 'zipf(100, 0)', calls: memcached }
   writers: { part: open-clients, rate: 1300/s, keys: 'zipf(100, 0)', writes: 100%, calls: memcached }
@@ -43,11 +42,21 @@ claims:
     within: 6%
     source: One fetch for each write that is followed by a read of its key before the next write
 lesson:
+  name: Memcache leases
+  teaser: 1,300 writes cause 17,000 queries
+  headline: Every write deletes a popular key. How many reads reach the database?
   story: >-
-    A hundred popular keys get 70 000 reads and 1300 writes per second. Each write deletes its key, and all reads of that key go to
-    the database until one of them has cached it again: 17 000 queries per second.
+    A hundred keys get 70,000 reads and 1,300 writes per second. After a write, all reads of its key go to the database until one
+    of them has cached it again: 17,000 queries per second.
+  picture: { overTime: [memcached.fetches] }
+  objective: memcached.fetches < 2000
   try: Give the first miss a lease, and let the others wait for it. How many reads reach the database now?
   set: { memcached.leases: true }
+  whatIf: What if the first miss gets a lease?
+  verdict: One query per write.
   answer: >-
-    About 1300, one for each write. Without leases the database load grows with the reads of a popular key; with them it is
-    bounded by its writes.
+    The other reads wait for it, so about 1,300 per second reach the database. Its load now follows the writes instead of the
+    reads.
+  source:
+    text: Nishtala et al., Scaling Memcache at Facebook, NSDI 2013, section 3.2.1
+    url: https://www.usenix.org/conference/nsdi13/technical-sessions/presentation/nishtala

@@ -6,7 +6,6 @@ description: >-
   with a pause of 2 s and a time-out of 250 ms, and 4 % with 30 s and 50 ms. The points with 100 threads measure this demand. The
   article counts one probe for each pause; a run has one for each pause plus time-out, which is 233 % in place of 263 %, and the
   claims convert it. The load, the work and the queue of the worker are ours.
-  Source: Shopify Engineering, 2020, https://shopify.engineering/circuit-breaker-misconfigured.
 system:
   clients: { part: open-clients, rate: 40/s, calls: worker }
   worker:
@@ -73,11 +72,20 @@ claims:
     at: worker.servers == 2 && breaker.opensFor == 30s && breaker.probeTimeout == 50ms
     source: Shopify Engineering, 2020
 lesson:
+  name: Breaker probes
+  teaser: 42 open circuit breakers block a worker
+  headline: All circuit breakers are open. Why is the worker still blocked?
   story: >-
-    A worker of two threads can do without its 42 Redis instances, which all hang. Their breakers are open, but each sends a probe
-    after two seconds, which blocks a thread for 250 ms. The worker is always busy, and rejects most requests.
+    A worker of two threads can do without its 42 Redis instances, which all hang. Each breaker sends a probe after two seconds,
+    which blocks a thread for 250 ms. The worker is always busy, and rejects most requests.
+  picture: { overTime: [clients.success, worker.utilisation] }
+  objective: clients.success > 99%
   try: Keep the breakers open for 30 s, and give probes 50 ms. How busy is the worker?
   set: { breaker.opensFor: 30s, breaker.probeTimeout: 50ms }
+  whatIf: What if probes take 50 ms, every 30 s?
+  verdict: The worker is free again.
   answer: >-
-    About 24 % of the time, only 4 % more than without the outage. Probes cost the number of breakers times their time-out,
-    divided by the pause. The price is a slower return: a breaker notices only after up to 30 s that Redis is back.
+    It is 24 % busy, against 20 % without the outage. The price: a breaker notices only after up to 30 s that Redis is back.
+  source:
+    text: Shopify Engineering, 2020
+    url: https://shopify.engineering/circuit-breaker-misconfigured

@@ -5,8 +5,6 @@ description: >-
   After one failure that proxy_next_upstream lists, nginx takes a server out for ten seconds. If all are out, it answers 502 and logs
   "no live upstreams". The source reports this for a service with some HTTP 500 responses, too few to explain an outage.
   The sizes are ours, and both nginx and HAProxy are taken to retry such responses.
-  Source: Daniel Ivanov, Unsettling story of proxy_next_upstream in Nginx, 2025,
-  https://blog.daniel-ivanov.com/2025/03/15/unsettling-story-of-proxy_next_upstream-in-nginx.
 system:
   clients: { part: open-clients, rate: 25/s, calls: balancer }
   balancer: { part: balancer, like: nginx, calls: web }
@@ -47,11 +45,21 @@ claims:
     expect: clients.success[balancer.like == 'haproxy'] >= 0.999
     source: All four attempts fail with a probability below one in a million
 lesson:
+  name: No live upstreams
+  teaser: nginx turns 2 % of errors into 40 %
+  headline: Healthy servers fail now and then. Why does nginx answer 502?
   story: >-
-    Four servers behind nginx share 25 requests per second. Each fails one request in 50, and nginx tries these again at another
+    Four servers behind nginx share 25 requests per second. Each fails one request in 50, and nginx retries these on another
     server. Yet four in ten requests fail, and the servers are nearly idle.
+  picture: { overTime: [clients.success] }
+  objective: clients.success > 99%
   try: Switch off the ejection of servers, as max_fails=0 does. Do more requests succeed, or fewer?
   set: { balancer.maxFails: unlimited }
+  whatIf: What if nginx never ejects a server?
+  verdict: All requests succeed.
   answer: >-
-    More: all of them. Each error took a server out for ten seconds, and there was an error every two seconds, so often no server was
-    left. Ejection helps if one server is broken, and harms if all fail now and then.
+    Each error took a server out for ten seconds, so often none was left. Ejection helps if one server is broken, and harms if all
+    fail now and then.
+  source:
+    text: Daniel Ivanov, Unsettling story of proxy_next_upstream in Nginx, 2025
+    url: https://blog.daniel-ivanov.com/2025/03/15/unsettling-story-of-proxy_next_upstream-in-nginx

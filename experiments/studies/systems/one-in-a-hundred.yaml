@@ -4,7 +4,6 @@ question: Each server is slow on 1 % of calls. How many searches finish in time 
 description: >-
   What is rare for one server is common for a hundred: 0.99 to the power of 100 is 0.37. The slowest reply determines the
   latency.
-  Source: Dean and Barroso, The Tail at Scale, Communications of the ACM, 2013, https://doi.org/10.1145/2408776.2408794.
 system:
   clients: { part: open-clients, rate: 100/s, calls: patience }
   # The 99th percentile of an exponential time with mean 10 ms is 10 ms times ln 100.
@@ -36,11 +35,18 @@ claims:
     within: 2%
     source: 0.99 to the power of 10
 lesson:
-  story: >-
-    Each server is slow on one call in a hundred. A search calls 100 servers, and finishes in time only if all of them do. More
-    than six in ten searches are late.
+  name: Tail at scale
+  teaser: 1 slow answer in 100 delays 63 % of searches
+  headline: One answer in a hundred is slow. How many searches are late?
+  story: A search calls 100 servers, and finishes in time only if all of them do. More than six in ten searches are late.
+  picture: { overTime: [clients.success] }
+  objective: clients.success > 85%
   try: Let a search call only ten servers. How many searches are late then?
   set: { search.width: 10 }
+  whatIf: What if a search asks only 10 servers?
+  verdict: One in ten is late.
   answer: >-
-    One in ten. What is rare for one server is common for a hundred: 0.99 to the power of 100 is 0.37, and to the power of 10 it
-    is 0.90.
+    What is rare for one server is common for a hundred: 0.99 to the power of 100 is 0.37, and to the power of 10 it is 0.90.
+  source:
+    text: Dean and Barroso, The Tail at Scale, Communications of the ACM, 2013
+    url: https://doi.org/10.1145/2408776.2408794

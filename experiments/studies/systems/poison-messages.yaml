@@ -4,7 +4,6 @@ question: One message in a hundred makes its consumer fail every time. How long 
 description: >-
   A poison message that is redelivered until it succeeds comes back for ever, and the consumers have more of them every minute.
   If it is dead-lettered after a few deliveries, it costs little.
-  Source: Amazon SQS developer guide, dead-letter queues, https://docs.aws.amazon.com/AWSSimpleQueueService/latest/SQSDeveloperGuide/sqs-dead-letter-queues.html.
 system:
   clients: { part: open-clients, rate: 150/s, keys: 'uniform(0, 1000000000)', calls: queue }
   queue: { part: queue, consumers: 2, deliveries: 3, pause: 1s, calls: router }
@@ -36,12 +35,20 @@ claims:
     at: queue.deliveries >= 100
     source: After t seconds 1.5 t poison messages share the spare 50/s, so each is delivered every 1.5 t / 50 seconds
 lesson:
-  story: >-
-    One message in a hundred makes its consumer fail every time. A message is delivered at most three times, and is then
-    dead-lettered. The other messages wait 7 milliseconds on average.
+  name: Poison messages
+  teaser: 1 bad message in 100 delays the rest by 11 s
+  headline: One message in a hundred always fails. How long do the others wait?
+  story: A message is delivered at most three times, and then goes to a dead-letter queue. Messages wait 7 ms on average.
+  picture: { overTime: [queue.meanWait] }
+  objective: queue.meanWait < 100ms
   try: >-
     Redeliver a message until it succeeds: unlimited deliveries. How long do the others wait after a few minutes?
   set: { queue.deliveries: unlimited }
+  whatIf: What if messages are retried for ever?
+  verdict: The wait keeps growing.
   answer: >-
-    10 seconds, and longer every minute. Poison messages never leave and new ones keep arriving, until the consumers do nothing
-    else.
+    It is 15 s after ten minutes. Poison messages never leave and new ones keep arriving, so they take more and more of the
+    consumers' time.
+  source:
+    text: Amazon SQS developer guide, dead-letter queues
+    url: https://docs.aws.amazon.com/AWSSimpleQueueService/latest/SQSDeveloperGuide/sqs-dead-letter-queues.html

@@ -4,8 +4,6 @@ question: A pool may grow from 10 to 50 threads, and its load needs 15. How many
 description: >-
   ThreadPoolExecutor adds a thread beyond its core size only when its queue is full. At Meituan in 2018 a service had so long a queue
   that its maximum pool size had no effect: when the load rose, tasks piled up and its callers timed out. The sizes here are ours.
-  Source: Meituan technical team, Java thread pools and their use at Meituan (in Chinese), 2020, case 2,
-  https://tech.meituan.com/2020/04/02/java-pooling-pratice-in-meituan.html.
 system:
   clients: { part: open-clients, rate: 150/s, calls: patience }
   patience: { part: retry, attempts: 1, timeout: 1s, calls: pool }
@@ -41,12 +39,22 @@ claims:
     at: pool.queueLimit == 10
     source: Ten waiting tasks are about 0.1 s of work, and 50 threads are more than three times the load
 lesson:
+  name: Stuck thread pool
+  teaser: It may grow to 50 threads, and stays at 10
+  headline: A thread pool may grow to 50 threads. Why does it stay at 10?
   story: >-
-    A Java thread pool has 10 core threads and may grow to 50. Its queue holds 50 000 tasks, so that none is ever rejected. The load
-    rises to what 15 threads can do, and nearly every caller times out after one second. The pool still has 10 threads.
+    The queue of a Java thread pool holds 50,000 tasks, so that none is rejected. The load needs 15 threads, and nearly every
+    caller times out after one second.
+  picture: { overTime: [clients.success, pool.poolSize] }
+  objective: clients.success > 99%
   try: >-
     Shorten the queue to 10 tasks. Are requests rejected now?
   set: { pool.queueLimit: 10 }
+  whatIf: What if the queue holds only 10 tasks?
+  verdict: The pool grows.
   answer: >-
-    No, and nearly all are answered in time. The pool adds a thread only when its queue is full, so a long queue switches the maximum
-    size off.
+    Nearly all requests are answered in time. The pool adds a thread only when its queue is full, so a long queue switches the
+    maximum size off.
+  source:
+    text: Meituan technical team, Java thread pools and their use at Meituan (in Chinese), 2020, case 2
+    url: https://tech.meituan.com/2020/04/02/java-pooling-pratice-in-meituan.html

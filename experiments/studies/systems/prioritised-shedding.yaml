@@ -6,8 +6,6 @@ description: >-
   guarantees the whole limit to the former, and leaves the latter what is spare. After an outage, prefetches from Android devices
   rose twelvefold: as few as 20 % of prefetches succeeded, but more than 99.4 % of the requests of people. Rates, sizes and the
   fixed limit are ours; the limit is chosen so that a fifth of the prefetches fit.
-  Source: Netflix Technology Blog, Enhancing Netflix Reliability with Service-Level Prioritized Load Shedding, 2024,
-  https://netflixtechblog.com/enhancing-netflix-reliability-with-service-level-prioritized-load-shedding-e735e6ce8f7d.
 system:
   people: { part: open-clients, rate: 100/s, class: play, calls: limiter }
   devices: { part: open-clients, rate: 100/s, pace: 12, class: prefetch, calls: limiter }
@@ -49,11 +47,21 @@ claims:
     at: limiter.play.guaranteed == 0 and devices.pace == 12
     source: Erlang B for 34 slots and an offered load of 130, which admits 26 % of every class
 lesson:
+  name: Load shedding
+  teaser: Prefetches crowd out people who press play
+  headline: Devices flood a service with prefetches. Can people still press play?
   story: >-
     After an outage, devices send twelve times as many prefetch requests as usual. The service limits its concurrent requests and
-    rejects the rest, whatever they are for. Three in four people who press play get an error.
+    rejects the rest, whatever they are for. Three in four people get an error.
+  picture: { overTime: [people.success, devices.success] }
+  objective: people.success > 99%
   try: Guarantee the whole limit to play requests, so that prefetches get only what is spare. What does that cost the prefetches?
   set: { limiter.play.guaranteed: 100% }
+  whatIf: What if play requests have priority?
+  verdict: They all succeed.
   answer: >-
-    Little: their success falls from 26 % to 20 %, and every play request succeeds. The service does as much work as before, but
-    does the work that people are waiting for.
+    The success rate of prefetches falls only from 26 % to 20 %. The service does as much work as before, but does what people are
+    waiting for.
+  source:
+    text: Netflix Technology Blog, Enhancing Netflix Reliability with Service-Level Prioritized Load Shedding, 2024
+    url: https://netflixtechblog.com/enhancing-netflix-reliability-with-service-level-prioritized-load-shedding-e735e6ce8f7d

@@ -4,7 +4,6 @@ question: A browser, a web server and a service each retry failed calls. How muc
 description: >-
   Attempts multiply from layer to layer: four at each of three layers make 64 for one click, just when the database is weakest.
   With a retry budget of 10 % and no reserve, each layer adds at most 10 %.
-  Source: Google, Site Reliability Engineering, chapter 22, 2016, https://sre.google/sre-book/addressing-cascading-failures/.
 system:
   clients: { part: open-clients, rate: 50/s, calls: browser }
   browser: { part: retry, backoff: none, budgetReserve: 0/s, calls: web }
@@ -45,12 +44,21 @@ claims:
     within: 4%
     source: Each call earns a tenth of a retry
 lesson:
+  name: Retries in layers
+  teaser: 50 clicks become 1,350 database calls
+  headline: Three layers retry a failing database. How many calls reach it?
   story: >-
-    A browser, a web server and a service each make three attempts. The database behind them fails. 50 clicks per second become
-    1350 calls.
+    A browser, a web server and a service each make three attempts. 50 clicks per second become 1,350 calls, just when the
+    database is weakest.
+  picture: { bars: [browser.calls, web.calls, service.calls, database.calls] }
+  objective: database.calls < 100
   try: >-
     Give each layer a retry budget of 0.1: one retry per ten calls. How many calls reach the database?
   set: { browser.budget: 0.1, web.budget: 0.1, service.budget: 0.1 }
+  whatIf: What if each layer has a retry budget of 10 %?
+  verdict: Only 67 calls per second.
   answer: >-
-    67 per second. Attempts multiply from layer to layer, three times three times three, just when the database is weakest. With
-    the budget each layer adds at most 10 %.
+    Attempts multiply from layer to layer: three times three times three. With the budget, each layer adds at most 10 %.
+  source:
+    text: Google, Site Reliability Engineering, chapter 22, 2016
+    url: https://sre.google/sre-book/addressing-cascading-failures/

@@ -5,7 +5,6 @@ description: >-
   When Istio added a default retry policy against errors during deployments, its test showed little improvement. One cause was
   Envoy's max_retries, which allows three concurrent retries to a cluster at any load; Istio raised it. A retry holds its slot
   for its back-off and its response time, so the slots form a loss system. The rates and times here are ours.
-  Source: Istio, issue 7665 and pull request 10566, 2019, https://github.com/istio/istio/issues/7665.
 system:
   clients: { part: open-clients, rate: 512/s, calls: envoy }
   envoy: { part: retry, like: envoy, nextServer: untried, calls: balancer }
@@ -38,11 +37,21 @@ claims:
     expect: clients.success[envoy.concurrentRetries == 100] > 0.999
     source: Istio, pull request 10566; at 1024 requests per second, 16 retries are in progress on average
 lesson:
+  name: Retry overflow
+  teaser: Envoy retries, yet 1 request in 6 fails
+  headline: One pod of four is gone. Why do retries not hide it?
   story: >-
-    During a deployment one of four pods is gone, and still gets a quarter of 512 requests per second. Envoy is set to retry on
-    another pod, and those have capacity to spare. One request in six fails nevertheless.
+    During a deployment the missing pod still gets a quarter of 512 requests per second. Envoy retries on the other pods, which
+    have capacity to spare, but only three requests at a time. One request in six fails.
+  picture: { overTime: [clients.success] }
+  objective: clients.success > 99%
   try: Envoy allows three retries at a time. Allow a hundred. How many requests fail?
   set: { envoy.concurrentRetries: 100 }
+  whatIf: What if 100 retries may run at a time?
+  verdict: No request fails.
   answer: >-
-    None. The missing pod causes eight concurrent retries on average, so a limit of three rejects most of them. A fixed limit
-    that is enough in a test is too small under load.
+    The missing pod causes eight concurrent retries on average, so a limit of three rejects most of them. A limit that passes a
+    test is too small under load.
+  source:
+    text: Istio, issue 7665 and pull request 10566, 2019
+    url: https://github.com/istio/istio/issues/7665

@@ -4,7 +4,6 @@ question: A database is slow for 10 s. Why is it still overloaded minutes later?
 description: >-
   Callers that time out retry, so a database that is healthy again gets every request once per attempt. Its capacity is 300 per
   second, so it recovers only at loads below 300 divided by the number of attempts.
-  Source: Bronson, Aghayev, Charapko and Zhu, Metastable Failures in Distributed Systems, HotOS 2021, https://doi.org/10.1145/3458336.3465286.
 system:
   clients: { part: open-clients, rate: 120/s, calls: retry }
   retry: { part: retry, attempts: 2, timeout: 1s, backoff: none, calls: database }
@@ -37,12 +36,17 @@ claims:
     at: clients.rate * retry.attempts >= 320
     source: Bronson, Aghayev, Charapko and Zhu, HotOS 2021
 lesson:
-  story: >-
-    A database can serve 300 requests per second, and gets 120. For ten seconds it is ten times slower. Callers time out after
-    one second and retry once. Two minutes later all requests succeed again.
+  name: Retry storm
+  teaser: A 10 s slowdown that never ends
+  headline: A database is slow for 10 seconds. When does the service recover?
+  story: The database handles 300 requests per second and gets 120. Callers time out after 1 second, and try once more.
+  picture: { overTime: [clients.success] }
+  objective: clients.success > 99%
   try: Let callers make three attempts instead of two. Does the database still recover?
   set: { retry.attempts: 3 }
-  answer: >-
-    No: two minutes after the outage nothing succeeds, and nothing ever will. 120 requests per second with three attempts each
-    are 360, more than the capacity, so all of them time out and are retried. The system recovers only at loads below the
-    capacity divided by the number of attempts.
+  whatIf: What if callers try three times?
+  verdict: It never recovers.
+  answer: One more attempt turns a 40-second outage into a permanent one.
+  source:
+    text: Bronson, Aghayev, Charapko and Zhu, Metastable Failures in Distributed Systems, HotOS 2021
+    url: https://doi.org/10.1145/3458336.3465286

@@ -4,7 +4,6 @@ question: A quarter of the requests call an optional service. What happens if it
 description: >-
   Soon all threads are waiting for the slow service, and requests that do not need it fail too, unless a bulkhead limits the
   concurrent calls to it.
-  Source: Netflix Technology Blog, 2012, http://techblog.netflix.com/2012/02/fault-tolerance-in-high-volume.html.
 system:
   clients: { part: open-clients, rate: 400/s, calls: patience }
   patience: { part: retry, attempts: 1, timeout: 1s, calls: api }
@@ -45,11 +44,19 @@ claims:
     at: bulkhead.size >= 100
     source: The 100 threads of the API, of which the other requests need 12
 lesson:
+  name: Slow dependency
+  teaser: An optional service takes every thread
+  headline: An optional service becomes slow. Do the other requests suffer?
   story: >-
-    A quarter of all requests fetch optional ratings, and the ratings service has become 100 times slower. A bulkhead allows ten
-    concurrent calls to it, and further requests go without ratings. Nearly all requests succeed.
+    A quarter of the requests fetch ratings, from a service that becomes 100 times slower. A bulkhead allows ten concurrent calls
+    to it, and further requests go without ratings. Nearly all requests succeed.
+  picture: { overTime: [clients.success] }
+  objective: clients.success > 98%
   try: Allow 100 concurrent calls to the ratings service. The API has 100 threads; which requests suffer?
   set: { bulkhead.size: 100 }
-  answer: >-
-    All of them: nothing succeeds any more. Soon every thread is waiting for the slow service, and none is left for the requests
-    that do not need it.
+  whatIf: What if 100 calls may wait for it?
+  verdict: Every request fails.
+  answer: Soon all 100 threads of the API wait for the slow service, and none is left for the requests that do not need it.
+  source:
+    text: Netflix Technology Blog, 2012
+    url: http://techblog.netflix.com/2012/02/fault-tolerance-in-high-volume.html

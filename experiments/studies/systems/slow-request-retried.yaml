@@ -5,9 +5,8 @@ description: >-
   After 60 s without a response nginx passes a GET request to the next server, by default until it has tried them all. No server
   stops working, so a long report is computed on every one of them and still fails. Two Rails sites have described this; one had
   limited the tries to three, and mitigated it by allowing only one. The rates and sizes here are ours, and max_fails is off.
-  Sources: "nginx - Reading the fine print", 2008, https://www.opensourcery.co.za/2008/05/15/nginx-reading-the-fine-print/;
-  "Self DDOS-ing with long-running requests and Nginx", 2025,
-  https://gaultier.dev/2025/01/11/how-to-self-ddos-using-nginx-retry-mechanism.html.
+  The earlier report is "nginx - Reading the fine print", 2008,
+  https://www.opensourcery.co.za/2008/05/15/nginx-reading-the-fine-print/.
 system:
   pages: { part: open-clients, class: page, rate: 1/s, calls: nginx }
   reports: { part: open-clients, class: report, rate: 12/h, calls: nginx }
@@ -37,11 +36,21 @@ claims:
     within: 15%
     source: "Little's law: a report of 5 min every 5 min for each try, and a page of 0.1 s every second, on 18 workers"
 lesson:
+  name: Slow request retried
+  teaser: nginx runs one report on all six servers
+  headline: One report takes five minutes. Why are all pages slow?
   story: >-
-    A site has 18 workers on six servers behind nginx. Its pages take 0.1 s, and now and then a user asks for a report that takes
-    five minutes. That is work for one worker, yet six are busy on average and pages take seconds.
+    A site has 18 workers on six servers behind nginx, and its pages take 0.1 s. The reports are work for one worker, yet six are
+    busy on average, and the mean latency of pages is several seconds.
+  picture: { overTime: [web.utilisation, pages.meanLatency] }
+  objective: pages.meanLatency < 500ms
   try: Let nginx make only one try for each request. Do the pages get faster?
   set: { nginx.attempts: 1 }
+  whatIf: What if nginx tries only once?
+  verdict: Pages are fast again.
   answer: >-
-    Yes, they take about 0.1 s again. After each time-out of 60 s nginx sent the report to the next server, while the last one went on
-    computing it. The reports fail either way.
+    After each time-out of 60 s nginx sent the report to the next server, while the last one went on computing it. The reports
+    fail either way.
+  source:
+    text: Self DDOS-ing with long-running requests and Nginx, 2025
+    url: https://gaultier.dev/2025/01/11/how-to-self-ddos-using-nginx-retry-mechanism.html

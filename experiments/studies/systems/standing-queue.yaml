@@ -7,7 +7,6 @@ description: >-
   CoDel: a request may wait for 100 ms, but only for 5 ms if the queue has not been empty for 100 ms. The study compares that with
   Envoy's default of 1024 pending requests, for clients that do not cancel a request when they time out. The comparison, the
   rates and the sizes are ours.
-  Source: Maurer, Fail at Scale, ACM Queue, 2015, https://queue.acm.org/detail.cfm?id=2839461.
 system:
   clients: { part: open-clients, rate: 750/s, calls: patience }
   patience: { part: retry, attempts: 1, timeout: 1s, calls: threads }
@@ -50,11 +49,21 @@ claims:
     at: clients.rate <= 400
     source: Maurer, 2015; without a queue, Erlang B gives 88 % at 400 requests a second
 lesson:
+  name: Standing queue
+  teaser: A bounded queue makes every answer late
+  headline: The queue has a limit. Why does every request time out?
   story: >-
-    Ten threads handle 500 requests per second, and 750 arrive. The queue is limited to 1024 requests, so it cannot grow without
-    bound. Yet not one request is answered within the time-out of a second.
+    Ten threads handle 500 requests per second, and 750 arrive. The queue holds at most 1,024 requests, and clients time out after
+    one second.
+  picture: { overTime: [clients.throughput] }
+  objective: clients.success > 60%
   try: Limit the time in the queue as Facebook does, instead of its length. How many requests are answered in time?
   set: { threads.like: facebook }
+  whatIf: What if CoDel limits the wait instead?
+  verdict: The threads do useful work.
   answer: >-
-    Nearly 500 a second, all that the threads can do. A full queue of 1024 takes two seconds, so all work was for clients that had
-    left. CoDel rejects the excess within milliseconds, and still lets short bursts wait.
+    Nearly 500 requests per second succeed. A full queue took two seconds, so all work was for clients that had left. CoDel
+    rejects the excess within milliseconds.
+  source:
+    text: Maurer, Fail at Scale, ACM Queue, 2015
+    url: https://queue.acm.org/detail.cfm?id=2839461

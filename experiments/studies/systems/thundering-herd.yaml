@@ -4,7 +4,6 @@ question: Clients that were disconnected at the same moment all reconnect at onc
 description: >-
   The server admits 100 clients, rejects the others, and is idle until they all retry together after a back-off that has
   doubled. Jitter spreads the retries out.
-  Source: Brooker, Exponential Backoff and Jitter, AWS Architecture Blog, 2015, https://aws.amazon.com/blogs/architecture/exponential-backoff-and-jitter/.
 system:
   clients: { part: closed-clients, number: 1000, think: 1h, starts: calling, calls: retry }
   retry: { part: retry, attempts: 20, timeout: unlimited, backoff: exponential, backoffBase: 1s, jitter: none, calls: server }
@@ -39,12 +38,20 @@ claims:
     at: clients.number >= 400
     source: Brooker, AWS Architecture Blog, 2015
 lesson:
+  name: Thundering herd
+  teaser: 1,000 clients reconnect, and wait 102 s
+  headline: A thousand clients reconnect at once. How long do they wait?
   story: >-
-    A thousand clients were disconnected at the same moment, and all reconnect at once. The server admits 100 and rejects the
-    others, which back off, twice as long each time. They wait 100 seconds on average, while the server is almost idle.
+    The server admits 100 and rejects the others, which back off, twice as long each time. They wait 102 seconds on average, while
+    the server is almost idle.
+  picture: { overTime: [clients.unfinished] }
+  objective: clients.meanLatency < 10s
   try: >-
     Let each client pick a random back-off between zero and the same length: full jitter. Does that take longer?
   set: { retry.jitter: full }
-  answer: >-
-    No, they are served within 3 seconds on average. Clients that were rejected together retry together, however long they back
-    off. Jitter spreads them out.
+  whatIf: What if pauses are random?
+  verdict: They wait 3 seconds.
+  answer: Clients that were rejected together retry together, however long they back off. Jitter spreads them out.
+  source:
+    text: Brooker, Exponential Backoff and Jitter, AWS Architecture Blog, 2015
+    url: https://aws.amazon.com/blogs/architecture/exponential-backoff-and-jitter/

@@ -1,0 +1,36 @@
+import { noSuchMetric, percentileAdvice } from '../../models/contract/percentile-hints.ts'
+import { percentilesAmong } from '../../models/contract/percentiles.ts'
+import type { Model } from '../../models/definition.ts'
+import { type Expression, ExpressionProblem, parseExpression } from '../design/expression.ts'
+import { wordsIn } from '../design/expression-tokens.ts'
+
+/**
+ * Reads an objective: a condition on metrics.
+ * @throws when it is none, with what is wrong and where
+ */
+export function readObjective(text: string, model: Pick<Model, 'metrics'>): Expression {
+  const names = Object.keys(model.metrics)
+  const words = wordsIn(text)
+  const further = percentilesAmong(
+    model.metrics,
+    words.map((word) => word.text),
+  )
+  for (const { text: word, at } of words) {
+    if (percentileAdvice(model.metrics, word) === undefined) continue
+    const problem = new ExpressionProblem(noSuchMetric(model.metrics, word), at)
+    throw new Error(`The objective cannot be used: ${problem.in(text)}.`)
+  }
+  try {
+    const objective = parseExpression(text, [...names, ...further.map(({ name }) => name)])
+    if (objective.names.length === 0) throw new ExpressionProblem('it names no metric', 0)
+    if (objective.yields === 'boolean') return objective
+    throw new ExpressionProblem('it is a number, not true or false', 0)
+  } catch (problem) {
+    if (!(problem instanceof ExpressionProblem)) throw problem
+    const share = names.find((name) => name.endsWith('.success'))
+    const example = share === undefined ? `${names[0]} < 1` : `${share} >= 99.9%`
+    throw new Error(`The objective cannot be used: ${problem.in(text)}; expected a condition such as ${example}.`, {
+      cause: problem,
+    })
+  }
+}
