@@ -53,7 +53,7 @@ function Page() {
           </div>
         )}
         {shows === 'drawing' && <OpenDraw hash={hash} />}
-        {study && <Subject key={hash} given={study} />}
+        {study && <Subject key={hash} given={study} hash={hash} />}
       </main>
     </>
   )

@@ -1,4 +1,5 @@
 import { useEffect, useState } from 'preact/hooks'
+import { baseOf } from '../experiments/explorer/view-link.ts'
 import { readLink } from '../experiments/study/study-link.ts'
 import type { Content } from './catalogue.ts'
 
@@ -6,8 +7,8 @@ import type { Content } from './catalogue.ts'
 const studies = import.meta.glob<Content>('../experiments/studies/*/*.yaml', { import: 'default' })
 
 /** The study that an address names, or brings along. */
-const studyAt = async (hash: string): Promise<Content | undefined> =>
-  ((await readLink(hash)) as Content | undefined) ?? (await studies[`../experiments/studies/${hash.slice(1)}.yaml`]?.())
+const studyAt = async (base: string): Promise<Content | undefined> =>
+  ((await readLink(base)) as Content | undefined) ?? (await studies[`../experiments/studies/${base.slice(1)}.yaml`]?.())
 
 /** What an address stands for: without a study it is the gallery, or a drawing. */
 export interface Place {
@@ -22,8 +23,8 @@ export function usePlace(): Place | undefined {
   useEffect(() => {
     const follow = async (): Promise<void> => {
       const { hash } = location
-      const study = await studyAt(hash)
-      const shows = study !== undefined ? 'study' : /^#draw(=|$)/.test(hash) ? 'drawing' : 'gallery'
+      const study = await studyAt(baseOf(hash))
+      const shows = study !== undefined ? 'study' : /^#draw([=?]|$)/.test(hash) ? 'drawing' : 'gallery'
       if (hash === location.hash) setPlace({ hash, shows, study })
     }
     const go = (): void => void follow()

@@ -18,7 +18,7 @@ export function textInLink(hash: string, opens: keyof typeof marks = 'study'): s
   const mark = marks[opens]
   if (!hash.startsWith(mark)) return undefined
   try {
-    const text = atob(hash.slice(mark.length).replaceAll('-', '+').replaceAll('_', '/'))
+    const text = atob(hash.slice(mark.length).split('?', 1)[0]!.replaceAll('-', '+').replaceAll('_', '/'))
     return strFromU8(inflateSync(Uint8Array.from(text, (letter) => letter.charCodeAt(0))))
   } catch {
     return undefined

@@ -1,11 +1,10 @@
 import { useRef, useState } from 'preact/hooks'
-import type { Results } from '../../experiments/programs/results.ts'
 import { linkTo } from '../../experiments/study/study-link.ts'
 import { partKinds } from '../../models/parts/index.ts'
 import { followInAddress } from '../address.ts'
-import { useExplored } from '../runs/use-explored.ts'
+import { resultsOf, useExplored } from '../runs/use-explored.ts'
 import { oneSetting } from '../settings.ts'
-import { Outcome } from '../views/outcome.tsx'
+import { Estimates } from '../subject/estimates.tsx'
 import { Sweep } from '../sweep/sweep.tsx'
 import { OpenWatch } from '../watch/open-watch.tsx'
 import { withNewPart } from './add-part.ts'
@@ -27,7 +26,6 @@ export function Draw({ given }: { readonly given: string }) {
   const sheet = useSheet(given, (text) => followInAddress(linkTo(text, 'drawing')))
   const { text, write, undo } = sheet
   const [chosen, setChosen] = useState<string | undefined>()
-  const [kept, setKept] = useState<Results | undefined>()
   const problem = useProblem(text)
   const last = useRef<Read>({ content: { title: '' }, parts: {}, kinds: partKinds, drawn: [] })
   let isRead = true
@@ -115,7 +113,7 @@ export function Draw({ given }: { readonly given: string }) {
         )}
       </fieldset>
       {explored.problem === undefined || explored.needsNode === true ? (
-        <Outcome {...{ setting, explored, kept, onKeep: setKept, first }} />
+        <Estimates first={first} compared={{ ...explored, results: resultsOf(explored), comparison: undefined }} />
       ) : (
         <p role="status">Nothing runs until the study file is fixed.</p>
       )}
@@ -128,7 +126,7 @@ export function Draw({ given }: { readonly given: string }) {
       {study && (
         <div class="more" key={drawn.map(({ name }) => name).join()}>
           <OpenWatch study={study} />
-          <Sweep setting={{ study, content, key: JSON.stringify(study.content) }} given={content} />
+          <Sweep setting={{ study, content, levels: {}, key: JSON.stringify(study.content) }} given={content} />
         </div>
       )}
     </article>

@@ -4,8 +4,9 @@ import { callsOf, isCodeKind } from '../../models/contract/parts/description.ts'
 import type { PartKind } from '../../models/contract/parts/part.ts'
 import { boolean, integer } from '../../models/definition.ts'
 import { Select } from '../select.tsx'
-import { Controls, TextField } from '../views/controls.tsx'
-import { parsed } from '../views/slider-range.ts'
+import { TextField } from '../subject/field.tsx'
+import { Fields } from '../subject/fields.tsx'
+import { parsed } from '../subject/slider-range.ts'
 import type { Parts } from './add-part.ts'
 
 const copies = integer({
@@ -100,7 +101,7 @@ const mainParameters = 5
 /** The fields of a part. Their order is fixed when the part is selected, so that none moves while somebody types in it. */
 function Settings({ parameters, given, onValue }: SettingsProps) {
   const [first] = useState([...Object.keys(parameters).slice(0, mainParameters), ...Object.keys(given)])
-  return <Controls model={{ parameters }} fix={given} first={first} onChange={onValue} />
+  return <Fields parameters={parameters} labelOf={String} fix={given} first={first} onChange={onValue} />
 }
 
 /** A name, which counts once it is whole: every letter of it would be another part. */

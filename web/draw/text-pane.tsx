@@ -1,6 +1,6 @@
 import { useRef, useState } from 'preact/hooks'
 import { linkTo } from '../../experiments/study/study-link.ts'
-import { save } from '../views/downloads.tsx'
+import { save } from '../save.ts'
 import { fileName } from './read-text.ts'
 
 interface TextPaneProps {

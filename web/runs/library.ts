@@ -9,6 +9,10 @@ const modules = import.meta.glob<{ default: Model }>('../../models/*/*/model.ts'
 const pathOf = (name: string): string => `../../models/${name}/model.ts`
 const nameOf = (path: string): string => /models\/(.*)\/model\.ts$/.exec(path)![1]!
 
+/** Whether any copy of the explorer has the model of a study; a system names none. */
+export const isBundledModel = (name: string | undefined): boolean =>
+  name === undefined || modules[pathOf(name)] !== undefined
+
 /** The model that `meanwhile explore` serves beside the page, where a user has brought one. */
 async function broughtModel(): Promise<Model | undefined> {
   const place = new URL('own.js', location.href).href
@@ -48,9 +52,7 @@ const libraryWith = (own: Model | undefined): StudyLibrary => ({
  * @throws {StudyError} for the first problem
  */
 export async function studyOf(content: Content): Promise<Study> {
-  const { model } = content
-  const isBundled = model === undefined || modules[pathOf(model)] !== undefined
-  return studyOfObject(content, libraryWith(isBundled ? undefined : await broughtModel()))
+  return studyOfObject(content, libraryWith(isBundledModel(content.model) ? undefined : await broughtModel()))
 }
 
 /**

@@ -1,4 +1,5 @@
 import type { Study } from '../../experiments/study/study.ts'
+import type { PlainValue } from '../../models/contract/parameter.ts'
 import type { Content } from '../catalogue.ts'
 
 /** One setting of a model or system, read and found sound. */
@@ -9,6 +10,8 @@ export interface Setting {
   readonly study: Study
   /** The replication that is shown, from 0; the first if absent. */
   readonly replication?: number | undefined
+  /** The values over which the study varies each of its factors. */
+  readonly levels: Readonly<Record<string, readonly PlainValue[]>>
   /** Equal for equal settings. */
   readonly key: string
 }

@@ -1,71 +1,125 @@
-import { useState } from 'preact/hooks'
-import type { Results } from '../../experiments/programs/results.ts'
-import { linkTo } from '../../experiments/study/study-link.ts'
+import { useMemo } from 'preact/hooks'
+import { baseOf } from '../../experiments/explorer/view-link.ts'
 import type { PlainValue } from '../../models/contract/parameter.ts'
-import { followInAddress } from '../address.ts'
 import type { Content } from '../catalogue.ts'
 import { DrawThis } from '../draw/draw-this.tsx'
-import { LessonView } from '../lessons/lesson.tsx'
 import { useLimit } from '../limit/use-limit.ts'
 import { WhereItBreaks } from '../limit/where-it-breaks.tsx'
 import { Why } from '../limit/why.tsx'
-import { useExplored } from '../runs/use-explored.ts'
-import { withValue } from '../settings.ts'
 import { Stage } from '../stage/stage.tsx'
-import { Controls } from '../views/controls.tsx'
-import { Outcome } from '../views/outcome.tsx'
 import { Sweep } from '../sweep/sweep.tsx'
 import { OpenWatch } from '../watch/open-watch.tsx'
+import { parameterLabel } from '../words.ts'
+import { baselineOf, differing, withChange, withChanges } from './changes.ts'
+import { Fields } from './fields.tsx'
+import { Findings } from './findings.tsx'
+import { Glance } from './glance.tsx'
+import { Heading, Source } from './heading.tsx'
+import { mainMetrics, mainParameters, openingOf } from './opening.ts'
 import './subject.css'
+import { useCompared } from './use-compared.ts'
 import { useSetting } from './use-setting.ts'
+import { useView } from './use-view.ts'
+import { WhatIf } from './what-if.tsx'
 
-/** One model or system: its setting, what the runs say of it, and how that changes over a range. */
-export function Subject({ given }: { readonly given: Content }) {
-  const [content, setContent] = useState(given)
-  const [kept, setKept] = useState<Results | undefined>()
-  const { setting } = useSetting(content)
-  const { setting: story } = useSetting(given)
-  const explored = useExplored(setting?.study.content as Content | undefined)
+interface SubjectProps {
+  readonly given: Content
+  /** The address that opened the page. */
+  readonly hash: string
+}
+
+/** One model or system: its picture, its setting, what the runs say of it, and how that changes over a range. */
+export function Subject({ given, hash }: SubjectProps) {
+  const { view, link, isDamaged, change } = useView(hash)
+  const opened = useMemo(() => openingOf(given), [given])
+  const { setting, problem } = useSetting(withChanges(opened, view.set), view.replication)
+  const baseline = baselineOf(setting, useSetting(withChanges(opened, view.kept ?? {}), view.replication).setting)
+  const compared = useCompared(setting, baseline)
   const search = useLimit(setting)
-  if (setting === undefined) return null
-  const { study } = setting
-  const { progress } = explored
-  const baseline = story && story.key !== setting.key ? { ...story, label: 'before', otherLabel: 'now' } : undefined
-  const change = (next: Content): void => {
-    setContent(next)
-    followInAddress(linkTo(next))
-  }
-  const set = (name: string, value: PlainValue): void => change(withValue(content, name, value))
+  const name = baseOf(hash).includes('=') ? undefined : baseOf(hash).slice(1)
+  const isChanged = Object.keys(view.set).length > 0 || view.kept !== undefined
+  const reset = (): void => change({ set: {}, kept: undefined })
+  const heading = (
+    <>
+      <Heading content={given} name={name} />
+      {isDamaged && (
+        <p role="alert">The end of this link is missing or damaged, so the page shows its opening setting.</p>
+      )}
+    </>
+  )
+  if (setting === undefined)
+    return (
+      <article class="subject">
+        {heading}
+        {problem === undefined ? <p role="status">Loading …</p> : <p role="alert">{problem}</p>}
+        {problem !== undefined && isChanged && (
+          <button type="button" onClick={reset}>
+            Open it without the link's changes
+          </button>
+        )}
+      </article>
+    )
+  const { model, description } = setting.study
+  const { lesson } = given
+  const isSystem = description.parts !== undefined
+  const metrics = mainMetrics(given, model)
+  const set = (parameter: string, value: PlainValue): void =>
+    change({ set: withChange(model, opened.fix, view.set, parameter, value) })
   const side = (
-    <div class="side">
-      {content.lesson && <LessonView {...{ lesson: content.lesson, content, onTry: change }} />}
-      <Controls model={study.model} fix={content.fix ?? {}} first={Object.keys(content.vary ?? {})} onChange={set} />
+    <div class="controls">
+      {lesson ? (
+        <WhatIf
+          lesson={lesson}
+          isTried={differing(model, setting.content.fix, withChanges(opened, lesson.set).fix).length === 0}
+          before={view.kept === undefined ? baseline?.label : undefined}
+          onTry={() => change({ set: lesson.set, kept: undefined })}
+          onBack={reset}
+        />
+      ) : (
+        <Glance compared={compared} metric={metrics[0]} />
+      )}
+      <section class="setting" aria-labelledby="setting">
+        <header>
+          <h2 id="setting">Setting</h2>
+          <button type="button" class="button plain" hidden={!isChanged} onClick={reset}>
+            Reset
+          </button>
+        </header>
+        <Fields
+          parameters={model.parameters}
+          fix={{ ...opened.fix, ...view.set }}
+          first={mainParameters(given, model)}
+          labelOf={(parameter) => parameterLabel(model, parameter)}
+          levels={setting.levels}
+          boundary={search.found}
+          onChange={set}
+        />
+        {problem !== undefined && <p role="alert">{problem} The page shows the last valid setting.</p>}
+      </section>
       <WhereItBreaks {...{ setting, search }} />
     </div>
   )
   return (
-    <article>
-      <h1>{content.title}</h1>
-      {study.description.parts ? (
+    <article class="subject">
+      {heading}
+      {isSystem ? (
         <Stage {...{ setting, baseline, side }} />
       ) : (
         <div class="bench">
-          <OpenWatch study={study} />
+          <OpenWatch study={setting.study} />
           {side}
         </div>
       )}
-      <Why
-        {...{ setting, search }}
-        results={progress?.done === progress?.total ? progress?.results : undefined}
-        onSet={set}
-      />
-      <Outcome
-        {...{ explored, kept, onKeep: setKept }}
-        setting={study.content as Content}
-        first={content.measure ?? []}
-      />
-      <Sweep {...{ setting, given }} />
-      {study.description.parts && <DrawThis study={study} content={content} />}
+      <Why {...{ setting, search }} results={compared.results} onSet={set} />
+      <Findings
+        {...{ setting, compared, link }}
+        first={metrics}
+        onKeep={baseline && (() => change({ kept: view.set }))}
+        sweep={<Sweep {...{ setting, given, name }} asked={view.chart} onAsk={(chart) => change({ chart })} />}
+      >
+        {isSystem && <DrawThis study={setting.study} content={setting.content} />}
+      </Findings>
+      <Source content={given} />
     </article>
   )
 }

@@ -1,8 +1,9 @@
+import { useRef } from 'preact/hooks'
+import type { PlainValue } from '../../models/contract/parameter.ts'
 import type { Content } from '../catalogue.ts'
 import { studyOf } from '../runs/library.ts'
-import { oneSetting } from '../settings.ts'
+import { asWritten, oneSetting } from '../settings.ts'
 import { useAwaited } from '../use-awaited.ts'
-import { useRef } from 'preact/hooks'
 import type { Setting } from './setting.ts'
 
 /** The last sound setting, and what is wrong with the present one. */
@@ -11,23 +12,44 @@ export interface ReadSetting {
   readonly problem: string | undefined
 }
 
+/** What the whole study tells of each of its settings. */
+interface Whole {
+  /** Present where it measures percentiles that are no metrics of the model. */
+  readonly measure?: readonly string[]
+  readonly levels: Setting['levels']
+}
+
+let latest: { readonly text: string; readonly whole: Promise<Whole> } | undefined
+
+/** A study of many points takes long to read, and a slider changes nothing that is asked of it here. */
+function wholeOf(content: Content): Promise<Whole> {
+  const text = JSON.stringify({ ...content, fix: undefined })
+  if (latest?.text !== text) latest = { text, whole: readWhole(content).catch(() => ({ levels: {} })) }
+  return latest.whole
+}
+
+async function readWhole(content: Content): Promise<Whole> {
+  const { description, model, points } = await studyOf(asWritten(content))
+  const further = description.metrics.flatMap(({ name, of }) => (of === undefined ? [] : name))
+  const levelsOf = (name: string): PlainValue[] => [...new Set(points.flatMap((point) => point[name] ?? []))]
+  return {
+    ...(further.length > 0 && { measure: [...Object.keys(model.metrics), ...further] }),
+    levels: Object.fromEntries(description.factors.map(({ name }) => [name, levelsOf(name)])),
+  }
+}
+
 /** @throws {StudyError} for the first problem */
-export async function settingOf(content: Content): Promise<Setting> {
-  const written = await studyOf(content).catch(() => undefined)
-  // Percentiles and expressions that the study measures are no metrics of the model.
-  const further = written?.description.metrics.flatMap(({ name, of }) => (of === undefined ? [] : name)) ?? []
-  const one = oneSetting(
-    content,
-    further.length === 0 ? undefined : [...Object.keys(written!.model.metrics), ...further],
-  )
-  return { content, study: await studyOf(one), key: JSON.stringify(one) }
+export async function settingOf(content: Content, replication?: number): Promise<Setting> {
+  const { measure, levels } = await wholeOf(content)
+  const one = oneSetting(content, measure)
+  return { content, study: await studyOf(one), levels, replication, key: JSON.stringify(one) }
 }
 
 /** Reads a setting whenever its content changes. */
-export function useSetting(content: Content | undefined): ReadSetting {
+export function useSetting(content: Content | undefined, replication?: number): ReadSetting {
   const last = useRef<Setting | undefined>(undefined)
   const read = useAwaited(
-    async () => content && (await settingOf(content).catch((error: Error) => error.message)),
+    async () => content && (await settingOf(content, replication).catch((error: Error) => error.message)),
     [JSON.stringify(content)],
   )
   if (typeof read !== 'string') last.current = read

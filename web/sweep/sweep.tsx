@@ -8,8 +8,7 @@ import { useExplored } from '../runs/use-explored.ts'
 import { Select } from '../select.tsx'
 import { asWritten, sweepOf, timeOf } from '../settings.ts'
 import type { Setting } from '../subject/setting.ts'
-import { Downloads } from '../views/downloads.tsx'
-import { UnderWay } from '../views/under-way.tsx'
+import { UnderWay } from '../runs/under-way.tsx'
 import { usualLevels } from './usual-levels.ts'
 
 /** Stands for simulated time where a factor could be chosen. */
@@ -129,7 +128,7 @@ export function Sweep({ setting: { study, content } }: SweepProps) {
 }
 
 /** The charts of a sweep, as `meanwhile sweep` draws them, from the runs that are there. */
-function Charts({ progress, content }: { readonly progress: Progress; readonly content: Content }) {
+function Charts({ progress }: { readonly progress: Progress; readonly content: Content }) {
   const [drawn, setDrawn] = useState<readonly { id: string; svg: string; caption: string }[]>([])
   const [problem, setProblem] = useState<string | undefined>()
   const { results, done, total } = progress
@@ -164,7 +163,6 @@ function Charts({ progress, content }: { readonly progress: Progress; readonly c
           </figure>
         ))}
       </div>
-      <Downloads content={content} results={isDone ? results : undefined} svg={drawn[0]?.svg} />
     </>
   )
 }

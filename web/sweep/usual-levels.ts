@@ -1,6 +1,6 @@
 import { shownUnit } from '../../analysis/chart/units.ts'
 import type { Parameter } from '../../models/contract/parameter.ts'
-import { sliderRange } from '../views/slider-range.ts'
+import { sliderRange } from '../subject/slider-range.ts'
 
 /** Numbers that people choose, up to ten. */
 const round = [1, 1.2, 1.5, 2, 2.5, 3, 4, 5, 6, 8, 10]

@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { hasManifest } from '../../../analysis/manifest.ts'
+import { baseOf, linkToView } from '../../../experiments/explorer/view-link.ts'
 import { registerModel } from '../../../experiments/own-model/register-model.ts'
 import { bundledStudies } from '../../../experiments/study/files/bundled.ts'
 import { textOf } from '../../../experiments/study/files/library.ts'
@@ -59,7 +60,12 @@ export async function findShown(given?: string, options: RunOptions = { set: [] 
 
 /** What somebody has copied from the page. @throws when a part of it is missing */
 async function findLinked(place: string): Promise<Shown> {
-  if (!/^#(?:study|draw)=/.test(place)) return await findShown(place.slice(1))
+  const base = baseOf(place)
+  if (base === '#draw') return { place }
+  if (!/^#(?:study|draw)=/.test(base)) {
+    const shown = await findShown(base.slice(1))
+    return { ...shown, place: shown.place + place.slice(base.length) }
+  }
   const text = textInLink(place) ?? textInLink(place, 'drawing')
   if (text === undefined) throw new Error('The link is truncated: copy all of it and put it in quotes.')
   const { model } = ((await readLink(place)) ?? {}) as { readonly model?: string }
@@ -77,7 +83,7 @@ function ofStudy(study: Study): Shown {
 }
 
 function ofRun({ model, system, content, replication }: ShownRun): Shown {
-  const place = linkTo(content) + (replication === 0 ? '' : `&replication=${replication}`)
+  const place = linkToView(linkTo(content), { set: {}, replication: replication || undefined })
   if (system === undefined) return withModel(place, model)
   return { place, ...(hasCode(model.system) && { withCode: system }) }
 }

@@ -1,0 +1,50 @@
+import type { Changes } from '../../experiments/explorer/view-link.ts'
+import { defaultOf } from '../../models/contract/defaults.ts'
+import type { PlainValue } from '../../models/contract/parameter.ts'
+import type { Model } from '../../models/definition.ts'
+import type { Content } from '../catalogue.ts'
+import { valueInWords } from '../words.ts'
+import type { Baseline, Setting } from './setting.ts'
+import { parsed } from './slider-range.ts'
+
+export const withChanges = (content: Content, changes: Changes): Content =>
+  Object.keys(changes).length === 0 ? content : { ...content, fix: { ...content.fix, ...changes } }
+
+/** The canonical value of a parameter, given or not; what cannot be read stays as it is. */
+function valueOf({ parameters }: Model, fix: Changes, name: string): PlainValue | undefined {
+  if (!Object.hasOwn(parameters, name)) return fix[name]
+  const given = fix[name] ?? defaultOf(parameters, name, fix)
+  return (parsed(parameters[name]!, given) as PlainValue | undefined) ?? given
+}
+
+/** The parameters that have different values, however these are written. */
+export const differing = (model: Model, one: Changes = {}, other: Changes = {}): string[] =>
+  Object.keys({ ...one, ...other }).filter((name) => valueOf(model, one, name) !== valueOf(model, other, name))
+
+/** Changes with one more, and without those that change nothing. @param fix what the page opens with */
+export function withChange(
+  model: Model,
+  fix: Changes = {},
+  changes: Changes,
+  name: string,
+  value: PlainValue,
+): Changes {
+  const { [name]: _, ...others } = changes
+  const isBack = valueOf(model, { ...fix, ...others }, name) === valueOf(model, { [name]: value }, name)
+  return isBack ? others : { ...changes, [name]: value }
+}
+
+/** More differences than this are not named. */
+const mostNamed = 2
+
+/** Another setting as the baseline of this one; none if they are the same. */
+export function baselineOf(setting: Setting | undefined, other: Setting | undefined): Baseline | undefined {
+  if (setting === undefined || other === undefined) return undefined
+  const { model } = setting.study
+  const names = differing(model, setting.content.fix, other.content.fix)
+  if (names.length === 0) return undefined
+  if (names.length > mostNamed) return { ...other, label: 'the earlier setting', otherLabel: 'this setting' }
+  const labelOf = ({ content: { fix = {} } }: Setting): string =>
+    names.map((name) => valueInWords(model, name, valueOf(model, fix, name)!)).join(', ')
+  return { ...other, label: labelOf(other), otherLabel: labelOf(setting) }
+}

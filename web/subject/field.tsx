@@ -1,0 +1,224 @@
+import type { InputHTMLAttributes } from 'preact'
+import { useEffect, useId, useMemo, useState } from 'preact/hooks'
+import type { Parameter, PlainValue } from '../../models/contract/parameter.ts'
+import { Select } from '../select.tsx'
+import './field.css'
+import { parsed } from './slider-range.ts'
+import { placeAmong, stopsOf } from './stops.ts'
+
+/** Where on a slider the system ends to work. */
+export interface Boundary {
+  readonly value: number
+  readonly holds: 'below' | 'above'
+}
+
+interface FieldProps {
+  readonly name: string
+  readonly label: string
+  readonly parameter: Parameter
+  readonly value: PlainValue
+  /** The values that the study varies it over. */
+  readonly levels?: readonly PlainValue[] | undefined
+  readonly boundary?: Boundary | undefined
+  /** Whether its description stands below it. */
+  readonly isExplained?: boolean
+  readonly onChange: (name: string, value: PlainValue) => void
+}
+
+/** Up to so many values are buttons side by side. */
+const mostButtons = 5
+/** Longer values take a line of their own. */
+const longest = 9
+
+const choiceInWords = (choice: string): string => choice.replaceAll(/(?<=[a-z])-/g, ' ')
+
+/** One parameter, made from what the model says of it. */
+export function Field(props: FieldProps) {
+  const { name, label, parameter, value, isExplained = false, onChange } = props
+  const id = `parameter-${name}`
+  const { kind, choices, doc } = parameter
+  const title = (
+    <label for={id} title={doc}>
+      {label}
+    </label>
+  )
+  return (
+    <div class="field">
+      {kind === 'boolean' ? (
+        <>
+          {title}
+          <input
+            id={id}
+            type="checkbox"
+            checked={String(value) === 'true'}
+            onChange={({ currentTarget }) => onChange(name, currentTarget.checked)}
+          />
+        </>
+      ) : kind !== 'choice' ? (
+        <>
+          {title}
+          <Written {...props} id={id} />
+        </>
+      ) : choices.length <= mostButtons ? (
+        <>
+          <span title={doc}>{label}</span>
+          <Buttons label={label} among={choices} value={String(value)} onChoose={(one) => onChange(name, one)} />
+        </>
+      ) : (
+        <>
+          {title}
+          <Select id={id} value={String(value)} onChoose={(one) => onChange(name, one)}>
+            {choices.map((choice) => (
+              <option key={choice} value={choice}>
+                {choiceInWords(choice)}
+              </option>
+            ))}
+          </Select>
+        </>
+      )}
+      {isExplained && <small>{doc}</small>}
+    </div>
+  )
+}
+
+interface ButtonsProps {
+  readonly label: string
+  readonly among: readonly string[]
+  readonly value: string
+  readonly onChoose: (value: string) => void
+}
+
+function Buttons({ label, among, value, onChoose }: ButtonsProps) {
+  const group = useId()
+  return (
+    <div class="choice" role="radiogroup" aria-label={label}>
+      {among.map((one) => (
+        <label key={one}>
+          <input type="radio" name={group} checked={one === value} onChange={() => onChoose(one)} />
+          <span>{choiceInWords(one)}</span>
+        </label>
+      ))}
+    </div>
+  )
+}
+
+/** A value that can be typed as in a study file, and where it is a number also moved or chosen. */
+function Written({
+  name,
+  label,
+  parameter,
+  value,
+  levels = [],
+  boundary,
+  onChange,
+  id,
+}: FieldProps & { readonly id: string }) {
+  const [draft, setDraft] = useState<{ readonly text: string; readonly problem?: string } | undefined>()
+  const plain = parsed(parameter, value) as PlainValue | undefined
+  const [opening] = useState(plain ?? parameter.default)
+  const stops = useMemo(() => stopsOf(parameter, levels, opening), [levels.join()])
+  // A value that is set elsewhere replaces what was typed.
+  useEffect(() => setDraft((now) => (now && parsed(parameter, now.text) === plain ? now : undefined)), [plain])
+  const write = (text: string): void => {
+    try {
+      const read = parameter.parse(text)
+      setDraft({ text })
+      if (read !== plain) onChange(name, text)
+    } catch (error) {
+      setDraft({ text, problem: (error as Error).message })
+    }
+  }
+  const take = (text: string): void => {
+    setDraft(undefined)
+    onChange(name, text)
+  }
+  const text = plain === undefined ? String(value) : parameter.format(plain)
+  const isLong = [opening, ...levels].some((one) => parameter.format(one).length > longest)
+  const written = (stops.length > 0 ? stops : levels).map((one) => parameter.format(one))
+  return (
+    <>
+      <TextField
+        id={id}
+        class={isLong ? 'long' : 'brief'}
+        value={draft?.text ?? text}
+        problem={draft?.problem}
+        onWrite={write}
+        onBlur={() => draft?.problem === undefined && setDraft(undefined)}
+      />
+      {stops.length > mostButtons && typeof plain === 'number' && (
+        <Slider
+          {...{ label, parameter, stops, boundary }}
+          value={plain}
+          onMove={(moved) => take(parameter.format(moved))}
+        />
+      )}
+      {written.length > 1 && written.length <= mostButtons && (
+        <Buttons label={`${label}: values of the study`} among={written} value={text} onChoose={take} />
+      )}
+    </>
+  )
+}
+
+interface SliderProps extends Pick<FieldProps, 'label' | 'parameter' | 'boundary'> {
+  readonly stops: readonly number[]
+  readonly value: number
+  readonly onMove: (value: number) => void
+}
+
+function Slider({ label, parameter, stops, value, boundary, onMove }: SliderProps) {
+  const last = stops.length - 1
+  const edge = boundary && placeAmong(stops, boundary.value)
+  return (
+    <div class="slider" style={{ '--part': placeAmong(stops, value), '--edge-at': edge }} data-holds={boundary?.holds}>
+      <input
+        type="range"
+        class="range"
+        min={0}
+        max={last}
+        aria-label={label}
+        aria-valuetext={parameter.format(value)}
+        value={Math.round(placeAmong(stops, value) * last)}
+        onInput={({ currentTarget }) => onMove(stops[currentTarget.valueAsNumber]!)}
+      />
+      <p aria-hidden="true">
+        <span>{parameter.format(stops[0]!)}</span>
+        {boundary && (
+          <strong>
+            breaks {boundary.holds === 'below' ? 'above' : 'below'}{' '}
+            {parameter.format(Number(boundary.value.toPrecision(3)))}
+          </strong>
+        )}
+        <span>{parameter.format(stops[last]!)}</span>
+      </p>
+    </div>
+  )
+}
+
+interface TextFieldProps extends Pick<InputHTMLAttributes, 'onBlur' | 'onChange' | 'class'> {
+  readonly id: string
+  readonly value: string
+  readonly problem: string | undefined
+  readonly onWrite: (text: string) => void
+}
+
+/** A line of text, and what is wrong with it. */
+export function TextField({ problem, onWrite, ...rest }: TextFieldProps) {
+  return (
+    <>
+      <input
+        {...rest}
+        type="text"
+        spellcheck={false}
+        autocomplete="off"
+        aria-invalid={problem !== undefined}
+        aria-describedby={problem && `${rest.id}-problem`}
+        onInput={({ currentTarget }) => onWrite(currentTarget.value)}
+      />
+      {problem !== undefined && (
+        <em id={`${rest.id}-problem`} role="alert">
+          {problem}
+        </em>
+      )}
+    </>
+  )
+}

@@ -1,0 +1,62 @@
+import { percent } from '../../analysis/methods/words.ts'
+import { Amount } from '../amount.tsx'
+import { metricLabel } from '../words.ts'
+import { type Finding, findingOf } from './summary-rows.ts'
+import type { Compared } from './use-compared.ts'
+
+/** The main result beside the settings, so that a change shows its effect without scrolling. */
+export function Glance({
+  compared,
+  metric: name,
+}: {
+  readonly compared: Compared
+  readonly metric: string | undefined
+}) {
+  const { study, progress, isOld = false, comparison, problem } = compared
+  const metric = study?.description.metrics.find((one) => one.name === name)
+  if (problem !== undefined) return null
+  if (study === undefined || metric === undefined) return <section class="glance" />
+  const finding = progress && findingOf(study.model, metric, progress.results, comparison?.kept)
+  return (
+    <section class={isOld ? 'glance old' : 'glance'} aria-busy={isOld}>
+      <h2 title={metric.doc}>{metricLabel(study.model, metric.name)}</h2>
+      <strong>
+        {finding?.estimate ? <Amount {...finding.estimate} shown={finding.shown} /> : finding ? '–' : '…'}
+      </strong>
+      {finding && comparison && <Change finding={finding} label={comparison.baseline.label} />}
+      {finding?.closedForm !== undefined && (
+        <p class="small quiet">
+          Closed form: <Amount value={finding.closedForm} shown={finding.shown} />
+        </p>
+      )}
+      {finding?.remarks.includes('no steady state') && (
+        <p class="small quiet">Load exceeds capacity: there is no steady state.</p>
+      )}
+    </section>
+  )
+}
+
+function Change({
+  finding: { difference, before, shown },
+  label,
+}: {
+  readonly finding: Finding
+  readonly label: string
+}) {
+  if (difference === undefined || before === undefined) return null
+  const { value, half } = difference
+  if (Math.abs(value) <= half)
+    return (
+      <p>
+        {half === 0 ? 'The same as' : 'No clear difference from'} before ({label}).
+      </p>
+    )
+  const isShare = shown.unit === '%'
+  return (
+    <p>
+      <Amount value={Math.abs(value)} half={half} shown={isShare ? { ...shown, unit: 'percentage points' } : shown} />
+      {!isShare && before.value > 0 && ` (${percent(Math.abs(value) / before.value, 2)})`}{' '}
+      {value < 0 ? 'lower' : 'higher'} than before ({label}).
+    </p>
+  )
+}

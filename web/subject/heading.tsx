@@ -1,0 +1,35 @@
+import type { Content } from '../catalogue.ts'
+
+/** Where a page stands among the others, what it is about, and its question. @param name of a bundled study */
+export function Heading({ content, name }: { readonly content: Content; readonly name: string | undefined }) {
+  const { title, question, description, lesson } = content
+  return (
+    <>
+      <nav aria-label="Breadcrumb">
+        <a href="#">{name === undefined ? 'Home' : lesson ? 'Incidents' : 'Models'}</a>
+        <span aria-hidden="true">/</span>
+        <span>{lesson?.name ?? name ?? 'Your study'}</span>
+      </nav>
+      <h1>{lesson?.headline ?? title}</h1>
+      <p>{lesson?.story ?? question ?? (description as string | undefined)}</p>
+    </>
+  )
+}
+
+/** The report or paper that the story of a lesson comes from. */
+export function Source({ content }: { readonly content: Content }) {
+  const { text, url = '' } = content.lesson?.source ?? {}
+  if (text === undefined) return null
+  return (
+    <p class="source small quiet">
+      Source of the story:{' '}
+      {/^https?:\/\//.test(url) ? (
+        <a href={url} rel="noreferrer">
+          {text}
+        </a>
+      ) : (
+        text
+      )}
+    </p>
+  )
+}

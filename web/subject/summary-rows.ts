@@ -1,0 +1,84 @@
+import { type ShownUnit, shownUnit } from '../../analysis/chart/units.ts'
+import type { MetricDescription } from '../../analysis/record.ts'
+import { pairedDifference } from '../../analysis/statistics/paired-difference.ts'
+import type { SummaryRow } from '../../analysis/summary.ts'
+import type { Results } from '../../experiments/programs/results.ts'
+import type { Model } from '../../models/definition.ts'
+import { isShare } from '../words.ts'
+
+/** A value, and half of its confidence interval. */
+export interface Uncertain {
+  readonly value: number
+  readonly half: number
+}
+
+/** What the runs say of one metric, in its base unit. */
+export interface Finding {
+  readonly estimate: Uncertain | undefined
+  readonly closedForm: number | undefined
+  /** The confidence interval misses the closed form. */
+  readonly isOutside: boolean
+  /** What a reader must know of the estimate. */
+  readonly remarks: readonly string[]
+  readonly before: Uncertain | undefined
+  /** This setting less the other, replication by replication: both have met the same random numbers. */
+  readonly difference: Uncertain | undefined
+  readonly shown: ShownUnit
+}
+
+/** A wide interval can be seen; these cannot. */
+const meanings: readonly (readonly [flag: string, words: string])[] = [
+  ['UNSTABLE', 'no steady state'],
+  ['SHORT', 'runs are too short'],
+  ['FAILED', 'some runs failed'],
+  ['CENSORED', 'biased low: many still waiting'],
+  ['LAW', 'violates a law of the model'],
+  ['FEWTAIL', 'rough: too few observations'],
+  ['FEW-EVENTS', 'rough: too few events'],
+  ['AT-MOST', 'not observed in any run'],
+  ['AT-LEAST', 'no counterexample in any run'],
+]
+
+/** @param kept the results of the setting that is compared with */
+export function findingOf(model: Model, { name, unit }: MetricDescription, results: Results, kept?: Results): Finding {
+  const [found, theory, before] = [rowOf(results, name), rowOf(results, name, true), kept && rowOf(kept, name)]
+  const values = [found, theory, before].flatMap((row) => row?.estimate ?? [])
+  return {
+    estimate: uncertain(found),
+    closedForm: theory?.estimate,
+    isOutside: isApart(found, theory),
+    remarks: meanings
+      .filter(([flag]) => found?.flags.some((given) => given.startsWith(flag)))
+      .map(([, words]) => words),
+    before: uncertain(before),
+    difference: kept && differenceOf(name, results, kept),
+    shown: isShare(model, name) ? { unit: '%', factor: 100 } : shownUnit(unit, values),
+  }
+}
+
+const rowOf = ({ summary }: Results, metric: string, isTheory = false): SummaryRow | undefined =>
+  summary.find((row) => row.metric === metric && (row.method === 'theory') === isTheory)
+
+const uncertain = (row: SummaryRow | undefined): Uncertain | undefined =>
+  row && Number.isFinite(row.estimate) ? { value: row.estimate, half: (row.high - row.low) / 2 } : undefined
+
+/**
+ * Whether the closed form is neither in the interval nor, as for a claim of a model, within 1 % of the estimate. What no run has met may be
+ * too rare for them.
+ */
+function isApart(found: SummaryRow | undefined, theory: SummaryRow | undefined): boolean {
+  if (found === undefined || theory === undefined || (found.low === 0 && found.high === 0)) return false
+  const isOutside = theory.estimate < found.low || theory.estimate > found.high
+  return isOutside && Math.abs(found.estimate - theory.estimate) > 0.01 * Math.abs(theory.estimate)
+}
+
+function differenceOf(name: string, results: Results, kept: Results): Uncertain | undefined {
+  const others = new Map(kept.runs.map(({ replication, responses }) => [replication, responses[name]]))
+  const pairs = results.runs
+    .map(({ replication, responses }) => [responses[name], others.get(replication)] as const)
+    .filter((pair): pair is readonly [number, number] => pair.every((value) => Number.isFinite(value)))
+  if (pairs.length < 3) return undefined
+  const [now, before] = [pairs.map(([one]) => one), pairs.map(([, other]) => other)]
+  const { mean, halfWidth } = pairedDifference(now, before, results.description.confidence)
+  return { value: mean, half: halfWidth }
+}

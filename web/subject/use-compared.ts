@@ -1,0 +1,21 @@
+import type { Results } from '../../experiments/programs/results.ts'
+import type { Content } from '../catalogue.ts'
+import { type Explored, resultsOf, useExplored } from '../runs/use-explored.ts'
+import type { Baseline, Setting } from './setting.ts'
+
+/** The runs of a setting, and of the one that it is compared with. */
+export interface Compared extends Explored {
+  /** Of all runs of the present setting. */
+  readonly results: Results | undefined
+  /** Present only when both settings have all their runs: before that there is no difference to show. */
+  readonly comparison: { readonly baseline: Baseline; readonly kept: Results } | undefined
+}
+
+/** Runs a setting, and then its baseline. */
+export function useCompared(setting: Setting | undefined, baseline?: Baseline): Compared {
+  const explored = useExplored(setting?.study.content as Content | undefined)
+  const results = resultsOf(explored)
+  const other = useExplored(results && (baseline?.study.content as Content | undefined))
+  const kept = results && baseline && resultsOf(other)
+  return { ...explored, results, comparison: kept && { baseline, kept } }
+}
