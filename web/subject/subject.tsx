@@ -1,4 +1,3 @@
-import { useMemo } from 'preact/hooks'
 import { baseOf } from '../../experiments/explorer/view-link.ts'
 import type { PlainValue } from '../../models/contract/parameter.ts'
 import type { Content } from '../catalogue.ts'
@@ -8,6 +7,7 @@ import { WhereItBreaks } from '../limit/where-it-breaks.tsx'
 import { Why } from '../limit/why.tsx'
 import { Stage } from '../stage/stage.tsx'
 import { Sweep } from '../sweep/sweep.tsx'
+import { useAwaited } from '../use-awaited.ts'
 import { OpenWatch } from '../watch/open-watch.tsx'
 import { parameterLabel } from '../words.ts'
 import { baselineOf, differing, withChange, withChanges } from './changes.ts'
@@ -31,9 +31,12 @@ interface SubjectProps {
 /** One model or system: its picture, its setting, what the runs say of it, and how that changes over a range. */
 export function Subject({ given, hash }: SubjectProps) {
   const { view, link, isDamaged, change } = useView(hash)
-  const opened = useMemo(() => openingOf(given), [given])
-  const { setting, problem } = useSetting(withChanges(opened, view.set), view.replication)
-  const baseline = baselineOf(setting, useSetting(withChanges(opened, view.kept ?? {}), view.replication).setting)
+  const opened = useAwaited(() => openingOf(given).catch(() => given), [given])
+  const { setting, problem } = useSetting(opened && withChanges(opened, view.set), view.replication)
+  const baseline = baselineOf(
+    setting,
+    useSetting(opened && withChanges(opened, view.kept ?? {}), view.replication).setting,
+  )
   const compared = useCompared(setting, baseline)
   const search = useLimit(setting)
   const name = baseOf(hash).includes('=') ? undefined : baseOf(hash).slice(1)
@@ -47,7 +50,7 @@ export function Subject({ given, hash }: SubjectProps) {
       )}
     </>
   )
-  if (setting === undefined)
+  if (opened === undefined || setting === undefined)
     return (
       <article class="subject">
         {heading}

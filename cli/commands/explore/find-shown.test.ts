@@ -47,7 +47,7 @@ const fromReplication = (header: string, row: string): Record<string, string> =>
 
 /** The same of the run that an address shows. */
 async function shownBy(place: string): Promise<Record<string, string>> {
-  const [link, replication = '0'] = place.split('&replication=')
+  const [link, replication = '0'] = place.split('?@replication=')
   const [file, out] = [join(folder, 'shown.yaml'), mkdtempSync(join(folder, 'shown-'))]
   writeFileSync(file, JSON.stringify(await readLink(link!)))
   await runHere('sweep', file, '--out', out, '--jobs', '1')
@@ -73,7 +73,7 @@ it('shows the study of a results folder, or the design point and replication of 
   expect(await readLink((await findShown(out)).place)).toMatchObject({ fix: { 'web.servers': '2' }, run })
   const [header, ...rows] = readFileSync(join(out, 'runs.csv'), 'utf8').split('\n')
   const { place } = await findShown(out, { set: [], run: rows[5]!.slice(0, 8) })
-  expect(place).toMatch(/&replication=2$/)
+  expect(place).toMatch(/\?@replication=2$/)
   expect(await shownBy(place)).toEqual(fromReplication(header!, rows[5]!))
 
   await expect(findShown(out, { set: [], seed: '3' })).rejects.toThrow('apply to a model or a system')
