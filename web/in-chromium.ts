@@ -13,7 +13,7 @@ const axe = createRequire(import.meta.url).resolve('axe-core/axe.min.js')
 
 /** Begins to serve the page, and gives its address. */
 export async function serve(args: readonly string[] = [], cwd = '.'): Promise<[ChildProcess, string]> {
-  const started = spawn(process.execPath, [command, 'explore', '--no-open', ...args], {
+  const started = spawn(process.execPath, [command, 'explore', '--no-open', '--port', '0', ...args], {
     stdio: ['ignore', 'pipe', 'inherit'],
     cwd,
   })

@@ -1,6 +1,7 @@
 import { join } from 'node:path'
 import { defineConfig, normalizePath } from 'vite'
 import { catalogueModule } from './build/catalogue-module.ts'
+import { linkPreviews } from './build/link-previews.ts'
 import { studyModules } from './build/study-modules.ts'
 import { vegaForCharts } from './build/vega-for-charts.ts'
 
@@ -16,7 +17,7 @@ function inEngine(rest = ''): RegExp {
 export default defineConfig({
   root,
   base: './',
-  plugins: [catalogueModule(), studyModules(), vegaForCharts()],
+  plugins: [linkPreviews(), catalogueModule(), studyModules(), vegaForCharts()],
   build: {
     outDir: join(root, '..', 'dist', 'web'),
     emptyOutDir: true,

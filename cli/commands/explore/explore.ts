@@ -5,6 +5,8 @@ import type { RunOptions } from './find-shown.ts'
 
 interface ExploreOptions extends RunOptions {
   readonly port?: string
+  readonly site?: string
+  readonly export?: string
   readonly open: boolean
 }
 
@@ -21,7 +23,9 @@ export function addExplore(program: Command): void {
     .option('--replications <n>', 'number of independent replications', positiveInteger)
     .takes('warmUp', 'horizon')
     .option('--run <id>', 'show this run of the results folder (default: results); a prefix of its id is enough')
-    .option('--port <n>', 'port to listen on, localhost only (default: any free port)')
+    .option('--port <n>', 'port to listen on, localhost only (default: 6326, or the next free one)')
+    .option('--site <url>', 'address of a published copy of the explorer; Copy link then points there')
+    .option('--export <folder>', 'write the explorer as static files for a web server, and exit')
     .option('--no-open', 'do not open the browser')
     .examples([
       ['meanwhile explore', 'browse all studies'],
@@ -30,20 +34,29 @@ export function addExplore(program: Command): void {
       ['meanwhile explore models/shop/tills', 'explore your own model'],
       ['meanwhile explore my-system.yaml --set clients.rate=80/s', 'watch what meanwhile run simulates'],
       ['meanwhile explore results/my-system --run 3f9a12', 'watch one row of runs.csv'],
-      ["meanwhile explore 'http://127.0.0.1:8080/#study=...'", 'open a shared link'],
+      ["meanwhile explore 'http://127.0.0.1:6326/#study=...'", 'open a shared link'],
+      ['meanwhile explore --export site --site https://example.org/sim/', 'publish the explorer'],
     ])
     .action(explore)
 }
 
 async function explore(given: string | undefined, settings: readonly string[], options: ExploreOptions): Promise<void> {
   const { port, open } = options
+  const { siteOf } = await import('../../../experiments/explorer/site.ts')
+  const site = options.site === undefined ? undefined : siteOf(options.site)
+  if (options.export !== undefined) {
+    if (given !== undefined)
+      throw new Error(`--export writes the whole explorer: leave out "${given}". A link to a study carries the study.`)
+    const { exportPage } = await import('./page-files.ts')
+    return print(`Wrote ${exportPage(options.export, site)} files to ${options.export}. Any web server can offer them.`)
+  }
   const { findShown } = await import('./find-shown.ts')
   const { servePage } = await import('./serve-page.ts')
   const { openBrowser } = await import('./open-browser.ts')
   const { place, program, withCode } = await findShown(given, { ...options, set: [...settings, ...options.set] })
   const { runForPage } = await import('./run-for-page.ts')
   const workers = withCode && new Map(['/node/worker', '/node/watch'].map((path) => [path, runForPage(withCode)]))
-  const served = `${await servePage(port, program, workers)}${place}`
+  const served = `${await servePage({ port, program, workers, site })}${place}`
   print(`${served}\nPress ^C to stop the server.`)
   if (open) openBrowser(served)
 }

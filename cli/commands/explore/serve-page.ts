@@ -1,14 +1,18 @@
 import { once } from 'node:events'
-import { existsSync, readdirSync, readFileSync } from 'node:fs'
-import { createServer, type RequestListener } from 'node:http'
+import { createServer, type RequestListener, type Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import { extname, join } from 'node:path'
+import { extname } from 'node:path'
 import { ownCopy } from '../../../models/contract/import-program.ts'
-import { compiledRoot, packageRoot } from '../../../experiments/package-root.ts'
+import { pageFile, pageFiles } from './page-files.ts'
+
+/** The same from one start to the next, so that links and bookmarks keep working. */
+const usualPorts = Array.from({ length: 10 }, (_, i) => 6326 + i)
 
 const types: Readonly<Record<string, string>> = {
   '.html': 'text/html; charset=utf-8',
   '.js': 'text/javascript; charset=utf-8',
+  '.png': 'image/png',
+  '.svg': 'image/svg+xml',
   '.css': 'text/css; charset=utf-8',
 }
 
@@ -28,48 +32,53 @@ function forPage(program: string): string {
   })
 }
 
+/** What the server has besides the page. */
+export interface Served {
+  /** Without it, the usual port or, if that is taken, the next free one. */
+  readonly port?: string | undefined
+  /** A model that the page is to have, see `programOf`. */
+  readonly program?: string | undefined
+  /** What answers in place of the page's workers, by the path. */
+  readonly workers?: ReadonlyMap<string, RequestListener> | undefined
+  /** Where copied links point. */
+  readonly site?: URL | undefined
+}
+
 /**
  * Serves the explorer on this machine and to nobody else, until the process ends.
- * @param port any free one unless it is given
- * @param program a model that the page is to have besides, see `programOf`
- * @param workers what answers in place of the page's workers, by the path
  * @returns the address
- * @throws when the page was not built, or the port is taken
+ * @throws when the page was not built, or the port that is asked for is taken
  */
-export async function servePage(
-  port = '0',
-  program?: string,
-  workers: ReadonlyMap<string, RequestListener> = new Map(),
-): Promise<string> {
-  const folder = join(compiledRoot, 'web')
-  if (!existsSync(join(folder, 'index.html')))
-    throw new Error(
-      existsSync(join(packageRoot, 'web', 'vite.config.ts'))
-        ? 'The explorer is not built in this checkout: run npm run build:web.'
-        : `The explorer is missing from ${packageRoot}: reinstall Meanwhile.`,
-    )
-  if (!/^\d{1,5}$/.test(port) || Number(port) > 65_535)
+export async function servePage({ port, program, workers, site }: Served): Promise<string> {
+  if (port !== undefined && (!/^\d{1,5}$/.test(port) || Number(port) > 65_535))
     throw new Error(`--port is "${port}"; expected a number from 0 to 65535, such as 8080.`)
   const brought = program === undefined ? undefined : forPage(program)
   // Only what is listed is served, whatever is asked for.
-  const files = new Map(
-    readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((file) => [`/${file.replaceAll('\\', '/')}`, file]),
-  )
+  const files = new Map(pageFiles().map((file) => [`/${file}`, file]))
   files.set('/', 'index.html')
   const server = createServer((request, response) => {
-    const { url = '' } = request
-    if (workers.has(url)) return workers.get(url)!(request, response)
-    const isBrought = url === '/own.js' && brought !== undefined
-    const file = isBrought ? 'own.js' : files.get(url)
+    const path = (request.url ?? '').split('?', 1)[0]!
+    if (workers?.has(path)) return workers.get(path)!(request, response)
+    const isBrought = path === '/own.js' && brought !== undefined
+    const file = isBrought ? 'own.js' : files.get(path)
     const type = types[extname(file ?? '')]
     if (file === undefined || type === undefined) {
       response.writeHead(404).end()
       return
     }
     response.writeHead(200, { 'content-type': type, 'content-security-policy': policy, 'cache-control': 'no-cache' })
-    response.end(isBrought ? brought : readFileSync(join(folder, file)))
+    response.end(isBrought ? brought : pageFile(file, site))
   })
-  server.listen(Number(port), '127.0.0.1')
-  await once(server, 'listening')
+  await listen(server, port === undefined ? [...usualPorts, 0] : [Number(port)])
   return `http://127.0.0.1:${(server.address() as AddressInfo).port}/`
+}
+
+/** Takes the first of the ports that is free. */
+async function listen(server: Server, [port, ...others]: readonly number[]): Promise<void> {
+  try {
+    await once(server.listen(port, '127.0.0.1'), 'listening')
+  } catch (error) {
+    if (others.length === 0) throw error
+    await listen(server, others)
+  }
 }

@@ -1,0 +1,41 @@
+import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
+import { dirname, join } from 'node:path'
+import { pageAt } from '../../../experiments/explorer/site.ts'
+import { compiledRoot, packageRoot } from '../../../experiments/package-root.ts'
+
+const built = join(compiledRoot, 'web')
+
+/** The files of the explorer, as paths within it. @throws when it was not built */
+export function pageFiles(): string[] {
+  if (!existsSync(join(built, 'index.html')))
+    throw new Error(
+      existsSync(join(packageRoot, 'web', 'vite.config.ts'))
+        ? 'The explorer is not built in this checkout: run npm run build:web.'
+        : `The explorer is missing from ${packageRoot}: reinstall Meanwhile.`,
+    )
+  return readdirSync(built, { recursive: true, encoding: 'utf8' })
+    .filter((file) => statSync(join(built, file)).isFile())
+    .map((file) => file.replaceAll('\\', '/'))
+}
+
+/** One of them. @param site where the explorer is published */
+export function pageFile(file: string, site?: URL): Buffer | string {
+  const content = readFileSync(join(built, file))
+  return site !== undefined && file.endsWith('.html') ? pageAt(site, String(content)) : content
+}
+
+/**
+ * Writes the explorer into a folder that is new, empty, or holds an earlier copy.
+ * @returns the number of files
+ */
+export function exportPage(folder: string, site?: URL): number {
+  const files = pageFiles()
+  const isExplorer = ['index.html', 'worker.js', 'engine.js'].every((file) => existsSync(join(folder, file)))
+  if (existsSync(folder) && !isExplorer && (!statSync(folder).isDirectory() || readdirSync(folder).length > 0))
+    throw new Error(`--export is "${folder}", which holds something else: name a new or empty folder.`)
+  for (const file of files) {
+    mkdirSync(dirname(join(folder, file)), { recursive: true })
+    writeFileSync(join(folder, file), pageFile(file, site))
+  }
+  return files.length
+}
