@@ -1,5 +1,6 @@
+import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { defineConfig, normalizePath } from 'vite'
+import { defineConfig, normalizePath, type Plugin } from 'vite'
 import { catalogueModule } from './build/catalogue-module.ts'
 import { linkPreviews } from './build/link-previews.ts'
 import { studyModules } from './build/study-modules.ts'
@@ -13,11 +14,20 @@ function inEngine(rest = ''): RegExp {
   return new RegExp(`${folder}/${rest}`.replaceAll('/', '[\\\\/]'))
 }
 
+/** The font's licence asks to go wherever the font goes. */
+const fontLicence: Plugin = {
+  name: 'font-licence',
+  generateBundle() {
+    const source = readFileSync(join(root, '..', 'node_modules', '@fontsource-variable', 'inter', 'LICENSE'))
+    this.emitFile({ type: 'asset', fileName: 'assets/inter-licence.txt', source })
+  },
+}
+
 /** The page as static files in dist/web, which any web server can offer, from any folder. */
 export default defineConfig({
   root,
   base: './',
-  plugins: [linkPreviews(), catalogueModule(), studyModules(), vegaForCharts()],
+  plugins: [fontLicence, linkPreviews(), catalogueModule(), studyModules(), vegaForCharts()],
   build: {
     outDir: join(root, '..', 'dist', 'web'),
     emptyOutDir: true,
