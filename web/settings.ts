@@ -55,9 +55,9 @@ export function sweepOf(content: Content, { factor, levels, curves, metric }: Sw
   return { ...subjectOf(content), fix, vary, run: runOf(content)!, measure: [metric], charts: [chart] }
 }
 
-/** The study as it was written, with what was set since: factors stay factors. */
+/** The study as it was written, with what was set since: factors stay factors, and derived values derived. */
 export function asWritten(content: Content): Content {
-  const varied = Object.keys(content.vary ?? {})
+  const varied = [...Object.keys(content.vary ?? {}), ...Object.keys(content['derive'] ?? {})]
   const fix = Object.fromEntries(Object.entries(content.fix ?? {}).filter(([name]) => !varied.includes(name)))
   return { ...content, fix }
 }

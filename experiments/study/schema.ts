@@ -131,6 +131,10 @@ export const studySchema = keys('a map of keys', {
   ),
   charts: optional('Charts to draw from the results.', listOf('a list of charts', chartSchema)),
   claims: optional('Expected results, as conditions on metrics; `meanwhile check` tests them.', claimsSchema),
+  opening: optional(
+    'Values of factors with which `meanwhile explore` opens the study; sweeps ignore them.',
+    levels('a map from factors to values, such as { servers: 4 }'),
+  ),
   lesson: lessonSchema.optional(),
   accept: optional(
     'Lint rules to suppress, each with a reason.',

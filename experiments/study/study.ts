@@ -25,6 +25,7 @@ import { readRun } from './run.ts'
 import type { StudyContent } from './schema.ts'
 import { readParts } from './system.ts'
 import type { StudySource } from './text.ts'
+import { readValues } from './values.ts'
 
 export type { FoundModel, PlannedStudy } from './planned.ts'
 
@@ -110,6 +111,7 @@ export async function readStudy(name: string, source: StudySource, library: Stud
       throw place.error(`${place.name}: ${error.problem.message}`, error.problem.offset)
     }
   }
+  readValues(root.at('opening'), content.opening, model)
   if (content.lesson !== undefined) checkLesson(root.at('lesson'), content.lesson, model)
   const question = content.question ?? content.description
   return { ...planned, name, file: source.file, question, design, content, source }

@@ -1,18 +1,63 @@
-import type { Model } from '../../models/definition.ts'
+import { openingValues } from '../../experiments/study/opening.ts'
+import type { Model, PlainValue } from '../../models/definition.ts'
 import type { Content } from '../catalogue.ts'
+import { studyOf } from '../runs/library.ts'
+import { asWritten } from '../settings.ts'
 
-/** The content with the values at which its page opens under `fix`. */
+/** The content with the values at which its page opens under `fix`. What is there already stays, and so does a study with a mistake. */
 export async function openingOf(content: Content): Promise<Content> {
-  return content
+  const study = await studyOf(asWritten(content)).catch(() => undefined)
+  if (study === undefined) return content
+  const written = (name: string, value: PlainValue): PlainValue => {
+    const text = study.model.parameters[name]!.format(value)
+    return text === String(value) ? value : text
+  }
+  const values = Object.entries(openingValues(study)).map(([name, value]) => [name, written(name, value)])
+  return values.length === 0 ? content : { ...content, fix: { ...Object.fromEntries(values), ...content.fix } }
 }
 
-/** The one to three parameters that matter most. */
+/** The names under some keys of the study's charts, those of the first chart first. */
+const charted = ({ charts = [] }: Content, keys: readonly string[]): string[] =>
+  charts.flatMap((chart) => keys.flatMap((key) => (chart[key] ?? []) as string | string[]))
+
+/** The parameters of parts that decide whether a system holds, the most telling first. */
+const decisive = ['rate', 'number', 'copies', 'servers', 'policy', 'attempts']
+
+/**
+ * The one to three parameters that matter: what the charts and the study vary, and what its lesson changes. Of a study that varies
+ * nothing, the load and the sizes of its system, or the first parameters of its model.
+ */
 export function mainParameters(content: Content, model: Model): string[] {
-  const named = [...Object.keys(content.vary ?? {}), ...Object.keys(content.lesson?.set ?? {})]
-  return [...new Set(named.length > 0 ? named : Object.keys(model.parameters))].slice(0, 3)
+  const names = Object.keys(model.parameters)
+  const derived = Object.keys(content['derive'] ?? {})
+  const changed = Object.keys(content.lesson?.set ?? {}).filter((name) => !derived.includes(name))
+  const varied = [...charted(content, ['x', 'by', 'facet', 'y']), ...Object.keys(content.vary ?? {})]
+  const asked = [...new Set([...varied, ...changed])].filter((name) => names.includes(name))
+  // What the button of a lesson changes has to be in sight.
+  const needed = changed.slice(0, 3)
+  const others = asked.filter((name) => !needed.includes(name)).slice(0, 3 - needed.length)
+  if (asked.length > 0) return asked.filter((name) => needed.includes(name) || others.includes(name))
+  const ofParts = decisive.flatMap((key) => names.filter((name) => name.endsWith(`.${key}`)))
+  return (model.system === undefined || ofParts.length === 0 ? names : ofParts).slice(0, 3)
 }
 
-/** At most six metrics for the table of estimates. */
+/**
+ * At most six metrics for the table of estimates, the one that answers the question first: those of the lesson's objective, of the
+ * charts and of `measure`. A system adds what its clients see and how busy its parts are.
+ */
 export function mainMetrics(content: Content, model: Model): string[] {
-  return (content.measure ?? Object.keys(model.metrics)).slice(0, 6)
+  const { lesson, measure = [] } = content
+  const names = Object.keys(model.metrics)
+  const inObjective = lesson?.objective?.match(/[A-Za-z][\w.]*/g) ?? []
+  const drawn = [...inObjective, ...charted(content, ['y', 'z', 'x'])]
+  const asked = [...drawn.filter((name) => names.includes(name) || measure.includes(name)), ...measure]
+  const ofParts = (...keys: string[]): string[] =>
+    Object.keys(model.system?.parts ?? {}).flatMap((part) =>
+      keys.map((key) => `${part}.${key}`).filter((name) => names.includes(name)),
+    )
+  const seen = ofParts('success', 'throughput', 'meanLatency', 'p99Latency')
+  const all = new Set([...asked, ...seen.slice(0, 4), ...(measure.length === 0 ? ofParts('utilisation') : [])])
+  return (
+    all.size === 0 || (model.system === undefined && measure.length === 0) ? [...new Set([...all, ...names])] : [...all]
+  ).slice(0, 6)
 }

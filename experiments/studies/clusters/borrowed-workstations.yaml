@@ -6,6 +6,7 @@ fix: { onReturn: checkpoint }
 vary:
   checkpointTime: [30s, 1min, 2min, 4min]
   checkpoints: [1, 2, 3, 4, 6, 8, 12, 16]
+opening: { checkpointTime: 1min }
 run: { horizon: 4000h, replications: 5 }
 measure: [completion, lostWork]
 charts:

@@ -5,6 +5,7 @@ question: What is the response time of ten servers, by load and load balancing p
 vary:
   policy: [random, round-robin, best-of-2, least-loaded, central-queue]
   rate: [1/s, 3/s, 5/s, 6/s, 7/s, 8/s, 8.5/s, 9/s, 9.5/s]
+opening: { policy: round-robin }
 run: { warmUp: 500s, horizon: 5500s, replications: 5 }
 measure: [meanTime, p99Time]
 charts:

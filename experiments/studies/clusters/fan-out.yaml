@@ -6,6 +6,7 @@ fix: { rate: 100/s }
 vary:
   hedgeAfter: [unlimited, 10ms]
   leaves: [1, 2, 5, 10, 20, 50, 100, 200, 500, 1000]
+opening: { hedgeAfter: unlimited }
 run: { warmUp: 2s, horizon: 102s, replications: 5 }
 measure: [slow, meanTime, extraRequests]
 charts:

@@ -6,6 +6,7 @@ fix: { nodes: 10, load: 0.7, dqPerNode: 10/s, admission: bound, queueBound: 100,
 vary:
   layout: [replicated, partitioned]
   dead: 0..9 step 1
+opening: { dead: 4 }
 run: { warmUp: 100s, horizon: 700s, replications: 5 }
 measure: [yield, harvest]
 charts:

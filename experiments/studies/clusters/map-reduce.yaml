@@ -6,6 +6,7 @@ fix: { workers: 1746, workerMtbf: unlimited }
 vary:
   backup: [true, false]
   slowFraction: [0%, 0.1%, 0.2%, 0.5%, 1%, 2%, 3%]
+opening: { backup: false, slowFraction: 0.5% }
 run: { horizon: 10000s, replications: 20 }
 measure: [makespan, copies]
 charts:

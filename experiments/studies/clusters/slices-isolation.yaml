@@ -6,6 +6,7 @@ fix: { machines: 1, slices: 2, active: 100% }
 vary:
   scheduler: [per-slice, per-process]
   processes: [1, 2, 5, 10, 20, 50, 100]
+opening: { scheduler: per-process, processes: 10 }
 run: { horizon: 2000s, replications: 5 }
 measure: [slowdown, wait]
 charts:

@@ -5,6 +5,7 @@ question: What is the slowdown of a task that is spread over many machines, each
 vary:
   active: [2%, 5%, 10%, 20%]
   machines: [1, 3, 10, 30, 100]
+opening: { machines: 30 }
 run: { horizon: 2000s, replications: 5 }
 measure: [slowest, slowdown]
 charts:

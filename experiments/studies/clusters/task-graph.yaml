@@ -6,6 +6,7 @@ vary:
   graph: [independent, fork-join, reduction-tree]
   machines: [1, 2, 4, 8, 16, 32, 64]
 derive: { tasks: "graph == 'independent' ? 96 : graph == 'fork-join' ? 24 : 48", stages: 4 }
+opening: { graph: fork-join, machines: 16 }
 run: { replications: 250 }
 measure: [speedUp, idle]
 charts:

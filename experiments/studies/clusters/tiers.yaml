@@ -11,6 +11,7 @@ fix:
 vary:
   holds: [true, false]
   web.threads: [1, 2, 3, 5, 7, 10, 15, 20, 30, 50]
+opening: { web.threads: 3 }
 run: { warmUp: 5s, horizon: 65s, replications: 5 }
 measure: [throughput, waitingThreads]
 charts:

@@ -6,6 +6,7 @@ fix: { machines: 100 }
 vary:
   attempts: [0, 1, 3]
   load: [0.2, 0.4, 0.6, 0.7, 0.8, 0.9]
+opening: { attempts: 0 }
 run: { warmUp: 200s, horizon: 1000s, replications: 5 }
 measure: [meanResponse, steals]
 charts:

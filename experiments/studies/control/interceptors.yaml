@@ -5,6 +5,7 @@ question: How much latency does each extra interceptor add, on an idle server an
 vary:
   rate: [50/s, 400/s, 600/s]
   interceptors: { range: 0..12, step: 1 }
+opening: { rate: 600/s, interceptors: 6 }
 run: { warmUp: 5s, horizon: 65s, replications: 5 }
 measure: [meanCall, throughput, utilisation]
 charts:

@@ -6,6 +6,7 @@ fix: { drift: 0.00001, machines: 10 }
 vary:
   algorithm: [ntp, berkeley, average]
   resync: [72s, 6min, 18min, 1h, 3h, 10h]
+opening: { resync: 18min }
 run: { warmUp: 0s, horizon: 600000s, replications: 5 }
 measure: [meanSkew]
 charts:

@@ -7,6 +7,7 @@ vary:
   units: [1, unlimited]
   control: [locking, optimistic, timestamp]
   multiprogramming: [5, 10, 25, 50, 75, 100, 200]
+opening: { units: unlimited, multiprogramming: 100 }
 run: { warmUp: 20s, horizon: 120s, replications: 5 }
 measure: [throughput]
 charts:

@@ -5,6 +5,7 @@ question: How often does a message seem to arrive before it was sent, by clock o
 vary:
   stamps: [physical, lamport]
   offset: [0.1ms, 0.3ms, 1ms, 3ms, 10ms, 30ms, 100ms, 300ms]
+opening: { offset: 10ms }
 run: { warmUp: 0s, horizon: 1200s, replications: 10 }
 measure: [early, wrongOrder]
 charts:

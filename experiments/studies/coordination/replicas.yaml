@@ -6,6 +6,7 @@ fix: { rate: 2/s, writeShare: 50%, meanUp: 19s, meanDown: 1s, serviceTime: expon
 vary:
   quorum: [majority, write-all]
   replicas: [1, 2, 3, 4, 5, 6]
+opening: { quorum: write-all }
 run: { warmUp: 100s, horizon: 10100s, replications: 10 }
 measure: [unwritable, writeTime]
 charts:

@@ -6,6 +6,7 @@ vary:
   pace: [together, apart]
   medium: [bus, switched]
   processors: [1, 9, 18, 36, 54, 72, 90, 108, 144, 180, 216]
+opening: { processors: 108 }
 run: { warmUp: 50s, horizon: 550s, replications: 5 }
 measure: [throughput, measured]
 charts:

@@ -6,6 +6,7 @@ fix: { length: 1000000000, blockLength: 10000 }
 vary:
   monitor: [traps, translation, process]
   sensitive: [0.000001, 0.00001, 0.00003, 0.0001, 0.0003, 0.001, 0.003, 0.01]
+opening: { monitor: traps }
 run: { horizon: Infinity, replications: 3 }
 measure: [slowdown]
 charts:

@@ -6,6 +6,7 @@ fix: { rate: 0, backlog: 60000 }
 vary:
   partitions: [6, 12, 60]
   members: { range: 1..16, step: 1 }
+opening: { members: 8 }
 run: { warmUp: 0s, horizon: 61s, replications: 5 }
 accept:
   no-warm-up: the initial backlog is the subject of the study

@@ -7,6 +7,7 @@ vary:
   room: [1, 2, 5, 10, 20, 50]
 derive:
   places: room
+opening: { kinds: 10 }
 run:
   warmUp: 5000s
   horizon: 105000s

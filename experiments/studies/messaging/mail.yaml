@@ -9,6 +9,7 @@ derive:
   receiverDown: 24h - receiverUp
   senderUp: receiverUp
   senderDown: receiverDown
+opening: { transfer: direct, receiverUp: 4h }
 run:
   warmUp: 1000h
   horizon: 81000h

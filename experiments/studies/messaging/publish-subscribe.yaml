@@ -10,6 +10,7 @@ vary:
   style: [event-service, broadcast, polling]
   eventRate: [0.1, 0.2, 0.5, 0.8, 2, 5, 8, 20]
 where: (style != 'broadcast' || eventRate < 1) && (style != 'event-service' || eventRate < 10)
+opening: { style: broadcast, eventRate: 0.5 }
 run:
   warmUp: 60s
   horizon: 1260s

@@ -6,6 +6,7 @@ vary:
   strategy: [everywhere, central, servers, overlay]
   nodes: [100, 300, 1000, 3000, 6000, 8000, 9000, 9500, 9800, 20000, 50000]
 where: strategy != "central" || nodes < 9900
+opening: { nodes: 9000 }
 run:
   warmUp: 10s
   horizon: 60s

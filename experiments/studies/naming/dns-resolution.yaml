@@ -11,6 +11,7 @@ vary:
   resolution: [iterative, recursive]
   nsTtl: [0s, 1d]
   roundTrip: [10ms, 100ms, 200ms, 300ms]
+opening: { nsTtl: 0s }
 # The run length follows from the TTL of referrals.
 run: { replications: 5 }
 measure: [meanLookup, rootQueries, topQueries, zoneQueries]

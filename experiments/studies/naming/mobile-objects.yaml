@@ -7,6 +7,7 @@ vary:
   moveRate: [0.001, 0.003, 0.01, 0.02, 0.03, 0.05]
   callersWithin: [0, 1, 2, 3, 4, 5]
 where: callersWithin == 5 || moveRate == 0.01
+opening: { callersWithin: 5 }
 run:
   warmUp: 500s
   horizon: 3000s

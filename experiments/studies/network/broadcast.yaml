@@ -7,6 +7,7 @@ fix:
 vary:
   tree: [optimal, binomial, flat, chain]
   processors: [2, 4, 8, 16, 32, 64, 128, 256, 512, 1024]
+opening: { tree: binomial, processors: 64 }
 run:
   replications: 3
 measure: [broadcastTime]

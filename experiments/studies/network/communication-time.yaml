@@ -10,6 +10,7 @@ fix:
 vary:
   network: [ethernet, token-ring, ppp, wan, satellite]
   reply: [100B, 300B, 1kB, 3kB, 10kB, 30kB, 100kB]
+opening: { reply: 10kB }
 run:
   warmUp: 10s
   horizon: 1010s

@@ -6,6 +6,7 @@ fix: { stations: 50, newFrame: 1% }
 vary:
   retry: [0.02, 0.03, 0.04, 0.05, 0.06, 0.07, 0.08, 0.1, 0.15, 0.2, 0.3]
   crowd: [25, unlimited]
+opening: { crowd: 25 }
 run: { warmUp: 0s, horizon: 100000s, replications: 10 }
 accept:
   no-warm-up: the time to collapse is measured from the start

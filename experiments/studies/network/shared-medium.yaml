@@ -5,6 +5,7 @@ question: What throughput does each access protocol achieve on a shared medium a
 vary:
   access: [aloha, slotted-aloha, csma, csma-cd, token-ring]
   attempts: [0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9, 1, 1.5, 2, 3, 5, 10, 20, 50]
+opening: { access: aloha, attempts: 1 }
 run: { warmUp: 1s, horizon: 9s, replications: 5 }
 accept: { short-horizon: under ALOHA hardly anything gets through at high load }
 measure: [throughput, meanDelay]

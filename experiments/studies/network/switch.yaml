@@ -7,6 +7,7 @@ vary:
   queues: [input, destination, output]
   load: [0.01, 0.02, 0.03, 0.04, 0.05, 0.06, 0.1, 0.2, 0.3, 0.4, 0.5, 0.55, 0.6, 0.7, 0.8, 0.9, 1]
 where: medium == 'switched' or queues == 'input'
+opening: { load: 0.55 }
 run: { warmUp: 1s, horizon: 11s, replications: 5 }
 accept: { short-horizon: each run has ten thousand slots }
 measure: [carried, meanWait]

@@ -10,6 +10,7 @@ vary:
   congestion: [tahoe, newreno]
   rtt: [20ms, 100ms, 400ms]
   loss: [0.003, 0.005, 0.01, 0.02, 0.05, 0.1]
+opening: { loss: 1% }
 run:
   replications: 10
 measure: [throughput, retransmissions, timeouts]

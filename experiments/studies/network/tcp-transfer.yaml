@@ -9,6 +9,7 @@ vary:
   initialWindow: [1, 4, 10]
   bandwidth: [1Mbps, 10Mbps, 100Mbps]
   objectBytes: [1kB, 2kB, 5kB, 10kB, 20kB, 50kB, 100kB, 200kB, 500kB, 1MB, 2MB, 5MB, 10MB]
+opening: { initialWindow: 1, bandwidth: 100Mbps }
 run:
   replications: 3
 measure: [latency, overhead, throughput]

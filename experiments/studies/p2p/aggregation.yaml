@@ -8,6 +8,7 @@ fix:
 vary:
   pairing: [each calls once, random pairs, matching twice]
   cycles: [1, 2, 5, 10, 15, 20, 30]
+opening: { cycles: 5 }
 run:
   replications: 10
 measure: [variance, convergenceFactor, mean]

@@ -5,6 +5,7 @@ question: An adversary controls some of 1000 members. How likely is it to identi
 vary:
   corrupt: [20, 50, 100, 200]
   rounds: [1, 3, 10, 20, 40, 70, 100, 200]
+opening: { rounds: 20 }
 run:
   horizon: 20000s
   replications: 5

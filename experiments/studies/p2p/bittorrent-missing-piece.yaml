@@ -19,6 +19,7 @@ fix:
 vary:
   arrivalRate: [0.25/s, 0.5/s, 0.75/s, 1/s, 1.25/s, 1.5/s, 1.75/s, 2/s]
   afterDownload: [leave, linger]
+opening: { arrivalRate: 1.25/s }
 run:
   warmUp: 50s
   horizon: 350s

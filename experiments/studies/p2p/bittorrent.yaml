@@ -10,6 +10,7 @@ fix:
 vary:
   leechers: [4, 8, 16, 32, 64, 128, 256]
   distribution: [swarm, client-server]
+opening: { leechers: 32 }
 run:
   horizon: Infinity
   replications: 5

@@ -19,6 +19,7 @@ fix:
 vary:
   stabilisePeriod: [constant(10s), constant(30s), constant(90s), constant(270s), constant(810s)]
   fingersPerRound: [1, 4, 52]
+opening: { stabilisePeriod: constant(90s) }
 run:
   warmUp: 1h
   horizon: 3h

@@ -9,6 +9,7 @@ fix:
 vary:
   clients: [10, 20, 40, 80, 160, 320]
   slots: [unlimited, 10, 1]
+opening: { clients: 80 }
 run:
   horizon: Infinity
   replications: 5

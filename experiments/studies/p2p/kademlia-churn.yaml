@@ -15,6 +15,7 @@ vary:
   refreshPeriod: [constant(2min), constant(10min), constant(30min), constant(2h)]
   bucketSize: [4, 16]
   parallel: [1, 4]
+opening: { refreshPeriod: constant(30min), bucketSize: 4, parallel: 1 }
 run:
   warmUp: 1h
   horizon: 3h

@@ -9,6 +9,7 @@ vary:
   nodes: [16, 64, 256, 1024, 4096, 16384, 65536]
   bucketSize: [1, 8, 20]
   parallel: [1, 3]
+opening: { parallel: 1 }
 run:
   horizon: Infinity
   replications: 6

@@ -16,6 +16,7 @@ fix:
 vary:
   tablePeriod: [constant(1min), constant(5min), constant(20min), constant(2h)]
   leafSetPeriod: [constant(15s), constant(1min), constant(5min), constant(20min)]
+opening: { tablePeriod: constant(20min), leafSetPeriod: constant(1min) }
 run:
   warmUp: 1h
   horizon: 3h

@@ -9,6 +9,7 @@ vary:
   nodes: [100, 1000, 10000, 100000]
   digitBits: ['1', '2', '4']
   candidates: [1, 16]
+opening: { nodes: 1000 }
 run:
   horizon: Infinity
   replications: 6

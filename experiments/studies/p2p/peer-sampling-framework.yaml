@@ -14,6 +14,7 @@ vary:
   healer: [0, 15]
   cycles: [21, 23, 25, 27, 30, 35, 40, 50]
 where: healer + swapper <= 15
+opening: { cycles: 25 }
 run:
   replications: 5
 measure: [deadLinks, inDegreeSd]

@@ -10,6 +10,7 @@ fix:
 vary:
   protocol: [none, newscast, cyclon]
   removed: [70%, 80%, 85%, 88%, 90%, 92%, 94%, 95%, 96%, 97%, 98%]
+opening: { removed: 95% }
 run:
   replications: 5
 measure: [outsideLargest, components]

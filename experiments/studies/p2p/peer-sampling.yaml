@@ -12,6 +12,7 @@ fix:
 vary:
   protocol: [newscast, cyclon]
   cycles: [21, 23, 25, 27, 30, 35, 40, 45, 50]
+opening: { cycles: 25 }
 run:
   replications: 4
 measure: [deadLinks, inDegreeSd]

@@ -14,6 +14,7 @@ vary:
   graph: [random, power-law]
   strategy: [flooding, expanding ring, walkers]
   ttl: [1, 2, 3, 4, 5, 6, 7, 8]
+opening: { ttl: 4 }
 run:
   replications: 6
 measure: [success, messages, duplicates, busiest]

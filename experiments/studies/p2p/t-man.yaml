@@ -8,6 +8,7 @@ vary:
   target: [ring, torus]
   random: [0, 10]
   cycles: [1, 2, 3, 4, 5, 6, 8, 10, 15]
+opening: { cycles: 6 }
 run:
   replications: 5
 measure: [missing, growth]

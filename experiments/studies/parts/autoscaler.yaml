@@ -9,6 +9,7 @@ fix:
   autoscaler.startUp: 3min
 vary:
   autoscaler.target: [50%, 70%, 90%]
+opening: { autoscaler.target: 70% }
 run: { warmUp: 0s, horizon: 4h, replications: 5, series: { intervals: 96 } }
 accept: { no-warm-up: the run starts with enough servers for the first hour }
 measure: [clients.meanLatency, autoscaler.copies]

@@ -7,6 +7,7 @@ vary:
   clients.rate: [20/s, 50/s, 90/s, 150/s, 250/s, 400/s, 700/s]
   batcher.size: [1, 3, 10]
 where: clients.rate < 95 * batcher.size
+opening: { clients.rate: 90/s, batcher.size: 1 }
 run: { warmUp: 10s, horizon: 110s, replications: 8 }
 measure: [clients.meanLatency, batcher.meanSize]
 charts:

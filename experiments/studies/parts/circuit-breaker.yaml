@@ -5,6 +5,7 @@ question: How many requests are answered in time when the load exceeds the serve
 vary:
   clients.rate: [60/s, 80/s, 100/s, 120/s, 160/s, 200/s]
   breaker.failures: [5, unlimited]
+opening: { breaker.failures: unlimited }
 run: { warmUp: 30s, horizon: 3min, replications: 5 }
 measure: [clients.throughput, clients.success, breaker.open]
 charts:

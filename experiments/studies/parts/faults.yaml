@@ -6,6 +6,7 @@ fix: { faults: [{ kind: partition, part: web, at: 1min, for: 10s }], web.work: e
 vary:
   clients.rate: [20/s, 40/s, 60/s, 70/s, 80/s, 85/s, 90/s]
   intensity: [0.5, 1, 2]
+opening: { clients.rate: 70/s }
 run: { warmUp: 30s, horizon: 10min, replications: 10 }
 measure: [web.recovery, clients.meanLatency]
 charts:

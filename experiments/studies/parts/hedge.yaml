@@ -6,6 +6,7 @@ fix: { hedge.cancels: nothing, web.work: exponential(10ms) }
 vary:
   clients.rate: [200/s, 500/s, 800/s, 1100/s, 1400/s]
   hedge.after: [20ms, 40ms, unlimited]
+opening: { clients.rate: 500/s, hedge.after: unlimited }
 run: { warmUp: 10s, horizon: 50s, replications: 5 }
 measure: [clients.p99Latency, web.utilisation]
 charts:

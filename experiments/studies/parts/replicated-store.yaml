@@ -6,6 +6,7 @@ fix: { store.writes: 1, nodes.work: 'lognormal(10ms, 1)', clients.keys: 'zipf(10
 vary:
   store.reads: [1, 2, 3]
   store.handOff: [1s, unlimited]
+opening: { store.reads: 1 }
 run: { warmUp: 10s, horizon: 70s, replications: 8 }
 measure: [store.staleReads, store.readTime]
 charts:

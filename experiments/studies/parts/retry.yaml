@@ -6,6 +6,7 @@ fix: { server.servers: 4, server.work: exponential(40ms) }
 vary:
   clients.rate: [20/s, 40/s, 60/s, 80/s, 100/s, 120/s]
   retry.attempts: [1, 2, 4]
+opening: { clients.rate: 80/s, retry.attempts: 1 }
 run: { warmUp: 3min, horizon: 5min, replications: 5 }
 measure: [clients.success, server.utilisation]
 accept:

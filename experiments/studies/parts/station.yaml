@@ -6,6 +6,7 @@ fix: { station.work: exponential(10ms), station.servers: 8, backend.work: expone
 vary:
   clients.rate: [50/s, 100/s, 150/s, 200/s, 250/s]
   station.holds: [true, false]
+opening: { clients.rate: 250/s }
 run: { warmUp: 10s, horizon: 110s, replications: 8 }
 measure: [clients.meanLatency, station.utilisation]
 charts:

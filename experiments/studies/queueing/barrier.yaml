@@ -7,6 +7,7 @@ fix:
 vary:
   task: ['uniform(0.5s, 1.5s)', 'erlang(4, 1s)', exponential(1s), 'hyperexponential(1s, 2)']
   branches: { log: 1..64, factor: 2 }
+opening: { branches: 8 }
 run:
   warmUp: 20s
   horizon: 1020s

@@ -7,6 +7,7 @@ fix:
 vary:
   arrivalRate: [0.1, 0.5, 0.7]
   branches: { log: 1..32, factor: 2 }
+opening: { branches: 4 }
 run:
   warmUp: 100s
   horizon: 2600s

@@ -5,6 +5,7 @@ question: How much longer is the wait when service times of the same mean vary m
 vary:
   service: [1s, 'erlang(4, 1s)', exponential(1s), 'hyperexponential(1s, 2)', 'hyperexponential(1s, 4)']
   arrivalRate: [0.2, 0.4, 0.5, 0.6, 0.7, 0.8, 0.85]
+opening: { service: exponential(1s) }
 run:
   warmUp: 1000s
   horizon: 31000s

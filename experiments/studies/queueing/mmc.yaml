@@ -7,6 +7,7 @@ fix:
 vary:
   servers: [10, 11, 12]
   arrivalRate: [6, 7, 8, 8.5, 9, 9.5]
+opening: { arrivalRate: 9 }
 run:
   warmUp: 200s
   horizon: 1700s

@@ -8,6 +8,7 @@ fix:
 vary:
   discipline: [processor-sharing, round-robin, fcfs, lcfs-preemptive, shortest-remaining]
   arrivalRate: [0.2, 0.4, 0.6, 0.7, 0.8]
+opening: { discipline: fcfs }
 run:
   warmUp: 500s
   horizon: 15500s

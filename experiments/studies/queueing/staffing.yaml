@@ -6,6 +6,7 @@ question: >-
 vary:
   arrivalRate: [16, 64, 144, 400]
   grade: [0.25, 0.5, 1, 1.5, 2]
+opening: { arrivalRate: 64 }
 run:
   warmUp: 20s
   horizon: 620s

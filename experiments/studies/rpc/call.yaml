@@ -9,6 +9,7 @@ fix:
 vary:
   latency: [0.5ms, 2ms, 8ms, 32ms]
   slots: [1, 2, 4, 8, 16, 32, 64]
+opening: { latency: 8ms, slots: 4 }
 run:
   warmUp: 1s
   horizon: 5s

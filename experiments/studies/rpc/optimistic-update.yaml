@@ -4,6 +4,7 @@ question: How many calls and how much time do clients need to update the same ro
 vary:
   jitter: [none, equal, full, decorrelated]
   clients: [10, 30, 50, 70, 100, 130, 160, 190]
+opening: { jitter: none }
 run:
   replications: 20
 measure: [calls, completion]

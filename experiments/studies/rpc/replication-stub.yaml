@@ -6,6 +6,7 @@ fix:
 vary:
   pass: [first, majority, all]
   replicas: [1, 2, 3, 5, 7, 9, 13, 17, 25]
+opening: { pass: all, replicas: 5 }
 run:
   warmUp: 10s
   horizon: 110s

@@ -13,6 +13,7 @@ fix:
 vary:
   semantics: [maybe, at-least-once, at-most-once, exactly-once]
   replyLoss: [0, 0.1, 0.2, 0.3, 0.4]
+opening: { replyLoss: 0.2 }
 run:
   warmUp: 3s
   horizon: 23s

@@ -19,6 +19,7 @@ fix:
 vary:
   retryBudget: [unlimited, 0.1, 0.02]
   sliceStart: [2, 6, 10, 14, 18, 22, 26, 30, 34, 38, 46, 54, 62, 70, 78, 86, 94, 102, 110, 118, 130, 142]
+opening: { sliceStart: 110 }
 run:
   warmUp: 0s
   horizon: 148s

@@ -11,6 +11,7 @@ fix:
 vary:
   organisation: [event-driven, event-driven-helpers, pool, thread-per-request, staged]
   missRatio: [0, 0.05, 0.1, 0.2, 0.3, 0.5, 0.7, 1]
+opening: { organisation: event-driven, missRatio: 0.3 }
 run:
   warmUp: 20s
   horizon: 50s

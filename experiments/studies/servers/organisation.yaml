@@ -12,6 +12,7 @@ fix:
 vary:
   organisation: [iterative, pool, thread-per-request, super-server]
   arrivalRate: [20, 60, 80, 90, 100, 120, 160, 200, 250, 300, 330, 360]
+opening: { organisation: iterative, arrivalRate: 90 }
 run:
   warmUp: 5s
   horizon: 45s

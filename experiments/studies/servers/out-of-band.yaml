@@ -5,6 +5,7 @@ vary:
   channel: [in-band, separate-port]
   scheduling: [non-preemptive, preemptive]
   bulkRate: [10, 30, 50, 60, 70, 76, 82, 86]
+opening: { channel: in-band }
 run:
   warmUp: 10s
   horizon: 160s

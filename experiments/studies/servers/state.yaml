@@ -7,6 +7,7 @@ fix:
 vary:
   sharing: [1, 10, 20, 40]
   term: [0.2, 1, 2, 3, 5, 7, 10, 15, 20, 25, 30]
+opening: { sharing: 10 }
 run:
   warmUp: 100s
   horizon: 900s

@@ -10,6 +10,7 @@ fix:
 vary:
   quota: [2, 5, unlimited]
   faultyRate: [10/s, 20/s, 50/s, 70/s, 100/s, 200/s, 500/s]
+opening: { faultyRate: 200/s }
 run:
   warmUp: 10s
   horizon: 310s

@@ -5,6 +5,7 @@ question: Beyond what round-trip time is it faster to send a screen image than d
 vary:
   protocol: [x11, picture]
   rtt: [1ms, 2ms, 5ms, 10ms, 20ms, 50ms, 100ms, 200ms]
+opening: { rtt: 50ms }
 run:
   warmUp: 100s
   horizon: 2100s

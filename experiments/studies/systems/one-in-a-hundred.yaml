@@ -12,6 +12,7 @@ system:
   shards: { part: station, copies: 100, servers: 1000, work: exponential(10ms) }
 vary:
   search.width: [1, 10, 20, 40, 60, 80, 100]
+opening: { search.width: 100 }
 run: { warmUp: 1s, horizon: 61s, replications: 5 }
 measure: [clients.success]
 charts:

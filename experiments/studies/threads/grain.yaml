@@ -11,6 +11,7 @@ fix:
 vary:
   mapping: [many-to-many, one-to-one]
   cpu: [exponential(100us), exponential(300us), exponential(1ms), exponential(3ms), exponential(10ms)]
+opening: { cpu: exponential(300us) }
 run:
   warmUp: 100ms
   horizon: 4100ms

@@ -13,6 +13,7 @@ fix:
   interference: 0.244
 vary:
   clients: { log: 1..65536, factor: 4 }
+opening: { clients: 1024 }
 run:
   warmUp: 4s
   horizon: 8s

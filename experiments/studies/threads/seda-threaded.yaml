@@ -15,6 +15,7 @@ vary:
   threads: { log: 1..1024, factor: 2 }
   clients: { log: 1..1024, factor: 2 }
 together: [[threads, clients]]
+opening: { threads: 256, clients: 256 }
 run:
   warmUp: 500ms
   horizon: 4s

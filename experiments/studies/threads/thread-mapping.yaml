@@ -11,6 +11,7 @@ fix:
 vary:
   mapping: [many-to-one, many-to-many, one-to-one, scheduler-activations]
   threads: [1, 2, 4, 6, 8, 12, 16, 24, 32]
+opening: { mapping: many-to-one }
 run:
   warmUp: 2s
   horizon: 32s

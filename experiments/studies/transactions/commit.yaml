@@ -6,6 +6,7 @@ fix: { place: here }
 vary:
   protocol: [read-only, volatile, recoverable]
   servers: { range: 1..12, step: 1 }
+opening: { servers: 4 }
 run: { warmUp: 1s, horizon: 11s, replications: 3 }
 measure: [time, localCalls, forces]
 charts:

@@ -5,6 +5,7 @@ question: How many orphaned handles of crashed clients exist on average under ea
 vary:
   cleanup: [breadcrumbs, time-outs, leases, transactions]
   rate: [0.01/s, 0.03/s, 0.1/s, 0.3/s, 1/s]
+opening: { cleanup: time-outs }
 run: { warmUp: 600s, horizon: 6600s, replications: 5 }
 measure: [orphans, delay, halfDone]
 charts:

@@ -6,6 +6,7 @@ fix: { participants: 3 }
 vary:
   presumed: [abort, commit]
   clients: [1, 3, 10, 30, 100]
+opening: { clients: 10 }
 run: { warmUp: 1s, horizon: 6s, replications: 3 }
 measure: [throughput, time, messages]
 charts:

@@ -7,6 +7,7 @@ fix:
 vary:
   scheme: [ring, bounded]
   points: [1, 3, 10, 30, 100, 300]
+opening: { points: 10 }
 run:
   replications: 10
 measure: [largestShare, spread, movedByJoin]

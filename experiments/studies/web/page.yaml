@@ -9,6 +9,7 @@ vary:
   mode: [non-persistent, persistent, pipelined]
   cached: [0, 1]
   rtt: [1ms, 3ms, 10ms, 30ms, 100ms, 300ms]
+opening: { mode: non-persistent }
 run:
   replications: 3
 accept: { few-replications: nothing is random, hidden-interval: nothing is random }

@@ -7,6 +7,7 @@ fix:
 vary:
   space: [square, ring]
   edges: [1, 4, 16, 64, 256]
+opening: { edges: 16 }
 run:
   horizon: 10s
   replications: 200

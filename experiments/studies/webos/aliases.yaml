@@ -5,6 +5,7 @@ question: How far above its fair share is the busiest of four replicas loaded, b
 vary:
   skew: [0, 0.5, 1]
   resolvers: [10, 30, 100, 300, 1000, 3000]
+opening: { skew: 0.5, resolvers: 30 }
 run: { horizon: 100h, replications: 5 }
 measure: [largestShare, spread, overloaded]
 charts:

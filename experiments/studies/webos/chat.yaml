@@ -6,6 +6,7 @@ vary:
   rooms: [1, 2, 4]
   members: 20..240 step 20
 where: rooms * members * members < 58000
+opening: { members: 200 }
 run: { warmUp: 10s, horizon: 310s, replications: 10 }
 measure: [meanDelay, utilisation]
 charts:

@@ -5,6 +5,7 @@ question: How much do guest processes slow the owner's work when each has a CPU 
 vary:
   guests: 1..12 step 1
   cpuCap: [5%, 10%, 100%]
+opening: { cpuCap: 10% }
 run: { warmUp: 20s, horizon: 120s, replications: 5 }
 measure: [ownerSlowdown, guestSlowdown]
 charts:

@@ -6,6 +6,7 @@ fix: { replicas: 8, callRate: 640/s, pickers: 1 }
 vary:
   choice: [least-loaded, round-robin, random]
   loadPeriod: [1ms, 3ms, 10ms, 20ms, 40ms, 70ms, 100ms]
+opening: { loadPeriod: 70ms }
 run: { warmUp: 5s, horizon: 55s, replications: 5 }
 measure: [serverTime, reports]
 charts:

@@ -7,6 +7,7 @@ vary:
   policy: [central, dns-alias, http-redirect, smart-client]
   callRate: [40/s, 80/s, 120/s, 160/s, 200/s, 240/s, 280/s, 320/s]
 where: policy != 'central' or callRate < 100
+opening: { policy: dns-alias, callRate: 240/s }
 run: { warmUp: 20s, horizon: 320s, replications: 8 }
 measure: [firstResponse, laterResponse]
 charts:

@@ -6,6 +6,7 @@ fix: { callRate: 20/s, resolvers: 1000, failsAt: 0s }
 vary:
   policy: [dns-alias, http-redirect, smart-client]
   ttl: 50s..300s step 50s
+opening: { policy: dns-alias }
 run: { warmUp: 0s, horizon: 330s, replications: 10 }
 accept: { no-warm-up: the replica dies at the beginning }
 measure: [lost, delayed]

@@ -6,6 +6,7 @@ fix: { files: 200 }
 vary:
   policy: [last-writer-wins, invalidation, push]
   writeRate: [0.05/s, 0.1/s, 0.2/s, 0.5/s, 1/s, 2/s, 5/s]
+opening: { writeRate: 0.2/s }
 run: { warmUp: 30s, horizon: 150s, replications: 5 }
 measure: [messages, fetches]
 charts:
