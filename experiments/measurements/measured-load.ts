@@ -1,0 +1,47 @@
+/** A measured value, in the base unit of its metric. */
+export interface MeasuredValue {
+  readonly value: number
+  /** Present where the file lets it be estimated: from batches of single requests, or from repeated rows. */
+  readonly standardError?: number
+}
+
+/** What a real system did at one load. */
+export interface MeasuredLoad {
+  /** Requests that were offered per second (open loop), where that is known or can be counted. */
+  readonly rate?: number
+  /** Concurrent users or connections, where the load came from a closed loop. */
+  readonly clients?: number
+  /** How long this load was observed, s. */
+  readonly duration?: number
+  /** How many requests were observed. */
+  readonly requests?: number
+  /**
+   * By the names that clients have for them: `throughput`, `success`, `meanLatency`, `p99Latency` and any other percentile. Further
+   * numeric columns of a plain table keep their own names, such as `database.utilisation`.
+   */
+  readonly metrics: Readonly<Record<string, MeasuredValue>>
+  /** Where it stands, for messages: `load-test.csv:4`, `access.log, 60 s to 120 s`. */
+  readonly place: string
+}
+
+/** Single requests, in the order of their arrival. */
+export interface MeasuredRequests {
+  /** Seconds since the first arrival. */
+  readonly arrivals: Float64Array
+  /** Seconds; absent in a log without request times. */
+  readonly latencies?: Float64Array
+  /** 1 for a request that succeeded. */
+  readonly succeeded: Uint8Array
+}
+
+/** A file of a load tester, an access log, or a table of results. */
+export interface Measurements {
+  /** As people call it: `k6 CSV`, `nginx access log`. */
+  readonly format: string
+  /** In ascending order of load. */
+  readonly loads: readonly MeasuredLoad[]
+  /** Present where the file lists them. */
+  readonly requests?: MeasuredRequests
+  /** What was left out or assumed, a sentence each. */
+  readonly notes: readonly string[]
+}
