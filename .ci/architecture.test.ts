@@ -69,6 +69,8 @@ describe('the dependency rule', () => {
         'design',
         'own-code',
         'own-model',
+        'table',
+        'measurements',
         'study',
         'topology',
         'store',
@@ -241,7 +243,7 @@ describe('the size of the input', () => {
 
 describe('a browser', () => {
   /** In these folders whatever reads or writes files stands in the folder `files`. */
-  const room = /^(?:experiments\/(?:study|design|precision)|analysis\/(?:csv|chart))\/(?!files\/)/
+  const room = /^(?:experiments\/(?:study|design|precision|table|measurements)|analysis\/(?:csv|chart))\/(?!files\/)/
   /** What pages import, beside models: bundlers take the first for `meanwhile/experiments`. */
   const pages = ['experiments/programs/on-page.ts', 'experiments/topology/index.ts', 'analysis/index.ts']
   const model = /^models\/(?!contract\/)\w[^/]*\/[^/]+\/model\.ts$/

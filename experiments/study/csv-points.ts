@@ -3,7 +3,7 @@ import { type ColumnName, columnName, findColumn, withUnitOf } from '../../model
 import { showGiven } from './place.ts'
 import { explaining, StudyError } from './study-error.ts'
 import { noParameter } from './values.ts'
-import { studyRows } from './study-table.ts'
+import { studyRows } from '../table/study-table.ts'
 import { largestPlan } from '../design/plan.ts'
 import type { Assignment } from './design.ts'
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { withSeconds } from './date-times.ts'
+import { withSeconds } from '../table/date-times.ts'
 
 const read = (...texts: string[]): string[] =>
   withSeconds(

@@ -1,9 +1,9 @@
 import type { TableRow } from '../../analysis/csv/table.ts'
 import { findColumn, shownNames } from '../../models/contract/column-name.ts'
 import { type Column, type FileReader, tellOfFile } from '../../models/contract/input-texts.ts'
-import { withSeconds } from './date-times.ts'
-import { isValue, namesInComment, studyRows } from './study-table.ts'
-import { withoutTotals } from './total-rows.ts'
+import { withSeconds } from '../table/date-times.ts'
+import { isValue, namesInComment, studyRows } from '../table/study-table.ts'
+import { withoutTotals } from '../table/total-rows.ts'
 
 /** Reads what parameters name. @param text finds the text of a file by its path */
 export function inputReader(text: (path: string) => string | undefined): FileReader {

@@ -1,7 +1,7 @@
 import type { LinkRule } from '../../engine/index.ts'
 import type { TableRow } from '../../analysis/csv/table.ts'
 import { didYouMean } from '../../models/contract/suggest.ts'
-import { namesInComment } from '../study/study-table.ts'
+import { namesInComment } from '../table/study-table.ts'
 import { dictionaryEdges } from './dictionary-edges.ts'
 import { placeOf, slipOf, readRows, readText, TopologyFileError, unitInName, type FileUnits } from './file-place.ts'
 

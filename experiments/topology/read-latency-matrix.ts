@@ -2,7 +2,7 @@ import type { OptionNames } from '../../engine/index.ts'
 import type { TableRow } from '../../analysis/csv/table.ts'
 import { columnName } from '../../models/contract/column-name.ts'
 import { didYouMean } from '../../models/contract/suggest.ts'
-import { isValue, namesInComment } from '../study/study-table.ts'
+import { isValue, namesInComment } from '../table/study-table.ts'
 import {
   checkReader,
   readQuantity,
