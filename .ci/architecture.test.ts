@@ -72,6 +72,7 @@ describe('the dependency rule', () => {
         'table',
         'measurements',
         'study',
+        'overlay',
         'topology',
         'store',
         'publish',

@@ -1,7 +1,7 @@
 import type { ChartData, ChartPanel } from './chart-data.ts'
 import type { ChartSpec } from './chart-spec.ts'
 import { textWidth } from './font.ts'
-import { axisGroups, limitsOf, panelValues, within } from './limits.ts'
+import { axisGroups, limitsOf, panelValues, within, withIntervals } from './limits.ts'
 import { type AxisRange, linearRange, logRange, niceRange, powerTexts, tickFormat, xRange } from './scales.ts'
 import type { Figure, PanelGrid, Spec } from './spec.ts'
 import { inTwoLines } from './text.ts'
@@ -28,7 +28,7 @@ export function yRanges({ chart, data, grid }: Figure): Map<number, AxisRange> {
   const range = (panels: readonly ChartPanel[]): AxisRange => {
     if (chart.kind === 'ecdf') return { low: 0, high: 1 }
     const limits = limitsOf(panels)
-    const points = chart.band === 'none' ? [] : panels.flatMap((panel) => panel.points)
+    const points = chart.band === 'none' ? [] : withIntervals(panels)
     const values = [...panelValues(panels), ...points.flatMap((point) => within(limits, point))]
     if (hasLogY(chart)) return logRange(values, mostLogTicks(grid))
     return niceRange(linearRange(values, fromZero), yTickCount(grid))
@@ -39,7 +39,12 @@ export function yRanges({ chart, data, grid }: Figure): Map<number, AxisRange> {
 /** The range of a numeric x axis; nothing on an axis of words. */
 export function xAxisRange(chart: ChartSpec, data: ChartData): AxisRange | undefined {
   if (data.xLabels !== undefined) return undefined
-  const points = data.panels.flatMap((panel) => [...panel.points, ...panel.theory, ...panel.arrows])
+  const points = data.panels.flatMap((panel) => [
+    ...panel.points,
+    ...panel.theory,
+    ...panel.arrows,
+    ...(panel.measured ?? []),
+  ])
   return xRange(
     points.flatMap(({ x, x2 }) => (x2 === undefined ? [Number(x)] : [Number(x), x2])),
     chart.xScale === 'log',

@@ -4,7 +4,7 @@ import { layer, type Spec } from './spec.ts'
 import { ink } from './theme.ts'
 
 /** The channel that puts the series of one label side by side. */
-function sideBySide(data: ChartData): Spec {
+export function sideBySide(data: ChartData): Spec {
   return data.series.length > 1 ? { xOffset: { field: 'series', type: 'nominal', scale: { domain: data.series } } } : {}
 }
 

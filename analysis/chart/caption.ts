@@ -1,4 +1,4 @@
-import type { PlainValue, StudyDescription } from '../record.ts'
+import type { StudyDescription } from '../record.ts'
 import { intervalWords } from '../estimate.ts'
 import { percent } from '../methods/words.ts'
 import type { SummaryRow } from '../summary.ts'
@@ -8,8 +8,7 @@ import type { ChartSpec } from './chart-spec.ts'
 import { yNames } from './check-chart.ts'
 import { drawsTheoryAsLine } from './layers.ts'
 import { cutsOf } from './limits.ts'
-import { inSentence, withCapital } from './text.ts'
-import { shownUnit } from './units.ts'
+import { inSentence, settingText, withCapital } from './text.ts'
 import { smallest } from '../extremes.ts'
 
 /**
@@ -23,6 +22,7 @@ export function chartCaption(study: StudyDescription, chart: ChartSpec, data: Ch
     replicationSentence(study, chart, data),
     ...cutSentence(chart, data),
     ...theorySentence(chart, data),
+    ...(data.measured === undefined ? [] : [data.measured.caption]),
   ]
     .concat(runSentence(study, chart), qualitySentences(data))
     .join(' ')
@@ -46,17 +46,10 @@ function shown(chart: ChartSpec): string {
 function whereSentence(study: StudyDescription, chart: ChartSpec): string[] {
   const parts = Object.entries(chart.where ?? {}).map(([name, level]) => {
     const unit = study.factors.find((factor) => factor.name === name)?.unit ?? ''
-    const levels = [level].flat().map((value) => levelText(value, unit))
+    const levels = [level].flat().map((value) => settingText(value, unit))
     return `${inSentence(name)} = ${levels.join(' or ')}`
   })
   return parts.length === 0 ? [] : [`Only ${parts.join(' and ')}.`]
-}
-
-/** A level as a person writes it: 0.2 ms for 0.0002 s. Counts, ratios and rates stand without unit. */
-function levelText(level: PlainValue, base: string): string {
-  if (typeof level !== 'number' || level === 0) return String(level)
-  const { unit, factor } = shownUnit(base, [level])
-  return unit === base && base !== 's' ? String(level) : `${Number((level * factor).toPrecision(12))} ${unit}`
 }
 
 function replicationSentence(study: StudyDescription, chart: ChartSpec, data: ChartData): string {

@@ -18,6 +18,12 @@ export interface ChartPoint {
   readonly alone: boolean
 }
 
+/** A measured value as it is drawn. Its series is empty where the measurement does not say to which curve it belongs. */
+export interface MeasuredMark extends ChartPoint {
+  /** Its entry in the legend. */
+  readonly label: string
+}
+
 /** A box: half of the runs lie between its quartiles, and the whiskers reach the last runs within 1.5 of its heights. */
 export interface ChartBox {
   readonly x: string
@@ -52,6 +58,7 @@ export interface ChartPanel {
   readonly observed?: readonly [least: number, largest: number]
   readonly points: readonly ChartPoint[]
   readonly theory: readonly ChartPoint[]
+  readonly measured?: readonly MeasuredMark[]
   /** Where a value is too high for any axis: it grows without bound. Their y means nothing. */
   readonly arrows: readonly ChartPoint[]
   readonly boxes: readonly ChartBox[]
@@ -92,6 +99,8 @@ export interface ChartData {
   readonly intervals?: readonly string[]
   /** Values of 0 and below, for which a log axis has no place. */
   readonly offAxis?: number
+  /** Present where measurements are drawn: their entries in the legend, and their sentences of the caption. */
+  readonly measured?: { readonly labels: readonly string[]; readonly caption: string }
   readonly warnings: readonly string[]
 }
 

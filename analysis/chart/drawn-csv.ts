@@ -33,6 +33,9 @@ function pointRows(chart: ChartSpec, panel: ChartPanel): Cell[][] {
     ),
     ...panel.arrows.map((point) => row('arrow', point)),
     ...panel.theory.map((point) => row('theory', point)),
+    ...(panel.measured ?? []).map((mark) =>
+      row(mark.label === 'measured' ? mark.label : `measured: ${mark.label}`, mark),
+    ),
   ]
 }
 

@@ -1,11 +1,12 @@
 import { xAxisRange } from './axes.ts'
 import { bandsOf, isWide, overAxis } from './bands.ts'
-import { barLayers, boxLayers, histogramLayers } from './bar-layers.ts'
+import { barLayers, boxLayers, histogramLayers, sideBySide } from './bar-layers.ts'
 import type { ChartData, ChartPanel, ChartPoint } from './chart-data.ts'
 import type { ChartSpec } from './chart-spec.ts'
 import { directLabelLayers, hasDirectLabels } from './direct-labels.ts'
 import { heatLayers } from './heat-layers.ts'
 import { within } from './limits.ts'
+import { measuredLayers } from './measured-layers.ts'
 import { fillColor, seriesStyle, theoryColor, theoryDash, theoryWidth } from './palette.ts'
 import type { AxisRange } from './scales.ts'
 import { type Figure, layer, type PanelGrid, type Spec } from './spec.ts'
@@ -87,9 +88,11 @@ function dashOf(figure: Figure, index: number): { mark: Spec; encoding: Spec } {
 export function layers(figure: Figure, panel: ChartPanel, range: AxisRange): Spec[] {
   const { chart, data, grid } = figure
   if (chart.kind === 'heatmap') return heatLayers(data, panel, grid)
+  const marks = clipped(chart, panel.measured ?? [], range)
   if (chart.kind === 'bar') {
     const intervals = clipped(chart, panel.points, range).filter(isWide)
-    return [...barLayers(data, panel, intervals), ...arrowLayers(data, panel)]
+    const measured = measuredLayers(figure, marks, () => ({ mark: {}, encoding: sideBySide(data) }))
+    return [...barLayers(data, panel, intervals), ...measured, ...arrowLayers(data, panel)]
   }
   if (chart.kind === 'box') return boxLayers(data, panel)
   if (chart.kind === 'histogram' && data.series.length === 1) return histogramLayers(panel)
@@ -102,7 +105,8 @@ export function layers(figure: Figure, panel: ChartPanel, range: AxisRange): Spe
   const drawn = ['area', 'rule', 'line', 'theory', 'point'].flatMap((kind) =>
     parts.flatMap((part) => part.filter((entry) => entry.kind === kind).map((entry) => entry.spec)),
   )
-  return [...drawn, ...arrowLayers(data, panel), ...directLabelLayers(figure, panel, range)]
+  const measured = measuredLayers(figure, marks, (index) => ({ mark: { xOffset: dodge(data, index) }, encoding: {} }))
+  return [...drawn, ...measured, ...arrowLayers(data, panel), ...directLabelLayers(figure, panel, range)]
 }
 
 interface SeriesLayer {
@@ -197,7 +201,7 @@ function arrowLayers(data: ChartData, panel: ChartPanel): Spec[] {
 }
 
 /** Points whose intervals are cut to the axis: the lower end of one may be 0 or less on a log axis. */
-function clipped(chart: ChartSpec, points: readonly ChartPoint[], range: AxisRange): ChartPoint[] {
+function clipped<T extends ChartPoint>(chart: ChartSpec, points: readonly T[], range: AxisRange): T[] {
   if (chart.band === 'none')
     return points.map((point) => ({ ...point, low: point.y, high: point.y, hasInterval: false }))
   return points.map((point) => {

@@ -5,7 +5,7 @@ import { fontFamily, textWidth } from './font.ts'
 import { heatColor, shortNumber } from './heat-layers.ts'
 import { bareLines, drawsTheoryAsLine, hasLine, isFilled } from './layers.ts'
 import type { Look } from './paper-look.ts'
-import { fillColor, seriesStyle, theoryColor, theoryDash, theoryWidth } from './palette.ts'
+import { fillColor, measuredLook, seriesStyle, theoryColor, theoryDash, theoryWidth } from './palette.ts'
 import { shorten } from './text.ts'
 import { ink, seriesWidth } from './theme.ts'
 
@@ -21,6 +21,8 @@ interface Entry {
   readonly color: string
   readonly dash: readonly number[]
   readonly shape?: string
+  /** The mark of a measurement. */
+  readonly mark?: Readonly<Record<string, unknown>>
   readonly hollow: boolean
   readonly swatch: boolean
   readonly line: boolean
@@ -35,7 +37,7 @@ const entryGap = 9
 const columnWidth = 300
 
 /**
- * The legend of a chart; nothing when there is only one series and no closed form.
+ * The legend of a chart; nothing when there is only one series, no closed form and no measurement.
  * @param width Width on paper, in points; the entries are wrapped to it and centred.
  */
 export function legend(chart: ChartSpec, data: ChartData, width: number, look: Look): Legend | undefined {
@@ -70,7 +72,7 @@ function entries(chart: ChartSpec, data: ChartData, width: number, look: Look): 
   const line = hasLine(chart) && !swatch
   const series = data.series.map((label, index): Unplaced => {
     const { color, shape, dash, hollow } = seriesStyle(index, look.theme)
-    // A single series is named only to tell it from the closed form.
+    // A single series is named only to tell it from closed forms and measurements.
     const text = label === '' ? 'simulation' : shorten(label, longestLabel(width), look.labelSize)
     const marker = swatch || bareLines.includes(chart.kind) ? {} : { shape }
     const fill = swatch ? fillColor(index, look.theme) : color
@@ -78,9 +80,18 @@ function entries(chart: ChartSpec, data: ChartData, width: number, look: Look): 
   })
   const hasTheory = data.panels.some((panel) => panel.theory.length > 0)
   const shown = hasDirectLabels(chart, data) ? [] : series
-  if (!hasTheory) return shown
+  const measured = (data.measured?.labels ?? []).map((label, index): Unplaced => {
+    const text = shorten(label, longestLabel(width), look.labelSize)
+    const mark = measuredLook(index, look.labelSize)
+    return { label: text, color: ink, dash: [], mark, hollow: false, swatch: false, line: false }
+  })
+  if (!hasTheory) return [...shown, ...measured]
   const dash = drawsTheoryAsLine(chart, data) ? theoryDash : []
-  return [...shown, { label: 'theory', color: theoryColor, dash, hollow: false, swatch: false, line: true }]
+  return [
+    ...shown,
+    { label: 'theory', color: theoryColor, dash, hollow: false, swatch: false, line: true },
+    ...measured,
+  ]
 }
 
 /** A row of the legend: entries with their left ends, from 0. */
@@ -134,6 +145,7 @@ function keyMarks(entry: Entry, y: number, size: number): object[] {
       : { fill: entry.color, stroke: 'white', strokeWidth: 0.3 }
     marks.push(fixed('symbol', { x: middle, y, size, shape: entry.shape, ...paint }))
   }
+  if (entry.mark !== undefined) marks.push(fixed('symbol', { x: middle, y, fill: entry.color, ...entry.mark }))
   const box = { x: middle - 6, width: 12, y: y - 3.5, height: 7 }
   if (entry.swatch) marks.push(fixed('rect', { ...box, fill: entry.color, stroke: ink, strokeWidth: 0.4 }))
   return marks

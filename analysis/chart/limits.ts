@@ -16,10 +16,15 @@ const overshoot = 0.05
 
 /** All values of some panels but the ends of their intervals. */
 export function panelValues(panels: readonly ChartPanel[]): number[] {
-  return panels.flatMap(({ points, theory, boxes }) => [
-    ...[...points, ...theory].map(({ y }) => y),
+  return panels.flatMap(({ points, theory, boxes, measured = [] }) => [
+    ...[...points, ...theory, ...measured].map(({ y }) => y),
     ...boxes.flatMap((box) => [box.lowWhisker, box.highWhisker, ...box.outliers]),
   ])
+}
+
+/** The points of some panels that may have intervals: simulated and measured ones. */
+export function withIntervals(panels: readonly ChartPanel[]): ChartPoint[] {
+  return panels.flatMap(({ points, measured = [] }) => [...points, ...measured])
 }
 
 /** The `observed` of a panel. */
@@ -64,7 +69,7 @@ export function cutsOf(chart: ChartSpec, data: ChartData, isLog: boolean): strin
   if (chart.band === 'none') return []
   const cuts = [...axisGroups(data).values()].flatMap((panels) => {
     const limits = limitsOf(panels)
-    const points = panels.flatMap((panel) => panel.points)
+    const points = withIntervals(panels)
     // A log axis has no 0.
     const isLow = points.some(({ low }) => (isLog ? low <= 0 : low < limits.low))
     return [...(isLow ? ['0'] : []), ...(points.some(({ high }) => high > limits.high) ? ['1'] : [])]

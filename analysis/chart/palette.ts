@@ -43,6 +43,40 @@ export function seriesStyle(index: number, theme: ChartTheme): SeriesStyle {
   }
 }
 
+/** Outlines of the marks of measurements, within a square from -1 to 1; none of them is the marker of a series. */
+const measuredStyles = [
+  {
+    plural: 'Crosses',
+    shape: 'M0,-.34L.66,-1L1,-.66L.34,0L1,.66L.66,1L0,.34L-.66,1L-1,.66L-.34,0L-1,-.66L-.66,-1Z',
+  },
+  {
+    plural: 'Stars',
+    shape: 'M0,-1.3L.3,-.4L1.24,-.4L.48,.16L.76,1.05L0,.5L-.76,1.05L-.48,.16L-1.24,-.4L-.3,-.4Z',
+  },
+  {
+    plural: 'Rings',
+    shape: 'M-1,0A1,1,0,0,1,1,0A1,1,0,0,1,-1,0ZM-.65,0A.65,.65,0,0,0,.65,0A.65,.65,0,0,0,-.65,0Z',
+  },
+  { plural: 'Hourglasses', shape: 'M-.8,-1L.8,-1L.15,0L.8,1L-.8,1L-.15,0Z' },
+] as const
+
+/** Labels of measurements that have marks of their own. */
+export const mostMeasuredLabels = measuredStyles.length
+
+/** @param index Number of the label of some measurements, counted from 0. */
+export function measuredStyle(index: number): { readonly plural: string; readonly shape: string } {
+  return measuredStyles[index % measuredStyles.length]!
+}
+
+/**
+ * The mark of a measurement: larger than the marker of a series, with a white edge that sets it off against lines and bars.
+ * @param count Marks in a row; many are smaller.
+ */
+export function measuredLook(index: number, labelSize: number, count = 1): Readonly<Record<string, string | number>> {
+  const size = (count > 30 ? 0.2 : 0.7) * labelSize * labelSize
+  return { shape: measuredStyle(index).shape, size, stroke: 'white', strokeWidth: count > 30 ? 0.15 : 0.25 }
+}
+
 const tones = ['#B8B8B8', '#FFFFFF', '#DDDDDD', '#FEFEFE', '#CCCCCC', '#FDFDFD', '#EEEEEE']
 
 /**

@@ -70,6 +70,7 @@ function tooltips(data: ChartData): (panel: ChartPanel, layer: Spec) => Spec[] |
     if (!keys.has('x')) return null
     const titles = {
       ...names,
+      label: 'measurement',
       series: data.seriesTitle || 'series',
       x: data.xTitle,
       y: panel.yTitle,

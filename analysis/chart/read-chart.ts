@@ -1,4 +1,5 @@
 import { AnalysisError } from '../errors.ts'
+import type { MeasuredPoint } from '../csv/measured.ts'
 import type { SeriesRow } from '../csv/series.ts'
 import type { TheoryRow } from '../csv/theory.ts'
 import type { RunRow } from '../csv/run-row.ts'
@@ -8,6 +9,7 @@ import type { ChartData } from './chart-data.ts'
 import type { ChartSpec } from './chart-spec.ts'
 import { chartMetrics, chartProblem, chartSource } from './check-chart.ts'
 import { missingGlyphs } from './font.ts'
+import { placeMeasurements } from './measured-places.ts'
 import { readDistribution } from './read-distribution.ts'
 import { readEstimates } from './read-estimates.ts'
 import { readHeatMap } from './read-heat-map.ts'
@@ -22,6 +24,8 @@ export interface ChartSources {
   readonly series?: () => readonly SeriesRow[]
   /** Rows of `theory.csv`, which need not be there. */
   readonly theory?: () => readonly TheoryRow[]
+  /** Points of `measured.csv`, which need not be there. */
+  readonly measured?: () => readonly MeasuredPoint[]
 }
 
 /**
@@ -40,24 +44,27 @@ export function readChart(
   if (problem !== undefined) throw new AnalysisError(problem)
   checkTwice(summary)
   const data = read(study, chart, keptRows(study, chart, summary), sources)
-  return { ...data, warnings: [...data.warnings, ...letterWarnings(chart, data)] }
+  const { notes } = placeMeasurements(study, chart, sources.measured?.() ?? [])
+  const ofMeasurements = notes.map((note) => `Chart "${chart.id}" ${note}.`)
+  return { ...data, warnings: [...data.warnings, ...ofMeasurements, ...letterWarnings(chart, data)] }
 }
 
 function read(
   study: StudyDescription,
   chart: ChartSpec,
   rows: readonly SummaryRow[],
-  { runs, series, theory }: ChartSources,
+  { runs, series, theory, measured }: ChartSources,
 ): ChartData {
   const metrics = chartMetrics(chart)
   const drawn = rows.filter((row) => metrics.includes(row.metric))
-  if (chart.kind === 'timeseries') return readTimeSeries(study, chart, needed(chart, series, 'series.csv')())
+  const points = measured?.() ?? []
+  if (chart.kind === 'timeseries') return readTimeSeries(study, chart, needed(chart, series, 'series.csv')(), points)
   if (drawn.length === 0) throw new AnalysisError(`Chart "${chart.id}": summary.csv has no row for it.`)
   if (chartSource(chart) === 'runs.csv') {
     return readDistribution(study, chart, needed(chart, runs, 'runs.csv')(), drawn)
   }
   if (chart.kind === 'heatmap') return readHeatMap(study, chart, drawn)
-  return readEstimates(study, chart, rows, theory?.() ?? [], () => readable(runs))
+  return readEstimates(study, chart, rows, theory?.() ?? [], () => readable(runs), points)
 }
 
 /** Runs that only say more of an axis: without them the chart can be drawn all the same. */
@@ -92,7 +99,7 @@ function checkTwice(summary: readonly SummaryRow[]): void {
 
 /** Letters that the font of the charts does not have. */
 function letterWarnings(chart: ChartSpec, data: ChartData): string[] {
-  const titles = [data.xTitle, data.seriesTitle, data.colors?.title ?? '']
+  const titles = [data.xTitle, data.seriesTitle, data.colors?.title ?? '', ...(data.measured?.labels ?? [])]
   const ofPanels = data.panels.flatMap(({ yTitle, title = '' }) => [yTitle, title])
   const texts = [...titles, ...data.series, ...(data.xLabels ?? []), ...(data.yLabels ?? []), ...ofPanels]
   const missing = missingGlyphs(texts.join(''))

@@ -1,3 +1,4 @@
+import type { MeasuredPoint } from '../csv/measured.ts'
 import type { RunRow } from '../csv/run-row.ts'
 import type { TheoryRow } from '../csv/theory.ts'
 import type { PlainValue, StudyDescription } from '../record.ts'
@@ -7,6 +8,8 @@ import type { ChartSpec } from './chart-spec.ts'
 import { yMetrics } from './check-chart.ts'
 import { Gaps } from './gaps.ts'
 import { observedIn } from './limits.ts'
+import { MeasuredMarks } from './measured-marks.ts'
+import { rateTolerance } from './measured-places.ts'
 import { keptRows, levelText, numbers, type Selection, StudyColumns, titleIn } from './study-columns.ts'
 import { type ShownUnit, shownUnit } from './units.ts'
 
@@ -34,10 +37,12 @@ export function readEstimates(
   rows: readonly SummaryRow[],
   between: readonly TheoryRow[],
   runs: () => readonly RunRow[],
+  measured: readonly MeasuredPoint[],
 ): ChartData {
   const columns = new StudyColumns(study, chart, rows)
   const gaps = new Gaps(chart)
   const x = xAxis(columns, rows)
+  const marks = new MeasuredMarks(columns, measured, (point) => measuredX(chart, x, point))
   const { [chart.x]: _, ...elsewhere } = chart.where ?? {}
   const closedForms = keptRows(study, { ...chart, where: elsewhere }, between)
   const metrics = yMetrics(chart).map((name) => columns.metric(name))
@@ -112,15 +117,17 @@ export function readEstimates(
       ),
       theory: forms,
       arrows: placed.flatMap(({ label, places }) => arrows(places, label)),
+      ...marks.inPanel(series, unit, facet),
     }
   })
-  return {
+  const data = {
     ...drawn,
-    ...xMarks(x),
+    ...xMarks(x, drawn.panels),
     xTitle: chart.xLabel ?? titleIn(chart.x, x.unit),
     rows: rows.filter((row) => metrics.some(({ name }) => name === row.metric)),
     ...gaps.told(),
   }
+  return marks.told(data, () => data.rows.filter(({ method }) => method !== 'theory'))
 }
 
 function xAxis(columns: StudyColumns, rows: readonly SummaryRow[]): XAxis {
@@ -138,11 +145,22 @@ function xAxis(columns: StudyColumns, rows: readonly SummaryRow[]): XAxis {
 }
 
 /** The labels or ticks of an x axis. */
-function xMarks(x: XAxis): Pick<ChartData, 'xLabels' | 'xTicks'> {
+function xMarks(x: XAxis, panels: ChartData['panels']): Pick<ChartData, 'xLabels' | 'xTicks'> {
   if (x.isMetric) return {}
   if (x.isText) return { xLabels: x.levels.map((level) => levelText(level, x.unit)) }
   const levels = numbers(x.levels).toSorted((a, b) => a - b)
+  const [first, last] = [levels[0]! * x.unit.factor, levels.at(-1)! * x.unit.factor]
+  const isBeyond = (at: number): boolean => at < first * (1 - rateTolerance) || at > last * (1 + rateTolerance)
+  // The levels would leave that part of the axis without ticks.
+  if (panels.some(({ measured = [] }) => measured.some((mark) => isBeyond(Number(mark.x))))) return {}
   return { xTicks: levels.map((level) => ({ value: level * x.unit.factor, text: levelText(level, x.unit) })) }
+}
+
+function measuredX(chart: ChartSpec, x: XAxis, { factors, metrics }: MeasuredPoint): number | string | undefined {
+  const value = x.isMetric ? metrics[chart.x]?.value : factors[chart.x]
+  if (!x.isText) return Number(value) * x.unit.factor
+  const level = x.levels.find((one) => String(one) === String(value))
+  return level === undefined ? undefined : levelText(level, x.unit)
 }
 
 /** One place for each level of x, in the order of the axis; no row at it is a gap. */

@@ -1,3 +1,4 @@
+import type { MeasuredPoint } from '../csv/measured.ts'
 import { intervalsOf, type SeriesRow } from '../csv/series.ts'
 import { AnalysisError } from '../errors.ts'
 import { groupBy } from '../group-by.ts'
@@ -8,6 +9,8 @@ import type { ChartSpec } from './chart-spec.ts'
 import { yNames } from './check-chart.ts'
 import { Gaps } from './gaps.ts'
 import { observedIn } from './limits.ts'
+import type { Simulated } from './measured-distance.ts'
+import { MeasuredMarks } from './measured-marks.ts'
 import { keptRows, type Selection, StudyColumns } from './study-columns.ts'
 import { withUnit } from './text.ts'
 import { type ShownUnit, shownUnit } from './units.ts'
@@ -17,7 +20,12 @@ import { type ShownUnit, shownUnit } from './units.ts'
  * value there. The mean of an interval stands at its middle.
  * @throws AnalysisError when the file has no series of a name that the chart uses.
  */
-export function readTimeSeries(study: StudyDescription, chart: ChartSpec, samples: readonly SeriesRow[]): ChartData {
+export function readTimeSeries(
+  study: StudyDescription,
+  chart: ChartSpec,
+  samples: readonly SeriesRow[],
+  measured: readonly MeasuredPoint[],
+): ChartData {
   const wanted = yNames(chart)
   const found = new Set(samples.map(({ series }) => series))
   const missing = wanted.find((name) => !found.has(name))
@@ -35,6 +43,8 @@ export function readTimeSeries(study: StudyDescription, chart: ChartSpec, sample
   )
   const intervals = intervalsOf(samples, study.horizon)
   const gaps = new Gaps(chart)
+  const marks = new MeasuredMarks(columns, measured, (point) => point.time! * time.factor)
+  const means: Simulated[] = []
   const runs: number[] = []
   let thinned = 0
 
@@ -50,6 +60,7 @@ export function readTimeSeries(study: StudyDescription, chart: ChartSpec, sample
           const values = samples.map(({ value }) => value).filter(Number.isFinite)
           if (values.length < count) thinned++
           const { mean, halfWidth } = meanInterval(values, study.confidence)
+          means.push({ factors: samples[0]!.factors, time: at, metric: selection.metric, estimate: mean })
           const x = at * time.factor
           if (!gaps.canDraw(selection.metric, x, mean)) return undefined
           const hasInterval = Number.isFinite(halfWidth)
@@ -66,11 +77,12 @@ export function readTimeSeries(study: StudyDescription, chart: ChartSpec, sample
   const drawn = columns.panels(quantities, valuesOf, (series, unit, facet) => {
     const here = rows.filter((row) => columns.isInPanel(row, facet))
     const values = here.filter((row) => wanted.includes(row.series)).map(({ value }) => value)
-    return { points: series.flatMap((selection) => line(here, selection, unit)), ...observedIn(values, unit.factor) }
+    const points = series.flatMap((selection) => line(here, selection, unit))
+    return { points, ...observedIn(values, unit.factor), ...marks.inPanel(series, unit, facet) }
   })
   const few = `Chart "${chart.id}": times at which some replications have no value, so the mean uses fewer runs`
   const { warnings, offAxis } = gaps.told()
-  return {
+  const data = {
     ...drawn,
     xTitle: chart.xLabel ?? withUnit('Time', time.unit),
     rows: [],
@@ -81,4 +93,5 @@ export function readTimeSeries(study: StudyDescription, chart: ChartSpec, sample
     offAxis,
     warnings: [...warnings, ...(thinned === 0 ? [] : [`${few}: ${thinned}.`])],
   }
+  return marks.told(data, () => means)
 }

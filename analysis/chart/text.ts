@@ -1,4 +1,6 @@
+import type { PlainValue } from '../record.ts'
 import { textWidth } from './font.ts'
+import { shownUnit } from './units.ts'
 
 /** Words that are written in capitals, whatever the name of a parameter makes of them. */
 const abbreviations = new Set('ack cpu dht dns http id io ip lan ram rpc rtt tcp ttl udp wan'.split(' '))
@@ -48,6 +50,13 @@ export function withUnit(words: string, unit: string): string {
   if (unit === '' || unit === '1') return words
   if (words.toLowerCase().split(' ').includes(unit.toLowerCase())) return words
   return `${words} (${unit})`
+}
+
+/** A level as a person writes it: 0.2 ms for 0.0002 s. Counts, ratios and rates stand without unit. */
+export function settingText(level: PlainValue, base: string): string {
+  if (typeof level !== 'number' || level === 0) return String(level)
+  const { unit, factor } = shownUnit(base, [level])
+  return unit === base && base !== 's' ? String(level) : `${Number((level * factor).toPrecision(12))} ${unit}`
 }
 
 /** A text cut to a width in points, with an ellipsis for what is left out. */

@@ -19,6 +19,7 @@ export const packFile = 'pack.json'
 const optional: readonly (readonly [name: string, what: string])[] = [
   ['theory.csv', 'closed forms between the design points, for smooth curves'],
   ['series.csv', 'samples over time of some runs'],
+  ['measured.csv', 'the measurements of a real system that the charts show'],
   ['effects.csv', 'estimated effects of the factors'],
   ['best.csv', 'each design point compared with the best'],
   ['allocation.json', 'how many replications each design point got'],

@@ -6,6 +6,7 @@ import type { PlainValue } from '../../models/contract/parameter.ts'
 import type { Model } from '../../models/definition.ts'
 import type { PartKind } from '../../models/contract/parts/part.ts'
 import { keysOfLesson, lessonSchema } from './lesson-schema.ts'
+import { measuredEntry, measuredSchema } from './measured-schema.ts'
 import { schemaOfFaults } from './schema-of-faults.ts'
 import { schemaOfSystem } from './schema-of-system.ts'
 import { schemaOfModels } from './schema-of-models.ts'
@@ -130,6 +131,10 @@ export const studySchema = keys('a map of keys', {
     metrics.min(1, 'at least one metric (or no "measure" at all, which takes every metric)'),
   ),
   charts: optional('Charts to draw from the results.', listOf('a list of charts', chartSchema)),
+  measured: optional(
+    'Measurements of a real system to show in the charts: load tests, access logs, tables or results folders.',
+    measuredSchema,
+  ),
   claims: optional('Expected results, as conditions on metrics; `meanwhile check` tests them.', claimsSchema),
   opening: optional(
     'Values of factors with which `meanwhile explore` opens the study; sweeps ignore them.',
@@ -158,6 +163,7 @@ export type StudyInput = z.input<typeof studySchema>
 export function keysAt([key, inner, below]: readonly (string | number)[]): readonly string[] {
   if (key === undefined) return Object.keys(studySchema.shape)
   if (key === 'charts') return chartKeys
+  if (key === 'measured') return Object.keys(measuredEntry.shape)
   if (key === 'claims') return claimKeys
   if (key === 'design') return [...new Set(designSchema.options.flatMap(({ shape }) => Object.keys(shape)))]
   if (key === 'lesson') return keysOfLesson(inner)

@@ -2,7 +2,9 @@ import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { writeWholeFile } from '../../atomic-file.ts'
 import type { QuantityReader } from '../../csv/factor-lines.ts'
-import { readRuns, readSeries, readSummary, readTheory } from '../../csv/files/read-tables.ts'
+import { readMeasured, readRuns, readSeries, readSummary, readTheory } from '../../csv/files/read-tables.ts'
+import { hasSavedMeasurements } from '../../csv/files/saved-measurements.ts'
+import { measuredFile, type MeasuredPoint } from '../../csv/measured.ts'
 import { AnalysisError } from '../../errors.ts'
 import { chartFiles, type ChartFiles, type Results, resultsOf } from '../../manifest.ts'
 import type { StudyDescription } from '../../record.ts'
@@ -38,6 +40,8 @@ export interface DrawOptions {
   readonly formats?: readonly ChartFormat[] | undefined
   /** Folder that gets the folder `charts`; default the results folder. */
   readonly out?: string | undefined
+  /** Measurements in place of those of `measured.csv`; the charts then go into `charts/measured`. */
+  readonly measured?: readonly MeasuredPoint[] | undefined
   /** For tables that others have made, in units of their own. */
   readonly readQuantity?: QuantityReader | undefined
 }
@@ -52,12 +56,12 @@ export interface DrawOptions {
  * @throws AnalysisError when the folder has no results, an id is not declared, or a chart cannot be drawn.
  */
 export async function drawCharts(results: string | Results, options: DrawOptions = {}): Promise<DrawnChart[]> {
-  const { readQuantity } = options
+  const { readQuantity, measured } = options
   const { folder: resultsDir, manifest } = resultsOf(results)
   const { study } = manifest
   const charts = chosenCharts(study, options)
   const summary = charts.length === 0 ? [] : readSummary(join(resultsDir, 'summary.csv'), { study, readQuantity })
-  const sources = chartSources(resultsDir, study, readQuantity)
+  const sources = { ...chartSources(resultsDir, study, readQuantity), ...(measured && { measured: () => measured }) }
   const drawn: DrawnChart[] = []
   for (const chart of charts) drawn.push(await writeChart(resultsDir, study, chart, summary, sources, options))
   return drawn
@@ -73,10 +77,10 @@ function chosenCharts(study: StudyDescription, { ids }: DrawOptions): ChartSpec[
 }
 
 /** A chart in the theme and size that is asked for, and the folder for it. */
-function asWanted(chart: ChartSpec, { theme, size }: DrawOptions): { chart: ChartSpec; folder: string } {
+function asWanted(chart: ChartSpec, { theme, size, measured }: DrawOptions): { chart: ChartSpec; folder: string } {
   const otherTheme = theme === undefined || theme === (chart.theme ?? 'light') ? {} : { theme }
   const otherSize = size === undefined || size === (chart.size ?? 'acm-column') ? {} : { size }
-  const name = [...Object.values(otherTheme), ...Object.values(otherSize)].join('-')
+  const name = [...(measured ? ['measured'] : []), ...Object.values(otherTheme), ...Object.values(otherSize)].join('-')
   return { chart: { ...chart, ...otherTheme, ...otherSize }, folder: name === '' ? 'charts' : `charts/${name}` }
 }
 
@@ -90,7 +94,10 @@ export function chartSources(resultsDir: string, study: StudyDescription, readQu
   const runs = once('runs.csv', (path) => readRuns(path, study))
   const series = once('series.csv', (path) => readSeries(path, { study, readQuantity }))
   const theory = once('theory.csv', (path) => readTheory(path, { study, readQuantity }))
-  return { ...(runs && { runs }), ...(series && { series }), ...(theory && { theory }) }
+  const measured = hasSavedMeasurements(resultsDir)
+    ? once(measuredFile, (path) => readMeasured(path, { study }))
+    : undefined
+  return { ...(runs && { runs }), ...(series && { series }), ...(theory && { theory }), ...(measured && { measured }) }
 }
 
 async function writeChart(

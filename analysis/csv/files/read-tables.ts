@@ -5,6 +5,7 @@ import type { SummaryRow } from '../../summary.ts'
 import { textOfFile } from '../../text-of-file.ts'
 import { csvLines } from '../csv-lines.ts'
 import type { TableOwner } from '../factor-lines.ts'
+import { type MeasuredPoint, parseMeasured } from '../measured.ts'
 import { parseRecords } from '../parse-records.ts'
 import { type RunRow, runRow } from '../run-row.ts'
 import { parseSeries, type SeriesRow } from '../series.ts'
@@ -55,6 +56,11 @@ export function readSeries(path: string, owner?: TableOwner): SeriesRow[] {
 /** The rows of a `theory.csv`. */
 export function readTheory(path: string, owner?: TableOwner): TheoryRow[] {
   return parseTheory(textOf(path), path, owner)
+}
+
+/** The points of a `measured.csv`. */
+export function readMeasured(path: string, owner: TableOwner): MeasuredPoint[] {
+  return parseMeasured(textOf(path), path, owner)
 }
 
 function textOf(path: string): string {

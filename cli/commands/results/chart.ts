@@ -2,9 +2,11 @@ import { join } from 'node:path'
 import { InvalidArgumentError, Option } from 'commander'
 import type { ChartFormat } from '../../../analysis/chart/files/draw-charts.ts'
 import { chartSizes, chartThemes, type ChartSize, type ChartTheme } from '../../../analysis/chart/paper-look.ts'
+import type { MeasuredPoint } from '../../../analysis/csv/measured.ts'
+import type { Results } from '../../../analysis/manifest.ts'
 import { parseQuantity } from '../../../models/contract/quantity.ts'
 import type { Command } from '../../options/command.ts'
-import { print, warn } from '../../terminal/terminal.ts'
+import { note, print, warn } from '../../terminal/terminal.ts'
 import { openResults } from './open-results.ts'
 
 /** What a user calls the formats. */
@@ -21,6 +23,7 @@ interface ChartCommandOptions {
   size?: ChartSize
   format?: ChartFormat[]
   out?: string
+  measured?: string[]
 }
 
 export function addChart(program: Command): void {
@@ -40,11 +43,16 @@ export function addChart(program: Command): void {
       `comma-separated chart formats: any of ${Object.keys(formats).join(',')} (default: all)`,
       readFormats,
     )
+    .option(
+      '--measured <files...>',
+      'show measurements of a real system (load tests, access logs, tables or results folders); writes into charts/measured',
+    )
     .option('--out <folder>', 'write into <folder>/charts instead of the results folder')
     .examples([
       ['meanwhile chart results/queueing/mmc', 'SVG, PDF, PNG, Vega-Lite, CSV and caption of every chart'],
       ['meanwhile chart results/queueing/mmc wait --size ieee-column --format pdf', 'charts/ieee-column/wait.pdf'],
       ['meanwhile chart results/queueing/mmc --theme print', 'charts/print/*, for black-and-white print'],
+      ['meanwhile chart results/shop --measured load-test.csv', 'charts/measured/*, with the measured points'],
     ])
     .action(chart)
 }
@@ -57,10 +65,20 @@ function readFormats(text: string): ChartFormat[] {
   })
 }
 
-async function chart(folder: string, ids: string[], { theme, size, format, out }: ChartCommandOptions): Promise<void> {
+async function measuredPoints(results: Results, files: string[]): Promise<readonly MeasuredPoint[]> {
+  const { overlayOf, targetOfResults } = await import('../../../experiments/overlay/overlay-of-results.ts')
+  const { points, notes } = overlayOf(targetOfResults(results), files)
+  for (const text of notes) note(text)
+  return points
+}
+
+async function chart(folder: string, ids: string[], options: ChartCommandOptions): Promise<void> {
+  const { theme, size, format, out } = options
   const { drawCharts } = await import('../../../analysis/chart/files/draw-charts.ts')
   const chosen = { ids: ids.length > 0 ? ids : undefined, theme, size, formats: format, out }
-  const drawn = await drawCharts(await openResults(folder), { ...chosen, readQuantity: parseQuantity })
+  const results = await openResults(folder)
+  const measured = options.measured && (await measuredPoints(results, options.measured))
+  const drawn = await drawCharts(results, { ...chosen, measured, readQuantity: parseQuantity })
   if (drawn.length === 0) warn('the study declares no charts.')
   for (const { files, warnings } of drawn) {
     print(files.map((file) => join(out ?? folder, file)).join('\n'))

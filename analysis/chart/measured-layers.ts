@@ -1,0 +1,35 @@
+import { isWide } from './bands.ts'
+import type { ChartPoint, MeasuredMark } from './chart-data.ts'
+import { measuredLook, seriesStyle } from './palette.ts'
+import { type Figure, layer, type Spec } from './spec.ts'
+import { ink } from './theme.ts'
+
+/** How marks are moved from their place on an axis of words to that of their series. */
+export type Offset = (series: number) => { readonly mark: Spec; readonly encoding: Spec }
+
+/**
+ * Measurements as marks of their own with error bars, never joined by a line: in the colour of their curve where there are several,
+ * else black.
+ * @param marks Those of a panel, their intervals cut to its axis.
+ */
+export function measuredLayers({ chart, data, grid }: Figure, marks: readonly MeasuredMark[], offset: Offset): Spec[] {
+  const labels = data.measured?.labels ?? []
+  const seriesOf = ({ series }: ChartPoint): number => data.series.indexOf(series)
+  return labels.flatMap((label, index) => {
+    const ofLabel = marks.filter((mark) => mark.label === label)
+    return [...new Set(ofLabel.map(seriesOf))].flatMap((series) => {
+      const mine = ofLabel.filter((mark) => seriesOf(mark) === series)
+      const isBlack = series < 0 || data.series.length < 2 || chart.kind === 'bar'
+      const color = isBlack ? ink : seriesStyle(series, grid.look.theme).color
+      const move = series < 0 ? { mark: {}, encoding: {} } : offset(series)
+      const encoding = { ...move.encoding, color: { value: color } }
+      const bars = mine.filter(isWide)
+      const spans = { ...encoding, y: { field: 'low', type: 'quantitative' }, y2: { field: 'high' } }
+      const look = measuredLook(index, grid.look.labelSize, mine.length)
+      return [
+        ...(bars.length === 0 ? [] : [layer('rule', { strokeWidth: 0.8, ...move.mark }, bars, spans)]),
+        layer('point', { filled: true, opacity: 1, ...look, ...move.mark }, mine, encoding),
+      ]
+    })
+  })
+}
