@@ -83,6 +83,7 @@ describe('the dependency rule', () => {
         'sweep',
         'limit',
         'plan',
+        'calibrate',
         'explain',
         'revision',
         'programs',

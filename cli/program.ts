@@ -2,6 +2,7 @@ import type { FileListener } from '../models/contract/input-texts.ts'
 import { Command } from './options/command.ts'
 import { packageVersion } from '../experiments/package-root.ts'
 import { addBest } from './commands/study/best.ts'
+import { addCalibrate } from './commands/fit/calibrate.ts'
 import { addChart } from './commands/results/chart.ts'
 import { addCheck } from './commands/results/check.ts'
 import { addCompare } from './commands/results/compare.ts'
@@ -40,7 +41,7 @@ import { warn } from './terminal/terminal.ts'
 /** The commands as the help lists them: first the five that a newcomer needs. */
 const groups = {
   'Start here': [addList, addDescribe, addRun, addSweep, addExplore],
-  Run: [addLimit, addPlan, addExplain, addWarmUp, addLongRun, addQuickstart],
+  Run: [addLimit, addPlan, addCalibrate, addExplain, addWarmUp, addLongRun, addQuickstart],
   Study: [addLint, addBest, addExtend, addWorker, addMerge],
   Results: [addChart, addReport, addMethods, addContrast, addSql, addExport],
   Evidence: [addValidate, addCheck, addCompare, addWhy, addRerun, addRepeatable, addPack, addReproduce],

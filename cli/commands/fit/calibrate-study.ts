@@ -1,0 +1,151 @@
+import { existsSync, mkdirSync } from 'node:fs'
+import { basename, dirname, join, relative, resolve } from 'node:path'
+import { writeWholeFile } from '../../../analysis/atomic-file.ts'
+import { commandLine } from '../../../analysis/command-line.ts'
+import { calibrate, type Calibration } from '../../../experiments/calibrate/calibrate.ts'
+import { calibratedText, comparisonStudy } from '../../../experiments/calibrate/calibrated-study.ts'
+import { starterOf } from '../../../experiments/calibrate/starter.ts'
+import type { Executor } from '../../../experiments/executor/executor.ts'
+import { loadMeasurements } from '../../../experiments/measurements/files/load-measurements.ts'
+import type { MeasuredLoad, Measurements } from '../../../experiments/measurements/measured-load.ts'
+import { takeAlong } from '../../../experiments/plan/take-along.ts'
+import { textOf } from '../../../experiments/study/files/library.ts'
+import { loadStudy, parseStudy } from '../../../experiments/study/files/load-study.ts'
+import type { Study } from '../../../experiments/study/study.ts'
+import { sweep } from '../../../experiments/sweep/sweep.ts'
+import { assignments } from '../../options/assignments.ts'
+import { chosenExecutor } from '../../options/chosen-executor.ts'
+import type { ThreadOptions } from '../../options/options.ts'
+import { Interrupted } from '../../terminal/interrupt.ts'
+import { givenCommand } from '../../terminal/shell.ts'
+import { note, print, warn } from '../../terminal/terminal.ts'
+import { calibrationJson, calibrationText } from './calibrate-report.ts'
+
+export interface CalibrateOptions extends ThreadOptions {
+  readonly measured: readonly string[]
+  readonly unknown?: readonly string[]
+  readonly servers?: number
+  readonly load?: string
+  readonly set: readonly string[]
+  readonly out?: string
+  readonly chart?: string | boolean
+  readonly requests?: number
+  readonly seed?: string
+  readonly json?: boolean
+}
+
+/** The user's study, or the one that is made in its absence. */
+interface Given {
+  readonly study: Study
+  readonly text: string
+  readonly unknowns: readonly string[]
+  readonly loads: readonly MeasuredLoad[]
+  /** The files that the study reads. */
+  readonly files: readonly string[]
+  /** Present in a study that was made here. */
+  readonly objective?: string
+}
+
+const isYaml = (file: string): boolean => /\.ya?ml$/i.test(file)
+const [fewestRequests, mostRequests] = [2000, 100_000_000]
+
+export async function calibrateStudy(name: string | undefined, options: CalibrateOptions): Promise<void> {
+  const { out, load, seed, requests } = options
+  checkOptions(name, options)
+  const set = assignments(options.set)
+  const measurements = loadMeasurements(options.measured)
+  requireRequestTimes(measurements, options.measured)
+  measurements.notes.forEach((text) => note(text))
+  const given = await (name === undefined ? starter(measurements, options) : own(name, measurements, options))
+  const executor = await chosenExecutor(Infinity, { ...options, expectsOverload: true })
+  try {
+    const how = { unknowns: given.unknowns, load, set, seed, requests, takesFewest: name === undefined, executor }
+    const found = await calibrate(given.study, given.loads, { ...how, onStep: (step) => note(`${step} ...`) })
+    found.notes.forEach((text) => note(text))
+    print(options.json === true ? calibrationJson(found) : calibrationText(found, name === undefined))
+    found.warnings.forEach(warn)
+    if (out !== undefined) write(out, given, found, options)
+    if (options.chart !== false) await draw(found, options, executor)
+    if (given.objective === undefined) return
+    const plan = commandLine(['meanwhile', 'plan', out ?? 'shop.yaml', '--load', '2x', '--until', given.objective])
+    note(
+      `\n${out === undefined ? 'Add --out shop.yaml to keep the study. Then' : 'Next'}, for twice the load:\n  ${plan}`,
+    )
+  } finally {
+    await executor.close?.()
+  }
+}
+
+function checkOptions(name: string | undefined, { measured, unknown, servers, out, requests }: CalibrateOptions): void {
+  const study = [...measured, ...(unknown ?? [])].find(isYaml)
+  if (study !== undefined)
+    throw new Error(`Give the study before the options: meanwhile calibrate ${study} --measured ...`)
+  if (requests !== undefined && (requests < fewestRequests || requests > mostRequests))
+    throw new Error(`--requests ${requests}: expected ${fewestRequests} to ${mostRequests}.`)
+  if (name === undefined && unknown !== undefined)
+    throw new Error('--unknown names parameters of a study: meanwhile calibrate shop.yaml --measured ... --unknown ...')
+  if (name !== undefined && servers !== undefined)
+    throw new Error(`--servers is for use without a study. With one, name the part: --set web.servers=${servers}`)
+  if (out === undefined) return
+  if (!isYaml(out)) throw new Error(`--out ${out}: expected the name of a study file, such as calibrated.yaml.`)
+  if (name === undefined && existsSync(out))
+    throw new Error(`${out} already exists. Choose another name, or delete it first.`)
+  if (name !== undefined && resolve(out) === resolve(name))
+    throw new Error(`--out ${out}: this would overwrite the input study: choose another name.`)
+}
+
+function requireRequestTimes({ requests, format }: Measurements, [file]: readonly string[]): void {
+  if (requests === undefined || requests.latencies !== undefined) return
+  const nginx = `For nginx, put this into its http block:
+  log_format timed '$remote_addr - $remote_user [$time_local] "$request" $status $body_bytes_sent "$http_referer" "$http_user_agent" rt=$request_time';
+  access_log /var/log/nginx/access.log timed;
+For Apache, add %D to the end of its LogFormat.`
+  const advice = /log/i.test(format) ? ` Log them, reload the server, and collect a busy period. ${nginx}` : ''
+  throw new Error(`${file} has no request times, which a calibration needs.${advice}`)
+}
+
+async function starter({ loads }: Measurements, { servers, out = 'shop.yaml' }: CalibrateOptions): Promise<Given> {
+  const made = starterOf(loads, servers)
+  const study = await parseStudy({ name: basename(out).replace(/\.\w+$/, ''), file: basename(out) }, made.text)
+  return { ...made, study, files: [] }
+}
+
+async function own(name: string, { loads }: Measurements, { unknown = [], out }: CalibrateOptions): Promise<Given> {
+  const read = new Set<string>()
+  const study = await loadStudy(name, {}, read)
+  const unknowns = unknown.flatMap((names) => names.split(',').map((one) => one.trim())).filter(Boolean)
+  if (unknowns.length === 0)
+    throw new Error(`Name the parameters to find with --unknown, such as web.work,database.servers.`)
+  if (out !== undefined && !isYaml(study.file))
+    throw new Error(`--out needs a study in YAML, and ${study.file} is a module. Leave it out, and copy the values.`)
+  return { study, text: textOf(study.file, 'study '), unknowns, loads, files: [...read] }
+}
+
+const from = (study: string, files: readonly string[]): string[] => files.map((file) => relative(dirname(study), file))
+
+function write(out: string, { text, study, files }: Given, found: Calibration, options: CalibrateOptions): void {
+  const further = { set: assignments(options.set), measured: from(out, options.measured) }
+  mkdirSync(dirname(out), { recursive: true })
+  writeWholeFile(out, calibratedText(text, study, found, further))
+  const missing = takeAlong(study.file, files, dirname(out))
+  if (missing.length > 0) warn(`${out} reads ${missing.join(', ')}, which could not be copied to its folder.`)
+  const varied = Object.keys(found.values).filter((name) =>
+    Object.hasOwn({ ...study.content.vary, ...study.content.derive }, name),
+  )
+  if (varied.length > 0)
+    warn(`${out} still varies or derives ${varied.join(', ')}: its calibrated value is not written.`)
+  note(`Study: ${out}`)
+}
+
+/** The values are printed by now, so a chart that cannot be drawn is only a warning. */
+async function draw(found: Calibration, { chart, measured }: CalibrateOptions, executor: Executor): Promise<void> {
+  try {
+    const study = await comparisonStudy(found, from(found.problem.subject.study.file, measured))
+    const out = typeof chart === 'string' ? chart : join('results', study.name)
+    await sweep(study, { out, executor, command: givenCommand(), fresh: typeof chart !== 'string' })
+    note(`Chart: ${join(out, 'charts', 'calibration.svg')}`)
+  } catch (problem) {
+    if (problem instanceof Interrupted) throw problem
+    warn(`There is no chart: ${(problem as Error).message}`)
+  }
+}

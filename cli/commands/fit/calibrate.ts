@@ -1,0 +1,37 @@
+import type { Command } from '../../options/command.ts'
+import { positiveInteger } from '../../options/options.ts'
+import type { CalibrateOptions } from './calibrate-study.ts'
+
+export function addCalibrate(program: Command): void {
+  program
+    .command('calibrate')
+    .argument('[study]', 'study file with the unknown parameters (default: clients and one pool of servers)')
+    .description('find unknown parameters of a system from a load test or an access log')
+    .requiredOption('--measured <file...>', 'results of load tests, access logs, or CSV files with a row for each load')
+    .option(
+      '--unknown <names...>',
+      'parameters to find, such as web.work,database.servers; of a distribution its mean, and with web.work.cv its shape',
+    )
+    .option('--servers <n>', 'without a study: the number of servers, workers or threads, if known', positiveInteger)
+    .option(
+      '--load <name>',
+      'the clients, or the parameter of a model, that the measured load sets, if there are several',
+    )
+    .option('--set <name=value...>', 'override parameters of the study; of an unknown, its starting value', [])
+    .option('--out <file>', 'write the study with the calibrated values')
+    .option('--chart <folder>', 'results folder for the chart (default: results/<study>-calibration)')
+    .option('--no-chart', 'draw no chart')
+    .option(
+      '--requests <n>',
+      'simulated requests per load and setting; more narrow the intervals (default: 12000 to 50000)',
+      positiveInteger,
+    )
+    .takes('seed', 'json', 'jobs', 'memory')
+    .examples([
+      ['meanwhile calibrate shop.yaml --measured test.csv --unknown web.work,db.servers', 'find two unknowns'],
+      ['meanwhile calibrate --measured access.log --servers 8 --out shop.yaml', 'make a first study from a log'],
+    ])
+    .action(async (study: string | undefined, options: CalibrateOptions) => {
+      await (await import('./calibrate-study.ts')).calibrateStudy(study, options)
+    })
+}

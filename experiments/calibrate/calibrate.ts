@@ -1,0 +1,155 @@
+import { smallest } from '../../analysis/extremes.ts'
+import type { Executor } from '../executor/executor.ts'
+import type { MeasuredLoad } from '../measurements/measured-load.ts'
+import type { Study } from '../study/study.ts'
+import { misfitOf, type Undetermined, undeterminedOf } from './doubts.ts'
+import { type Estimate, estimatesOf, plausibleValues } from './intervals.ts'
+import { descend, type Fit, residualsAt, slopesAt, stepOf } from './least-squares.ts'
+import { predictLeftOut } from './left-out.ts'
+import { maxNorm, sum } from './matrix.ts'
+import { type LoadNoise, noiseOf, type Posterior, posteriorOf } from './noise.ts'
+import { lowest, roughFit, walkIntegers } from './search.ts'
+import { type Problem, Simulator } from './simulator.ts'
+import { subjectOf, type SubjectOptions } from './subject.ts'
+import { loadsOf } from './targets.ts'
+import { moved, readUnknowns, type Values, valuesAt } from './unknowns.ts'
+
+export interface CalibrationOptions extends SubjectOptions {
+  readonly unknowns: readonly string[]
+  readonly executor: Pick<Executor, 'execute'>
+  /** Simulated requests per load, for each setting near the answer. Default: 200 000, shared among the loads. */
+  readonly requests?: number | undefined
+  /** Where several values of an integer fit, take the smallest: the cautious choice for a number of servers. */
+  readonly takesFewest?: boolean
+  readonly onStep?: (step: string) => void
+}
+
+/** A measured value beside the simulated ones, in base units. */
+export interface Comparison {
+  readonly load: number
+  readonly place: string
+  readonly metric: string
+  readonly unit: string
+  readonly measured: number
+  /** With the calibrated values; NaN where the runs failed. */
+  readonly simulated: number
+  /** With values that were fitted without this load; absent with a single load. */
+  readonly predicted?: number
+  /** See `Target.isTrivial`. */
+  readonly isTrivial: boolean
+}
+
+export interface Calibration {
+  readonly problem: Problem
+  readonly estimates: readonly Estimate[]
+  /** The calibrated parameters. */
+  readonly values: Values
+  readonly comparisons: readonly Comparison[]
+  /** The mean absolute relative error of the predictions, and the worst of them; absent with a single load. */
+  readonly leftOut?: { readonly meanError: number; readonly worst: Comparison }
+  readonly undetermined: readonly Undetermined[]
+  readonly warnings: readonly string[]
+  readonly notes: readonly string[]
+  readonly runs: number
+}
+
+const replications = 12
+
+/** The relative error of a simulated value; infinite where there is none. */
+export function errorOf({ measured }: Comparison, value: number): number {
+  return value === measured ? 0 : Number.isNaN(value) ? Infinity : value / measured - 1
+}
+
+/**
+ * Finds the values of some parameters at which a study reproduces measurements, by weighted least squares on logarithms.
+ * @throws when the measurements or the unknowns do not suit the study, or all runs fail
+ */
+export async function calibrate(
+  study: Study,
+  measured: readonly MeasuredLoad[],
+  options: CalibrationOptions,
+): Promise<Calibration> {
+  const { executor, onStep } = options
+  const subject = await subjectOf(study, measured, options)
+  const start = subject.study.points[0]!
+  const { loads, notes } = loadsOf(measured, subject)
+  if (options.unknowns.includes(subject.load))
+    throw new Error(`--unknown ${subject.load}: this is the load, which the measurements give.`)
+  const unknowns = readUnknowns(options.unknowns, subject.study.model, start)
+  const problem = { subject, loads, unknowns }
+  const { requests = Math.min(50_000, Math.max(12_000, 200_000 / loads.length)) } = options
+
+  onStep?.('Searching with short runs')
+  const short = new Simulator(problem, { requests: Math.max(600, requests / 20), replications: 1 }, executor)
+  const rough = await roughFit(short)
+
+  onStep?.('Refining with long runs')
+  const simulator = new Simulator(problem, { requests, replications }, executor)
+  const { fits, posterior, noise } = await refine(simulator, rough)
+  const fit = chosen(problem, fits, posterior, options.takesFewest === true)
+  const { by } = stepOf(fit, posterior.weights)
+  // The last, small step is taken on trust: the gain is less than the roughness of the simulation.
+  const point = maxNorm(by) < 0.05 ? moved(unknowns, fit.point, by) : fit.point
+  const simulated = (await simulator.all([point]))[0]!
+  const { estimates, correlations } = estimatesOf(unknowns, point, fits, posterior.components)
+
+  onStep?.('Predicting each load from the others')
+  const predicted = await predictLeftOut(simulator, fits, posterior.weights)
+  const comparisons = loads.flatMap(({ level: load, place, targets }, l) =>
+    targets.map(({ metric, unit, value, isTrivial }, t): Comparison => {
+      const values = { simulated: simulated[l]!.values[t]!, ...(predicted && { predicted: predicted[l]!.values[t]! }) }
+      return { load, place, metric, unit, measured: value, ...values, isTrivial }
+    }),
+  )
+  return {
+    problem,
+    estimates,
+    values: valuesAt(unknowns, point, start),
+    comparisons,
+    ...(predicted && { leftOut: leftOutOf(comparisons) }),
+    undetermined: undeterminedOf(problem, estimates, correlations),
+    warnings: misfitOf(subject, noise, simulated),
+    notes: [...subject.notes, ...notes],
+    runs: short.runs + simulator.runs,
+  }
+}
+
+/** The weights depend on the fit, and the fit on the weights, so both are found in turns. */
+async function refine(
+  simulator: Simulator,
+  rough: Fit,
+): Promise<{ fits: Fit[]; posterior: Posterior; noise: LoadNoise[] }> {
+  const { problem, effort } = simulator
+  let best: Fit = { ...rough, residuals: await residualsAt(simulator, rough.point) }
+  for (let round = 1; ; round++) {
+    const noise = noiseOf(problem.loads, (await simulator.all([best.point]))[0]!, effort)
+    const { point } = await descend(simulator, best.point, posteriorOf(noise, [best]).weights, { slopes: best.slopes })
+    const from = {
+      point,
+      residuals: await residualsAt(simulator, point),
+      slopes: await slopesAt(simulator, point, true),
+    }
+    const { weights } = posteriorOf(noise, [from])
+    const fits = await walkIntegers(simulator, from, weights, { firstStep: 0.03, margin: 9 })
+    const posterior = posteriorOf(noise, fits)
+    best = chosen(problem, fits, posterior, false)
+    const isSettled = best === from && maxNorm(stepOf(from, posterior.weights).by) < 0.05
+    if (isSettled || round === 3) return { fits, posterior, noise }
+  }
+}
+
+/** The most probable combination of the integers; the first fit, unless another is clearly better. */
+function chosen({ unknowns }: Problem, fits: readonly Fit[], { components }: Posterior, takesFewest: boolean): Fit {
+  const shareOf = (fit: Fit): number => sum(components.map((one) => (one.fit === fit ? one.share : 0)))
+  const i = unknowns.findIndex(({ kind }) => kind === 'integer')
+  const fewest = takesFewest && i >= 0 ? smallest(plausibleValues(components, i)) : undefined
+  const allowed = fits.filter(({ point }) => fewest === undefined || point[i] === fewest)
+  return lowest(allowed, (fit) => -shareOf(fit) * (fit === fits[0] ? 1.2 : 1))
+}
+
+function leftOutOf(comparisons: readonly Comparison[]): NonNullable<Calibration['leftOut']> {
+  const telling = comparisons.filter(({ isTrivial, measured }) => !isTrivial && measured > 0)
+  const off = (one: Comparison): number => Math.abs(errorOf(one, one.predicted!))
+  const counted = telling.length > 0 ? telling : comparisons
+  return { meanError: sum(counted.map(off)) / counted.length, worst: lowest(counted, (one) => -off(one)) }
+}
