@@ -17,11 +17,11 @@ import { cpuClock } from './usage.ts'
 
 const repetitions = Number(process.argv[2] ?? 200)
 const first = Number(process.argv[3] ?? 0)
-const truth = { 'web.work': 0.012, 'database.work': 0.02, 'database.servers': 3 }
+const truth = { 'web.work': 0.025, 'database.work': 0.02, 'database.servers': 3 }
 const metrics = ['throughput', 'meanLatency', 'p50Latency', 'p99Latency']
 const disturbance = parseLaw('normal(0, 0.02)', Number)
-/** Per load and setting: a quarter of the default, so that the noise of the simulation matters, and 200 repetitions are quick. */
-const requests = 12_000
+/** Per load and setting: a sixth of the default, so that the noise of the simulation matters, and 200 repetitions are quick. */
+const requests = 8000
 
 const executor: Pick<Executor, 'execute'> = {
   async *execute(specs) {
@@ -33,11 +33,11 @@ function shop(seed: string, [web, database, servers]: readonly number[]): Promis
   const text = `title: A shop
 system:
   clients: { part: open-clients, calls: web }
-  web: { part: station, servers: 64, work: "erlang(4, ${web})", calls: database }
+  web: { part: station, servers: 64, work: exponential(${web}), calls: database }
   database: { part: station, servers: ${servers}, work: exponential(${database}) }
 vary: { clients.rate: [30, 60, 90, 120] }
 measure: [${metrics.map((name) => `clients.${name}`).join(', ')}]
-run: { warmUp: 20s, horizon: 620s, replications: 1, seed: "${seed}" }`
+run: { warmUp: 20s, horizon: 420s, replications: 1, seed: "${seed}" }`
   return parseStudy({ name: 'shop', file: 'shop.yaml' }, text)
 }
 

@@ -8,7 +8,7 @@ import { descend, type Fit, residualsAt, slopesAt, stepOf } from './least-square
 import { predictLeftOut } from './left-out.ts'
 import { maxNorm, sum } from './matrix.ts'
 import { type LoadNoise, noiseOf, type Posterior, posteriorOf } from './noise.ts'
-import { lowest, roughFit, walkIntegers } from './search.ts'
+import { lowest, roughFits, walkIntegers } from './search.ts'
 import { type Problem, Simulator } from './simulator.ts'
 import { subjectOf, type SubjectOptions } from './subject.ts'
 import { loadsOf } from './targets.ts'
@@ -81,7 +81,7 @@ export async function calibrate(
 
   onStep?.('Searching with short runs')
   const short = new Simulator(problem, { requests: Math.max(600, requests / 20), replications: 1 }, executor)
-  const rough = await roughFit(short)
+  const rough = await roughFits(short)
 
   onStep?.('Refining with long runs')
   const simulator = new Simulator(problem, { requests, replications }, executor)
@@ -117,10 +117,11 @@ export async function calibrate(
 /** The weights depend on the fit, and the fit on the weights, so both are found in turns. */
 async function refine(
   simulator: Simulator,
-  rough: Fit,
+  rough: readonly Fit[],
 ): Promise<{ fits: Fit[]; posterior: Posterior; noise: LoadNoise[] }> {
   const { problem, effort } = simulator
-  let best: Fit = { ...rough, residuals: await residualsAt(simulator, rough.point) }
+  let best: Fit = { ...rough[0]!, residuals: await residualsAt(simulator, rough[0]!.point) }
+  let hints = rough
   for (let round = 1; ; round++) {
     const noise = noiseOf(problem.loads, (await simulator.all([best.point]))[0]!, effort)
     const { point } = await descend(simulator, best.point, posteriorOf(noise, [best]).weights, { slopes: best.slopes })
@@ -130,7 +131,8 @@ async function refine(
       slopes: await slopesAt(simulator, point, true),
     }
     const { weights } = posteriorOf(noise, [from])
-    const fits = await walkIntegers(simulator, from, weights, { firstStep: 0.03, margin: 9 })
+    const fits = await walkIntegers(simulator, from, weights, { firstStep: 0.03, margin: 9, hints })
+    hints = [...fits, ...hints]
     const posterior = posteriorOf(noise, fits)
     best = chosen(problem, fits, posterior, false)
     const isSettled = best === from && maxNorm(stepOf(from, posterior.weights).by) < 0.05

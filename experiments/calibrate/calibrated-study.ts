@@ -73,7 +73,7 @@ export function calibratedText(
 }
 
 const inLine = (value: unknown): string =>
-  stringify([value], { collectionStyle: 'flow', lineWidth: 0 }).trim().slice(1, -1).trim()
+  stringify([value], { collectionStyle: 'flow', flowCollectionPadding: false, lineWidth: 0 }).trim().slice(1, -1).trim()
 
 /** A value goes where the study has it, or else into its part, or else under `fix`. */
 function withValue(text: string, name: string, written: string): string {

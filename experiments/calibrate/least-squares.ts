@@ -87,6 +87,8 @@ export async function residualsAt(simulator: Simulator, point: Vector): Promise<
 export interface Descent {
   /** Those of a point nearby, used for as long as they lead downhill. */
   readonly slopes?: Fit['slopes']
+  /** Whether the start is near the minimum, so that these slopes tell how low that is. */
+  readonly isNear?: boolean
   /** The search ends when it cannot get below this cost. */
   readonly hopeless?: number
   readonly steps?: number
@@ -104,6 +106,7 @@ export async function descend(simulator: Simulator, start: Vector, weights: Weig
     const step = stepOf(heldAtBounds(simulator, fit, weights), weights, radius)
     if (cost - step.cost < 0.1 + 0.01 * cost) break
     if (isFresh && step.cost > hopeless && cost - step.cost < 0.3 * cost) break
+    if (how.isNear === true && step.cost > 2 * hopeless) break
     const point = moved(unknowns, fit.point, step.by)
     const residuals = await residualsAt(simulator, point)
     const gained = (cost - costOf(residuals, weights)) / (cost - step.cost)

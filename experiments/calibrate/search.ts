@@ -14,9 +14,10 @@ export const lowest = <T>(things: readonly T[], score: (thing: T) => number): T 
 
 /**
  * Finds the region of the best fit with short runs, from the study's values and from the best of many other points.
+ * @returns a fit for each combination of the integers that was tried, the best first
  * @throws when the model cannot be run at any of them
  */
-export async function roughFit(simulator: Simulator): Promise<Fit> {
+export async function roughFits(simulator: Simulator): Promise<Fit[]> {
   const { loads, unknowns } = simulator.problem
   const weights = loads.map(({ targets }) => new Cholesky(targets.length, (i, j) => (i === j ? 0.01 : 0)))
   const points = startsOf(simulator.problem)
@@ -35,7 +36,7 @@ export async function roughFit(simulator: Simulator): Promise<Fit> {
   for (const i of new Set([...ranked.slice(0, unknowns.length + 1), 0]))
     fits.push(await descend(simulator, points[i]!, weights, { steps: 10 }))
   const walks = await walkIntegers(simulator, lowest(fits, cost), weights, { firstStep: 0.2, margin: 10 })
-  return await descend(simulator, lowest(walks, cost).point, weights)
+  return [await descend(simulator, lowest(walks, cost).point, weights), ...walks]
 }
 
 /** The study's values, and points up to 12 times off. In most of these, the service times share the lowest measured latency. */
@@ -60,6 +61,8 @@ export interface Walk {
   readonly firstStep: number
   /** A walk ends where the cost is this much above the best. */
   readonly margin: number
+  /** Earlier fits: where one has the same integers, the search starts there. */
+  readonly hints?: readonly Fit[]
 }
 
 /**
@@ -81,7 +84,9 @@ export async function walkIntegers(simulator: Simulator, from: Fit, weights: Wei
         for (const value of stepsFrom(unknowns[i]!, best.point[i]!, sign, walk.firstStep)) {
           const point = last.point.with(i, value)
           const hopeless = cost(best) + walk.margin
-          last = fits.get(keyOf(point)) ?? (await descend(simulator, point, weights, { slopes: last.slopes, hopeless }))
+          const hint = walk.hints?.find((one) => keyOf(one.point) === keyOf(point))
+          const how = { slopes: (hint ?? last).slopes, isNear: hint !== undefined, hopeless }
+          last = fits.get(keyOf(point)) ?? (await descend(simulator, hint?.point ?? point, weights, how))
           fits.set(keyOf(point), last)
           if (cost(last) > hopeless) break
           // Without a least gain the walk would follow the noise across a plateau.
