@@ -17,7 +17,7 @@ import { cpuClock } from './usage.ts'
 
 const repetitions = Number(process.argv[2] ?? 200)
 const first = Number(process.argv[3] ?? 0)
-const truth = { 'web.work': 0.025, 'database.work': 0.02, 'database.servers': 3 }
+const truth = { 'web.work': 0.02, 'database.work': 0.02, 'database.servers': 3 }
 const metrics = ['throughput', 'meanLatency', 'p50Latency', 'p99Latency']
 const disturbance = parseLaw('normal(0, 0.02)', Number)
 /** Per load and setting: a sixth of the default, so that the noise of the simulation matters, and 200 repetitions are quick. */
@@ -33,7 +33,7 @@ function shop(seed: string, [web, database, servers]: readonly number[]): Promis
   const text = `title: A shop
 system:
   clients: { part: open-clients, calls: web }
-  web: { part: station, servers: 64, work: exponential(${web}), calls: database }
+  web: { part: station, servers: 64, work: ${web}, calls: database }
   database: { part: station, servers: ${servers}, work: exponential(${database}) }
 vary: { clients.rate: [30, 60, 90, 120] }
 measure: [${metrics.map((name) => `clients.${name}`).join(', ')}]

@@ -132,7 +132,7 @@ async function refine(
     }
     const { weights } = posteriorOf(noise, [from])
     const fits = await walkIntegers(simulator, from, weights, { firstStep: 0.03, margin: 9, hints })
-    hints = [...fits, ...hints]
+    hints = fits.concat(hints)
     const posterior = posteriorOf(noise, fits)
     best = chosen(problem, fits, posterior, false)
     const isSettled = best === from && maxNorm(stepOf(from, posterior.weights).by) < 0.05
