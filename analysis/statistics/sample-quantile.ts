@@ -8,8 +8,15 @@ import { requireConfidence, requireQuantile } from './require.ts'
  * @source Hyndman and Fan, Sample quantiles in statistical packages, The American Statistician 50 (1996).
  */
 export function sampleQuantile(values: ArrayLike<number>, p: number): number {
+  return sortedQuantile(
+    Array.from(values).sort((a, b) => a - b),
+    p,
+  )
+}
+
+/** As `sampleQuantile`, of values in ascending order. */
+export function sortedQuantile(sorted: ArrayLike<number>, p: number): number {
   requireQuantile(p)
-  const sorted = Array.from(values).sort((a, b) => a - b)
   const place = (sorted.length - 1) * p
   const below = Math.floor(place)
   const low = sorted[below] ?? NaN

@@ -28,7 +28,7 @@ export interface MeasuredLoad {
 export interface MeasuredRequests {
   /** Seconds since the first arrival. */
   readonly arrivals: Float64Array
-  /** Seconds; absent in a log without request times. */
+  /** Seconds; absent in a log without request times, and NaN for single requests without one. */
   readonly latencies?: Float64Array
   /** 1 for a request that succeeded. */
   readonly succeeded: Uint8Array

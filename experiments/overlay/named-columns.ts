@@ -4,7 +4,7 @@ import type { Quantity } from '../../analysis/record.ts'
 import { findColumn } from '../../models/contract/column-name.ts'
 import type { Column } from '../../models/contract/input-texts.ts'
 import { didYouMean } from '../../models/contract/suggest.ts'
-import { latencyMetric, roleOf } from '../measurements/formats/column-roles.ts'
+import { latencyMetric, roleOf } from '../measurements/tables/column-roles.ts'
 import { MeasurementError } from '../measurements/measurement-error.ts'
 import { loadParameters, metricFor, namesFor, type OverlayTarget, varies } from './overlay-target.ts'
 

@@ -126,3 +126,9 @@ function orderOf(cells: readonly Cell[], times: readonly (DateTime | undefined)[
   const { text, line } = cells[i]!
   throw new RangeError(`${path}:${line}: "${text}" can be ${dayFirst} or ${monthFirst}: write the date in this format`)
 }
+
+/** Seconds since 1970 of a date that can be read in one way only; else NaN. */
+export function secondsOfDate(text: string): number {
+  const [dayFirst = NaN, monthFirst = NaN] = dateTimeOf(text) ?? []
+  return Number.isNaN(dayFirst) ? monthFirst : Number.isNaN(monthFirst) || dayFirst === monthFirst ? dayFirst : NaN
+}

@@ -6,6 +6,13 @@ const [firstDay, lastDay] = [36_526, 73_050]
 
 const isSince1970 = (seconds: number): boolean => seconds >= earliest && seconds <= latest
 
+const scales = { ms: 1e3, us: 1e6, ns: 1e9 }
+
+/** Seconds since 1970 of such a time in s, ms, us or ns; NaN for a number that is none from 2000 to 2100. */
+export function secondsSince1970(time: number): number {
+  return [time, time / scales.ms, time / scales.us, time / scales.ns].find(isSince1970) ?? NaN
+}
+
 /**
  * The unit that the size of times tells where nothing else does: milliseconds, microseconds or nanoseconds since 1970, for no
  * other time is as large.
@@ -23,7 +30,6 @@ export function unitOfLargeTimes(
 ): string | undefined {
   const numbers = cells.map(({ text }) => Number(text))
   const large = numbers.find((number) => number >= 1e3 * earliest)
-  const scales = { ms: 1e3, us: 1e6, ns: 1e9 }
   const unit = large && (['ms', 'us', 'ns'] as const).find((each) => isSince1970(large / scales[each]))
   if (!unit) {
     if (base !== undefined) refuseDays(cells, numbers, name, path)

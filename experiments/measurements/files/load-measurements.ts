@@ -1,26 +1,57 @@
-import { existsSync, readFileSync } from 'node:fs'
-import { resolve } from 'node:path'
-import { textOfFile } from '../../../analysis/text-of-file.ts'
+import { existsSync, readdirSync, statSync } from 'node:fs'
+import { basename, dirname, join, resolve } from 'node:path'
+import { combined, type Source } from '../combined.ts'
 import type { Measurements } from '../measured-load.ts'
 import { MeasurementError } from '../measurement-error.ts'
-import { readMeasurements } from '../read-measurements.ts'
-import { distinctLoads } from '../repeated-loads.ts'
+import { readSource } from '../read-measurements.ts'
+import { dataFiles, dataText } from './data-texts.ts'
+import type { Unpacked } from './unpack.ts'
+
+/** Locust writes these beside its statistics. */
+const withoutMeasurements = /^\s*$|^"?(?:Method"?,"?Name"?,"?Error|Count"?,"?Message"?,"?Traceback)/
 
 /**
- * Reads files of measurements as one set.
+ * Reads files of measurements as one set, unpacking gzip and zip.
+ * @param paths of files; a `*` in a name stands for any characters
  * @param folder where relative paths start
  * @throws RangeError that says where, what and what to do
  */
 export function loadMeasurements(paths: readonly string[], folder = '.'): Measurements {
-  const all = paths.map((path) => {
-    const file = resolve(folder, path)
-    if (!existsSync(file)) throw new MeasurementError(path, 'there is no such file')
-    const fail = (line: number, problem: string): Error => new MeasurementError(`${path}:${line}`, problem)
-    return readMeasurements(path, textOfFile(readFileSync(file), fail))
-  })
-  return {
-    ...all[0]!,
-    loads: distinctLoads(all.flatMap(({ loads }) => loads)),
-    notes: all.flatMap(({ notes }) => notes),
+  const sources: Source[] = []
+  const empty: string[] = []
+  for (const path of new Set(paths.flatMap((one) => matching(one, folder)))) {
+    for (const { member, bytes } of contentOf(path, folder)) {
+      const name = member === '' ? path : `${path}/${member}`
+      const text = dataText(bytes, (line, problem) => new MeasurementError(`${name}:${line}`, problem))
+      if (withoutMeasurements.test(text)) empty.push(name)
+      else sources.push(readSource(name, text))
+    }
+  }
+  if (sources.length === 0) throw new MeasurementError(paths.join(', '), 'there are no measurements in it')
+  const all = combined(sources)
+  return { ...all, notes: [...all.notes, ...empty.map((name) => `${name} has no measurements and is left out.`)] }
+}
+
+/** Study files, and the shells of Windows, do not expand `access.log*`. */
+function matching(path: string, folder: string): string[] {
+  if (existsSync(resolve(folder, path))) return [path]
+  const parts = basename(path)
+    .split('*')
+    .map((part) => part.replace(/\W/g, '\\$&'))
+  const parent = resolve(folder, dirname(path))
+  const isFolder = statSync(parent, { throwIfNoEntry: false })?.isDirectory() === true
+  const names = isFolder ? readdirSync(parent).filter((name) => new RegExp(`^${parts.join('.*')}$`).test(name)) : []
+  if (names.length === 0) throw new MeasurementError(path, 'there is no such file')
+  return names.sort().map((name) => join(dirname(path), name))
+}
+
+function contentOf(path: string, folder: string): Unpacked[] {
+  const file = resolve(folder, path)
+  if (statSync(file).isDirectory())
+    throw new MeasurementError(path, `this is a folder; name its files, as in ${join(path, '*.csv')}`)
+  try {
+    return dataFiles(file)
+  } catch (error) {
+    throw new MeasurementError(path, `cannot be read: ${(error as Error).message}`)
   }
 }

@@ -9,7 +9,7 @@ import { registerModel, projectModels, remembered } from '../../own-model/regist
 import { modelData } from './model-data.ts'
 import type { FoundModel, StudyLibrary } from '../study.ts'
 import { StudyError } from '../study-error.ts'
-import { roomProblem } from './room.ts'
+import { roomProblem } from '../../measurements/files/room.ts'
 
 /**
  * A model that is on disk: see `registerModel`.

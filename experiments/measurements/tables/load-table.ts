@@ -5,7 +5,7 @@ import { caught } from '../../../models/contract/value-problem.ts'
 import type { MeasuredLoad, Measurements } from '../measured-load.ts'
 import { MeasurementError } from '../measurement-error.ts'
 import { latencyMetric, type Role, roleOf, wordsOf } from './column-roles.ts'
-import { lacksUnit, nameOf, numbersByLine } from './table-columns.ts'
+import { lacksUnit, missingUnit, nameOf, numbersByLine } from './table-columns.ts'
 
 /** Numbers by the line of their row. */
 type Numbers = ReadonlyMap<number, number>
@@ -90,10 +90,7 @@ function latencyUnit({ path, columns, notes }: Table, key: string, column: Colum
   const others = [...columns].flatMap(([name, other]) => (isLatency(name) ? (unitIn(other, path, 's') ?? []) : []))
   const isMetric = column.name.replace(/^clients\./, '') === key
   const unit = new Set(others).size === 1 ? others[0] : isMetric && others.length === 0 ? 's' : undefined
-  if (unit === undefined) {
-    const remedy = `write it into the header, as in "${column.name} (ms)" or "${column.name} (s)"`
-    throw new MeasurementError(`${path}:${column.line}`, `the column "${column.name}" has no unit: ${remedy}`)
-  }
+  if (unit === undefined) throw missingUnit(path, column)
   notes.push(
     `"${column.name}" has no unit and is read in ${unit}${others.length > 0 ? ', like the other latencies' : ''}.`,
   )

@@ -4,6 +4,7 @@ import { numbersOf, unitIn, valuesOf } from '../../../models/contract/data-colum
 import type { Column } from '../../../models/contract/input-texts.ts'
 import { isBare } from '../../../models/contract/quantity.ts'
 import { caught, ValueProblem } from '../../../models/contract/value-problem.ts'
+import { MeasurementError } from '../measurement-error.ts'
 
 /** The columns of a table. */
 export function columnsOf(header: TableRow, rows: readonly TableRow[]): Column[] {
@@ -35,4 +36,10 @@ export function numbersByLine(column: Column, path: string, base: string, otherw
   const cells = valuesOf(column)
   const { numbers } = numbersOf(column, path, base, undefined, otherwise)
   return new Map(cells.map(({ line }, i) => [line, numbers[i]!]))
+}
+
+/** The error for a column of times that does not say their unit. */
+export function missingUnit(path: string, { name, line }: Column): MeasurementError {
+  const remedy = `write it into the header, as in "${name} (ms)" or "${name} (s)"`
+  return new MeasurementError(`${path}:${line}`, `the column "${name}" has no unit: ${remedy}`)
 }

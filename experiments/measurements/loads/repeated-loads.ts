@@ -1,5 +1,5 @@
-import { moments } from '../../analysis/statistics/moments.ts'
-import type { MeasuredLoad, MeasuredValue } from './measured-load.ts'
+import { moments } from '../../../analysis/statistics/moments.ts'
+import type { MeasuredLoad, MeasuredValue } from '../measured-load.ts'
 
 /** Loads in ascending order, with repetitions of one load averaged. Open loops come first. */
 export function distinctLoads(loads: readonly MeasuredLoad[]): MeasuredLoad[] {

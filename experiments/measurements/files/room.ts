@@ -15,24 +15,31 @@ const ofCell = 125
 export function roomProblem(file: string, room = getHeapStatistics().heap_size_limit): string | undefined {
   // A missing file is reported by its reader.
   const size = statSync(file, { throwIfNoEntry: false })?.size ?? 0
+  const problem = size <= small ? undefined : tableProblem(size, beginningOf(file), room)
+  return problem && `${problem}: head -n 1000000 "${file}" > part.csv`
+}
+
+/** As `roomProblem`, of a table with this size and beginning. */
+export function tableProblem(
+  size: number,
+  beginning: Buffer,
+  room = getHeapStatistics().heap_size_limit,
+): string | undefined {
   if (size <= small) return undefined
-  const start = beginningOf(file)
+  const start = beginning.toString('latin1')
   const rows = start.split('\n').length
   const cells = start.split(/[,;\t\n]/).length
   const most = Math.min(longestText, (room * start.length) / (rows * ofRow + cells * ofCell))
   if (size <= most) return undefined
   const mega = (bytes: number): string => `${Math.floor(bytes / 1e6)} MB`
-  return (
-    `has ${mega(size)}; expected at most ${mega(most)} of such rows. A sample of a million rows is enough: head -n ` +
-    `1000000 "${file}" > part.csv`
-  )
+  return `has ${mega(size)}; expected at most ${mega(most)} of such rows. A sample of a million rows is enough`
 }
 
-function beginningOf(path: string): string {
+export function beginningOf(path: string): Buffer {
   const bytes = Buffer.alloc(65_536)
   const file = openSync(path, 'r')
   try {
-    return bytes.toString('latin1', 0, readSync(file, bytes))
+    return bytes.subarray(0, readSync(file, bytes))
   } finally {
     closeSync(file)
   }

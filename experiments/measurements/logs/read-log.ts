@@ -1,0 +1,30 @@
+import { isAccessLog, readAccessLog } from './access-log.ts'
+import { isJtlXml, jtlLayout, readJtlCsv, readJtlXml } from './jmeter.ts'
+import { jsonLogKeys, readJsonLog } from './json-log.ts'
+import { isK6Json, k6Header, readK6Csv, readK6Json } from './k6.ts'
+import { cellsOf, firstLines, separatorOf } from './lines.ts'
+import type { RequestLog } from './request-log.ts'
+
+/** A format that lists single requests. */
+export interface LogFormat {
+  /** The names of its own columns, where it is a table with a header. */
+  readonly header: readonly string[]
+  read(path: string, text: string): RequestLog
+}
+
+/** Recognises a log of single requests by its first lines; undefined for other files. */
+export function logFormatOf(start: string): LogFormat | undefined {
+  const lines = firstLines(start)
+  if (isK6Json(lines)) return { header: [], read: readK6Json }
+  if (isJtlXml(lines)) return { header: [], read: readJtlXml }
+  const k6 = k6Header(lines)
+  if (k6 !== undefined) return { header: cellsOf(k6, separatorOf(k6)), read: (path, text) => readK6Csv(path, text, k6) }
+  const jtl = jtlLayout(lines)
+  if (jtl !== undefined) {
+    const header = jtl.header === undefined ? [] : cellsOf(jtl.header, jtl.separator)
+    return { header, read: (path, text) => readJtlCsv(path, text, jtl) }
+  }
+  if (isAccessLog(lines)) return { header: [], read: readAccessLog }
+  const keys = jsonLogKeys(lines)
+  return keys && { header: [], read: (path, text) => readJsonLog(path, text, keys) }
+}
