@@ -9,7 +9,7 @@ const hookTimeout = testTimeout
 const forCi = [
   'analysis/fit/fit-laws',
   'bench/{coverage/coverage,mutants/trial}',
-  'cli/commands/study/{code-executors,input-files,interruption,kill,redis,redis-trouble,slurm,watch}',
+  'cli/commands/study/{code-executors,input-files,interruption,kill,measured,redis,redis-trouble,slurm,watch}',
   'cli/commands/evidence/{again,repeatable}',
   'cli/commands/models/{new-model,own-models}',
   'cli/{dotted-names,in-a-browser,own-code}',

@@ -19,7 +19,7 @@ export function measuredCaption(
   return sets
     .flatMap((points, index) => [
       `${measuredStyle(index).plural} are measurements from ${some(points.map(({ file }) => file))}${errorBars(chart, points)}.`,
-      ...distanceSentences(study, points, distanceOf(study, chart, points, simulated)),
+      ...distanceSentences(study, distanceOf(study, chart, points, simulated)),
     ])
     .join(' ')
 }
@@ -33,33 +33,34 @@ function errorBars(chart: ChartSpec, points: readonly MeasuredPoint[]): string {
   return `, with ${[...new Set(kinds)].join(' or ')}`
 }
 
-function distanceSentences(study: StudyDescription, points: readonly MeasuredPoint[], distance: Distance): string[] {
-  const known = distance.differences.filter(({ relative }) => Number.isFinite(relative))
-  if (known.length === 0) return ['None of them can be compared: they are 0, or the simulation has no value there.']
+function distanceSentences(study: StudyDescription, { differences, closest }: Distance): string[] {
+  const known = differences.filter(({ relative }) => Number.isFinite(relative))
+  const beyond = differences.filter(({ relative }) => Number.isNaN(relative)).length
+  const zeros = differences.length - known.length - beyond
+  const others = [
+    ...(beyond > 0 ? [`${many(beyond, 'value')} where the simulation has none`] : []),
+    ...(zeros > 0 ? [`${many(zeros, 'value')} of 0`] : []),
+  ]
+  const rest = others.length > 0 ? [`Not compared: ${list(others)}.`] : []
+  if (known.length === 0) return rest
   const byMetric = [...groupBy(known, ({ metric }) => metric)]
-  const sizes = byMetric.map(
-    ([metric, its]) => `${sizeOf(its)}${byMetric.length > 1 ? ` in ${inSentence(metric)}` : ''}`,
-  )
-  const closest = Object.entries(distance.closest).map(([name, level]) => {
+  const sizes = byMetric.map(([metric, its]) => sizeOf(its, byMetric.length > 1 ? ` in ${inSentence(metric)}` : ''))
+  const levels = Object.entries(closest).map(([name, level]) => {
     const unit = study.factors.find((factor) => factor.name === name)?.unit ?? ''
     return `${inSentence(name)} = ${settingText(level, unit)}`
   })
-  const remarks = [
-    ...(closest.length > 0 ? [`at ${list(closest)}, where it is closest`] : []),
-    ...(known.some(({ isInterpolated }) => isInterpolated) ? ['interpolated along its curve'] : []),
-  ]
-  const subject = `The simulation${remarks.map((remark) => `, ${remark}`).join('')}${remarks.length > 0 ? ',' : ''}`
-  const all = points.reduce((sum, { metrics }) => sum + Object.keys(metrics).length, 0)
-  const compared = known.length < all ? `${known.length} of these ${many(all, 'value')}` : 'them'
-  const rest = known.length < all ? ['The others are 0, or lie where the simulation has no value.'] : []
-  return [`${subject} differs from ${compared} by ${sizes.join('; by ')}.`, ...rest]
+  const which = levels.length > 0 ? `The closest simulation, with ${list(levels)},` : 'The simulation'
+  const how = known.some(({ isInterpolated }) => isInterpolated) ? ', interpolating between its points' : ''
+  return [`${which} differs from them ${list(sizes)}${how}.`, ...rest]
 }
 
-/** `4.2 % on average (at most +9.1 %)`; a plus says that the simulated value is the higher one. */
-function sizeOf(differences: readonly Difference[]): string {
+/** `by 4.2 % on average (at worst 9.1 % too high)`. @param what such as ` in mean latency` */
+function sizeOf(differences: readonly Difference[], what: string): string {
   const { relative } = differences.reduce((a, b) => (Math.abs(b.relative) > Math.abs(a.relative) ? b : a))
-  const largest = `${rounded(relative) === '0 %' ? '' : relative < 0 ? '\u2212' : '+'}${rounded(relative)}`
-  return differences.length === 1 ? largest : `${rounded(meanDifference(differences))} on average (at most ${largest})`
+  const side = relative < 0 ? 'too low' : 'too high'
+  if (rounded(relative) === '0 %') return `by less than 0.1 %${what}`
+  if (differences.length === 1) return `by ${rounded(relative)}${what} (${side})`
+  return `by ${rounded(meanDifference(differences))} on average${what} (at worst ${rounded(relative)} ${side})`
 }
 
 function rounded(share: number): string {

@@ -13,7 +13,7 @@ export interface Simulated extends Pick<MeasuredPoint, 'factors' | 'time'> {
 /** How far the simulation is from one measured value. */
 export interface Difference {
   readonly metric: string
-  /** Simulated over measured, minus 1; NaN where the simulation has no value there, or only the measured one is 0. */
+  /** Simulated over measured, minus 1; NaN where the simulation has no value, infinite where only the measured one is 0. */
   readonly relative: number
   readonly isInterpolated: boolean
 }
@@ -48,7 +48,7 @@ export function distanceOf(
         const curve = curves.get(key(metric, { ...guess, ...point.factors })) ?? []
         const knots = curve.map((row): Knot => [position(row), row.estimate])
         const [estimate, isInterpolated] = valueAt(chart, knots, position(point), along?.unit ?? '')
-        return { metric, relative: estimate === value ? 0 : value === 0 ? NaN : estimate / value - 1, isInterpolated }
+        return { metric, relative: estimate === value ? 0 : estimate / value - 1, isInterpolated }
       }),
     )
   const unknown = others.filter((name) => points.some(({ factors }) => !Object.hasOwn(factors, name)))
@@ -59,7 +59,7 @@ export function distanceOf(
   })
   const error = (guess: Distance): number => meanDifference(guess.differences)
   const best = guesses.filter((guess) => !Number.isNaN(error(guess))).toSorted((a, b) => error(a) - error(b))[0]
-  return best ?? { differences: [], closest: {} }
+  return best ?? { differences: guesses[0]?.differences ?? differences({}), closest: {} }
 }
 
 /** The mean size of those differences that are known; NaN when none is. */

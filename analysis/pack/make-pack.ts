@@ -3,6 +3,8 @@ import { join, relative, sep } from 'node:path'
 import { strToU8 } from 'fflate'
 import { readSomeRecords, readSummary } from '../csv/files/read-tables.ts'
 import { commandLine, settingWords } from '../command-line.ts'
+import { hasSavedMeasurements } from '../csv/files/saved-measurements.ts'
+import { measuredFile } from '../csv/measured.ts'
 import { AnalysisError, fileError } from '../errors.ts'
 import { toJson } from '../json.ts'
 import { type Manifest, readManifest } from '../manifest.ts'
@@ -19,7 +21,7 @@ export const packFile = 'pack.json'
 const optional: readonly (readonly [name: string, what: string])[] = [
   ['theory.csv', 'closed forms between the design points, for smooth curves'],
   ['series.csv', 'samples over time of some runs'],
-  ['measured.csv', 'the measurements of a real system that the charts show'],
+  [measuredFile, 'the measurements of a real system that the charts show'],
   ['effects.csv', 'estimated effects of the factors'],
   ['best.csv', 'each design point compared with the best'],
   ['allocation.json', 'how many replications each design point got'],
@@ -52,7 +54,9 @@ export function makePack({ results, study, program, extra, contents, minutes }: 
   const files = new Map<string, Uint8Array>(extra)
   for (const name of ['manifest.json', 'runs.csv', 'summary.csv'])
     files.set(`results/${name}`, bytesOf(join(results, name)))
-  const more = optional.filter(([name]) => existsSync(join(results, name)))
+  const more = optional.filter(([name]) =>
+    name === measuredFile ? hasSavedMeasurements(results) : existsSync(join(results, name)),
+  )
   for (const [name] of more) files.set(`results/${name}`, bytesOf(join(results, name)))
   const charts = pathsBelow(results, 'charts')
   const inputs = pathsBelow(results, 'inputs')

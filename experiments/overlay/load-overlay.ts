@@ -31,8 +31,8 @@ export interface OverlayOptions {
   readonly folder: string
   /** Results folders whose `measured.csv` stands in for a file that is gone. */
   readonly saved?: readonly string[] | undefined
-  /** Whether a study without charts will do, since its charts are specified later. */
-  readonly mayLackCharts?: boolean | undefined
+  /** Whether charts may follow that the study does not declare, as in a program. */
+  readonly isForAnyChart?: boolean | undefined
 }
 
 /**
@@ -40,7 +40,9 @@ export interface OverlayOptions {
  * @throws {StudyError} when one cannot be read, or fits no chart
  */
 export function overlayOfStudy(study: Study, options: Omit<OverlayOptions, 'folder'> = {}): Overlay {
-  const target = { ...study, windows: study.rules.series?.intervals }
+  const isOverTime =
+    options.isForAnyChart === true || study.description.charts.some(({ kind }) => kind === 'timeseries')
+  const target = { ...study, windows: isOverTime ? study.rules.series?.intervals : undefined }
   const place = new Place(study.source).at('measured')
   return loadOverlay(target, place, { ...options, folder: dirname(study.file) })
 }
@@ -120,7 +122,7 @@ function readFile(target: OverlayTarget, path: string, entry: Entry, options: Ov
   if (points.length === 0 && elsewhere.length > 0)
     throw new RangeError(`${path} has only ${left}. Vary that parameter, or give its value under "at".`)
   const placed = description.charts.map((chart) => ({ id: chart.id, ...placeMeasurements(description, chart, points) }))
-  if (!placed.some((one) => one.points.length > 0) && !(placed.length === 0 && options.mayLackCharts === true)) {
+  if (!placed.some((one) => one.points.length > 0) && !(placed.length === 0 && options.isForAnyChart === true)) {
     const reasons = placed.flatMap(({ id, notes: its }) => its.map((note) => `\n  Chart "${id}" ${note}.`))
     const remedy = 'Chart one of these, name its columns under "columns", or give the values of factors under "at".'
     const why = placed.length === 0 ? ': the study has none.' : `.${reasons.join('')}`

@@ -11,7 +11,7 @@ import { MeasurementError } from '../measurements/measurement-error.ts'
 import { studyRows } from '../table/study-table.ts'
 import { namedColumns } from './named-columns.ts'
 import { namesIn, type Observed, observationOf } from './observation.ts'
-import type { OverlayTarget } from './overlay-target.ts'
+import { type OverlayTarget, varies } from './overlay-target.ts'
 import { requestWindows } from './request-windows.ts'
 import { readResultsFolder } from './results-folder.ts'
 import { readStudyTable } from './study-table.ts'
@@ -48,7 +48,8 @@ export function observeFile(
   const loads = read.loads.map((load) => observationOf(target, load))
   const windows = read.requests === undefined ? [] : requestWindows(target, read.requests)
   // A file with one load says to which curve its time series belongs.
-  const { setting } = loads.length === 1 ? loads[0]! : { setting: {} }
+  const ofLoad = Object.entries(loads.length === 1 ? loads[0]!.setting : {})
+  const setting = Object.fromEntries(ofLoad.filter(([name]) => varies(target, name)))
   const observations = [...loads, ...windows.map((window) => ({ ...window, setting }))]
   return { observations, names: namesIn(read.loads), notes: read.notes }
 }

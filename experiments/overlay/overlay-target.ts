@@ -14,7 +14,7 @@ export interface OverlayTarget {
   readonly points: readonly Setting[]
   /** Absent where there are only results. */
   readonly model?: Pick<Model, 'parameters'>
-  /** Into how many windows the time series divide the horizon; absent without any. */
+  /** Into how many windows the time series divide the horizon; absent where no chart shows one. */
   readonly windows?: number | undefined
 }
 

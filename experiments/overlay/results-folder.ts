@@ -19,7 +19,7 @@ export function settingIn({ design }: Manifest, { point, factors }: { point: str
  * the study varies: the others may well differ between a system and its model.
  * @throws AnalysisError when the folder has no results, or broken ones
  */
-export function readResultsFolder({ description }: OverlayTarget, folder: string): Observed {
+export function readResultsFolder({ description, windows: wanted }: OverlayTarget, folder: string): Observed {
   const manifest = readManifest(folder)
   const { study } = manifest
   const { confidence } = study
@@ -37,9 +37,8 @@ export function readResultsFolder({ description }: OverlayTarget, folder: string
     return { setting: settingOf(rows[0]!), confidence, metrics }
   })
 
-  const isOverTime = description.charts.some(({ kind }) => kind === 'timeseries')
   const file = join(folder, 'series.csv')
-  const samples = isOverTime && existsSync(file) ? readSeries(file, { study }) : []
+  const samples = wanted !== undefined && existsSync(file) ? readSeries(file, { study }) : []
   const intervals = intervalsOf(samples, study.horizon)
   const windows = [...groupBy(samples, ({ point, time }) => `${point} ${time}`).values()].map((rows): Observation => {
     const means = [...groupBy(rows, ({ series }) => series)].map(([name, runs]) => {

@@ -9,7 +9,7 @@ import type { StudyOf } from '../study/files/module.ts'
 import type { StudyInput } from '../study/schema.ts'
 import type { Study } from '../study/study.ts'
 import { runStudy } from '../sweep/run-study.ts'
-import { Results } from './results.ts'
+import { type MeasuredReader, Results } from './results.ts'
 
 /** Options for running an experiment. */
 export interface Options {
@@ -73,11 +73,12 @@ export async function experiment<Metric extends string>(
   study: Study,
   executor: Executor,
   options: Options,
+  measured?: MeasuredReader,
 ): Promise<Results<Metric>> {
   try {
     const { findings } = await runStudy(study, { ...options, executor })
     if (findings === undefined) throw stopped(options.signal)
-    return new Results(findings)
+    return new Results(findings, measured)
   } finally {
     await executor.close?.()
   }

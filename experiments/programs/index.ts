@@ -25,7 +25,7 @@ import {
   type StudyObject,
   studyOfSetting,
 } from './experiment.ts'
-import type { Results } from './results.ts'
+import type { MeasuredReader, Results } from './results.ts'
 
 export type { RunRecord, StudyDescription } from '../../analysis/record.ts'
 export type { SummaryRow } from '../../analysis/summary.ts'
@@ -35,7 +35,8 @@ export type { ModuleFunction, StudyInput } from '../study/schema.ts'
 export type { Options, ReplicateOptions, StudyObject } from './experiment.ts'
 export type { PlanAnswer, SizesAnswer } from '../plan/plan-answer.ts'
 export { plan, type PlanQuestion } from './plan.ts'
-export { Chart, Results } from './results.ts'
+export type { MeasuredInput } from '../study/measured-schema.ts'
+export { Chart, type ChartOptions, Results } from './results.ts'
 
 /**
  * Loads a model by name (bundled, or in the project's `models/`) or by file path.
@@ -59,8 +60,9 @@ export async function sweep<P extends Parameters, M extends Metrics>(
   const { jobs = 1 } = options
   checkSweep(options, typeof given === 'object' && typeof given.model === 'object')
   const study = typeof given === 'string' ? await loadStudy(given) : await readObject(given)
+  const measured = await measuredReader(study)
   const executor = jobs === 1 ? inThisThread((spec) => recordOf(async () => study.model, spec)) : await threads(jobs)
-  return await experiment(study, executor, options)
+  return await experiment(study, executor, options, measured)
 }
 
 /**
@@ -103,6 +105,20 @@ async function readObject<P extends Parameters, M extends Metrics>(given: StudyO
   const disk = onDisk('.')
   const library = typeof model === 'object' ? holding(model, disk.readText) : disk
   return await studyOfObject({ ...given, model }, library)
+}
+
+/** Reads the study's own measurements at once, so that a mistake in them shows before any run. */
+async function measuredReader(study: Study): Promise<MeasuredReader> {
+  const own =
+    study.content.measured === undefined
+      ? { points: [], notes: [] }
+      : (await import('../overlay/load-overlay.ts')).overlayOfStudy(study, { isForAnyChart: true })
+  return async (chart, given) => {
+    if (given === undefined) return own
+    const { overlayOf } = await import('../overlay/overlay-of-results.ts')
+    const description = { ...study.description, charts: [chart] }
+    return overlayOf({ ...study, description, windows: study.rules.series?.intervals }, given)
+  }
 }
 
 async function threads(jobs: number): Promise<Executor> {

@@ -1,3 +1,4 @@
+import type { MeasuredPoint } from '../../analysis/csv/measured.ts'
 import { runRow } from '../../analysis/csv/run-row.ts'
 import { runsText } from '../../analysis/csv/runs-text.ts'
 import { seriesText } from '../../analysis/csv/series.ts'
@@ -10,6 +11,7 @@ import type { SummaryRow } from '../../analysis/summary.ts'
 import { checkOptions, type OptionNames } from '../../engine/index.ts'
 import { howToMeasure } from '../../models/contract/percentile-hints.ts'
 import { didYouMean } from '../../models/contract/suggest.ts'
+import type { MeasuredInput } from '../study/measured-schema.ts'
 import type { Findings } from '../sweep/findings.ts'
 import { type Forms, Shown } from './shown.ts'
 
@@ -17,6 +19,23 @@ import { type Forms, Shown } from './shown.ts'
 const shownRows = { most: 100, all: 'csv()' }
 
 const chartOptions = Object.fromEntries(chartKeys.map((key) => [key, true])) as OptionNames<ChartSpec>
+
+/** Options of `Results.chart`. */
+export interface ChartOptions {
+  /** Measurements to show in place of the study's own, written like its key `measured`; paths start at the current folder. */
+  readonly measured?: MeasuredInput
+}
+
+/** Finds the measurements for a chart, with what was left out or assumed. @param given default: those of the study */
+export type MeasuredReader = (
+  chart: ChartSpec,
+  given: MeasuredInput | undefined,
+) => Promise<{ readonly points: readonly MeasuredPoint[]; readonly notes: readonly string[] }>
+
+const withoutFiles: MeasuredReader = async (_, given) => {
+  if (given !== undefined) throw new Error('"measured" names files, which cannot be read here.')
+  return { points: [], notes: [] }
+}
 
 /** A chart as SVG text; notebooks display it inline. */
 export class Chart extends Shown {
@@ -56,14 +75,16 @@ export class Results<Metric extends string = string> extends Shown {
   readonly summary: readonly (SummaryRow & { readonly metric: Metric })[]
   readonly #theory: Findings['theory']
   readonly #series: NonNullable<Findings['series']>
+  readonly #measured: MeasuredReader
 
-  constructor({ description, runs, summary, theory, series = [] }: Findings) {
+  constructor({ description, runs, summary, theory, series = [] }: Findings, measured: MeasuredReader = withoutFiles) {
     super()
     this.description = description
     this.runs = runs
     this.summary = summary as Results<Metric>['summary']
     this.#theory = theory
     this.#series = series
+    this.#measured = measured
   }
 
   /**
@@ -103,11 +124,15 @@ export class Results<Metric extends string = string> extends Shown {
   }
 
   /**
-   * Draws a chart.
+   * Draws a chart, with the measurements that the study names under `measured`.
    * @param chart the `id` of one of the study's charts, or a chart specification; default: the study's first chart
    * @throws when there is no such chart, or it cannot be drawn
    */
-  async chart(chart?: string | (Omit<ChartSpec, 'id'> & { readonly id?: string })): Promise<Chart> {
+  async chart(
+    chart?: string | (Omit<ChartSpec, 'id'> & { readonly id?: string }),
+    options: ChartOptions = {},
+  ): Promise<Chart> {
+    checkOptions('chart', options, { measured: true })
     if (typeof chart === 'object') checkOptions('chart', chart as ChartSpec, chartOptions)
     const { charts } = this.description
     const spec = typeof chart === 'object' ? { id: 'chart', ...chart } : charts.find(({ id }) => id === (chart ?? id))
@@ -116,9 +141,11 @@ export class Results<Metric extends string = string> extends Shown {
       throw new Error(`There is no chart${chart === undefined ? '' : ` "${String(chart)}"`} in the study; ${there}.`)
     }
     const rows = this.runs.map((run) => runRow(this.description, run))
-    const sources = { theory: () => this.#theory, runs: () => rows, series: () => this.#series }
+    const { points, notes } = await this.#measured(spec, options.measured)
+    const sources = { theory: () => this.#theory, runs: () => rows, series: () => this.#series, measured: () => points }
     const { drawChart } = await import('../../analysis/chart/draw-chart.ts')
-    return new Chart(await drawChart(this.description, spec, this.summary, sources))
+    const drawing = await drawChart(this.description, spec, this.summary, sources)
+    return new Chart({ ...drawing, warnings: [...notes, ...drawing.warnings] })
   }
 
   /** The estimates as a table. */

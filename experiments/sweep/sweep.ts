@@ -1,8 +1,7 @@
 import { existsSync, readdirSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { writeWholeFile } from '../../analysis/atomic-file.ts'
-import { checkRoomForMeasurements, saveMeasurements } from '../../analysis/csv/files/saved-measurements.ts'
-import type { MeasuredPoint } from '../../analysis/csv/measured.ts'
+import { saveMeasurements } from '../../analysis/csv/files/saved-measurements.ts'
 import { runsText } from '../../analysis/csv/runs-text.ts'
 import { summaryText } from '../../analysis/csv/summary-text.ts'
 import { seriesText } from '../../analysis/csv/series.ts'
@@ -25,6 +24,7 @@ import { Journal } from '../store/journal.ts'
 import type { Shard } from '../store/shard.ts'
 import { withStoredIds } from '../store/stored-ids.ts'
 import type { Findings } from './findings.ts'
+import { measuredOfSweep } from './measured-of-sweep.ts'
 import { type OverloadedPart, overloadedParts } from './overloaded-parts.ts'
 import { runStudy, type StudyOptions, type StudyRuns } from './run-study.ts'
 import { lookForOtherCode } from './runs-of-other-code.ts'
@@ -75,7 +75,8 @@ export async function sweep(asked: AllocatedStudy, options: SweepOptions): Promi
   const points = pointsOf(study)
   // Before the folder is touched: a closed form with a mistake should show at once.
   const theory = theoryValues(study.model, points)
-  const measured = await measuredPoints(study, options)
+  const measured = await measuredOfSweep(study, out)
+  for (const note of measured.notes) options.notice?.(note)
   const identity = { study: study.name, model: description.model, set: description.set }
   // Merging accepts runs from any code.
   const code = merging ? undefined : runCode(planSettings(study))
@@ -97,7 +98,7 @@ export async function sweep(asked: AllocatedStudy, options: SweepOptions): Promi
     else if (study.allocation === undefined) removeAllocation(out)
     const codeHash = oneCode(journal, findings.runs, out)
     saveInputs(out, study.model, findings.runs)
-    saveMeasurements(out, findings.description, measured)
+    saveMeasurements(out, findings.description, measured.points)
     const warnings = await writeResults(findings, codeHash, options)
     const overloaded = study.model.system === undefined ? [] : overloadedParts(findings.runs)
     const { description: settled, summary } = findings
@@ -105,18 +106,6 @@ export async function sweep(asked: AllocatedStudy, options: SweepOptions): Promi
   } finally {
     journal.close()
   }
-}
-
-/** @throws when a file under `measured` cannot be read, or fits no chart */
-async function measuredPoints(study: AllocatedStudy, options: SweepOptions): Promise<readonly MeasuredPoint[]> {
-  const { out, notice } = options
-  if (study.content.measured === undefined) return []
-  checkRoomForMeasurements(out)
-  const { overlayOfStudy } = await import('../overlay/load-overlay.ts')
-  // A pack has the points among its results, and not the original files.
-  const { points, notes } = overlayOfStudy(study, { saved: [out, ...(existsSync('pack.json') ? ['results'] : [])] })
-  for (const note of notes) notice?.(note)
-  return points
 }
 
 /** @throws when runs of several versions of the code would be mixed */

@@ -22,8 +22,9 @@ export function savedMeasurements(folder: string, study: StudyDescription): Meas
   return hasSavedMeasurements(folder) ? readMeasured(join(folder, measuredFile), { study }) : []
 }
 
-/** @throws AnalysisError when saving measurements into a folder would overwrite a file of the user */
-export function checkRoomForMeasurements(folder: string): void {
+/** @throws AnalysisError when saving measurements into a folder would overwrite a file of the user, or a factor has the name of a column */
+export function checkRoomForMeasurements(folder: string, study: StudyDescription): void {
+  measuredText(study, [])
   const path = join(folder, measuredFile)
   if (!existsSync(path) || hasSavedMeasurements(folder)) return
   throw new AnalysisError(

@@ -36,6 +36,7 @@ async function lintStudies(names: string[], { results, json, rules }: LintOption
   const { lintRules, lintStudy, openFindings } = await import('../../../experiments/lint/lint.ts')
   const { loadStudy } = await import('../../../experiments/study/files/load-study.ts')
   const { bundledStudies } = await import('../../../experiments/study/files/bundled.ts')
+  const { measuredOfSweep } = await import('../../../experiments/sweep/measured-of-sweep.ts')
   const { findingLines, countFindings } = await import('../../terminal/findings.ts')
   if (rules === true) {
     const rows = lintRules.map(({ code, severity, why }) => [code, severity, why])
@@ -49,7 +50,9 @@ async function lintStudies(names: string[], { results, json, rules }: LintOption
   for (const name of names.length > 0 ? names : bundledStudies().map((study) => study.name)) {
     try {
       const study = await loadStudy(name)
-      for (const finding of lintStudy(study, results ?? join('results', ...study.name.split('/')))) all.push(finding)
+      const folder = results ?? join('results', ...study.name.split('/'))
+      for (const finding of lintStudy(study, folder)) all.push(finding)
+      await measuredOfSweep(study, folder)
     } catch (error) {
       // One broken study must not hide what is wrong with the others.
       reportError(error)

@@ -8,6 +8,7 @@ import { lintStudy, openFindings } from '../../../experiments/lint/lint.ts'
 import { pilotSpecs, runPilot } from '../../../experiments/executor/timed-pilot.ts'
 import { countRuns, planOf, planSettings, type RunSpec } from '../../../experiments/design/plan.ts'
 import type { Study } from '../../../experiments/study/study.ts'
+import { measuredOfSweep } from '../../../experiments/sweep/measured-of-sweep.ts'
 import { formatQuantity } from '../../../models/contract/quantity.ts'
 import { findingLines } from '../../terminal/findings.ts'
 import { formatNumber, right, table } from '../../terminal/table.ts'
@@ -37,6 +38,7 @@ export async function describePlan(asked: Study, out: string, options: PlanOptio
   const { description, model, question } = study
   const { points } = study
   const runs = countRuns(planSettings(study), points)
+  const measured = await measuredOfSweep(study, out)
   const { left, pilot } = runsToDo(study, out, runs)
   const { seed, warmUp, horizon, confidence } = description
   const until = horizon === Infinity ? 'until the model ends' : formatQuantity(horizon, 's')
@@ -64,6 +66,7 @@ export async function describePlan(asked: Study, out: string, options: PlanOptio
     ...limitLines(study),
     ...(options.pilot && left > 0 ? await costLines(pilot, left, options.jobs) : []),
     `Charts: ${description.charts.map(({ id }) => id).join(', ') || 'none'}`,
+    ...(measured.points.length === 0 ? [] : [`Measured: ${many(measured.points.length, 'point')}`, ...measured.notes]),
     `Results: ${out}`,
     ...(refusal === undefined ? [] : ['', `This sweep would be rejected. ${refusal}`]),
     ...(findings.length === 0 ? [] : ['', ...findingLines(findings)]),
