@@ -17,11 +17,11 @@ import { cpuClock } from './usage.ts'
 
 const repetitions = Number(process.argv[2] ?? 200)
 const first = Number(process.argv[3] ?? 0)
-const truth = { 'web.work': 0.02, 'database.work': 0.02, 'database.servers': 3 }
+const truth = { 'web.work': 0.03, 'database.work': 0.02, 'database.servers': 3 }
 const metrics = ['throughput', 'meanLatency', 'p50Latency', 'p99Latency']
 const disturbance = parseLaw('normal(0, 0.02)', Number)
-/** Per load and setting: a sixth of the default, so that the noise of the simulation matters, and 200 repetitions are quick. */
-const requests = 8000
+/** Per load and setting: a quarter of the default, so that the noise of the simulation matters, and 200 repetitions are quick. */
+const requests = 12_000
 
 const executor: Pick<Executor, 'execute'> = {
   async *execute(specs) {

@@ -53,8 +53,6 @@ export interface Calibration {
   readonly runs: number
 }
 
-const replications = 12
-
 /** The relative error of a simulated value; infinite where there is none. */
 export function errorOf({ measured }: Comparison, value: number): number {
   return value === measured ? 0 : Number.isNaN(value) ? Infinity : value / measured - 1
@@ -80,10 +78,12 @@ export async function calibrate(
   const { requests = Math.min(50_000, Math.max(12_000, 200_000 / loads.length)) } = options
 
   onStep?.('Searching with short runs')
-  const short = new Simulator(problem, { requests: Math.max(600, requests / 20), replications: 1 }, executor)
+  const short = new Simulator(problem, { requests: Math.max(1200, requests / 20), replications: 1 }, executor)
   const rough = await roughFits(short)
 
   onStep?.('Refining with long runs')
+  // Enough to estimate the noise, and few enough that each is long against its warm-up.
+  const replications = Math.min(16, Math.max(8, Math.floor(requests / 4000)))
   const simulator = new Simulator(problem, { requests, replications }, executor)
   const { fits, posterior, noise } = await refine(simulator, rough)
   const fit = chosen(problem, fits, posterior, options.takesFewest === true)

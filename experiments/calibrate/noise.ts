@@ -27,9 +27,7 @@ const usualRequests = 10_000
 const trivialVariance = 0.05 * 0.05
 
 export function noiseOf(loads: readonly Load[], simulated: readonly Simulated[], effort: Effort): LoadNoise[] {
-  const columns = loads.map(({ targets }, l) =>
-    targets.map((_, t) => standardised(simulated[l]!.replicates.map((run) => run[t]!))),
-  )
+  const columns = simulated.map(({ replicates }) => replicates.map(standardised))
   // Few replications give a rough correlation, so it is averaged over the loads and shrunk.
   const correlation = (a: string, b: string): number => {
     const each = loads.flatMap(({ targets }, l) => {

@@ -33,7 +33,7 @@ export async function roughFits(simulator: Simulator): Promise<Fit[]> {
   const ranked = points.map((_, i) => i).toSorted((a, b) => costs[a]! - costs[b]!)
   const cost = ({ residuals }: Fit): number => costOf(residuals, weights)
   const fits: Fit[] = []
-  for (const i of new Set([...ranked.slice(0, unknowns.length + 1), 0]))
+  for (const i of new Set([...ranked.slice(0, Math.max(2, unknowns.length - 1)), 0]))
     fits.push(await descend(simulator, points[i]!, weights, { steps: 10 }))
   const walks = await walkIntegers(simulator, lowest(fits, cost), weights, { firstStep: 0.2, margin: 10 })
   return [await descend(simulator, lowest(walks, cost).point, weights), ...walks]
@@ -45,7 +45,7 @@ function startsOf({ loads, unknowns }: Problem): Vector[] {
   const latency = loads.find((load) => load.latency > 0)?.latency
   const isWork = ({ kind, unit, parameter }: Unknown): boolean =>
     kind === 'mean' && unit === 's' && !parameter.endsWith('think')
-  const spread = sobolPoints(12 * unknowns.length + 1, unknowns.length).slice(1)
+  const spread = sobolPoints(8 * unknowns.length + 1, unknowns.length).slice(1)
   const others = spread.map((shares, n) => {
     const by = shares.map((share, i) => (2 * share - 1) * (unknowns[i]!.kind === 'cv' ? 0.7 : math.ln(12)))
     const point = moved(unknowns, start, by)

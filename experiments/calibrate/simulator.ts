@@ -1,6 +1,6 @@
 import type { RunRecord, RunWindow } from '../../analysis/record.ts'
 import { average } from '../../analysis/statistics/moments.ts'
-import { parseSketch, pooledQuantile } from '../../analysis/statistics/sketch.ts'
+import { parseSketch, quantileReplicates } from '../../analysis/statistics/sketch.ts'
 import { math } from '../../engine/index.ts'
 import { metricNamed } from '../../models/contract/percentiles.ts'
 import { type PlanSettings, planSettings, specOf } from '../design/plan.ts'
@@ -24,7 +24,7 @@ export interface Simulated {
   readonly values: Vector
   /** The logarithm of simulated over measured. */
   readonly residuals: Vector
-  /** The same for each replication. */
+  /** For each target, the relative deviation of each replication from the value. */
   readonly replicates: Matrix
   readonly error: string | undefined
 }
@@ -101,24 +101,28 @@ export class Simulator {
 
   private summarise({ targets }: Load, runs: readonly RunRecord[]): Simulated {
     const error = runs.find(({ stop }) => stop === 'error')?.error
-    const values = targets.map(({ metric }) => (error === undefined ? this.estimate(metric, runs) : NaN))
+    const each = targets.map(({ metric }) => this.replicatesOf(metric, runs))
+    const values = each.map((all) => {
+      const seen = all.filter(Number.isFinite)
+      return error !== undefined || seen.length === 0 ? NaN : average(seen)
+    })
+    const relative = (value: number, t: number): number => (value - values[t]!) / (values[t]! + offsetOf(targets[t]!))
     return {
       values,
-      residuals: targets.map((target, i) => residual(target, values[i]!)),
-      replicates: runs.map(({ responses }) => targets.map((one) => residual(one, responses[one.metric] ?? NaN))),
+      residuals: targets.map((target, t) => residual(target, values[t]!)),
+      replicates: each.map((all, t) => all.map((value) => relative(value, t) || 0)),
       error,
     }
   }
 
-  /** A percentile is that of all runs together: those of short runs are too low on average. */
-  private estimate(metric: string, runs: readonly RunRecord[]): number {
+  /** Of a percentile, pseudo-values whose mean is that of all runs together: those of short runs are too low on average. */
+  private replicatesOf(metric: string, runs: readonly RunRecord[]): Vector {
     const { quantile, of = metric } = metricNamed(this.problem.subject.study.model.metrics, metric)!
+    const own = runs.map(({ responses }) => responses[metric] ?? NaN)
+    if (quantile === undefined || runs.length === 1 || !own.every(Number.isFinite)) return own
     const sketches = runs.flatMap((run) => run.sketches?.[of] ?? []).map(parseSketch)
-    const canPool = quantile !== undefined && sketches.some(({ count }) => count > 0)
-    const pooled = canPool ? pooledQuantile(sketches, quantile, 0.95).estimate : NaN
-    if (!Number.isNaN(pooled)) return pooled
-    const values = runs.map(({ responses }) => responses[metric] ?? NaN).filter(Number.isFinite)
-    return values.length === 0 ? NaN : average(values)
+    const pooled = sketches.length === runs.length ? quantileReplicates(sketches, quantile) : 'too few'
+    return typeof pooled === 'string' ? own : pooled
   }
 }
 

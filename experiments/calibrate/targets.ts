@@ -30,7 +30,7 @@ export interface Load {
   readonly requests: number | undefined
 }
 
-const mostLoads = 40
+const mostLoads = 24
 /** Requests in flight at once. More usually means milliseconds that were read as seconds. */
 const mostInFlight = 50_000
 /** A system with less than this share of the offered rate as its throughput is overloaded. */
