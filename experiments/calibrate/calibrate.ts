@@ -131,7 +131,7 @@ async function refine(
       slopes: await slopesAt(simulator, point, true),
     }
     const { weights } = posteriorOf(noise, [from])
-    const fits = await walkIntegers(simulator, from, weights, { firstStep: 0.03, margin: 9, hints })
+    const fits = await walkIntegers(simulator, from, weights, { firstStep: 0.03, margin: 12, hints })
     hints = fits.concat(hints)
     const posterior = posteriorOf(noise, fits)
     best = chosen(problem, fits, posterior, false)

@@ -59,7 +59,7 @@ export function estimatesOf(
         unit,
         start,
         value,
-        ...integerInterval(unknown, [value, ...plausibleValues(components, i)], tried),
+        ...integerInterval([value, ...plausibleValues(components, i)], tried),
       }
     }
     const below = (x: number): number =>
@@ -90,10 +90,10 @@ export function estimatesOf(
 }
 
 /** Reaches to the nearest values that were tried and rejected. */
-function integerInterval(unknown: Unknown, values: Vector, tried: Vector): Pick<Estimate, 'low' | 'high'> {
+function integerInterval(values: Vector, tried: Vector): Pick<Estimate, 'low' | 'high'> {
   const [least, most] = [smallest(values), largest(values)]
   const [under, over] = [tried.filter((one) => one < least), tried.filter((one) => one > most)]
-  const isOpen = over.length === 0 && (most < unknown.high || most >= furthestMultiple * least)
+  const isOpen = over.length === 0 && most >= (furthestMultiple / 2) * least
   return {
     low: under.length === 0 ? least : largest(under) + 1,
     high: isOpen ? null : over.length === 0 ? most : smallest(over) - 1,

@@ -1,6 +1,6 @@
 import { math } from '../../engine/index.ts'
 import { sobolPoints } from '../design/sobol.ts'
-import { costOf, descend, type Fit, type Weights } from './least-squares.ts'
+import { costOf, descend, type Fit, stepOf, type Weights } from './least-squares.ts'
 import { Cholesky, sum, type Vector } from './matrix.ts'
 import type { Problem, Simulator } from './simulator.ts'
 import { moved, type Unknown, within } from './unknowns.ts'
@@ -88,7 +88,7 @@ export async function walkIntegers(simulator: Simulator, from: Fit, weights: Wei
           const how = { slopes: (hint ?? last).slopes, isNear: hint !== undefined, hopeless }
           last = fits.get(keyOf(point)) ?? (await descend(simulator, hint?.point ?? point, weights, how))
           fits.set(keyOf(point), last)
-          if (cost(last) > hopeless) break
+          if (stepOf(last, weights).cost > hopeless) break
           // Without a least gain the walk would follow the noise across a plateau.
           if (cost(last) < cost(best) - 0.2) best = last
         }
