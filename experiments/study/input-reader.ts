@@ -1,26 +1,79 @@
 import type { TableRow } from '../../analysis/csv/table.ts'
 import { findColumn, shownNames } from '../../models/contract/column-name.ts'
 import { type Column, type FileReader, tellOfFile } from '../../models/contract/input-texts.ts'
+
+import { logColumn, logColumnNames, type LogField, logFieldOf } from '../measurements/logs/log-column.ts'
+import { type LogFormat, logFormatOf } from '../measurements/logs/read-log.ts'
+import type { RequestLog } from '../measurements/logs/request-log.ts'
 import { withSeconds } from '../table/date-times.ts'
 import { isValue, namesInComment, studyRows } from '../table/study-table.ts'
 import { withoutTotals } from '../table/total-rows.ts'
 
-/** Reads what parameters name. @param text finds the text of a file by its path */
-export function inputReader(text: (path: string) => string | undefined): FileReader {
+/** Reads what parameters name. @param text finds the text of a file by its path: see `StudyLibrary` */
+export function inputReader(text: (path: string, mayBeLog?: boolean) => string | undefined): FileReader {
   return {
     text,
-    column(path, name, base) {
-      const written = text(path)
-      return written === undefined ? undefined : columnOf(written, path, name, base)
+    column(path, called, base, areArrivals = false) {
+      const written = text(path, true)
+      if (written === undefined) return undefined
+      const format = logFormatOf(written)
+      if (format === undefined) return columnOf(written, path, called, base)
+      const usual = areArrivals || base === '1/s' ? 'time' : base === 'B' ? 'bytes' : 'latency'
+      const asked = fieldsAsked(format, path, called ?? usual)
+      if (asked === undefined) return columnOf(text(path)!, path, called, base)
+      const log = logIn(format, path, written)
+      const column = logColumn(log, asked.field, asked.condition)
+      if (log.isCoarse && column.areArrivals && base !== '1/s')
+        tellOfFile(`${path} has whole seconds only, so its arrivals are spread at random within each second.`)
+      return column
     },
   }
+}
+
+/** The log that was read last, for as long as there is memory to spare: a study names several of its columns. */
+let last: WeakRef<{ readonly text: string; readonly log: RequestLog }> | undefined
+
+function logIn(format: LogFormat, path: string, text: string): RequestLog {
+  const known = last?.deref()
+  if (known?.log.path === path && known.text === text) return known.log
+  const log = format.read(path, text)
+  last = new WeakRef({ text, log })
+  return log
+}
+
+/** What is asked of a log of requests; undefined for one of its own columns, by name or number, which is read as in any table. */
+function fieldsAsked(
+  { header }: LogFormat,
+  path: string,
+  called: string,
+): { field: LogField; condition?: [LogField, string] } | undefined {
+  const [, name = called, by, , wanted = ''] = withCondition.exec(called) ?? []
+  // JMeter's `Latency` is the time to the first byte.
+  const own = name === 'latency' ? undefined : header?.[findColumn(header, name)]
+  if (own === 'elapsed')
+    tellOfFile(`${path}: JMeter writes "elapsed" in ms; the column "latency" has the same times with their unit.`)
+  if (own !== undefined || /^\d+$/.test(name)) return undefined
+  const fieldOf = (one: string): LogField => {
+    const field = logFieldOf(one)
+    if (field !== undefined) return field
+    const others = header === undefined || one === by ? '' : `, or of ${shownNames(header)}`
+    throw new RangeError(`${path} has no column "${one}": name one of ${logColumnNames}${others}`)
+  }
+  return { field: fieldOf(name), ...(by !== undefined && { condition: [fieldOf(by), wanted] }) }
 }
 
 /** `value where metric = duration`: a column, and which of the rows count. */
 const withCondition = /^(.*\S)\s+where\s+(\S.*?)\s*={1,2}\s*(["']?)(.*)\3$/i
 
+/** Of wrk, autocannon, oha and k6. */
+const summary = /^ +\d+ threads and \d+ connections|"(?:pipelining|requestsPerSec|root_group)":/m
+
 /** @throws RangeError when the table has no such column, or several and none is named */
 function columnOf(text: string, path: string, called: string | undefined, base: string | undefined): Column {
+  if (summary.test(text.slice(0, 4096)))
+    throw new RangeError(
+      `${path} sums up a load test and lists no single requests: use it with meanwhile calibrate, or as "measured" in a study`,
+    )
   const rows = studyRows(text, (line, problem) => new RangeError(`${path}:${line}: ${problem}`))
   const [first] = rows
   if (first === undefined) throw new RangeError(`${path} is empty`)

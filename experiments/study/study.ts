@@ -63,8 +63,11 @@ export interface StudyLibrary {
    * @param ownParts paths of files with kinds of parts, from the folder of the study; each is a kind by its path and by its name
    */
   systems?(ownParts: readonly string[]): Promise<Systems>
-  /** The text of a file by its path from the folder of the study; undefined when there is none. */
-  readonly readText: (path: string) => string | undefined
+  /**
+   * The text of a file by its path from the folder of the study; undefined when there is none.
+   * @param mayBeLog whether a log of requests is read line by line, and may therefore be larger than a table
+   */
+  readonly readText: (path: string, mayBeLog?: boolean) => string | undefined
 }
 
 /**

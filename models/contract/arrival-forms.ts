@@ -140,7 +140,7 @@ const ofTrace: ArrivalForm = {
   example: 'trace(log.csv time)',
   read(inside) {
     if (!namesColumn(inside)) throw new RangeError('it names no file')
-    const value = columnValue(inside, 's')
+    const value = columnValue(inside, 's', true)
     const { sorted } = arrivalTimes(columnNumbers(value))
     if (value !== inside && areEven(sorted))
       tellOfFile(

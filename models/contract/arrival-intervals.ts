@@ -1,3 +1,4 @@
+import { countedArrivals } from './counted-arrivals.ts'
 import {
   isReadColumn,
   type NamedColumn,
@@ -33,6 +34,10 @@ export function intervalColumn(text: string, areCounts: boolean, given?: number)
   if (isReadColumn(text) && given !== undefined) return { value: text, interval: given }
   const named = namedColumn(text, '1/s')
   const { path, unit, column } = named
+  if (column.areArrivals) {
+    const { rates, interval } = countedArrivals(named, given)
+    return { value: valueOfNumbers(named, rates), interval }
+  }
   const rows = evenRows(named, given)
   const { interval, cells } = rows
   const bareUnit = areCounts ? `/${Math.round(1e9 * interval)}ns` : undefined

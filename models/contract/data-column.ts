@@ -100,21 +100,22 @@ export interface NamedColumn extends Pick<ColumnReference, 'name' | 'unit'> {
 }
 
 /** Finds the column that a text names: `waits.csv service`. @throws RangeError with what is wrong */
-export function namedColumn(text: string, base: string): NamedColumn {
+export function namedColumn(text: string, base: string, areArrivals = false): NamedColumn {
   const { path, name, unit } = columnReference(text, base)!
-  const column = columnOf(path, name, unit, base)
+  const column = columnOf({ path, name, unit }, base, areArrivals)
   if (column === undefined) throw new RangeError(`there is no file "${path}"`)
   return { path, name, unit, column }
 }
 
 /**
  * Reads a column of a file, in the base unit: `waits.csv service`. Its numbers become an input of the run, and nothing else of the file.
+ * @param areArrivals see `FileReader`
  * @returns what stands for them in the value of a parameter, such as `waits.csv-service@0123456789abcdef`
  * @throws RangeError with what is wrong
  */
-export function columnValue(text: string, base: string): string {
+export function columnValue(text: string, base: string, areArrivals = false): string {
   if (isReadColumn(text)) return text
-  const named = namedColumn(text, base)
+  const named = namedColumn(text, base, areArrivals)
   const { path, unit, column } = named
   const { numbers, missing } = numbersOf(column, path, base, unit)
   if (missing > 0)
@@ -136,8 +137,8 @@ export function valueOfNumbers({ path, name }: NamedColumn, numbers: readonly nu
 }
 
 /** A column that is called so, or one whose name has the unit as well, where there are several: `latency (ms)` beside `latency (s)`. */
-function columnOf(path: string, name: string | undefined, unit: string | undefined, base: string): Column | undefined {
-  const column = caught(Error, () => readColumn(path, name, base))
+function columnOf({ path, name, unit }: ColumnReference, base: string, areArrivals: boolean): Column | undefined {
+  const column = caught(Error, () => readColumn(path, name, base, areArrivals))
   if (!(column instanceof Error)) return column
   if (name === undefined || unit === undefined) throw column
   const withUnit = caught(Error, () => readColumn(path, `${name} (${unit})`, base))

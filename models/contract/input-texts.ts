@@ -15,16 +15,19 @@ export interface Column {
   /** The names of all columns, and the line on which they stand. */
   readonly header: readonly string[]
   readonly line: number
+  /** Whether these are the arrival times in a log of requests, in ascending order from 0 s. */
+  readonly areArrivals?: boolean
 }
 
 /** Finds what parameters name by the path that was given; undefined when there is no such file. */
 export interface FileReader {
   text(path: string): string | undefined
   /**
-   * @param name of the column, with or without its unit; without one the table has to have a single column
+   * @param name of the column, with or without its unit; without one the table has to have a single column, or be a log of requests
    * @param base what the column is read as; undefined for whatever it holds
+   * @param areArrivals whether a log gives its arrival times where no column is named, and not its latencies
    */
-  column(path: string, name: string | undefined, base?: string): Column | undefined
+  column(path: string, name: string | undefined, base?: string, areArrivals?: boolean): Column | undefined
 }
 
 /** Texts by the value that stands for them. What is known here can only be right: the value has the hash of the text. */
@@ -98,8 +101,13 @@ export function readText(path: string): string | undefined {
 }
 
 /** A column of a file that is being read; undefined when there is no such file. */
-export function readColumn(path: string, name: string | undefined, base: string): Column | undefined {
-  return read.column(path, name, base)
+export function readColumn(
+  path: string,
+  name: string | undefined,
+  base: string,
+  areArrivals = false,
+): Column | undefined {
+  return read.column(path, name, base, areArrivals)
 }
 
 /** The text that a value stands for, if it is at hand. */

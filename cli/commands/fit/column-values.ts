@@ -18,17 +18,18 @@ export interface ColumnValues {
 
 /**
  * Reads a column of a table as studies do.
- * @param name of the column; undefined where there is only one
+ * @param name of the column; undefined where there is only one, and for the usual one of a log
  * @param known.given unit of bare numbers, as the user says
- * @param known.base what the column holds, such as `s`, where that is known
+ * @param known.areArrivals whether the column holds arrival times
  * @throws Error that says where, what and what to do
  */
 export function columnValues(
   path: string,
   name: string | undefined,
-  { given, base }: { readonly given: string | undefined; readonly base: string | undefined },
+  { given, areArrivals }: { readonly given: string | undefined; readonly areArrivals: boolean },
 ): ColumnValues {
-  const column = inputReader((file) => onDisk('.').readText(file)).column(path, name, base)
+  const base = areArrivals ? 's' : undefined
+  const column = inputReader(onDisk('.').readText).column(path, name, base, areArrivals)
   if (column === undefined) throw new Error(`There is no file "${path}".`)
   const [first] = valuesOf(column)
   if (first === undefined) throw new Error(`${path} has no values${name === undefined ? '' : ` in "${name}"`}.`)

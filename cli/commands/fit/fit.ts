@@ -7,8 +7,8 @@ import type { FitCommandOptions } from './fit-column.ts'
 export function addFit(program: Command): void {
   program
     .command('fit')
-    .argument('<file>', 'table of measurements, such as a log saved as CSV')
-    .argument('[column]', 'column to fit, such as service times; required if the file has several')
+    .argument('<file>', 'table of measurements, access log, or output of k6 or JMeter; may be gzip or zip')
+    .argument('[column]', 'column to fit, such as service times; required if a table has several')
     .description('fit a probability distribution to measured values and print it as a line for a study file')
     .option('--gaps', 'treat the column as arrival times and fit the interarrival times')
     .option('--unit <unit>', 'unit of the values, such as ms, if the file does not state it')
@@ -20,6 +20,7 @@ export function addFit(program: Command): void {
     .examples([
       ['meanwhile fit requests.csv latency', 'fit the column "latency"'],
       ['meanwhile fit requests.csv time --gaps', 'fit the interarrival times'],
+      ['meanwhile fit access.log latency', 'fit the request times of nginx or Apache'],
       ['meanwhile fit requests.csv latency --unit ms --chart qq.svg', 'also write a Q-Q plot'],
     ])
     .action(fit)

@@ -15,9 +15,8 @@ export function loadColumn(file: string, name: string | undefined): FittedColumn
   const place = referenceText({ path: file, name, unit: undefined }, '1/s')
   const written = `profile(${place})`
   const parameter = arrivalPattern({ default: 1, doc: 'Arrivals.' })
-  const value = withFiles(
-    inputReader((path) => onDisk('.').readText(path)),
-    () => (isLoad(place) ? parameter.parse(written) : undefined),
+  const value = withFiles(inputReader(onDisk('.').readText), () =>
+    isLoad(place) ? parameter.parse(written) : undefined,
   )
   if (value === undefined) return undefined
   const { rate, rates, peak } = parameter.resolve(value)
@@ -34,7 +33,8 @@ export function loadColumn(file: string, name: string | undefined): FittedColumn
 /** Whether a column counts things, or says a rate, in rows that have times. */
 function isLoad(place: string): boolean {
   try {
-    const { path, column } = namedColumn(place, '1/s')
+    const { path, name = '', column } = namedColumn(place, '1/s')
+    if (column.areArrivals) return /^(?:requests|arrivals)\b/i.test(name)
     const counts = isThing(columnName(column.name, '1/s', column.header).name.split(/[\s_]/).at(-1)!)
     return (counts || unitIn(column, path, '1/s') !== undefined) && rowTimes(path, column, '')?.isKnown === true
   } catch {

@@ -38,7 +38,7 @@ export interface RecordedColumn {
 /** @throws Error that says where, what and what to do */
 export function recordedColumn(file: string, column: string | undefined, options: ColumnOptions): RecordedColumn {
   const areArrivals = options.gaps === true
-  const found = columnValues(file, column, { given: options.unit, base: areArrivals ? 's' : undefined })
+  const found = columnValues(file, column, { given: options.unit, areArrivals })
   const { gaps: all, late } = areArrivals ? gapsBetween(found.numbers) : { gaps: found.numbers, late: 0 }
   const gaps = within(all, limitOf('above', options, found) ?? -Infinity, limitOf('below', options, found) ?? Infinity)
   const name = `${areArrivals ? 'gaps of ' : ''}${column ?? file}`

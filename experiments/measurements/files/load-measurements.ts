@@ -1,10 +1,11 @@
-import { existsSync, readdirSync, statSync } from 'node:fs'
-import { basename, dirname, join, resolve } from 'node:path'
+import { statSync } from 'node:fs'
+import { join, resolve } from 'node:path'
 import { combined, type Source } from '../combined.ts'
 import type { Measurements } from '../measured-load.ts'
 import { MeasurementError } from '../measurement-error.ts'
 import { readSource } from '../read-measurements.ts'
 import { dataFiles, dataText } from './data-texts.ts'
+import { matchingPaths } from './matching-paths.ts'
 import type { Unpacked } from './unpack.ts'
 
 /** Locust writes these beside its statistics. */
@@ -17,9 +18,14 @@ const withoutMeasurements = /^\s*$|^"?(?:Method"?,"?Name"?,"?Error|Count"?,"?Mes
  * @throws RangeError that says where, what and what to do
  */
 export function loadMeasurements(paths: readonly string[], folder = '.'): Measurements {
+  const found = paths.flatMap((path) => {
+    const files = matchingPaths(path, folder)
+    if (files.length === 0) throw new MeasurementError(path, 'there is no such file')
+    return files
+  })
   const sources: Source[] = []
   const empty: string[] = []
-  for (const path of new Set(paths.flatMap((one) => matching(one, folder)))) {
+  for (const path of new Set(found)) {
     for (const { member, bytes } of contentOf(path, folder)) {
       const name = member === '' ? path : `${path}/${member}`
       const text = dataText(bytes, (line, problem) => new MeasurementError(`${name}:${line}`, problem))
@@ -30,19 +36,6 @@ export function loadMeasurements(paths: readonly string[], folder = '.'): Measur
   if (sources.length === 0) throw new MeasurementError(paths.join(', '), 'there are no measurements in it')
   const all = combined(sources)
   return { ...all, notes: [...all.notes, ...empty.map((name) => `${name} has no measurements and is left out.`)] }
-}
-
-/** Study files, and the shells of Windows, do not expand `access.log*`. */
-function matching(path: string, folder: string): string[] {
-  if (existsSync(resolve(folder, path))) return [path]
-  const parts = basename(path)
-    .split('*')
-    .map((part) => part.replace(/\W/g, '\\$&'))
-  const parent = resolve(folder, dirname(path))
-  const isFolder = statSync(parent, { throwIfNoEntry: false })?.isDirectory() === true
-  const names = isFolder ? readdirSync(parent).filter((name) => new RegExp(`^${parts.join('.*')}$`).test(name)) : []
-  if (names.length === 0) throw new MeasurementError(path, 'there is no such file')
-  return names.sort().map((name) => join(dirname(path), name))
 }
 
 function contentOf(path: string, folder: string): Unpacked[] {

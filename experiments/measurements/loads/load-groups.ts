@@ -14,8 +14,9 @@ const groupsOfVaryingLoad = 8
 const shortestPlateau = 2
 const longestSettling = 30
 
-export const lengthOf = (periods: readonly Period[]): number =>
-  periods.reduce((sum, { from, to }) => sum + to - from, 0)
+export function lengthOf(periods: readonly Period[]): number {
+  return periods.reduce((sum, { from, to }) => sum + to - from, 0)
+}
 
 /** The mean level over time. */
 export function levelOf(periods: readonly Period[]): number {
@@ -38,11 +39,23 @@ export function loadGroups(all: readonly Period[], tolerance: number): LoadGroup
     plateaus.length > 0 &&
     plateaus.length <= 2 * mostSteps &&
     steps.length <= mostSteps &&
+    !areSloped(plateaus) &&
     rest <= 0.4 * lengthOf(periods) &&
     // A long ramp to a single plateau, or a peak, says more than the plateaus alone.
     (steps.length > 1 || rest < longestSettling) &&
     lengthOf(periods.filter(({ level }) => level > 1.2 * highest)) < longestSettling
   return { groups: isStepped ? steps.map((step) => step.map(settled)) : inBands(periods), isStepped }
+}
+
+/** Whether periods are pieces of a ramp: each then drifts by half the step to the next, and a plateau not at all. */
+function areSloped(periods: readonly Period[]): boolean {
+  let [along, squares] = [0, 0]
+  for (const [i, { level, drift = 0 }] of periods.slice(1).entries()) {
+    const step = level - periods[i]!.level
+    along += (step * (drift + (periods[i]!.drift ?? 0))) / 2
+    squares += step * step
+  }
+  return along > squares / 4
 }
 
 /** Without its first tenth, in which the queues still show the load before it. */

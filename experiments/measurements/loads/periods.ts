@@ -1,5 +1,6 @@
-import { math } from '../../../engine/index.ts'
+import { average } from '../../../analysis/statistics/moments.ts'
 import { median } from '../../../analysis/statistics/sample-quantile.ts'
+import { math } from '../../../engine/index.ts'
 
 /** A time of nearly constant load. */
 export interface Period {
@@ -8,6 +9,8 @@ export interface Period {
   readonly to: number
   /** Requests per second, or users. */
   readonly level: number
+  /** By how much the level of its second half is above that of its first. */
+  readonly drift?: number
 }
 
 const mostWindows = 600
@@ -17,7 +20,7 @@ const shortestPause = 5
 const aroundPause = 100
 
 /** Ranges of ascending times between long pauses, as first and last index. */
-export function betweenPauses(times: ArrayLike<number>): [first: number, last: number][] {
+function betweenPauses(times: ArrayLike<number>): [first: number, last: number][] {
   const ranges: [number, number][] = [[0, times.length - 1]]
   for (let i = aroundPause; i < times.length - aroundPause; i++) {
     const before = times[i - 1]! - times[i - aroundPause]!
@@ -52,10 +55,12 @@ export function periodsOfRate(arrivals: Float64Array): Period[] {
     if (counts.length < 2) return [{ from: start, to: end, level: (last - first) / (end - start) }]
     // What does not fill the last window is left out.
     for (const time of arrivals.subarray(first, last + 1)) counts[Math.floor((time - start) / width)]!++
+    const rateIn = (from: number, to: number): number => average(counts.subarray(from, to)) / width
     return steadyRanges(counts).map(([from, to]) => ({
       from: start + from * width,
       to: start + to * width,
-      level: counts.subarray(from, to).reduce((sum, count) => sum + count) / ((to - from) * width),
+      level: rateIn(from, to),
+      drift: rateIn(Math.floor((from + to) / 2), to) - rateIn(from, Math.ceil((from + to) / 2)),
     }))
   })
 }

@@ -17,7 +17,7 @@ const perSecond: Readonly<Record<string, number>> = { s: 1, ms: 1e3, us: 1e6, µ
 const fewestMicroseconds = 100
 
 export function isAccessLog(lines: readonly string[]): boolean {
-  return lines.some((written) => !written.startsWith('{') && entry.test(written))
+  return lines.some((written) => !written.startsWith('{') && Boolean(entry.exec(written)?.[3]))
 }
 
 /** The numbers in the further fields of a line. */

@@ -7,24 +7,30 @@ import type { RequestLog } from './request-log.ts'
 
 /** A format that lists single requests. */
 export interface LogFormat {
+  /** Equal for files that can be joined. */
+  readonly kind: string
   /** The names of its own columns, where it is a table with a header. */
-  readonly header: readonly string[]
+  readonly header?: readonly string[]
   read(path: string, text: string): RequestLog
 }
 
 /** Recognises a log of single requests by its first lines; undefined for other files. */
 export function logFormatOf(start: string): LogFormat | undefined {
   const lines = firstLines(start)
-  if (isK6Json(lines)) return { header: [], read: readK6Json }
-  if (isJtlXml(lines)) return { header: [], read: readJtlXml }
+  if (isK6Json(lines)) return { kind: 'k6 JSON', read: readK6Json }
+  if (isJtlXml(lines)) return { kind: 'JMeter XML', read: readJtlXml }
   const k6 = k6Header(lines)
-  if (k6 !== undefined) return { header: cellsOf(k6, separatorOf(k6)), read: (path, text) => readK6Csv(path, text, k6) }
+  if (k6 !== undefined)
+    return { kind: k6, header: cellsOf(k6, separatorOf(k6)), read: (path, text) => readK6Csv(path, text, k6) }
   const jtl = jtlLayout(lines)
   if (jtl !== undefined) {
-    const header = jtl.header === undefined ? [] : cellsOf(jtl.header, jtl.separator)
-    return { header, read: (path, text) => readJtlCsv(path, text, jtl) }
+    const header = jtl.header === undefined ? {} : { header: cellsOf(jtl.header, jtl.separator) }
+    return { kind: jtl.names.join(), ...header, read: (path, text) => readJtlCsv(path, text, jtl) }
   }
-  if (isAccessLog(lines)) return { header: [], read: readAccessLog }
+  if (isAccessLog(lines)) {
+    const header = /[["]/.test(lines[0]!) ? {} : { header: lines[0]!.replace(/^#+ */, '').split(/ +(?!\()/) }
+    return { kind: 'access log', ...header, read: readAccessLog }
+  }
   const keys = jsonLogKeys(lines)
-  return keys && { header: [], read: (path, text) => readJsonLog(path, text, keys) }
+  return keys && { kind: 'JSON access log', read: (path, text) => readJsonLog(path, text, keys) }
 }

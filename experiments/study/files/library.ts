@@ -1,15 +1,17 @@
-import { existsSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { relative, resolve } from 'node:path'
-import { textOfFile } from '../../../analysis/text-of-file.ts'
+import { type Fail, textOfFile } from '../../../analysis/text-of-file.ts'
 import { shortHash } from '../../../models/contract/hash.ts'
 import { listModels, UnknownModelError } from '../../../models/contract/registry.ts'
+import { dataText, joinedData } from '../../measurements/files/data-texts.ts'
+import { matchingPaths } from '../../measurements/files/matching-paths.ts'
+import { roomProblem } from '../../measurements/files/room.ts'
 import type { CodeBox } from '../../own-code/box/code-part.ts'
 import type { FilesRead } from '../../own-model/compile.ts'
 import { registerModel, projectModels, remembered } from '../../own-model/register-model.ts'
 import { modelData } from './model-data.ts'
 import type { FoundModel, StudyLibrary } from '../study.ts'
 import { StudyError } from '../study-error.ts'
-import { roomProblem } from '../../measurements/files/room.ts'
 
 /**
  * A model that is on disk: see `registerModel`.
@@ -63,11 +65,14 @@ export function onDisk(folder: string, read?: FilesRead): StudyLibrary {
         },
       }
     },
-    readText(path) {
-      const file = resolve(folder, path)
-      if (!existsSync(file)) return undefined
-      read?.add(file)
-      return textOf(file, '', path)
+    readText(path, mayBeLog = false) {
+      const files = matchingPaths(path, folder).map((one) => resolve(folder, one))
+      if (files.length === 0) return undefined
+      for (const file of files) read?.add(file)
+      return dataText(
+        bytesOf('', path, () => joinedData(files, mayBeLog)),
+        failIn(path),
+      )
     },
   }
 }
@@ -83,13 +88,22 @@ function hashesOf(folder: string, files: ReadonlySet<string>): Record<string, st
 
 /** @param what a word before the name of the file in messages, with a space behind it */
 export function textOf(file: string, what: string, shown = file): string {
-  let bytes: Buffer
-  try {
+  const bytes = bytesOf(what, shown, () => {
     const problem = roomProblem(file)
     if (problem !== undefined) throw new Error(`it ${problem}`)
-    bytes = readFileSync(file)
+    return readFileSync(file)
+  })
+  return textOfFile(bytes, failIn(shown))
+}
+
+function bytesOf(what: string, shown: string, read: () => Buffer): Buffer {
+  try {
+    return read()
   } catch (error) {
     throw new StudyError(`The ${what}file "${shown}" cannot be read: ${(error as Error).message}`, shown)
   }
-  return textOfFile(bytes, (line, problem) => new StudyError(`${shown}:${line}:1: ${problem}`, shown, line, 1))
+}
+
+function failIn(shown: string): Fail {
+  return (line, problem) => new StudyError(`${shown}:${line}:1: ${problem}`, shown, line, 1)
 }
