@@ -77,6 +77,7 @@ describe('the dependency rule', () => {
         'store',
         'publish',
         'executor',
+        'real',
         'explorer',
         'precision',
         'reproduce',

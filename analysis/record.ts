@@ -21,9 +21,19 @@ export interface RunRemark {
    * `censored`: a statistic of waits misses so many that still last that its mean is too low; `overloaded`: a part of a system
    * refuses many jobs, or is full at times and has them wait for long; `law`: the responses break a law that the model declares for them; `unstable`: more work arrives than can be done, so that nothing settles;
    * `short`: the run is too short against the time in which the system forgets what was before; `unseeded`: the model asks for
-   * numbers that no seed governs; `code`: requests fail in the user's code as if by a mistake.
+   * numbers that no seed governs; `code`: requests fail in the user's code as if by a mistake; `late`: in a real run the parts fell behind the wall clock.
    */
-  readonly kind: 'leak' | 'stuck' | 'censored' | 'overloaded' | 'law' | 'unstable' | 'short' | 'unseeded' | 'code'
+  readonly kind:
+    | 'leak'
+    | 'stuck'
+    | 'censored'
+    | 'overloaded'
+    | 'law'
+    | 'unstable'
+    | 'short'
+    | 'unseeded'
+    | 'code'
+    | 'late'
   /** Name of the resource, of the statistic or of the law. */
   readonly subject: string
   /** One sentence with figures. */
@@ -60,6 +70,8 @@ export interface RunRecord {
   readonly horizon: number
   /** Present where the run mirrors the random numbers of that replication instead of having its own. */
   readonly twinOf?: number
+  /** Present where the user's code ran in real time: the run is a measurement, and cannot be repeated exactly. */
+  readonly real?: true
   /** Value of every parameter of the model, defaults included. */
   readonly parameters: Readonly<Record<string, PlainValue>>
   /** Value of each metric; null or NaN when the run has no observation of it. */
@@ -175,6 +187,8 @@ export interface StudyDescription {
   readonly model: string
   /** The parts of the system, where the study has put it together. */
   readonly parts?: readonly DrawnPart[]
+  /** Present where the user's code ran in real time (`--real`): the results are measured, and not simulated. */
+  readonly real?: true
   /** Hash of each data file in the model's folder, by its name; absent when there are none. */
   readonly data?: Readonly<Record<string, string>>
   /** What `sweep --set` gave to parameters in place of the values in the study file; absent when it gave nothing. */

@@ -20,6 +20,7 @@ import { addExplain } from './commands/run/explain.ts'
 import { addLint } from './commands/study/lint.ts'
 import { addList } from './commands/models/list.ts'
 import { addLongRun } from './commands/run/long-run.ts'
+import { addMeasure } from './commands/fit/measure.ts'
 import { addMerge } from './commands/study/merge.ts'
 import { addMethods } from './commands/results/methods.ts'
 import { addNew } from './commands/models/new.ts'
@@ -45,7 +46,7 @@ const groups = {
   Study: [addLint, addBest, addExtend, addWorker, addMerge],
   Results: [addChart, addReport, addMethods, addContrast, addSql, addExport],
   Evidence: [addValidate, addCheck, addCompare, addWhy, addRerun, addRepeatable, addPack, addReproduce],
-  Project: [addInit, addNew, addFit, addCompletion],
+  Project: [addInit, addNew, addFit, addMeasure, addCompletion],
 }
 
 /** The command with all its subcommands. Each loads what it needs when it is called, so that `list` stays quick. */

@@ -122,7 +122,9 @@ function runSentence(study: StudyDescription, { kind }: ChartSpec): string {
   if (warmUpRule?.rule === 'mser-5' && !isWhole)
     return `Model ${study.model}; the warm-up of each run is truncated by MSER-5; seed ${study.seed}.`
   const start = study.warmUp > 0 && !isWhole ? `from ${study.warmUp} s` : 'from the start'
-  const end = Number.isFinite(study.horizon) ? `to ${study.horizon} s of simulated time` : 'until it ends by itself'
+  const end = Number.isFinite(study.horizon)
+    ? `to ${study.horizon} s of ${study.real ? 'real' : 'simulated'} time`
+    : 'until it ends by itself'
   return `Model ${study.model}; each run is measured ${start} ${end}; seed ${study.seed}.`
 }
 

@@ -38,10 +38,16 @@ export function methodsText(manifest: Manifest, summary: readonly SummaryRow[]):
   ].join(' ')
 }
 
-function versions({ study, version, code, node }: Manifest): string {
+function versions({ study, version, code, node, host }: Manifest): string {
   const changes = code.dirty === true ? ' with local changes' : ''
   const commit = code.commit === null ? '' : `, commit ${code.commit.slice(0, 12)}${changes}`
-  return `We simulated the model ${study.model} with Meanwhile ${version}${commit} on Node.js ${node}.`
+  const tool = `with Meanwhile ${version}${commit} on Node.js ${node}`
+  if (!study.real) return `We simulated the model ${study.model} ${tool}.`
+  return (
+    `We measured the code of ${study.model} in real time ${tool} (${host.cpu}, ${many(host.cores, 'core')}, ${host.os}). ` +
+    'Each copy of the code ran in a process of its own; clients and the other parts were emulated over the loopback interface, ' +
+    'by a simulation paced to the wall clock. The seed fixes their random numbers, but not the timing of the code.'
+  )
 }
 
 const designWords: Readonly<Record<string, string>> = {
@@ -110,8 +116,10 @@ function seeds({ seed, pairs, control }: StudyDescription): string {
   )
 }
 
-function warmUp({ warmUp: start, warmUpRule, horizon }: StudyDescription): string {
-  const end = Number.isFinite(horizon) ? `to ${horizon} s of simulated time` : 'until it ended by itself'
+function warmUp({ warmUp: start, warmUpRule, horizon, real }: StudyDescription): string {
+  const end = Number.isFinite(horizon)
+    ? `to ${horizon} s of ${real ? 'real' : 'simulated'} time`
+    : 'until it ended by itself'
   if (warmUpRule?.rule === 'mser-5') {
     return (
       `The warm-up was truncated by MSER-5, applied to the mean over the replications of each ` +

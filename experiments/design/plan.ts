@@ -13,6 +13,7 @@ type Asked =
   | 'point'
   | 'replication'
   | 'twinOf'
+  | 'real'
   | 'seed'
   | 'warmUp'
   | 'horizon'
@@ -43,7 +44,7 @@ export interface DesignPoint {
 /** What makes up a plan, apart from the design points. */
 export interface PlanSettings extends Pick<
   StudyDescription,
-  'model' | 'data' | 'seed' | 'replications' | 'warmUp' | 'horizon' | 'windows' | 'pairs'
+  'model' | 'data' | 'seed' | 'replications' | 'warmUp' | 'horizon' | 'windows' | 'pairs' | 'real'
 > {
   readonly study: string
   /** See `StudyDescription.added`. */
@@ -62,12 +63,13 @@ interface Described {
 
 /** The settings of the plan that a study describes. */
 export function planSettings({ description, model: { program } }: Described): PlanSettings {
-  const { name: study, model, data, added, seed, replications, warmUp, horizon, windows, pairs } = description
+  const { name: study, model, data, added, seed, replications, warmUp, horizon, windows, pairs, real } = description
   const optional = {
     ...(data && { data }),
     ...(added && { added }),
     ...(windows && { windows }),
     ...(pairs && { pairs }),
+    ...(real && { real }),
     ...percentilesOf(description),
   }
   return { study, model, program, seed, replications, warmUp, horizon, ...optional }
@@ -130,13 +132,14 @@ export function planOf(study: Described & { readonly points: readonly DesignPoin
 
 /** One replication of one design point. */
 export function specOf(settings: PlanSettings, { id: point, parameters }: DesignPoint, replication: number): RunSpec {
-  const { study, model, program, seed, percentiles } = settings
+  const { study, model, program, seed, percentiles, real } = settings
   const { warmUp, horizon } = windowOf(settings, point, replication)
   const mirrored = settings.pairs === undefined ? undefined : twinOf(replication)
   const twin = mirrored === undefined ? {} : { twinOf: mirrored }
   const id = runId({ ...settings, warmUp, horizon, parameters, replication, ...twin })
   const files = filesOfRun(parameters, program)
   const along = {
+    ...(real && { real }),
     ...(program !== undefined && { program }),
     ...(files && { files }),
     ...(percentiles && { percentiles }),

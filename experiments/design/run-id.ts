@@ -20,7 +20,7 @@ function named(parameters: Values, added?: Values): Values {
 /** All that the result of a run depends on, but for the code. */
 export interface RunInputs extends Pick<
   RunRecord,
-  'model' | 'parameters' | 'seed' | 'replication' | 'twinOf' | 'warmUp' | 'horizon'
+  'model' | 'parameters' | 'seed' | 'replication' | 'twinOf' | 'real' | 'warmUp' | 'horizon'
 > {
   /** Hash of each data file in the model's folder, by its name; absent when there are none. */
   readonly data?: Readonly<Record<string, string>>
@@ -39,7 +39,7 @@ export function runId(run: RunInputs): string {
   // Without data files there is no such key, rather than one without a value; nor without a twin.
   const twin = twinOf === undefined ? {} : { twinOf }
   const inputs = { model, ...(data && { data }), parameters, seed, replication, ...twin, warmUp, horizon }
-  const id = shortHash(canonicalJson(inputs), 16)
+  const id = shortHash(canonicalJson(run.real ? { ...inputs, real: true } : inputs), 16)
   if (intervals === undefined) return id
   return shortHash(['series', intervals, id, ...percentiles.map(({ name }) => name)].join('/'), 16)
 }

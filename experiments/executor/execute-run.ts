@@ -88,7 +88,8 @@ export function outsidePromises<T>({ system }: Model, work: () => T): T | Promis
   )
 }
 
-function failureOf(spec: RunSpec, error: unknown): RunRecord {
+/** The record of a run that has thrown. */
+export function failureOf(spec: RunSpec, error: unknown): RunRecord {
   return failedRun(spec, error instanceof EndedEarly ? error : describe(error))
 }
 

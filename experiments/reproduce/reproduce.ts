@@ -36,6 +36,15 @@ export interface Reproduction {
   readonly reproduced: boolean
 }
 
+/** Results that no run can give again to the byte. */
+export class NotSimulated extends Error {
+  constructor(results: string) {
+    super(
+      `${results} was measured in real time (--real), and cannot be reproduced byte for byte. Measure again with "meanwhile sweep STUDY --real --out OTHER", and compare the two folders.`,
+    )
+  }
+}
+
 export interface ReproduceOptions {
   readonly sample: SampleSize
   /** Another text picks other runs. */
@@ -53,6 +62,7 @@ export interface ReproduceOptions {
  */
 export async function reproduce(results: string, options: ReproduceOptions): Promise<Reproduction | undefined> {
   const { manifest } = (await savedTables(results)) ?? resultsOf(results)
+  if (manifest.study.real) throw new NotSimulated(results)
   const model = await modelOfResults(results, manifest.study.model)
   const rows = existsSync(join(results, 'runs.csv'))
   const again = await (rows ? redoRows : redoPoints)(model, results, manifest, options)

@@ -63,6 +63,10 @@ export async function findRun(
     throw new Error(
       `${id} is a prefix of ${found.size} run ids: ${[...found.keys()].slice(0, 5).join(', ')}. Give more digits.`,
     )
+  if (run.spec.real ?? run.record?.real ?? run.study?.real)
+    throw new Error(
+      `Run ${run.spec.id} in ${run.folder} was measured in real time (--real), and cannot be repeated exactly. To measure again: meanwhile sweep STUDY --real --fresh`,
+    )
   // The run may be repeated in another thread.
   const { program } = run.model
   const files = filesOfRun(run.spec.parameters, program)

@@ -15,6 +15,8 @@ export interface JournalIdentity {
   readonly model: string
   /** What `sweep --set` gave to parameters; absent when it gave nothing. */
   readonly set?: Settings | undefined
+  /** Present where its runs are real ones. */
+  readonly real?: true | undefined
 }
 
 /** Two versions of the code, by their hashes, that gave the same results in a sample of runs. */
@@ -133,8 +135,8 @@ export class JournalFile {
     return this.#end === 0
   }
 
-  writeHeader(identity: JournalIdentity): void {
-    this.#write(JSON.stringify({ journal: format, study: identity.study, model: identity.model, set: identity.set }))
+  writeHeader({ study, model, set, real }: JournalIdentity): void {
+    this.#write(JSON.stringify({ journal: format, study, model, set, real }))
   }
 
   /** Saves a finished run with a single write, and before it, once, the code that made it. */

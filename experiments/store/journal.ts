@@ -316,8 +316,10 @@ function problemOfHeader(
   found: Partial<JournalIdentity> | undefined,
   wanted: JournalIdentity,
 ): string | undefined {
-  const named = ({ study, model, set }: Partial<JournalIdentity>): string =>
-    [`study "${study}" (model "${model}")`, commandLine(settingWords(set))].filter((text) => text !== '').join(' with ')
+  const named = ({ study, model, set, real }: Partial<JournalIdentity>): string =>
+    [`study "${study}" (model "${model}")`, commandLine([...settingWords(set), ...(real ? ['--real'] : [])])]
+      .filter((text) => text !== '')
+      .join(' with ')
   if (found !== undefined && named(found) === named(wanted)) return undefined
   const holds = typeof found?.study === 'string' ? named(found) : `an unrelated ${Journal.fileName}`
   return (

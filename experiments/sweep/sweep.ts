@@ -77,7 +77,7 @@ export async function sweep(asked: AllocatedStudy, options: SweepOptions): Promi
   const theory = theoryValues(study.model, points)
   const measured = await measuredOfSweep(study, out)
   for (const note of measured.notes) options.notice?.(note)
-  const identity = { study: study.name, model: description.model, set: description.set }
+  const identity = { study: study.name, model: description.model, set: description.set, real: description.real }
   // Merging accepts runs from any code.
   const code = merging ? undefined : runCode(planSettings(study))
   const journal = Journal.open(out, identity, { fresh, shard, reuse, ids: idRuleOf(study), code })
@@ -143,10 +143,21 @@ async function writeResults(
     }),
   )
   removeParts(out)
-  const unseeded = unseededIn(runs)
-  if (study.charts.length === 0) return unseeded
+  const doubts = [...unseededIn(runs), ...lateIn(runs)]
+  if (study.charts.length === 0) return doubts
   const { drawCharts } = await import('../../analysis/chart/files/draw-charts.ts')
-  return [...unseeded, ...(await drawCharts(out)).flatMap(({ warnings }) => warnings)]
+  return [...doubts, ...(await drawCharts(out)).flatMap(({ warnings }) => warnings)]
+}
+
+/** One warning for all real runs in which the parts fell behind. */
+function lateIn(runs: readonly RunRecord[]): string[] {
+  const late = runs.flatMap(({ id, remarks = [] }) =>
+    remarks.flatMap(({ kind, text }) => (kind === 'late' ? [{ id, text }] : [])),
+  )
+  const [first] = late
+  return first === undefined
+    ? []
+    : [`${first.text} (Run ${first.id}; seen in ${late.length} of ${runs.length}. --fresh measures all again.)`]
 }
 
 /** Removes half-written tables of sweeps that were killed; the folder is locked, so that nobody is writing one. */

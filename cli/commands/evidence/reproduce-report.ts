@@ -4,14 +4,14 @@ import { openPack, packFolderIn, type OpenPack } from '../../../analysis/pack/op
 import { resultsFolders } from '../../../analysis/query/results-folders.ts'
 import { savedTables } from '../../../experiments/store/tables-of-study.ts'
 import { threadExecutor } from '../../../experiments/executor/threads.ts'
-import { reproduce, type Reproduction } from '../../../experiments/reproduce/reproduce.ts'
+import { NotSimulated, reproduce, type Reproduction } from '../../../experiments/reproduce/reproduce.ts'
 import { parseSample, sampleOf, type SampleSize } from '../../../experiments/design/sample.ts'
 import type { ThreadOptions } from '../../options/options.ts'
 import { attended } from '../../terminal/attended.ts'
 import { interruptible } from '../../terminal/interrupt.ts'
 import { badgeTable } from './badges.ts'
 import { table } from '../../terminal/table.ts'
-import { exitCodes, print, stop, warn } from '../../terminal/terminal.ts'
+import { exitCodes, note, print, stop, warn } from '../../terminal/terminal.ts'
 
 export interface ReproduceCommandOptions extends ThreadOptions {
   sample: string
@@ -60,7 +60,8 @@ async function reproduceAll(
     } catch (error) {
       // One that cannot be judged must not hide the verdicts on the others.
       if (folders.length === 1) throw error
-      broken.push({ folder, problem: error instanceof Error ? error.message : String(error) })
+      if (error instanceof NotSimulated) note(`Skipped: ${error.message}`)
+      else broken.push({ folder, problem: error instanceof Error ? error.message : String(error) })
     }
   }
   return { done, broken }

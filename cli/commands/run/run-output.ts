@@ -33,12 +33,13 @@ interface Response {
 
 /** The JSON of `run --json`. An infinite horizon is the text "Infinity". */
 export function asJson(study: SingleRunStudy, findings: Findings): string {
-  const { model, seed, replications, warmUp, horizon } = study.description
+  const { model, seed, replications, warmUp, horizon, real } = study.description
   const failures = findings.runs
     .filter(({ stop }) => stop === 'error')
     .map(({ replication, error, soFar }) => ({ replication, error, ...(soFar && { soFar }) }))
   return toJson({
     model,
+    ...(real && { real }),
     parameters: study.values,
     seed,
     replications,
@@ -113,11 +114,11 @@ function responses({ description, runs, summary }: Findings): Record<string, Res
 const short = (value: number): string => String(Number(value.toPrecision(3)))
 
 function howMade({ description }: SingleRunStudy, methods: readonly SummaryMethod[]): string {
-  const { replications, confidence, warmUp, horizon, windows = {} } = description
+  const { replications, confidence, warmUp, horizon, windows = {}, real } = description
   const until = horizon === Infinity ? 'until the model ends' : `to ${formatQuantity(horizon, 's')}`
   const [turn] = Object.values(windows).flatMap((window) => window.turn ?? [])
   const later = turn === undefined ? '' : `, staggered over ${formatQuantity(turn, 's')}`
-  const runs = `${many(replications, 'replication')} from ${formatQuantity(warmUp, 's')} ${until}${later}`
+  const runs = `${many(replications, 'replication')}${real ? ' measured in real time' : ''} from ${formatQuantity(warmUp, 's')} ${until}${later}`
   return replications < 3
     ? `${runs}; at least 3 are needed for an interval.`
     : `${runs}; intervals are at ${percent(confidence)}: ${methods.map((method) => intervalWords[method]).join('; ')}.`
@@ -141,6 +142,8 @@ function commands({ model, called, given, measure, values, description }: Single
   // What is not the same in each replication follows from the model.
   if (windows === undefined)
     run.push('--warm-up', `${warmUp}s`, '--horizon', horizon === Infinity ? 'Infinity' : `${horizon}s`)
-  const again = `Again: ${commandLine(['meanwhile', 'run', ...setting, ...measured, ...run])}`
-  return hasCode(model.system) ? `${again}\nWatch: ${commandLine(['meanwhile', 'explore', ...setting, ...run])}` : again
+  const again = `Again: ${commandLine(['meanwhile', 'run', ...setting, ...measured, ...run, ...(description.real ? ['--real'] : [])])}`
+  return hasCode(model.system) && !description.real
+    ? `${again}\nWatch: ${commandLine(['meanwhile', 'explore', ...setting, ...run])}`
+    : again
 }

@@ -19,6 +19,7 @@ interface RunOptions extends SettingOptions, ThreadOptions {
   trace?: string
   traceCode?: string
   untilEvent?: number
+  real?: boolean
 }
 
 export function addRun(program: Command): void {
@@ -48,6 +49,13 @@ export function addRun(program: Command): void {
         .argParser(positiveInteger)
         .conflicts(['json', 'csv']),
     )
+    .addOption(
+      new Option('--real', 'run your code in real time, with the parts as servers on 127.0.0.1').conflicts([
+        'trace',
+        'traceCode',
+        'untilEvent',
+      ]),
+    )
     .examples([
       ['meanwhile run queueing/mmc', 'use the default parameters'],
       ['meanwhile run queueing/mmc servers=12 arrivalRate=10/s', 'set two parameters'],
@@ -61,7 +69,9 @@ export function addRun(program: Command): void {
 
 async function run(name: string, settings: readonly string[], options: RunOptions): Promise<void> {
   const replications = watches(options) ? onlyOne(options) : options.replications
-  const study = await settingOf(name, { ...options, set: [...settings, ...options.set], replications })
+  const asked = await settingOf(name, { ...options, set: [...settings, ...options.set], replications })
+  const study =
+    options.real === true ? (await import('../../../experiments/real/real-executor.ts')).forReal(asked) : asked
   if (watches(options)) return watch(study, options)
   const { tellIdle, tellOverloads, tellRemarks } = await import('./remarks.ts')
   // Long runs are worth a warning before they begin, and it is out of sight behind their results.
@@ -99,11 +109,12 @@ function isOverloaded({ model, values, description }: SingleRunStudy): boolean {
 async function makeRuns(study: SingleRunStudy, options: RunOptions): Promise<RunsMade> {
   const { runStudy } = await import('../../../experiments/sweep/run-study.ts')
   const { findingsOf } = await import('../../../experiments/sweep/findings.ts')
-  const isAsked = study.model.system !== undefined && options.json !== true && options.csv !== true
+  const isAsked = study.model.system !== undefined && (options.json ?? options.csv ?? options.real) !== true
   // To follow the requests that wait there takes several times the memory of the run.
   const isFollowed = isAsked && !isOverloaded(study)
   if (isAsked && !isFollowed) note('No latency breakdown: the system is overloaded.')
-  const chosen = await chosenExecutor(study.description.replications, options)
+  const chosen =
+    options.real === true ? await executorForReal(study) : await chosenExecutor(study.description.replications, options)
   const executor = isFollowed ? followingTheFirst(chosen) : chosen
   const made: RunRecord[] = []
   try {
@@ -114,6 +125,13 @@ async function makeRuns(study: SingleRunStudy, options: RunOptions): Promise<Run
     const runs = [...made, ...error.unfinished].toSorted((a, b) => a.replication - b.replication)
     return { findings: findingsOf(study, runs), interrupted: error }
   }
+}
+
+async function executorForReal({ model }: SingleRunStudy): Promise<Executor> {
+  const { realExecutor } = await import('../../../experiments/real/real-executor.ts')
+  const { attended } = await import('../../terminal/attended.ts')
+  const remedy = 'Shorten it, for instance with --replications 1 --warm-up 5s --horizon 1min.'
+  return attended(realExecutor(model, { notice: note, remedy }), 'run')
 }
 
 /** Has the first replication tell where the time of its requests goes. */

@@ -47,7 +47,7 @@ export async function describePlan(asked: Study, out: string, options: PlanOptio
     rules.warmUp.rule === 'mser-5'
       ? `by MSER-5, at most ${percent(rules.warmUp.atMost)} of the horizon`
       : formatQuantity(warmUp, 's')
-  const identity = { study: study.name, model: description.model, set: description.set }
+  const identity = { study: study.name, model: description.model, set: description.set, real: description.real }
   const refusal = options.fresh === true ? undefined : otherResults(out, identity)
   const findings = openFindings(lintStudy(study, out))
   return [

@@ -1,5 +1,6 @@
 import { many } from '../../../analysis/methods/words.ts'
 import { gainsOf } from '../../../analysis/summary.ts'
+import type { Executor } from '../../../experiments/executor/executor.ts'
 import { lintSummary } from '../../../experiments/lint/lint.ts'
 import { sweep, type SweepResult } from '../../../experiments/sweep/sweep.ts'
 import { pilotReplications } from '../../../experiments/precision/pilot-runs.ts'
@@ -17,11 +18,16 @@ import { exitCodes, note, print, stop, warn } from '../../terminal/terminal.ts'
 /** More failed runs than this are counted, not listed. */
 const listedFailures = 5
 
-/** Sweeps a study, with progress on standard error; ^C saves what is finished. */
-export async function runSweep(study: AllocatedStudy, out: string, options: ExecutorChoice): Promise<SweepResult> {
+/** Sweeps a study, with progress on standard error; ^C saves what is finished. @param given in place of the executor that the options choose */
+export async function runSweep(
+  study: AllocatedStudy,
+  out: string,
+  options: ExecutorChoice,
+  given?: Executor,
+): Promise<SweepResult> {
   const { fresh, shard, reuse, sameCode } = options
   const chosen = { out, fresh, shard, reuse, sameCode, command: givenCommand(), notice: note }
-  const executor = attended(await makeExecutor(options, out, study.description.limits), study.name)
+  const executor = attended(given ?? (await makeExecutor(options, out, study.description.limits)), study.name)
   try {
     return await interruptible((signal) => sweep(study, { ...chosen, executor, signal }))
   } finally {
@@ -48,7 +54,9 @@ function tellResult(result: SweepResult): void {
   const earlier = reused === 0 ? '' : ` (${reused} were there already)`
   const { replications, warmUp, warmUpRule } = description
   const made = points * replications === total ? ` x ${many(replications, 'replication')} =` : ','
-  print(`${description.name}: ${many(points, 'design point')}${made} ${many(total, 'run')}${earlier}`)
+  print(
+    `${description.name}: ${many(points, 'design point')}${made} ${many(total, description.real ? 'real run' : 'run')}${earlier}`,
+  )
   if (warmUpRule?.rule === 'mser-5')
     print(`Warm-up: ${warmUp} s, found by MSER-5 in ${points * pilotReplications} pilot runs`)
   const gains = [...gainsOf(result.summary)].map(([metric, gain]) => `${metric} ${gain}`)

@@ -8,6 +8,7 @@ interface SweepCommandOptions extends ExecutorChoice {
   plan?: boolean
   pilot: boolean
   watch?: boolean
+  real?: boolean
   budget?: number
   allocation?: string
   set: string[]
@@ -26,6 +27,12 @@ export function addSweep(program: Command): void {
     .option('--plan', 'dry run: show the planned runs, the estimated time and lint findings')
     .option('--no-pilot', 'with --plan: skip the pilot runs that estimate the time (up to 5 s)')
     .option('--watch', 'rerun whenever the study file, its code or a model in your project changes')
+    .addOption(
+      new Option(
+        '--real',
+        'run your code in real time, one run after the other, and compare it with the simulation',
+      ).conflicts(['executor', 'shard', 'sameCode', 'timeLimit', 'budget', 'allocation', 'watch']),
+    )
     .takes('fresh')
     .addOption(
       new Option(
@@ -59,6 +66,7 @@ async function sweepStudy(name: string, options: SweepCommandOptions): Promise<v
   const { loadStudy } = await import('../../../experiments/study/files/load-study.ts')
   const { withSpending } = await import('../../../experiments/precision/files/allocation.ts')
   const study = withSpending(await loadStudy(name, assignments(options.set)), options)
+  if (options.real === true) return await (await import('./real-sweep.ts')).sweepForReal(study, options)
   const out = options.out ?? (await import('./own-folder.ts')).ownFolder(study)
   if (options.plan === true) {
     const { describePlan } = await import('./sweep-plan.ts')

@@ -10,6 +10,7 @@ import type { CodeBundle } from '../bundle/bundle.ts'
 import type { AnswerTable } from '../network/answers.ts'
 import { codeKind, type Options, parameters } from './code-kind.ts'
 import { CodeService } from './code-service.ts'
+import { runners } from './runner.ts'
 
 /** A box of a system that runs the user's code, as plain data. */
 export interface CodeBox {
@@ -55,6 +56,7 @@ class CodeCopy extends Station {
     }
     super(sim, { ...own, servers: 1, holds: false, calls: code })
     this.code = code
+    runners.get(sim)?.adopt?.(this)
   }
 
   /** A fault has crashed it: its timers, connections and memory are gone. */

@@ -4,24 +4,14 @@ import { poolOf, sharedBy } from '../../../models/contract/parts/seen.ts'
 import { type Failure, failure, type Outcome, type Service } from '../../../models/contract/parts/service.ts'
 import type { Remark } from '../../../models/contract/remarks.ts'
 import { onRunEnd } from '../../../models/contract/run-end.ts'
-import type { CodeBundle } from '../bundle/bundle.ts'
 import type { HttpRequest, HttpResponse, Message } from '../network/message.ts'
-import type { Network } from '../network/net.ts'
 import { thrownText, Unavailable } from '../runtime/code-error.ts'
 import { CodeProcess } from '../runtime/code-process.ts'
 import { checkDraining } from '../runtime/drain.ts'
 import { Findings } from './findings.ts'
-import { type Ending, type Handler, handlerOf, servedBy } from './handlers.ts'
-import type { RequestLine } from './request-line.ts'
-import { type CodeSetting, type Exports, startCode } from './start-code.ts'
-
-/** What one copy of a box runs, and how. */
-export interface BoxSetting extends CodeSetting {
-  readonly bundle: CodeBundle
-  /** The export that serves requests; undefined: whatever there is. */
-  readonly run: string | undefined
-  readonly requestOf: (job: Job) => RequestLine
-}
+import { type Ending, type Handler, handlerOf, servedBy, type Serving } from './handlers.ts'
+import { type BoxSetting, runners } from './runner.ts'
+import { type Exports, startCode } from './start-code.ts'
 
 /** The user's code as a service: each job is one request to it. */
 export class CodeService implements Service {
@@ -33,7 +23,7 @@ export class CodeService implements Service {
   readonly open = new Set<CodeCall>()
   host: CodeProcess
   private readonly setting: BoxSetting
-  private network: Network | undefined = undefined
+  private network: Serving | undefined = undefined
   private exports: Exports | undefined = undefined
   private handler: Handler | undefined = undefined
   /** Whether the handler was chosen while no server listened. */
@@ -63,7 +53,8 @@ export class CodeService implements Service {
     this.early = []
     this.sim.schedule(0, () => {
       checkDraining()
-      this.network = startCode(host, this.setting, (exports) => {
+      const start = runners.get(this.sim)?.start ?? startCode
+      this.network = start(host, this.setting, (exports) => {
         this.exports ??= exports
         if (exports === undefined) this.preferServer()
         this.admitSoon()
@@ -98,7 +89,9 @@ export class CodeService implements Service {
     host.enter(job, () => {
       const isFirst = this.handler === undefined
       this.handler ??=
-        exports === undefined && setting.run !== undefined ? undefined : handlerOf(network, exports ?? {}, setting.run)
+        exports === undefined && setting.run !== undefined
+          ? undefined
+          : handlerOf(host, network, exports ?? {}, setting.run)
       if (this.handler === undefined) return void this.early.push(call)
       if (network.listeners.length === 0 && isFirst) this.isServedByExport = true
       if (host.isTraced) host.trace('request', `key ${job.key}${job.kind === '' ? '' : `, class ${job.kind}`}`)

@@ -11,8 +11,9 @@ import {
   plainResponse,
   responseOf,
 } from '../network/message.ts'
-import type { Listener, Network } from '../network/net.ts'
+import type { Listener } from '../network/net.ts'
 import { systemError } from '../runtime/code-error.ts'
+import type { CodeProcess } from '../runtime/code-process.ts'
 import type { Exports } from './start-code.ts'
 
 /** How a request has ended in the code: with a response, if anybody reads one, or with what was thrown. */
@@ -23,6 +24,14 @@ export interface Ending {
 
 /** Gives a job to the code. It is called within code of the process. @param request makes its HTTP request */
 export type Handler = (job: Job, request: () => HttpRequest, ending: Ending) => void
+
+/** How requests reach the code of a process. */
+export interface Serving {
+  /** In the order in which they began to listen. */
+  readonly listeners: readonly Listener[]
+  /** The handler of an export, where the code is in another process. */
+  readonly remote?: (name: string) => Handler
+}
 
 /** What a function of a box is called with. */
 export interface CodeRequest {
@@ -53,27 +62,34 @@ type Exported = ((request: CodeRequest) => unknown) & {
  * What serves the requests of a box: the export that `run` names, else a server that listens, else the default or only export.
  * @returns undefined while there is none; a server may still begin to listen
  */
-export function handlerOf(network: Network, exports: Exports, run: string | undefined): Handler | undefined {
-  const { listeners, timers } = network
-  if (run === undefined && listeners.length > 0) return ofServer(network)
+export function handlerOf(
+  host: CodeProcess,
+  { listeners, remote }: Serving,
+  exports: Exports,
+  run: string | undefined,
+): Handler | undefined {
+  if (run === undefined && listeners.length > 0) return ofServer(host, listeners)
   const all = servedBy(exports)
   const served = Object.keys(all)
   const name = run ?? (served.includes('default') ? 'default' : served.length === 1 ? served[0] : undefined)
   if (name === undefined) return undefined
   if (!served.includes(name)) {
     const others = served.length === 0 ? 'Export one' : `It exports ${served.join(', ')}`
-    return timers.host.refuse(
-      `exports no function "${name}"`,
-      `${didYouMean(name, served).trim()} ${others}`.trim(),
-      '',
-    )
+    return host.refuse(`exports no function "${name}"`, `${didYouMean(name, served).trim()} ${others}`.trim(), '')
   }
   const exported = all[name] as Exported
-  if (typeof exported.fetch === 'function') return ofFetch(exported)
-  if (typeof exported.listen !== 'function') return ofFunction(exported)
-  if (listeners.length === 0) exported.listen(3000)
-  return ofServer(network)
+  if (!needsListen(exported)) return remote?.(name) ?? ofExport(exported)
+  if (listeners.length === 0) exported.listen!(3000)
+  return ofServer(host, listeners)
 }
+
+/** Whether an export serves requests only as a server. */
+export const needsListen = (exported: unknown): boolean =>
+  typeof (exported as Exported).fetch !== 'function' && typeof (exported as Exported).listen === 'function'
+
+/** The handler of any other export. */
+export const ofExport = (exported: unknown): Handler =>
+  (typeof (exported as Exported).fetch === 'function' ? ofFetch : ofFunction)(exported as Exported)
 
 /** The exports that can serve requests. */
 export function servedBy({ default: usual, ...named }: Exports): Exports {
@@ -122,7 +138,7 @@ function ofFetch(application: Exported): Handler {
 }
 
 /** Requests go to the first server that listens, over connections that are kept alive, as from a proxy. */
-function ofServer({ listeners, timers }: Network): Handler {
+function ofServer(host: CodeProcess, listeners: readonly Listener[]): Handler {
   const idle: ServerConnection[] = []
   return (job, request, ending) => {
     const { connect } = (job.payload ?? {}) as Message
@@ -134,7 +150,7 @@ function ofServer({ listeners, timers }: Network): Handler {
       return ending.answer(undefined)
     }
     if (!listener.speaksHttp)
-      timers.host.refuse(
+      host.refuse(
         'listens with node:net, and gets an HTTP request',
         'Call it from other code with node:net, or export a function',
         '',

@@ -60,15 +60,7 @@ export function startCode(host: CodeProcess, setting: CodeSetting, started: (exp
     [hooks.handOver]: started,
     [hooks.respond](responders: Exports): void {
       answers.functions = { ...(responders['default'] as object), ...responders }
-      const parts = setting.services.map(({ name }) => name)
-      const isAnswered = (name: string): boolean =>
-        typeof answers.functions[name] === 'function' || name in setting.respond
-      if (parts.length > 0 && !parts.some(isAnswered))
-        host.refuse(
-          'has a module under "respond" that answers for no part that it calls',
-          `Export a function with the name of a part: ${parts.join(', ')}`,
-          '',
-        )
+      checkAnswered(host, setting, answers)
     },
   }
   if (!compiled.has(bundle)) {
@@ -82,7 +74,19 @@ export function startCode(host: CodeProcess, setting: CodeSetting, started: (exp
   return network
 }
 
-function remedyAtStart({ addOn }: CodeProcess, error: unknown): string {
+/** Ends the run unless the module of responses answers for some part. */
+export function checkAnswered(host: CodeProcess, setting: CodeSetting, answers: Answers): void {
+  const parts = setting.services.map(({ name }) => name)
+  const isAnswered = (name: string): boolean => typeof answers.functions[name] === 'function' || name in setting.respond
+  if (parts.length > 0 && !parts.some(isAnswered))
+    host.refuse(
+      'has a module under "respond" that answers for no part that it calls',
+      `Export a function with the name of a part: ${parts.join(', ')}`,
+      '',
+    )
+}
+
+export function remedyAtStart({ addOn }: CodeProcess, error: unknown): string {
   // Some packages catch the error of their add-on, and throw one of their own.
   if (addOn !== undefined && thrownText(error).includes(addOn))
     return `${addOn} has a native add-on, which cannot run in simulated time. ${insteadOfAddOn}`

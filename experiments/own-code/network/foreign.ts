@@ -29,7 +29,11 @@ const remedy =
 const greetingOf = new WeakMap<CodeBundle, string | undefined>()
 
 /** Ends the run if a socket that is about to connect then sends nothing, and its port or a package of the code tells why. */
-export function checkGreeting(host: CodeProcess, service: Service, socket: SimulatedSocket): void {
+export function checkGreeting(
+  host: CodeProcess,
+  service: Service,
+  socket: Pick<SimulatedSocket, 'remotePort' | 'bytesWritten' | 'bytesRead' | 'destroyed'>,
+): void {
   const { bundle } = host
   const isBundled = (name: string): boolean => bundle.map.includes(`node_modules/${name}/`)
   if (!greetingOf.has(bundle)) greetingOf.set(bundle, greeting.find(({ packages }) => packages.some(isBundled))?.name)

@@ -44,7 +44,7 @@ export class Hosts {
   }
 
   /** The part that a host name stands for. The run ends if there is none. */
-  find(name: string, port: number | string): Service {
+  find(name: string, port: number | string, stack?: string): Service {
     const known = name.toLowerCase()
     const service = this.byName.get(`${known}:${port}`) ?? this.byName.get(known)
     if (service !== undefined) return service
@@ -53,6 +53,7 @@ export class Hosts {
     return this.host.refuse(
       `connects to ${address}, which is no part that it calls`,
       `${calls}. Add a part for that host to its "calls" and, if the names differ, say which: hosts: { "${address}": ${this.names[0] ?? 'PART'} }`,
+      stack,
     )
   }
 

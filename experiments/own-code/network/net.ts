@@ -39,7 +39,7 @@ interface Address {
 }
 
 /** The arguments of `connect`: options, or a port and a host, or a path; then perhaps more options, and a callback. */
-function addressOf(given: readonly unknown[]): Address & DuplexOptions {
+export function addressOf(given: readonly unknown[]): Address & DuplexOptions {
   const [first, second] = given
   const options = given.find((one) => typeof one === 'object' && one !== null) ?? {}
   if (typeof first === 'object') return options
@@ -47,11 +47,12 @@ function addressOf(given: readonly unknown[]): Address & DuplexOptions {
   return { ...options, port: Number(first), ...(typeof second === 'string' && { host: second }) }
 }
 
-const callbackOf = (given: readonly unknown[]): (() => void) | undefined =>
+export const callbackOf = (given: readonly unknown[]): (() => void) | undefined =>
   given.find((one) => typeof one === 'function') as (() => void) | undefined
 
 /** The ports on which any box of the system has listened with `node:net`. */
-const ownPorts = ({ host }: Timers): Set<number> => sharedBy(host.sim, 'code.ports', () => new Set())
+export const ownPorts = ({ host }: Pick<Timers, 'host'>): Set<number> =>
+  sharedBy(host.sim, 'code.ports', () => new Set())
 
 /** Gives a server of the code a `listen` and a `close` that open no port. */
 export function simulateServer<S extends EventEmitter>(
@@ -167,7 +168,10 @@ export function netOf(network: Network): { net: typeof net; tls: typeof tls; dns
 }
 
 /** Every name has an address, and the address is the name: whether it is a part is asked when the code connects. */
-function dnsOf(timers: Timers): typeof dns {
+export function dnsOf(timers: {
+  readonly host: { refuse(what: string, remedy: string): never }
+  immediate(callback: () => void, given: unknown[]): unknown
+}): typeof dns {
   const promises = {
     lookup: async (address: string, options?: { all?: boolean }) =>
       options?.all ? [{ address, family: 4 }] : { address, family: 4 },

@@ -1,0 +1,84 @@
+import { writeWholeFile } from '../../../analysis/atomic-file.ts'
+import { fewestValues } from '../../../analysis/fit/fit-laws.ts'
+import { groupBy } from '../../../analysis/group-by.ts'
+import { toJson } from '../../../analysis/json.ts'
+import { planOf } from '../../../experiments/design/plan.ts'
+import { type MeasuredCall, measureWork } from '../../../experiments/real/measure.ts'
+import { checkHasCode } from '../../../experiments/real/real-executor.ts'
+import { roundedQuantity } from '../../../models/contract/quantity.ts'
+import { settingOf, type SettingOptions } from '../../options/options.ts'
+import { interruptible } from '../../terminal/interrupt.ts'
+import { exitCodes, note, print, stop, warn } from '../../terminal/terminal.ts'
+import { type WorkLaw, workLaw } from './work-law.ts'
+
+export interface MeasureCommandOptions extends SettingOptions {
+  readonly calls: number
+  readonly timeLimit: number
+  readonly samples?: string
+  readonly json?: boolean
+}
+
+/** More requests than this tell no more of a distribution. */
+const mostCalls = 100_000
+
+interface BoxWork extends WorkLaw {
+  /** The keys for the box. */
+  readonly line: string
+  readonly failed: number
+  /** Present where its requests have several classes. */
+  readonly byClass?: Readonly<Record<string, WorkLaw>>
+}
+
+/** Measures the boxes of a study, prints their laws and sets the exit code. */
+export async function measureAndReport(file: string, options: MeasureCommandOptions): Promise<void> {
+  const { calls, timeLimit, samples } = options
+  if (calls < fewestValues || calls > mostCalls)
+    throw new Error(`--calls ${calls}: expected ${fewestValues} to ${mostCalls}.`)
+  const study = await settingOf(file, { ...options, replications: 1 })
+  checkHasCode(study.model, file)
+  note(`Running the code for real, one request at a time: up to ${time(2 * timeLimit)} for each box.`)
+  const found = await interruptible((signal) =>
+    measureWork(study.model, planOf(study).specs[0]!, { calls, timeLimit, signal }),
+  )
+  if (found === undefined) return stop('Stopped.')
+  const all = [...found.boxes]
+  const boxes = all.filter(([, { length }]) => length >= fewestValues).map(([name, of]) => [name, boxWork(of)] as const)
+  if (options.json === true) print(toJson({ unit: 's', boxes: Object.fromEntries(boxes) }))
+  else if (boxes.length > 0) print(boxes.map(([name, work]) => described(name, work)).join('\n\n'))
+  found.warnings.forEach(warn)
+  for (const [name, { failed, values }] of boxes)
+    if (failed > 0) warn(`${failed} of the ${values} measured requests to ${name} failed; their times are included.`)
+  for (const [name, { length }] of all) {
+    if (length === 0) warn(`${name} gets no request by HTTP or as a call of a function, so it has no work to measure.`)
+    else if (length < fewestValues)
+      warn(`${name} got ${length} requests, and a fit needs ${fewestValues}: raise --time-limit or --calls.`)
+  }
+  if (boxes.length === 0) process.exitCode = exitCodes.incomplete
+  if (samples === undefined) return
+  const rows = all.flatMap(([name, of]) =>
+    of.map((call) => `${name},${call.class},${(1000 * call.work).toPrecision(5)},${call.failed}\n`),
+  )
+  writeWholeFile(samples, `box,class,work (ms),failed\n${rows.join('')}`)
+  note(`Samples: ${samples}`)
+}
+
+const time = (seconds: number): string => roundedQuantity(seconds, 's')
+
+function boxWork(calls: readonly MeasuredCall[]): BoxWork {
+  const lawOf = (some: readonly MeasuredCall[]): WorkLaw => workLaw(Float64Array.from(some, ({ work }) => work))
+  const key = ({ law }: WorkLaw): string => `work: ${law.includes('(') ? JSON.stringify(law) : law}`
+  const whole = { ...lawOf(calls), failed: calls.filter(({ failed }) => failed).length }
+  const groups = [...groupBy(calls, (call) => call.class)]
+  const classes = groups.filter(([name, { length }]) => name !== '' && length >= fewestValues)
+  if (groups.length < 2 || classes.length === 0) return { line: key(whole), ...whole }
+  const laws = classes.map(([name, some]) => [name, lawOf(some)] as const)
+  const byClass = laws.map(([name, law]) => `${name}: { ${key(law)} }`).join(', ')
+  return { line: `${key(whole)}\nbyClass: { ${byClass} }`, ...whole, byClass: Object.fromEntries(laws) }
+}
+
+function described(name: string, { line, values, mean, median, p99, verdict }: BoxWork): string {
+  const head = `${name}: ${values} requests, processor time ${time(mean)} on average, median ${time(median)}, 99th percentile ${time(p99)}`
+  const doubt =
+    'No distribution fits closely; this is the nearest with the same mean. For the measured values themselves, use --samples and empirical(...).'
+  return [head, line.replaceAll(/^/gm, '  '), ...(verdict === 'none' ? [doubt] : [])].join('\n\n')
+}
