@@ -9,7 +9,7 @@ const hookTimeout = testTimeout
 const forCi = [
   'analysis/fit/fit-laws',
   'bench/{coverage/coverage,mutants/trial}',
-  'cli/commands/study/{code-executors,input-files,interruption,kill,measured,redis,redis-trouble,slurm,watch}',
+  'cli/commands/study/{code-executors,input-files,interruption,kill,measured,real-sweep,redis,redis-trouble,slurm,watch}',
   'cli/commands/evidence/{again,repeatable}',
   'cli/commands/models/{new-model,own-models}',
   'cli/{dotted-names,in-a-browser,own-code}',
@@ -22,6 +22,7 @@ const forCi = [
   'experiments/own-code/runtime/leaks',
   'experiments/precision/study-sampler',
   'experiments/programs/on-page',
+  'experiments/real/real-run',
   'experiments/revision/checkout',
   'experiments/store/stored-ids',
   'experiments/study/files/lessons',

@@ -35,6 +35,8 @@ export interface MeasuredCall {
 export interface MeasuredWork {
   /** By the name of the box; no calls for one that gets no requests. */
   readonly boxes: ReadonlyMap<string, readonly MeasuredCall[]>
+  /** Boxes that have had fewer than half of the requests of their warm-up. */
+  readonly cutShort: readonly string[]
   readonly warnings: readonly string[]
 }
 
@@ -66,7 +68,7 @@ export async function measureWork(
       copy.ask({ kind: 'cycles' }, ({ value }) => cycles.succeed(value as Cycle[]))
       measured.set(name, bench.callsTo(name, workIn(yield* cycles)))
     }
-    found = { boxes: measured, warnings: remarksOfParts(sim).map(({ text }) => text) }
+    found = { boxes: measured, cutShort: bench.cutShort, warnings: remarksOfParts(sim).map(({ text }) => text) }
     sim.stop()
   }
   function* stretches(): Generator<void, void, void> {
@@ -103,6 +105,7 @@ export function workIn(cycles: readonly Cycle[]): number[] {
 
 /** The boxes of a system without its other parts. */
 class Bench {
+  readonly cutShort: string[] = []
   private readonly sim: Simulation
   private readonly services = new Map<string, CodeService>()
   /** Every request to each box, in order. */
@@ -142,6 +145,7 @@ class Bench {
       [1, false],
     ] as const) {
       this.isWarm = isWarm
+      if (isWarm && number < calls / 2) this.cutShort.push(name)
       for (let i = 0, end = sim.now + timeLimit; i < count && sim.now < end; i++) {
         const job = Object.assign(new Job(number, sim.now), requests[number++ % requests.length])
         const { index } = yield* sim.anyOf(this.send([name], job), sim.delay(longestCall))

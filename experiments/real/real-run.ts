@@ -18,9 +18,9 @@ export const mostProcesses = 64
 /** Fraction of the measured time for which the parts may be late without a warning: it then hardly reaches the 99th percentile. */
 const mostLate = 0.01
 
-/** The simulation of a run, which is known once it has begun. */
 export interface RealWatch {
   readonly signal?: AbortSignal | undefined
+  /** Receives the simulation of the parts before the run. */
   readonly begins?: (sim: Simulation) => void
 }
 
@@ -102,7 +102,7 @@ export function lateRemarks(
 function classRemarks(model: Model): RunRemark[] {
   const parts = Object.values(model.system!.parts)
   const differ = parts.some(({ class: kind, priority }) => (kind ?? priority) !== undefined)
-  const [box] = boxesOf(model).filter((name) => model.system!.parts[name]!.calls !== undefined)
+  const box = boxesOf(model).find((name) => model.system!.parts[name]!.calls !== undefined)
   if (!differ || box === undefined) return []
   const text = `In a real run the calls of ${box} have no class or priority: the parts behind it use their values outside "byClass", and treat all calls alike.`
   return [{ kind: 'code', subject: `${box}.calls`, text }]

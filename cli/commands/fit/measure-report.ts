@@ -53,6 +53,10 @@ export async function measureAndReport(file: string, options: MeasureCommandOpti
     else if (length < fewestValues)
       warn(`${name} got ${length} requests, and a fit needs ${fewestValues}: raise --time-limit or --calls.`)
   }
+  for (const name of found.cutShort)
+    warn(
+      `The time limit ended the warm-up of ${name} early. Code gets faster as Node compiles it: try a longer --time-limit.`,
+    )
   if (boxes.length === 0) process.exitCode = exitCodes.incomplete
   if (samples === undefined) return
   const rows = all.flatMap(([name, of]) =>

@@ -1,11 +1,14 @@
 import { join } from 'node:path'
 import { commandLine } from '../../../analysis/command-line.ts'
+import { resultsOf } from '../../../analysis/manifest.ts'
 import { forReal, realExecutor, timeOfRuns } from '../../../experiments/real/real-executor.ts'
 import type { AllocatedStudy } from '../../../experiments/precision/study-sampler.ts'
+import { StudyError } from '../../../experiments/study/study-error.ts'
+import { caught } from '../../../models/contract/value-problem.ts'
 import type { ExecutorChoice } from '../../options/executor-options.ts'
-import { note, print } from '../../terminal/terminal.ts'
+import { note, print, warn } from '../../terminal/terminal.ts'
 import { ownFolder } from './own-folder.ts'
-import { reportSweep, runSweep } from './sweep-report.ts'
+import { reportFailures, reportSweep, runSweep } from './sweep-report.ts'
 
 const remedy =
   'Keep few design points (--set fixes a factor), and shorten "run" in the study, such as run: { warmUp: 5s, horizon: 1min, replications: 3 }.'
@@ -19,7 +22,9 @@ function timeOfSweep({ points, description, rules }: AllocatedStudy): string {
 
 /** Sweeps a study for real, and then in simulated time for comparison. */
 export async function sweepForReal(asked: AllocatedStudy, options: ExecutorChoice & { plan?: boolean }): Promise<void> {
-  const study = forReal(asked)
+  // Its `measured` may name the folder that is about to be written.
+  const plain = { ...asked, content: { ...asked.content, measured: undefined } }
+  const study = forReal(plain)
   const out = options.out ?? ownFolder({ ...study, name: `${study.name}-real` })
   // Before the folder is touched.
   const time = timeOfSweep(study)
@@ -31,8 +36,23 @@ export async function sweepForReal(asked: AllocatedStudy, options: ExecutorChoic
   reportSweep(measured, study)
   if (!measured.complete) return
   const folder = join(out, 'simulated')
-  const simulated = await runSweep(asked, folder, options)
-  if (!simulated.complete) return reportSweep(simulated, asked)
-  print(`\nSimulated: ${folder}`)
-  print(`Compare: ${commandLine(['meanwhile', 'compare', folder, out])}`)
+  const simulated = await runSweep(plain, folder, options)
+  if (!simulated.complete) return reportSweep(simulated, plain)
+  print(`\nThe same study, simulated: ${folder}`)
+  reportFailures(simulated)
+  if (study.description.charts.length > 0 && measured.saved > 0) await drawTogether(folder, out)
+  print(`How far apart they are: ${commandLine(['meanwhile', 'compare', folder, out])}`)
+}
+
+/** Draws the measured points over the simulated curves, into the folder of the measured ones. */
+async function drawTogether(simulated: string, out: string): Promise<void> {
+  const { overlayOf, targetOfResults } = await import('../../../experiments/overlay/overlay-of-results.ts')
+  const { drawCharts } = await import('../../../analysis/chart/files/draw-charts.ts')
+  const results = resultsOf(simulated)
+  const overlay = caught(StudyError, () => overlayOf(targetOfResults(results), out))
+  if (overlay instanceof StudyError) return warn(`No chart shows both: ${overlay.message}`)
+  for (const { svg, warnings } of await drawCharts(results, { measured: overlay.points, out })) {
+    print(`Measured over simulated: ${join(out, svg)}`)
+    warnings.forEach(warn)
+  }
 }
