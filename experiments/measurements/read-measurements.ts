@@ -56,7 +56,7 @@ function readTable(path: string, text: string): Source {
 }
 
 /** Without the headers that are repeated where files were joined. */
-function rowsOf(path: string, text: string): TableRow[] {
+export function rowsOf(path: string, text: string): TableRow[] {
   const rows = studyRows(text, (line, problem) => new MeasurementError(`${path}:${line}`, problem))
   return rows.filter(({ cells }, i) => i === 0 || cells.some((cell, place) => cell !== rows[0]!.cells[place]))
 }

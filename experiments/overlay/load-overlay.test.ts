@@ -1,6 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { gzipSync } from 'node:zlib'
 import { afterAll, describe, expect, it } from 'vitest'
 import { parseStudy } from '../study/files/load-study.ts'
 import type { Study } from '../study/study.ts'
@@ -37,6 +38,12 @@ async function read(table: string, keys: object = {}): Promise<object[]> {
     ...Object.fromEntries(Object.entries(metrics).map(([name, { value }]) => [name, value])),
   }))
 }
+
+it('a study is read without its measurements, which a page cannot read and a run does not need', async () => {
+  expect((await studyWith({ measured: 'absent.csv' })).description).toEqual(
+    (await studyWith({ measured: undefined })).description,
+  )
+})
 
 describe('a measured load', () => {
   it('is the rate of the clients, whatever they are called', async () => {
@@ -85,6 +92,12 @@ describe('the columns of a table', () => {
     ])
   })
 
+  it('may have the full names of the study', async () => {
+    expect(await read('users.rate,users.p99Latency (ms),users.success\n50,25,1')).toEqual([
+      { 'users.rate': 50, 'users.p99Latency': 0.025, 'users.success': 1 },
+    ])
+  })
+
   it('leave out rows at another value of a fixed parameter', async () => {
     expect(await read('web.servers,rate,p99 (s)\n4,50,1\n8,50,2')).toEqual([
       { 'users.rate': 50, 'users.p99Latency': 1 },
@@ -99,6 +112,15 @@ describe('the columns of a table', () => {
     }
     expect(await read('a,b,p99 (ms)\n600,25,1', { ...byDiscipline, measured })).toEqual([
       { 'users.rate': 10, 'web.discipline': 'lifo', 'users.p99Latency': 0.025 },
+    ])
+  })
+
+  it('are read from every file that a pattern names, packed or not', async () => {
+    writeFileSync(join(folder, 'part-1.csv'), 'discipline,rate,p99 (s)\nfifo,50,1\n')
+    writeFileSync(join(folder, 'part-2.csv.gz'), gzipSync('discipline,rate,p99 (s)\nlifo,50,2\n'))
+    expect(await read('', { ...byDiscipline, measured: 'part-*' })).toMatchObject([
+      { 'web.discipline': 'fifo', 'users.p99Latency': 1 },
+      { 'web.discipline': 'lifo', 'users.p99Latency': 2 },
     ])
   })
 

@@ -1,23 +1,23 @@
-import { existsSync } from 'node:fs'
 import { basename, dirname, resolve } from 'node:path'
 import { placeMeasurements, some } from '../../analysis/chart/measured-places.ts'
 import { mostMeasuredLabels } from '../../analysis/chart/palette.ts'
 import { savedMeasurements } from '../../analysis/csv/files/saved-measurements.ts'
 import type { MeasuredPoint } from '../../analysis/csv/measured.ts'
 import { AnalysisError } from '../../analysis/errors.ts'
-import { list, many } from '../../analysis/methods/words.ts'
+import { list } from '../../analysis/methods/words.ts'
 import type { Quantity } from '../../analysis/record.ts'
 import { caught } from '../../models/contract/value-problem.ts'
+import { matchingPaths } from '../measurements/files/matching-paths.ts'
 import type { MeasuredEntry, MeasuredInput } from '../study/measured-schema.ts'
 import { Place } from '../study/place.ts'
 import type { Study } from '../study/study.ts'
-import { factorsAt } from './in-design.ts'
+import { inDesign } from './in-design.ts'
 import { quantityNamed } from './named-columns.ts'
-import { observeFile } from './observe-file.ts'
+import type { ObservedFile } from './observation.ts'
+import { observeFiles } from './observe-file.ts'
 import { type OverlayTarget, type Setting, valueOf } from './overlay-target.ts'
 
-/** More points than this in one file would cover the curves. */
-const mostPoints = 10_000
+const defaultLabel = 'measured'
 
 /** The measurements for the charts of a study. */
 export interface Overlay {
@@ -54,8 +54,17 @@ export function overlayOfStudy(study: Study, options: Omit<OverlayOptions, 'fold
 export function loadOverlay(target: OverlayTarget, place: Place, options: OverlayOptions): Overlay {
   const given = place.value as MeasuredInput
   const places = Array.isArray(given) ? given.map((_, i) => place.at(i)) : [place]
-  const all = places.flatMap((at) => readEntry(target, at, options))
-  const points = all.flatMap((one) => one.points)
+  const paths = [given].flat().filter((one) => typeof one === 'string')
+  const plain: Entry = { label: defaultLabel, columns: new Map(), at: {} }
+  const all = [
+    ...(paths.length > 0 ? readFiles(target, place, paths, plain, options) : []),
+    ...places.flatMap((at) => (typeof at.value === 'string' ? [] : readEntry(target, at, options))),
+  ]
+  const isOnlyOverTime =
+    options.isForAnyChart !== true && target.description.charts.every(({ kind }) => kind === 'timeseries')
+  const points = all
+    .flatMap((one) => one.points)
+    .filter(({ metrics, time }) => Object.keys(metrics).length > 0 && !(isOnlyOverTime && time === undefined))
   const labels = new Set(points.map(({ label }) => label))
   if (labels.size > mostMeasuredLabels)
     throw place.error(
@@ -73,8 +82,7 @@ interface Entry {
 
 function readEntry(target: OverlayTarget, place: Place, options: OverlayOptions): Overlay[] {
   const { parameters, metrics } = target.description
-  const isPath = typeof place.value === 'string'
-  const { file, label = '', columns = {}, at = {} } = (isPath ? { file: place.value } : place.value) as MeasuredEntry
+  const { file, label = '', columns = {}, at = {} } = place.value as MeasuredEntry
   const named = (key: string, name: string, among: readonly Quantity[]): Quantity => {
     const found = caught(RangeError, () => quantityNamed(target, name, among))
     if (found instanceof Error) throw place.at(key, name).keyError(found.message)
@@ -85,53 +93,53 @@ function readEntry(target: OverlayTarget, place: Place, options: OverlayOptions)
     return [name, place.at('at', key).checked(() => valueOf(target, name, value))] as const
   })
   const entry: Entry = {
-    label: label.replace(/\s+/g, ' ').trim() || 'measured',
+    label: label.replace(/\s+/g, ' ').trim() || defaultLabel,
     columns: new Map(
       Object.entries(columns).map(([key, name]) => [named('columns', key, [...parameters, ...metrics]), String(name)]),
     ),
     at: Object.fromEntries(values),
   }
-  const places = isPath ? [place] : Array.isArray(file) ? file.map((_, i) => place.at('file', i)) : [place.at('file')]
-  return places.map((one) => {
-    try {
-      return readFile(target, one.value as string, entry, options)
-    } catch (problem) {
-      throw problem instanceof RangeError || problem instanceof AnalysisError ? one.error(problem.message) : problem
-    }
-  })
+  return readFiles(target, place.at('file'), [file].flat(), entry, options)
 }
 
-/** @throws RangeError when the file cannot be read, or fits no chart */
-function readFile(target: OverlayTarget, path: string, entry: Entry, options: OverlayOptions): Overlay {
-  const { description } = target
-  const { label } = entry
-  const file = basename(resolve(options.folder, path))
-  if (!existsSync(resolve(options.folder, path))) return savedInstead(target, path, { label, file }, options)
-  const { observations, names, notes } = observeFile(target, path, options.folder, entry.columns)
-  if (observations.length > mostPoints)
-    throw new RangeError(
-      `${path} has ${observations.length} points; a chart takes ${mostPoints}. Average them, or keep fewer.`,
-    )
-  const elsewhere: string[] = []
-  const points = observations.flatMap(({ setting, ...observation }): MeasuredPoint[] => {
-    const factors = factorsAt(target, { ...setting, ...entry.at })
-    if (typeof factors === 'string') elsewhere.push(factors)
-    return typeof factors === 'string' ? [] : [{ label, file, factors, ...observation }]
-  })
-  const left = `${many(elsewhere.length, 'measurement')} at settings that the study does not simulate: ${some(elsewhere)}`
-  if (points.length === 0 && elsewhere.length > 0)
-    throw new RangeError(`${path} has only ${left}. Vary that parameter, or give its value under "at".`)
+/** @throws the error of the place when a file cannot be read, or fits no chart */
+function readFiles(
+  target: OverlayTarget,
+  place: Place,
+  given: readonly string[],
+  { label, columns, at }: Entry,
+  options: OverlayOptions,
+): Overlay[] {
+  const { folder } = options
+  const origin = { label, file: some(given.map((path) => basename(resolve(folder, path)))) }
+  try {
+    const missing = given.find((path) => matchingPaths(path, folder).length === 0)
+    if (missing !== undefined) return [savedInstead(target, missing, origin, options)]
+    const paths = [...new Set(given.flatMap((path) => matchingPaths(path, folder)))]
+    return observeFiles(target, paths, folder, columns).map((observed) => {
+      const { points, notes } = inDesign(target, observed, at)
+      const overlay = { points: points.map((point) => ({ ...origin, ...point })), notes }
+      if (target.description.charts.length > 0 || options.isForAnyChart !== true)
+        checkFit(target, observed, overlay.points)
+      return overlay
+    })
+  } catch (problem) {
+    throw problem instanceof RangeError || problem instanceof AnalysisError ? place.error(problem.message) : problem
+  }
+}
+
+/** @throws RangeError unless a chart has a place for one of the points */
+function checkFit(
+  { description }: OverlayTarget,
+  { source, names }: ObservedFile,
+  points: readonly MeasuredPoint[],
+): void {
   const placed = description.charts.map((chart) => ({ id: chart.id, ...placeMeasurements(description, chart, points) }))
-  if (!placed.some((one) => one.points.length > 0) && !(placed.length === 0 && options.isForAnyChart === true)) {
-    const reasons = placed.flatMap(({ id, notes: its }) => its.map((note) => `\n  Chart "${id}" ${note}.`))
-    const remedy = 'Chart one of these, name its columns under "columns", or give the values of factors under "at".'
-    const why = placed.length === 0 ? ': the study has none.' : `.${reasons.join('')}`
-    throw new RangeError(`${path} fits no chart${why}\nIt has ${list(names)}. ${remedy}`)
-  }
-  return {
-    points: points.filter(({ metrics }) => Object.keys(metrics).length > 0),
-    notes: [...notes, ...(elsewhere.length > 0 ? [`Left out ${left}.`] : [])].map((note) => `${path}: ${note}`),
-  }
+  if (placed.some((one) => one.points.length > 0)) return
+  const reasons = placed.flatMap(({ id, notes }) => notes.map((note) => `\n  Chart "${id}" ${note}.`))
+  const why = placed.length === 0 ? ': the study has none.' : `.${reasons.join('')}`
+  const remedy = 'Chart one of these, name its columns under "columns", or give the values of factors under "at".'
+  throw new RangeError(`${source} fits no chart${why}\nIt has ${list(names)}. ${remedy}`)
 }
 
 /** The points that an earlier sweep has saved of a file, as in a pack, which leaves the original out. */

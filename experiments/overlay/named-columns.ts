@@ -60,7 +60,7 @@ export function namedColumns(
     const fitting = (quantities: readonly Quantity[], nameOf: (name: string) => string): Quantity[] =>
       quantities.filter((quantity) => isFree(quantity) && isCalled(nameOf(quantity.name), quantity.unit))
     // Percentages and counts of successes are told apart by the reader.
-    const others = metrics.filter(({ name }) => name !== metricFor(target, 'success'))
+    const others = metrics.filter(({ name }) => name !== 'success')
     const inFull = fitting([...parameters, ...others], (name) => name)
     const varied = parameters.filter(({ name }) => varies(target, name) && !loads.includes(name))
     const found =

@@ -17,6 +17,11 @@ export interface Observed {
   readonly notes: readonly string[]
 }
 
+/** The same with the paths that it was read from, for messages. */
+export interface ObservedFile extends Observed {
+  readonly source: string
+}
+
 /** What a load tester has measured at one load, in the terms of a study. Metrics that the study lacks are left out. */
 export function observationOf(
   target: OverlayTarget,
