@@ -13,6 +13,7 @@ const groupsOfVaryingLoad = 8
 /** s */
 const shortestPlateau = 2
 const longestSettling = 30
+const longestTest = 4 * 3600
 
 export function lengthOf(periods: readonly Period[]): number {
   return periods.reduce((sum, { from, to }) => sum + to - from, 0)
@@ -38,7 +39,7 @@ export function loadGroups(all: readonly Period[], tolerance: number): LoadGroup
   const isStepped =
     plateaus.length > 0 &&
     plateaus.length <= 2 * mostSteps &&
-    steps.length <= mostSteps &&
+    steps.length <= (lengthOf(periods) < longestTest ? mostSteps : groupsOfVaryingLoad) &&
     !areSloped(plateaus) &&
     rest <= 0.4 * lengthOf(periods) &&
     // A long ramp to a single plateau, or a peak, says more than the plateaus alone.
