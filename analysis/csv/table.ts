@@ -149,8 +149,9 @@ const withPoint = /^[+-]?\d+\.\d+(?![\d.])/
 function withDecimalPoints(rows: TableRow[], fail: Fail): TableRow[] {
   const example = rows.flatMap(({ cells }) => cells).find((cell) => surelyDecimal.test(cell))
   if (example === undefined) return rows
-  return rows.map(({ cells, line }) => {
-    const point = cells.find((cell) => withPoint.test(cell))
+  return rows.map(({ cells, line }, i) => {
+    // Load testers call a column 99.9%.
+    const point = cells.find((cell) => withPoint.test(cell) && !(i === 0 && cell.includes('%')))
     if (point !== undefined)
       throw fail(line, `"${point}" has a decimal point and "${example}" a decimal comma; expected one of the two`)
     return { cells: cells.map((cell) => cell.replace(withComma, '$1.$2')), line }

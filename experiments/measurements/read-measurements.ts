@@ -1,5 +1,3 @@
-import type { TableRow } from '../../analysis/csv/table.ts'
-import { studyRows } from '../table/study-table.ts'
 import { combined, type Source } from './combined.ts'
 import { logFormatOf } from './logs/read-log.ts'
 import type { Measurements } from './measured-load.ts'
@@ -8,7 +6,9 @@ import { readJsonSummaries } from './summaries/json-summaries.ts'
 import { readLocust } from './summaries/locust.ts'
 import { readWrk } from './summaries/wrk.ts'
 import { readLoadTable } from './tables/load-table.ts'
+import { withRepetitions } from './tables/repeated-rows.ts'
 import { readRequestTable } from './tables/request-table.ts'
+import { resultRows } from './tables/result-rows.ts'
 import { columnsOf } from './tables/table-columns.ts'
 
 /**
@@ -41,7 +41,7 @@ const formats =
 function readTable(path: string, text: string): Source {
   const report = reports.find(([form]) => form.test(text.slice(0, 65_536)))?.[1]
   if (report !== undefined) throw new MeasurementError(path, `this is ${report}`)
-  const [header, ...rows] = rowsOf(path, text)
+  const [header, ...rows] = resultRows(path, text)
   if (header === undefined) throw new MeasurementError(path, 'the file is empty')
   if (header.cells.length < 2)
     throw new MeasurementError(
@@ -52,11 +52,5 @@ function readTable(path: string, text: string): Source {
   const locust = readLocust(path, header, rows)
   if (locust !== undefined) return locust
   const columns = columnsOf(header, rows)
-  return readRequestTable(path, columns) ?? readLoadTable(path, columns)
-}
-
-/** Without the headers that are repeated where files were joined. */
-export function rowsOf(path: string, text: string): TableRow[] {
-  const rows = studyRows(text, (line, problem) => new MeasurementError(`${path}:${line}`, problem))
-  return rows.filter(({ cells }, i) => i === 0 || cells.some((cell, place) => cell !== rows[0]!.cells[place]))
+  return readRequestTable(path, columns) ?? withRepetitions(readLoadTable(path, columns), columns)
 }

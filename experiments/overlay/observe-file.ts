@@ -9,7 +9,7 @@ import { dataFiles, dataText } from '../measurements/files/data-texts.ts'
 import { loadMeasurements } from '../measurements/files/load-measurements.ts'
 import type { Measurements } from '../measurements/measured-load.ts'
 import { MeasurementError } from '../measurements/measurement-error.ts'
-import { rowsOf } from '../measurements/read-measurements.ts'
+import { resultRows } from '../measurements/tables/result-rows.ts'
 import { columnsOf } from '../measurements/tables/table-columns.ts'
 import { namedColumns } from './named-columns.ts'
 import { namesIn, type Observed, type ObservedFile, observationOf } from './observation.ts'
@@ -66,7 +66,7 @@ function tableIn(file: string, path: string): Column[] | undefined {
   const columns = caught(Error, () => {
     const [only, ...others] = statSync(file).size > largestTable ? [] : dataFiles(file)
     if (only === undefined || others.length > 0 || only.bytes.length > largestTable) return undefined
-    const [header, ...rows] = rowsOf(path, dataText(only.bytes, fail))
+    const [header, ...rows] = resultRows(path, dataText(only.bytes, fail))
     return rows.length === 0 ? undefined : columnsOf(header!, rows)
   })
   return columns instanceof Error ? undefined : columns

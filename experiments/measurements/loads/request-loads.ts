@@ -9,7 +9,7 @@ import { batchesOf, lengthOf, levelOf, loadGroups, placeOf } from './load-groups
 import { type Period, periodsOfRate, periodsOfUsers } from './periods.ts'
 
 const percentiles = [50, 90, 95, 99]
-/** A load with fewer requests is left out, unless there is no other. */
+/** A load with fewer requests is left out; where there is no other, a third of them will do. */
 const fewestRequests = 30
 /** Share by which two plateaus of one rate may differ. */
 const rateTolerance = 0.04
@@ -51,7 +51,10 @@ export function loadsOfLog({ path, format, requests: all, isClosed, notes }: Req
   const { loads, note } =
     byUsers === undefined || byUsers.loads.length === 0 || isPaced(byRate.loads) ? byRate : byUsers
   if (loads.length === 0)
-    throw new MeasurementError(path, `its ${all.length} requests are too few to show a load; record a longer time`)
+    throw new MeasurementError(
+      path,
+      `too few requests (${all.length}), or too short a time, to show a load; record for longer`,
+    )
   const missing = `${path} has no request times, so only arrivals are known: log $request_time (nginx) or %D (Apache).`
   const isRounded = loads.some(({ metrics }) => metrics.p50Latency?.value === 0)
   const rounded = `${path}: most request times are logged as 0, so its latencies are too coarse to compare with.`
@@ -89,7 +92,7 @@ function loadsIn(
     }
   })
   const enough = all.filter(({ requests }) => requests >= fewestRequests)
-  const loads = enough.length > 0 ? enough : all.filter(({ requests }) => requests > 0)
+  const loads = enough.length > 0 ? enough : all.filter(({ requests }) => requests >= fewestRequests / 3)
   const used = loads.reduce((sum, { requests }) => sum + requests, 0)
   const what = kind === 'rate' ? 'arrival rate (open loop)' : 'number of users (closed loop)'
   const how = isStepped ? `the settled part of each time with a steady ${what}` : `times with a similar ${what}`

@@ -56,6 +56,7 @@ const perTime = String.raw`\b(?:rps|qps|tps|rpm)\b|(?:^|\b(?:req|reqs|requests?|
 const roles: readonly (readonly [Role, RegExp])[] = [
   ['ignored', /^(?:run|trial|repetition|replication|rep|step|stage|test|id|no|index)$/],
   ['ignored', /\b(?:max|maximum|minimum|std|stdev|stddev|sd|deviation)\b(?! (?:vus|users))|^min\b|\blatency min\b/],
+  ['ignored', /^(?:received|sent) kb\/sec$/],
   ['failures', /\b(?:err|errors?|fail|fails|failed|failures?|ko)\b/],
   [
     'throughput',

@@ -32,9 +32,21 @@ export function readLoadTable(path: string, all: readonly Column[]): Measurement
   const load = columns.get('rate')
   if (load !== undefined && wordsOf(load.name) === 'load' && lacksUnit(load, path, '1/s'))
     notes.push(`"${load.name}" is read as requests per second; call it "users" if it counts concurrent users.`)
+  if (load !== undefined && columns.has('clients'))
+    notes.push(
+      `"${load.name}" is read as the offered load; call it "throughput" if "${columns.get('clients')!.name}" set the load.`,
+    )
   if (load === undefined && !columns.has('clients'))
     notes.push('No column says the offered load, so it is taken to be the rate of finished requests.')
   const loads = all[0]!.cells.map(({ line }) => loadOf(table, numbers, line))
+  const above = loads.find(
+    ({ rate = NaN, metrics }) => metrics.throughput !== undefined && metrics.throughput.value > 1.5 * rate,
+  )
+  if (above !== undefined && lacksUnit(load!, path, '1/s') && wordsOf(load!.name) === 'load')
+    throw new MeasurementError(
+      above.place,
+      `the throughput is far above "${load!.name}": call that column "users", or give its unit`,
+    )
   const measured = loads.filter(({ metrics }) => Object.keys(metrics).length > 0)
   if (measured.length === 0)
     throw new MeasurementError(path, `has loads but nothing measured at them; expected columns such as: ${example}`)
@@ -44,7 +56,11 @@ export function readLoadTable(path: string, all: readonly Column[]): Measurement
 }
 
 function byMeaning(path: string, all: readonly Column[]): Map<string, Column> {
-  const filled = all.filter((column) => valuesOf(column).length > 0)
+  // The threads of wrk share its connections.
+  const hasConnections = all.some(({ name }) => /^conn/i.test(name))
+  const filled = all.filter(
+    (column) => valuesOf(column).length > 0 && !(hasConnections && /^threads$/i.test(column.name)),
+  )
   const keys = filled.map((column) => latencyMetric(column.name) ?? roleOf(column.name) ?? nameOf(column))
   // `rps` is what was offered, unless another column says that.
   const open: Role = keys.includes('rate') || keys.includes('clients') ? 'throughput' : 'rate'

@@ -1,0 +1,146 @@
+import { describe, expect, it } from 'vitest'
+import { logFormatOf } from './read-log.ts'
+import type { RequestLog } from './request-log.ts'
+
+const read = (...lines: string[]): RequestLog => logFormatOf(lines.join('\n'))!.read('log', lines.join('\n'))
+const latencies = ({ requests }: RequestLog): number[] =>
+  requests.toSorted((a, b) => a.line - b.line).map(({ latency }) => latency)
+
+/** 5 January 2026, 09:00 UTC. */
+const nine = 1_767_603_600
+const combined = (end: string, status = 200): string =>
+  `10.0.0.1 - - [05/Jan/2026:10:00:00 +0100] "GET /a?rt=9.999 HTTP/1.1" ${status} 512 "-" "Agent \\"x\\" 7.125 (y)" ${end}`
+
+describe('an access log', () => {
+  it.each([
+    '0.250',
+    '"0.250"',
+    '"10.0.0.2" 0.240 0.250 .',
+    '0.250 0.100, 0.140',
+    'uct="0.300" rt=0.250 urt="0.240"',
+    'request_time=0.250',
+    '731 0.250 [shop-80] [] 10.0.0.3:80 512 0.249 200 4f2a',
+    '250ms',
+  ])('has the request time in %s', (end) => {
+    expect(latencies(read(combined(end)))).toEqual([0.25])
+  })
+
+  it('of nginx is written when a request ends, and that of Apache has its start', () => {
+    const [nginx, apache] = [read(combined('5.000')), read(combined('5000000'))]
+    expect([nginx, apache].map(({ requests }) => Math.floor(requests[0]!.time) - nine)).toEqual([-5, 0])
+    expect(latencies(apache)).toEqual([5])
+    expect(apache.notes.join()).toContain('%D')
+  })
+
+  it('has exact arrivals with $msec', () => {
+    const { requests, isCoarse } = read(combined(`0.250 ${nine}.750`))
+    expect([requests[0]!.time, isCoarse]).toEqual([nine + 0.5, false])
+  })
+
+  it.each([
+    ['bytes in and out', '431 5120', '502 977'],
+    ['a port', '443', '443'],
+    ['a number that may be seconds', '1', '3'],
+  ])('takes %s for no request time', (_, first, second) => {
+    expect(latencies(read(combined(first), combined(second)))).toEqual([NaN, NaN])
+  })
+
+  it('counts server errors and clients that gave up as failures, but not a missing page', () => {
+    const { requests } = read(...[404, 499, 503].map((status) => combined('0.100', status)))
+    expect(requests.filter(({ succeeded }) => succeeded).map(({ status }) => status)).toEqual(['404'])
+  })
+
+  it('tells of a line that is cut, and is refused where most are', () => {
+    expect(read(combined('0.100'), '10.0.0.1 - - [05/Ja').notes).toEqual([
+      'log:2 cannot be read as a request and is left out.',
+    ])
+    expect(() => read(combined('0.100'), 'a', 'b')).toThrow('log:2: 2 lines cannot be read as nginx access log')
+  })
+
+  it.each([
+    [{ time_local: '05/Jan/2026:09:00:00 +0000', status: '200', request_time: '0.250' }, 0.25],
+    [{ ts: nine + 0.5, status: 200, duration: 0.25, resp_headers: {} }, 0.25],
+    [{ time: 1e3 * nine, res: { statusCode: 200 }, responseTime: 250 }, 0.25],
+    [{ timestamp: 1e9 * nine, duration_us: 250_000 }, 0.25],
+    [{ timestamp: 1e6 * nine, latency: '250ms' }, 0.25],
+    [{ timestamp: nine, duration: 250 }, NaN],
+  ])('in JSON has a request time only where its unit is known: %j', (entry, seconds) => {
+    const log = read(JSON.stringify(entry))
+    expect(latencies(log)[0]).toEqual(seconds)
+    expect(Math.abs(log.requests[0]!.time - nine)).toBeLessThan(1)
+  })
+})
+
+describe('the output of k6', () => {
+  const csv = (vus: readonly number[], ...more: string[]): RequestLog =>
+    read(
+      'metric_name,timestamp,metric_value,name,expected_response,status',
+      ...vus.flatMap((count, i) => [
+        `vus,${nine + i},${count},,,`,
+        `http_req_waiting,${nine + i},90.5,a,true,200`,
+        `http_req_duration,${nine + i},100.000000,"/a?b=1,2",${i > 0},200`,
+      ]),
+      ...more,
+    )
+
+  it('has a request for each http_req_duration', () => {
+    expect(csv([1, 1]).requests).toMatchObject([
+      { latency: 0.1, name: '/a?b=1,2', succeeded: false },
+      { succeeded: true },
+    ])
+  })
+
+  it('is of a closed loop only where all VUs run to a plan', () => {
+    const most = (count: number): string => `vus_max,${nine},${count},,,`
+    expect(csv([2, 2, 4, 4, 1], most(4)).isClosed).toBe(true)
+    expect(csv([2, 2, 4, 4, 1], most(50)).isClosed).toBe(false)
+    expect(csv([2, 4, 1, 3, 2], most(4)).isClosed).toBe(false)
+    expect(csv([4, 4, 4], most(4), `dropped_iterations,${nine},1,,,`).isClosed).toBe(false)
+  })
+
+  it('in JSON has the end of each request', () => {
+    const data = { time: '2026-01-05T10:00:00.750000000+01:00', value: 250, tags: { status: '200' } }
+    const log = read(
+      JSON.stringify({ type: 'Metric', data: { name: 'http_req_duration' }, metric: 'http_req_duration' }),
+      JSON.stringify({ metric: 'http_req_duration', type: 'Point', data }),
+    )
+    expect(log).toMatchObject({ requests: [{ time: nine + 0.5, latency: 0.25 }], notes: [] })
+  })
+})
+
+describe('a JTL of JMeter', () => {
+  const row = (label: string, elapsed: number, message = 'OK', success = true): string =>
+    `${nine}500,${elapsed},${label},200,${message},Group 1-1,text,${success},,512,90,3,3,http://a.test/,7,0,1`
+  const header =
+    'timeStamp,elapsed,label,responseCode,responseMessage,threadName,dataType,success,failureMessage,bytes,sentBytes,' +
+    'grpThreads,allThreads,URL,Latency,IdleTime,Connect'
+
+  it('is the same with and without its header', () => {
+    const expected = { isClosed: true, requests: [{ time: nine + 0.5, latency: 0.25, users: 3, succeeded: true }] }
+    expect(read(header, row('home', 250))).toMatchObject(expected)
+    expect(read(row('home', 250))).toMatchObject(expected)
+  })
+
+  it('counts neither redirects nor transactions, and has messages of several lines', () => {
+    const sum = '"Number of samples in transaction : 2, number of failing samples : 1"'
+    const rows = [row('home', 250), row('home-0', 50), row('buy', 500, '"no,\n""never"""', false), row('all', 750, sum)]
+    const log = read(header, ...rows)
+    expect(log.requests.map(({ latency, succeeded }) => [latency, succeeded])).toEqual([
+      [0.25, true],
+      [0.5, false],
+    ])
+  })
+
+  it('in XML has the outermost requests, even without its end', () => {
+    const log = read(
+      '<testResults version="1.2">',
+      `<sample t="900" ts="${nine}100" rm="Number of samples in transaction : 1">`,
+      `<httpSample t="250" ts="${nine}100" s="true" lb="a > b"><httpSample t="50" ts="${nine}100"/></httpSample></sample>`,
+      `<httpSample t="500" ts="${nine}200" s="false"/>`,
+    )
+    expect(log.requests.map(({ latency, line }) => [latency, line])).toEqual([
+      [0.25, 3],
+      [0.5, 4],
+    ])
+  })
+})
