@@ -48,6 +48,11 @@ function readTable(path: string, text: string): Source {
       `${path}:${header.line}`,
       `${JSON.stringify(header.cells[0]!.slice(0, 80))} is of no known format; expected ${formats}`,
     )
+  if (/^[\d.]+$/.test(header.cells[0]!))
+    throw new MeasurementError(
+      `${path}:${header.line}`,
+      'the table has no header; add one such as: rate, throughput, p99 (ms)',
+    )
   if (rows.length === 0) throw new MeasurementError(path, 'the table has no rows below its header')
   const locust = readLocust(path, header, rows)
   if (locust !== undefined) return locust

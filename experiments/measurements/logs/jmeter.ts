@@ -35,16 +35,30 @@ export interface JtlLayout {
 
 export function jtlLayout(lines: readonly string[]): JtlLayout | undefined {
   const header = lines.slice(0, 10).find((written) => /\btimeStamp\b/i.test(written) && /\belapsed\b/i.test(written))
-  const separator = separatorOf(header ?? lines[0] ?? '')
-  const cells = cellsOf(header ?? lines[0] ?? '', separator)
+  if (header === undefined) return lines.slice(0, 10).map(layoutOfSample).find(Boolean)
+  const separator = separatorOf(header)
+  const cells = cellsOf(header, separator)
   const names = cells.map((cell) => cell.toLowerCase())
-  if (header !== undefined) {
-    // Other programs have a `timestamp` and an `elapsed` too, in any unit.
-    const isJMeter = cells.includes('timeStamp') || names.includes('responsecode') || names.includes('threadname')
-    return isJMeter && names.includes('elapsed') ? { header, separator, names } : undefined
-  }
-  const isSample = timeReader()(cells[0]) > 0 && /^\d+$/.test(cells[1] ?? '') && /^(?:true|false)$/.test(names[7] ?? '')
-  return isSample ? { header, separator, names: (defaults[cells.length] ?? first).split(' ') } : undefined
+  // Other programs have a `timestamp` and an `elapsed` too, in any unit.
+  const isJMeter = cells.includes('timeStamp') || names.includes('responsecode') || names.includes('threadname')
+  return isJMeter && names.includes('elapsed') ? { header, separator, names } : undefined
+}
+
+function layoutOfSample(written: string): JtlLayout | undefined {
+  const separator = separatorOf(written)
+  const cells = cellsOf(written, separator)
+  const isSample =
+    /^(?:true|false)$/i.test(cells[7] ?? '') &&
+    wholeOf(cells[1]) >= 0 &&
+    /^(?:text|bin|)$/.test(cells[6]!) &&
+    timeReader()(cells[0]) > 0
+  const names = defaults[cells.findLastIndex((cell) => cell !== '') + 1] ?? first
+  return isSample ? { header: undefined, separator, names: names.split(' ') } : undefined
+}
+
+/** JMeter writes whole numbers only, so a mark before three digits is one that a spreadsheet has added. */
+function wholeOf(text: string | undefined): number {
+  return numberOf(text?.replace(/^[1-9]\d{0,2}(?:[,.\s]\d{3})+$/, (grouped) => grouped.replace(/\D/g, '')))
 }
 
 export function readJtlCsv(path: string, text: string, { header, separator, names }: JtlLayout): RequestLog {
@@ -110,18 +124,18 @@ function isTransaction(sample: Sample): boolean {
 function sampleAdder(log: LogBuilder): (sample: Sample, written: string, line: number) => void {
   const timeOf = timeReader()
   return (sample, written, line) => {
-    const [time, latency] = [timeOf(sample('ts')), numberOf(sample('t')) / 1000]
+    const [time, latency] = [timeOf(sample('ts')), wholeOf(sample('t')) / 1000]
     if (!(time > 0 && latency >= 0)) return log.skip(written, line)
     const [status = '', name = '', success] = [sample('rc'), sample('lb'), sample('s')]
     const succeeded = success ? /^(?:true|1|wahr|vrai)$/i.test(success) : !isFailure(status)
     log.requests.push({
       time,
       latency,
-      users: numberOf(sample('na')),
+      users: wholeOf(sample('na')),
       succeeded,
       status,
       name,
-      bytes: numberOf(sample('by')),
+      bytes: wholeOf(sample('by')),
       line,
     })
   }

@@ -43,13 +43,13 @@ export function hasOpenQuote(written: string): boolean {
 
 /** A number with a decimal point or comma; NaN for other text, and for none. */
 export function numberOf(text: string | undefined): number {
-  return text ? Number(text.replace(',', '.')) : NaN
+  return text ? Number(text.includes('.') ? text.replaceAll(',', '') : text.replace(',', '.')) : NaN
 }
 
 /** The object on a line of JSON; undefined for anything else. */
 export function objectOf(written: string): Record<string, unknown> | undefined {
   try {
-    return written.startsWith('{') ? JSON.parse(written) : undefined
+    return written.startsWith('{') ? JSON.parse(written.endsWith(',') ? written.slice(0, -1) : written) : undefined
   } catch {
     return undefined
   }

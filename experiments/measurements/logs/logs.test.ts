@@ -119,6 +119,7 @@ describe('a JTL of JMeter', () => {
     const expected = { isClosed: true, requests: [{ time: nine + 0.5, latency: 0.25, users: 3, succeeded: true }] }
     expect(read(header, row('home', 250))).toMatchObject(expected)
     expect(read(row('home', 250))).toMatchObject(expected)
+    expect(latencies(read('A title', `${row('home', 250).replace(',250,', ',"1,250",')},`))).toEqual([1.25])
   })
 
   it('counts neither redirects nor transactions, and has messages of several lines', () => {

@@ -24,7 +24,8 @@ export function logFormatOf(start: string): LogFormat | undefined {
     return { kind: k6, header: cellsOf(k6, separatorOf(k6)), read: (path, text) => readK6Csv(path, text, k6) }
   const jtl = jtlLayout(lines)
   if (jtl !== undefined) {
-    const header = jtl.header === undefined ? {} : { header: cellsOf(jtl.header, jtl.separator) }
+    const cells = cellsOf(jtl.header ?? lines[0]!, jtl.separator)
+    const header = cells.some((cell) => /^\d+$/.test(cell)) ? {} : { header: cells }
     return { kind: jtl.names.join(), ...header, read: (path, text) => readJtlCsv(path, text, jtl) }
   }
   if (isAccessLog(lines)) {

@@ -3,7 +3,7 @@ import { average } from '../../../analysis/statistics/moments.ts'
 import { batchCount, withStandardErrors } from '../loads/batch-metrics.ts'
 import { loadGroups, placeOf } from '../loads/load-groups.ts'
 import type { Period } from '../loads/periods.ts'
-import { numberOf, timeReader } from '../logs/lines.ts'
+import { timeReader } from '../logs/lines.ts'
 import type { MeasuredLoad, Measurements } from '../measured-load.ts'
 import { MeasurementError } from '../measurement-error.ts'
 import { loadOfRun, notesOfFailures } from './run-summary.ts'
@@ -30,7 +30,9 @@ export function readLocust(path: string, header: TableRow, rows: readonly TableR
   const names = header.cells.map((name) => name.toLowerCase())
   if (!names.includes('requests/s') || !names.includes('name') || !names.some((name) => name.endsWith('response time')))
     return undefined
-  const cell: Cell = (row, ...some) => numberOf(row.cells[names.findIndex((name) => some.includes(name))])
+  // Decimal commas are points by now.
+  const cell: Cell = (row, ...some) =>
+    Number.parseFloat(row.cells[names.findIndex((name) => some.includes(name))]?.replace(/[,\s]/g, '') ?? '')
   const totals = rows.filter(({ cells }) => /^(?:aggregated|total)$/i.test(cells[names.indexOf('name')] ?? ''))
   if (totals.length === 0) throw new MeasurementError(path, 'has no row "Aggregated"; use the file as Locust wrote it')
   if (names.includes('user count')) {

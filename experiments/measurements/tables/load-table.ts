@@ -25,7 +25,10 @@ export function readLoadTable(path: string, all: readonly Column[]): Measurement
   const table: Table = { path, columns: byMeaning(path, all), notes: [] }
   const { columns, notes } = table
   if (!['rate', 'clients', 'throughput'].some((key) => columns.has(key))) {
-    const found = `no column says the load, among ${all.map(({ name }) => `"${name}"`).join(', ')}`
+    const found = `no column says the load, among ${all
+      .slice(0, 12)
+      .map(({ name }) => `"${name}"`)
+      .join(', ')}`
     throw new MeasurementError(`${path}:${all[0]!.line}`, `${found}; expected "rate" or "users", as in: ${example}`)
   }
   const numbers = new Map([...columns].map(([key, column]) => [key, numbersIn(table, key, column)]))
