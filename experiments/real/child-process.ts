@@ -27,7 +27,7 @@ export function startChild({ files }: CodeBundle, env: Readonly<Record<string, s
   mkdirSync(cwd, { recursive: true })
   const { TZ } = process.env
   const hasGroups = process.platform !== 'win32'
-  const child = fork(join(compiledRoot, 'experiments', 'real', 'child', 'main.js'), {
+  const child = fork(join(compiledRoot, 'experiments', 'real', 'child', 'main.js'), [root], {
     cwd,
     env: { ...(TZ !== undefined && { TZ }), ...env },
     execArgv: [],

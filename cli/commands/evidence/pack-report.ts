@@ -5,7 +5,7 @@ import { writeWholeFile } from '../../../analysis/atomic-file.ts'
 import { compareEstimates } from '../../../analysis/compare/compare-estimates.ts'
 import { readRecords, readSummary } from '../../../analysis/csv/files/read-tables.ts'
 import { toJson } from '../../../analysis/json.ts'
-import { type Manifest, readManifest } from '../../../analysis/manifest.ts'
+import { hasManifest, type Manifest, readManifest } from '../../../analysis/manifest.ts'
 import type { Files } from '../../../analysis/pack/zip.ts'
 import { makePack, packName } from '../../../analysis/pack/make-pack.ts'
 import { minutesText } from '../../../analysis/pack/pack-readme.ts'
@@ -32,6 +32,10 @@ export interface PackOptions {
 }
 
 export async function packAndReport(folder: string, options: PackOptions): Promise<void> {
+  if (hasManifest(folder) && readManifest(folder).study.real)
+    throw new Error(
+      `${folder} was measured in real time (--real), and a pack holds results that can be reproduced byte for byte. Name this folder under "measured" in the study, sweep it without --real, and pack those results.`,
+    )
   const study = await studyOf(folder, options.study)
   if (existsSync(join(folder, 'runs.csv'))) return await packFolder(folder, study, options)
   using scratch = scratchFolder('pack')

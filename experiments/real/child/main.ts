@@ -1,5 +1,6 @@
 // The process of one copy of a box. It runs the bundle with Node's own timers, clocks and sockets.
 import { subscribe } from 'node:diagnostics_channel'
+import { rmSync } from 'node:fs'
 import { Script } from 'node:vm'
 import type { Job } from '../../../models/contract/parts/job.ts'
 import { type Handler, needsListen, ofExport, servedBy } from '../../own-code/box/handlers.ts'
@@ -21,8 +22,15 @@ const tell = (message: FromChild): void => void send(message, () => {})
 delete process.send
 
 const parent = process.ppid
+const [temporary = ''] = process.argv.splice(2)
 /** The process of the parts has been killed. This one leads a group, with all that the code has started. */
-const endAll = (): boolean => process.kill(process.platform === 'win32' ? process.pid : -process.pid, 'SIGKILL')
+function endAll(): void {
+  try {
+    rmSync(temporary, { recursive: true, force: true })
+  } finally {
+    process.kill(process.platform === 'win32' ? process.pid : -process.pid, 'SIGKILL')
+  }
+}
 process.on('disconnect', endAll)
 
 let steps = 0
