@@ -11,6 +11,7 @@ const forCi = [
   'bench/{coverage/coverage,mutants/trial}',
   'cli/commands/study/{code-executors,input-files,interruption,kill,measured,real-sweep,redis,redis-trouble,slurm,watch}',
   'cli/commands/evidence/{again,repeatable}',
+  'cli/commands/fit/calibrate',
   'cli/commands/models/{new-model,own-models}',
   'cli/{dotted-names,in-a-browser,own-code}',
   'examples/examples',

@@ -1,12 +1,11 @@
-import { smallest } from '../../analysis/extremes.ts'
 import type { Executor } from '../executor/executor.ts'
 import type { MeasuredLoad } from '../measurements/measured-load.ts'
 import type { Study } from '../study/study.ts'
 import { misfitOf, type Undetermined, undeterminedOf } from './doubts.ts'
-import { type Estimate, estimatesOf, plausibleValues } from './intervals.ts'
+import { type Estimate, estimatesOf, isUnbounded, plausibleValues } from './intervals.ts'
 import { descend, type Fit, residualsAt, slopesAt, stepOf } from './least-squares.ts'
 import { predictLeftOut } from './left-out.ts'
-import { maxNorm, sum } from './matrix.ts'
+import { maxNorm, sum, type Vector } from './matrix.ts'
 import { type LoadNoise, noiseOf, type Posterior, posteriorOf } from './noise.ts'
 import { lowest, roughFits, walkIntegers } from './search.ts'
 import { type Problem, Simulator } from './simulator.ts'
@@ -19,8 +18,6 @@ export interface CalibrationOptions extends SubjectOptions {
   readonly executor: Pick<Executor, 'execute'>
   /** Simulated requests per load, for each setting near the answer. Default: 200 000, shared among the loads. */
   readonly requests?: number | undefined
-  /** Where several values of an integer fit, take the smallest: the cautious choice for a number of servers. */
-  readonly takesFewest?: boolean
   readonly onStep?: (step: string) => void
 }
 
@@ -86,7 +83,7 @@ export async function calibrate(
   const replications = Math.min(16, Math.max(8, Math.floor(requests / 4000)))
   const simulator = new Simulator(problem, { requests, replications }, executor)
   const { fits, posterior, noise } = await refine(simulator, rough)
-  const fit = chosen(problem, fits, posterior, options.takesFewest === true)
+  const fit = chosen(problem, fits, posterior)
   const { by } = stepOf(fit, posterior.weights)
   // The last, small step is taken on trust: the gain is less than the roughness of the simulation.
   const point = maxNorm(by) < 0.05 ? moved(unknowns, fit.point, by) : fit.point
@@ -94,7 +91,7 @@ export async function calibrate(
   const { estimates, correlations } = estimatesOf(unknowns, point, fits, posterior.components)
 
   onStep?.('Predicting each load from the others')
-  const predicted = await predictLeftOut(simulator, fits, posterior.weights)
+  const predicted = await predictLeftOut(simulator, fits, noise)
   const comparisons = loads.flatMap(({ level: load, place, targets }, l) =>
     targets.map(({ metric, unit, value, isTrivial }, t): Comparison => {
       const values = { simulated: simulated[l]!.values[t]!, ...(predicted && { predicted: predicted[l]!.values[t]! }) }
@@ -134,19 +131,37 @@ async function refine(
     const fits = await walkIntegers(simulator, from, weights, { firstStep: 0.03, margin: 12, hints })
     hints = fits.concat(hints)
     const posterior = posteriorOf(noise, fits)
-    best = chosen(problem, fits, posterior, false)
+    best = likeliest(fits, posterior)
     const isSettled = best === from && maxNorm(stepOf(from, posterior.weights).by) < 0.05
     if (isSettled || round === 3) return { fits, posterior, noise }
   }
 }
 
 /** The most probable combination of the integers; the first fit, unless another is clearly better. */
-function chosen({ unknowns }: Problem, fits: readonly Fit[], { components }: Posterior, takesFewest: boolean): Fit {
+function likeliest(fits: readonly Fit[], { components }: Posterior): Fit {
   const shareOf = (fit: Fit): number => sum(components.map((one) => (one.fit === fit ? one.share : 0)))
-  const i = unknowns.findIndex(({ kind }) => kind === 'integer')
-  const fewest = takesFewest && i >= 0 ? smallest(plausibleValues(components, i)) : undefined
-  const allowed = fits.filter(({ point }) => fewest === undefined || point[i] === fewest)
-  return lowest(allowed, (fit) => -shareOf(fit) * (fit === fits[0] ? 1.2 : 1))
+  return lowest(fits, (fit) => -shareOf(fit) * (fit === fits[0] ? 1.2 : 1))
+}
+
+/**
+ * Where an integer has no upper limit, its likeliest value is a matter of noise. The smallest one is taken at which the other unknowns
+ * are within 3 % of what they are with the largest: for a number of servers, the fewest at which requests hardly wait.
+ */
+function chosen({ unknowns }: Problem, fits: readonly Fit[], posterior: Posterior): Fit {
+  const { components, weights } = posterior
+  const i = unknowns.findIndex(({ kind }, j) => kind === 'integer' && isUnbounded(plausibleValues(components, j)))
+  if (i < 0) return likeliest(fits, posterior)
+  const values = plausibleValues(components, i)
+  const withValue = (value: number): Fit =>
+    likeliest(
+      fits.filter(({ point }) => point[i] === value),
+      posterior,
+    )
+  const all = values.toSorted((a, b) => a - b).map(withValue)
+  const points = all.map((fit) => moved(unknowns, fit.point, stepOf(fit, weights).by))
+  const isAlike = (point: Vector): boolean =>
+    point.every((value, j) => j === i || Math.abs(value / points.at(-1)![j]! - 1) < 0.03)
+  return all[points.findIndex(isAlike)]!
 }
 
 function leftOutOf(comparisons: readonly Comparison[]): NonNullable<Calibration['leftOut']> {

@@ -32,12 +32,12 @@ export function undeterminedOf(problem: Problem, estimates: readonly Estimate[],
   }
   return groups.map((group) => {
     const unknowns = group.map((i) => estimates[i]!.name)
-    const { high, low } = estimates[group[0]!]!
+    const { value, high, low } = estimates[group[0]!]!
     const what =
       group.length > 1
         ? `cannot tell ${list(unknowns)} apart: a change in one makes up for a change in another`
         : problem.unknowns[group[0]!]!.kind === 'integer' && high === null
-          ? `only show that ${unknowns[0]} is at least ${low}`
+          ? `only show that ${unknowns[0]} is at least ${low}; from about ${value} on it makes no difference`
           : `say little about ${unknowns[0]}`
     return { unknowns, text: `The measurements ${what}. ${remedy(problem, group)}` }
   })

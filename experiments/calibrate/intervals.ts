@@ -25,7 +25,7 @@ const furthestFactor = 5
 const plausible = 0.05
 
 /** The probability of each value of an integer. */
-export function sharesOf(components: readonly Component[], i: number): Map<number, number> {
+function sharesOf(components: readonly Component[], i: number): Map<number, number> {
   const groups = groupBy(components, ({ fit }) => fit.point[i]!)
   return new Map([...groups].map(([value, group]) => [value, sum(group.map(({ share }) => share))]))
 }
@@ -34,6 +34,9 @@ export function plausibleValues(components: readonly Component[], i: number): nu
   const shares = sharesOf(components, i)
   return [...shares.keys()].filter((value) => shares.get(value)! >= plausible * largest(shares.values()))
 }
+
+/** Whether the plausible values of an integer reach about as far as the search goes. */
+export const isUnbounded = (values: Vector): boolean => largest(values) >= (furthestMultiple / 2) * smallest(values)
 
 /** The estimates at a point, and the correlations of their logarithms. */
 export function estimatesOf(
@@ -93,7 +96,7 @@ export function estimatesOf(
 function integerInterval(values: Vector, tried: Vector): Pick<Estimate, 'low' | 'high'> {
   const [least, most] = [smallest(values), largest(values)]
   const [under, over] = [tried.filter((one) => one < least), tried.filter((one) => one > most)]
-  const isOpen = over.length === 0 && most >= (furthestMultiple / 2) * least
+  const isOpen = over.length === 0 && isUnbounded(values)
   return {
     low: under.length === 0 ? least : largest(under) + 1,
     high: isOpen ? null : over.length === 0 ? most : smallest(over) - 1,

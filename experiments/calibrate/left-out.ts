@@ -1,5 +1,6 @@
-import { descend, type Fit, stepOf, type Weights } from './least-squares.ts'
+import { descend, type Fit, stepOf } from './least-squares.ts'
 import { maxNorm, type Vector } from './matrix.ts'
+import { type LoadNoise, posteriorOf } from './noise.ts'
 import { lowest } from './search.ts'
 import type { Simulated, Simulator } from './simulator.ts'
 import { moved } from './unknowns.ts'
@@ -15,14 +16,14 @@ const linearUpTo = 0.1
 export async function predictLeftOut(
   simulator: Simulator,
   fits: readonly Fit[],
-  weights: Weights,
+  noise: readonly LoadNoise[],
 ): Promise<Simulated[] | undefined> {
   const { loads, unknowns } = simulator.problem
   if (loads[0]!.level === loads.at(-1)!.level) return undefined
   const wanted: { point: Vector; load: number }[] = []
   for (const [load, { level }] of loads.entries()) {
-    // A repeated measurement of the same load would give the answer away.
-    const others = weights.map((weight, i) => (loads[i]!.level === level ? undefined : weight))
+    // The size of the noise is estimated without the load too.
+    const others = posteriorOf(noise, fits.slice(0, 1), level).weights
     const fit = lowest(fits, (one) => stepOf(one, others).cost)
     const { by } = stepOf(fit, others)
     const point =

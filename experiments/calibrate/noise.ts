@@ -56,8 +56,9 @@ function standardised(values: Vector): { deviation: number; scores: Vector } {
   return { deviation, scores: values.map((value) => (deviation > 0 ? (value - mean) / deviation : 0)) }
 }
 
-function weightsOf(noise: readonly LoadNoise[], [factor, own, shared]: Sizes): Cholesky[] {
-  return noise.map(({ load: { targets }, simulation, measurement, correlations }) => {
+function weightsOf(noise: readonly LoadNoise[], [factor, own, shared]: Sizes, leftOut?: number): Weights {
+  return noise.map(({ load: { level, targets }, simulation, measurement, correlations }) => {
+    if (level === leftOut) return undefined
     return new Cholesky(targets.length, (i, j) => {
       const [a, b] = [targets[i]!, targets[j]!]
       if (a.isTrivial || b.isTrivial) return i === j ? trivialVariance : 0
@@ -94,12 +95,15 @@ export interface Posterior {
   readonly weights: Weights
 }
 
-/** @param fits the best one first */
-export function posteriorOf(noise: readonly LoadNoise[], fits: readonly Fit[]): Posterior {
+/**
+ * @param fits the best one first
+ * @param leftOut a level of load that does not count
+ */
+export function posteriorOf(noise: readonly LoadNoise[], fits: readonly Fit[], leftOut?: number): Posterior {
   const all = [...gridOf(noise)].flatMap(([sizes, prior]) => {
-    const weights = weightsOf(noise, sizes)
+    const weights = weightsOf(noise, sizes, leftOut)
     const steps = fits.map((fit) => stepOf(fit, weights))
-    const volume = sum(weights.map(({ logDeterminant }) => logDeterminant)) + steps[0]!.information.logDeterminant
+    const volume = sum(weights.map((one) => one?.logDeterminant ?? 0)) + steps[0]!.information.logDeterminant
     return steps.map((step, i) => ({ fit: fits[i]!, step, sizes, log: math.ln(prior) - (volume + step.cost) / 2 }))
   })
   const highest = all.reduce((most, { log }) => Math.max(most, log), -Infinity)
@@ -108,5 +112,5 @@ export function posteriorOf(noise: readonly LoadNoise[], fits: readonly Fit[]): 
   const total = sum(odds)
   const components = likely.map((one, i) => ({ ...one, share: odds[i]! / total }))
   const expected = (i: 0 | 1 | 2): number => sum(components.map(({ sizes, share }) => share * sizes[i]))
-  return { components, weights: weightsOf(noise, [expected(0), expected(1), expected(2)]) }
+  return { components, weights: weightsOf(noise, [expected(0), expected(1), expected(2)], leftOut) }
 }

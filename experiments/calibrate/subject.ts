@@ -66,8 +66,13 @@ export async function subjectOf(
     },
   }
   const study = await withContent(given, content, options.set)
-  if (clients === undefined) return { study, isClosed, load: loadOf(study, isClosed, options.load), prefix: '', notes }
-  return { study, isClosed, load: `${clients}.${keysOfKind[kind][0]}`, prefix: `${clients}.`, notes }
+  const load = clients === undefined ? loadOf(study, isClosed, options.load) : `${clients}.${keysOfKind[kind][0]}`
+  const unvaried = Object.keys({ ...given.content.vary, ...given.content.derive })
+    .filter((name) => name !== load && Object.hasOwn(study.points[0]!, name) && options.set?.[name] === undefined)
+    .map((name) => `${name}=${study.model.parameters[name]!.format(study.points[0]![name]!)}`)
+  if (unvaried.length > 0)
+    notes.push(`The calibration is of one setting, with ${list(unvaried)}: use --set if another was measured.`)
+  return { study, isClosed, load, prefix: clients === undefined ? '' : `${clients}.`, notes }
 }
 
 /** The same file with other content: what is wrong is still shown at its place. */

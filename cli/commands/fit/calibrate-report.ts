@@ -13,7 +13,7 @@ export function calibrationText(found: Calibration, isStarter: boolean): string 
   const doubts = found.undetermined.map(({ text }) => text)
   if (isStarter && isVague)
     doubts.push(
-      'The study has the fewest servers that fit, so it may understate the present capacity. The time per request, and with it the number of servers that a load needs, is known as well as the interval of web.work says. If you know the number of workers or threads, add --servers N.',
+      'The number of servers that a load needs follows from the time per request, so a plan is still useful. How much spare capacity you have now does not follow: if you know the number of workers or threads, add --servers N.',
     )
   return [headline(found), estimatesTable(found), ...doubts, comparisonTable(found)].join('\n\n')
 }

@@ -59,7 +59,7 @@ export async function calibrateStudy(name: string | undefined, options: Calibrat
   const given = await (name === undefined ? starter(measurements, options) : own(name, measurements, options))
   const executor = await chosenExecutor(Infinity, { ...options, expectsOverload: true })
   try {
-    const how = { unknowns: given.unknowns, load, set, seed, requests, takesFewest: name === undefined, executor }
+    const how = { unknowns: given.unknowns, load, set, seed, requests, executor }
     const found = await calibrate(given.study, given.loads, { ...how, onStep: (step) => note(`${step} ...`) })
     found.notes.forEach((text) => note(text))
     print(options.json === true ? calibrationJson(found) : calibrationText(found, name === undefined))
@@ -142,7 +142,7 @@ async function draw(found: Calibration, { chart, measured }: CalibrateOptions, e
   try {
     const study = await comparisonStudy(found, from(found.problem.subject.study.file, measured))
     const out = typeof chart === 'string' ? chart : join('results', study.name)
-    await sweep(study, { out, executor, command: givenCommand(), fresh: typeof chart !== 'string' })
+    await sweep(study, { out, executor, command: givenCommand() })
     note(`Chart: ${join(out, 'charts', 'calibration.svg')}`)
   } catch (problem) {
     if (problem instanceof Interrupted) throw problem
