@@ -16,7 +16,7 @@ import { sweep } from '../../../experiments/sweep/sweep.ts'
 import { assignments } from '../../options/assignments.ts'
 import { chosenExecutor } from '../../options/chosen-executor.ts'
 import type { ThreadOptions } from '../../options/options.ts'
-import { Interrupted } from '../../terminal/interrupt.ts'
+import { Interrupted, interruption } from '../../terminal/interrupt.ts'
 import { givenCommand } from '../../terminal/shell.ts'
 import { note, print, warn } from '../../terminal/terminal.ts'
 import { calibrationJson, calibrationText } from './calibrate-report.ts'
@@ -57,7 +57,9 @@ export async function calibrateStudy(name: string | undefined, options: Calibrat
   requireRequestTimes(measurements, options.measured)
   measurements.notes.forEach((text) => note(text))
   const given = await (name === undefined ? starter(measurements, options) : own(name, measurements, options))
-  const executor = await chosenExecutor(Infinity, { ...options, expectsOverload: true })
+  const threads = await chosenExecutor(Infinity, { ...options, expectsOverload: true })
+  const { signal, forget } = interruption()
+  const executor = stoppedBy(signal, threads)
   try {
     const how = { unknowns: given.unknowns, load, set, seed, requests, executor }
     const found = await calibrate(given.study, given.loads, { ...how, onStep: (step) => note(`${step} ...`) })
@@ -72,7 +74,24 @@ export async function calibrateStudy(name: string | undefined, options: Calibrat
       `\n${out === undefined ? 'Add --out shop.yaml to keep the study. Then' : 'Next'}, for twice the load:\n  ${plan}`,
     )
   } finally {
-    await executor.close?.()
+    forget()
+    await threads.close?.()
+  }
+}
+
+/** The search makes hundreds of short batches, and ^C between two of them has to stop it too. */
+function stoppedBy(signal: AbortSignal, executor: Executor): Executor {
+  let [done, total] = [0, 0]
+  return {
+    async *execute(specs) {
+      const batch = [...specs]
+      total += batch.length
+      for await (const record of executor.execute(batch, signal)) {
+        done++
+        yield record
+      }
+      if (signal.aborted) throw new Interrupted(done, total, [])
+    },
   }
 }
 
