@@ -54,7 +54,9 @@ export interface CompareOptions {
 export function compareRuns(a: Side, b: Side, { margins = [], ignore = [] }: CompareOptions = {}): ComparisonReport {
   const { points, remarks } = matchPoints(independent(a), independent(b), ignore)
   const ofB = new Set(b.study.metrics.map(({ name }) => name))
-  const metrics = a.study.metrics.filter(({ name }) => ofB.has(name))
+  const metrics = a.study.metrics.filter(
+    ({ name }) => ofB.has(name) && !isUnmeasured(a, name) && !isUnmeasured(b, name),
+  )
   const limits = readMargins(
     margins,
     metrics.map(({ name }) => name),
@@ -84,6 +86,12 @@ export function compareRuns(a: Side, b: Side, { margins = [], ignore = [] }: Com
   const verdict = worst(comparisons, remarks.length > 0)
   const notes = methodNotes(metrics, comparisons)
   return { a: a.name, b: b.name, comparisons, verdict, ...fingerprints(points), remarks, notes }
+}
+
+/** Real runs cannot see the queue of an event loop, which is no difference between the sides. */
+function isUnmeasured({ study, runs }: Side, metric: string): boolean {
+  const hasNone = runs.every(({ responses }) => !Number.isFinite(responses[metric]))
+  return study.real === true && hasNone && /\.(meanWait|queueLength)$/.test(metric)
 }
 
 /** Of antithetic pairs their averages: the runs of a pair depend on one another. */

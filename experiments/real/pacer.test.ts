@@ -50,6 +50,18 @@ describe('a paced simulation', () => {
     expect(pacer.lateness.total).toBeGreaterThan(0.024)
   })
 
+  it('notes a stall between two events too', async () => {
+    const { sim, pacer, run } = paced()
+    sim.scheduleAt(3600, () => {})
+    const stall = (): void => {
+      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 40)
+      pacer.report(() => sim.stop())
+    }
+    sim.scheduleAt(0.001, () => setImmediate(stall))
+    await run()
+    expect(pacer.lateness.longest).toBeGreaterThan(0.029)
+  })
+
   it('is remarked on when it is late for more than 1 % of the measured time', () => {
     const window = { warmUp: 10, horizon: 20 }
     expect(lateRemarks({ total: 0.09, longest: 0.04 }, window)).toEqual([])

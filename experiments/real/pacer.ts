@@ -4,6 +4,8 @@ import { Order, type Simulation } from '../../engine/index.ts'
 const [timerError, slice] = [1.2, 0.2]
 /** Simulated time of one step at most, s: signals get their turn even where the simulation cannot keep up. */
 const longestStep = 1
+/** It wakes at least this often, s: between rare events a stall would go unnoticed, and still delay the sockets. */
+const heartbeat = 0.01
 /** An event counts as late from this delay on, s. */
 export const tolerance = 0.005
 
@@ -28,6 +30,8 @@ export class Pacer {
   private outbox: (() => void)[] = []
   /** The wall clock at simulated time 0, ms; undefined until the clock starts. */
   private origin: number | undefined = undefined
+  /** When it has to wake at the latest, s. */
+  private due = 0
   private holds = 0
   private timer: NodeJS.Timeout | undefined = undefined
   private wake = (): void => {}
@@ -60,6 +64,7 @@ export class Pacer {
       let isDue = false
       const turn = (): void => {
         try {
+          this.noteLateness()
           const stretch = this.isIdle ? undefined : this.step(stretches)
           if (stretch?.done === true) return resolve(stretch.value)
           isDue = false
@@ -88,11 +93,15 @@ export class Pacer {
     return this.inbox.length === 0 && this.sim.nextEventTime > this.now && (this.origin !== undefined || this.holds > 0)
   }
 
-  private step<T>(stretches: Generator<void, T, void>): IteratorResult<void, T> {
-    const { sim, inbox, lateness, now } = this
-    const late = now - sim.nextEventTime
-    lateness.total += Math.max(0, Math.min(late - tolerance, longestStep))
+  private noteLateness(): void {
+    const { lateness } = this
+    const late = this.now - this.due
+    lateness.total += Math.max(0, late - tolerance)
     lateness.longest = Math.max(lateness.longest, late)
+  }
+
+  private step<T>(stretches: Generator<void, T, void>): IteratorResult<void, T> {
+    const { sim, inbox, now } = this
     const until = Math.max(sim.now, Math.min(now, sim.now + longestStep))
     this.inbox = []
     for (const action of inbox) sim.scheduleAt(until, action)
@@ -106,9 +115,10 @@ export class Pacer {
   }
 
   private sleep(): void {
+    this.due = Math.min(this.sim.nextEventTime, this.now + heartbeat)
     const wait = this.inbox.length > 0 ? 0 : 1000 * (this.sim.nextEventTime - this.now)
     if (wait > 0 && this.origin === undefined) return
-    if (wait >= 1 + timerError) this.timer = setTimeout(this.wake, Math.min(wait - timerError, 1000))
+    if (wait >= 1 + timerError) this.timer = setTimeout(this.wake, Math.min(wait - timerError, 1000 * heartbeat))
     else {
       if (wait > 0) Atomics.wait(sleeper, 0, 0, Math.min(wait, slice))
       this.wake()

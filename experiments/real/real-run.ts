@@ -49,7 +49,7 @@ export async function runForReal(model: Model, spec: RunSpec, watch: RealWatch =
         return copies.at(-1)!
       },
     })
-    // In a quiet system nothing else would wake the pacer at the end.
+    // In a quiet system no other event would end the run.
     sim.scheduleAt(spec.horizon, () => {})
     stop = () =>
       pacer.report(() => {

@@ -15,7 +15,7 @@ system:
   app: { code: ./app.js }
 vary: { clients.rate: [100/s, 200/s] }
 run: { warmUp: 0s, horizon: ${horizon}, replications: 1 }
-measure: [clients.throughput]
+measure: [clients.throughput, app.meanWait]
 charts: [{ id: load, kind: line, x: clients.rate, y: clients.throughput }]
 `
   writeFileSync(join(folder, name), text)
@@ -32,6 +32,9 @@ describe('sweep --real', () => {
     expect(JSON.parse(readFileSync(join(out, 'manifest.json'), 'utf8')).study.real).toBe(true)
     expect((await runHere('methods', out)).out).toMatch(/^We measured the code/)
     expect(readFileSync(join(out, 'charts', 'measured', 'load.csv'), 'utf8')).toContain('measured')
+    const compared = await runHere('compare', join(out, 'simulated'), out, '--all')
+    expect(compared.out).toContain('clients.throughput')
+    expect(compared.out).not.toContain('app.meanWait')
   })
 
   it('is never taken for a simulated sweep', async () => {

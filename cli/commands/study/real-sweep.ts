@@ -30,7 +30,7 @@ export async function sweepForReal(asked: AllocatedStudy, options: ExecutorChoic
   const time = timeOfSweep(study)
   if (options.plan === true) {
     const { describePlan } = await import('./sweep-plan.ts')
-    return print(`${await describePlan(study, out, { ...options, pilot: false })}\n\n${time}`)
+    return print(`${await describePlan(study, out, { ...options, pilot: false })}\n\nIn all, ${time}`)
   }
   const measured = await runSweep(study, out, options, realExecutor(study.model, { notice: note, remedy }))
   reportSweep(measured, study)
