@@ -20,7 +20,11 @@ export function inputReader(text: (path: string, mayBeLog?: boolean) => string |
       if (format === undefined) return columnOf(written, path, called, base)
       const usual = areArrivals || base === '1/s' ? 'time' : base === 'B' ? 'bytes' : 'latency'
       const asked = fieldsAsked(format, path, called ?? usual)
-      if (asked === undefined) return columnOf(text(path)!, path, called, base)
+      if (asked === undefined) {
+        const own = columnOf(text(path)!, path, called, base)
+        const unitWarning = `${path}: JMeter writes "${own.name}" in ms; give that unit, or use the column "latency".`
+        return /^(?:elapsed|Latency)$/.test(own.name) ? { ...own, unitWarning } : own
+      }
       const log = logIn(format, path, written)
       const column = logColumn(log, asked.field, asked.condition)
       if (log.isCoarse && column.areArrivals && base !== '1/s')
@@ -50,8 +54,6 @@ function fieldsAsked(
   const [, name = called, by, , wanted = ''] = withCondition.exec(called) ?? []
   // JMeter's `Latency` is the time to the first byte.
   const own = name === 'latency' ? undefined : header?.[findColumn(header, name)]
-  if (own === 'elapsed')
-    tellOfFile(`${path}: JMeter writes "elapsed" in ms; the column "latency" has the same times with their unit.`)
   if (own !== undefined || /^\d+$/.test(name)) return undefined
   const fieldOf = (one: string): LogField => {
     const field = logFieldOf(one)

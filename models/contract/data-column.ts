@@ -48,6 +48,7 @@ export function numbersOf(
   if (given !== undefined && said !== undefined && !isSame(given, said, base))
     throw new RangeError(`${path} says that the column is in ${said}, and not in ${given}`)
   const unit = given ?? said ?? otherwise
+  if (unit === undefined && column.unitWarning !== undefined) tellOfFile(column.unitWarning)
   const exponent = exponentOf(unit, base)
   const read = unit === undefined ? quantitiesOfOneKind(base) : (text: string) => parseQuantity(text, base)
   // One number without a unit stands for all of them.

@@ -17,6 +17,8 @@ export interface Column {
   readonly line: number
   /** Whether these are the arrival times in a log of requests, in ascending order from 0 s. */
   readonly areArrivals?: boolean
+  /** What users are told if they give no unit, where the file does not state it but its format does. */
+  readonly unitWarning?: string
 }
 
 /** Finds what parameters name by the path that was given; undefined when there is no such file. */

@@ -5,7 +5,7 @@ import { gzipSync } from 'node:zlib'
 import { strToU8, zipSync } from 'fflate'
 import { afterAll, describe, expect, it } from 'vitest'
 import { columnNumbers, columnValue } from '../../../models/contract/data-column.ts'
-import { withFiles } from '../../../models/contract/input-texts.ts'
+import { listenToFiles, withFiles } from '../../../models/contract/input-texts.ts'
 import { arrivalPattern } from '../../../models/definition.ts'
 import { onDisk } from '../../study/files/library.ts'
 import { inputReader } from '../../study/input-reader.ts'
@@ -66,7 +66,12 @@ describe('a parameter that names a log', () => {
   })
 
   it("gets the log's own columns as those of any table", () => {
+    const told = listenToFiles()
     expect(numbers('results.jtl Latency (ms)')).toEqual([0.007, 0.008])
+    expect(told.take()).toEqual([])
+    expect(numbers('results.jtl elapsed')).toEqual([250, 125])
+    expect(told.take().join()).toContain('JMeter writes "elapsed" in ms')
+    told.stop()
   })
 
   it.each(['trace(logs.zip)', 'profile(access.log.2.gz)', 'profile(whole.log, 20s)'])(
