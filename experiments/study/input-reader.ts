@@ -19,14 +19,14 @@ export function inputReader(text: (path: string, mayBeLog?: boolean) => string |
       const format = logFormatOf(written)
       if (format === undefined) return columnOf(written, path, called, base)
       const usual = areArrivals || base === '1/s' ? 'time' : base === 'B' ? 'bytes' : 'latency'
-      const asked = fieldsAsked(format, path, called ?? usual)
+      const asked = called === undefined ? ({ field: usual } as const) : fieldsAsked(format, path, called)
       if (asked === undefined) {
         const own = columnOf(text(path)!, path, called, base)
-        const unitWarning = `${path}: JMeter writes "${own.name}" in ms; give that unit, or use the column "latency".`
+        const unitWarning = `${path}: JMeter writes "${own.name}" in ms; give that unit, or name no column to get the whole response time.`
         return /^(?:elapsed|Latency)$/.test(own.name) ? { ...own, unitWarning } : own
       }
       const log = logIn(format, path, written)
-      const column = logColumn(log, asked.field, asked.condition)
+      const column = logColumn(log, asked.field, 'condition' in asked ? asked.condition : undefined)
       if (log.isCoarse && column.areArrivals && base !== '1/s')
         tellOfFile(`${path} has whole seconds only, so its arrivals are spread at random within each second.`)
       return column
@@ -52,8 +52,7 @@ function fieldsAsked(
   called: string,
 ): { field: LogField; condition?: [LogField, string] } | undefined {
   const [, name = called, by, , wanted = ''] = withCondition.exec(called) ?? []
-  // JMeter's `Latency` is the time to the first byte.
-  const own = name === 'latency' ? undefined : header?.[findColumn(header, name)]
+  const own = header?.[findColumn(header, name)]
   if (own !== undefined || /^\d+$/.test(name)) return undefined
   const fieldOf = (one: string): LogField => {
     const field = logFieldOf(one)

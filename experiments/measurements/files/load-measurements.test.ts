@@ -60,7 +60,7 @@ describe('a parameter that names a log', () => {
   const rate = arrivalPattern({ default: 1, doc: 'Arrivals.' })
 
   it('gets its latencies in seconds, in the order of arrival', () => {
-    expect(numbers('results.jtl latency')).toEqual([0.125, 0.25])
+    expect(numbers('results.jtl')).toEqual([0.125, 0.25])
     expect(numbers('access.log* latency where path = /1')).toEqual(Array.from({ length: 120 }, () => 0.125))
     expect(() => numbers('whole.log size2')).toThrow('has no column "size2": name one of time, latency')
   })
@@ -69,6 +69,7 @@ describe('a parameter that names a log', () => {
     const told = listenToFiles()
     expect(numbers('results.jtl Latency (ms)')).toEqual([0.007, 0.008])
     expect(told.take()).toEqual([])
+    expect(numbers('results.jtl latency')).toEqual([7, 8])
     expect(numbers('results.jtl elapsed')).toEqual([250, 125])
     expect(told.take().join()).toContain('JMeter writes "elapsed" in ms')
     told.stop()
