@@ -47,16 +47,27 @@ export type Picture =
 /** A curve of a small chart: places between 0 and 1. */
 export type Curve = readonly (readonly [x: number, y: number])[]
 
-/** A bundled study, as the gallery shows it. */
+/** A bundled study, as it is listed and searched. */
 export interface Entry {
   /** `area/name`, as on the command line. */
   readonly name: string
   readonly title: string
   readonly question: string
-  /** Topics and parameter names that the search matches. */
+  readonly topic: string
+  /** Its other titles: that of its model or part, and that of the study where it is listed as a lesson. */
+  readonly subject: string
+  /** Parts, parameters, choices and presets, each after the kind of its part: `cache`, `cache.policy`, `cache.lru`. */
   readonly keywords: readonly string[]
-  /** What the study has found, as far as it is published. */
-  readonly curves: readonly Curve[]
-  /** Its parts as SVG, where it is a system. */
-  readonly drawing?: string
+  /** The distinct words of its description and its lesson. */
+  readonly text: string
+}
+
+/** What the page knows of the bundled studies before the catalogue is loaded. */
+export interface Overview {
+  readonly version: string
+  readonly incidents: readonly { readonly name: string; readonly title: string; readonly teaser: string }[]
+  /** The topics of all studies that are no incidents. */
+  readonly topics: readonly { readonly name: string; readonly count: number }[]
+  /** The published mean wait in an M/M/c queue, with the half-width of its interval and its closed form, s. */
+  readonly wait: { readonly mean: number; readonly halfWidth: number; readonly theory: number }
 }

@@ -2,3 +2,13 @@ declare module 'virtual:catalogue' {
   const entries: readonly import('./catalogue.ts').Entry[]
   export default entries
 }
+
+declare module 'virtual:overview' {
+  const overview: import('./catalogue.ts').Overview
+  export default overview
+}
+
+declare module '*.yaml' {
+  const content: import('./catalogue.ts').Content
+  export default content
+}

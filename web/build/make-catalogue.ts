@@ -1,36 +1,18 @@
-import { readdirSync, readFileSync } from 'node:fs'
-import { join } from 'node:path'
-import { parse } from 'yaml'
-import { systemDrawing } from '../../analysis/report/system-drawing.ts'
-import { drawnParts } from '../../experiments/study/drawn-parts.ts'
-import type { System } from '../../models/contract/parts/description.ts'
-import type { Content, Entry } from '../catalogue.ts'
+import type { Entry } from '../catalogue.ts'
 import { keywordsOf } from './keywords.ts'
-import { type Drawn, publishedCurves } from './published-curves.ts'
+import { type Listed, listedStudies } from './listed-studies.ts'
 
-const root = join(import.meta.dirname, '..', '..')
-const studies = join(root, 'experiments', 'studies')
+/** The bundled studies with the words that find them. */
+export const makeCatalogue = (): Promise<Entry[]> => Promise.all(listedStudies().map(entryOf))
 
-/** The bundled studies: systems first, then by area. */
-export async function makeCatalogue(): Promise<Entry[]> {
-  const names = readdirSync(studies, { recursive: true, encoding: 'utf8' })
-    .filter((path) => path.endsWith('.yaml'))
-    .map((path) => path.replaceAll('\\', '/').slice(0, -'.yaml'.length))
-    .sort()
-  const entryOf = async (name: string): Promise<Entry> => {
-    const content = parse(readFileSync(join(studies, `${name}.yaml`), 'utf8'), { merge: true }) as Content
-    const { title, question = '', charts = [] } = content
-    const published = join(root, 'results', 'published', name, 'summary.csv')
-    const curves = publishedCurves(published, charts as readonly Drawn[])
-    return { name, title, question, keywords: await keywordsOf(name, content), curves, ...drawingOf(name, content) }
-  }
-  const entries = await Promise.all(names.map(entryOf))
-  const isSystem = ({ name }: Entry): boolean => name.startsWith('systems/')
-  return [...entries.filter(isSystem), ...entries.filter((entry) => !isSystem(entry))]
-}
-
-function drawingOf(name: string, { title, system }: Content): Pick<Entry, 'drawing'> {
-  if (system === undefined) return {}
-  const parts = drawnParts({ name, title, parts: system as System['parts'] })
-  return { drawing: systemDrawing(parts, { name: name.replace('/', '-'), isSmall: true }) }
+async function entryOf({ name, topic, title, content }: Listed): Promise<Entry> {
+  const { question = '', description, lesson } = content
+  const { keywords, titles } = await keywordsOf(name, content)
+  const subject = [content.title, ...titles].filter((other) => other !== title).join('. ')
+  const prose = [description, lesson?.teaser, lesson?.headline, lesson?.story, lesson?.try, lesson?.answer]
+  const words = [...prose, lesson?.source?.text].join(' ').split(/[\s,;()]+/)
+  const text = [
+    ...new Set(words.filter((word) => /\p{L}/u.test(word) && !word.startsWith('http:') && !word.startsWith('https:'))),
+  ].join(' ')
+  return { name, title, question, topic, subject, keywords, text }
 }

@@ -1,9 +1,13 @@
 import { describe, expect, it } from 'vitest'
-import { makeCatalogue } from './build/make-catalogue.ts'
-import { search } from './search.ts'
+import { makeCatalogue } from '../build/make-catalogue.ts'
+import { nearestTerm, search } from './search.ts'
+import { subjectIndex } from './subject-index.ts'
 
 const entries = await makeCatalogue()
-const found = (query: string): string[] => search(entries, query).found.map(({ name }) => name)
+function found(query: string, among = entries): string[] {
+  const { best, others } = search(among, query)
+  return [...best, ...others].map(({ name }) => name)
+}
 
 describe('the search of the explorer', () => {
   it.for([
@@ -47,15 +51,56 @@ describe('the search of the explorer', () => {
     expect(found('round-robin')).toContain('parts/balancer')
   })
 
-  it('matches the start of a word, not its middle', () => {
-    const entry = { name: 'a/b', title: 'Where is the bottleneck?', question: '', curves: [], keywords: [] }
-    expect(search([entry], 'bottle where').found).toEqual([entry])
-    expect(search([entry], 'ttl').found).toEqual([])
+  it.for([
+    ['load balancer', 'parts/balancer'],
+    ['load balancing', 'parts/balancer'],
+    ['timeouts', 'parts/retry'],
+    ['sharding', 'systems/hot-shard'],
+    ['kafka', 'messaging/consumer-group'],
+    ['p99', 'parts/hedge'],
+    ['M/M/1', 'queueing/mmc'],
+    ['CDN', 'web/delivery-network'],
+    ['ttl', 'parts/cache'],
+    ['hikari', 'parts/bulkhead'],
+    ['circuit breaker', 'parts/circuit-breaker'],
+    ['queue', 'parts/queue'],
+    ['retry storm', 'systems/retry-storm'],
+    ['chord', 'p2p/chord'],
+    ['queueing/mmck', 'queueing/mmck'],
+    ['what if the cache is cold', 'systems/cold-cache'],
+  ])('has for "%s" %s first', ([query, name]) => {
+    expect(found(query!)[0]).toBe(name)
   })
 
-  it('finds everything without a query, and nothing for an unknown word', () => {
-    expect(found('')).toHaveLength(entries.length)
-    expect(found('xyzzy')).toEqual([])
-    expect(found('缓存')).toEqual([])
+  it('finds each study by its title', () => {
+    const missed = entries.filter(({ name, title }) => !found(title).slice(0, 3).includes(name))
+    expect(missed.map(({ name }) => name)).toEqual([])
+  })
+
+  it('has only bundled studies in its subject index', () => {
+    const names = entries.map(({ name }) => name)
+    expect(
+      Object.values(subjectIndex)
+        .flat()
+        .filter((name) => !names.includes(name)),
+    ).toEqual([])
+  })
+
+  it('matches the start of a word, not its middle', () => {
+    const one = [{ ...entries[0]!, name: 'a/b', title: 'Where is the bottleneck?', keywords: [] }]
+    expect(found('bottle where', one)).toEqual(['a/b'])
+    expect(found('ttl', one)).toEqual([])
+  })
+
+  it('sets apart a study that only mentions a word', () => {
+    const about = { ...entries[0]!, title: 'Zebra' }
+    const mentions = { ...entries[1]!, text: 'zebra' }
+    expect(search([mentions, about], 'zebras')).toMatchObject({ best: [about], others: [mentions] })
+  })
+
+  it('finds nothing for an unknown word, and offers the nearest for a mistyped one', () => {
+    for (const query of ['xyzzy', '缓存', '?!', 'cache xyzzy']) expect(found(query)).toEqual([])
+    expect(nearestTerm(entries, 'kafak')).toBe('Kafka')
+    expect(nearestTerm(entries, 'xyz')).toBeUndefined()
   })
 })

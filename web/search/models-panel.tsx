@@ -1,0 +1,110 @@
+import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks'
+import overview from 'virtual:overview'
+import { incidentsTopic } from '../topics.ts'
+import { useAwaited } from '../use-awaited.ts'
+import './models-panel.css'
+
+const topics = [{ name: incidentsTopic, count: overview.incidents.length }, ...overview.topics]
+
+/** What the panel was asked to show; each request is a new object. */
+export interface Opening {
+  /** Without one, the panel is as it was left. */
+  readonly topic?: string
+}
+
+/** All bundled studies by topic and by search, over the page. The browser returns the focus when it closes. */
+export function ModelsPanel({ opening }: { readonly opening: Opening }) {
+  const dialog = useRef<HTMLDialogElement>(null)
+  const field = useRef<HTMLInputElement>(null)
+  const [topic, setTopic] = useState(overview.topics[0]!.name)
+  const [query, setQuery] = useState('')
+  const loaded = useAwaited(() => import('./results.tsx').catch(() => 'failed' as const), [opening])
+  const choose = (name: string): void => {
+    setTopic(name)
+    setQuery('')
+  }
+  const close = (): void => dialog.current!.close()
+  useLayoutEffect(() => {
+    if (opening.topic !== undefined) choose(opening.topic)
+    if (!dialog.current!.open) dialog.current!.showModal()
+    field.current!.select()
+    addEventListener('hashchange', close)
+    return () => removeEventListener('hashchange', close)
+  }, [opening])
+  // On a phone the topics are a row that scrolls.
+  useEffect(
+    () =>
+      void dialog.current!.querySelector('[aria-pressed=true]')?.scrollIntoView({ block: 'nearest', inline: 'center' }),
+    [opening, topic],
+  )
+
+  const onKeyDown = (event: KeyboardEvent): void => {
+    if (event.isComposing) return
+    const stops = [field.current!, ...dialog.current!.querySelectorAll<HTMLElement>('.entries li a')]
+    const at = stops.indexOf(event.target as HTMLElement)
+    // A search field would take the first Escape to empty itself.
+    if (event.key === 'Escape') close()
+    else if (event.key === 'Enter' && at === 0 && query.trim() !== '') stops[1]?.click()
+    else if (event.key === 'ArrowDown' && at >= 0) stops[at + 1]?.focus()
+    else if (event.key === 'ArrowUp' && at > 0) stops[at - 1]!.focus()
+    else return
+    event.preventDefault()
+  }
+  // A click on the backdrop has the dialog as its target; a link may lead to the page that is shown.
+  const onClick = ({ target }: MouseEvent): void => {
+    if (target === dialog.current || (target as Element).closest('a') !== null) close()
+  }
+  const ask = (word: string): void => {
+    setQuery(word)
+    field.current!.focus()
+  }
+  const results = typeof loaded === 'object' ? loaded.resultsFor(query, topic, ask) : undefined
+  return (
+    <dialog ref={dialog} class="models-panel" aria-label="Models" {...{ onKeyDown, onClick }}>
+      <div class="find">
+        <label for="find">Find a model, a part or an incident</label>
+        <input
+          ref={field}
+          id="find"
+          type="search"
+          placeholder="load balancer, timeout, p99"
+          autocomplete="off"
+          spellcheck={false}
+          maxLength={100}
+          value={query}
+          onInput={({ currentTarget }) => setQuery(currentTarget.value)}
+        />
+        <p class="quiet small" role="status">
+          {results?.status}
+        </p>
+        <button type="button" class="button plain" onClick={close}>
+          Close
+        </button>
+      </div>
+      <div class="shelves">
+        <ul class="topics" aria-label="Topics">
+          {topics.map(({ name, count }) => (
+            <li key={name}>
+              <button
+                type="button"
+                class="topic"
+                aria-pressed={query.trim() === '' && name === topic}
+                onClick={() => choose(name)}
+              >
+                {name} <span class="count">{count}</span>
+              </button>
+            </li>
+          ))}
+        </ul>
+        {/* The key lets each new list start at its top. */}
+        <div class="entries" key={`${topic} ${query}`}>
+          {loaded === 'failed' ? (
+            <p role="alert">The list could not be loaded. Check that the server is running, and reload the page.</p>
+          ) : (
+            (results?.list ?? <p class="quiet">Loading …</p>)
+          )}
+        </div>
+      </div>
+    </dialog>
+  )
+}

@@ -1,0 +1,51 @@
+import overview from 'virtual:overview'
+import './shell.css'
+
+interface HeaderProps {
+  readonly isHome: boolean
+  readonly onModels: () => void
+  readonly onSkip: () => void
+}
+
+/** The top of every page. */
+export function Header({ isHome, onModels, onSkip }: HeaderProps) {
+  // The address says which page is shown, so the link must not change it.
+  const skip = (event: Event): void => {
+    event.preventDefault()
+    onSkip()
+  }
+  return (
+    <header class="site-header">
+      <a class="skip" href="#main" onClick={skip}>
+        Skip to the content
+      </a>
+      <div class="wrap">
+        <a class="brand" href="#">
+          <svg width="22" height="22" aria-hidden="true" fill="none" stroke-width="3" stroke-linecap="round">
+            <path d="M3 7h9" stroke="currentColor" />
+            <path d="M10 15h9" stroke="var(--accent)" />
+            <path d="M17.5 7h1.5M3 15h1.5" stroke="var(--edge)" />
+          </svg>
+          Meanwhile
+        </a>
+        <span class="what">A simulator for distributed systems</span>
+        <nav aria-label="Main">
+          <a href="#" aria-current={isHome ? 'page' : undefined}>
+            Incidents
+          </a>
+          <button type="button" class="models" aria-haspopup="dialog" aria-keyshortcuts="/" onClick={onModels}>
+            Models <span class="count">{overview.topics.reduce((sum, { count }) => sum + count, 0)}</span>
+            <svg width="10" height="10" aria-hidden="true" fill="none" stroke="currentColor" stroke-width="1.5">
+              <path d="M2 3.5 5 6.5 8 3.5" />
+            </svg>
+          </button>
+        </nav>
+        <a class="button" href="#draw" aria-label="Draw your own system">
+          <span>
+            Draw<span class="long"> your own system</span>
+          </span>
+        </a>
+      </div>
+    </header>
+  )
+}
