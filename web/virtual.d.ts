@@ -12,3 +12,8 @@ declare module '*.yaml' {
   const content: import('./catalogue.ts').Content
   export default content
 }
+
+declare module 'virtual:home-runs' {
+  const runs: readonly import('./stage/series.ts').HomeRun[]
+  export default runs
+}

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { defineConfig, normalizePath, type Plugin } from 'vite'
 import { catalogueModule } from './build/catalogue-module.ts'
+import { homeRunsModule } from './build/home-runs-module.ts'
 import { linkPreviews } from './build/link-previews.ts'
 import { studyModules } from './build/study-modules.ts'
 import { vegaForCharts } from './build/vega-for-charts.ts'
@@ -27,7 +28,7 @@ const fontLicence: Plugin = {
 export default defineConfig({
   root,
   base: './',
-  plugins: [fontLicence, linkPreviews(), catalogueModule(), studyModules(), vegaForCharts()],
+  plugins: [fontLicence, linkPreviews(), catalogueModule(), homeRunsModule(), studyModules(), vegaForCharts()],
   build: {
     outDir: join(root, '..', 'dist', 'web'),
     emptyOutDir: true,

@@ -22,16 +22,43 @@ export interface Observed {
 /** Intervals in a row that it takes to begin or to end something: one alone is chance. */
 const steady = 2
 
-/** The timeline of one run, each sentence from measured figures. */
-export function storyOf(metrics: Metrics, signs: Signs, observed: Observed): Sentence[] {
+/** A stretch of a run in which the sign of a metric holds. */
+export interface Symptom {
+  readonly metric: string
+  /** See `Sign.says`. */
+  readonly says: string
+  /** s */
+  readonly from: number
+  /** s; Infinity where it lasts to the end of the run. */
+  readonly until: number
+  /** Mean of the metric in that time. */
+  readonly mean: number
+  /** Its median before the first disturbance; NaN where nothing was observed. */
+  readonly usual: number
+}
+
+/** The symptoms of one run, in order of time. */
+export function symptomsOf(signs: Signs, observed: Observed): Symptom[] {
   // Of what begins at one time, what was called tells before who called.
   return Object.entries(signs)
     .toReversed()
-    .flatMap(([metric, sign]) => tellOf(metric, metrics[metric]!.unit, sign!, observed))
-    .toSorted((a, b) => a.time - b.time)
+    .flatMap(([metric, sign]) => symptomsOfMetric(metric, sign!, observed))
+    .toSorted((a, b) => a.from - b.from)
 }
 
-function tellOf(metric: string, unit: string, sign: Sign, { series, horizon, disturbed }: Observed): Sentence[] {
+/** The timeline of one run, each sentence from measured figures. */
+export function storyOf(metrics: Metrics, signs: Signs, observed: Observed): Sentence[] {
+  return symptomsOf(signs, observed).map(({ metric, says, from, until, mean, usual }) => {
+    const { unit } = metrics[metric]!
+    const subject = metric.includes('.') ? `${metric.slice(0, metric.lastIndexOf('.'))}: ` : ''
+    const name = metric.slice(metric.lastIndexOf('.') + 1)
+    const figures = `${name} ${written(mean, unit)}${Number.isNaN(usual) ? '' : `, usually ${written(usual, unit)}`}`
+    const end = until === Infinity ? 'to the end' : `until ${formatQuantity(Number(until.toPrecision(3)), 's')}`
+    return { time: from, text: `${subject}${says} (${figures}), ${end}` }
+  })
+}
+
+function symptomsOfMetric(metric: string, sign: Sign, { series, horizon, disturbed }: Observed): Symptom[] {
   const values = series[metric]!
   const length = horizon / values.length
   const before = values.slice(0, Math.floor((disturbed ?? Infinity) / length))
@@ -40,17 +67,13 @@ function tellOf(metric: string, unit: string, sign: Sign, { series, horizon, dis
     (sign.above !== undefined && value > sign.above) ||
     (sign.below !== undefined && value < sign.below) ||
     (sign.timesUsual !== undefined && value > sign.timesUsual * usual)
-  const subject = metric.includes('.') ? `${metric.slice(0, metric.lastIndexOf('.'))}: ` : ''
-  const name = metric.slice(metric.lastIndexOf('.') + 1)
   return spansOf(values, holds).map(([from, to]) => {
-    const inSpan = average(values.slice(from, to).filter((value) => value !== null))
-    const figures = `${name} ${written(inSpan, unit)}${Number.isNaN(usual) ? '' : `, usually ${written(usual, unit)}`}`
-    const end =
-      to === values.length ? 'to the end' : `until ${formatQuantity(Number((to * length).toPrecision(3)), 's')}`
+    const mean = average(values.slice(from, to).filter((value) => value !== null))
     const begins = from * length
     // What a disturbance does begins with it, not with the interval in which it comes.
     const isWithin = disturbed !== undefined && begins < disturbed && disturbed < begins + length
-    return { time: isWithin ? disturbed : begins, text: `${subject}${sign.says} (${figures}), ${end}` }
+    const until = to === values.length ? Infinity : to * length
+    return { metric, says: sign.says, from: isWithin ? disturbed : begins, until, mean, usual }
   })
 }
 
@@ -79,7 +102,8 @@ function spansOf(values: readonly (number | null)[], holds: (value: number) => b
 const written = (value: number, unit: string): string =>
   unit === '1' ? percent(value, 3) : roundedQuantity(value, unit)
 
-function median(values: readonly (number | null)[]): number {
+/** The median of the intervals that have a value; NaN where none has. */
+export function median(values: readonly (number | null)[]): number {
   const there = values.filter((value) => value !== null).toSorted((a, b) => a - b)
   return there[Math.floor(there.length / 2)] ?? NaN
 }

@@ -1,7 +1,4 @@
-import { percent } from '../../../analysis/methods/words.ts'
 import { planOf } from '../../../experiments/design/plan.ts'
-import type { SingleRunStudy } from '../../../experiments/study/single-run.ts'
-import type { PartFault } from '../../../models/contract/faults/part-faults.ts'
 import { roundedQuantity } from '../../../models/contract/quantity.ts'
 import type { Command } from '../../options/command.ts'
 import { makeRun } from '../../options/chosen-executor.ts'
@@ -33,6 +30,7 @@ export function addExplain(program: Command): void {
 
 async function explain(name: string, options: ExplainOptions): Promise<void> {
   const { storyOf } = await import('../../../experiments/explain/story.ts')
+  const { faultsOf } = await import('../../../experiments/explain/faults.ts')
   const { overloadsInRun } = await import('../../../experiments/lint/system-rules.ts')
   const study = await settingOf(name, { ...options, warmUp: '0s', replications: 1 })
   const { model, description } = study
@@ -40,7 +38,7 @@ async function explain(name: string, options: ExplainOptions): Promise<void> {
     throw new Error(`${model.name} does not support explain; systems of parts do. Use meanwhile run --trace instead.`)
   const { series, error } = await makeRun({ ...planOf(study).specs[0]!, intervals: options.intervals }, options)
   if (series === undefined) throw new Error(error)
-  const faults = faultsOf(study)
+  const faults = faultsOf(model, study.values)
   const disturbed = smallest(faults.map(({ time }) => time))
   const observed = { series, horizon: description.horizon, ...(faults.length > 0 && { disturbed }) }
   const story = [...faults, ...storyOf(model.metrics, model.signs, observed)].toSorted((a, b) => a.time - b.time)
@@ -54,19 +52,4 @@ async function explain(name: string, options: ExplainOptions): Promise<void> {
   )
   const overloads = overloadsInRun(study)
   if (overloads.length > 0) print(`\n${overloads.join('\n')}`)
-}
-
-/** Faults that come at a known time, once. */
-function faultsOf({ model, values }: SingleRunStudy): { time: number; text: string }[] {
-  const parameter = model.parameters['faults']
-  if (parameter === undefined || model.system?.faults === undefined) return []
-  const list = parameter.resolve(values['faults']!) as readonly PartFault[]
-  return list.flatMap((fault) => {
-    if (fault.kind === 'churn' || fault.every !== undefined) return []
-    const by = 'by' in fault ? ` by ${String(fault.by)}` : ''
-    const share =
-      'share' in fault && fault.share !== undefined ? `, ${percent(Number(fault.share), 3)} of the calls` : ''
-    const lasts = fault.for === undefined ? '' : `, for ${String(fault.for)} s`
-    return [{ time: fault.at ?? 0, text: `fault: ${fault.kind} ${fault.parts.join(', ')}${by}${share}${lasts}` }]
-  })
 }

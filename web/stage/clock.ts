@@ -1,0 +1,57 @@
+/** Real seconds that a run takes at its usual speed. */
+const duration = 25
+
+/** Simulated seconds per real second. */
+export const usualSpeed = (horizon: number): number => Number((horizon / duration).toPrecision(2))
+
+/** Where the play head of a stage stands. Only its listeners follow it: the page is not rendered for a frame. */
+export class Clock {
+  /** s */
+  time = 0
+  isPlaying = false
+  /** Playing waits while the stage is out of sight. */
+  isInSight = true
+  horizon = 0
+  /** Simulated seconds per real second. */
+  speed = 1
+  /** Times at which playing stops, s. */
+  stops: readonly number[] = []
+  private readonly listeners = new Set<() => void>()
+
+  get isRunning(): boolean {
+    return this.isPlaying && this.isInSight
+  }
+
+  /** @returns how to stop listening */
+  listen(listener: () => void): () => void {
+    this.listeners.add(listener)
+    return () => void this.listeners.delete(listener)
+  }
+
+  set(change: Partial<Pick<Clock, 'time' | 'isPlaying' | 'isInSight' | 'horizon'>>): void {
+    Object.assign(this, change)
+    this.time = Math.min(this.horizon, Math.max(0, this.time))
+    for (const listener of this.listeners) listener()
+  }
+
+  /** Plays or pauses; at the end it starts over. */
+  toggle(): void {
+    this.set(
+      !this.isPlaying && this.time >= this.horizon ? { time: 0, isPlaying: true } : { isPlaying: !this.isPlaying },
+    )
+  }
+
+  /** Pauses, and goes to the next boundary between intervals. @param by intervals, negative for back */
+  step(by: number, length: number): void {
+    const place = this.time / length
+    const from = by > 0 ? Math.floor(place + 1e-9) : Math.ceil(place - 1e-9)
+    this.set({ time: (from + by) * length, isPlaying: false })
+  }
+
+  /** Lets real time pass. @param seconds of it */
+  advance(seconds: number): void {
+    const next = this.time + seconds * this.speed
+    const stop = Math.min(this.horizon, ...this.stops.filter((time) => time > this.time))
+    this.set(next < stop ? { time: next } : { time: stop, isPlaying: false })
+  }
+}

@@ -1,0 +1,28 @@
+import { explore } from '../runs/explore.ts'
+import { studyOf } from '../runs/library.ts'
+import { timeOf } from '../settings.ts'
+import type { Setting } from '../subject/setting.ts'
+
+/**
+ * The curve of a stage as SVG, as `meanwhile sweep` draws it: the mean of the runs over time.
+ * @param metric that of the stage's `onShow`
+ * @param baseline is drawn too, where it differs in one parameter
+ * @throws when the runs fail, or the signal stopped them
+ */
+export async function curveChart(
+  setting: Setting,
+  metric: string,
+  baseline?: Setting,
+  signal: AbortSignal = new AbortController().signal,
+): Promise<string> {
+  const now = setting.study.points[0]!
+  const before = baseline?.study.points[0] ?? now
+  const differing = Object.keys(now).filter((name) => now[name] !== before[name])
+  const factor = differing.length === 1 ? differing[0] : undefined
+  const curves = factor === undefined ? undefined : { factor, levels: [before[factor]!, now[factor]!] }
+  const study = await studyOf(timeOf(setting.content, metric, curves))
+  const results = await explore(study, signal, ignore, ignore)
+  return (await results.chart()).svg
+}
+
+const ignore = (): void => {}

@@ -1,0 +1,54 @@
+import { useId, useMemo } from 'preact/hooks'
+import { timeText } from './amounts.ts'
+import type { Clock } from './clock.ts'
+import './happened.css'
+import { momentsOf } from './moments.ts'
+import type { Run } from './run.ts'
+import { useReading } from './use-clock.ts'
+
+interface HappenedProps {
+  readonly run: Run
+  readonly clock: Clock
+  readonly isOld: boolean
+  /** Is told that a line has led to its moment. */
+  readonly onGo: () => void
+}
+
+/** The story of the run that is shown. Each line leads to its moment; those that have passed are filled. */
+export function Happened({ run, clock, isOld, onGo }: HappenedProps) {
+  const id = useId()
+  const moments = useMemo(() => momentsOf(run), [run])
+  const passed = useReading(clock, ({ time }) => moments.filter((moment) => moment.time <= time + 1e-9).length)
+  const go = (time: number): void => {
+    clock.set({ time, isPlaying: false })
+    onGo()
+  }
+  return (
+    <section class="happened" aria-labelledby={id} aria-busy={isOld}>
+      <h2 id={id}>What happened</h2>
+      {moments.length === 0 ? (
+        <p class={isOld ? 'quiet old' : 'quiet'}>
+          Nothing stands out in this run: no fault, and no lasting rise in failures or latency.
+        </p>
+      ) : (
+        <ol class={isOld ? 'old' : undefined}>
+          {moments.map(({ time, lines, isBad }, i) => (
+            <li key={i}>
+              <button
+                type="button"
+                class={`${isBad ? 'bad' : 'good'} ${i < passed ? 'past' : ''}`}
+                aria-current={i === passed - 1 ? 'step' : undefined}
+                onClick={() => go(time)}
+              >
+                <strong>{timeText(time, run.horizon)} </strong>
+                {lines.map((line) => (
+                  <span key={line}>{line} </span>
+                ))}
+              </button>
+            </li>
+          ))}
+        </ol>
+      )}
+    </section>
+  )
+}

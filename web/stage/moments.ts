@@ -1,0 +1,89 @@
+import type { Symptom } from '../../experiments/explain/story.ts'
+import type { Model } from '../../models/definition.ts'
+import { partLabel } from '../words.ts'
+import { metricText, timeText } from './amounts.ts'
+import { disturbanceWords } from './disturbance-words.ts'
+import { troubleAtEnd } from './outcome.ts'
+import { clientsOf, partOf, recoveryIn, type Run } from './run.ts'
+
+/** What begins at one time of a run. */
+export interface Moment {
+  /** s */
+  readonly time: number
+  readonly lines: readonly string[]
+  /** Whether something is still wrong after it. */
+  readonly isBad: boolean
+}
+
+/** A sign as a sentence. It names its part, unless that is the only one to send or to retry requests. */
+function signText(model: Model, metric: string): string {
+  const { says } = model.signs![metric]!
+  const part = partLabel(partOf(metric))
+  if (says.startsWith('it ')) return part + says.slice(2)
+  const isAlone = Object.values(model.signs!).filter((sign) => sign!.says === says).length === 1
+  const isGeneral = isAlone && /\.(success|meanLatency|tries)$/.test(metric)
+  return isGeneral ? says[0]!.toUpperCase() + says.slice(1) : `${part}: ${says}`
+}
+
+/** The story of a run, in order of time. What comes again and again is told once. */
+export function momentsOf(run: Run): Moment[] {
+  const { model, horizon, symptoms, disturbances } = run
+  const recovery = recoveryIn(run)
+  const clients = clientsOf(model)
+  const tell = (symptom: Symptom): [number, string][] => {
+    const { metric, from, until, mean } = symptom
+    const alike = symptoms.filter((other) => other.metric === metric)
+    if (alike.length > 2 && symptom !== alike[0]) return []
+    const level = metric.endsWith('.meanLatency') ? ` (${metricText(model, metric, mean, 2)})` : ''
+    const endsWithRecovery = recovery?.kind === 'recovered' && Math.abs(recovery.at - until) < 0.05 * horizon
+    const end = until === Infinity || endsWithRecovery ? '' : `, until ${timeText(until, horizon)}`
+    return [[from, signText(model, metric) + (alike.length > 2 ? ', on and off' : level + end)]]
+  }
+  const lines = disturbances.flatMap((disturbance): [number, string][] => {
+    const { begins, ends } = disturbanceWords(disturbance)
+    const { from, until } = disturbance.windows[0]!
+    return until === Infinity
+      ? [[from, begins]]
+      : [
+          [from, begins],
+          [until, ends],
+        ]
+  })
+  lines.push(...symptoms.flatMap(tell))
+  if (recovery?.kind === 'recovered')
+    lines.push([recovery.at, recovery.hasFailed ? 'Requests succeed again' : 'Latency is back to normal'])
+  if (recovery?.kind === 'not recovered') lines.push([horizon, `Not recovered: ${troubleAtEnd(run, clients)}`])
+  const isBadAt = (time: number): boolean =>
+    symptoms.some(({ from, until }) => from <= time && time < until) ||
+    disturbances.some(({ windows }) => windows.some(({ from, until }) => from <= time && time < until))
+  const byTime = new Map<string, { time: number; lines: string[]; isBad: boolean }>()
+  for (const [time, line] of lines.toSorted(([a], [b]) => a - b)) {
+    const isRecovery = recovery?.kind === 'recovered' && time === recovery.at
+    const text = timeText(time, horizon)
+    byTime.set(text, { time, lines: [...(byTime.get(text)?.lines ?? []), line], isBad: !isRecovery && isBadAt(time) })
+  }
+  return [...byTime.values()]
+}
+
+/** A condition on which playing stops, and the times at which it comes to hold, s. */
+export interface Stop {
+  readonly name: string
+  readonly times: readonly number[]
+}
+
+/** The conditions that come to hold in a run. */
+export function stopsOf(run: Run): Stop[] {
+  const { model, symptoms, disturbances } = run
+  const recovery = recoveryIn(run)
+  const edges = disturbances.flatMap(({ windows }) => windows.flatMap(({ from, until }) => [from, until]))
+  const signs = [...new Set(symptoms.map(({ metric }) => metric))].map((metric) => {
+    const [text, { says }] = [signText(model, metric), model.signs![metric]!]
+    const times = symptoms.flatMap((symptom) => (symptom.metric === metric ? symptom.from : []))
+    return { name: text.toLowerCase() === says ? says : text, times }
+  })
+  return [
+    { name: 'a disturbance begins or ends', times: edges },
+    ...signs,
+    { name: 'it has recovered', times: recovery?.kind === 'recovered' ? [recovery.at] : [] },
+  ].filter(({ times }) => times.some((time) => time > 0 && time < Infinity))
+}

@@ -1,0 +1,130 @@
+import { largest } from '../../analysis/extremes.ts'
+import { average } from '../../analysis/statistics/moments.ts'
+import { isFailure, type Recovery } from '../../experiments/explain/recovery.ts'
+import { median } from '../../experiments/explain/story.ts'
+import { partLabel } from '../words.ts'
+import { metricText, perCent, timeText } from './amounts.ts'
+import { disturbanceWords } from './disturbance-words.ts'
+import { clientsOf, partOf, recoveryIn, type Run } from './run.ts'
+import { observed } from './series.ts'
+
+/** What a curve says, in words. */
+export interface Outcome {
+  /** `steady`: there is nothing to say of recovery. */
+  readonly kind: Recovery['kind'] | 'chance' | 'steady'
+  /** Without a full stop: `Recovered at 50 s`. */
+  readonly result: string
+  readonly detail?: string
+  /** The time that it speaks of, s. */
+  readonly time?: number
+}
+
+/**
+ * Whether clients recover, where that is a question; otherwise what the metric does.
+ * @param runs the one that is shown, then the other replications
+ */
+export function outcomeOf(runs: readonly Run[], metric: string): Outcome {
+  const run = runs[0]!
+  const all = clientsOf(run.model)
+  const clients = all.includes(partOf(metric)) ? [partOf(metric)] : all
+  const recoveries = runs.map((one) => recoveryIn(one, clients))
+  const own = recoveries[0] ? ofRecovery(run, recoveries[0], clients) : courseOf(run, metric)
+  const lost = recoveries.filter((one) => one?.kind === 'not recovered').length
+  if (lost === 0 || lost === runs.length) return own
+  const [count, one, many] = recoveries.includes(undefined)
+    ? [lost, 'does not recover', 'do not recover']
+    : [runs.length - lost, 'recovers', 'recover']
+  const result = `Chance decides. ${count} of ${runs.length} runs ${count === 1 ? one : many}`
+  return { ...own, kind: 'chance', result, detail: `This run: ${uncapitalised(own.result)}` }
+}
+
+export const uncapitalised = (text: string): string => text[0]!.toLowerCase() + text.slice(1)
+
+function ofRecovery(run: Run, recovery: Recovery, clients: readonly string[]): Outcome {
+  const { kind } = recovery
+  const text = (time: number): string => timeText(time, run.horizon)
+  if (kind === 'each time')
+    return { kind, result: 'Recovers each time', detail: `The trouble lasts up to ${text(recovery.longest)}` }
+  const { window } = recovery
+  const disturbance = run.disturbances.find(({ windows }) => windows.includes(window))!
+  const what = disturbance.cause.kind === 'load' || disturbance.cause.kind === 'rise' ? 'change of load' : 'fault'
+  if (kind === 'recovered') {
+    const { at } = recovery
+    const detail =
+      at > window.until
+        ? `${text(at - window.until)} after the ${what} ended`
+        : `${text(at - window.from)} after the ${what} began`
+    return { kind, result: `Recovered at ${text(at)}`, detail, time: at }
+  }
+  const state = troubleAtEnd(run, clients)
+  const isOver = run.disturbances.every(({ windows }) => windows.length === 1 && windows[0]!.until < Infinity)
+  const detail = isOver ? `${disturbanceWords(disturbance).ends}, but ${state}.` : `At the end, ${state}.`
+  return { kind, result: `Not recovered within ${text(recovery.within)}`, detail }
+}
+
+/** What is wrong for clients at the end of a run that does not recover: `every request fails`. */
+export function troubleAtEnd(run: Run, clients: readonly string[]): string {
+  const lasting = run.symptoms.filter(({ metric, until }) => until === Infinity && clients.includes(partOf(metric)))
+  const symptom = lasting.find(isFailure) ?? lasting[0]!
+  const whose = clients.length > 1 ? ` of ${partLabel(partOf(symptom.metric))}` : ''
+  const from = Math.max(symptom.from, 0.9 * run.horizon)
+  // A symptom also lasts through intervals in which no request ends.
+  if (isFailure(symptom)) return failing(successFrom(run, symptom.metric, from) ?? symptom.mean, whose)
+  const latency = observed(run.series[symptom.metric]!).at(-1)!
+  return `the latency${whose} is ${metricText(run.model, symptom.metric, latency, 2)}`
+}
+
+function failing(success: number, whose = ''): string {
+  if (success === 0 || success === 1) return `${success === 0 ? 'every' : 'no'} request${whose} fails`
+  return `about ${perCent(1 - success)} of requests${whose} fail`
+}
+
+/** The share of requests that succeed from some time on. An interval counts by its requests, where the throughput tells them. */
+function successFrom({ series, step }: Run, metric: string, time: number): number | undefined {
+  const throughput = series[metric.replace(/success$/, 'throughput')]
+  const all = series[metric]!.flatMap((share, i) =>
+    share === null ? [] : { share, i, requests: share > 0 && throughput ? throughput[i]! / share : undefined },
+  )
+  const known = all.flatMap(({ requests }) => requests ?? [])
+  const usual = known.length === 0 ? 1 : average(known)
+  const later = all.filter(({ i }) => i >= time / step - 1e-9)
+  if (later.length === 0) return undefined
+  const weights = later.map(({ requests = usual }) => requests)
+  return average(later.map(({ share }, i) => share * weights[i]!)) / average(weights)
+}
+
+/** What a metric does in one run. */
+export function courseOf(run: Run, metric: string): Outcome {
+  const { model, horizon, step } = run
+  const values = run.series[metric]!
+  const seen = observed(values)
+  const steady = (result: string, detail?: string): Outcome => ({ kind: 'steady', result, ...(detail && { detail }) })
+  if (seen.length === 0) return steady('No value in this run')
+  const zeroFrom = values.findLastIndex((value) => value !== null && value > 0) + 1
+  // A short time at 0 may be a pause.
+  const endsAtZero = zeroFrom > 0 && observed(values.slice(zeroFrom)).length > 0.2 * values.length
+  const fromThen = `from ${timeText(zeroFrom * step, horizon)} on`
+  if (metric.endsWith('.success') && clientsOf(model).includes(partOf(metric))) {
+    if (endsAtZero) return steady(`Every request fails ${fromThen}`)
+    const success = successFrom(run, metric, 0)!
+    const words = failing(success)
+    return steady(words[0]!.toUpperCase() + words.slice(1), success > 0 && success < 1 ? 'over the whole run' : '')
+  }
+  const text = (value: number): string => metricText(model, metric, value, 2)
+  if (seen.every((value) => value === seen[0])) return steady(`${metricText(model, metric, seen[0]!)} throughout`)
+  const [peak, typical] = [largest(seen), median(values)]
+  const pause = largest(values.slice(0, zeroFrom).map((_, i) => (values[i] ? 0 : zerosFrom(values, i))))
+  if (endsAtZero && values.length - zeroFrom > 2 * pause) return steady(`${text(0)} ${fromThen}`)
+  const quarters = [0, 1, 2, 3].map((i) => median(values.slice((i * values.length) / 4, ((i + 1) * values.length) / 4)))
+  const keeps = (goesOn: (next: number, before: number) => boolean): boolean =>
+    quarters.slice(1).every((next, i) => goesOn(next, quarters[i]!))
+  const atEnd = `about ${text(median(seen.slice(-5)))} at the end`
+  if (keeps((next, before) => next > 1.15 * before)) return steady(`Rises to ${atEnd}`)
+  if (keeps((next, before) => next < before / 1.15)) return steady(`Falls to ${atEnd}`)
+  if (peak > 4 * typical) return steady(`Typically ${text(typical)}`, `with a peak of ${text(peak)}`)
+  return steady(`Typically ${text(typical)}`)
+}
+
+/** How many intervals in a row have no value above 0. */
+const zerosFrom = (values: Run['series'][string], start: number): number =>
+  values.slice(start).findIndex((value) => value !== null && value > 0)

@@ -1,0 +1,34 @@
+import type { Picture } from '../catalogue.ts'
+import type { Setting } from '../subject/setting.ts'
+import { clientsOf, type Run } from './run.ts'
+import { observed } from './series.ts'
+
+/** The picture of a setting's lesson. A lesson stays while its system is edited, so what it names may be gone. */
+export function pictureOf({ content, study: { model } }: Setting): Picture | undefined {
+  const picture = content.lesson?.picture
+  if (picture === undefined) return undefined
+  if ('copies' in picture) return `${picture.copies}.copies` in model.parameters ? picture : undefined
+  return ('bars' in picture ? picture.bars : picture.overTime).every((name) => name in model.metrics)
+    ? picture
+    : undefined
+}
+
+/**
+ * The metrics to draw over time: those of the lesson, otherwise the success rate of the clients if any request fails, else their latency.
+ * @param runs the one that is shown, and the baseline's
+ */
+export function metricsOverTime(picture: Picture | undefined, runs: readonly Run[]): string[] {
+  const { model, series } = runs[0]!
+  const named = picture && 'overTime' in picture ? picture.overTime.filter((metric) => metric in series) : []
+  if (named.length > 0) return named
+  const clients = clientsOf(model)
+  const failing = clients
+    .map((name) => `${name}.success`)
+    .filter((metric) => runs.some((run) => observed(run.series[metric] ?? []).some((share) => share < 1)))
+  const metrics = failing.length > 0 ? failing : clients.map((name) => `${name}.meanLatency`)
+  return metrics.length > 0 ? metrics.slice(0, 2) : Object.keys(series).slice(0, 1)
+}
+
+/** The metrics that can be chosen. The time to recover is one number for a run. */
+export const statisticsOf = ({ model, series }: Run): string[] =>
+  Object.keys(model.metrics).filter((metric) => metric in series && !metric.endsWith('.recovery'))

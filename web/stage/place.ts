@@ -1,0 +1,60 @@
+import type { Point } from './scales.ts'
+
+/** A rectangle, px. */
+export interface Box {
+  readonly left: number
+  readonly top: number
+  readonly width: number
+  readonly height: number
+}
+
+/** About how wide a text of 13 px is. */
+export const textWidth = (text: string): number => 6.7 * text.length
+
+/** What a note should not cover, and how bad that would be. */
+export interface Obstacle {
+  readonly stretches: readonly (readonly Point[])[]
+  readonly weight: number
+}
+
+/** The outline of a box, with its middle line. */
+export const asObstacle = ({ left, top, width, height }: Box): Obstacle => ({
+  stretches: [0, height / 2, height].map((down) => [
+    [left, top + down],
+    [left + width, top + down],
+  ]),
+  weight: 10,
+})
+
+/** The place for a note in a plot that covers least, and of those the nearest to where it is wanted. */
+export function placeFor(wanted: Box, plot: Box, obstacles: readonly Obstacle[]): Box & { readonly isFree: boolean } {
+  const { width, height } = wanted
+  let best = { ...wanted, isFree: false }
+  let least = Infinity
+  const along = (from: number, room: number, near: number, step: number): number[] => {
+    const last = Math.max(from, from + room)
+    const grid = Array.from({ length: Math.floor((last - from) / step) + 1 }, (_, i) => from + i * step)
+    return [Math.min(last, Math.max(from, near)), last, ...grid]
+  }
+  for (const left of along(plot.left + 6, plot.width - width - 10, wanted.left, 16))
+    for (const top of along(plot.top + 4, plot.height - height - 8, wanted.top, 10)) {
+      const box = { left, top, width, height }
+      const covered = obstacles.reduce((sum, { stretches, weight }) => sum + weight * crossings(box, stretches), 0)
+      const cost = 1000 * covered + Math.abs(left - wanted.left) + 2 * Math.abs(top - wanted.top)
+      if (cost < least) [best, least] = [{ ...box, isFree: covered === 0 }, cost]
+    }
+  return best
+}
+
+const margin = 3
+
+function crossings({ left, top, width, height }: Box, stretches: Obstacle['stretches']): number {
+  let count = 0
+  for (const points of stretches)
+    for (let i = 1; i < points.length; i++) {
+      const [from, to] = [points[i - 1]!, points[i]!]
+      if (to[0] < left - margin || from[0] > left + width + margin) continue
+      if (Math.max(from[1], to[1]) > top - margin && Math.min(from[1], to[1]) < top + height + margin) count++
+    }
+  return count
+}

@@ -1,0 +1,71 @@
+import { shownUnit } from '../../analysis/chart/units.ts'
+import type { Model } from '../../models/definition.ts'
+import { behind } from '../numbers.ts'
+import { isShare } from '../words.ts'
+import { observed, type Values } from './series.ts'
+
+/** Pixels left of the plot, for the labels of the axis and for Play; the same as `--gutter`. */
+export const gutter = 44
+
+/** From times and values to pixels. */
+export interface Scales {
+  readonly x: (time: number) => number
+  readonly y: (value: number) => number
+}
+
+/** An axis from 0 with a tick at its middle and at its top. */
+export interface ValueAxis {
+  readonly top: number
+  readonly label: (value: number) => string
+}
+
+/** @param peak the largest value that it has to hold */
+export const valueAxis = (model: Model, metric: string, peak: number): ValueAxis =>
+  valueAxisOf(isShare(model, metric) ? '%' : model.metrics[metric]!.unit, peak)
+
+/** @param base the unit of the values; `%` for shares, whose axis goes up to 100 % at least */
+export function valueAxisOf(base: string, peak: number): ValueAxis {
+  if (base === '%' && peak <= 1 + 1e-9) return { top: 1, label: (value) => `${value * 100} %` }
+  const { unit, factor } = base === '%' ? { unit: base, factor: 100 } : shownUnit(base, [peak])
+  const top = roundUp(peak > 0 ? peak * factor : 2) / factor
+  // The name of the curve says what is counted.
+  const isCount = unit === base && /^[a-z]{3,}$/.test(unit) && unit !== 'bit'
+  const label = (value: number): string =>
+    (value * factor).toLocaleString('en', { notation: 'compact', maximumSignificantDigits: 3 }).replace('K', 'k') +
+    (isCount ? '' : behind(unit.replace(/^[a-z]{4,}\//, '1/')))
+  return { top, label }
+}
+
+/** The next number whose half is round too. */
+function roundUp(value: number): number {
+  const power = 10 ** Math.floor(Math.log10(value))
+  return power * [1, 1.2, 1.6, 2, 3, 4, 5, 6, 8, 10].find((size) => size * power >= value * (1 - 1e-9))!
+}
+
+export type Point = readonly [x: number, y: number]
+
+/** A curve goes on across so many intervals without a value. */
+const bridged = 2
+
+/** The stretches of a curve between times without a value. A value stands in the middle of its interval. */
+export function stretchesOf(values: Values, horizon: number, { x, y }: Scales): Point[][] {
+  const stretches: Point[][] = []
+  const step = horizon / values.length
+  const isEmpty = (from: number): boolean => observed(values.slice(Math.max(0, from), from + bridged + 1)).length === 0
+  for (const [i, value] of values.entries()) {
+    if (value === null) continue
+    if (i === 0 || isEmpty(i - bridged - 1)) stretches.push([[x(i * step), y(value)]])
+    stretches.at(-1)!.push([x((i + 0.5) * step), y(value)])
+    if (isEmpty(i + 1)) stretches.at(-1)!.push([x((i + 1) * step), y(value)])
+  }
+  return stretches
+}
+
+const through = (points: readonly Point[]): string =>
+  `M${points.map(([x, y]) => `${x.toFixed(1)} ${y.toFixed(1)}`).join('L')}`
+
+export const linePath = (stretches: readonly Point[][]): string => stretches.map(through).join('')
+
+/** The area between a curve and a horizontal line. */
+export const areaPath = (stretches: readonly Point[][], level: number): string =>
+  stretches.map((points) => `${through(points)}V${level}H${points[0]![0].toFixed(1)}Z`).join('')

@@ -1,0 +1,48 @@
+import { planOf, type RunSpec } from '../../experiments/design/plan.ts'
+import type { Recording } from '../../experiments/explorer/recording/recording.ts'
+import type { Study } from '../../experiments/study/study.ts'
+import type { Content } from '../catalogue.ts'
+
+/** One metric in equal intervals from time 0; null where nothing was observed. */
+export type Values = readonly (number | null)[]
+
+/** All metrics of one run. */
+export type Series = Readonly<Record<string, Values>>
+
+/** The first replication of a setting, made when the page is built. */
+export interface HomeRun {
+  readonly content: Content
+  readonly series: Series
+  readonly recording: Recording
+}
+
+/** Replications that the stage shows at most. */
+export const mostRuns = 5
+
+/** Lengths of time that read well, s. */
+export const roundTimes: readonly number[] = [
+  ...[1e-6, 1e-5, 1e-4, 1e-3, 0.01, 0.1, 1].flatMap((power) => [power, 2 * power, 5 * power]),
+  ...[1, 60].flatMap((unit) => [10, 15, 30, 60, 120, 300].map((count) => count * unit)).filter((time) => time < 10_000),
+  ...[6, 12, 24].map((hours) => hours * 3600),
+]
+
+/** The shortest round time of which at most so many fill a run, s. */
+export const roundStep = (horizon: number, most: number): number =>
+  roundTimes.find((time) => horizon / time <= most + 1e-9) ?? Math.ceil(horizon / most / 86_400) * 86_400
+
+/** The runs of a setting as time series from time 0: the same trajectories as those behind its estimates. */
+export function seriesSpecs(study: Study): RunSpec[] {
+  return planOf(study)
+    .specs.slice(0, mostRuns)
+    .map((spec) => ({ ...spec, warmUp: 0, intervals: Math.round(spec.horizon / roundStep(spec.horizon, 180)) }))
+}
+
+/** The value of the interval that a time lies in. */
+export function valueAt(values: Values, horizon: number, time: number): number | null {
+  // 0.6 / 0.2 is just below 3.
+  const index = Math.floor((time / horizon) * values.length + 1e-9)
+  return time > horizon ? null : (values[Math.min(index, values.length - 1)] ?? null)
+}
+
+/** The values that were observed. */
+export const observed = (values: Values): number[] => values.filter((value) => value !== null)

@@ -1,0 +1,117 @@
+import { useState } from 'preact/hooks'
+import { Select } from '../select.tsx'
+import { metricLabel } from '../words.ts'
+import { figure } from './amounts.ts'
+import { type Clock, usualSpeed } from './clock.ts'
+import { stopsOf } from './moments.ts'
+import { statisticsOf } from './picture.ts'
+import { readout } from './play-head.tsx'
+import type { Run } from './run.ts'
+import { useReading } from './use-clock.ts'
+
+interface TimeProps {
+  readonly clock: Clock
+  /** Undefined until the first is there. */
+  readonly run: Run | undefined
+}
+
+const intervalsByKey: Readonly<Record<string, number>> = { ArrowLeft: -1, ArrowDown: -1, ArrowRight: 1, ArrowUp: 1 }
+
+/** Play, and the slider exactly under the axis of time. @param metric whose value the slider announces */
+export function Time({ clock, run, metric }: TimeProps & { readonly metric: string | undefined }) {
+  const time = useReading(clock, () => clock.time)
+  const isPlaying = useReading(clock, () => clock.isPlaying)
+  const press = (event: KeyboardEvent): void => {
+    const by = intervalsByKey[event.key]
+    if (event.altKey || event.metaKey || (by === undefined && event.key !== ' ')) return
+    event.preventDefault()
+    if (by === undefined) clock.toggle()
+    else clock.step(by, run!.step)
+  }
+  return (
+    <div class="time">
+      <button
+        type="button"
+        class="play"
+        aria-label={isPlaying ? 'Pause' : 'Play'}
+        disabled={!run}
+        onClick={() => clock.toggle()}
+      >
+        <svg width="14" height="14" aria-hidden="true">
+          <path d={isPlaying ? 'M3 2h3v10H3zM8 2h3v10H8z' : 'M4 1.8v10.4L12.2 7z'} fill="currentColor" />
+        </svg>
+      </button>
+      <input
+        type="range"
+        class="range"
+        aria-label="Time in the run"
+        aria-valuetext={run && metric && `${metricLabel(run.model, metric)} ${readout(clock, run, metric)}`}
+        disabled={!run}
+        min={0}
+        max={run?.horizon ?? 1}
+        step="any"
+        value={time}
+        style={{ '--part': run ? time / run.horizon : 0 }}
+        onInput={({ currentTarget }) => clock.set({ time: currentTarget.valueAsNumber })}
+        onKeyDown={press}
+      />
+    </div>
+  )
+}
+
+interface MoreTimeProps extends TimeProps {
+  /** The metric that was chosen in place of the picture; empty for none. */
+  readonly chosen: string
+  readonly onChoose: (metric: string) => void
+}
+
+/** Step, speed, a condition to stop on, and other statistics. */
+export function MoreTime({ clock, run, chosen, onChoose }: MoreTimeProps) {
+  const [wantedSpeed, setSpeed] = useState(0)
+  const [wantedStop, setStop] = useState('')
+  if (run === undefined) return <div class="more-time" />
+  const usual = usualSpeed(run.horizon)
+  const rounded = [usual / 50, usual / 6, usual * 3.4].map((speed) => Number(speed.toPrecision(1)))
+  const speeds = [...new Set([...rounded, usual, ...(usual > 1 ? [1] : [])])].toSorted((a, b) => a - b)
+  const stops = stopsOf(run)
+  const stop = stops.find(({ name }) => name === wantedStop)
+  clock.speed = speeds.includes(wantedSpeed) ? wantedSpeed : usual
+  clock.stops = stop?.times ?? []
+  return (
+    <div class="more-time">
+      <button type="button" class="button plain" onClick={() => clock.step(-1, run.step)}>
+        Step back
+      </button>
+      <button type="button" class="button plain" onClick={() => clock.step(1, run.step)}>
+        Step
+      </button>
+      <label>
+        Speed
+        <Select value={String(clock.speed)} onChoose={(speed) => setSpeed(Number(speed))}>
+          {speeds.map((speed) => (
+            <option key={speed} value={speed}>
+              {figure(speed)}×
+            </option>
+          ))}
+        </Select>
+      </label>
+      <label>
+        Stop when
+        <Select value={stop?.name ?? ''} among={stops.map(({ name }) => name)} onChoose={setStop}>
+          <option value="">the run ends</option>
+        </Select>
+      </label>
+      <label>
+        Show
+        <Select value={chosen} onChoose={onChoose}>
+          <option value="">{chosen === '' ? 'another statistic' : 'the first picture'}</option>
+          {statisticsOf(run).map((metric) => (
+            <option key={metric} value={metric}>
+              {metricLabel(run.model, metric)}
+            </option>
+          ))}
+        </Select>
+      </label>
+    </div>
+  )
+}

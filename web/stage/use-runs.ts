@@ -1,0 +1,110 @@
+import { useEffect, useState } from 'preact/hooks'
+import { webWorkers } from '../runs/web-workers.ts'
+import type { Setting } from '../subject/setting.ts'
+import { type Series, seriesSpecs } from './series.ts'
+
+/** The runs of a setting, as far as they have come. */
+export interface Runs {
+  /** The first replication, then the others that have succeeded, in their order. */
+  readonly series: readonly Series[]
+  /** The replication of each of them. */
+  readonly replications: readonly number[]
+  readonly done: number
+  readonly total: number
+  /** The message of the first run that failed. */
+  readonly problem: string | undefined
+}
+
+interface Entry {
+  /** By replication: its series, or why it has none. */
+  readonly results: Map<number, Series | string>
+  /** Who is told of each result, and how many replications they want. */
+  readonly wishes: Map<() => void, number>
+  work?: { readonly stop: AbortController; readonly upTo: number } | undefined
+}
+
+/** Settings whose runs are kept; one takes some hundred kilobytes. */
+const kept = 30
+/** Milliseconds of rest after which a change counts: a slider that moves asks for nothing. */
+const rest = 60
+
+/** By the key of the setting, the least recently wanted first. */
+const entries = new Map<string, Entry>()
+
+function entryOf(key: string): Entry {
+  const entry = entries.get(key) ?? { results: new Map(), wishes: new Map() }
+  entries.delete(key)
+  entries.set(key, entry)
+  for (const [old, { wishes }] of entries) if (entries.size > kept && wishes.size === 0) entries.delete(old)
+  return entry
+}
+
+/** Supplies the first replication of a setting, which then needs no worker. */
+export function keepFirstRun({ key }: Setting, series: Series): void {
+  entryOf(key).results.set(0, series)
+}
+
+/** Starts the runs that are wanted and missing, and stops those that nobody wants any more. */
+function follow(setting: Setting, entry: Entry): void {
+  const { results, wishes, work } = entry
+  const wanted = Math.max(0, ...wishes.values())
+  if (work !== undefined && work.upTo <= wanted) return
+  work?.stop.abort()
+  entry.work = undefined
+  // The first has the workers to itself, and where it fails the others would too.
+  const upTo = typeof results.get(0) === 'object' ? wanted : Math.min(1, wanted)
+  const specs = seriesSpecs(setting.study).filter(({ replication }) => replication < upTo && !results.has(replication))
+  if (specs.length === 0) return
+  const stop = new AbortController()
+  entry.work = { stop, upTo }
+  const take = (replication: number, result: Series | string): void => {
+    results.set(replication, result)
+    for (const tell of wishes.keys()) tell()
+  }
+  const run = async (): Promise<void> => {
+    try {
+      const executor = webWorkers(JSON.stringify(setting.study.content), () => {})
+      for await (const { replication, series, error } of executor.execute(specs, stop.signal))
+        take(replication, series ?? error!)
+    } catch (error) {
+      for (const { replication } of specs)
+        if (!stop.signal.aborted && !results.has(replication)) take(replication, (error as Error).message)
+    }
+    if (stop.signal.aborted) return
+    entry.work = undefined
+    follow(setting, entry)
+  }
+  void run()
+}
+
+/** Runs the first replications of a setting as time series. Those of recent settings are there at once. */
+export function useRuns(setting: Setting | undefined, most: number): Runs {
+  const [, setChanges] = useState(0)
+  const total = Math.min(most, setting?.study.description.replications ?? 0)
+  useEffect(() => {
+    if (setting === undefined) return
+    const entry = entryOf(setting.key)
+    const tell = (): void => setChanges((count) => count + 1)
+    entry.wishes.set(tell, total)
+    const timer = setTimeout(() => follow(setting, entry), rest)
+    // A result may have come between the render and this effect.
+    tell()
+    return () => {
+      clearTimeout(timer)
+      entry.wishes.delete(tell)
+      follow(setting, entry)
+      // A failure may be that of a worker or of the server: coming back tries again.
+      if (entry.wishes.size === 0)
+        for (const [replication, result] of entry.results)
+          if (typeof result === 'string') entry.results.delete(replication)
+    }
+  }, [setting?.key, total])
+  const results = Array.from({ length: total }, (_, i) => entries.get(setting!.key)?.results.get(i))
+  return {
+    series: typeof results[0] === 'object' ? results.filter((result) => typeof result === 'object') : [],
+    replications: results.flatMap((result, i) => (typeof result === 'object' ? i : [])),
+    done: results.filter((result) => result !== undefined).length,
+    total,
+    problem: results.find((result) => typeof result === 'string'),
+  }
+}
