@@ -9,6 +9,8 @@ import { holding, studyOfObject } from '../study/study-object.ts'
 import type { Study } from '../study/study.ts'
 import { messageOf, messageText } from './message-text.ts'
 import { brokenFrame, type Frame, type Order } from './protocol.ts'
+import { record } from './recording/record.ts'
+import type { RecordingReply, RecordingTask } from './recording/recording.ts'
 import { runTask, type Task } from './run-task.ts'
 import { Watcher } from './watcher.ts'
 
@@ -40,6 +42,13 @@ async function run({ spec }: Task): Promise<RunRecord> {
   return await outsidePromises(model, () => runTask(model, withoutFiles(spec), (report) => send(report, false)))
 }
 
+async function recordRun({ spec }: RecordingTask): Promise<RecordingReply> {
+  const recording = await outsidePromises(model, () =>
+    record(model, withoutFiles(spec), (soFar) => send({ recording: soFar, isLast: false }, false)),
+  )
+  return { recording, isLast: true }
+}
+
 async function follow(order: Order): Promise<Frame> {
   if (known?.text !== order.study) {
     // The system and its faults are in the model.
@@ -51,6 +60,7 @@ async function follow(order: Order): Promise<Frame> {
 }
 
 parentPort!.on('message', async (text: string) => {
-  const message = messageOf(text) as Task | Order
+  const message = messageOf(text) as Task | RecordingTask | Order
+  if ('records' in message) return send(await recordRun(message), true)
   send(await ('spec' in message ? run(message) : follow(message).catch(brokenFrame)), true)
 })

@@ -1,4 +1,5 @@
 import type { Simulation } from '../../engine/index.ts'
+import type { PartFault } from './faults/part-faults.ts'
 import type { Copies } from './parts/copies.ts'
 import type { PartInstance } from './parts/part.ts'
 
@@ -6,6 +7,8 @@ import type { PartInstance } from './parts/part.ts'
 export interface ModelObserver {
   /** Receives all parts of a system, once they are built. */
   readonly parts?: (parts: readonly (PartInstance | Copies)[]) => void
+  /** Called when a fault strikes a part or one of its copies, such as `web.3`. @returns what is called when it ends */
+  readonly fault?: (part: string, fault: PartFault) => () => void
   /** Receives the nodes of an overlay. */
   readonly nodes?: (nodes: Nodes) => void
   /** Called for each message between nodes. @param arrivesAt its arrival time, s */

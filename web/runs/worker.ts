@@ -1,5 +1,6 @@
 import type { RunRecord } from '../../analysis/record.ts'
 import { failedRun } from '../../experiments/executor/run-spec.ts'
+import type { RecordingReply, RecordingTask } from '../../experiments/explorer/recording/recording.ts'
 import { runTask, type Task } from '../../experiments/explorer/run-task.ts'
 import type { Model } from '../../models/definition.ts'
 import type { Content } from '../catalogue.ts'
@@ -22,5 +23,17 @@ const run = ({ study, spec }: Task): Promise<RunRecord> =>
     (error: Error) => failedRun(spec, error.message),
   )
 
-// oxlint-disable-next-line unicorn/require-post-message-target-origin -- who employs it is the only one to hear
-addEventListener('message', ({ data }: MessageEvent<Task>) => void run(data).then((record) => postMessage(record)))
+async function recordRun({ study, spec }: RecordingTask): Promise<RecordingReply> {
+  const [model, { record }] = await Promise.all([
+    modelOf(study),
+    import('../../experiments/explorer/recording/record.ts'),
+  ])
+  // oxlint-disable-next-line unicorn/require-post-message-target-origin -- as below
+  return { recording: record(model, spec, (recording) => postMessage({ recording, isLast: false })), isLast: true }
+}
+
+addEventListener('message', ({ data }: MessageEvent<Task | RecordingTask>) => {
+  const reply = 'records' in data ? recordRun(data).catch(() => ({ isLast: true })) : run(data)
+  // oxlint-disable-next-line unicorn/require-post-message-target-origin -- who employs it is the only one to hear
+  void reply.then((message) => postMessage(message))
+})

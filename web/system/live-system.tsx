@@ -1,7 +1,20 @@
 import type { ComponentChildren } from 'preact'
+import { useMemo, useRef } from 'preact/hooks'
 import type { DrawnPart } from '../../analysis/record.ts'
+import type { FaultRecording, Recording } from '../../experiments/explorer/recording/recording.ts'
 import type { Setting } from '../subject/setting.ts'
-import type { Time } from './moment.ts'
+import { type Box, boxesOf } from './boxes.ts'
+import { busiestOf } from './dots.tsx'
+import { Key } from './key.tsx'
+import { layoutOf } from './layout.ts'
+import './live-system.css'
+import { badgeOf, faultsAt, loadsAt } from './loads.ts'
+import { mostRows } from './meters.tsx'
+import { intervalAt, type Time } from './moment.ts'
+import { Part } from './part.tsx'
+import { useRecording } from './use-recording.ts'
+import { useRoutes, useWidth } from './use-routes.ts'
+import { Wires } from './wires.tsx'
 
 interface LiveSystemProps {
   /** Undefined while there is no sound one: `parts` are then drawn without numbers. */
@@ -26,23 +39,88 @@ interface LiveSystemProps {
 }
 
 /** The parts of a system with their load, and the calls between them. */
-export function LiveSystem({ setting, parts, selected, onSelect, warnings, extend }: LiveSystemProps) {
+export function LiveSystem(props: LiveSystemProps) {
+  const { setting, time, isMoving, parts, selected, onSelect, warnings, extend, hasKey } = props
+  const recorded = useRecording(setting)
+  const { soFar } = recorded
+  const isReached = soFar !== undefined && time !== 'average' && time < (soFar.ends.at(-1) ?? 0)
+  const recording = setting && (isReached ? soFar : recorded.recording)
+  const isOld = props.isOld === true || (recorded.isOld && !isReached)
+  const faults = recording === undefined ? [] : faultsAt(recording, time)
+  const interval = recording === undefined || time === 'average' ? time === 'average' : intervalAt(recording, time)
+  const faultsKey = faults.map(({ part, kind, from }) => `${part} ${kind} ${from}`).join()
+  const partsKey = JSON.stringify(parts)
+  const boxes = useMemo(() => boxesOf(setting, parts), [setting?.key, partsKey])
+  // The time changes in every frame, the picture only with the interval.
+  return useMemo(
+    () => <Drawing {...props} {...{ boxes, recording, faults, isOld }} />,
+    [boxes, recording, interval, faultsKey, isOld, isMoving, selected, onSelect, warnings, extend, hasKey],
+  )
+}
+
+interface DrawingProps extends LiveSystemProps {
+  readonly boxes: readonly Box[]
+  readonly recording: Recording | undefined
+  readonly faults: readonly FaultRecording[]
+  readonly isOld: boolean
+}
+
+function Drawing(props: DrawingProps) {
+  const { boxes, recording, faults, time, isOld, isMoving, selected, onSelect, warnings, extend } = props
+  const isAverage = time === 'average'
+  const { hasKey = !isAverage } = props
+  const [root, list] = [useRef<HTMLDivElement>(null), useRef<HTMLUListElement>(null)]
+  const width = useWidth(root)
+  const rows = useMemo(() => new Map(boxes.map((box) => [box, copyRows(box, recording)])), [boxes, recording])
+  const layout = useMemo(() => layoutOf(boxes, (box) => rows.get(box)!, width), [rows, width])
+  const routes = useRoutes(list, layout)
+  const busiest = useMemo(() => (recording ? busiestOf(recording) : 0), [recording])
+  const key = useMemo(() => <Key recording={recording} />, [recording])
+  const loads = useMemo(() => recording && loadsAt(recording, time, boxes, isOld), [recording, time, boxes, isOld])
   return (
-    <div class="live-system">
-      {(parts ?? setting?.study.description.parts ?? []).map((part) => (
-        <div key={part.name} class="part" data-part={part.name} style="position: relative">
-          <button
-            type="button"
-            class="name"
-            aria-pressed={selected === part.name}
-            onClick={() => onSelect?.(part.name)}
-          >
-            {part.name}
-          </button>
-          {warnings?.[part.name]}
-          {extend?.(part)}
-        </div>
-      ))}
+    <div
+      ref={root}
+      class={`live-system ${layout.look}${isAverage ? ' average' : ''}`}
+      role="group"
+      aria-label={isAverage ? 'The system, with its mean load' : 'The system at this moment of the run'}
+      aria-busy={isOld}
+    >
+      <div class="sheet">
+        <Wires {...{ boxes, routes, loads, busiest, isAverage, isMoving, isOld }} />
+        <ul ref={list} class="parts" style={layout.style}>
+          {layout.parts.map(({ box, style, columns }) => {
+            const own = faults.filter(({ part }) => part === box.name)
+            const badge = badgeOf(own, loads?.parts.get(box.name)?.copies.length ?? box.copies)
+            const isPassing =
+              isAverage && own.some((one) => one.from > recording!.warmUp || one.until < recording!.ends.at(-1)!)
+            return (
+              <Part
+                key={box.name}
+                {...{ box, loads, style, columns, isAverage, isOld, onSelect }}
+                rows={rows.get(box)!}
+                badge={isPassing ? `${badge} at times` : badge}
+                struck={new Set(own.flatMap(({ copies }) => copies))}
+                isSelected={selected === box.name}
+                warning={warnings && Object.hasOwn(warnings, box.name) ? warnings[box.name] : undefined}
+              >
+                {extend?.(box.drawn)}
+              </Part>
+            )
+          })}
+          {Array.from({ length: layout.rows }, (_, i) => (
+            <li key={i} class="row" style={{ gridRow: i + 1 }} aria-hidden="true" />
+          ))}
+        </ul>
+      </div>
+      {hasKey && key}
     </div>
   )
+}
+
+/** Rows that the copies of a part take at most during a run; 0 if it has no copies with servers. */
+function copyRows({ name, servers, copies, isScaled }: Box, recording: Recording | undefined): number {
+  if (servers === 0 || (copies === 1 && !isScaled)) return 0
+  const recorded = isScaled && recording && Object.hasOwn(recording.parts, name) ? recording.parts[name]! : []
+  const counts = recording?.ends.map((_, i) => recorded.reduce((sum, { present }) => sum + present[i]!, 0)) ?? []
+  return Math.max(1, ...[copies, ...counts].map(Math.round).map((count) => (count > mostRows ? 3 : count)))
 }

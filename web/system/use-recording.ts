@@ -1,21 +1,111 @@
-import type { Recording } from '../../experiments/explorer/recording/recording.ts'
+import { useEffect, useReducer, useRef } from 'preact/hooks'
+import { planOf } from '../../experiments/design/plan.ts'
+import type { Recording, RecordingReply, RecordingTask } from '../../experiments/explorer/recording/recording.ts'
+import { type AnyWorker, needsNode, newWorker } from '../runs/node-worker.ts'
 import type { Setting } from '../subject/setting.ts'
 
 /** The recording of a setting's first replication, or of an earlier setting until that is there. */
 export interface Recorded {
+  /** Of a whole run. */
   readonly recording: Recording | undefined
   /** Whether it belongs to an earlier setting. */
   readonly isOld: boolean
+  /** The start of the present setting's run, while that is under way or if it has broken off. */
+  readonly soFar?: Recording | undefined
 }
 
-const known = new Map<string, Recording>()
+/** A recording that is under way, or done. */
+interface Entry extends RecordingReply {
+  readonly listeners: Set<() => void>
+  readonly stop?: () => void
+}
+
+/** Recordings that are kept, so that going back to a setting takes no run. */
+const most = 8
+/** Milliseconds of rest after which a change counts: a slider that moves asks for nothing. */
+const rest = 60
+
+const entries = new Map<string, Entry>()
+/** A worker without a task, which has the parts loaded. */
+let idle: AnyWorker | undefined
 
 /** Hands over a recording that was made elsewhere, by `record`. @param key of its setting */
 export function seedRecording(key: string, recording: Recording): void {
-  known.set(key, recording)
+  entries.get(key)?.stop?.()
+  update(key, { recording, isLast: true })
+}
+
+function update(key: string, reply: RecordingReply): void {
+  const { listeners = new Set<() => void>(), stop } = entries.get(key) ?? {}
+  entries.set(key, { ...reply, listeners, ...(stop && !reply.isLast && { stop }) })
+  for (const tell of listeners) tell()
+}
+
+/** Records in a worker. @returns what stops it */
+function start({ study, key }: Setting): () => void {
+  const text = JSON.stringify(study.content)
+  const isInNode = needsNode(text)
+  const over = new AbortController()
+  let worker: AnyWorker | undefined
+  const stop = (): void => {
+    clearTimeout(timer)
+    over.abort()
+    worker?.terminate()
+  }
+  const take = ({ data }: MessageEvent<RecordingReply>): void => {
+    update(key, data)
+    if (!data.isLast) return
+    if (!isInNode) [idle, worker] = [worker, idle]
+    stop()
+  }
+  // The study's own runs meet the same problem, and say what it is.
+  const fail = (): void => {
+    update(key, { isLast: true })
+    stop()
+  }
+  const timer = setTimeout(() => {
+    if (!isInNode) [worker, idle] = [idle, undefined]
+    worker ??= newWorker('worker', isInNode)
+    worker.addEventListener('message', take, { signal: over.signal })
+    worker.addEventListener('error', fail, { signal: over.signal })
+    // oxlint-disable-next-line unicorn/require-post-message-target-origin -- a worker has none
+    worker.postMessage({ study: text, spec: planOf(study).specs[0]!, records: true } satisfies RecordingTask)
+  }, rest)
+  return stop
+}
+
+/** @returns what ends the listening, and with the last listener a run that is under way */
+function listen(setting: Setting, tell: () => void): () => void {
+  const { key } = setting
+  if (!entries.has(key)) entries.set(key, { isLast: false, listeners: new Set(), stop: start(setting) })
+  const { listeners } = entries.get(key)!
+  listeners.add(tell)
+  for (const [other, entry] of entries) if (entries.size > most && entry.listeners.size === 0) entries.delete(other)
+  return () => {
+    listeners.delete(tell)
+    const { stop, isLast, recording } = entries.get(key)!
+    if (listeners.size > 0 || (isLast && recording !== undefined)) return
+    stop?.()
+    entries.delete(key)
+  }
 }
 
 /** Records a setting once, however many components ask for it. */
 export function useRecording(setting: Setting | undefined): Recorded {
-  return { recording: setting && known.get(setting.key), isOld: false }
+  const [, refresh] = useReducer<number, void>((count) => count + 1, 0)
+  const last = useRef<Recording | undefined>(undefined)
+  const entry = setting && entries.get(setting.key)
+  useEffect(() => {
+    if (setting?.study.model.system === undefined) return
+    if (entries.get(setting.key) !== entry) refresh()
+    return listen(setting, () => refresh())
+  }, [setting?.key])
+  const { recording, isLast = false } = entry ?? {}
+  const isWhole = recording !== undefined && recording.isPartial !== true
+  if (isLast) last.current = isWhole ? recording : undefined
+  return {
+    recording: last.current,
+    isOld: !isLast && last.current !== undefined,
+    soFar: isWhole ? undefined : recording,
+  }
 }

@@ -1,3 +1,5 @@
+import type { Task } from '../run-task.ts'
+
 /** One value for each interval of a recording. */
 export type Series = readonly number[]
 
@@ -5,13 +7,14 @@ export type Series = readonly number[]
 export interface CopyRecording {
   /** From 1, as in `web.3`. */
   readonly number: number
-  /** 1 while it takes calls, 0 before an autoscaler adds it and after one has removed it. */
+  /** Share of the interval in which it takes calls: 0 before an autoscaler adds it and after one has removed it. */
   readonly present: Series
   /** Servers, or other slots; 0 where it has none, or no limit. */
   readonly servers: Series
   readonly busy: Series
   /** Servers that are busy with a request whose caller has gone. */
   readonly wasted: Series
+  /** Jobs that wait: for a server, a connection, their turn or their next attempt. */
   readonly queue: Series
   /** Calls that arrive, 1/s. */
   readonly calls: Series
@@ -52,8 +55,26 @@ export interface Recording {
   /** When each interval ends, s. One ends with the warm-up. */
   readonly ends: Series
   readonly warmUp: number
+  /** Present if it ends before the horizon: the run is under way, or has broken off. */
+  readonly isPartial?: true
   /** By the name of the part. */
   readonly parts: Readonly<Record<string, readonly CopyRecording[]>>
+  /**
+   * By the name of the part: open circuit breakers, servers that a balancer or a health check has taken out, copies that an
+   * autoscaler has or is starting.
+   */
+  readonly levels: Readonly<Record<string, Series>>
   readonly wires: readonly WireRecording[]
   readonly faults: readonly FaultRecording[]
+}
+
+/** Asks a worker for a recording. */
+export interface RecordingTask extends Task {
+  readonly records: true
+}
+
+/** Its replies: any number of partial recordings, then the last one; none if the study cannot be read. */
+export interface RecordingReply {
+  readonly recording?: Recording
+  readonly isLast: boolean
 }

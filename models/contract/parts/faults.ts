@@ -9,6 +9,7 @@ import {
 import { type FaultList, ofAnyCalled, ofParts, type PartFault, type Sufferer } from '../faults/part-faults.ts'
 import { readFaults } from '../faults/read-faults.ts'
 import { getOrInsert } from '../maps.ts'
+import { spectatorOf } from '../spectator.ts'
 import { caught, placeText, ValueProblem } from '../value-problem.ts'
 import { Copies } from './copies.ts'
 import { type Called, FaultGate } from './fault-gate.ts'
@@ -76,7 +77,14 @@ export class Faults {
     const { at = sim.now } = fault
     if (at < sim.now) throw new RangeError(`A fault (${fault.kind}) at ${at} s: expected a time >= ${sim.now} s.`)
     const draws = sim.stream(`${label}.calls`)
-    const strike = (part: Faulty): (() => void) => this.strike(part, fault, draws)
+    const strike = (part: Faulty): (() => void) => {
+      const undo = this.strike(part, fault, draws)
+      const tellEnd = spectatorOf(sim)?.fault?.(part.name, fault)
+      return () => {
+        undo()
+        tellEnd?.()
+      }
+    }
     if (fault.kind === 'churn') {
       const { up: every, down } = fault
       const until = at + (fault.for ?? Infinity)

@@ -22,6 +22,7 @@ export interface Message extends BackingOff {
 
 /** What becomes of a job that is given to a consumer. */
 interface Sender {
+  readonly name: string
   /** How long a consumer may keep a job, s. */
   readonly visibility: number
   /** Time until a failed job is redelivered, s; Infinity if it is not told of failures, and only hears nothing. */
@@ -42,7 +43,7 @@ export class Delivery extends Job implements EndListener<Outcome> {
   /** Whether the visibility time-out has expired. */
   isLate = false
   private readonly sim: Simulation
-  private readonly sender: Sender
+  readonly sender: Sender
   private limit: EventHandle | undefined = undefined
   /** When the work began, s; kept only if failed jobs return without a pause. */
   private beganAt: number | undefined = undefined

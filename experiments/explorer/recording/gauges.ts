@@ -1,0 +1,64 @@
+import type { TimeWeighted } from '../../../engine/index.ts'
+import { Bulkhead } from '../../../models/parts/bulkhead/part.ts'
+import { Queue } from '../../../models/parts/queue/queue.ts'
+import { Station } from '../../../models/parts/station/station.ts'
+
+/** Reads how much the integral of a level has grown since it was last read. */
+export type Gauge = (elapsed: number) => number
+
+export function gaugeOf(level: TimeWeighted): Gauge {
+  let before = level.lifetimeIntegral
+  return () => {
+    const grown = level.lifetimeIntegral - before
+    before += grown
+    return grown
+  }
+}
+
+/** The slots of one copy. */
+export type Slots = Readonly<Record<'servers' | 'busy' | 'queue', Gauge>>
+
+const none: Gauge = () => 0
+
+/** Undefined for a part without slots. */
+export function slotsOf(copy: object): Slots | undefined {
+  if (copy instanceof Queue) return consumersOf(copy)
+  const pool = copy instanceof Station ? copy.servers : copy instanceof Bulkhead ? copy.pool : undefined
+  if (pool === undefined) return undefined
+  const servers = pool.capacity === Infinity ? none : gaugeOf(pool.staffed)
+  return { servers, busy: gaugeOf(pool.busy), queue: gaugeOf(pool.queue) }
+}
+
+/** The copies of a queue share their statistics: each gets the share of the messages that it holds. */
+function consumersOf(queue: Queue): Slots {
+  const { seen } = queue
+  const share = (): number => {
+    const all = (seen.members as Queue[]).reduce((sum, { inside }) => sum + inside, 0)
+    return all === 0 ? 1 / seen.members.length : queue.inside / all
+  }
+  const [busy, waiting] = [gaugeOf(seen.busy), gaugeOf(seen.waiting)]
+  let scaled: Gauge | undefined
+  return {
+    servers(elapsed) {
+      scaled ??= seen.scaled && gaugeOf(seen.scaled)
+      const all = scaled?.(elapsed) ?? seen.consumers * elapsed
+      return all === Infinity ? 0 : all / seen.members.length
+    },
+    busy: (elapsed) => busy(elapsed) * share(),
+    queue: (elapsed) => waiting(elapsed) * share(),
+  }
+}
+
+/** Where each kind of part keeps what `Recording.levels` holds. */
+const levels: Readonly<Record<string, string>> = {
+  'circuit-breaker': 'notClosed',
+  balancer: 'out',
+  'health-check': 'out',
+  autoscaler: 'count',
+}
+
+/** Undefined for a kind without such a level. */
+export function levelOf(kind: string, { seen }: { readonly seen: object }): Gauge | undefined {
+  const key = levels[kind]
+  return key === undefined ? undefined : gaugeOf(Reflect.get(seen, key) as TimeWeighted)
+}

@@ -1,0 +1,83 @@
+import { Copies } from '../../../models/contract/parts/copies.ts'
+import type { System } from '../../../models/contract/parts/description.ts'
+import type { PartInstance } from '../../../models/contract/parts/part.ts'
+import { Occupied, type Service } from '../../../models/contract/parts/service.ts'
+import { CopyLog } from './copy-log.ts'
+import { FaultLog } from './fault-log.ts'
+import { type Gauge, levelOf } from './gauges.ts'
+import { rounded } from './rates.ts'
+import type { Recording } from './recording.ts'
+import { Traffic } from './traffic.ts'
+
+interface PartLog {
+  readonly part: PartInstance | Copies
+  readonly copies: CopyLog[]
+}
+
+/** Keeps what the parts of one run do. It draws no random number and schedules no event, so the run stays the same. */
+export class Recorder {
+  readonly traffic: Traffic
+  readonly faults = new FaultLog()
+  private readonly system: System
+  private readonly parts: PartLog[] = []
+  private readonly levels = new Map<string, { readonly gauge: Gauge; readonly series: number[] }>()
+  private readonly ends: number[] = []
+
+  constructor(system: System) {
+    this.system = system
+    this.traffic = new Traffic(system)
+  }
+
+  /** Copies of all parts, those that have gone included. */
+  get copies(): number {
+    return this.parts.reduce((sum, { copies }) => sum + copies.length, 0)
+  }
+
+  /** Follows a part and all its copies, also those that are added later. */
+  follow(part: PartInstance | Copies): void {
+    const { name } = part
+    const kind = this.system.parts[name]!.part
+    const copies: CopyLog[] = []
+    this.parts.push({ part, copies })
+    const add = (copy: PartInstance): void => {
+      const log = new CopyLog(copy, kind, copies.length + 1, this.ends.length)
+      if (copies.push(log) === 1) {
+        const gauge = levelOf(kind, copy)
+        if (gauge !== undefined) this.levels.set(name, { gauge, series: [] })
+        if (!('call' in copy) && copy.seen instanceof Occupied) this.traffic.followClients(name, copy.seen)
+      }
+      if ('call' in copy) this.traffic.follow(name, copy as PartInstance & Service, log)
+    }
+    if (part instanceof Copies) part.forEach((copy: Service) => add(copy as PartInstance & Service))
+    else add(part)
+  }
+
+  /** @param elapsed since the last sample, s */
+  sample(elapsed: number): void {
+    for (const { part, copies } of this.parts) {
+      const present = new Set<object>(part instanceof Copies ? part.members : [part])
+      for (const log of copies) log.sample(elapsed, present.has(log.copy))
+    }
+  }
+
+  /** Ends an interval. @param end s */
+  close(end: number): void {
+    const length = end - (this.ends.at(-1) ?? 0)
+    this.ends.push(end)
+    this.traffic.close(length)
+    for (const { copies } of this.parts) for (const log of copies) log.close(length)
+    for (const { gauge, series } of this.levels.values()) series.push(rounded(gauge(length) / length))
+  }
+
+  /** Its series grow while the run goes on. */
+  recording(warmUp: number): Recording {
+    return {
+      ends: this.ends,
+      warmUp,
+      parts: Object.fromEntries(this.parts.map(({ part, copies }) => [part.name, copies.map((log) => log.recording)])),
+      levels: Object.fromEntries(Array.from(this.levels, ([name, { series }]) => [name, series])),
+      wires: this.traffic.recording,
+      faults: this.faults.recording,
+    }
+  }
+}

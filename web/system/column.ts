@@ -1,0 +1,122 @@
+import type { DrawnPart } from '../../analysis/record.ts'
+import { isWatcher } from './boxes.ts'
+import { inOrder } from './grid.ts'
+import { middleX, middleY, type Rect, type Route } from './paths.ts'
+
+/** A wire between parts that are no neighbours: it runs in a track at the left. */
+interface Detour {
+  readonly from: string
+  readonly to: string
+  readonly track: number
+  /** Which of the detours to its part it is. */
+  readonly index: number
+}
+
+/** Where the parts of a system stand from top to bottom. */
+export interface Column {
+  readonly order: readonly DrawnPart[]
+  readonly detours: readonly Detour[]
+  /** Pixels above each part, for the wires to it and their numbers; and beside all parts, for wires that pass. */
+  readonly above: ReadonlyMap<string, number>
+  readonly left: number
+  readonly right: number
+}
+
+/** Pixels for the numbers of a wire between neighbours, for those of a detour, for a track, and for a dashed wire. */
+const [step, note, trackWidth, dashWidth] = [40, 24, 24, 10]
+
+export function columnOf(parts: readonly DrawnPart[]): Column {
+  const order = [...parts.filter(isWatcher), ...inOrder(parts)]
+  const place = (name: string): number => order.findIndex((part) => part.name === name)
+  const span = ({ from, to }: Pick<Detour, 'from' | 'to'>): [number, number] =>
+    [place(from), place(to) - 0.5].toSorted((a, b) => a - b) as [number, number]
+  const calls = order.flatMap(({ name: from, calls: called }) => called.map((to) => ({ from, to })))
+  const far = calls.filter(({ from, to }) => place(to) !== place(from) + 1)
+  const detours: Detour[] = []
+  for (const call of far.toSorted((a, b) => span(a)[1] - span(a)[0] - (span(b)[1] - span(b)[0]))) {
+    const [first, last] = span(call)
+    const beside = detours.filter((other) => span(other)[0] <= last + 0.5 && span(other)[1] + 0.5 >= first)
+    const track = Math.max(-1, ...beside.map((other) => other.track)) + 1
+    detours.push({ ...call, track, index: detours.filter(({ to }) => to === call.to).length })
+  }
+  const above = order.map(({ name }, i): [string, number] => {
+    const notes = detours.filter(({ to }) => to === name).length * note
+    return [name, notes + (order[i - 1]?.calls.includes(name) ? step : i === 0 ? 0 : 16)]
+  })
+  return {
+    order,
+    detours,
+    above: new Map(above),
+    left: Math.max(0, ...detours.map(({ track }) => (track + 1) * trackWidth + 4)),
+    right: order.filter(({ watches }) => watches.length > 0).length * dashWidth,
+  }
+}
+
+/** The wires of a system that runs from top to bottom. */
+export function routesDown({ order, detours }: Column, rects: ReadonlyMap<string, Rect>): Route[] {
+  const straight = order.slice(1).flatMap(({ name: to }, i): Route[] => {
+    const { name: from, calls } = order[i]!
+    if (!calls.includes(to)) return []
+    const [upper, lower] = [rects.get(from)!, rects.get(to)!]
+    // The numbers of detours take the left of the space above a part.
+    const isShared = detours.some((one) => one.to === to)
+    const x = isShared ? upper.right - 76 : middleX(upper)
+    const y = upper.bottom + step / 2
+    const labels = [
+      { left: x + 20, width: upper.right - x - 20, y, place: 'right' },
+      { left: upper.left, width: x - 20 - upper.left, y, place: 'left' },
+    ] as const
+    return [
+      {
+        from,
+        to,
+        points: [
+          [x, upper.bottom],
+          [x, lower.top],
+        ],
+        labels,
+      },
+    ]
+  })
+  const around = detours.map(({ from, to, track, index }): Route => {
+    const [caller, called] = [rects.get(from)!, rects.get(to)!]
+    const x = caller.left - (track + 1) * trackWidth + 6
+    const [start, end] = [caller.bottom - 11, called.top + 11]
+    const label = {
+      left: called.left,
+      width: called.right - called.left,
+      y: called.top - (index + 0.5) * note - 2,
+      place: 'right',
+    } as const
+    return {
+      from,
+      to,
+      points: [
+        [caller.left, start],
+        [x, start],
+        [x, end],
+        [called.left, end],
+      ],
+      labels: [label, label],
+      namesCaller: true,
+    }
+  })
+  const watchers = order.filter(({ watches }) => watches.length > 0)
+  const dashed = watchers.flatMap(({ name: from, watches }, i) =>
+    watches.map((to): Route => {
+      const [watcher, watched] = [rects.get(from)!, rects.get(to)!]
+      const [x, start, end] = [watcher.right + (watchers.length - i) * dashWidth, middleY(watcher), middleY(watched)]
+      return {
+        from,
+        to,
+        points: [
+          [watcher.right, start],
+          [x, start],
+          [x, end],
+          [watched.right, end],
+        ],
+      }
+    }),
+  )
+  return [...straight, ...around, ...dashed]
+}

@@ -1,0 +1,27 @@
+import type { Recording, Series } from '../../experiments/explorer/recording/recording.ts'
+
+const happens = (series: Series): boolean => series.some((value) => value > 0)
+
+/** What the dots and the hatching mean, as far as a run has them. */
+export function Key({ recording }: { readonly recording: Recording | undefined }) {
+  const { wires = [], parts = {} } = recording ?? {}
+  const hasWaste = Object.values(parts).some((copies) =>
+    copies.some(({ wasted, servers }) => happens(wasted) && happens(servers)),
+  )
+  const hasRepeats = wires.some(({ repeated }) => happens(repeated))
+  const items = [
+    ['plain', hasRepeats ? 'first attempt, or answer in time' : 'request, or answer in time'],
+    hasRepeats && ['repeated', 'repeated attempt'],
+    wires.some(({ failures, late }) => happens(failures) || happens(late)) && ['lost', 'failed or too late'],
+    hasWaste && ['wasted', 'server busy for a caller who has gone'],
+  ].filter((item) => item !== false)
+  return (
+    <ul class="key" aria-hidden="true">
+      {items.map(([look, words]) => (
+        <li key={look}>
+          <i class={look} /> {words}
+        </li>
+      ))}
+    </ul>
+  )
+}

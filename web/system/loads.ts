@@ -1,0 +1,121 @@
+import type { FaultRecording, Recording } from '../../experiments/explorer/recording/recording.ts'
+import { count, duration, exactPercent } from './amounts.ts'
+import type { Box } from './boxes.ts'
+import { readerAt, type Time } from './moment.ts'
+
+/** One copy, or all copies of a part together. */
+export interface Load {
+  /** 0 without a limit. */
+  readonly servers: number
+  readonly busy: number
+  readonly wasted: number
+  readonly queue: number
+  /** 1/s */
+  readonly ended: number
+  readonly failed: number
+}
+
+export interface PartLoad extends Load {
+  /** Those that exist. */
+  readonly copies: readonly (Load & { readonly number: number })[]
+  /** See `Recording.levels`. */
+  readonly level: number
+}
+
+/** Each in 1/s: see `WireRecording`. */
+export type Flow = Readonly<Record<'calls' | 'repeated' | 'answers' | 'failures' | 'late', number>>
+
+/** What a system does at some time. */
+export interface Loads {
+  readonly parts: ReadonlyMap<string, PartLoad>
+  /** By `wireKey`. */
+  readonly wires: ReadonlyMap<string, Flow>
+}
+
+export const wireKey = (from: string, to: string): string => `${from} ${to}`
+
+export const utilisationOf = ({ busy, servers }: Load): number => (servers > 0 ? Math.min(1, busy / servers) : 0)
+
+export const isFull = (load: Load): boolean => utilisationOf(load) >= 0.97
+
+/** Reads a recording at a time. Parts that had other copies when it was made are left out. */
+export function loadsAt(recording: Recording, time: Time, boxes: readonly Box[], isOld: boolean): Loads {
+  const read = readerAt(recording, time)
+  const parts = new Map<string, PartLoad>()
+  for (const { name, copies: given, isScaled } of boxes) {
+    const recorded = Object.hasOwn(recording.parts, name) ? recording.parts[name]! : undefined
+    if (recorded === undefined || (isOld && !isScaled && recorded.length !== given)) continue
+    const all = recorded.map(({ number, present, servers, busy, wasted, queue, ended, failed }) => ({
+      number,
+      present: read(present),
+      servers: read(servers),
+      busy: read(busy),
+      wasted: read(wasted),
+      queue: read(queue),
+      ended: read(ended),
+      failed: read(failed),
+    }))
+    const sum = (key: keyof Load | 'present'): number => all.reduce((total, copy) => total + copy[key], 0)
+    // Of copies that come and go, as many as there are on average: those that are there longest.
+    const copies = all
+      .toSorted((a, b) => b.present - a.present)
+      .slice(0, Math.round(sum('present')))
+      .toSorted((a, b) => a.number - b.number)
+    const level = Object.hasOwn(recording.levels, name) ? read(recording.levels[name]!) : 0
+    const [servers, busy, wasted, queue] = [sum('servers'), sum('busy'), sum('wasted'), sum('queue')]
+    parts.set(name, { copies, level, servers, busy, wasted, queue, ended: sum('ended'), failed: sum('failed') })
+  }
+  const wires = recording.wires.map(({ from, to, calls, repeated, answers, failures, late }): [string, Flow] => [
+    wireKey(from, to),
+    {
+      calls: read(calls),
+      repeated: read(repeated),
+      answers: read(answers),
+      failures: read(failures),
+      late: read(late),
+    },
+  ])
+  return { parts, wires: new Map(wires) }
+}
+
+/** The faults that last at a time; on average, those after the warm-up. */
+export function faultsAt({ faults, warmUp, ends }: Recording, time: Time): FaultRecording[] {
+  if (time === 'average') return faults.filter(({ until }) => until > warmUp)
+  return faults.filter(({ from, until }) => from <= time && (time < until || until >= ends.at(-1)!))
+}
+
+/** `10× slower`. */
+export function faultInWords({ kind, size }: FaultRecording): string {
+  switch (kind) {
+    case 'slow':
+      return size < 1 ? `${count(1 / size)}× faster` : `${count(size)}× slower`
+    case 'load':
+      return `${count(size)}× the load`
+    case 'loss':
+      return `${exactPercent(size)} lost`
+    case 'fail':
+      return size < 1 ? `${exactPercent(size)} fail` : 'failing'
+    case 'delay':
+      return `${duration(size)} delay`
+    case 'partition':
+      return 'cut off'
+    default:
+      return 'down'
+  }
+}
+
+/** The faults of one part as its badge: `copy 3 failing`. @param copies how many it has */
+export function badgeOf(faults: readonly FaultRecording[], copies: number): string {
+  const struck = new Map<string, Set<number>>()
+  for (const fault of faults) {
+    const words = faultInWords(fault)
+    const numbers = struck.get(words) ?? new Set()
+    for (const number of fault.copies) numbers.add(number)
+    struck.set(words, numbers)
+  }
+  const said = Array.from(struck, ([words, numbers]) => {
+    if (numbers.size >= copies) return words
+    return `${numbers.size === 1 ? `copy ${[...numbers][0]}` : `${numbers.size} copies`}: ${words}`
+  })
+  return said.join(', ')
+}

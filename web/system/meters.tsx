@@ -1,0 +1,104 @@
+import { count, percent } from './amounts.ts'
+import type { Box } from './boxes.ts'
+import { isFull, type Load, type PartLoad, utilisationOf } from './loads.ts'
+import { hasQueue, loadInWords } from './part-words.ts'
+
+/** Servers up to which each is a square, and copies up to which each is a row. */
+const mostSquares = 16
+export const mostRows = 10
+
+interface MeterProps {
+  readonly load: Load | undefined
+  /** Servers to draw as squares; none, one or many are told better by a bar. */
+  readonly servers?: number
+}
+
+/** The servers of one copy: idle, at work, or busy with a request that has timed out. */
+export function Meter({ load, servers = 0 }: MeterProps) {
+  const busy = load === undefined ? 0 : utilisationOf(load)
+  const wasted = load === undefined || load.busy === 0 ? 0 : (busy * load.wasted) / load.busy
+  if (servers < 2 || servers > mostSquares)
+    return (
+      <span class="meter bar" aria-hidden="true">
+        <i class="wasted" style={{ width: `${100 * wasted}%` }} />
+        <i class="good" style={{ width: `${100 * (busy - wasted)}%` }} />
+      </span>
+    )
+  const look = (i: number): string => (i + 0.5 < wasted * servers ? 'wasted' : i + 0.5 < busy * servers ? 'good' : '')
+  return (
+    <span class="meter squares" aria-hidden="true">
+      {Array.from({ length: servers }, (_, i) => (
+        <i key={i} class={look(i)} />
+      ))}
+    </span>
+  )
+}
+
+interface Row {
+  readonly name: string
+  readonly load?: (Load & { readonly number: number }) | undefined
+}
+
+/** Each copy, or of many the busiest, the median and the idlest. */
+export function rowsOf(copies: number, load: PartLoad | undefined): Row[] {
+  const many = load?.copies.length ?? copies
+  if (many <= mostRows)
+    return Array.from({ length: many }, (_, i) => ({
+      name: String(load?.copies[i]!.number ?? i + 1),
+      load: load?.copies[i],
+    }))
+  const sorted = load?.copies.toSorted((a, b) => b.busy + b.queue - a.busy - a.queue)
+  return [
+    { name: 'busiest', load: sorted?.[0] },
+    { name: 'median', load: sorted?.[Math.floor(many / 2)] },
+    { name: 'idlest', load: sorted?.at(-1) },
+  ]
+}
+
+interface CopiesProps {
+  readonly box: Box
+  readonly load: PartLoad | undefined
+  /** Rows to keep room for, so that nothing moves when copies come and go. */
+  readonly room: number
+  readonly columns: number
+  /** Numbers of the copies that a fault strikes. */
+  readonly struck: ReadonlySet<number>
+  readonly isAverage: boolean
+  readonly isOld: boolean
+}
+
+/** The copies of a part, each with its servers and its own queue. */
+export function Copies({ box, load, room, columns, struck, isAverage, isOld }: CopiesProps) {
+  const rows = rowsOf(box.copies, load)
+  const isSummary = rows[0]?.name === 'busiest'
+  const style = {
+    '--rows': Math.max(isSummary ? 3 : 1, Math.ceil(room / columns)),
+    '--columns': isSummary ? 1 : columns,
+  }
+  return (
+    <ol class={`copies${isSummary ? ' summary' : ''}${isOld ? ' old' : ''}`} style={style}>
+      {rows.map(({ name, load: one }) => (
+        <li key={name} class={one && isFull(one) ? 'full' : ''}>
+          <span class="number">
+            <span class={one && struck.has(one.number) ? 'struck' : ''}>{name}</span>
+          </span>
+          {box.servers < Infinity && <Meter load={one} />}
+          <span class="amount">
+            {one && <CopyLoad load={one} showsQueue={hasQueue(one) && (!isAverage || isFull(one))} />}
+          </span>
+        </li>
+      ))}
+    </ol>
+  )
+}
+
+function CopyLoad({ load, showsQueue }: { readonly load: Load; readonly showsQueue: boolean }) {
+  if (!showsQueue) return <>{load.servers > 0 ? percent(utilisationOf(load)) : loadInWords(load)}</>
+  const waiting = count(Math.round(load.queue), 2)
+  return (
+    <span class="waiting" title={`${waiting} waiting`}>
+      {waiting}
+      <span> waiting</span>
+    </span>
+  )
+}

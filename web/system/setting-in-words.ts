@@ -1,0 +1,109 @@
+import type { Law } from '../../engine/index.ts'
+import type { ArrivalPattern } from '../../models/contract/arrival-kinds.ts'
+import { counted, duration, exactPercent, rate } from './amounts.ts'
+
+/** The parameters of one part, as its run receives them. */
+export type Own = (name: string) => unknown
+
+const number = (own: Own, name: string): number => Number(own(name))
+const mean = (own: Own, name: string): string => duration((own(name) as Law).mean)
+const isSet = (own: Own, name: string): boolean => Number.isFinite(own(name))
+
+const choices: Readonly<Record<string, string>> = {
+  random: 'at random',
+  'round-robin': 'round robin',
+  'least-loaded': 'least loaded first',
+  weighted: 'by weight',
+  hash: 'by hash of the key',
+  'peak-ewma': 'by recent latency',
+}
+
+const measures: Readonly<Record<string, string>> = {
+  utilisation: 'busy',
+  working: 'working',
+  queueLength: 'waiting per copy',
+  backlog: 'backlog per copy',
+}
+
+function arrivals(own: Own, what: string): string {
+  const pattern = own('rate') as ArrivalPattern
+  const pace = number(own, 'pace')
+  const peak = pattern.peak().rate
+  return peak > pattern.rate || pattern.rates.at(0) !== pattern.rate
+    ? `varying, up to ${rate(peak * pace)}`
+    : rate(pattern.rate * pace).replace('/', ` ${what}/`)
+}
+
+function retry(own: Own): string {
+  const attempts = number(own, 'attempts')
+  if (attempts === 1) return isSet(own, 'timeout') ? `timeout ${duration(number(own, 'timeout'))}` : '1 attempt'
+  const tries = attempts === Infinity ? 'unlimited attempts' : `up to ${counted(attempts, 'attempt')}`
+  return isSet(own, 'budget') ? `${tries}, ${exactPercent(number(own, 'budget'))} budget` : tries
+}
+
+function station(own: Own): string {
+  const [servers, most] = [number(own, 'servers'), number(own, 'maxServers')]
+  if (servers === Infinity) return `${mean(own, 'work')}, no limit`
+  const size =
+    most > servers && most < Infinity ? `${servers} to ${counted(most, 'server')}` : counted(servers, 'server')
+  return `${size}, ${mean(own, 'work')}`
+}
+
+function cache(own: Own): string {
+  if (typeof own('hitRatio') === 'number' && isSet(own, 'hitRatio'))
+    return `${exactPercent(number(own, 'hitRatio'))} hits`
+  const size = isSet(own, 'size') ? counted(number(own, 'size'), 'key') : 'all keys'
+  const life = own('timeToLive')
+  const seconds = typeof life === 'number' ? life : ((life as Law | undefined)?.mean ?? Infinity)
+  return seconds < Infinity ? `${size} for ${duration(seconds)}` : size
+}
+
+function autoscaler(own: Own): string {
+  const follows = String(own('follows'))
+  const target = number(own, 'target')
+  const isShare = follows === 'utilisation' || follows === 'working'
+  return `aims at ${isShare ? exactPercent(target) : target} ${measures[follows]}`
+}
+
+function closedClients(own: Own): string {
+  const clients = own('number')
+  return typeof clients === 'number' ? counted(clients, 'client') : 'varying number'
+}
+
+const limit = (own: Own, name: string, noun: string): string =>
+  isSet(own, name) ? counted(number(own, name), noun) : `unlimited ${noun}s`
+
+const lines: Readonly<Record<string, (own: Own) => string>> = {
+  'open-clients': (own) => arrivals(own, 'requests'),
+  sessions: (own) => arrivals(own, 'sessions'),
+  'closed-clients': closedClients,
+  station,
+  code: (own) => ((own('work') as Law).mean > 0 ? `your code, ${mean(own, 'work')}` : 'your code'),
+  retry,
+  cache,
+  autoscaler,
+  balancer: (own) => choices[String(own('policy'))] ?? String(own('policy')).replaceAll('-', ' '),
+  batcher: (own) => (isSet(own, 'size') ? `batches of up to ${number(own, 'size')}` : 'batches of any size'),
+  bulkhead: (own) => `${limit(own, 'size', 'call')} at a time`,
+  'circuit-breaker': (own) =>
+    isSet(own, 'opensFor') ? `opens for ${duration(number(own, 'opensFor'))}` : 'stays open',
+  fallback: () => 'the next if one fails',
+  'fan-out': (own) =>
+    `asks ${isSet(own, 'width') ? own('width') : 'all'}${isSet(own, 'needs') ? `, needs ${own('needs')}` : ''}`,
+  'health-check': (own) => `every ${duration(number(own, 'every'))}`,
+  hedge: (own) => (isSet(own, 'after') ? `again after ${duration(number(own, 'after'))}` : 'asks once'),
+  queue: (own) => (own('isPulled') === true ? 'consumers scale' : limit(own, 'consumers', 'consumer')),
+  'rate-limiter': (own) =>
+    /bucket|window/.test(String(own('policy'))) && isSet(own, 'rate')
+      ? `up to ${rate(number(own, 'rate'))}`
+      : 'adaptive limit',
+  remote: (own) =>
+    `${mean(own, 'latency')} each way${number(own, 'loss') > 0 ? `, ${exactPercent(number(own, 'loss'))} loss` : ''}`,
+  'replicated-store': (own) =>
+    `${counted(number(own, 'replicas'), 'replica')}, R\u00A0${own('reads')}, W\u00A0${own('writes')}`,
+}
+
+/** What matters most in the setting of a part, in a few words; only its kind if the setting is unknown. */
+export function settingInWords(kind: string, own: Own | undefined): string {
+  return (own && lines[kind]?.(own)) ?? kind.replaceAll('-', ' ')
+}
