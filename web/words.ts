@@ -1,20 +1,37 @@
-import { inWords } from '../analysis/chart/text.ts'
+import { withCapital } from '../analysis/chart/text.ts'
 import type { PlainValue } from '../models/contract/parameter.ts'
+import { metricNamed } from '../models/contract/percentiles.ts'
 import type { Model } from '../models/definition.ts'
+import { type Label, labelOf, withAbout } from './words/labels.ts'
+import { nameInWords } from './words/of-names.ts'
+import { phraseOf } from './words/values.ts'
+
+export { labelInPart } from './words/labels.ts'
+export { choiceInWords } from './words/of-names.ts'
+
+const textOf = ({ words, about }: Label): string => withAbout(words, about)
 
 /** `Load balancer` for the part `loadBalancer`. */
-export const partLabel = (name: string): string => inWords(name)
+export const partLabel = (name: string): string => withCapital(nameInWords(name))
 
-/** `Requests per second` for `clients.rate`. */
-export const parameterLabel = (_model: Model, name: string): string => inWords(name)
+/** `Requests per second` for `clients.rate`, and `Requests per second (readers)` where there are writers too. */
+export const parameterLabel = (model: Model, name: string): string => textOf(labelOf(model, 'parameters', name))
 
 /** `Success rate` for `clients.success`, without a unit. */
-export const metricLabel = (_model: Model, name: string): string => inWords(name)
+export const metricLabel = (model: Model, name: string): string => textOf(labelOf(model, 'metrics', name))
 
-/** `3 attempts` for `retry.attempts` at 3. */
-export const valueInWords = (model: Model, name: string, value: PlainValue): string =>
-  `${parameterLabel(model, name)} ${String(value)}`
+/** `3 attempts` for `retry.attempts` at 3, for use within a sentence. */
+export function valueInWords(model: Model, name: string, value: PlainValue): string {
+  const parameter = model.parameters[name]
+  if (parameter === undefined) return `${nameInWords(name)} ${String(value)}`
+  return phraseOf(name, parameter, labelOf(model, 'parameters', name), value)
+}
 
-/** Whether a metric is a share, which is shown in per cent. */
-export const isShare = (model: Model, name: string): boolean =>
-  model.metrics[name]?.unit === '1' && /success|utilisation/i.test(name)
+/** How the description of a share begins, possibly after a name and a colon. */
+const ofShare = /(^|: )(the |time-average |mean |overall |cache )*(fraction|share|probability|utilisation|hit ratio)\b/i
+
+/** Whether a metric is a share, which is shown in per cent. Other ratios, such as a slowdown, have the same unit and are none. */
+export function isShare(model: Model, name: string): boolean {
+  const { unit, doc = '', proportion } = metricNamed(model.metrics, name) ?? {}
+  return unit === '1' && (proportion === true || ofShare.test(doc) || /(success|utili[sz]ation)$/i.test(name))
+}

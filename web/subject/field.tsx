@@ -2,6 +2,7 @@ import type { InputHTMLAttributes } from 'preact'
 import { useEffect, useId, useMemo, useState } from 'preact/hooks'
 import type { Parameter, PlainValue } from '../../models/contract/parameter.ts'
 import { Select } from '../select.tsx'
+import { choiceInWords } from '../words.ts'
 import './field.css'
 import { parsed } from './slider-range.ts'
 import { placeAmong, stopsOf } from './stops.ts'
@@ -29,8 +30,6 @@ interface FieldProps {
 const mostButtons = 5
 /** Longer values take a line of their own. */
 const longest = 9
-
-const choiceInWords = (choice: string): string => choice.replaceAll(/(?<=[a-z])-/g, ' ')
 
 /** One parameter, made from what the model says of it. */
 export function Field(props: FieldProps) {
@@ -62,7 +61,13 @@ export function Field(props: FieldProps) {
       ) : choices.length <= mostButtons ? (
         <>
           <span title={doc}>{label}</span>
-          <Buttons label={label} among={choices} value={String(value)} onChoose={(one) => onChange(name, one)} />
+          <Buttons
+            name={name}
+            label={label}
+            among={choices}
+            value={String(value)}
+            onChoose={(one) => onChange(name, one)}
+          />
         </>
       ) : (
         <>
@@ -70,7 +75,7 @@ export function Field(props: FieldProps) {
           <Select id={id} value={String(value)} onChoose={(one) => onChange(name, one)}>
             {choices.map((choice) => (
               <option key={choice} value={choice}>
-                {choiceInWords(choice)}
+                {choiceInWords(name, choice)}
               </option>
             ))}
           </Select>
@@ -82,20 +87,21 @@ export function Field(props: FieldProps) {
 }
 
 interface ButtonsProps {
+  readonly name: string
   readonly label: string
   readonly among: readonly string[]
   readonly value: string
   readonly onChoose: (value: string) => void
 }
 
-function Buttons({ label, among, value, onChoose }: ButtonsProps) {
+function Buttons({ name, label, among, value, onChoose }: ButtonsProps) {
   const group = useId()
   return (
     <div class="choice" role="radiogroup" aria-label={label}>
       {among.map((one) => (
         <label key={one}>
           <input type="radio" name={group} checked={one === value} onChange={() => onChoose(one)} />
-          <span>{choiceInWords(one)}</span>
+          <span>{choiceInWords(name, one)}</span>
         </label>
       ))}
     </div>
@@ -153,7 +159,7 @@ function Written({
         />
       )}
       {written.length > 1 && written.length <= mostButtons && (
-        <Buttons label={`${label}: values of the study`} among={written} value={text} onChoose={take} />
+        <Buttons name={name} label={`${label}: values of the study`} among={written} value={text} onChoose={take} />
       )}
     </>
   )

@@ -55,7 +55,11 @@ export function mainMetrics(content: Content, model: Model): string[] {
     Object.keys(model.system?.parts ?? {}).flatMap((part) =>
       keys.map((key) => `${part}.${key}`).filter((name) => names.includes(name)),
     )
-  const seen = ofParts('success', 'throughput', 'meanLatency', 'p99Latency')
+  // A producer succeeds as soon as a queue has its message, whatever becomes of that.
+  const isQueued = Object.values(model.system?.parts ?? {}).some(({ part }) => part === 'queue')
+  const seen = isQueued
+    ? ofParts('done', 'meanWait').slice(0, 2)
+    : ofParts('success', 'throughput', 'meanLatency', 'p99Latency')
   const all = new Set([...asked, ...seen.slice(0, 4), ...(measure.length === 0 ? ofParts('utilisation') : [])])
   return (
     all.size === 0 || (model.system === undefined && measure.length === 0) ? [...new Set([...all, ...names])] : [...all]

@@ -15,6 +15,7 @@ system:
   web: { part: station, copies: 6, servers: 3, work: exponential(100ms), byClass: { report: { work: 5min } } }
 vary:
   nginx.attempts: 1..6
+opening: { nginx.attempts: 6 }
 run: { warmUp: 20min, horizon: 10h, replications: 5 }
 measure: [pages.meanLatency, web.utilisation, nginx.report.tries]
 charts:

@@ -1,0 +1,160 @@
+import { beforeAll, describe, expect, it } from 'vitest'
+import { codeKind } from '../experiments/own-code/box/code-kind.ts'
+import type { System } from '../models/contract/parts/description.ts'
+import { listModels, loadModel } from '../models/contract/registry.ts'
+import type { Model } from '../models/definition.ts'
+import { partKinds, system } from '../models/parts/index.ts'
+import { choiceInWords, isShare, labelInPart, metricLabel, parameterLabel, partLabel, valueInWords } from './words.ts'
+import { metricsOfModels } from './words/of-model-metrics.ts'
+import { parametersOfModels } from './words/of-model-parameters.ts'
+import { metricsOfParts, parametersOfParts } from './words/of-parts.ts'
+import { labelsIn } from './words/table.ts'
+
+const of = (parts: System['parts']): Model => system({ name: 'system/test', title: 'Test', parts })
+const storm = of({
+  clients: { part: 'open-clients', calls: 'retry' },
+  retry: { part: 'retry', calls: 'database' },
+  database: { part: 'station' },
+})
+const shop = of({
+  readers: { part: 'open-clients', class: 'page 90%, report 10%', calls: 'loadBalancer' },
+  writers: { part: 'open-clients', calls: 'cache' },
+  loadBalancer: { part: 'balancer', calls: 'web' },
+  web: { part: 'station', copies: 3, calls: 'cache', byClass: { report: { work: '1s' } } },
+  cache: { part: 'cache', calls: 'router' },
+  router: { part: 'fan-out', calls: 'shard' },
+  shard: { part: 'station', copies: 2 },
+  autoscaler: { part: 'autoscaler', scales: 'web' },
+})
+
+let models: Model[] = []
+beforeAll(async () => {
+  models = await Promise.all((await listModels()).map(({ name }) => loadModel(name)))
+})
+const named = (name: string): Model => models.find((model) => model.name === name)!
+
+describe('a label', () => {
+  it('is in the words of the field', () => {
+    expect(['clients.rate', 'retry.attempts', 'database.work'].map((name) => parameterLabel(storm, name))).toEqual([
+      'Requests per second',
+      'Attempts per request',
+      'Database service time',
+    ])
+    const metrics = ['clients.success', 'clients.throughput', 'clients.p99Latency', 'database.utilisation']
+    expect(metrics.map((name) => metricLabel(storm, name))).toEqual([
+      'Success rate',
+      'Successful requests per second',
+      '99th percentile of latency',
+      'Database utilisation',
+    ])
+    expect(partLabel('playApi')).toBe('Play API')
+    expect(labelInPart('station', 'servers', 'servers')).toBe('Servers')
+  })
+
+  it('names the part where another has the same, and the class of requests', () => {
+    expect(parameterLabel(shop, 'writers.rate')).toBe('Requests per second (writers)')
+    expect(parameterLabel(shop, 'web.report.work')).toBe('Web service time (report)')
+    expect(metricLabel(shop, 'readers.report.success')).toBe('Success rate (readers, report)')
+    expect(metricLabel(shop, 'readers.p99.9Latency')).toBe('99.9th percentile of latency (readers)')
+    expect(metricLabel(shop, 'autoscaler.copies')).toBe('Web copies')
+  })
+
+  it('comes from the name where no table has it', () => {
+    expect(metricLabel(named('queueing/mmc'), 'p50Wait')).toBe('Median wait')
+    expect(metricLabel(named('p2p/chord'), 'p1Hops')).toBe('1st percentile of hops')
+    expect(metricLabel(named('rpc/retries'), 'p999Latency')).toBe('99.9th percentile of latency')
+    expect(parameterLabel(named('clusters/tiers'), 'web.work')).toBe('Web service time')
+    expect(parameterLabel(named('network/tcp-transfer'), 'minTimeout')).toBe('Minimum time-out')
+  })
+
+  it('is no identifier, and unlike all others of its model', () => {
+    for (const model of [...models, storm, shop])
+      for (const labels of [
+        Object.keys(model.parameters).map((name) => parameterLabel(model, name)),
+        Object.keys(model.metrics).map((name) => metricLabel(model, name)),
+      ]) {
+        const isOdd = (label: string, i: number): boolean =>
+          labels.indexOf(label) < i || /^[^A-Z\d]|[~|#:]|[a-z]\.[a-z]|\b[a-z]+[A-Z]/.test(label)
+        expect(labels.filter(isOdd), model.name).toEqual([])
+      }
+  })
+
+  it('is written for every parameter and metric of every kind of part, and for no other', () => {
+    const kinds = [...partKinds, ['code', codeKind('code', '')] as const]
+    for (const [sort, table] of [
+      ['parameters', parametersOfParts],
+      ['metrics', metricsOfParts],
+    ] as const)
+      for (const [name, kind] of kinds) {
+        const [own, keys] = [labelsIn(table, name), Object.keys(kind[sort])]
+        const missing = keys.filter((key) => !own.has(key) && !labelsIn(table, 'any').has(key))
+        expect(missing, name).toEqual([])
+        expect(keys, name).toEqual(expect.arrayContaining([...own.keys()]))
+      }
+  })
+
+  it('of a model is for something that the model has', () => {
+    for (const [sort, table] of [
+      ['parameters', parametersOfModels],
+      ['metrics', metricsOfModels],
+    ] as const)
+      for (const name of Object.keys(table)) {
+        const keys = new Set((name === 'any' ? models : [named(name)]).flatMap((model) => Object.keys(model[sort])))
+        expect(
+          [...labelsIn(table, name).keys()].filter((key) => !keys.has(key)),
+          name,
+        ).toEqual([])
+      }
+  })
+})
+
+it.each(
+  [
+    [storm, 'retry.attempts', 3, '3 attempts'],
+    [storm, 'retry.attempts', 1, '1 attempt'],
+    [storm, 'clients.rate', '1200/s', '1,200 requests per second'],
+    [storm, 'database.servers', 16, '16 servers'],
+    [storm, 'retry.timeout', 0.25, 'time-out 250 ms'],
+    [storm, 'retry.budget', '10%', 'retry budget 10 %'],
+    [storm, 'retry.jitter', 'none', 'no jitter'],
+    [storm, 'retry.cancels', 'all', 'cancelled work: all'],
+    [storm, 'retry.attempts', 'many', 'attempts per request many'],
+    [shop, 'loadBalancer.policy', 'least-loaded', 'least loaded'],
+    [shop, 'shard.copies', 128, '128 shards'],
+    [shop, 'web.copies', 1, '1 web copy'],
+    [shop, 'web.servers', 8, '8 web servers per copy'],
+    [shop, 'cache.sharesFetch', true, 'request coalescing on'],
+    [shop, 'cache.policy', 'lru', 'LRU'],
+    [shop, 'writers.rate', 5, '5 requests per second (writers)'],
+    [shop, 'autoscaler.follows', 'working', 'scaling on CPU'],
+  ].map(([model, ...rest]) => [...rest, model] as [string, string, string, Model]),
+)('%s at %s is "%s"', (name, value, words, model) => {
+  expect(valueInWords(model, name, value).replaceAll('\u00A0', ' ')).toBe(words)
+})
+
+it('tells the values of every choice apart', () => {
+  for (const model of models)
+    for (const [name, { choices }] of Object.entries(model.parameters))
+      expect(new Set(choices.map((choice) => choiceInWords(name, choice))).size, name).toBe(choices.length)
+})
+
+describe('a share', () => {
+  it('is every metric of a part that has no unit', () => {
+    for (const model of models.filter((one) => one.system !== undefined))
+      for (const [name, { unit }] of Object.entries(model.metrics))
+        expect(isShare(model, name), name).toBe(unit === '1')
+  })
+
+  it.each([
+    ['queueing/mmck', 'blocking', true],
+    ['naming/dns', 'hits', true],
+    ['coordination/redundancy', 'unavailable', true],
+    ['p2p/t-man', 'complete', true],
+    ['clusters/fan-out', 'extraRequests', false],
+    ['clusters/task-graph', 'speedUp', false],
+    ['web/consistent-hashing', 'largestShare', false],
+    ['control/feedback', 'overshoot', false],
+  ])('in %s is %s: %s', (model, name, expected) => {
+    expect(isShare(named(model), name)).toBe(expected)
+  })
+})

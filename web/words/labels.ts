@@ -1,0 +1,130 @@
+import { ofPart, withCapital } from '../../analysis/chart/text.ts'
+import { isCodeKind } from '../../models/contract/parts/description.ts'
+import { metricNamed } from '../../models/contract/percentiles.ts'
+import type { Model } from '../../models/definition.ts'
+import { metricsOfModels } from './of-model-metrics.ts'
+import { parametersOfModels } from './of-model-parameters.ts'
+import { labelOfName, nameInWords } from './of-names.ts'
+import { metricsOfParts, parametersOfParts } from './of-parts.ts'
+import { labelsIn } from './table.ts'
+
+/** How a parameter or metric is called. */
+export interface Label {
+  /** Its words without what tells it from others. */
+  readonly words: string
+  /** What follows them in brackets: its part where that is needed, and its class of requests. */
+  readonly about: readonly string[]
+  /** How a value is put in words, with # in its place. */
+  readonly pattern?: string | undefined
+  /** The part of a system that it belongs to. */
+  readonly part?: string
+}
+
+type Sort = 'parameters' | 'metrics'
+
+const ofParts = { parameters: parametersOfParts, metrics: metricsOfParts }
+const ofModels = { parameters: parametersOfModels, metrics: metricsOfModels }
+
+/** `Success rate (shoppers)`. */
+export const withAbout = (words: string, about: readonly string[]): string =>
+  about.length === 0 ? words : `${words} (${about.join(', ')})`
+
+/** `request coalescing` for `Request coalescing`; `CPU time` and `CoDel interval` stay. */
+export const withSmall = (words: string): string =>
+  words.replace(/^(?!Zipf)[A-Z](?![a-z]*[A-Z\d])/, (first) => first.toLowerCase())
+
+/** What the table has for a parameter or metric of a kind of part, as it is written there. */
+function entryOfKind(sort: Sort, kind: string, key: string): string | undefined {
+  const table = ofParts[sort]
+  return labelsIn(table, isCodeKind(kind) ? 'code' : kind).get(key) ?? labelsIn(table, 'any').get(key)
+}
+
+/** Names of parts whose copies people count by that name. */
+const countable = /\b(shard|worker|pod|node|replica|breaker|reader|instance|broker|backend|host|machine)s?$/
+
+/** `Shards`, `Web copies`. */
+const copiesOf = (part: string): string =>
+  withCapital(countable.test(part) ? part.replace(/s?$/, 's') : `${part} copies`)
+
+/** `Database utilisation`; a word that ends the one and begins the other stands once: `Queue length`. */
+function behindPart(name: string, words: string): string {
+  const part = name.replace(countable, '$1')
+  const [last, first] = [part.split(' ').at(-1)!, words.split(' ')[0]!]
+  const isSame = last.replace(/s$/, '') === first.replace(/s$/, '')
+  return withCapital(`${isSame ? part.slice(0, -last.length) : `${part} `}${words}`)
+}
+
+function ofSystem(model: Model, sort: Sort, name: string, unit: string): Label {
+  const [path, key] = ofPart(name)
+  const [called = '', ...classes] = path.split('.')
+  const given = model.system!.parts[called]
+  if (given === undefined)
+    return { words: name === 'intensity' ? 'Fault intensity' : labelOfName(name, unit), about: [] }
+  const part = nameInWords(called)
+  if (classes[0] === 'env') return { words: key, about: [part] }
+  const about = classes.map(nameInWords)
+  // An autoscaler counts the copies of another part.
+  const copied = sort === 'parameters' ? called : given['scales']
+  if (key === 'copies' && typeof copied === 'string') return { words: copiesOf(nameInWords(copied)), about, part }
+  const entry = entryOfKind(sort, given.part, key)
+  if (entry === undefined) {
+    const words = labelOfName(key, unit)
+    // A further percentile is named as the one that the part declares.
+    return /^p\d/.test(key) ? { words, about, part } : { words: behindPart(part, withSmall(words)), about, part }
+  }
+  const [words = '', pattern] = entry.split('|')
+  if (!words.startsWith('~')) return { words, about, pattern, part }
+  const perCopy = key === 'servers' && given.copies !== undefined ? ' per copy' : ''
+  const isOnly = Object.keys(model.system!.parts).every(
+    (other) => other === called || !(`${other}.${key}` in model[sort]),
+  )
+  const named = behindPart(part, words.slice(1)) + perCopy
+  return { words: named, about, pattern: isOnly ? pattern && pattern + perCopy : undefined, part }
+}
+
+/** The label of a parameter where its part is known: `Service time`, `Attempts per request`. */
+export function labelInPart(kind: string, key: string, unit: string): string {
+  const entry = entryOfKind('parameters', kind, key)
+  return entry === undefined ? labelOfName(key, unit) : withCapital(entry.replace(/^~|\|.*/g, ''))
+}
+
+function ofModel(model: Model, sort: Sort, name: string, unit: string): Label {
+  const table = ofModels[sort]
+  const entry = labelsIn(table, model.name).get(name) ?? labelsIn(table, 'any').get(name) ?? labelOfName(name, unit)
+  const [words = '', pattern] = entry.split('|')
+  return { words, about: [], pattern }
+}
+
+const known = {
+  parameters: new WeakMap<Model, Map<string, Label>>(),
+  metrics: new WeakMap<Model, Map<string, Label>>(),
+}
+
+/** The label of a parameter or metric, unlike that of any other of its model. */
+export function labelOf(model: Model, sort: Sort, name: string): Label {
+  if (!known[sort].has(model)) known[sort].set(model, new Map())
+  const labels = known[sort].get(model)!
+  if (!labels.has(name))
+    for (const [one, label] of distinctLabels(model, sort, name)) if (!labels.has(one)) labels.set(one, label)
+  return labels.get(name)!
+}
+
+function distinctLabels(model: Model, sort: Sort, asked: string): [string, Label][] {
+  const declared = Object.keys(model[sort])
+  const percentile = /(?<=\.p)[\d.]+(?=[A-Z]\w*$)/
+  // A further percentile of one part has to be told from that of the others too.
+  const further = declared.flatMap((name) => name.replace(percentile, (own) => percentile.exec(asked)?.[0] ?? own))
+  const all = [...new Set([...declared, ...further, asked])].map((name) => {
+    const { unit = '' } = (sort === 'metrics' ? metricNamed(model.metrics, name) : model.parameters[name]) ?? {}
+    const label = (model.system ? ofSystem : ofModel)(model, sort, name, unit)
+    return { name, label }
+  })
+  return all.map(({ name, label }) => {
+    const alike = all.filter((other) => other.label.words === label.words && other.name !== name)
+    const { part, about } = label
+    if (part !== undefined && alike.some((other) => other.label.part !== part))
+      return [name, { ...label, about: [part, ...about] }]
+    // A model of the user's own may have two names that the tables call alike.
+    return [name, !model.system && alike.length > 0 ? { words: withCapital(nameInWords(name)), about } : label]
+  })
+}

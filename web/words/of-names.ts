@@ -1,0 +1,75 @@
+import { inSentence, withCapital } from '../../analysis/chart/text.ts'
+
+/** Words of names that are written otherwise in a text. */
+const spellings = new Map(
+  Object.entries({
+    timeout: 'time-out',
+    timeouts: 'time-outs',
+    backoff: 'back-off',
+    startup: 'start-up',
+    speedup: 'speed-up',
+    playout: 'play-out',
+    max: 'maximum',
+    min: 'minimum',
+    RTT: 'round-trip time',
+    codel: 'CoDel',
+    cpus: 'CPUs',
+    acks: 'ACKs',
+    keda: 'KEDA',
+    haproxy: 'HAProxy',
+    grpc: 'gRPC',
+    newreno: 'NewReno',
+    setup: 'set-up',
+  }),
+)
+const capitals =
+  /^(api|aws|cd|cdn|csma|db|ewma|fcfs|fifo|html|ipc|lcfs|lfu|lifo|lru|mtbf|mttr|mtu|ntp|ppp|rtp|sqs|ssd|syn|tls|x11|dq|red|lard|aloha|dns|wan)$/
+const proper =
+  /^(berkeley|cyclon|envoy|ethernet|facebook|java|kafka|kubernetes|lamport|netflix|newscast|redis|reno|semian|tahoe)$/
+
+const spelt = (word: string): string =>
+  spellings.get(word) ?? (capitals.test(word) ? word.toUpperCase() : proper.test(word) ? withCapital(word) : word)
+
+/** A name within a sentence: `play API` for `playApi`, `web threads` for `web.threads`. */
+export function nameInWords(name: string): string {
+  return inSentence(name.replaceAll(/\.(?!\d)/g, '_'))
+    .split(' ')
+    .map(spelt)
+    .join(' ')
+}
+
+/** What an autoscaler follows, as its users say. */
+const scalingMetrics = new Map(
+  Object.entries({ working: 'CPU', utilisation: 'busy threads', queueLength: 'queue length' }),
+)
+
+/** A value of a choice in words: `least loaded`, `LRU`, `best of 2`. */
+export function choiceInWords(parameter: string, choice: string): string {
+  const meant = parameter.endsWith('.follows') ? scalingMetrics.get(choice) : undefined
+  const words = choice.replaceAll(/(?<=[a-z])(?<!\bnon)-/g, ' ')
+  return meant ?? words.replaceAll(/\b[a-z]\w*/g, (word) => (/^(min|max)$/.test(word) ? word : spelt(word)))
+}
+
+/** Names of times that end in what takes the time. */
+const takesTime =
+  /\b(response|lookup|download|service|completion|detection|processing|round trip|switch|creation|sync)$/
+
+/** `99th percentile of latency`, `median latency`. @param digits as in a name: 99, 99.9, or 999 for the same */
+export function percentileOf(digits: string, subject: string): string {
+  if (digits === '50') return `median ${subject}`
+  const rank = digits.replace(/^99(?=\d)/, '99.')
+  const ending = /(?<!1)[123]$/.test(rank) ? ['st', 'nd', 'rd'][Number(rank.at(-1)) - 1]! : 'th'
+  return `${rank}${ending} percentile of ${subject}`
+}
+
+/** The label of a parameter or metric that no table has, from its name and unit. */
+export function labelOfName(name: string, unit: string): string {
+  const [, digits, subject = name] = /^p(\d+(?:\.\d+)?)([A-Z].*)$/.exec(name) ?? []
+  let words = nameInWords(subject)
+  if (unit === 's') words = words.replace(takesTime, '$1 time').replace('round trip', 'round-trip')
+  if (unit === 's') words = words.replace(/(?<=.)(?<!lost|serial) work$/, ' service time')
+  if (unit === 'B') words = words.replace(/(?<=.) bytes$/, ' size')
+  if (unit === '1') words = words.replace(/(?<=.) busy$/, ' utilisation')
+  if (unit === '1/s' && /[^s]s$/.test(words)) words += ' per second'
+  return withCapital(digits === undefined ? words : percentileOf(digits, words))
+}
