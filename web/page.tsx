@@ -1,6 +1,7 @@
 import { render } from 'preact'
 import { useEffect, useRef } from 'preact/hooks'
 import './page.css'
+import { isDocs, OpenDocs } from './docs/open-docs.tsx'
 import { OpenDraw } from './draw/open-draw.tsx'
 import { Home } from './home/home.tsx'
 import { ModelsPanel } from './search/models-panel.tsx'
@@ -10,9 +11,13 @@ import { Header } from './shell/header.tsx'
 import { NotFound } from './shell/not-found.tsx'
 import { useArrival } from './shell/use-arrival.ts'
 import { Subject } from './subject/subject.tsx'
-import { usePlace } from './use-place.ts'
+import { type Place, usePlace } from './use-place.ts'
 
-const homeTitle = document.title
+function titleOf({ hash, shows, study }: Place): string {
+  if (hash === '') return 'Meanwhile: see where a distributed system breaks'
+  const other = shows === 'drawing' ? 'Draw a system' : isDocs(hash) ? 'Documentation' : 'No such page'
+  return `${study?.lesson?.name ?? study?.title ?? other} – Meanwhile`
+}
 
 /** What the address names, between header and footer. */
 function Page() {
@@ -21,23 +26,18 @@ function Page() {
   const main = useRef<HTMLElement>(null)
   const [opening, openPanel] = usePanel()
   const isHome = place !== undefined && hash === ''
-  const isMissing = shows === 'gallery' && !isHome
-  const title = isMissing
-    ? 'No such page'
-    : shows === 'drawing'
-      ? 'Draw a system'
-      : (study?.lesson?.name ?? study?.title)
   useEffect(() => {
-    document.title = title === undefined ? homeTitle : `${title} – Meanwhile`
-  }, [title])
+    if (place !== undefined) document.title = titleOf(place)
+  }, [place])
   useArrival(place?.hash, main)
   const onModels = (): void => openPanel()
+  const notFound = <NotFound {...{ hash, onModels }} />
   return (
     <>
-      <Header {...{ isHome, onModels }} onSkip={() => main.current!.focus()} />
+      <Header {...{ isHome, onModels }} isDocs={isDocs(hash)} onSkip={() => main.current!.focus()} />
       <main ref={main} id="main" class="wrap" tabIndex={-1}>
         {isHome && <Home onModels={openPanel} />}
-        {isMissing && <NotFound {...{ hash, onModels }} />}
+        {shows === 'other' && !isHome && (isDocs(hash) ? <OpenDocs hash={hash}>{notFound}</OpenDocs> : notFound)}
         {shows === 'drawing' && <OpenDraw hash={hash} />}
         {study && <Subject key={hash} given={study} hash={hash} />}
       </main>

@@ -10,10 +10,10 @@ const studies = import.meta.glob<Content>('../experiments/studies/*/*.yaml', { i
 const studyAt = async (base: string): Promise<Content | undefined> =>
   ((await readLink(base)) as Content | undefined) ?? (await studies[`../experiments/studies/${base.slice(1)}.yaml`]?.())
 
-/** What an address stands for: without a study it is the gallery, or a drawing. */
+/** What an address stands for: a study, a drawing, or another page such as the first. */
 export interface Place {
   readonly hash: string
-  readonly shows: 'gallery' | 'drawing' | 'study'
+  readonly shows: 'other' | 'drawing' | 'study'
   readonly study?: Content | undefined
 }
 
@@ -24,7 +24,7 @@ export function usePlace(): Place | undefined {
     const follow = async (): Promise<void> => {
       const { hash } = location
       const study = await studyAt(baseOf(hash))
-      const shows = study !== undefined ? 'study' : /^#draw([=?]|$)/.test(hash) ? 'drawing' : 'gallery'
+      const shows = study !== undefined ? 'study' : /^#draw([=?]|$)/.test(hash) ? 'drawing' : 'other'
       if (hash === location.hash) setPlace({ hash, shows, study })
     }
     const go = (): void => void follow()

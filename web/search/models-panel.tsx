@@ -1,5 +1,6 @@
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks'
 import overview from 'virtual:overview'
+import { NotLoaded } from '../not-loaded.tsx'
 import { incidentsTopic } from '../topics.ts'
 import { useAwaited } from '../use-awaited.ts'
 import './models-panel.css'
@@ -98,11 +99,7 @@ export function ModelsPanel({ opening }: { readonly opening: Opening }) {
         </ul>
         {/* The key lets each new list start at its top. */}
         <div class="entries" key={`${topic} ${query}`}>
-          {loaded === 'failed' ? (
-            <p role="alert">The list could not be loaded. Check that the server is running, and reload the page.</p>
-          ) : (
-            (results?.list ?? <p class="quiet">Loading …</p>)
-          )}
+          {loaded === 'failed' ? <NotLoaded /> : (results?.list ?? <p class="quiet">Loading …</p>)}
         </div>
       </div>
     </dialog>

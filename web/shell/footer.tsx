@@ -7,6 +7,10 @@ export function Footer() {
     <footer class="site-footer">
       <div class="wrap">
         <span>Meanwhile {overview.version}. Everything runs on your computer; nothing is sent anywhere.</span>
+        <a href="#docs/explorer">Documentation</a>
+        <a href="#docs/methodology">How the numbers are made</a>
+        <a href="#docs/README">About the project</a>
+        <a href="#docs/LICENSE">Licence</a>
       </div>
     </footer>
   )

@@ -3,12 +3,13 @@ import './shell.css'
 
 interface HeaderProps {
   readonly isHome: boolean
+  readonly isDocs: boolean
   readonly onModels: () => void
   readonly onSkip: () => void
 }
 
 /** The top of every page. */
-export function Header({ isHome, onModels, onSkip }: HeaderProps) {
+export function Header({ isHome, isDocs, onModels, onSkip }: HeaderProps) {
   // The address says which page is shown, so the link must not change it.
   const skip = (event: Event): void => {
     event.preventDefault()
@@ -39,6 +40,9 @@ export function Header({ isHome, onModels, onSkip }: HeaderProps) {
               <path d="M2 3.5 5 6.5 8 3.5" />
             </svg>
           </button>
+          <a href="#docs/explorer" aria-current={isDocs ? 'true' : undefined}>
+            Documentation
+          </a>
         </nav>
         <a class="button" href="#draw" aria-label="Draw your own system">
           <span>

@@ -14,7 +14,7 @@ export function NotFound({ hash, onModels }: NotFoundProps) {
           'A part of it is missing. Chat and mail programs often cut long links: copy all of it, or ask for the study file.'
         ) : (
           <>
-            No incident or model is called <code>{hash.slice(1).split('?')[0]!.slice(0, 80)}</code>.
+            No incident, model or page is called <code>{hash.slice(1).split('?')[0]!.slice(0, 80)}</code>.
           </>
         )}
       </p>

@@ -1,0 +1,89 @@
+import { describe, expect, it } from 'vitest'
+import { type Block, blocksOf, type Span, spansOf } from './markdown.ts'
+import { addressOf, loadPage, pageNames, pictureOf } from './pages.ts'
+
+const textsOf = (block: Block): readonly string[] =>
+  block.kind === 'list'
+    ? block.items.flat().flatMap(textsOf)
+    : block.kind === 'table'
+      ? block.rows.flat()
+      : block.kind === 'code'
+        ? []
+        : [block.text]
+
+const allSpans = (text: string): Span[] =>
+  spansOf(text).flatMap((span) => (['text', 'code'].includes(span.kind) ? span : [span, ...allSpans(span.text)]))
+
+const pages = await Promise.all(
+  pageNames.map(async (name) => {
+    const { file, text } = (await loadPage(name))!
+    const blocks = blocksOf(text)
+    return { name, file, blocks, spans: blocks.flatMap(textsOf).flatMap(allSpans) }
+  }),
+)
+
+describe('Markdown', () => {
+  it('is split into blocks, without its comments', () => {
+    const text =
+      '## The `limit`\n<!-- a\nnote -->\n```sh\n# a\n\nb\n```\nOne\ntwo:\n- a\n  b\n- c\n\n| x | y |\n|---|---|\n| `a\\|b` | 2 |\n'
+    expect(blocksOf(text)).toEqual([
+      { kind: 'heading', level: 2, text: 'The `limit`', id: 'the-limit' },
+      { kind: 'code', text: '# a\n\nb' },
+      { kind: 'paragraph', text: 'One\ntwo:' },
+      {
+        kind: 'list',
+        start: undefined,
+        items: [[{ kind: 'paragraph', text: 'a\nb' }], [{ kind: 'paragraph', text: 'c' }]],
+      },
+      {
+        kind: 'table',
+        rows: [
+          ['x', 'y'],
+          ['`a|b`', '2'],
+        ],
+      },
+    ])
+  })
+
+  it('has no emphasis in code, in names or in products', () => {
+    expect(spansOf('`*a*` max_pool_size 2 * 3 * 4 *b*').filter(({ kind }) => kind !== 'text')).toEqual([
+      { kind: 'code', text: '*a*' },
+      { kind: 'em', text: 'b' },
+    ])
+  })
+})
+
+describe('the documentation in the explorer', () => {
+  it('leaves no markup as text', () => {
+    const left = pages.flatMap(({ name, spans }) =>
+      spans
+        .filter(({ kind, text }) => kind === 'text' && /`|\]\(|^<!--|\n *(?:[-*>|]|#+) /.test(text))
+        .map(({ text }) => `${name}: ${text}`),
+    )
+    expect(left).toEqual([])
+  })
+
+  it('has each picture, and each section that a link names', () => {
+    const places = new Set(
+      pages.flatMap(({ name, blocks }) =>
+        blocks.flatMap((block) => (block.kind === 'heading' ? `#docs/${name}?${block.id}` : [])),
+      ),
+    )
+    const isBroken = (file: string, span: Span): boolean => {
+      if (span.kind === 'image') return pictureOf(file, span.to) === undefined
+      const address = span.kind === 'link' ? addressOf(file, span.to, new Set()) : undefined
+      return address !== undefined && /^#docs.*\?/.test(address) && !places.has(address)
+    }
+    expect(pages.flatMap(({ file, spans }) => spans.filter((span) => isBroken(file, span)))).toEqual([])
+  })
+
+  it.for([
+    ['studies.md#expressions', '#docs/studies?expressions'],
+    ['#method', '#docs/limit?method'],
+    ['../engine/README.md', '#docs/engine/README'],
+    ['../models/queueing/mmc/README.md#claims', '#queueing/mmc'],
+    ['../examples/bank.mjs', undefined],
+  ])('leads from %s in docs/limit.md to %s', ([to, address]) => {
+    expect(addressOf('docs/limit.md', to!, new Set(['queueing/mmc']))).toBe(address)
+  })
+})
