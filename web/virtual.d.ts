@@ -8,11 +8,6 @@ declare module 'virtual:overview' {
   export default overview
 }
 
-declare module '*.yaml' {
-  const content: import('./catalogue.ts').Content
-  export default content
-}
-
 declare module 'virtual:home-runs' {
   const runs: readonly import('./stage/series.ts').HomeRun[]
   export default runs

@@ -1,8 +1,10 @@
+import { useState } from 'preact/hooks'
 import overview from 'virtual:overview'
 import { incidentsTopic } from '../topics.ts'
 import './home.css'
+import { runningName } from './incident.ts'
 import { OwnSystem } from './own-system.tsx'
-import { Running, runningName } from './running.tsx'
+import { Running } from './running.tsx'
 
 interface HomeProps {
   /** Opens the models panel, at a topic if one is given. */
@@ -14,13 +16,14 @@ const listed = 12
 
 /** The first page: an incident that runs, and the ways to all else. */
 export function Home({ onModels }: HomeProps) {
+  const [hasPicture, setHasPicture] = useState(false)
   return (
     <div class="home">
       <div class="first-screen">
-        <Running />
+        <Running onPicture={() => setHasPicture(true)} />
         <Incidents onModels={onModels} />
       </div>
-      <OwnSystem />
+      <OwnSystem mayRun={hasPicture} />
       <Topics onModels={onModels} />
       <Trust />
     </div>

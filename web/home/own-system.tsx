@@ -3,9 +3,12 @@ import { LiveSystem } from '../system/live-system.tsx'
 import { breaking, example } from './example.ts'
 import { OpenFile } from './open-file.tsx'
 
-/** The invitation to draw, with an example of what that tells. */
-export function OwnSystem() {
-  const { setting } = useSetting(example)
+/**
+ * The invitation to draw, with an example of what that tells.
+ * @param mayRun the example's run loads a worker, which must not delay the first picture
+ */
+export function OwnSystem({ mayRun }: { readonly mayRun: boolean }) {
+  const { setting } = useSetting(mayRun ? example : undefined)
   return (
     <section class="own-system" aria-labelledby="own-system">
       <div>
