@@ -13,7 +13,7 @@ async function watch(page: Page): Promise<void> {
 
 /** Where each view is, and what brings it about. */
 const views: Readonly<Record<string, readonly [hash: string, act: (page: Page) => Promise<unknown>]>> = {
-  'the gallery': ['', (page) => page.waitForSelector('.gallery')],
+  'the home page': ['', (page) => page.waitForSelector('.home [data-ran=true]')],
   'an address without a study': ['#no/study', (page) => page.getByRole('alert').waitFor()],
   'a model with two settings': [
     '#queueing/mmc',
@@ -49,7 +49,7 @@ it.for(Object.entries(views))(
     expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(375)
     expect(await barriers(page)).toEqual([])
     // Whoever has no mouse sees where he is.
-    await page.locator('header a').focus()
+    await page.locator('.brand').focus()
     for (let i = 0; i < 25; i++) {
       await page.keyboard.press('Tab')
       const focused = `(() => {

@@ -5,23 +5,6 @@ import { readLink } from '../experiments/study/study-link.ts'
 import { barriers, estimateOf, expectSameTables, it, serve, settled } from './in-chromium.ts'
 
 describe('the explorer', () => {
-  it('finds a system by a word, and runs it', async ({ page, address }) => {
-    await page.goto(address)
-    const all = await page.getByRole('listitem').count()
-    await page.getByLabel('Find a system').fill('one more server')
-    expect(await page.getByRole('listitem').count()).toBeLessThan(all / 5)
-    await page.getByRole('link', { name: 'What one more server is worth' }).click()
-    await settled(page)
-    expect(await estimateOf(page, 'Utilisation')).toMatch(/^0\.80?\d* ± 0\.01/)
-  })
-
-  it("answers another product's word with ours, and finds the part", async ({ page, address }) => {
-    await page.goto(address)
-    await page.getByLabel('Find a system').fill('ttl')
-    await page.getByText('"ttl" is called "timeToLive" here.').waitFor()
-    expect(await page.locator('a[href="#parts/cache"]').count()).toBe(1)
-  })
-
   it('shows a percentile that a study names in a chart alone', async ({ page, folder, faults }) => {
     const charts = '[{ id: tail, kind: line, x: servers, y: p99.9Wait }]'
     const study = `model: queueing/mmc\ntitle: Tail\nvary: { servers: [10, 12] }\ncharts: ${charts}\n`
@@ -38,17 +21,6 @@ describe('the explorer', () => {
       // Its requests went to a server of its own.
       faults.splice(0, Infinity, ...faults.filter((fault) => !fault.startsWith(new URL(address).origin)))
     }
-  })
-
-  it('begins at the top of a system, and comes back to where one was', async ({ page, address }) => {
-    await page.goto(address)
-    await page.getByRole('link', { name: 'What one more server is worth' }).press('Enter')
-    await settled(page)
-    expect(await page.evaluate('scrollY')).toBe(0)
-    await page.goBack()
-    await page.getByRole('listitem').first().waitFor()
-    expect(await page.evaluate('scrollY')).toBeGreaterThan(1000)
-    expect(await page.evaluate('document.activeElement.textContent')).toContain('What one more server')
   })
 
   it('runs again when a slider or a field changes, and keeps the setting in the address', async ({ page, address }) => {
@@ -159,7 +131,7 @@ describe('the explorer', () => {
 
   it.for(['', '#queueing/mmc'])('has no serious fault of accessibility at "%s"', async (place, { page, address }) => {
     await page.goto(address + place)
-    await page.waitForSelector(place === '' ? '.gallery' : '[data-done=true]')
+    await page.waitForSelector(place === '' ? '.home [data-ran=true]' : '[data-done=true]')
     expect(await barriers(page)).toEqual([])
   })
 })
