@@ -30,7 +30,8 @@ export function publish(results: string, published: string): Published {
     ...(same ? [] : filesIn(folder, inputsFolder, /./)),
   ])
   const written = !same ? tables : studyIn(results) === studyIn(published) ? [] : ['manifest.json']
-  const names = [...written, ...new Set(kept)]
+  // Time series can change while every estimate stays.
+  const names = [...written, 'series.csv', ...new Set(kept)]
   return { comparison, files: names.filter((name) => bring(join(results, name), join(published, name))) }
 }
 
