@@ -13,9 +13,9 @@ describe('the explorer', () => {
     try {
       await page.goto(address)
       await expect.poll(() => estimateOf(page, 'p99.9 wait'), { timeout: 60_000 }).toMatch(/^\d.* ± /)
-      await page.getByRole('button', { name: 'Sweep' }).click()
+      await page.getByRole('button', { name: 'Run the study’s sweep' }).click()
       await page.waitForSelector('[data-swept=true]')
-      await page.getByRole('img', { name: /^p99\.9 wait against servers/ }).waitFor()
+      await page.getByRole('application', { name: /^99\.9th percentile of wait.* against servers/ }).waitFor()
     } finally {
       server.kill()
       // Its requests went to a server of its own.
@@ -61,29 +61,6 @@ describe('the explorer', () => {
     await expect
       .poll(() => page.getByRole('row', { name: 'Mean wait' }).locator('td').last().innerText(), { timeout: 60_000 })
       .toMatch(/^−1\d\d(\.\d)? ± \d/)
-  })
-
-  it('sweeps a factor, with the same bytes as the command line', async ({ page, address, folder }) => {
-    await page.goto(`${address}#queueing/mmc`)
-    await settled(page)
-    await page.getByLabel('Vary').selectOption('arrivalRate')
-    await page.getByLabel('Levels').fill('6/s, 8/s')
-    await page.getByLabel('A curve for each').selectOption('servers')
-    await page.getByLabel('Curves at').fill('10, 11')
-    await page.getByRole('button', { name: 'Sweep' }).click()
-    await page.waitForSelector('[data-swept=true]')
-    await page.waitForSelector('figure svg')
-    await expectSameTables(page, folder)
-  })
-
-  it('shows how a metric comes about in time', async ({ page, address }) => {
-    await page.goto(`${address}#systems/retry-storm`)
-    await settled(page)
-    await page.getByLabel('Vary').selectOption({ label: 'nothing: over time' })
-    await page.getByLabel('Show').selectOption('clients.success')
-    await page.getByRole('button', { name: 'Sweep' }).click()
-    await page.waitForSelector('figure svg')
-    expect(await page.locator('figcaption').innerText()).toContain('Lines are means of 5 independent runs')
   })
 
   it('runs a system of parts, with the same bytes as the command line', async ({ page, address, folder }) => {

@@ -24,10 +24,14 @@ export function withValue(content: Content, name: string, value: PlainValue): Co
 }
 
 /** Intervals of a curve over time, and how many runs it is the mean of. */
-const overTime = { intervals: 60, replications: 5 }
+export const overTime = { intervals: 60, replications: 5 }
 
 /** The study that shows how a metric comes about in time, from the very start. */
-export function timeOf(content: Content, metric: string, curves?: Swept['curves']): Content {
+export function timeOf(
+  content: Content,
+  metric: string,
+  curves?: { readonly factor: string; readonly levels: readonly PlainValue[] },
+): Content {
   const fix = Object.fromEntries(Object.entries(content.fix ?? {}).filter(([name]) => name !== curves?.factor))
   const chart = { id: 'chart', kind: 'timeseries', x: 'time', y: metric, ...(curves && { by: curves.factor }) }
   return {
@@ -38,21 +42,6 @@ export function timeOf(content: Content, metric: string, curves?: Swept['curves'
     measure: [metric],
     charts: [chart],
   }
-}
-
-/** One or two factors over their levels, and the line chart of a metric. */
-export interface Swept {
-  readonly factor: string
-  readonly levels: readonly PlainValue[]
-  readonly curves?: { readonly factor: string; readonly levels: readonly PlainValue[] } | undefined
-  readonly metric: string
-}
-
-export function sweepOf(content: Content, { factor, levels, curves, metric }: Swept): Content {
-  const vary = { [factor]: levels, ...(curves && { [curves.factor]: curves.levels }) }
-  const fix = Object.fromEntries(Object.entries(content.fix ?? {}).filter(([name]) => !Object.hasOwn(vary, name)))
-  const chart = { id: 'chart', kind: 'line', x: factor, y: metric, ...(curves && { by: curves.factor }), band: 'ci' }
-  return { ...subjectOf(content), fix, vary, run: runOf(content)!, measure: [metric], charts: [chart] }
 }
 
 /** The study as it was written, with what was set since: factors stay factors, and derived values derived. */

@@ -44,7 +44,6 @@ it('tells its figures', async ({ browser, address, page }) => {
     await fresh.waitForSelector('[data-done=true]')
     if (i === rounds - 1) {
       tellLoaded('for M/M/c')
-      await fresh.getByRole('button', { name: 'Sweep' }).click()
       await fresh.waitForSelector('.chart svg', { timeout: 120_000 })
       tellLoaded('with its charts (gzip: at most 500 kB)')
     }

@@ -4,6 +4,7 @@ import { defineConfig, normalizePath, type Plugin } from 'vite'
 import { catalogueModule } from './build/catalogue-module.ts'
 import { homeRunsModule } from './build/home-runs-module.ts'
 import { linkPreviews } from './build/link-previews.ts'
+import { publishedModules } from './build/published-modules.ts'
 import { studyModules } from './build/study-modules.ts'
 import { vegaForCharts } from './build/vega-for-charts.ts'
 
@@ -28,7 +29,15 @@ const fontLicence: Plugin = {
 export default defineConfig({
   root,
   base: './',
-  plugins: [fontLicence, linkPreviews(), catalogueModule(), homeRunsModule(), studyModules(), vegaForCharts()],
+  plugins: [
+    fontLicence,
+    linkPreviews(),
+    catalogueModule(),
+    homeRunsModule(),
+    studyModules(),
+    publishedModules(),
+    vegaForCharts(),
+  ],
   build: {
     outDir: join(root, '..', 'dist', 'web'),
     emptyOutDir: true,

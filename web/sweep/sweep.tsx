@@ -1,18 +1,20 @@
 import './sweep.css'
-import { useEffect, useState } from 'preact/hooks'
-import { inWords } from '../../analysis/chart/text.ts'
-import type { PlainValue } from '../../models/contract/parameter.ts'
+import { useId, useMemo, useRef, useState } from 'preact/hooks'
+import { hasLogY } from '../../analysis/chart/axes.ts'
 import type { Content } from '../catalogue.ts'
-import type { Progress } from '../runs/explore.ts'
-import { useExplored } from '../runs/use-explored.ts'
-import { Select } from '../select.tsx'
-import { asWritten, sweepOf, timeOf } from '../settings.ts'
 import type { Setting } from '../subject/setting.ts'
-import { UnderWay } from '../runs/under-way.tsx'
-import { usualLevels } from './usual-levels.ts'
-
-/** Stands for simulated time where a factor could be chosen. */
-const time = '(time)'
+import { useAwaited } from '../use-awaited.ts'
+import { type Asked, type OwnSweep, readAsked, writtenAsked } from './asked.ts'
+import { Captioned } from './captioned.tsx'
+import { Fields } from './fields.tsx'
+import { SaveChart, ValuesAndFiles } from './keep.tsx'
+import { chartNames, headingOf } from './notes.ts'
+import { loadPublished, type Swept } from './published.ts'
+import { shownOf } from './shown.ts'
+import { firstSweep, sweepOver } from './suggestions.ts'
+import { sweepContent } from './sweep-content.ts'
+import { Progress } from './progress.tsx'
+import { useSweep } from './use-sweep.ts'
 
 interface SweepProps {
   readonly setting: Setting
@@ -26,143 +28,133 @@ interface SweepProps {
   readonly onAsk?: ((asked: unknown) => void) | undefined
 }
 
-/** Levels of a factor, and of one that tells curves apart. */
-const [many, few] = [7, 3]
-
-/** Commas between levels, not those within a law. */
-const levelsOf = (text: string): PlainValue[] =>
-  text
-    .split(/,(?![^(]*\))/)
-    .map((level) => level.trim())
-    .filter((level) => level !== '')
-
-/** How a metric changes over a range: the study as it was written, or one that is put together here. */
-export function Sweep({ setting: { study, content } }: SweepProps) {
-  const names = Object.keys(study.model.parameters)
-  const metrics = study.description.metrics.map(({ name }) => name)
-  const hasOwn = content.vary !== undefined && (content.charts ?? []).length > 0
-  const [factor, setFactor] = useState(hasOwn ? '' : names[0]!)
-  const [levels, setLevels] = useState(hasOwn ? '' : usualLevels(study.model.parameters[names[0]!]!, many))
-  const [by, setBy] = useState('')
-  const [curves, setCurves] = useState('')
-  const [metric, setMetric] = useState(metrics[0]!)
-  const [asked, setAsked] = useState<Content | undefined>()
-  const [isStopped, setIsStopped] = useState(false)
-  const explored = useExplored(isStopped ? undefined : asked)
-  const { progress } = explored
-  const isDone = progress !== undefined && progress.done === progress.total
-  const isRunning = asked !== undefined && !isStopped && !isDone && explored.problem === undefined
-  const begin = (event: Event): void => {
-    event.preventDefault()
-    setIsStopped(false)
-    const second = by === '' ? undefined : { factor: by, levels: levelsOf(curves) }
-    if (factor === '') setAsked(asWritten(content))
-    else if (factor === time) setAsked(timeOf(content, metric, second))
-    else setAsked(sweepOf(content, { factor, levels: levelsOf(levels), curves: second, metric }))
-  }
-  const levelsFor = (name: string, count: number): string =>
-    name === '' || name === time ? '' : usualLevels(study.model.parameters[name]!, count)
-  const chooseFactor = (name: string): void => {
-    setFactor(name)
-    setLevels(levelsFor(name, many))
-  }
-  const chooseCurves = (name: string): void => {
-    setBy(name)
-    setCurves(levelsFor(name, few))
-  }
-  return (
-    <section aria-labelledby="sweep" class="sweep">
-      <h2 id="sweep">Parameter sweep</h2>
-      <form onSubmit={begin}>
-        <label>
-          Vary
-          <Select value={factor} among={names} onChoose={chooseFactor}>
-            {hasOwn && <option value="">as in the study</option>}
-            {Number.isFinite(study.description.horizon) && <option value={time}>nothing: over time</option>}
-          </Select>
-        </label>
-        {factor !== '' && (
-          <>
-            {factor !== time && (
-              <label class="levels">
-                Levels
-                <input type="text" value={levels} onInput={({ currentTarget }) => setLevels(currentTarget.value)} />
-              </label>
-            )}
-            <label>
-              A curve for each
-              <Select value={by} among={names.filter((name) => name !== factor)} onChoose={chooseCurves}>
-                <option value="">one curve</option>
-              </Select>
-            </label>
-            {by !== '' && (
-              <label class="levels">
-                Curves at
-                <input type="text" value={curves} onInput={({ currentTarget }) => setCurves(currentTarget.value)} />
-              </label>
-            )}
-            <label>
-              Show
-              <Select value={metric} onChoose={setMetric}>
-                {metrics.map((name) => (
-                  <option key={name} value={name}>
-                    {inWords(name)}
-                  </option>
-                ))}
-              </Select>
-            </label>
-          </>
-        )}
-        <button type="submit">Sweep</button>
-        {isRunning && (
-          <button type="button" onClick={() => setIsStopped(true)}>
-            Stop
-          </button>
-        )}
-      </form>
-      {explored.problem !== undefined && <p role="alert">{explored.problem}</p>}
-      {explored.report && isRunning && <UnderWay report={explored.report} />}
-      {asked && progress && <Charts progress={progress} content={asked} />}
-    </section>
+/** The published results of a study, once it is known whether there are any. */
+function usePublished(name: string | undefined): { readonly published: Swept | undefined; readonly isKnown: boolean } {
+  const loaded = useAwaited(
+    // Without them a sweep can still be run.
+    async () => ({ name, swept: name === undefined ? undefined : await loadPublished(name).catch(() => undefined) }),
+    [name],
   )
+  const isKnown = name === undefined || loaded?.name === name
+  return { published: loaded?.name === name ? loaded?.swept : undefined, isKnown }
 }
 
-/** The charts of a sweep, as `meanwhile sweep` draws them, from the runs that are there. */
-function Charts({ progress }: { readonly progress: Progress; readonly content: Content }) {
-  const [drawn, setDrawn] = useState<readonly { id: string; svg: string; caption: string }[]>([])
-  const [problem, setProblem] = useState<string | undefined>()
-  const { results, done, total } = progress
-  const isDone = done === total
-  useEffect(() => {
-    let isCurrent = true
-    const draw = async (): Promise<void> => {
-      const charts = []
-      for (const { id } of results.description.charts) charts.push({ ...(await results.chart(id)), id })
-      if (!isCurrent) return
-      setDrawn(charts)
-      setProblem(undefined)
-    }
-    // Some charts need more than the first runs.
-    draw().catch((error: unknown) => isCurrent && isDone && setProblem((error as Error).message))
-    return () => {
-      isCurrent = false
-    }
-  }, [results])
+function contentOf(setting: Setting, sweep: Asked['sweep']): { readonly content?: Content; readonly problem?: string } {
+  try {
+    return sweep === undefined ? {} : { content: sweepContent(setting, sweep) }
+  } catch (problem) {
+    return { problem: (problem as Error).message }
+  }
+}
+
+/** How the results change with a parameter: the published chart at once, and over it a sweep of the present setting. */
+export function Sweep({ setting, given, name, asked: linked, onAsk }: SweepProps) {
+  const { model } = setting.study
+  const [own, setOwn] = useState<unknown>()
+  const text = JSON.stringify(onAsk ? linked : own)
+  const asked = useMemo(() => readAsked(onAsk ? linked : own), [text])
+  const ask = (next: Asked): void => (onAsk ?? setOwn)(writtenAsked(next))
+  const { published, isKnown } = usePublished(name)
+  const { content, problem } = useMemo(() => contentOf(setting, asked.sweep), [setting.key, asked])
+  const sweeping = useSweep(content)
+  const { state } = sweeping
+  // Until the runs for a new setting come in, the same sweep of the one before stays.
+  const last = useRef<{ readonly of: string; readonly swept: Swept } | undefined>(undefined)
+  const of = JSON.stringify(asked.sweep)
+  if (sweeping.swept) last.current = { of, swept: sweeping.swept }
+  const fresh = sweeping.swept ?? (state === 'running' && last.current?.of === of ? last.current.swept : undefined)
+  const shown = useMemo(() => shownOf(asked, setting.study, published, fresh), [asked, setting.key, published, fresh])
+  const [isOpen, setIsOpen] = useState(false)
+  const id = useId()
+
+  const isOwn = typeof asked.sweep === 'object'
+  const charts = (asked.sweep === 'study' && fresh ? fresh : published)?.findings.description.charts ?? []
+  const choices = [
+    ...chartNames(model, charts).map((label, i) => ({ label, chart: charts[i]!.id })),
+    ...(isOwn ? [{ label: 'Your sweep', chart: undefined }] : []),
+  ]
+  const chosen = isOwn && asked.chart === undefined ? undefined : shown?.chart.id
+  const isWhole = shown?.isPublished === true || state === 'done'
+  const canRunStudy = isKnown && !published && asked.sweep !== 'study' && (given.charts ?? []).length > 0
+  const run = (next: Asked): void => {
+    ask(next)
+    if (state === 'stopped' || state === 'failed') sweeping.restart()
+  }
+  const first = (): OwnSweep =>
+    typeof asked.sweep === 'object' && problem === undefined
+      ? asked.sweep
+      : firstSweep(setting, published, shown?.chart)
+  const isLogOf = (metric: string): boolean => shown?.chart.y === metric && hasLogY(shown.chart)
+  const isBare = isKnown && !published && !canRunStudy
   return (
-    <>
-      <p role="status" data-swept={isDone}>
-        {isDone ? `All ${total} runs are done.` : `${done} of ${total} runs`}
-        {drawn.length === 0 && problem === undefined && ' Drawing the charts ...'}
-      </p>
-      {problem !== undefined && <p role="alert">{problem}</p>}
-      <div class="charts">
-        {drawn.map(({ id, svg, caption }) => (
-          <figure key={id}>
-            <div class="chart" role="img" aria-label={caption} dangerouslySetInnerHTML={{ __html: svg }} />
-            <figcaption>{caption}</figcaption>
-          </figure>
-        ))}
+    <section class="sweep" aria-labelledby={id} data-swept={state === 'done'}>
+      <h2 id={id}>{headingOf(model, shown?.chart)}</h2>
+      {choices.length > 1 && (
+        <div class="choice" role="radiogroup" aria-label="Chart">
+          {choices.map(({ label, chart }) => (
+            <label key={chart}>
+              <input
+                type="radio"
+                name={id}
+                checked={chart === chosen}
+                onChange={() => ask({ sweep: asked.sweep, chart })}
+              />
+              <span>{label}</span>
+            </label>
+          ))}
+        </div>
+      )}
+      {!isKnown && <div class="waiting" />}
+      {shown && (
+        <Captioned
+          {...{ model, shown }}
+          isOutdated={!shown.isPublished && shown.swept !== sweeping.swept}
+          isBusy={state === 'running'}
+          onSweep={() => run(sweepOver(setting, published!, shown.chart))}
+        />
+      )}
+      {isKnown && !shown && state === 'none' && (
+        <p class="small quiet">Run this setting over a range of values, and see how a metric changes.</p>
+      )}
+      <Progress sweeping={sweeping} problem={problem ?? sweeping.problem} />
+      <div class="acts">
+        {canRunStudy && (
+          <button type="button" class="button" onClick={() => run({ sweep: 'study' })}>
+            Run the study’s sweep
+          </button>
+        )}
+        {!isBare && (
+          <button type="button" class="button" aria-expanded={isOpen} onClick={() => setIsOpen(!isOpen)}>
+            Sweep another setting
+          </button>
+        )}
+        {shown && <SaveChart shown={shown} isWhole={isWhole} />}
+        {shown && hasLogY({ ...shown.chart, yScale: 'log' }) && (
+          <label class="tick">
+            <input
+              type="checkbox"
+              checked={hasLogY(shown.chart)}
+              onChange={() => ask({ ...asked, logY: !hasLogY(shown.chart) })}
+            />{' '}
+            Log scale
+          </label>
+        )}
       </div>
-    </>
+      {(isOpen || isBare) && (
+        <Fields
+          key={Object.keys(model.parameters).join()}
+          {...{ setting, published }}
+          first={first()}
+          isLog={shown ? shown.chart.xScale === 'log' : asked.logX === true}
+          onSweep={(sweep, logX) => run({ sweep, logX, logY: isLogOf(sweep.metric) || undefined })}
+        />
+      )}
+      {shown && (
+        <ValuesAndFiles
+          {...{ shown, isWhole }}
+          onRun={() => run({ ...asked, sweep: 'study', chart: shown.chart.id })}
+        />
+      )}
+    </section>
   )
 }

@@ -7,7 +7,7 @@ const vague =
   /^(none|nothing|all|any|auto|other|same|first|custom|true|false|queued|together|apart|reject|fail|wait|pass|count|ignored?|counts|exact|rate|back|\d.*)$/
 
 /** A value as people write it: `1 s`, `10 %`, `1,200`, `least loaded`. */
-function amountOf(name: string, parameter: Parameter, value: PlainValue): string {
+export function amountOf(name: string, parameter: Parameter, value: PlainValue): string {
   const { kind, unit, doc } = parameter
   if (kind === 'choice' || kind === 'weights') return choiceInWords(name, String(value))
   const isShare =

@@ -1,0 +1,108 @@
+import type { PlainValue, Quantity } from '../../analysis/record.ts'
+import type { Model } from '../../models/definition.ts'
+import { metricLabel, parameterLabel } from '../words.ts'
+import type { Curve, Panel, Plot } from './plot.ts'
+import type { Standing } from './standing.ts'
+import { levelLabel, levelText, listed } from './texts.ts'
+
+/** A plot, and where the present setting stands in it. */
+export interface Layer {
+  readonly plot: Plot
+  readonly standing: Standing
+}
+
+/** A curve as the page shows it. */
+export interface Line extends Curve {
+  /** Empty for the only one. */
+  readonly label: string
+  /** `current` is of the present setting; `earlier` is published and lies under a new sweep. */
+  readonly role: 'current' | 'other' | 'earlier'
+  /** Chooses the marker, which is the same in all panels. */
+  readonly style: number
+}
+
+export interface Sheet {
+  readonly title: string
+  /** What the y axis shows; the first of them where it shows several metrics. */
+  readonly metric: Quantity
+  readonly group: number
+  readonly lines: readonly Line[]
+  /** Where the present setting is on the x axis, if it is in this panel. */
+  readonly here: PlainValue | undefined
+}
+
+/** All that is drawn of a chart. */
+export interface Figure extends Omit<Plot, 'panels'> {
+  readonly model: Model
+  readonly sheets: readonly Sheet[]
+  /** Whether the present setting is one of the points. */
+  readonly isPoint: boolean
+}
+
+function linesOf(model: Model, { plot, standing }: Layer, panel: Panel): Line[] {
+  const { by, facet } = plot.chart
+  const isOwnPanel = standing.hasCurve && (facet === undefined || panel.level === standing.values[facet])
+  const levels = panel.curves.map(({ level }) => level!)
+  const labelOf = ({ level, metric }: Curve): string =>
+    by !== undefined ? levelLabel(model, by, level!, levels) : levels.length > 1 ? metricLabel(model, metric.name) : ''
+  return panel.curves.map((curve, style) => {
+    const isCurrent = isOwnPanel && (by === undefined || curve.level === standing.values[by])
+    return { ...curve, label: labelOf(curve), role: isCurrent ? 'current' : 'other', style }
+  })
+}
+
+/** The curves of the same metrics in a published chart: of the same panel, else of that of the present setting, else of the first. */
+function earlierLines(model: Model, under: Layer, { chart }: Plot, panel: Panel): Line[] {
+  const { facet } = under.plot.chart
+  const isShown = ({ metric }: Curve): boolean => panel.curves.some((curve) => curve.metric.name === metric.name)
+  const panels = under.plot.panels.filter(({ curves }) => curves.some(isShown))
+  const wanted = facet === undefined ? undefined : facet === chart.facet ? panel.level : under.standing.values[facet]
+  const same = panels.find(({ level }) => level === wanted) ?? panels[0]
+  if (same === undefined) return []
+  const where = same.level === wanted ? '' : ` for ${facetText(model, facet!, same.level!)}`
+  return linesOf(model, under, same)
+    .filter(isShown)
+    .map((line) => ({
+      ...line,
+      theory: [],
+      role: 'earlier',
+      label: `${line.label && `${line.label}, `}published${where}`,
+    }))
+}
+
+const facetText = (model: Model, name: string, level: PlainValue): string =>
+  `${parameterLabel(model, name)}: ${levelText(model, name, level)}`
+
+function titleOf(model: Model, { chart }: Plot, { level, curves }: Panel): string {
+  const metrics = listed([...new Set(curves.map(({ metric }) => metricLabel(model, metric.name)))])
+  const what = { ecdf: 'Fraction of runs', histogram: 'Runs' }[chart.kind as string] ?? metrics
+  return chart.facet === undefined ? what : facetText(model, chart.facet, level!)
+}
+
+/** @param under published results over the same x axis */
+export function figureOf(model: Model, top: Layer, under?: Layer): Figure {
+  const { plot, standing } = top
+  const sheets = plot.panels.map((panel): Sheet => {
+    const lines = linesOf(model, top, panel)
+    const isOfRuns = ['ecdf', 'histogram'].includes(plot.chart.kind)
+    const metric = isOfRuns ? { name: '', unit: '' } : panel.curves[0]!.metric
+    return {
+      title: titleOf(model, plot, panel),
+      metric,
+      group: panel.group,
+      lines: [
+        ...lines.map((line) => (isOfRuns ? { ...line, metric } : line)),
+        ...(under ? earlierLines(model, under, plot, panel) : []),
+      ],
+      here: lines.some(({ role }) => role === 'current') ? standing.x : undefined,
+    }
+  })
+  const levels = [...new Set([...plot.levels, ...(under?.plot.levels ?? [])])]
+  const hasCategories = plot.hasCategories || under?.plot.hasCategories === true
+  const areNumbers = levels.every((level) => typeof level === 'number')
+  const inOrder = areNumbers && (under !== undefined || !hasCategories) ? levels.toSorted((a, b) => a - b) : levels
+  return { ...plot, model, sheets, levels: inOrder, hasCategories, isPoint: standing.isPoint }
+}
+
+/** Whether lines join the points: categories have nothing between them. */
+export const isJoined = ({ chart, hasCategories }: Figure): boolean => !hasCategories && chart.kind !== 'scatter'

@@ -1,0 +1,93 @@
+import { useState } from 'preact/hooks'
+import { save } from '../save.ts'
+import { chartSvg, studyYaml, tableCsv } from './files.ts'
+import type { Shown } from './shown.ts'
+import { ValuesTable } from './tables.tsx'
+
+interface KeepProps {
+  readonly shown: Shown
+  /** Whether all runs are there: only then are the files those of the command line. */
+  readonly isWhole: boolean
+}
+
+/** A button that makes a file and hands it over. */
+function Save({
+  name,
+  type,
+  make,
+  isWhole,
+  children,
+}: {
+  readonly name: string
+  readonly type: string
+  readonly make: () => string | Promise<string>
+  readonly isWhole: boolean
+  readonly children?: string
+}) {
+  const [problem, setProblem] = useState<string | undefined>()
+  const hand = async (): Promise<void> => {
+    setProblem(undefined)
+    save(name, type, await make())
+  }
+  return (
+    <>
+      <button
+        type="button"
+        class="button plain"
+        disabled={!isWhole}
+        onClick={() => void hand().catch(({ message }: Error) => setProblem(message))}
+      >
+        {children ?? name}
+      </button>
+      {problem !== undefined && (
+        <span role="alert" class="small">
+          {name} was not saved: {problem}
+        </span>
+      )}
+    </>
+  )
+}
+
+export function SaveChart({ shown, isWhole }: KeepProps) {
+  return (
+    <Save name={`${shown.chart.id}.svg`} type="image/svg+xml" make={() => chartSvg(shown)} isWhole={isWhole}>
+      Save chart
+    </Save>
+  )
+}
+
+/** The values of a chart as a table, and the files of its sweep. @param onRun runs the study for the present setting */
+export function ValuesAndFiles({ shown, isWhole, onRun }: KeepProps & { readonly onRun: () => void }) {
+  const [isOpen, setIsOpen] = useState(false)
+  const { figure, isPublished, chart, swept } = shown
+  const tables = (['summary', 'runs', 'series'] as const).filter(
+    (table) => (table !== 'runs' || !isPublished) && (table !== 'series' || chart.kind === 'timeseries'),
+  )
+  return (
+    <details onToggle={({ currentTarget }) => setIsOpen(currentTarget.open)}>
+      <summary>Values and files</summary>
+      {isOpen && figure && <ValuesTable figure={figure} />}
+      <div class="acts files">
+        <Save name="study.yaml" type="text/yaml" make={() => studyYaml(shown)} isWhole />
+        {tables.map((table) => (
+          <Save
+            key={table}
+            name={`${table}.csv`}
+            type="text/csv"
+            make={() => tableCsv(shown, table)}
+            isWhole={isWhole}
+          />
+        ))}
+        {isPublished && (
+          <button type="button" class="button plain" onClick={onRun}>
+            Run the study here for its single runs
+          </button>
+        )}
+      </div>
+      <p class="small quiet">
+        The same numbers on the command line:{' '}
+        <code>meanwhile sweep {isPublished ? swept.findings.description.name : 'study.yaml'}</code>
+      </p>
+    </details>
+  )
+}

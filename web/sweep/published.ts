@@ -1,0 +1,50 @@
+import { parseSeries } from '../../analysis/csv/series.ts'
+import { parseSummary } from '../../analysis/csv/summary-text.ts'
+import { parseTheory } from '../../analysis/csv/theory.ts'
+import { fromJson } from '../../analysis/json.ts'
+import type { StudyDescription } from '../../analysis/record.ts'
+import type { Study } from '../../experiments/study/study.ts'
+import type { Findings } from '../../experiments/sweep/findings.ts'
+import type { Content } from '../catalogue.ts'
+import { studyOf } from '../runs/library.ts'
+
+/** A study with what its runs have found out. Published findings have no single runs. */
+export interface Swept {
+  readonly content: Content
+  readonly study: Study
+  readonly findings: Findings
+}
+
+/** The files of `results/published` that charts need; the description is JSON. */
+export interface PublishedTexts {
+  readonly description: string
+  readonly summary: string
+  readonly theory: string | undefined
+  readonly series: string | undefined
+}
+
+const results = import.meta.glob<PublishedTexts>('../../results/published/*/*/summary.csv', {
+  query: '?published',
+  import: 'default',
+})
+const studies = import.meta.glob<Content>('../../experiments/studies/*/*.yaml', { import: 'default' })
+
+export function publishedFindings({ description, summary, theory, series }: PublishedTexts): Findings {
+  const study = fromJson(description) as StudyDescription
+  return {
+    description: study,
+    runs: [],
+    summary: parseSummary(summary, 'summary.csv', { study }),
+    theory: theory === undefined ? [] : parseTheory(theory, 'theory.csv', { study }),
+    series: series === undefined ? [] : parseSeries(series, 'series.csv', { study }),
+  }
+}
+
+/** A bundled study as its file has it, with its published results; undefined where there are none. */
+export async function loadPublished(name: string): Promise<Swept | undefined> {
+  const [texts, content] = await Promise.all([
+    results[`../../results/published/${name}/summary.csv`]?.(),
+    studies[`../../experiments/studies/${name}.yaml`]?.(),
+  ])
+  return texts && content && { content, study: await studyOf(content), findings: publishedFindings(texts) }
+}

@@ -1,0 +1,86 @@
+import type { ChartSpec } from '../../analysis/chart/chart-spec.ts'
+import { chartSource, yNames } from '../../analysis/chart/check-chart.ts'
+import { AnalysisError } from '../../analysis/errors.ts'
+import type { Study } from '../../experiments/study/study.ts'
+import type { Asked } from './asked.ts'
+import { type Figure, figureOf, type Layer } from './figure.ts'
+import { plotOf } from './plot.ts'
+import type { Swept } from './published.ts'
+import { type Standing, standingOf } from './standing.ts'
+import { scalesOf } from './sweep-content.ts'
+
+/** One chart of a sweep, ready to be drawn, described and saved. */
+export interface Shown {
+  readonly swept: Swept
+  readonly isPublished: boolean
+  /** With the scales that are asked for. */
+  readonly chart: ChartSpec
+  readonly standing: Standing
+  /** Undefined for a heat map. */
+  readonly figure: Figure | undefined
+  /** Where the setting stands in the published chart that lies under this one. */
+  readonly under: Standing | undefined
+}
+
+/** Undefined while the runs for it are missing. */
+function layerOf(swept: Swept, chart: ChartSpec, present: Study): Layer | undefined {
+  try {
+    return { plot: plotOf(swept.findings, chart), standing: standingOf(swept, chart, present) }
+  } catch (problem) {
+    if (problem instanceof AnalysisError) return undefined
+    throw problem
+  }
+}
+
+/** What is published of the same metrics over the same x axis, also where no published chart shows these metrics. */
+function layerUnder(published: Swept, chart: ChartSpec, present: Study): Layer | undefined {
+  if (chartSource(chart) === 'runs.csv') return undefined
+  const alike = published.findings.description.charts.filter(
+    (one) => one.x === chart.x && one.kind !== 'heatmap' && chartSource(one) === chartSource(chart),
+  )
+  const same =
+    alike.find(({ id }) => id === chart.id) ?? alike.find((one) => yNames(one).includes(yNames(chart)[0]!)) ?? alike[0]
+  return same && layerOf(published, { ...same, y: chart.y, xScale: chart.xScale, yScale: chart.yScale }, present)
+}
+
+/**
+ * The chart that is asked for: of the new sweep, over the published one, as soon as that has runs for it; until then the published one.
+ * @param present the study of the present setting
+ */
+export function shownOf(
+  asked: Asked,
+  present: Study,
+  published: Swept | undefined,
+  fresh: Swept | undefined,
+): Shown | undefined {
+  const of = (swept: Swept): Shown | undefined => {
+    const { charts } = swept.findings.description
+    const declared = charts.find(({ id }) => id === asked.chart) ?? charts[0]
+    if (declared === undefined) return undefined
+    const chart = { ...declared, ...scalesOf(asked) }
+    const isPublished = swept === published
+    if (chart.kind === 'heatmap')
+      return {
+        swept,
+        isPublished,
+        chart,
+        standing: standingOf(swept, chart, present),
+        figure: undefined,
+        under: undefined,
+      }
+    const top = layerOf(swept, chart, present)
+    const under = published && !isPublished ? layerUnder(published, chart, present) : undefined
+    return (
+      top && {
+        swept,
+        isPublished,
+        chart,
+        standing: top.standing,
+        figure: figureOf(present.model, top, under),
+        under: under?.standing,
+      }
+    )
+  }
+  const isFresh = asked.sweep === 'study' || asked.chart === undefined
+  return (fresh && isFresh ? of(fresh) : undefined) ?? (published && of(published))
+}

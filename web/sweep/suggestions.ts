@@ -1,0 +1,62 @@
+import type { ChartSpec } from '../../analysis/chart/chart-spec.ts'
+import { chartMetrics, yNames } from '../../analysis/chart/check-chart.ts'
+import { resolveParameters } from '../../models/contract/resolve.ts'
+import type { PlainValue } from '../../models/contract/parameter.ts'
+import { mainMetrics, mainParameters } from '../subject/opening.ts'
+import type { Setting } from '../subject/setting.ts'
+import type { Asked, OwnSweep, Varied } from './asked.ts'
+import { levelsText, suggestedLevels, withLevel } from './levels.ts'
+import type { Swept } from './published.ts'
+
+/** Levels along the x axis, and of what tells curves apart. */
+export const [many, few] = [7, 3]
+
+/** Whether a model takes a level together with the other values of a setting. */
+function canRun({ model, points }: Setting['study'], name: string, level: PlainValue): boolean {
+  try {
+    resolveParameters(model, { ...points[0], [name]: level })
+    return true
+  } catch {
+    return false
+  }
+}
+
+/** A parameter with the levels that its study has, or else with some around its value; that is among them. */
+export function suggested({ study }: Setting, published: Swept | undefined, name: string, count: number): Varied {
+  const parameter = study.model.parameters[name]!
+  const value = study.points[0]![name]!
+  const declared = published?.findings.description.factors.find((factor) => factor.name === name)?.levels
+  const levels = declared ? withLevel(declared, value) : suggestedLevels(parameter, value, count)
+  return {
+    name,
+    levels: levelsText(
+      parameter,
+      levels.filter((level) => canRun(study, name, level)),
+    ),
+  }
+}
+
+/** What the fields begin with: the axes of the chart that is shown, or the first factor and metric that there are. */
+export function firstSweep(setting: Setting, published: Swept | undefined, chart: ChartSpec | undefined): OwnSweep {
+  const { content, study } = setting
+  const { parameters } = study.model
+  const isParameter = (name: string | undefined): boolean => name !== undefined && Object.hasOwn(parameters, name)
+  const names = mainParameters(content, study.model)
+  const numeric = names.find((name) => typeof study.points[0]![name] === 'number')
+  const x = [chart?.x, numeric, ...names].find(isParameter)
+  const metrics = study.description.metrics.map(({ name }) => name)
+  const shown = chart === undefined ? [] : [...chartMetrics(chart), ...yNames(chart)]
+  const metric = [...shown, ...mainMetrics(content, study.model), ...metrics].find((name) => metrics.includes(name))!
+  return {
+    x: chart?.kind === 'timeseries' || x === undefined ? undefined : suggested(setting, published, x, many),
+    metric,
+  }
+}
+
+/** What draws the present setting over a published chart: one curve, or the whole study where the chart needs its design. */
+export function sweepOver(setting: Setting, published: Swept, chart: ChartSpec): Asked {
+  const sweep = firstSweep(setting, published, chart)
+  const isOneCurve = chart.kind === 'timeseries' || (chart.kind !== 'heatmap' && sweep.x?.name === chart.x)
+  if (!isOneCurve) return { sweep: 'study', chart: chart.id }
+  return { sweep, ...(chart.xScale === 'log' && { logX: true }), ...(chart.yScale === 'log' && { logY: true }) }
+}

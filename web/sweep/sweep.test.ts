@@ -1,0 +1,74 @@
+import { readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import type { Page } from 'playwright-core'
+import { expect } from 'vitest'
+import { chartKinds } from '../../analysis/chart/chart-spec.ts'
+import { linkTo } from '../../experiments/study/study-link.ts'
+import { commandIn, it, saved } from '../in-chromium.ts'
+
+const of: Readonly<Record<(typeof chartKinds)[number], object>> = {
+  line: { x: 'arrivalRate', y: ['meanWait', 'p99Wait'], by: 'servers', xScale: 'log', yScale: 'log' },
+  bar: { x: 'servers', y: 'meanWait', by: 'arrivalRate' },
+  scatter: { x: 'utilisation', y: 'meanWait', by: 'servers', labels: 'direct' },
+  ecdf: { x: 'meanWait', by: 'servers', where: { arrivalRate: 9 } },
+  histogram: { x: 'meanWait', where: { arrivalRate: 9, servers: 10 } },
+  box: { x: 'servers', y: 'meanWait', by: 'arrivalRate', theme: 'print' },
+  heatmap: { x: 'servers', y: 'arrivalRate', z: 'meanWait' },
+  timeseries: { x: 'time', y: 'meanWait', by: 'servers', facet: 'arrivalRate' },
+}
+
+const savedText = async (page: Page, folder: string, button: string): Promise<string> =>
+  readFileSync(await saved(page, folder, button, { among: '.sweep' }), 'utf8')
+
+it('shows each kind of chart, and saves it as the command line draws it', async ({ page, address, folder }) => {
+  const study = {
+    title: 'Charts',
+    model: 'queueing/mmc',
+    vary: { servers: [10, 12], arrivalRate: [7, 8, 9] },
+    run: { warmUp: '5s', horizon: '65s', replications: 5, series: { intervals: 6, replications: 2 } },
+    charts: chartKinds.map((kind) => ({ id: kind, kind, ...of[kind] })),
+  }
+  writeFileSync(join(folder, 'study.yaml'), JSON.stringify(study))
+  commandIn(folder, 'sweep', 'study.yaml', '--out', 'out')
+  await page.goto(address + linkTo(study))
+  await page.getByRole('button', { name: 'Run the study’s sweep' }).click()
+  await page.waitForSelector('[data-swept=true]')
+  for (const kind of chartKinds) {
+    await page.getByRole('radio', { name: kind }).check()
+    await page.locator('.sweep .chart :is(.line, td)').first().waitFor({ state: 'attached' })
+    const svg = readFileSync(join(folder, 'out', 'charts', `${kind}.svg`), 'utf8')
+    expect({ kind, svg: await savedText(page, folder, 'Save chart') }).toEqual({ kind, svg })
+  }
+})
+
+it('draws a new sweep over the published one, which its link and its files bring back', async ({
+  page,
+  address,
+  folder,
+}) => {
+  await page.goto(`${address}#queueing/mmc`)
+  const sweep = page.locator('.sweep')
+  await sweep.getByText('Published results').waitFor()
+  await sweep.getByRole('button', { name: 'Sweep another setting' }).click()
+  await sweep.getByLabel('Levels', { exact: true }).fill('1..2')
+  await sweep.getByRole('button', { name: 'Sweep', exact: true }).click()
+  expect(await sweep.getByRole('alert').innerText()).toContain('needs a "step"')
+  await sweep.getByLabel('Levels', { exact: true }).fill('5..6 step 1')
+  await sweep.getByRole('button', { name: 'Sweep', exact: true }).click()
+  await sweep.getByLabel('Log scale').uncheck()
+  await page.waitForSelector('[data-swept=true]')
+  expect(await sweep.locator('.panel .line.earlier').count()).toBe(3)
+
+  await sweep.getByText('Values and files').click()
+  await savedText(page, folder, 'study.yaml')
+  commandIn(folder, 'sweep', 'study.yaml', '--out', 'out')
+  for (const [button, file] of [['summary.csv'], ['runs.csv'], ['Save chart', 'charts/chart.svg']] as const)
+    expect(await savedText(page, folder, button)).toBe(readFileSync(join(folder, 'out', file ?? button), 'utf8'))
+
+  const drawn = await sweep.locator('.marks').innerHTML()
+  await page.reload()
+  await page.waitForSelector('[data-swept=true]')
+  expect(await sweep.locator('.marks').innerHTML()).toBe(drawn)
+  for (const key of ['Home', 'ArrowRight']) await sweep.getByRole('application').press(key)
+  expect(await sweep.locator('.tip').innerText()).toMatch(/6\/s\s+[\d.]+ ± [\d.]+ ms\s+closed form/)
+})

@@ -1,0 +1,84 @@
+import { powerTexts } from '../../analysis/chart/scales.ts'
+import { lawOf, lawUnit, levelUnit, type ShownUnit, shownUnit } from '../../analysis/chart/units.ts'
+import type { PlainValue, Quantity } from '../../analysis/record.ts'
+import type { Model } from '../../models/definition.ts'
+import { behind } from '../numbers.ts'
+import { isShare, valueInWords } from '../words.ts'
+
+import { amountOf } from '../words/values.ts'
+import type { Dot } from './plot.ts'
+
+/** A number with commas between thousands, to some significant digits; very small and very large ones as powers of ten. */
+export function numberText(value: number, digits = 6): string {
+  const size = Math.abs(value)
+  const rounded = Number(value.toPrecision(digits))
+  const power = size >= 1e7 || size < 1e-4 ? powerTexts([rounded], true)?.get(rounded) : undefined
+  return power ?? value.toLocaleString('en-GB', { maximumSignificantDigits: digits }).replace('-', '−')
+}
+
+/** The unit in which values of a metric read best; shares are in per cent. */
+export const metricUnit = (model: Model, { name, unit }: Quantity, values: readonly number[]): ShownUnit =>
+  isShare(model, name) ? { unit: '%', factor: 100 } : shownUnit(unit, values)
+
+/** A label with a unit, unless it says it already: `Timeout, ms`, `Requests per second`. */
+export function withUnitOnce(label: string, unit: string): string {
+  const words = unit === '1/s' ? 'per second' : unit
+  const says = (some: string): boolean => ` ${label.toLowerCase()} `.includes(` ${some.toLowerCase()} `)
+  const isSaid = unit === '' || unit === '1' || says(words) || (/^[a-z]{4,}\/s$/.test(unit) && says('per second'))
+  return isSaid ? label : `${label}, ${words}`
+}
+
+/** An estimate to two digits of its interval: `31.4 ± 1.2 ms`, or `99.8 % (99.1 to 100.0)` where the interval is lopsided. */
+export function dotText(model: Model, metric: Quantity, { y, low, high, hasInterval, box }: Dot): string {
+  if (y === Infinity) return 'grows without bound'
+  const { unit, factor } = metricUnit(model, metric, [y])
+  const half = ((high - low) / 2) * factor
+  if (!hasInterval || !(half > 1e-7 * Math.abs(y * factor))) return numberText(y * factor, 4) + behind(unit)
+  const decimals = Math.max(0, 1 - Math.floor(Math.log10(half)))
+  const text = (value: number): string =>
+    decimals > 7
+      ? numberText(value, 3)
+      : value
+          .toLocaleString('en-GB', { minimumFractionDigits: decimals, maximumFractionDigits: decimals })
+          .replace('-', '−')
+  const isEven = box === undefined && Math.abs(high + low - 2 * y) * factor < 0.2 * half
+  if (isEven) return `${text(y * factor)} ± ${text(half)}${behind(unit)}`
+  return `${text(y * factor)}${behind(unit)} (${text(low * factor)} to ${text(high * factor)})`
+}
+
+/** How many times as large one estimate is as another, `2.8×`; empty where their intervals overlap or nothing is to divide. */
+export function ratioText(dot: Dot, base: Dot): string {
+  const isApart = dot.low > base.high || dot.high < base.low
+  const ratio = dot.y / base.y
+  if (!isApart || !(dot.low > 0 && base.low > 0) || !Number.isFinite(ratio)) return ''
+  const text = numberText(ratio, Math.abs(ratio - 1) < 0.25 ? 3 : 2)
+  return text === '1' ? '' : `${text}×`
+}
+
+/** A level alone, with its unit unless that only names what is counted: `400/s`, `10 ms`, `3`, `least loaded`. */
+export function levelText(model: Model, name: string, level: PlainValue): string {
+  const parameter = model.parameters[name]!
+  if (typeof level === 'boolean') return level ? 'yes' : 'no'
+  if (typeof level !== 'number' || !Number.isFinite(level) || parameter.unit === '1')
+    return amountOf(name, parameter, level).replace(/@[0-9a-f]{16}\b/g, '')
+  const { unit, factor } = levelUnit(parameter.unit, [level])
+  return numberText(level * factor) + (/^[a-z -]{4,}$/.test(parameter.unit) ? '' : behind(unit))
+}
+
+/** The same among other levels: of distributions that differ only in their mean, that mean. */
+export function levelAmong(model: Model, name: string, level: PlainValue, levels: readonly PlainValue[]): string {
+  return levelText(model, name, lawUnit('', levels) === undefined ? level : lawOf(level)![1])
+}
+
+/** Letters of a label beside a curve, at most, for it to name its parameter too. */
+const longestLabel = 16
+
+/** Labels of curves: `3 attempts` where all are as short as that, else the levels alone. */
+export function levelLabel(model: Model, name: string, level: PlainValue, levels: readonly PlainValue[]): string {
+  const areShort = levels.every(
+    (one) => typeof one !== 'boolean' && valueInWords(model, name, one).length <= longestLabel,
+  )
+  return areShort ? valueInWords(model, name, level) : levelAmong(model, name, level, levels)
+}
+
+export const listed = (words: readonly string[]): string => new Intl.ListFormat('en-GB').format(words)

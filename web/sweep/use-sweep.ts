@@ -1,0 +1,80 @@
+import { useEffect, useState } from 'preact/hooks'
+import type { RunRecord } from '../../analysis/record.ts'
+import { findingsOf } from '../../experiments/sweep/findings.ts'
+import { runStudy } from '../../experiments/sweep/run-study.ts'
+import type { Content } from '../catalogue.ts'
+import { studyOf } from '../runs/library.ts'
+import { webWorkers } from '../runs/web-workers.ts'
+import type { Swept } from './published.ts'
+
+/** A sweep on the page, as far as it has come. */
+export interface Sweeping {
+  readonly state: 'none' | 'running' | 'stopped' | 'done' | 'failed'
+  /** What the runs so far have found; undefined before the first. */
+  readonly swept?: Swept | undefined
+  /** Runs that are done, and of how many; 0 until that is known. */
+  readonly done: number
+  readonly total: number
+  /** Share of the simulated time that is done, told of runs that take long. */
+  readonly share?: number
+  readonly problem?: string
+}
+
+/** Milliseconds of rest after which a change counts: the runs of the setting itself go first. */
+const rest = 250
+/** Milliseconds between two looks at the runs, at least; looks take at most a tenth of the page's time. */
+const pace = 200
+
+async function sweep(content: Content, signal: AbortSignal, tell: (news: Partial<Sweeping>) => void): Promise<void> {
+  const study = await studyOf(content)
+  if (signal.aborted) return
+  const runs: RunRecord[] = []
+  let nextLook = 0
+  const look = (news: () => Partial<Sweeping>): void => {
+    const start = performance.now()
+    if (start < nextLook) return
+    tell(news())
+    nextLook = start + Math.max(pace, 10 * (performance.now() - start))
+  }
+  let counts = { done: 0, total: 0 }
+  const soFar = (): Partial<Sweeping> =>
+    runs.length === 0 ? {} : { ...counts, swept: { content, study, findings: findingsOf(study, runs) } }
+  const { findings } = await runStudy(study, {
+    signal,
+    executor: webWorkers(JSON.stringify(study.content), ({ share }) => look(() => ({ ...soFar(), share }))),
+    onRun(run, done, total) {
+      runs.push(run)
+      counts = { done, total }
+      look(soFar)
+    },
+  })
+  tell(findings === undefined ? soFar() : { ...counts, state: 'done', swept: { content, study, findings } })
+}
+
+/** Runs a study whenever its content changes. Nothing of an earlier content is returned. */
+export function useSweep(content: Content | undefined): Sweeping & { stop(): void; restart(): void } {
+  const [attempt, setAttempt] = useState(0)
+  const key = content && `${attempt} ${JSON.stringify(content)}`
+  const [known, setKnown] = useState<Sweeping & { readonly key: string; readonly stop: AbortController }>()
+  useEffect(() => {
+    if (key === undefined) return
+    const stop = new AbortController()
+    const tell = (news: Partial<Sweeping>): void => setKnown((now) => (now?.stop === stop ? { ...now, ...news } : now))
+    const fail = ({ message }: Error): void => void (stop.signal.aborted || tell({ state: 'failed', problem: message }))
+    setKnown({ key, stop, state: 'running', done: 0, total: 0 })
+    const timer = setTimeout(() => void sweep(content!, stop.signal, tell).catch(fail), rest)
+    return () => {
+      clearTimeout(timer)
+      stop.abort()
+    }
+  }, [key])
+  const isKnown = key !== undefined && known?.key === key
+  return {
+    ...(isKnown ? known : { state: key === undefined ? 'none' : 'running', done: 0, total: 0 }),
+    stop() {
+      known?.stop.abort()
+      setKnown((now) => now && { ...now, state: 'stopped' })
+    },
+    restart: () => setAttempt(attempt + 1),
+  }
+}
