@@ -36,13 +36,35 @@ export interface Limit {
   readonly limitedBy?: readonly string[]
 }
 
+/** One run of a search. */
+export interface Trial {
+  /** Of the parameter, or the factor of its pattern of arrivals. */
+  readonly value: number
+  readonly holds: boolean
+  readonly record: RunRecord
+}
+
+/** How a search is followed and bounded. A limit that is found does not depend on it. */
+export interface LimitOptions {
+  readonly signal?: AbortSignal | undefined
+  /** Called with the runs of each round of the search. */
+  readonly onRound?: (trials: readonly Trial[]) => void
+  /** Whether to double, or halve, no further than this run. Default: never. */
+  readonly isLast?: (trial: Trial) => boolean
+}
+
 /**
  * Finds the largest (or smallest) parameter value that meets an objective, by bisection in each replication with common
  * random numbers; the replications' limits are independent and give an interval. A run without a steady state, or with
  * many unfinished waits, meets no objective.
- * @throws when the objective cannot be computed
+ * @throws when the objective cannot be computed, or the signal has stopped the search
  */
-export async function findLimit(study: SingleRunStudy, question: LimitQuestion, executor: Executor): Promise<Limit> {
+export async function findLimit(
+  study: SingleRunStudy,
+  question: LimitQuestion,
+  executor: Executor,
+  { signal, onRound, isLast }: LimitOptions = {},
+): Promise<Limit> {
   const parameter = study.model.parameters[question.vary]!
   const given = study.values[question.vary]!
   const valueAt = (factor: number): PlainValue => (typeof given === 'string' ? timesPattern(factor, given) : factor)
@@ -55,12 +77,23 @@ export async function findLimit(study: SingleRunStudy, question: LimitQuestion, 
   const last: RunRecord[] = []
   let read = 0
   const more = (records: readonly RunRecord[]): RunSpec[] => {
-    for (const record of records.slice(read)) {
+    const trials = records.slice(read).map((record) => ({
+      value: steps[record.replication]!.value as number,
+      holds: holds(record, question.until),
+      record,
+    }))
+    if (trials.length > 0) onRound?.(trials)
+    for (const trial of trials) {
+      const { record } = trial
       const { replication } = record
       const before = last[replication]
       last[replication] = record
       const isInVain = before !== undefined && changesNothing(study.model, question.until.names, before, record)
-      steps[replication] = searches[replication]!.next({ holds: holds(record, question.until), isInVain })
+      steps[replication] = searches[replication]!.next({
+        holds: trial.holds,
+        isInVain,
+        isLast: isLast?.(trial) ?? false,
+      })
     }
     read = records.length
     return steps.flatMap((step, replication) => {
@@ -69,7 +102,8 @@ export async function findLimit(study: SingleRunStudy, question: LimitQuestion, 
       return specOf(settings, { id: pointId(parameters, settings.added), parameters }, replication)
     })
   }
-  const { total: runs } = await runStudy(study, { executor, sampler: { more } })
+  const { total: runs } = await runStudy(study, { executor, signal, sampler: { more } })
+  signal?.throwIfAborted()
   const each = steps.map(({ value }) => (typeof value === 'number' ? value : undefined))
   const found = each.filter((limit) => limit !== undefined)
   const { mean, halfWidth } = meanInterval(found.length < each.length ? [] : found, study.description.confidence)
@@ -79,7 +113,7 @@ export async function findLimit(study: SingleRunStudy, question: LimitQuestion, 
 }
 
 /** Whether a run meets the objective; a metric without observations meets nothing, and a run that was ended since too many waited. */
-function holds(record: RunRecord, objective: Expression): boolean {
+export function holds(record: RunRecord, objective: Expression): boolean {
   if (record.soFar !== undefined) return false
   if (record.stop === 'error') throw new Error(record.error)
   if (record.remarks?.some(({ kind }) => kind === 'unstable' || kind === 'censored') === true) return false

@@ -17,6 +17,8 @@ interface Outcome {
   readonly holds: boolean
   /** Whether this value has changed nothing against the one before. */
   readonly isInVain: boolean
+  /** Whether no value beyond this one may be tried. */
+  readonly isLast: boolean
 }
 
 /** A search yields each value to try and receives its outcome. It returns the limit, or why there is none. */
@@ -34,7 +36,7 @@ export function* search(
   /** The largest value that holds and the smallest that does not, or the other way round for a smallest one. */
   let good: number | undefined, bad: number | undefined
   for (let value = start, steps = 1, inVain = 0; ; steps++) {
-    const { holds, isInVain } = yield value
+    const { holds, isInVain, isLast } = yield value
     if (holds) good = value
     else bad = value
     inVain = isInVain ? inVain + 1 : 0
@@ -45,6 +47,7 @@ export function* search(
       if (isClose || value === good || value === bad) return isWhole ? good : value
     } else {
       if (!holds && inVain >= mostInVain) return 'no effect'
+      if (isLast) return 'out of range'
       const further = rounded(holds === smallest ? value / 2 : value * 2)
       if (steps > farthest || further === value || !accepts(parameter, () => valueAt(further))) return 'out of range'
       value = further

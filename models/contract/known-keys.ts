@@ -22,6 +22,7 @@ const ofModel: OptionNames<Model> = {
   program: true,
   always: true,
   overloads: true,
+  flows: true,
   idle: true,
   timeless: true,
   ofWaits: true,

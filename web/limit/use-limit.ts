@@ -1,12 +1,87 @@
+import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
+import type { Trial } from '../../experiments/limit/find-limit.ts'
+import { webWorkers } from '../runs/web-workers.ts'
 import type { Setting } from '../subject/setting.ts'
+import { type Answer, findBreakingPoint, keyOf, type Question, usualQuestion } from './breaking-point.ts'
+import { loadsOf } from './load.ts'
+import { objectiveOf } from './objective.ts'
+import { tellLimit, type Told } from './tell-limit.ts'
+
+/** What the reader has chosen instead of the usual: a parameter, and the text of an objective. */
+export interface Choice {
+  readonly load?: string | undefined
+  readonly objective?: string | undefined
+}
+
+/** How far a search has come. */
+export type SearchState =
+  | { readonly is: 'searching'; readonly asked: Question; readonly trials: readonly Trial[] }
+  | { readonly is: 'done'; readonly answer: Answer; readonly told: Told; readonly effort: number }
+  | { readonly is: 'stopped' }
+  | { readonly is: 'failed'; readonly problem: string }
 
 /** The search for the load at which a setting breaks. */
 export interface LimitSearch {
   /** Where the objective ends to hold, if that is known of this setting. */
   readonly found?: { readonly parameter: string; readonly value: number; readonly holds: 'below' | 'above' }
+  /** Undefined where no load or no objective is evident. */
+  readonly question: Question | undefined
+  readonly choice: Choice
+  /** Undefined until this question is asked. */
+  readonly state: SearchState | undefined
+  readonly choose: (choice: Choice) => void
+  /** @param effort see `Following` */
+  readonly start: (effort?: number) => void
+  readonly stop: () => void
 }
 
-/** Searches when it is asked to, and forgets what another setting gave. */
-export function useLimit(_setting: Setting | undefined): LimitSearch {
-  return {}
+function questionOf(setting: Setting, choice: Choice): Question | undefined {
+  const usual = usualQuestion(setting)
+  if (usual === undefined) return undefined
+  const load = loadsOf(setting).find(({ parameter }) => parameter === choice.load) ?? usual.load
+  const chosen = choice.objective === undefined ? undefined : objectiveOf(setting.study.model, choice.objective)
+  return { setting, load, objective: chosen ?? usual.objective }
+}
+
+/** Searches when it is asked to, and forgets the search when anything but the load changes. */
+export function useLimit(setting: Setting | undefined): LimitSearch {
+  const [choice, setChoice] = useState<Choice>({})
+  const [latest, setLatest] = useState<{ readonly key: string; readonly state: SearchState }>()
+  const running = useRef<AbortController | undefined>(undefined)
+  const question = useMemo(() => setting && questionOf(setting, choice), [setting, choice])
+  const key = useMemo(() => (question ? keyOf(question) : ''), [question])
+  useEffect(
+    () => () => {
+      running.current?.abort()
+      setLatest(undefined)
+    },
+    [key],
+  )
+  const start = (effort = 1): void => {
+    if (question === undefined) return
+    running.current?.abort()
+    const { signal } = (running.current = new AbortController())
+    const show = (state: SearchState): void => void (signal.aborted || setLatest({ key, state }))
+    const onTrials = (trials: readonly Trial[]): void => show({ is: 'searching', asked: question, trials })
+    onTrials([])
+    const workers = webWorkers(JSON.stringify(question.setting.study.content), () => {})
+    findBreakingPoint(question, workers, { signal, onTrials, effort })
+      .then((answer) => show({ is: 'done', answer, told: tellLimit(answer), effort }))
+      .catch((error: Error) => show({ is: 'failed', problem: error.message }))
+  }
+  const stop = (): void => {
+    running.current?.abort()
+    setLatest({ key, state: { is: 'stopped' } })
+  }
+  const state = latest?.key === key ? latest.state : undefined
+  const value = state?.is === 'done' && question?.load.kind !== 'pattern' ? state.told.value : undefined
+  return {
+    ...(value !== undefined && { found: { parameter: question!.load.parameter, value, holds: 'below' } }),
+    question,
+    choice,
+    state,
+    choose: (next) => setChoice({ ...choice, ...next }),
+    start,
+    stop,
+  }
 }

@@ -1,7 +1,62 @@
 import type { Setting } from '../subject/setting.ts'
+import { commandOf } from './breaking-point.ts'
+import './limit.css'
+import { objectiveInWords } from './objective.ts'
+import { QuestionFields } from './question-fields.tsx'
+import { shareDone, tellProgress } from './tell-progress.ts'
 import type { LimitSearch } from './use-limit.ts'
 
+/** Factor on the size of the runs with each request to search further. */
+const further = 8
+
 /** The question, and its answer in one sentence. */
-export function WhereItBreaks(_: { readonly setting: Setting; readonly search: LimitSearch }) {
-  return null
+export function WhereItBreaks({ setting, search }: { readonly setting: Setting; readonly search: LimitSearch }) {
+  const { question, state } = search
+  if (question === undefined) return null
+  const isSearching = state?.is === 'searching'
+  const { model } = setting.study
+  return (
+    <section class="limit" aria-label="Where it breaks">
+      <button type="button" class="button" onClick={isSearching ? search.stop : () => search.start()}>
+        {isSearching ? (
+          <>
+            Searching … <span class="stop">Stop</span>
+          </>
+        ) : (
+          'Where does it break?'
+        )}
+      </button>
+      {isSearching && (
+        <>
+          <progress aria-label="Search" value={shareDone(state.trials)} />
+          <p class="quiet">{tellProgress(state.asked.load, state.trials)}</p>
+        </>
+      )}
+      <p role="status">
+        {state?.is === 'stopped' && 'The search was stopped.'}
+        {state?.is === 'done' && (
+          <>
+            {state.told.before}
+            <strong>{state.told.number}</strong>
+            {state.told.after}
+          </>
+        )}
+      </p>
+      {state?.is === 'failed' && <p role="alert">The search failed. {state.problem}</p>}
+      {state?.is === 'done' && state.told.canGoOn && (
+        <button type="button" class="button plain" onClick={() => search.start(further * state.effort)}>
+          Search higher loads (slower)
+        </button>
+      )}
+      <details>
+        <summary>Objective: {objectiveInWords(model, question.objective)}</summary>
+        <QuestionFields {...{ question, search }} />
+        <p class="quiet">
+          A queue that keeps growing also misses the objective. ± is the confidence interval over independent runs. The
+          same search on the command line{setting.content.model === undefined && ', with the saved study file'}:
+        </p>
+        <code>{commandOf(state?.is === 'done' ? state.answer : question)}</code>
+      </details>
+    </section>
+  )
 }

@@ -1,7 +1,16 @@
+import { useMemo, useRef } from 'preact/hooks'
 import type { Results } from '../../experiments/programs/results.ts'
 import type { PlainValue } from '../../models/contract/parameter.ts'
 import type { Setting } from '../subject/setting.ts'
+import { metricLabel } from '../words.ts'
+import type { Shortfall } from './enough.ts'
+import { boundInWords, metricAmount, type Objective, objectiveInWords } from './objective.ts'
+import { overloadsInWords } from './overloads.ts'
+import type { Bar } from './reason-types.ts'
+import { diagnose } from './reason.ts'
+import { type Remedies, useEnough } from './use-enough.ts'
 import type { LimitSearch } from './use-limit.ts'
+import './why.css'
 
 interface WhyProps {
   readonly setting: Setting
@@ -11,7 +20,127 @@ interface WhyProps {
   readonly onSet: (name: string, value: PlainValue) => void
 }
 
-/** The part that is full, and what would be enough. */
-export function Why(_: WhyProps) {
-  return null
+/** Undefined unless the results are of this setting of a system, and can be held against the objective. */
+function examine(setting: Setting, results?: Results, objective?: Objective): Shortfall | undefined {
+  const { model } = setting.study
+  if (results === undefined || objective === undefined || model.system === undefined) return undefined
+  const { runs, description } = results
+  const isMeasured = objective.until.names.every((name) => description.metrics.some((one) => one.name === name))
+  const hasFailed = runs.some(({ stop, soFar }) => stop === 'error' && soFar === undefined)
+  if (runs.length === 0 || hasFailed || !isMeasured) return undefined
+  return { setting, objective, diagnosis: diagnose(model, runs, objective) }
+}
+
+/** The part that is full, and what would be enough; of a system that holds, the busiest part. */
+export function Why({ setting, results, search, onSet }: WhyProps) {
+  const objective = search.question?.objective
+  const present = useMemo(() => examine(setting, results, objective), [setting.key, results, objective?.until.text])
+  const remedies = useEnough(present?.diagnosis.missed.length ? present : undefined)
+  const heading = useRef<HTMLHeadingElement>(null)
+  // While the next runs are under way the panel keeps its place, dimmed.
+  const last = useRef<readonly [Shortfall, Remedies] | undefined>(undefined)
+  if (results !== undefined) last.current = present && [present, remedies]
+  if (last.current === undefined) return null
+  const [shown, tried] = last.current
+  const { diagnosis } = shown
+  const { headline, sentences, bars, missed, part } = diagnosis
+  const isOld = shown !== present
+  const set = (name: string, value: PlainValue): void => {
+    // The button is about to go.
+    heading.current?.focus({ preventScroll: true })
+    onSet(name, value)
+  }
+  return (
+    <section class={isOld ? 'why old' : 'why'} aria-labelledby="why" aria-busy={isOld}>
+      <div>
+        <h2 id="why" ref={heading} tabIndex={-1}>
+          Why
+        </h2>
+        <p class="reason">
+          <strong>{headline}</strong> {sentences.filter(Boolean).join(' ')}
+        </p>
+        <Bars bars={bars} />
+        <p class="quiet small">{footnote(shown, missed.length > 0 ? part : undefined)}</p>
+      </div>
+      {missed.length > 0 ? <EnoughList {...{ shown, tried, isOld }} onSet={set} /> : <Met shown={shown} />}
+    </section>
+  )
+}
+
+/** Which runs the reason is about, and the overloads that it leaves out. */
+function footnote({ setting: { study }, diagnosis: { missed } }: Shortfall, told: string | undefined): string {
+  const all = study.description.replications
+  const some = missed.length > 0 && missed.length < all
+  const chance = `Chance decides: this is true of the ${missed.length} of ${all} runs that miss the objective.`
+  return [...(some ? [chance] : []), ...overloadsInWords(study, told)].join(' ')
+}
+
+function Bars({ bars }: { readonly bars: readonly Bar[] }) {
+  const longest = Math.max(...bars.map(({ value }) => value))
+  return bars.length === 0 ? null : (
+    <dl>
+      {bars.map(({ label, value, text, isTooMuch }) => (
+        <div key={label}>
+          <dt>{label}</dt>
+          <dd class={isTooMuch ? 'more' : undefined} style={{ '--share': value / longest }}>
+            {text}
+          </dd>
+        </div>
+      ))}
+    </dl>
+  )
+}
+
+interface EnoughProps extends Pick<WhyProps, 'onSet'> {
+  readonly shown: Shortfall
+  readonly tried: Remedies
+  readonly isOld: boolean
+}
+
+function EnoughList({ shown, tried: { found, isDone, problem }, isOld, onSet }: EnoughProps) {
+  const objective = objectiveInWords(shown.setting.study.model, shown.objective)
+  return (
+    <div>
+      <h2>{found.length > 1 ? 'Any of these is enough' : 'What would be enough'}</h2>
+      {found.length > 0 && (
+        <ul>
+          {found.map(({ parameter, value, words }) => (
+            <li key={parameter}>
+              <button type="button" class="remedy" disabled={isOld} onClick={() => onSet(parameter, value)}>
+                {words}
+              </button>
+            </li>
+          ))}
+        </ul>
+      )}
+      <p class="quiet small" role="status">
+        {!isDone && 'Trying changes …'}
+        {problem !== undefined && `The search failed. ${problem}`}
+        {isDone &&
+          problem === undefined &&
+          (found.length > 0
+            ? `For ${objective} in every run.`
+            : `No change of a single setting that was tried gives ${objective} in every run.`)}
+      </p>
+    </div>
+  )
+}
+
+function Met({ shown: { setting, objective, diagnosis } }: { readonly shown: Shortfall }) {
+  const { model } = setting.study
+  return (
+    <div>
+      <h2>Every run meets the objective</h2>
+      {objective.conditions.length === 0 && <code>{objective.until.text}</code>}
+      <ul>
+        {objective.conditions.map((one) => (
+          <li key={one.metric + one.relation} class="met">
+            {metricLabel(model, one.metric)}{' '}
+            <strong>{metricAmount(model, one.metric, diagnosis.seen.responses[one.metric]!)}</strong>
+            <small class="quiet">Objective: {boundInWords(model, one)}</small>
+          </li>
+        ))}
+      </ul>
+    </div>
+  )
 }

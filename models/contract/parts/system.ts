@@ -58,6 +58,7 @@ export function modelOfSystem(system: System, kinds: ReadonlyMap<string, PartKin
     check: (p) => problemOfParts(system, parts, p) ?? ofFaults?.check(p),
     laws: { slow: (p) => slowTimes(parts, p) },
     overloads: (p, horizon) => overloads(flowGraph(parts, p), p, horizon),
+    flows: (p) => flowGraph(parts, p),
     always: (p) => alwaysInSystem(parts, p, faults !== undefined),
     idle: (values) => idleInSystem(parts, values),
     timeless: (values) => timelessParameters(parts, values),

@@ -1,0 +1,109 @@
+import { activeFaults } from '../../models/contract/parts/faults-of-system.ts'
+import type { PartFault } from '../../models/contract/faults/part-faults.ts'
+import { poolOf } from '../../models/contract/parts/seen.ts'
+import { amount, capitalPart, count, figure, share, thePart } from './amounts.ts'
+import type { Measured } from './measured.ts'
+
+/** Shares and excesses below this are not worth a sentence. */
+const notable = 0.05
+
+/** The retries before a part that repeat a notable share of their calls. */
+export const retriesBefore = (seen: Measured, part: string): string[] =>
+  seen.before(part).filter((one) => seen.kindOf(one) === 'retry' && seen.of(one, 'tries') > 1 + notable)
+
+/** Why more calls come to a part than clients send, or than they would without a fault; undefined if they do not. */
+export function moreCalls(seen: Measured, part: string): string | undefined {
+  const before = seen.before(part)
+  const ofKind = (kind: string, metric: string): string | undefined =>
+    before.find((one) => seen.kindOf(one) === kind && seen.of(one, metric) > notable)
+  const retries = retriesBefore(seen, part)
+  if (retries.length > 0) return multiplied(seen, retries)
+  const fallback = ofKind('fallback', 'fellBack')
+  if (fallback !== undefined) {
+    const [first] = seen.node(fallback).calls
+    return `${share(seen.of(fallback, 'fellBack'))} of the calls to ${thePart(first!.to)} fail and fall back.`
+  }
+  const cache = before.find((one) => seen.kindOf(one) === 'cache' && seen.of(one, 'calls') > 0)
+  if (cache !== undefined)
+    return `${capitalPart(cache)} answers ${share(seen.of(cache, 'hits'))} of the reads itself and passes on ${figure(seen.of(cache, 'fetches'))} per second.`
+  const queue = [part, ...before].find((one) => seen.kindOf(one) === 'queue' && failingBehind(seen, one) > notable)
+  if (queue === undefined) return undefined
+  return `${share(failingBehind(seen, queue))} of the deliveries fail.`
+}
+
+function failingBehind(seen: Measured, queue: string): number {
+  const last = seen.behind(queue).findLast((one) => seen.kindOf(one) === 'station')
+  return last === undefined ? 0 : seen.of(last, 'failed')
+}
+
+function multiplied(seen: Measured, retries: readonly string[]): string {
+  // Only retries that call each other multiply.
+  const innermost = retries.find((one) => !seen.behind(one).some((other) => other !== one && retries.includes(other)))
+  const chain = retries
+    .filter((one) => seen.behind(one).includes(innermost ?? one))
+    .toSorted((a, b) => seen.behind(b).length - seen.behind(a).length)
+  const requests = Number(seen.arriving(chain[0]!).toPrecision(3))
+  const tries = chain.map((one) => Number(seen.of(one, 'tries').toFixed(1)))
+  const calls = tries.reduce((all, each) => all * each, requests)
+  const sum = `${count(requests, 'requests')} × ${tries.join(' × ')} attempts = ${figure(calls)} calls per second`
+  return `Retries multiply the load: ${sum}.`
+}
+
+/** What a fault does to a part while the runs measure, such as `is 10 times slower`; undefined if none does. */
+export function faultOf(seen: Measured, part: string): string | undefined {
+  const { faults, intensity } = activeFaults(seen.p)
+  const { warmUp, horizon } = seen.runs[0]!
+  for (const fault of faults) {
+    const struck = fault.parts.filter((one) => poolOf(one) === part)
+    const { at = 0, for: length = Infinity } = fault
+    const end = typeof length === 'number' && !('every' in fault) ? at + length * intensity : Infinity
+    const does = inWords(fault)
+    if (struck.length === 0 || does === undefined || at >= horizon || end <= warmUp) continue
+    const copies = 'pick' in fault ? fault.pick : struck.includes(part) ? undefined : struck.length
+    const whom = copies === undefined ? thePart(part) : `${count(copies, 'copies')} of ${thePart(part)}`
+    const isAlways = at <= warmUp && length === Infinity && !('every' in fault)
+    return `A fault ${does.replace('…', whom)}${isAlways ? '' : ' for a part of the run'}.`
+  }
+  return undefined
+}
+
+function inWords(fault: PartFault): string | undefined {
+  if (fault.kind === 'slow') return fault.by > 1 ? `makes … ${figure(fault.by)} times slower` : undefined
+  if (fault.kind === 'fail')
+    return (fault.share ?? 1) < 1 ? `fails ${share(fault.share!)} of the calls to …` : 'makes … fail'
+  if (fault.kind === 'load') return undefined
+  return {
+    crash: 'takes … down',
+    churn: 'takes … down again and again',
+    partition: 'cuts … off',
+    loss: 'loses calls to …',
+    delay: 'delays calls to …',
+  }[fault.kind]
+}
+
+/** Why a part has less capacity than its setting suggests; undefined if it has not, or the runs do not show why. */
+export function lessCapacity(seen: Measured, part: string): string | undefined {
+  const { scaling, flow, kind } = seen.node(part)
+  if (scaling !== undefined) {
+    const scaler = scaling.mean.split('.')[0]!
+    return `${capitalPart(scaler)} runs ${count(Number(seen.copies(part).toPrecision(2)), 'copies')} on average.`
+  }
+  const most = seen.copies(part) * Number(seen.p[`${part}.${kind.places}`])
+  if (flow.growsFrom !== undefined && seen.slots(part) < most)
+    return `It may have ${count(most, 'servers')}, but adds one only when its queue is full.`
+  const isCrowded = Number(seen.p[`${part}.crowding`]) > 0 && seen.capacity(part) < 0.8 * seen.nominal(part)
+  if (!isCrowded) return undefined
+  const inside = figure(seen.of(part, 'queueLength'), 2)
+  return `Each call inside slows it down, and ${inside} are waiting; when empty it handles ${amount(seen.nominal(part), '1/s')}.`
+}
+
+/** The part for which a station's servers wait most of their time; undefined if they mostly work. */
+export function waitedFor(seen: Measured, part: string): string | undefined {
+  const waiting = 1 - seen.of(part, 'working') / seen.of(part, 'utilisation')
+  if (seen.kindOf(part) !== 'station' || !(waiting > 0.5)) return undefined
+  const stations = seen.behind(part).filter((one) => one !== part && seen.kindOf(one) === 'station')
+  // By Little's law, the calls inside each that work there or wait there.
+  const inside = (one: string): number =>
+    seen.of(one, 'queueLength') + (seen.of(one, 'working') * seen.of(one, 'poolSize') || 0)
+  return stations.toSorted((a, b) => inside(b) - inside(a))[0]
+}

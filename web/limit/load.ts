@@ -1,0 +1,70 @@
+import type { Study } from '../../experiments/study/study.ts'
+import { timesPattern } from '../../models/contract/arrival-pattern.ts'
+import type { PlainValue } from '../../models/contract/parameter.ts'
+import type { Setting } from '../subject/setting.ts'
+import { parameterLabel } from '../words.ts'
+import { figure, thePart, withSmall } from './amounts.ts'
+
+/** A parameter that says how much is asked of a system. */
+export interface Load {
+  readonly parameter: string
+  /** Its value, or 1 where it is a pattern of arrivals, of which a factor is searched. */
+  readonly now: number
+  readonly kind: 'rate' | 'factor' | 'pattern' | 'count'
+  /** What stands behind a number of it: `requests per second`. */
+  readonly words: string
+}
+
+/** The loads of a setting, one for each part of clients; first the one that its study varies. */
+export function loadsOf({ study, content }: Setting): Load[] {
+  const { model, points } = study
+  const values = points[0]!
+  const varied = Object.keys(content.vary ?? {})
+  if (model.system === undefined) return loadOfModel(study)
+  const clients = clientsOf(study)
+  return clients
+    .flatMap((part): Load[] => {
+      const from = clients.length > 1 ? ` from ${thePart(part)}` : ''
+      const [rate, pace, number] = [`${part}.rate`, `${part}.pace`, `${part}.number`]
+      const of = (parameter: string, kind: Load['kind'], words: string): Load[] => [
+        { parameter, now: kind === 'pattern' ? 1 : Number(values[parameter]), kind, words },
+      ]
+      if (number in values) return Number(values[number]) > 0 ? of(number, 'count', `clients${from}`) : []
+      if (!(rate in values) || values[pace] === 0) return []
+      const what = model.system!.parts[part]!.part === 'sessions' ? 'sessions' : 'requests'
+      // With a pace, the rate alone is not what arrives.
+      if (varied.includes(pace) || (values[pace] ?? 1) !== 1) return of(pace, 'factor', `times the usual load${from}`)
+      return typeof values[rate] === 'string'
+        ? of(rate, 'pattern', `times the present load${from}`)
+        : of(rate, 'rate', `${what} per second${from}`)
+    })
+    .toSorted((a, b) => Number(varied.includes(b.parameter)) - Number(varied.includes(a.parameter)))
+}
+
+/** The parts of a system at which requests begin. */
+export const clientsOf = ({ model }: Pick<Study, 'model'>): string[] =>
+  Object.keys(model.system?.parts ?? {}).filter((part) => `${part}.unfinished` in model.metrics)
+
+/** The load of a model without parts, where it has one of the usual names. */
+function loadOfModel({ model, points }: Study): Load[] {
+  const values = points[0]!
+  const isClosed = 'load' in values ? values['load'] === 'closed' : Number(values['clients']) > 0
+  const parameter = (isClosed ? ['clients'] : ['arrivalRate', 'rate', 'load']).find((name) => name in values)
+  if (parameter === undefined) return []
+  const { kind, unit } = model.parameters[parameter]!
+  const now = values[parameter]
+  if (typeof now === 'string' && kind === 'real' && unit === '1/s')
+    return [{ parameter, now: 1, kind: 'pattern', words: 'times the present load' }]
+  if (typeof now !== 'number' || now <= 0) return []
+  if (isClosed) return [{ parameter, now, kind: 'count', words: 'clients' }]
+  if (unit === '1/s') return [{ parameter, now, kind: 'rate', words: 'arrivals per second' }]
+  return [{ parameter, now, kind: 'factor', words: `of ${withSmall(parameterLabel(model, parameter))}` }]
+}
+
+/** The value of the parameter that a number of a load stands for. */
+export const valueOfLoad = ({ points }: Study, { parameter, kind }: Load, number: number): PlainValue =>
+  kind === 'pattern' ? timesPattern(number, points[0]![parameter] as string) : number
+
+/** `93 requests per second`. */
+export const loadInWords = ({ words, kind }: Load, number: number): string =>
+  `${figure(number, kind === 'count' ? 15 : 3)} ${words}`

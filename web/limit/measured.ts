@@ -1,0 +1,176 @@
+import type { RunRecord } from '../../analysis/record.ts'
+import { average } from '../../analysis/statistics/moments.ts'
+import { callersFirst, type FlowGraph, type FlowNode } from '../../models/contract/parts/flow.ts'
+import { loadOverTime } from '../../models/contract/parts/load-over-time.ts'
+import type { Values } from '../../models/contract/parts/load.ts'
+import { copiesOf } from '../../models/contract/parts/system-parts.ts'
+import { type Demand, traffic } from '../../models/contract/parts/traffic.ts'
+import { resolveParameters } from '../../models/contract/resolve.ts'
+import type { Model } from '../../models/definition.ts'
+
+/** A measured rate is told as that of the setting if it is within this share of it. */
+const noise = 0.04
+
+/** The means of some runs of one setting of a system, read by part. */
+export class Measured {
+  readonly model: Model
+  readonly runs: readonly RunRecord[]
+  readonly p: Values
+  readonly graph: FlowGraph
+  readonly responses: Readonly<Record<string, number>>
+  private readonly demands: ReadonlyMap<string, Demand>
+
+  /** @param runs at least one */
+  constructor(model: Model, runs: readonly RunRecord[]) {
+    this.model = model
+    this.runs = runs
+    this.p = resolveParameters(model, runs[0]!.parameters).resolved
+    this.graph = model.flows!(this.p)
+    this.responses = meansOf(runs)
+    this.demands = new Map(traffic(this.graph, this.p)().map((demand) => [demand.part, demand]))
+  }
+
+  /** A metric of a part; 0 where it has none. */
+  of(part: string, metric: string): number {
+    return this.responses[`${part}.${metric}`] ?? 0
+  }
+
+  node(part: string): FlowNode {
+    return this.graph.get(part)!
+  }
+
+  kindOf(part: string): string {
+    return this.node(part).given.part
+  }
+
+  /** A part and all that it calls, directly or not, callers first. */
+  behind(part: string): string[] {
+    const found = new Set([part])
+    // The set grows while it is gone through.
+    for (const one of found) for (const { to } of this.node(one).calls) found.add(to)
+    return [...new Set([...callersFirst(this.graph), ...found])].filter((one) => found.has(one))
+  }
+
+  /** The parts that call a part, directly or not. */
+  before(part: string): string[] {
+    return [...this.graph.keys()].filter((one) => one !== part && this.behind(one).includes(part))
+  }
+
+  /** Its copies, on average where another part adds them. */
+  copies(part: string): number {
+    const { scaling } = this.node(part)
+    return scaling === undefined ? copiesOf(part, this.p) : (this.responses[scaling.mean] ?? 1)
+  }
+
+  /** The servers or slots of all its copies; NaN or Infinity where they are not limited. */
+  slots(part: string): number {
+    const { kind, flow } = this.node(part)
+    if (flow.growsFrom !== undefined) return Math.round(this.of(part, 'poolSize'))
+    return (
+      this.copies(part) *
+      Number(this.p[`${part}.${kind.places}`]) *
+      (kind.places === 'copies' ? 1 / this.copies(part) : 1)
+    )
+  }
+
+  /** The utilisation of its busiest copy. */
+  busiest(part: string): number {
+    return Math.max(this.of(part, 'utilisation'), this.node(part).scaling ? 0 : this.of(part, 'busiest'))
+  }
+
+  /** Whether many still wait for it at the end of most runs. */
+  hasBacklog(part: string): boolean {
+    const has = ({ remarks = [] }: RunRecord): boolean =>
+      remarks.some(({ kind, subject }) => kind === 'censored' && subject === part)
+    return 2 * this.runs.filter(has).length > this.runs.length
+  }
+
+  /** The share of its calls that it rejects. A station counts them among its failures, so that they are known only if nothing else fails. */
+  rejected(part: string): number {
+    if (this.kindOf(part) !== 'station') return this.of(part, 'refused')
+    const behind = this.behind(part).slice(1)
+    const { flow, calls } = this.node(part)
+    const fails = (one: string): boolean => ['failed', 'refused', 'gaveUp'].some((metric) => this.of(one, metric) > 0)
+    const isOwn = calls.every(({ optional }) => optional) || !behind.some(fails)
+    return flow.isLimited === true && isOwn ? this.of(part, 'failed') : 0
+  }
+
+  /** Calls per second that it finishes after they had a slot. */
+  served(part: string): number {
+    if (this.kindOf(part) === 'queue') return this.of(part, 'done') + this.of(part, 'dead')
+    // A bulkhead counts calls when they arrive, even if they go on waiting.
+    const [next, ...others] = this.node(part).calls
+    const passed = this.of(part, 'calls') * (1 - this.rejected(part))
+    const isOnlyCaller = next !== undefined && others.length === 0 && this.callersOf(next.to).length === 1
+    if (this.kindOf(part) !== 'bulkhead' || !isOnlyCaller) return passed
+    return Math.min(passed, this.of(next.to, 'calls') / ((next.times ?? 1) * (next.share ?? 1)) || passed)
+  }
+
+  /** Calls per second that it would finish if it were always busy, at the time that each took. */
+  capacity(part: string): number {
+    return this.snapped(this.served(part) / this.of(part, 'utilisation'), this.nominal(part))
+  }
+
+  /** Its capacity by the setting alone, without faults and queueing behind it, 1/s; Infinity if unknown. */
+  nominal(part: string): number {
+    const { copies = 1, places = 1, capacity = Infinity } = this.demands.get(part) ?? {}
+    return (capacity * this.slots(part)) / (copies * places) || Infinity
+  }
+
+  /** Calls per second that arrive. A part whose queue grows counts too few, so its callers are asked. */
+  arriving(part: string): number {
+    const sent = this.callersOf(part).map((caller) => {
+      const each = caller.to.reduce((sum, { to, calls }) => (to === part ? sum + calls : sum), 0)
+      return each * this.leaving(caller.name)
+    })
+    const own = this.of(part, 'calls')
+    const asks = this.hasBacklog(part) || this.busiest(part) > 0.9 || this.kindOf(part) === 'queue'
+    const all = asks
+      ? Math.max(
+          own,
+          sent.reduce((sum, one) => sum + one, 0),
+        )
+      : own
+    return this.snapped(all, this.demands.get(part)?.wanted)
+  }
+
+  private callersOf(part: string): FlowNode[] {
+    return [...this.graph.values()].filter(({ calls }) => calls.some(({ to }) => to === part))
+  }
+
+  /** Jobs per second for which a part makes its calls; no more than it does. */
+  private leaving(part: string): number {
+    const of = (metric: string): number => this.of(part, metric)
+    const { begins } = this.node(part).flow
+    if (begins !== undefined) return begins * this.pace(part)
+    if (`${part}.unfinished` in this.model.metrics) return of('throughput')
+    const kind = this.kindOf(part)
+    if (kind === 'retry') return of('calls') * of('tries')
+    if (kind === 'cache') return of('fetches') + of('writesOn')
+    return kind === 'batcher' ? of('batches') : this.served(part) + of('retries')
+  }
+
+  /** The rate of some clients while the runs measure, relative to their mean rate. */
+  private pace(part: string): number {
+    const { warmUp, horizon } = this.runs[0]!
+    const load = loadOverTime(this.graph, this.p, horizon)
+    if (load.repeats) return 1
+    const within = ({ from, until }: { from: number; until: number }): number =>
+      Math.max(0, until - Math.max(from, warmUp)) * load.paceOf(part, from, false)
+    return load.stretches.reduce((sum, stretch) => sum + within(stretch), 0) / (horizon - warmUp)
+  }
+
+  private snapped(value: number, exact = NaN): number {
+    return Math.abs(value - exact) < noise * value ? exact : value
+  }
+}
+
+/** The mean of each metric that some of the runs have observed. */
+export function meansOf(runs: readonly RunRecord[]): Record<string, number> {
+  const each = runs.map((run) => run.soFar?.responses ?? run.responses)
+  const means = Object.keys(each[0] ?? {}).flatMap((name) => {
+    const seen = each.map((responses) => responses[name] ?? NaN).filter(Number.isFinite)
+    return seen.length === 0 ? [] : [[name, average(seen)] as const]
+  })
+  return Object.fromEntries(means)
+}

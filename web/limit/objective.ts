@@ -1,0 +1,82 @@
+import { list } from '../../analysis/methods/words.ts'
+import type { Expression } from '../../experiments/design/expression.ts'
+import { readObjective } from '../../experiments/plan/objective.ts'
+import { metricNamed } from '../../models/contract/percentiles.ts'
+import { formatQuantity, parseQuantity } from '../../models/contract/quantity.ts'
+import type { Model } from '../../models/definition.ts'
+import { isShare, metricLabel } from '../words.ts'
+import { amount, figure, withSmall } from './amounts.ts'
+
+const relations = { '>=': 'at least', '<=': 'at most', '>': 'above', '<': 'below' } as const
+
+/** A bound on one metric, in its base unit. */
+export interface Condition {
+  readonly metric: string
+  readonly relation: keyof typeof relations
+  readonly bound: number
+}
+
+/** What has to hold in a run. */
+export interface Objective {
+  readonly until: Expression
+  /** The same as bounds that all have to hold; empty where it is more than that. */
+  readonly conditions: readonly Condition[]
+}
+
+/** Reads the text of an objective; undefined if the model cannot have it. */
+export function objectiveOf(model: Model, text: string): Objective | undefined {
+  try {
+    const until = readObjective(text, model)
+    const conditions = text.split(/ and |&&/).map((one) => conditionOf(model, one))
+    return { until, conditions: conditions.every((one) => one !== undefined) ? conditions : [] }
+  } catch {
+    return undefined
+  }
+}
+
+function conditionOf(model: Model, text: string): Condition | undefined {
+  const [, metric = '', relation, written = ''] = /^\s*([\w.]+)\s*([<>]=?)\s*(\d[\w.%/]*)\s*$/.exec(text) ?? []
+  const bound = relation === undefined ? undefined : readBound(model, metric, written)
+  return bound === undefined ? undefined : { metric, relation: relation as Condition['relation'], bound }
+}
+
+const unitOf = (model: Model, metric: string): string => metricNamed(model.metrics, metric)?.unit ?? '1'
+
+/** Reads a bound as it is typed, `99%` or `200 ms`; undefined unless the metric can have it. */
+export function readBound(model: Model, metric: string, text: string): number | undefined {
+  try {
+    const bound = parseQuantity(text.replaceAll(/\s/g, ''), unitOf(model, metric))
+    return bound >= 0 && bound <= (isShare(model, metric) ? 1 : Number.MAX_VALUE) ? bound : undefined
+  } catch {
+    return undefined
+  }
+}
+
+/** A bound as it is typed. */
+export function boundAsText(model: Model, { metric, bound }: Condition): string {
+  if (isShare(model, metric)) return `${Number((100 * bound).toPrecision(12))}%`
+  return unitOf(model, metric) === 's' ? formatQuantity(bound, 's') : String(bound)
+}
+
+/** The text of an objective, as for `meanwhile limit --until`. */
+export const textOfConditions = (model: Model, conditions: readonly Condition[]): string =>
+  conditions.map((one) => `${one.metric} ${one.relation} ${boundAsText(model, one)}`).join(' and ')
+
+/** A value of a metric, beside its label: a label that says "per second" needs no unit. */
+export function metricAmount(model: Model, metric: string, value: number): string {
+  if (isShare(model, metric)) return `${figure(100 * value, value > 0.99 ? 5 : 3)}\u00A0%`
+  return unitOf(model, metric) === 's' ? amount(value, 's') : figure(value)
+}
+
+/** `at least`. */
+export const relationInWords = ({ relation }: Condition): string => relations[relation]
+
+/** `at least 99 %`. */
+export const boundInWords = (model: Model, condition: Condition): string =>
+  `${relationInWords(condition)} ${metricAmount(model, condition.metric, condition.bound)}`
+
+/** `success rate at least 99 % and 99th percentile of latency at most 1 s`. */
+export function objectiveInWords(model: Model, { until, conditions }: Objective): string {
+  if (conditions.length === 0) return until.text
+  return list(conditions.map((one) => `${withSmall(metricLabel(model, one.metric))} ${boundInWords(model, one)}`))
+}

@@ -1,0 +1,31 @@
+import type { Study } from '../../experiments/study/study.ts'
+import type { Overload } from '../../models/contract/parts/load.ts'
+import { resolveParameters } from '../../models/contract/resolve.ts'
+import { amount, capitalPart, figure } from './amounts.ts'
+
+/**
+ * The overloads that follow from a setting alone, a sentence each.
+ * @param told a part whose lasting overload is told already
+ */
+export function overloadsInWords({ model, points, description }: Study, told?: string): string[] {
+  const all = model.overloads?.(resolveParameters(model, points[0]!).resolved, description.horizon) ?? []
+  const retries = Object.entries(model.system?.parts ?? {}).some(
+    ([name, { part }]) => part === 'retry' && points[0]![`${name}.attempts`] !== 1,
+  )
+  return all
+    .filter(({ part, from, until, lasts }) => part !== told || (from ?? until ?? lasts) !== undefined)
+    .map((overload) => {
+      const { part, comes, does, isHidden, isClosed } = overload
+      const state = isClosed ? 'saturated' : 'overloaded'
+      const is = isHidden ? `would be the next to be ${state}` : `is ${state}`
+      const arrive = isClosed || isHidden ? 'would arrive' : 'arrive'
+      const calls = retries ? 'first attempts' : 'calls'
+      return `${capitalPart(part)} ${is}${when(overload)}: ${figure(comes)} ${calls} per second ${arrive}, and it handles ${figure(does)}.`
+    })
+}
+
+function when({ from, until, lasts }: Overload): string {
+  const begins = from === undefined ? '' : ` from ${amount(from, 's')}${until === undefined ? ' on' : ''}`
+  const ends = until === undefined ? '' : `${from === undefined ? ' until' : ' to'} ${amount(until, 's')}`
+  return `${begins}${ends}${lasts === undefined ? '' : ' during peaks'}`
+}

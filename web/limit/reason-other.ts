@@ -1,0 +1,194 @@
+import { amount, capitalPart, count, figure, share, thePart } from './amounts.ts'
+import { faultOf, lessCapacity, moreCalls } from './causes.ts'
+import type { Measured } from './measured.ts'
+import { callBars, type Reason } from './reason-types.ts'
+
+/** Failures, rejections and time-outs below this share explain nothing. */
+const few = 0.005
+
+type Finding = (seen: Measured, parts: readonly string[]) => Reason | undefined
+
+/** The part with the highest value of something, if that is above a bound. */
+function most(parts: readonly string[], of: (part: string) => number, above: number): string | undefined {
+  return parts.filter((part) => of(part) > above).toSorted((a, b) => of(b) - of(a))[0]
+}
+
+const firstFault = (seen: Measured, parts: readonly string[]): string | undefined =>
+  parts.map((part) => faultOf(seen, part)).findLast((text) => text !== undefined)
+
+const backlog: Finding = (seen, parts) => {
+  const part = parts.find((one) => seen.hasBacklog(one) && seen.arriving(one) > 1.05 * seen.served(one))
+  if (part === undefined) return undefined
+  const isInOrder = seen.node(part).flow.isPartitioned === true
+  return {
+    part,
+    headline: `Calls pile up at ${thePart(part)}, though it is only ${share(seen.of(part, 'utilisation'))} busy.`,
+    sentences: [
+      firstFault(seen, seen.behind(part)),
+      moreCalls(seen, part),
+      isInOrder ? 'Each partition delivers in order, so a message that is retried holds up all behind it.' : undefined,
+    ],
+    bars: callBars(seen.arriving(part), 'Calls it handles', seen.served(part)),
+  }
+}
+
+const rejections: Finding = (seen, parts) => {
+  const part = most(parts, (one) => (faultOf(seen, one) === undefined ? seen.rejected(one) : 0), few)
+  if (part === undefined) return undefined
+  const arriving = seen.arriving(part)
+  return {
+    part,
+    isFull: !['balancer', 'circuit-breaker'].includes(seen.kindOf(part)),
+    headline: `${capitalPart(part)} rejects ${share(seen.rejected(part))} of its calls.`,
+    sentences: [firstFault(seen, seen.behind(part)), whyRejected(seen, part), moreCalls(seen, part)],
+    bars: callBars(arriving, 'Calls it accepts', arriving * (1 - seen.rejected(part))),
+  }
+}
+
+function whyRejected(seen: Measured, part: string): string | undefined {
+  const kind = seen.kindOf(part)
+  if (kind === 'circuit-breaker') return `It is open ${share(seen.of(part, 'open'))} of the time.`
+  if (kind === 'rate-limiter') {
+    const limit = seen.of(part, 'meanLimit')
+    const passed = `${figure(seen.of(part, 'passed'))} of ${figure(seen.arriving(part))} calls per second`
+    return limit > 0
+      ? `It admits ${count(Math.round(limit), 'calls')} at a time, which is ${passed}.`
+      : `It admits ${passed}.`
+  }
+  if (kind !== 'balancer')
+    return `It is ${share(seen.of(part, 'utilisation'))} busy on average, but at times more calls arrive than it has room for. ${lessCapacity(seen, part) ?? ''}`.trim()
+  const all = seen.node(part).calls.reduce((sum, { to }) => sum + seen.copies(to), 0)
+  const check = [...seen.graph.values()].find(
+    ({ name, given }) => given['tells'] === part && seen.of(name, 'avoided') > 0,
+  )
+  const out = (value: number): string => `${figure(value, 2)} of its ${count(all, 'servers')}`
+  if (check !== undefined)
+    return `${share(seen.of(check.name, 'failed'))} of the health checks fail, which keeps ${out(seen.of(check.name, 'avoided'))} out of rotation on average.`
+  const ejected = seen.of(part, 'ejected')
+  return ejected > 0
+    ? `On average ${out(ejected)} are ejected after failures; it rejects calls while none is left.`
+    : undefined
+}
+
+const failures: Finding = (seen, parts) => {
+  const failing = parts.filter((one) => seen.of(one, 'failed') > few && seen.kindOf(one) !== 'fallback')
+  const part =
+    failing.findLast((one) => faultOf(seen, one) !== undefined) ??
+    failing.findLast((one) => seen.kindOf(one) !== 'fan-out')
+  if (part === undefined) return undefined
+  const [arriving, failed] = [seen.arriving(part), seen.of(part, 'failed')]
+  const prefers = seen.before(part).find((one) => seen.p[`${one}.policy`] === 'least-loaded')
+  const isPreferred =
+    prefers !== undefined &&
+    /^A fault makes 1 copy .* fail\.$/.test(faultOf(seen, part) ?? '') &&
+    failed > 2 / seen.copies(part)
+  const retry = seen
+    .before(part)
+    .find(
+      (one) =>
+        seen.of(one, 'gaveUp') > few && seen.of(one, 'tries') < 1 + failed && Number(seen.p[`${one}.attempts`]) > 1,
+    )
+  return {
+    part,
+    headline: `${share(failed)} of the calls to ${thePart(part)} fail.`,
+    sentences: [
+      faultOf(seen, part),
+      isPreferred
+        ? `It is 1 of ${figure(seen.copies(part))}, but fails so fast that ${thePart(prefers)} takes it for the least loaded.`
+        : undefined,
+      retry === undefined
+        ? moreCalls(seen, part)
+        : `${capitalPart(retry)} does not repeat them all: it makes ${figure(seen.of(retry, 'tries'))} attempts per request, and gives up on ${share(seen.of(retry, 'gaveUp'))}.`,
+    ],
+    bars: callBars(arriving, 'Calls that succeed', arriving * (1 - failed)),
+  }
+}
+
+/** Calls wait longer than they work. */
+const waits: Finding = (seen, parts) => {
+  const slotted = parts.filter((one) => seen.slots(one) < Infinity)
+  const time = (one: string): number => (seen.of(one, 'utilisation') * seen.slots(one)) / seen.served(one)
+  const waiting = slotted.filter((one) => seen.of(one, 'meanWait') > 0.25 * time(one))
+  const first = most(waiting, (one) => seen.of(one, 'queueLength'), 0)
+  if (first === undefined) return undefined
+  // A part that holds its slots during calls may only pass on the waits of one behind it.
+  const part =
+    most(
+      seen.behind(first).filter((one) => waiting.includes(one)),
+      (one) => seen.of(one, 'working'),
+      0,
+    ) ?? first
+  const busy = seen.of(part, 'utilisation')
+  const scaled = seen.behind(part).find((one) => seen.node(one).scaling !== undefined)
+  return {
+    part,
+    isFull: true,
+    headline: `Calls queue at ${thePart(part)}.`,
+    sentences: [
+      faultOf(seen, part),
+      `They wait ${amount(seen.of(part, 'meanWait'), 's')} on average, ${busy < 0.5 ? 'though it is only' : 'and it is'} ${share(busy)} busy over the run.`,
+      moreCalls(seen, part) ?? (scaled && lessCapacity(seen, scaled)),
+    ],
+    bars: busy < 0.5 ? [] : callBars(seen.arriving(part), 'Calls it can handle', seen.capacity(part)),
+  }
+}
+
+const timeOuts: Finding = (seen, parts) => {
+  const part = most(parts, (one) => seen.of(one, 'timedOut'), few)
+  if (part === undefined) return undefined
+  const timeout = Number(seen.p[`${part}.timeout`])
+  const fanOut = seen
+    .behind(part)
+    .find(
+      (one) =>
+        seen.kindOf(one) === 'fan-out' &&
+        !(Number(seen.p[`${one}.needs`]) > 0 && Number(seen.p[`${one}.needs`]) < Infinity),
+    )
+  const width = fanOut === undefined ? 0 : seen.node(fanOut).to.reduce((sum, { calls }) => sum + calls, 0)
+  const attempts = seen.arriving(part) * (seen.of(part, 'tries') || 1)
+  return {
+    headline: `${share(seen.of(part, 'timedOut'))} of the calls time out${timeout < Infinity ? ` after ${amount(timeout, 's')}` : ''}.`,
+    sentences: [
+      firstFault(seen, seen.behind(part)),
+      width > 1 ? `Each waits for the slowest of ${count(width, 'calls')}.` : undefined,
+      busiestInWords(seen, parts),
+    ],
+    bars: callBars(attempts, 'Answered in time', attempts * (1 - seen.of(part, 'timedOut'))),
+  }
+}
+
+/** The part with limited slots whose busiest copy is the busiest. */
+export const busiestOf = (seen: Measured, parts: readonly string[]): string | undefined =>
+  most(parts, (one) => (seen.slots(one) < Infinity ? seen.busiest(one) : 0), 0)
+
+function busiestInWords(seen: Measured, parts: readonly string[]): string | undefined {
+  const part = busiestOf(seen, parts)
+  return part && `The busiest part, ${thePart(part)}, is ${share(seen.busiest(part))} busy.`
+}
+
+/** Why a system misses its objective although no part is full on average. @param parts callers first */
+export function whyWithoutOverload(seen: Measured, parts: readonly string[]): Reason {
+  for (const finding of [backlog, rejections, failures, waits, timeOuts]) {
+    const reason = finding(seen, parts)
+    if (reason !== undefined) return reason
+  }
+  const cache = parts.find((one) => seen.kindOf(one) === 'cache')
+  const shares = cache !== undefined && (seen.p[`${cache}.sharesFetch`] === true || seen.p[`${cache}.leases`] === true)
+  return {
+    headline: 'No part is full.',
+    sentences: [
+      firstFault(seen, parts),
+      moreCalls(seen, parts.at(-1)!),
+      cache !== undefined && !shares
+        ? 'Every miss fetches for itself, even while its key is being fetched.'
+        : busiestInWords(seen, parts),
+    ],
+    bars:
+      cache === undefined
+        ? []
+        : callBars(seen.arriving(cache), 'Reads it passes on', seen.of(cache, 'fetches'), cache).map((bar) => ({
+            ...bar,
+            isTooMuch: false,
+          })),
+  }
+}

@@ -1,0 +1,43 @@
+import { figure, thePart } from './amounts.ts'
+import type { Measured } from './measured.ts'
+
+/** One of two amounts that are compared. */
+export interface Bar {
+  readonly label: string
+  readonly value: number
+  readonly text: string
+  /** Whether it is more than can be handled. */
+  readonly isTooMuch?: boolean
+}
+
+/** Why a system works or does not, in words and two bars. */
+export interface Reason {
+  /** The part that it is about. */
+  readonly part?: string
+  /** Whether that part lacks capacity, so that less load would help it. */
+  readonly isFull?: boolean
+  readonly headline: string
+  /** Those that are undefined do not apply. */
+  readonly sentences: readonly (string | undefined)[]
+  readonly bars: readonly Bar[]
+}
+
+/** Calls that arrive against others. @param at the part, if it is not the one that the headline names */
+export function callBars(arriving: number, label: string, other: number, at?: string): Bar[] {
+  if (!Number.isFinite(arriving + other) || arriving === 0) return []
+  const bar = (words: string, value: number): Bar => ({ label: words, value, text: `${figure(value)}/s` })
+  const first = bar(at === undefined ? 'Calls that arrive' : `Calls to ${thePart(at)}`, arriving)
+  return [{ ...first, isTooMuch: arriving >= other }, bar(label, other)]
+}
+
+/** `12 servers`, of all copies. */
+export function slotsInWords(seen: Measured, part: string): string {
+  const { places = 'servers' } = seen.node(part).kind
+  const noun = { size: 'slot', copies: 'copy', consumers: 'consumer', partitions: 'partition' }[places] ?? 'server'
+  const slots = Math.round(seen.slots(part))
+  return slots === 1 ? `single ${noun}` : `${figure(slots, 15)} ${noun.replace(/y$/, 'ie')}s`
+}
+
+/** `Its 12 servers handle 300`. */
+export const handles = (seen: Measured, part: string, verb = 'handle'): string =>
+  `${slotsInWords(seen, part)} ${Math.round(seen.slots(part)) === 1 ? verb.replace(/^handle/, 'handles') : verb} ${figure(seen.capacity(part))}`

@@ -1,0 +1,108 @@
+import type { PlainValue } from '../../models/contract/parameter.ts'
+import { sharesJobs } from '../../models/contract/parts/flow.ts'
+import type { Setting } from '../subject/setting.ts'
+import { valueInWords } from '../words.ts'
+import { withCapital } from '../../analysis/chart/text.ts'
+import { count, figure, thePart } from './amounts.ts'
+import { retriesBefore } from './causes.ts'
+import { loadInWords, loadsOf, valueOfLoad } from './load.ts'
+import type { Diagnosis } from './reason.ts'
+
+/** Values of one parameter that may make a system meet its objective, the smallest change first. */
+export interface Remedy {
+  readonly parameter: string
+  readonly steps: readonly { readonly value: PlainValue; readonly words: string }[]
+  /** Whether the steps after one that is enough are enough too, so that they can be bisected. */
+  readonly isOrdered: boolean
+}
+
+/** A size is raised, and a load lowered, by this factor at most. */
+const farthest = 16
+
+/** What is worth a try: fewer attempts, a larger bottleneck, other levels of the study's factors, and less load. */
+export function remediesFor(setting: Setting, diagnosis: Diagnosis): Remedy[] {
+  const searched = [...attempts(diagnosis), ...sizes(diagnosis)]
+  const loads = lessLoad(setting)
+  const isOther = ({ parameter }: Remedy): boolean =>
+    ![...searched, ...loads].some((one) => one.parameter === parameter)
+  return [...searched, ...levels(setting).filter(isOther), ...loads].filter(({ steps }) => steps.length > 0)
+}
+
+/** The numbers of two significant digits between two others, in the order from the first, which is left out. */
+function roundNumbers(from: number, to: number): number[] {
+  const [low, high] = [Math.min(from, to), Math.max(from, to)]
+  const found: number[] = []
+  for (let power = Math.floor(Math.log10(low)) - 1; Number(`10e${power}`) <= high; power++)
+    for (let digits = 10; digits < 100; digits++) found.push(Number(`${digits}e${power}`))
+  const between = found.filter((one) => one >= low && one <= high && one !== from)
+  return from < to ? between : between.toReversed()
+}
+
+const wholeNumbers = (from: number, to: number): number[] =>
+  from >= 1 && from < Infinity ? roundNumbers(from, to).filter(Number.isInteger) : []
+
+function attempts({ seen, part }: Diagnosis): Remedy[] {
+  const retries = part === undefined ? [] : retriesBefore(seen, part)
+  return retries.map((retry) => {
+    const parameter = `${retry}.attempts`
+    const at = retries.length > 1 ? `at ${thePart(retry)}` : 'per request'
+    const steps = wholeNumbers(Math.min(100, Number(seen.p[parameter])), 1)
+    return {
+      parameter,
+      isOrdered: true,
+      steps: steps.map((value) => ({ value, words: `${count(value, 'attempts')} ${at}` })),
+    }
+  })
+}
+
+function sizes({ seen, part, isFull }: Diagnosis): Remedy[] {
+  if (part === undefined || isFull !== true) return []
+  const { kind, flow, scaling } = seen.node(part)
+  const slots = `${part}.${flow.growsFrom ?? kind.places}`
+  const copies = scaling?.least ?? (sharesJobs(seen.graph, seen.p, part) ? `${part}.copies` : slots)
+  return [...new Set([slots, copies])]
+    .filter((parameter) => seen.model.parameters[parameter]?.kind === 'integer')
+    .map((parameter) => {
+      const now = Number(seen.p[parameter])
+      const { unit } = seen.model.parameters[parameter]!
+      const words = (value: number): string => {
+        if (parameter === scaling?.least) return `At least ${count(value, 'copies')} of ${thePart(part)}`
+        const where =
+          parameter === slots && seen.copies(part) > 1 ? `in each copy of` : parameter === slots ? 'in' : 'of'
+        return `${count(value, unit)} ${where} ${thePart(part)} instead of ${figure(now, 15)}`
+      }
+      const most = parameter === scaling?.least ? Number(seen.p[scaling.most]) : Infinity
+      const steps = wholeNumbers(Math.max(1, now), Math.min(most, farthest * Math.max(now, seen.copies(part))))
+      return { parameter, isOrdered: true, steps: steps.map((value) => ({ value, words: words(value) })) }
+    })
+}
+
+function lessLoad(setting: Setting): Remedy[] {
+  return loadsOf(setting).map((load) => {
+    const numbers = roundNumbers(load.now, load.now / farthest).filter(
+      (one) => load.kind !== 'count' || Number.isInteger(one),
+    )
+    const steps = numbers.map((one) => ({
+      value: valueOfLoad(setting.study, load, one),
+      words: loadInWords(load, one),
+    }))
+    return { parameter: load.parameter, isOrdered: true, steps }
+  })
+}
+
+/** The levels that the study lists for its factors, the change of its lesson, and what the system says of both. A milder fault is no remedy. */
+function levels({ content: { lesson }, study: { model, points }, levels: varied = {} }: Setting): Remedy[] {
+  const names = Object.keys({ ...lesson?.set, ...varied }).filter((name) => name !== 'intensity' && name !== 'faults')
+  return names.flatMap((parameter) => {
+    const declared = model.parameters[parameter]
+    if (declared === undefined) return []
+    const listed = [lesson?.set[parameter], ...(varied[parameter] ?? []), declared.default]
+    const now = points[0]![parameter]!
+    const values = new Set(listed.flatMap((one) => (one === undefined ? [] : declared.parse(one))))
+    const size = (value: PlainValue): number => (value === 'unlimited' ? Number.MAX_SAFE_INTEGER : Number(value))
+    const distance = (value: PlainValue): number => Math.abs(size(value) - size(now)) || 0
+    const others = [...values].filter((value) => value !== now).toSorted((a, b) => distance(a) - distance(b))
+    const steps = others.map((value) => ({ value, words: withCapital(valueInWords(model, parameter, value)) }))
+    return { parameter, isOrdered: false, steps }
+  })
+}

@@ -1,0 +1,108 @@
+import { list } from '../../analysis/methods/words.ts'
+import { activeFaults } from '../../models/contract/parts/faults-of-system.ts'
+import { resolveParameters } from '../../models/contract/resolve.ts'
+import { valueInWords } from '../words.ts'
+import { capitalPart, figure, withInterval, withSmall } from './amounts.ts'
+import type { Answer, Question } from './breaking-point.ts'
+import { diagnose } from './reason.ts'
+import { busiestOf } from './reason-other.ts'
+
+/** An answer in words: a sentence whose number stands out, and what follows it. */
+export interface Told {
+  readonly before: string
+  readonly number: string
+  readonly after: string
+  /** The limit, if every run has one. */
+  readonly value?: number
+  /** Whether a search with longer runs could find more. */
+  readonly canGoOn?: boolean
+}
+
+/** What a search has found, as far as its runs show it. */
+export function tellLimit(answer: Answer): Told {
+  const { load, limit, trials } = answer
+  const found = limit.each.filter((one) => one !== undefined).toSorted((a, b) => a - b)
+  const holds = recovers(answer) ? 'recovers' : 'holds'
+  const it = subjectOf(answer)
+  if (found.length === limit.each.length) {
+    const isWhole = load.kind === 'count'
+    // Of whole numbers the median and the range, as on the command line.
+    const value = isWhole ? found[Math.floor(found.length / 2)]! : limit.mean
+    const range = isWhole && found[0] !== found.at(-1) ? ` (from ${found[0]} to ${found.at(-1)} in single runs)` : ''
+    const number = isWhole ? figure(value, 15) : withInterval(value, limit.halfWidth)
+    return { before: `${it} ${holds} up to `, number, after: ` ${load.words}${range}.${givesWay(answer)}`, value }
+  }
+  const values = trials.map(({ value }) => value)
+  const told = (before: string, value: number, after: string): Told => ({
+    before,
+    number: figure(value),
+    after: ` ${load.words}.${after}`,
+  })
+  if (trials.every((trial) => trial.holds))
+    return { ...told(`${it} ${holds} at every load tried, up to `, Math.max(...values), ''), canGoOn: true }
+  if (found.length === 0 && trials.every((trial) => !trial.holds))
+    return told(`${it} misses the objective at every load tried, down to `, Math.min(...values), atLowest(answer))
+  const open = limit.each.flatMap((one, replication) =>
+    one === undefined ? trials.find(({ record }) => record.replication === replication)! : [],
+  )
+  const always = open.filter((trial) => trial.holds).length
+  const runs = (some: number, what: string): string[] => (some === 0 ? [] : [`in ${some} ${what}`])
+  const span = found[0] === found.at(-1) ? figure(found[0] ?? 0) : `${figure(found[0]!)} to ${figure(found.at(-1)!)}`
+  const outcomes = [
+    ...runs(found.length, `it ${holds} up to ${span} ${load.words}`),
+    ...runs(always, `it ${holds} at every load tried`),
+    ...runs(open.length - always, 'it misses the objective at every load tried'),
+  ]
+  return {
+    before: '',
+    number: 'Chance decides.',
+    after: ` Of ${limit.each.length} runs, ${list(outcomes)}.`,
+    canGoOn: always > 0,
+  }
+}
+
+/** `With 3 attempts, it`: the factors that differ from the study as it was written, if they are few. */
+function subjectOf({ setting: { content, study }, load }: Question): string {
+  const { model, points } = study
+  const asked = Object.keys({ ...content.lesson?.set, ...content.vary })
+  const changed = asked.filter(
+    (name) =>
+      name !== load.parameter && name in model.parameters && points[0]![name] !== model.parameters[name]!.default,
+  )
+  const words = changed.map((name) => withSmall(valueInWords(model, name, points[0]![name]!)))
+  return words.length === 0 || words.length > 2 ? 'It' : `With ${list(words)}, it`
+}
+
+/** Whether all faults have ended when the runs begin to measure. */
+function recovers({ setting: { study } }: Question): boolean {
+  if (study.model.system === undefined) return false
+  const { faults, intensity } = activeFaults(resolveParameters(study.model, study.points[0]!).resolved)
+  const ends = faults.map((fault) =>
+    typeof fault.for === 'number' && !('every' in fault) ? (fault.at ?? 0) + intensity * fault.for : Infinity,
+  )
+  return ends.length > 0 && ends.every((end) => end <= study.description.warmUp)
+}
+
+/** By the runs just beyond the limit, one of each replication. */
+function givesWay({ setting: { study }, objective, trials, limit }: Answer): string {
+  if (study.model.system === undefined) return ''
+  const failing = trials.filter(({ holds }) => !holds).toSorted((a, b) => a.value - b.value)
+  const beyond = limit.each.flatMap((_, i) => failing.find(({ record }) => record.replication === i)?.record ?? [])
+  const { part, isFull, seen, missed } = diagnose(study.model, beyond, objective)
+  if (missed.length === 0) return ''
+  if (part !== undefined && isFull === true) return ` ${capitalPart(part)} gives way first.`
+  const busiest = busiestOf(seen, [...seen.graph.keys()])
+  return busiest !== undefined && seen.busiest(busiest) >= 0.5
+    ? ` ${capitalPart(busiest)} is the busiest part there.`
+    : ' No part is full at that load.'
+}
+
+/** Why the lowest load fails too. */
+function atLowest({ setting: { study }, objective, trials }: Answer): string {
+  if (study.model.system === undefined) return ''
+  const lowest = Math.min(...trials.map(({ value }) => value))
+  const runs = trials.filter(({ value }) => value === lowest).map(({ record }) => record)
+  const { headline, isFull, missed } = diagnose(study.model, runs, objective)
+  if (missed.length === 0) return ''
+  return isFull === true ? ` Even there: ${withSmall(headline)}` : ' Load is not the cause: no part is full there.'
+}

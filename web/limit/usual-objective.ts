@@ -1,0 +1,83 @@
+import type { Study } from '../../experiments/study/study.ts'
+import { type FlowGraph, timesBehind, withFlows } from '../../models/contract/parts/flow.ts'
+import { loadOverTime } from '../../models/contract/parts/load-over-time.ts'
+import type { Values } from '../../models/contract/parts/load.ts'
+import { resolveParameters } from '../../models/contract/resolve.ts'
+import type { Setting } from '../subject/setting.ts'
+import { clientsOf } from './load.ts'
+import { type Condition, type Objective, objectiveOf, textOfConditions } from './objective.ts'
+
+/**
+ * The latency that is accepted, in mean times without queueing. The 99th percentile of a single server with exponential times
+ * reaches it at a utilisation of 77 %.
+ */
+const patience = 20
+/** The latency that is accepted where only a run shows how long the work takes, s. */
+const unknownWork = 1
+
+/** The objective of the lesson, or else that nearly all requests succeed, and soon. It does not depend on the load. */
+export function usualObjective({ study, content }: Setting): Objective | undefined {
+  const { model } = study
+  const ofLesson = content.lesson?.objective && objectiveOf(model, content.lesson.objective)
+  if (ofLesson) return ofLesson
+  const conditions = model.system === undefined ? ofModel(study) : ofSystem(study)
+  return conditions.length === 0 ? undefined : objectiveOf(model, textOfConditions(model, conditions))
+}
+
+const succeeds = (metric: string): Condition => ({ metric, relation: '>=', bound: 0.99 })
+
+/** A round bound on a time. @param work its mean without queueing, s; 0 if unknown */
+function soon(metric: string, work: number): Condition {
+  if (!(work > 0 && work < Infinity)) return { metric, relation: '<=', bound: unknownWork }
+  const least = patience * work * (1 - 1e-9)
+  const power = Math.floor(Math.log10(least))
+  const bound = [1, 2, 5, 10].map((digit) => Number(`${digit}e${power}`)).find((round) => round >= least)!
+  return { metric, relation: '<=', bound }
+}
+
+function ofSystem(study: Study): Condition[] {
+  const p = resolveParameters(study.model, study.points[0]!).resolved
+  const graph = study.model.flows!(p)
+  const behind = timesBehind(atItsSlowest(graph, p, study.description.horizon))
+  // Nobody waits for what is behind a queue, so clients do not notice when it is overloaded.
+  const queues = [...graph.values()].filter(({ given }) => given.part === 'queue')
+  return [
+    ...clientsOf(study).flatMap((part) => [
+      succeeds(`${part}.success`),
+      ...(behind.get(part) === 0 && queues.length > 0 ? [] : [soon(`${part}.p99Latency`, behind.get(part)!)]),
+    ]),
+    ...queues.map(({ name }) => soon(`${name}.meanWait`, behind.get(name)!)),
+  ]
+}
+
+/** The flows of a request that misses every cache and meets every slowdown. */
+function atItsSlowest(graph: FlowGraph, p: Values, horizon: number): FlowGraph {
+  const load = loadOverTime(graph, p, horizon)
+  const slowdowns = load.stretches.map(({ from }) => load.slownessAt(from, true))
+  return withFlows(graph, ({ name, flow }) => {
+    const slowness = slowdowns.reduce((most, one) => Math.max(most, one.get(name) ?? 1), 1)
+    return { ...flow, passes: 1, work: (flow.work ?? 0) * slowness }
+  })
+}
+
+const latencies = ['p99TimeInSystem', 'p99Response', 'p99Time', 'p99Latency', 'p99Call']
+const meanLatencies = ['meanTimeInSystem', 'meanResponse', 'responseTime', 'latency', 'meanWait']
+const serviceTimes = /^(\w+\.work|work|service|\w+Service|serviceTime|task|taskTime|leafTime|processing|cpu|blocking)$/
+
+/** Only of a model that declares its service times and its latency under the usual names. */
+function ofModel({ model, points }: Study): Condition[] {
+  const p: Values = resolveParameters(model, points[0]!).resolved
+  const laws = Object.entries(model.parameters).filter(
+    ([name, { kind, unit }]) => kind === 'law' && unit === 's' && serviceTimes.test(name),
+  )
+  const ofLaws = laws.reduce((sum, [name]) => sum + (p[name] as { mean: number }).mean, 0)
+  const work = typeof p['serviceRate'] === 'number' ? 1 / p['serviceRate'] : ofLaws
+  const latency = [...latencies, ...meanLatencies].find((name) => model.metrics[name]?.unit === 's')
+  if (latency === undefined || !(work > 0)) return []
+  const has = (name: string): boolean => model.metrics[name]?.unit === '1'
+  return [
+    ...['success'].filter(has).map(succeeds),
+    ...['blocking', 'refused'].filter(has).map((metric): Condition => ({ metric, relation: '<=', bound: 0.01 })),
+    soon(latency, work),
+  ]
+}
