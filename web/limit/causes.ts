@@ -43,7 +43,7 @@ function multiplied(seen: Measured, retries: readonly string[]): string {
     .filter((one) => seen.behind(one).includes(innermost ?? one))
     .toSorted((a, b) => seen.behind(b).length - seen.behind(a).length)
   const requests = Number(seen.arriving(chain[0]!).toPrecision(3))
-  const tries = chain.map((one) => Number(seen.of(one, 'tries').toFixed(1)))
+  const tries = chain.map((one) => Number(seen.of(one, 'tries').toPrecision(3)))
   const calls = tries.reduce((all, each) => all * each, requests)
   const sum = `${count(requests, 'requests')} × ${tries.join(' × ')} attempts = ${figure(calls)} calls per second`
   return `Retries multiply the load: ${sum}.`
@@ -97,13 +97,35 @@ export function lessCapacity(seen: Measured, part: string): string | undefined {
   return `Each call inside slows it down, and ${inside} are waiting; when empty it handles ${amount(seen.nominal(part), '1/s')}.`
 }
 
+/** That most of a part's work is wasted; undefined if it is not. */
+export function tooLate(seen: Measured, part: string): string | undefined {
+  const retry = seen
+    .before(part)
+    .find((one) => seen.kindOf(one) === 'retry' && seen.of(one, 'wasted') > 0.5 * seen.served(part))
+  return retry && `${figure(seen.of(retry, 'wasted'), 2)} answers per second come after the caller has timed out.`
+}
+
+/** The class of requests that makes most of the load of a part; undefined if none does. */
+export function heavyClass(seen: Measured, part: string): string | undefined {
+  const { classes } = seen.node(part)
+  const shareOf = (name: string, metric: string): number => seen.of(part, `${name}.${metric}`) / seen.of(part, metric)
+  const slow = classes.find((name) => shareOf(name, 'utilisation') > 0.5 && shareOf(name, 'calls') < 0.25)
+  if (slow === undefined) {
+    const most = classes.length < 2 ? undefined : classes.find((name) => shareOf(name, 'calls') > 0.75)
+    return most && `${share(shareOf(most, 'calls'))} of its calls are of the class “${most}”.`
+  }
+  const tries = Math.max(0, ...seen.before(part).map((one) => seen.of(one, `${slow}.tries`)))
+  const repeated = tries > 1 + notable ? `, with ${figure(tries, 2)} attempts per request` : ''
+  return `The class “${slow}” makes ${share(shareOf(slow, 'calls'))} of its calls and ${share(shareOf(slow, 'utilisation'))} of its work${repeated}.`
+}
+
 /** The part for which a station's servers wait most of their time; undefined if they mostly work. */
 export function waitedFor(seen: Measured, part: string): string | undefined {
   const waiting = 1 - seen.of(part, 'working') / seen.of(part, 'utilisation')
   if (seen.kindOf(part) !== 'station' || !(waiting > 0.5)) return undefined
-  const stations = seen.behind(part).filter((one) => one !== part && seen.kindOf(one) === 'station')
+  const stations = seen.awaited(part).filter((one) => one !== part && seen.kindOf(one) === 'station')
   // By Little's law, the calls inside each that work there or wait there.
   const inside = (one: string): number =>
-    seen.of(one, 'queueLength') + (seen.of(one, 'working') * seen.of(one, 'poolSize') || 0)
+    seen.of(one, 'queueLength') + (seen.slots(one) < Infinity ? seen.of(one, 'working') : 1) * seen.of(one, 'poolSize')
   return stations.toSorted((a, b) => inside(b) - inside(a))[0]
 }

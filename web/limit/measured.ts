@@ -1,9 +1,11 @@
 import type { RunRecord } from '../../analysis/record.ts'
 import { average } from '../../analysis/statistics/moments.ts'
+import { activeFaults } from '../../models/contract/parts/faults-of-system.ts'
+import { poolOf } from '../../models/contract/parts/seen.ts'
 import { callersFirst, type FlowGraph, type FlowNode } from '../../models/contract/parts/flow.ts'
 import { loadOverTime } from '../../models/contract/parts/load-over-time.ts'
-import type { Values } from '../../models/contract/parts/load.ts'
-import { copiesOf } from '../../models/contract/parts/system-parts.ts'
+import type { Overload, Values } from '../../models/contract/parts/load.ts'
+import { copiesOf, placesOfCopy } from '../../models/contract/parts/system-parts.ts'
 import { type Demand, traffic } from '../../models/contract/parts/traffic.ts'
 import { resolveParameters } from '../../models/contract/resolve.ts'
 import type { Model } from '../../models/definition.ts'
@@ -18,6 +20,8 @@ export class Measured {
   readonly p: Values
   readonly graph: FlowGraph
   readonly responses: Readonly<Record<string, number>>
+  /** Those that follow from the setting alone. */
+  readonly overloads: readonly Overload[]
   private readonly demands: ReadonlyMap<string, Demand>
 
   /** @param runs at least one */
@@ -27,6 +31,7 @@ export class Measured {
     this.p = resolveParameters(model, runs[0]!.parameters).resolved
     this.graph = model.flows!(this.p)
     this.responses = meansOf(runs)
+    this.overloads = model.overloads!(this.p, runs[0]!.horizon)
     this.demands = new Map(traffic(this.graph, this.p)().map((demand) => [demand.part, demand]))
   }
 
@@ -43,12 +48,17 @@ export class Measured {
     return this.node(part).given.part
   }
 
-  /** A part and all that it calls, directly or not, callers first. */
-  behind(part: string): string[] {
+  /** A part and all that it calls, directly or not, callers first. @param isFollowed whether to go on to a part */
+  behind(part: string, isFollowed: (part: string) => boolean = () => true): string[] {
     const found = new Set([part])
     // The set grows while it is gone through.
-    for (const one of found) for (const { to } of this.node(one).calls) found.add(to)
+    for (const one of found) for (const { to } of this.node(one).calls) if (isFollowed(to)) found.add(to)
     return [...new Set([...callersFirst(this.graph), ...found])].filter((one) => found.has(one))
+  }
+
+  /** A part and those that it waits for: a queue answers at once. */
+  awaited(part: string): string[] {
+    return this.behind(part, (one) => this.node(one).flow.patience !== 0)
   }
 
   /** The parts that call a part, directly or not. */
@@ -64,18 +74,20 @@ export class Measured {
 
   /** The servers or slots of all its copies; NaN or Infinity where they are not limited. */
   slots(part: string): number {
-    const { kind, flow } = this.node(part)
+    const { flow } = this.node(part)
     if (flow.growsFrom !== undefined) return Math.round(this.of(part, 'poolSize'))
-    return (
-      this.copies(part) *
-      Number(this.p[`${part}.${kind.places}`]) *
-      (kind.places === 'copies' ? 1 / this.copies(part) : 1)
-    )
+    return this.copies(part) * (flow.places ?? placesOfCopy(this.node(part), this.p))
   }
 
   /** The utilisation of its busiest copy. */
   busiest(part: string): number {
     return Math.max(this.of(part, 'utilisation'), this.node(part).scaling ? 0 : this.of(part, 'busiest'))
+  }
+
+  /** Of some parts, the one with limited slots that is the busiest. */
+  busiestOf(parts: readonly string[]): string | undefined {
+    const limited = parts.filter((one) => this.slots(one) < Infinity && this.busiest(one) > 0)
+    return limited.toSorted((a, b) => this.busiest(b) - this.busiest(a))[0]
   }
 
   /** Whether many still wait for it at the end of most runs. */
@@ -92,7 +104,10 @@ export class Measured {
     const { flow, calls } = this.node(part)
     const fails = (one: string): boolean => ['failed', 'refused', 'gaveUp'].some((metric) => this.of(one, metric) > 0)
     const isOwn = calls.every(({ optional }) => optional) || !behind.some(fails)
-    return flow.isLimited === true && isOwn ? this.of(part, 'failed') : 0
+    const isStruck = activeFaults(this.p).faults.some(
+      ({ kind, parts }) => kind !== 'slow' && parts.map(poolOf).includes(part),
+    )
+    return flow.isLimited === true && isOwn && !isStruck ? this.of(part, 'failed') : 0
   }
 
   /** Calls per second that it finishes after they had a slot. */
@@ -119,19 +134,13 @@ export class Measured {
 
   /** Calls per second that arrive. A part whose queue grows counts too few, so its callers are asked. */
   arriving(part: string): number {
-    const sent = this.callersOf(part).map((caller) => {
+    const sent = this.callersOf(part).reduce((all, caller) => {
       const each = caller.to.reduce((sum, { to, calls }) => (to === part ? sum + calls : sum), 0)
-      return each * this.leaving(caller.name)
-    })
+      return all + each * this.leaving(caller.name)
+    }, 0)
     const own = this.of(part, 'calls')
-    const asks = this.hasBacklog(part) || this.busiest(part) > 0.9 || this.kindOf(part) === 'queue'
-    const all = asks
-      ? Math.max(
-          own,
-          sent.reduce((sum, one) => sum + one, 0),
-        )
-      : own
-    return this.snapped(all, this.demands.get(part)?.wanted)
+    const isBehind = this.hasBacklog(part) || this.busiest(part) > 0.9 || this.kindOf(part) === 'queue'
+    return this.snapped(isBehind ? Math.max(own, sent) : own, this.demands.get(part)?.wanted, sent)
   }
 
   private callersOf(part: string): FlowNode[] {
@@ -145,7 +154,8 @@ export class Measured {
     if (begins !== undefined) return begins * this.pace(part)
     if (`${part}.unfinished` in this.model.metrics) return of('throughput')
     const kind = this.kindOf(part)
-    if (kind === 'retry') return of('calls') * of('tries')
+    // Parts in a cycle have no demand, and would ask each other for ever.
+    if (kind === 'retry') return (this.demands.has(part) ? this.arriving(part) : of('calls')) * of('tries')
     if (kind === 'cache') return of('fetches') + of('writesOn')
     return kind === 'batcher' ? of('batches') : this.served(part) + of('retries')
   }
@@ -160,8 +170,8 @@ export class Measured {
     return load.stretches.reduce((sum, stretch) => sum + within(stretch), 0) / (horizon - warmUp)
   }
 
-  private snapped(value: number, exact = NaN): number {
-    return Math.abs(value - exact) < noise * value ? exact : value
+  private snapped(value: number, ...exact: readonly (number | undefined)[]): number {
+    return exact.find((one = NaN) => Math.abs(value - one) < noise * value) ?? value
   }
 }
 

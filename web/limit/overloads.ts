@@ -2,18 +2,22 @@ import type { Study } from '../../experiments/study/study.ts'
 import type { Overload } from '../../models/contract/parts/load.ts'
 import { resolveParameters } from '../../models/contract/resolve.ts'
 import { amount, capitalPart, figure } from './amounts.ts'
+import type { Reason } from './reason-types.ts'
 
 /**
  * The overloads that follow from a setting alone, a sentence each.
- * @param told a part whose lasting overload is told already
+ * @param reason what is told already
  */
-export function overloadsInWords({ model, points, description }: Study, told?: string): string[] {
+export function overloadsInWords(
+  { model, points, description }: Study,
+  { told = [], tellsPeak, part: peaking }: Partial<Reason> = {},
+): string[] {
   const all = model.overloads?.(resolveParameters(model, points[0]!).resolved, description.horizon) ?? []
   const retries = Object.entries(model.system?.parts ?? {}).some(
     ([name, { part }]) => part === 'retry' && points[0]![`${name}.attempts`] !== 1,
   )
   return all
-    .filter(({ part, from, until, lasts }) => part !== told || (from ?? until ?? lasts) !== undefined)
+    .filter((one) => (when(one) === '' ? !told.includes(one.part) : !(tellsPeak && one.part === peaking)))
     .map((overload) => {
       const { part, comes, does, isHidden, isClosed } = overload
       const state = isClosed ? 'saturated' : 'overloaded'
@@ -24,7 +28,8 @@ export function overloadsInWords({ model, points, description }: Study, told?: s
     })
 }
 
-function when({ from, until, lasts }: Overload): string {
+/** ` from 10 s to 20 s`; empty for an overload that lasts. */
+export function when({ from, until, lasts }: Overload): string {
   const begins = from === undefined ? '' : ` from ${amount(from, 's')}${until === undefined ? ' on' : ''}`
   const ends = until === undefined ? '' : `${from === undefined ? ' until' : ' to'} ${amount(until, 's')}`
   return `${begins}${ends}${lasts === undefined ? '' : ' during peaks'}`

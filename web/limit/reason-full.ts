@@ -1,60 +1,65 @@
-import { capitalPart, count, figure, share, thePart } from './amounts.ts'
-import { faultOf, lessCapacity, moreCalls, waitedFor } from './causes.ts'
+import { amount, capitalPart, count, figure, share, thePart } from './amounts.ts'
+import { faultOf, lessCapacity, moreCalls, tooLate, waitedFor } from './causes.ts'
 import type { Measured } from './measured.ts'
-import { callBars, handles, type Reason, slotsInWords } from './reason-types.ts'
+import { callBars, copyBars, handles, isHot, type Reason, slotsInWords } from './reason-types.ts'
 
-/** A copy is hot if it is this many times as busy as the average. */
-const hot = 1.3
+/** Utilisation from which a part is the bottleneck of a system that misses its objective. */
+export const nearlyFull = 0.9
 
-/** Why a system with full parts misses its objective. @param full callers first */
-export function whyFull(seen: Measured, full: readonly string[]): Reason {
+/**
+ * Why a system with a full part misses its objective; undefined if none is full.
+ * @param parts callers first
+ */
+export function whyFull(seen: Measured, parts: readonly string[]): Reason | undefined {
+  const limited = parts.filter((one) => seen.slots(one) < Infinity)
+  // One that is full only towards the end of the run has a lower mean.
+  const full = limited.filter((one) => seen.busiest(one) >= (seen.hasBacklog(one) ? 0.5 : nearlyFull))
   // Calls pile up at the first full part, and the last one that it waits for keeps it full.
-  const front = full.find((one) => seen.hasBacklog(one) || seen.rejected(one) > 0.01) ?? full[0]!
-  const isQueue = (one: string): boolean => seen.kindOf(one) === 'queue'
-  const waitsFor = (one: string): boolean =>
-    one === front ||
-    !seen.behind(front).some((between) => between !== front && isQueue(between) && seen.behind(between).includes(one))
-  const last = full.findLast((one) => seen.behind(front).includes(one) && waitsFor(one))!
-  const part = seen.kindOf(last) === 'bulkhead' && waitedFor(seen, front) !== undefined ? front : last
-  if (seen.busiest(part) > hot * seen.of(part, 'utilisation')) return hotCopy(seen, part)
+  const front = full.find((one) => seen.hasBacklog(one) || seen.rejected(one) > 0.01) ?? full[0]
+  if (front === undefined) return undefined
+  const awaited = seen.awaited(front)
+  const keepsFull = (one: string): boolean =>
+    awaited.includes(one) && seen.kindOf(one) !== 'bulkhead' && seen.busiest(one) >= nearlyFull * seen.busiest(front)
+  const part = limited.findLast(keepsFull) ?? front
+  if (isHot(seen, part)) return hotCopy(seen, part)
   const arriving = seen.arriving(front)
-  const bars = callBars(arriving, 'Calls it handles', seen.capacity(front), part === front ? undefined : front)
-  const reason = { part, isFull: true, headline: `${capitalPart(part)} is the bottleneck.`, bars }
+  const isBehind = seen.hasBacklog(front) && seen.of(front, 'utilisation') < 0.97
+  const handled = isBehind ? seen.served(front) : seen.capacity(front)
+  const isAbove = arriving > 1.01 * handled
+  const label = isAbove ? 'Calls it handles' : 'Calls it can handle'
+  const bars = callBars(arriving, label, handled, part === front ? undefined : front)
+  const reason = { part, isFull: true, headline: `${capitalPart(part)} is the bottleneck.`, bars, told: [part, front] }
+  const more = moreCalls(seen, part)
+  const end = outcome(seen, front, isAbove)
   if (part !== front) {
-    const busy = `It is ${share(seen.of(part, 'utilisation'))} busy, and the ${slotsInWords(seen, front)} of ${thePart(front)} wait for it.`
-    const left = `${capitalPart(front)} handles ${figure(seen.capacity(front))} of ${figure(arriving)} calls per second${outcome(seen, front)}.`
-    return { ...reason, sentences: [faultOf(seen, part), busy, moreCalls(seen, part), left] }
+    const busy = `It is ${share(seen.of(part, 'utilisation'))} busy and holds up the ${slotsInWords(seen, front)} of ${thePart(front)}`
+    const left = isAbove
+      ? `, which finish${seen.slots(front) === 1 ? 'es' : ''} ${figure(handled)} of ${figure(arriving)} calls per second`
+      : ''
+    return { ...reason, sentences: [`${busy}${left}${end}.`, faultOf(seen, part), more] }
   }
   const slow = waitedFor(seen, part)
-  const waiting = share(1 - seen.of(part, 'working') / seen.of(part, 'utilisation'))
-  const more = moreCalls(seen, part)
-  const capacity = `Its ${handles(seen, part)}`
-  const isAbove = arriving > seen.capacity(part)
+  const causes = [faultOf(seen, slow ?? part), more, lessCapacity(seen, part)]
+  const capacity = handles(seen, part, handled, !isAbove)
   const against = more?.includes(` ${figure(arriving)} `)
-    ? capacity
-    : `${figure(arriving)} calls per second arrive. ${capacity}`
+    ? `${capitalPart(part)}’s ${capacity}`
+    : `${figure(arriving)} calls per second arrive and its ${capacity}`
   return {
     ...reason,
     ...(slow !== undefined && { headline: `${capitalPart(part)} is full of calls that wait for ${thePart(slow)}.` }),
-    sentences: [
-      faultOf(seen, slow ?? part),
-      slow && `${waiting} of its busy time is spent waiting.`,
-      more,
-      lessCapacity(seen, part),
-      `${against}${isAbove ? outcome(seen, part) : `, so it is ${share(seen.of(part, 'utilisation'))} busy and calls queue`}.`,
-    ],
+    sentences: [...causes, `${against}${end}.`, causes.some(Boolean) ? undefined : tooLate(seen, part)],
   }
 }
 
-/** What becomes of the calls that are too many, as the end of a sentence. */
-function outcome(seen: Measured, part: string): string {
-  const rejected = seen.rejected(part)
-  if (rejected > 0.01) return `, so ${share(rejected)} are rejected`
-  return seen.hasBacklog(part) && seen.arriving(part) > seen.capacity(part) ? ', so the queue keeps growing' : ''
+/** What becomes of the calls to a full part, as the end of a sentence. */
+function outcome(seen: Measured, part: string, isAbove: boolean): string {
+  const [rejected, wait] = [seen.rejected(part), seen.of(part, 'meanWait')]
+  if (rejected > 0.005) return `, so ${share(rejected)} are rejected`
+  if (isAbove && seen.hasBacklog(part)) return ', so the queue keeps growing'
+  return wait > 0 ? `, so calls wait ${amount(wait, 's')} on average` : ''
 }
 
 function hotCopy(seen: Measured, part: string): Reason {
-  const [busiest, mean] = [seen.busiest(part), seen.of(part, 'utilisation')]
   const router = seen.before(part).find((one) => seen.p[`${one}.policy`] === 'hash')
   const rejected = seen.rejected(part)
   return {
@@ -62,14 +67,11 @@ function hotCopy(seen: Measured, part: string): Reason {
     isFull: true,
     headline: `The busiest copy of ${thePart(part)} is the bottleneck.`,
     sentences: [
+      `It is ${share(seen.busiest(part))} busy, while the average of the ${count(seen.copies(part), 'copies')} is ${share(seen.of(part, 'utilisation'))}.`,
       faultOf(seen, part),
       router && `${capitalPart(router)} sends all calls for a key to the same copy.`,
-      `That copy is ${share(busiest)} busy, and the average of the ${count(seen.copies(part), 'copies')} is ${share(mean)}.`,
-      rejected > 0.01 ? `${share(rejected)} of all calls are rejected.` : undefined,
+      rejected > 0.005 ? `${share(rejected)} of all calls are rejected.` : undefined,
     ],
-    bars: [
-      { label: 'Busiest copy', value: busiest, text: share(busiest), isTooMuch: true },
-      { label: 'Average copy', value: mean, text: share(mean) },
-    ],
+    bars: copyBars(seen, part),
   }
 }

@@ -1,6 +1,7 @@
 import { amount, capitalPart, count, figure, share, thePart } from './amounts.ts'
-import { faultOf, lessCapacity, moreCalls } from './causes.ts'
+import { faultOf, heavyClass, lessCapacity, moreCalls } from './causes.ts'
 import type { Measured } from './measured.ts'
+import { when } from './overloads.ts'
 import { callBars, type Reason } from './reason-types.ts'
 
 /** Failures, rejections and time-outs below this share explain nothing. */
@@ -33,14 +34,18 @@ const backlog: Finding = (seen, parts) => {
 }
 
 const rejections: Finding = (seen, parts) => {
-  const part = most(parts, (one) => (faultOf(seen, one) === undefined ? seen.rejected(one) : 0), few)
+  const part = most(parts, (one) => seen.rejected(one), few)
   if (part === undefined) return undefined
   const arriving = seen.arriving(part)
   return {
     part,
     isFull: !['balancer', 'circuit-breaker'].includes(seen.kindOf(part)),
     headline: `${capitalPart(part)} rejects ${share(seen.rejected(part))} of its calls.`,
-    sentences: [firstFault(seen, seen.behind(part)), whyRejected(seen, part), moreCalls(seen, part)],
+    sentences: [
+      firstFault(seen, seen.behind(part)),
+      whyRejected(seen, part),
+      heavyClass(seen, part) ?? moreCalls(seen, part),
+    ],
     bars: callBars(arriving, 'Calls it accepts', arriving * (1 - seen.rejected(part))),
   }
 }
@@ -50,7 +55,7 @@ function whyRejected(seen: Measured, part: string): string | undefined {
   if (kind === 'circuit-breaker') return `It is open ${share(seen.of(part, 'open'))} of the time.`
   if (kind === 'rate-limiter') {
     const limit = seen.of(part, 'meanLimit')
-    const passed = `${figure(seen.of(part, 'passed'))} of ${figure(seen.arriving(part))} calls per second`
+    const passed = `${figure(seen.arriving(part) * (1 - seen.rejected(part)))} of ${figure(seen.arriving(part))} calls per second`
     return limit > 0
       ? `It admits ${count(Math.round(limit), 'calls')} at a time, which is ${passed}.`
       : `It admits ${passed}.`
@@ -104,33 +109,60 @@ const failures: Finding = (seen, parts) => {
   }
 }
 
-/** Calls wait longer than they work. */
+/** Calls wait for a notable share of the time that they work. */
 const waits: Finding = (seen, parts) => {
-  const slotted = parts.filter((one) => seen.slots(one) < Infinity)
-  const time = (one: string): number => (seen.of(one, 'utilisation') * seen.slots(one)) / seen.served(one)
-  const waiting = slotted.filter((one) => seen.of(one, 'meanWait') > 0.25 * time(one))
-  const first = most(waiting, (one) => seen.of(one, 'queueLength'), 0)
-  if (first === undefined) return undefined
+  const time = (one: string): number =>
+    seen.slots(one) < Infinity
+      ? seen.slots(one) / seen.capacity(one)
+      : seen.of(one, 'meanTime') - seen.of(one, 'meanWait')
+  const waiting = parts.filter((one) => seen.of(one, 'meanWait') > 0.25 * time(one))
+  const front = most(waiting, (one) => seen.of(one, 'queueLength'), 0)
+  if (front === undefined) return undefined
   // A part that holds its slots during calls may only pass on the waits of one behind it.
-  const part =
-    most(
-      seen.behind(first).filter((one) => waiting.includes(one)),
-      (one) => seen.of(one, 'working'),
-      0,
-    ) ?? first
+  const behind = seen.awaited(front).filter((one) => waiting.includes(one))
+  const part = most(behind, (one) => seen.of(one, 'working'), 0) ?? front
+  const wait = `wait ${amount(seen.of(front, 'meanWait'), 's')} on average${part === front ? '' : ` at ${thePart(front)}`}`
+  const { warmUp } = seen.runs[0]!
+  const peak = seen.overloads.find(
+    (one) => one.part === part && !one.isClosed && when(one) !== '' && (one.until ?? Infinity) > warmUp,
+  )
+  if (peak !== undefined)
+    return {
+      part,
+      isFull: true,
+      tellsPeak: true,
+      headline: `${capitalPart(part)} is overloaded${when(peak)}.`,
+      sentences: [
+        faultOf(seen, part),
+        `Clients then cause up to ${figure(peak.comes)} calls per second, and it handles ${figure(peak.does)}.`,
+        `Over the run, calls ${wait}.`,
+      ],
+      bars: callBars(peak.comes, 'Calls it handles', peak.does),
+    }
   const busy = seen.of(part, 'utilisation')
   const scaled = seen.behind(part).find((one) => seen.node(one).scaling !== undefined)
   return {
     part,
-    isFull: true,
-    headline: `Calls queue at ${thePart(part)}.`,
+    isFull: busy >= 0.1,
+    headline: `Calls wait ${seen.kindOf(part) === 'queue' ? 'in' : 'for'} ${thePart(part)}.`,
     sentences: [
+      busy < 0.1
+        ? `They ${wait}, though it is idle most of the time.`
+        : `They ${wait}, and ${part === front ? 'it' : thePart(part)} is ${share(busy)} busy.`,
       faultOf(seen, part),
-      `They wait ${amount(seen.of(part, 'meanWait'), 's')} on average, ${busy < 0.5 ? 'though it is only' : 'and it is'} ${share(busy)} busy over the run.`,
-      moreCalls(seen, part) ?? (scaled && lessCapacity(seen, scaled)),
+      heavyClass(seen, part) ?? moreCalls(seen, part),
+      scaled && starting(seen, scaled),
     ],
-    bars: busy < 0.5 ? [] : callBars(seen.arriving(part), 'Calls it can handle', seen.capacity(part)),
+    bars: busy < 0.1 ? [] : callBars(seen.arriving(part), 'Calls it can handle', seen.capacity(part)),
   }
+}
+
+function starting(seen: Measured, part: string): string | undefined {
+  const scaler = seen.node(part).scaling!.mean.split('.')[0]!
+  const starts = 3600 * seen.of(scaler, 'starts')
+  return starts > 0
+    ? `${capitalPart(scaler)} starts ${figure(starts, 2)} copies of ${thePart(part)} an hour.`
+    : undefined
 }
 
 const timeOuts: Finding = (seen, parts) => {
@@ -157,12 +189,8 @@ const timeOuts: Finding = (seen, parts) => {
   }
 }
 
-/** The part with limited slots whose busiest copy is the busiest. */
-export const busiestOf = (seen: Measured, parts: readonly string[]): string | undefined =>
-  most(parts, (one) => (seen.slots(one) < Infinity ? seen.busiest(one) : 0), 0)
-
 function busiestInWords(seen: Measured, parts: readonly string[]): string | undefined {
-  const part = busiestOf(seen, parts)
+  const part = seen.busiestOf(parts)
   return part && `The busiest part, ${thePart(part)}, is ${share(seen.busiest(part))} busy.`
 }
 

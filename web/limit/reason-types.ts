@@ -1,4 +1,4 @@
-import { figure, thePart } from './amounts.ts'
+import { figure, share, thePart } from './amounts.ts'
 import type { Measured } from './measured.ts'
 
 /** One of two amounts that are compared. */
@@ -16,6 +16,10 @@ export interface Reason {
   readonly part?: string
   /** Whether that part lacks capacity, so that less load would help it. */
   readonly isFull?: boolean
+  /** Parts whose lasting overload it tells. */
+  readonly told?: readonly string[]
+  /** Present if it tells the overload of its part during a peak or a fault. */
+  readonly tellsPeak?: true
   readonly headline: string
   /** Those that are undefined do not apply. */
   readonly sentences: readonly (string | undefined)[]
@@ -38,6 +42,23 @@ export function slotsInWords(seen: Measured, part: string): string {
   return slots === 1 ? `single ${noun}` : `${figure(slots, 15)} ${noun.replace(/y$/, 'ie')}s`
 }
 
-/** `Its 12 servers handle 300`. */
-export const handles = (seen: Measured, part: string, verb = 'handle'): string =>
-  `${slotsInWords(seen, part)} ${Math.round(seen.slots(part)) === 1 ? verb.replace(/^handle/, 'handles') : verb} ${figure(seen.capacity(part))}`
+/** `12 servers handle 300`, or `can handle`. */
+export function handles(seen: Measured, part: string, calls: number, isSpare = false): string {
+  const verb = isSpare ? 'can handle' : Math.round(seen.slots(part)) === 1 ? 'handles' : 'handle'
+  return `${slotsInWords(seen, part)} ${verb} ${figure(calls)}`
+}
+
+/** Utilisation from which a part is full, as in the drawing of the system. */
+export const full = 0.97
+
+/** Whether one copy of a part is much busier than the average. */
+export const isHot = (seen: Measured, part: string): boolean => seen.busiest(part) > 1.3 * seen.of(part, 'utilisation')
+
+/** The busiest copy of a part against the average. */
+export function copyBars(seen: Measured, part: string): Bar[] {
+  const [busiest, mean] = [seen.busiest(part), seen.of(part, 'utilisation')]
+  return [
+    { label: 'Busiest copy', value: busiest, text: share(busiest), isTooMuch: busiest >= full },
+    { label: 'Average copy', value: mean, text: share(mean) },
+  ]
+}

@@ -5,12 +5,12 @@ import { clientsOf } from './load.ts'
 import { Measured } from './measured.ts'
 import type { Objective } from './objective.ts'
 import { whyItHolds } from './reason-holding.ts'
-import { whyFull } from './reason-full.ts'
+import { nearlyFull, whyFull } from './reason-full.ts'
 import { whyWithoutOverload } from './reason-other.ts'
 import type { Reason } from './reason-types.ts'
 
-/** Utilisation from which a part is the bottleneck of a system that misses its objective. */
-const nearlyFull = 0.9
+/** Jobs that wait on average, from which a queue is more than chance. */
+const longQueue = 10
 
 /** What the runs of a setting show. */
 export interface Diagnosis extends Reason {
@@ -28,7 +28,7 @@ export function meets(run: RunRecord, { until }: Objective): boolean {
     ({ kind, subject }) =>
       kind !== 'censored' ||
       (run.responses[`${subject}.utilisation`] ?? 1) >= nearlyFull ||
-      (run.responses[`${subject}.queueLength`] ?? Infinity) > 10,
+      (run.responses[`${subject}.queueLength`] ?? Infinity) > longQueue,
   )
   return holds({ ...run, remarks: remarks ?? [] }, until)
 }
@@ -42,8 +42,7 @@ export function diagnose(model: Model, runs: readonly RunRecord[], objective: Ob
   const seen = new Measured(model, missed.length > 0 ? missed : runs)
   const parts = partsConcerned(seen, objective)
   if (missed.length === 0) return { ...whyItHolds(seen, parts), missed, seen }
-  const full = parts.filter((part) => seen.slots(part) < Infinity && seen.busiest(part) >= nearlyFull)
-  return { ...(full.length > 0 ? whyFull(seen, full) : whyWithoutOverload(seen, parts)), missed, seen }
+  return { ...(whyFull(seen, parts) ?? whyWithoutOverload(seen, parts)), missed, seen }
 }
 
 /** The parts that an objective is about and those that they call, callers first; for a part in the middle, its callers too. */

@@ -5,7 +5,6 @@ import { valueInWords } from '../words.ts'
 import { capitalPart, figure, withInterval, withSmall } from './amounts.ts'
 import type { Answer, Question } from './breaking-point.ts'
 import { diagnose } from './reason.ts'
-import { busiestOf } from './reason-other.ts'
 
 /** An answer in words: a sentence whose number stands out, and what follows it. */
 export interface Told {
@@ -91,7 +90,7 @@ function givesWay({ setting: { study }, objective, trials, limit }: Answer): str
   const { part, isFull, seen, missed } = diagnose(study.model, beyond, objective)
   if (missed.length === 0) return ''
   if (part !== undefined && isFull === true) return ` ${capitalPart(part)} gives way first.`
-  const busiest = busiestOf(seen, [...seen.graph.keys()])
+  const busiest = seen.busiestOf([...seen.graph.keys()])
   return busiest !== undefined && seen.busiest(busiest) >= 0.5
     ? ` ${capitalPart(busiest)} is the busiest part there.`
     : ' No part is full at that load.'

@@ -43,7 +43,7 @@ export function Why({ setting, results, search, onSet }: WhyProps) {
   if (last.current === undefined) return null
   const [shown, tried] = last.current
   const { diagnosis } = shown
-  const { headline, sentences, bars, missed, part } = diagnosis
+  const { headline, sentences, bars, missed } = diagnosis
   const isOld = shown !== present
   const set = (name: string, value: PlainValue): void => {
     // The button is about to go.
@@ -60,7 +60,7 @@ export function Why({ setting, results, search, onSet }: WhyProps) {
           <strong>{headline}</strong> {sentences.filter(Boolean).join(' ')}
         </p>
         <Bars bars={bars} />
-        <p class="quiet small">{footnote(shown, missed.length > 0 ? part : undefined)}</p>
+        <p class="quiet small">{footnote(shown)}</p>
       </div>
       {missed.length > 0 ? <EnoughList {...{ shown, tried, isOld }} onSet={set} /> : <Met shown={shown} />}
     </section>
@@ -68,11 +68,12 @@ export function Why({ setting, results, search, onSet }: WhyProps) {
 }
 
 /** Which runs the reason is about, and the overloads that it leaves out. */
-function footnote({ setting: { study }, diagnosis: { missed } }: Shortfall, told: string | undefined): string {
+function footnote({ setting: { study }, diagnosis }: Shortfall): string {
+  const { missed } = diagnosis
   const all = study.description.replications
   const some = missed.length > 0 && missed.length < all
   const chance = `Chance decides: this is true of the ${missed.length} of ${all} runs that miss the objective.`
-  return [...(some ? [chance] : []), ...overloadsInWords(study, told)].join(' ')
+  return [...(some ? [chance] : []), ...overloadsInWords(study, diagnosis)].join(' ')
 }
 
 function Bars({ bars }: { readonly bars: readonly Bar[] }) {
