@@ -3,6 +3,7 @@ import type { PartFault } from '../../models/contract/faults/part-faults.ts'
 import { poolOf } from '../../models/contract/parts/seen.ts'
 import { amount, capitalPart, count, figure, share, thePart } from './amounts.ts'
 import type { Measured } from './measured.ts'
+import { when } from './overloads.ts'
 
 /** Shares and excesses below this are not worth a sentence. */
 const notable = 0.05
@@ -61,8 +62,9 @@ export function faultOf(seen: Measured, part: string): string | undefined {
     if (struck.length === 0 || does === undefined || at >= horizon || end <= warmUp) continue
     const copies = 'pick' in fault ? fault.pick : struck.includes(part) ? undefined : struck.length
     const whom = copies === undefined ? thePart(part) : `${count(copies, 'copies')} of ${thePart(part)}`
-    const isAlways = at <= warmUp && length === Infinity && !('every' in fault)
-    return `A fault ${does.replace('…', whom)}${isAlways ? '' : ' for a part of the run'}.`
+    const isOnce = !('every' in fault) && typeof length === 'number'
+    const span = when({ ...(at > warmUp && { from: at }), ...(end < horizon && { from: at, until: end }) })
+    return `A fault ${does.replace('…', () => whom)}${isOnce ? span : ' at times'}.`
   }
   return undefined
 }

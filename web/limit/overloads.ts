@@ -29,7 +29,7 @@ export function overloadsInWords(
 }
 
 /** ` from 10 s to 20 s`; empty for an overload that lasts. */
-export function when({ from, until, lasts }: Overload): string {
+export function when({ from, until, lasts }: Pick<Overload, 'from' | 'until' | 'lasts'>): string {
   const begins = from === undefined ? '' : ` from ${amount(from, 's')}${until === undefined ? ' on' : ''}`
   const ends = until === undefined ? '' : `${from === undefined ? ' until' : ' to'} ${amount(until, 's')}`
   return `${begins}${ends}${lasts === undefined ? '' : ' during peaks'}`

@@ -1,5 +1,5 @@
 import { amount, capitalPart, count, figure, share, thePart } from './amounts.ts'
-import { faultOf, lessCapacity, moreCalls, tooLate, waitedFor } from './causes.ts'
+import { faultOf, lessCapacity, moreCalls, retriesBefore, tooLate, waitedFor } from './causes.ts'
 import type { Measured } from './measured.ts'
 import { callBars, copyBars, handles, isHot, type Reason, slotsInWords } from './reason-types.ts'
 
@@ -42,7 +42,7 @@ export function whyFull(seen: Measured, parts: readonly string[]): Reason | unde
   const causes = [faultOf(seen, slow ?? part), more, lessCapacity(seen, part)]
   const capacity = handles(seen, part, handled, !isAbove)
   const against = more?.includes(` ${figure(arriving)} `)
-    ? `${capitalPart(part)}’s ${capacity}`
+    ? `${retriesBefore(seen, part).length > 0 ? 'Its' : `${capitalPart(part)}’s`} ${capacity}`
     : `${figure(arriving)} calls per second arrive and its ${capacity}`
   return {
     ...reason,

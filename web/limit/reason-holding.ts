@@ -56,8 +56,9 @@ function catchesUp(seen: Measured, part: string): Reason | undefined {
   const wasOverloaded = seen.overloads.some(
     (one) => one.part === part && (one.until ?? Infinity) <= seen.runs[0]!.warmUp,
   )
-  const [retry, ...others] = seen.before(part).filter((one) => seen.kindOf(one) === 'retry')
-  if (!wasOverloaded || retry === undefined || others.length > 0) return undefined
+  const retries = seen.before(part).filter((one) => seen.kindOf(one) === 'retry')
+  const [retry] = retries
+  if (!wasOverloaded || retry === undefined || retries.length > 1) return undefined
   const attempts = Number(seen.p[`${retry}.attempts`])
   const [requests, capacity] = [seen.arriving(part), seen.capacity(part)]
   const worst = requests * attempts

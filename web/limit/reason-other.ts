@@ -133,8 +133,7 @@ const waits: Finding = (seen, parts) => {
       tellsPeak: true,
       headline: `${capitalPart(part)} is overloaded${when(peak)}.`,
       sentences: [
-        faultOf(seen, part),
-        `Clients then cause up to ${figure(peak.comes)} calls per second, and it handles ${figure(peak.does)}.`,
+        `Up to ${figure(peak.comes)} calls per second then arrive, and it handles ${figure(peak.does)}.`,
         `Over the run, calls ${wait}.`,
       ],
       bars: callBars(peak.comes, 'Calls it handles', peak.does),
