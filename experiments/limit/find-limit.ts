@@ -1,5 +1,5 @@
 import { meanInterval } from '../../analysis/statistics/mean-interval.ts'
-import type { RunRecord } from '../../analysis/record.ts'
+import type { RunRecord, RunRemark } from '../../analysis/record.ts'
 import type { PlainValue } from '../../models/contract/parameter.ts'
 import { timesPattern } from '../../models/contract/arrival-pattern.ts'
 import type { Expression } from '../design/expression.ts'
@@ -112,11 +112,19 @@ export async function findLimit(
   return { mean, halfWidth, each, runs, ...limitedBy }
 }
 
+/** A part with a lower utilisation and a shorter mean queue keeps up, though some jobs happen to wait for it when the run ends. */
+const keepsUp = { utilisation: 0.5, queueLength: 10 }
+
+function isUnsettled({ responses }: RunRecord, { kind, subject }: RunRemark): boolean {
+  if (kind !== 'censored') return kind === 'unstable'
+  return !Object.entries(keepsUp).every(([metric, most]) => (responses[`${subject}.${metric}`] ?? Infinity) < most)
+}
+
 /** Whether a run meets the objective; a metric without observations meets nothing, and a run that was ended since too many waited. */
 export function holds(record: RunRecord, objective: Expression): boolean {
   if (record.soFar !== undefined) return false
   if (record.stop === 'error') throw new Error(record.error)
-  if (record.remarks?.some(({ kind }) => kind === 'unstable' || kind === 'censored') === true) return false
+  if (record.remarks?.some((remark) => isUnsettled(record, remark)) === true) return false
   const scope: Record<string, PlainValue> = {}
   for (const name of objective.names) {
     const value = record.responses[name]

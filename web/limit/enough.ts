@@ -2,12 +2,13 @@ import type { RunRecord } from '../../analysis/record.ts'
 import { planSettings, specOf } from '../../experiments/design/plan.ts'
 import { pointId } from '../../experiments/design/run-id.ts'
 import { type Executor, recordsOf } from '../../experiments/executor/executor.ts'
+import { holds } from '../../experiments/limit/find-limit.ts'
 import type { PlainValue } from '../../models/contract/parameter.ts'
 import { resolveParameters } from '../../models/contract/resolve.ts'
 import type { Setting } from '../subject/setting.ts'
 import { studyOfSearch } from './breaking-point.ts'
 import type { Objective } from './objective.ts'
-import { type Diagnosis, meets } from './reason.ts'
+import type { Diagnosis } from './reason.ts'
 import { type Remedy, remediesFor } from './remedies.ts'
 
 /** A change of one parameter with which every run of the setting has met the objective. */
@@ -55,7 +56,7 @@ export async function* findEnough(
     const specs = among.map((replication) => specOf(settings, point, replication))
     const runs = await recordsOf(executor, specs, signal)
     signal?.throwIfAborted()
-    return runs.find((run) => run.stop === 'error' || !meets(run, objective))?.replication
+    return runs.find((run) => run.stop === 'error' || !holds(run, objective.until))?.replication
   }
   /** Bisects with one replication, and goes on from there with any other for which that is not enough. */
   const least = async ({ parameter, steps, isOrdered }: Remedy): Promise<number | undefined> => {

@@ -110,6 +110,12 @@ export class Measured {
     return flow.isLimited === true && isOwn && !isStruck ? this.of(part, 'failed') : 0
   }
 
+  /** Whether it rejects calls instead of queueing them, and its callers do without these. */
+  shedsOptionalCalls(part: string): boolean {
+    const calls = this.callersOf(part).flatMap((caller) => caller.calls.filter(({ to }) => to === part))
+    return this.rejected(part) > 0 && this.of(part, 'meanWait') === 0 && calls.every(({ optional }) => optional)
+  }
+
   /** Calls per second that it finishes after they had a slot. */
   served(part: string): number {
     if (this.kindOf(part) === 'queue') return this.of(part, 'done') + this.of(part, 'dead')

@@ -4,18 +4,18 @@ import type { Measured } from './measured.ts'
 import { callBars, copyBars, handles, isHot, type Reason, slotsInWords } from './reason-types.ts'
 
 /** Utilisation from which a part is the bottleneck of a system that misses its objective. */
-export const nearlyFull = 0.9
+const nearlyFull = 0.9
 
 /**
  * Why a system with a full part misses its objective; undefined if none is full.
  * @param parts callers first
  */
 export function whyFull(seen: Measured, parts: readonly string[]): Reason | undefined {
-  const limited = parts.filter((one) => seen.slots(one) < Infinity)
+  const limited = parts.filter((one) => seen.slots(one) < Infinity && !seen.shedsOptionalCalls(one))
   // One that is full only towards the end of the run has a lower mean.
   const full = limited.filter((one) => seen.busiest(one) >= (seen.hasBacklog(one) ? 0.5 : nearlyFull))
   // Calls pile up at the first full part, and the last one that it waits for keeps it full.
-  const front = full.find((one) => seen.hasBacklog(one) || seen.rejected(one) > 0.01) ?? full[0]
+  const front = full.find((one) => seen.hasBacklog(one)) ?? full[0]
   if (front === undefined) return undefined
   const awaited = seen.awaited(front)
   const keepsFull = (one: string): boolean =>

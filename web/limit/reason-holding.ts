@@ -38,7 +38,7 @@ export function whyItHolds(seen: Measured, parts: readonly string[]): Reason {
       headline: `It holds. The busiest part, ${thePart(part)}, is ${share(busy)} busy.`,
       sentences: [
         isKnown ? `${its} ${handles(seen, part, capacity, true)} calls per second, ${times}.` : undefined,
-        rejected > 0.005 ? `It still rejects ${share(rejected)} of its calls.` : undefined,
+        rejected > 0.005 ? `At times it is full, and it rejects ${share(rejected)} of its calls.` : undefined,
         moreCalls(seen, part),
       ],
       bars: isKnown

@@ -7,6 +7,9 @@ import { callBars, type Reason } from './reason-types.ts'
 /** Failures, rejections and time-outs below this share explain nothing. */
 const few = 0.005
 
+/** The headline where the runs show no more than this. */
+export const nothingFull = 'No part is full.'
+
 type Finding = (seen: Measured, parts: readonly string[]) => Reason | undefined
 
 /** The part with the highest value of something, if that is above a bound. */
@@ -34,7 +37,7 @@ const backlog: Finding = (seen, parts) => {
 }
 
 const rejections: Finding = (seen, parts) => {
-  const part = most(parts, (one) => seen.rejected(one), few)
+  const part = most(parts, (one) => (seen.shedsOptionalCalls(one) ? 0 : seen.rejected(one)), few)
   if (part === undefined) return undefined
   const arriving = seen.arriving(part)
   return {
@@ -190,7 +193,10 @@ const timeOuts: Finding = (seen, parts) => {
 
 function busiestInWords(seen: Measured, parts: readonly string[]): string | undefined {
   const part = seen.busiestOf(parts)
-  return part && `The busiest part, ${thePart(part)}, is ${share(seen.busiest(part))} busy.`
+  if (part === undefined) return undefined
+  return seen.busiest(part) < 0.01
+    ? 'All parts are nearly idle.'
+    : `The busiest part, ${thePart(part)}, is ${share(seen.busiest(part))} busy.`
 }
 
 /** Why a system misses its objective although no part is full on average. @param parts callers first */
@@ -202,7 +208,7 @@ export function whyWithoutOverload(seen: Measured, parts: readonly string[]): Re
   const cache = parts.find((one) => seen.kindOf(one) === 'cache')
   const shares = cache !== undefined && (seen.p[`${cache}.sharesFetch`] === true || seen.p[`${cache}.leases`] === true)
   return {
-    headline: 'No part is full.',
+    headline: nothingFull,
     sentences: [
       firstFault(seen, parts),
       moreCalls(seen, parts.at(-1)!),

@@ -1,16 +1,15 @@
+import { list } from '../../analysis/methods/words.ts'
 import type { RunRecord } from '../../analysis/record.ts'
 import { holds } from '../../experiments/limit/find-limit.ts'
 import type { Model } from '../../models/definition.ts'
+import { share, thePart } from './amounts.ts'
 import { clientsOf } from './load.ts'
 import { Measured } from './measured.ts'
 import type { Objective } from './objective.ts'
 import { whyItHolds } from './reason-holding.ts'
-import { nearlyFull, whyFull } from './reason-full.ts'
+import { whyFull } from './reason-full.ts'
 import { whyWithoutOverload } from './reason-other.ts'
 import type { Reason } from './reason-types.ts'
-
-/** Jobs that wait on average, from which a queue is more than chance. */
-const longQueue = 10
 
 /** What the runs of a setting show. */
 export interface Diagnosis extends Reason {
@@ -20,29 +19,28 @@ export interface Diagnosis extends Reason {
 }
 
 /**
- * Whether a run meets an objective. Unlike for `meanwhile limit`, a few calls that happen to wait at the end for a part that is
- * mostly idle do not count against it.
- */
-export function meets(run: RunRecord, { until }: Objective): boolean {
-  const remarks = run.remarks?.filter(
-    ({ kind, subject }) =>
-      kind !== 'censored' ||
-      (run.responses[`${subject}.utilisation`] ?? 1) >= nearlyFull ||
-      (run.responses[`${subject}.queueLength`] ?? Infinity) > longQueue,
-  )
-  return holds({ ...run, remarks: remarks ?? [] }, until)
-}
-
-/**
  * Why a system meets its objective, or misses it.
  * @param runs of one setting, at least one; none has failed with an error
  */
 export function diagnose(model: Model, runs: readonly RunRecord[], objective: Objective): Diagnosis {
-  const missed = runs.filter((run) => !meets(run, objective))
+  const missed = runs.filter((run) => !holds(run, objective.until))
   const seen = new Measured(model, missed.length > 0 ? missed : runs)
   const parts = partsConcerned(seen, objective)
-  if (missed.length === 0) return { ...whyItHolds(seen, parts), missed, seen }
+  if (missed.length === 0) return { ...withFailures(seen, parts, whyItHolds(seen, parts)), missed, seen }
   return { ...(whyFull(seen, parts) ?? whyWithoutOverload(seen, parts)), missed, seen }
+}
+
+/** An objective may allow requests to fail, and then "it holds" is not the whole truth. */
+function withFailures(seen: Measured, parts: readonly string[], reason: Reason): Reason {
+  const clients = clientsOf(seen)
+  const failing = clients.filter((one) => parts.includes(one) && (seen.responses[`${one}.success`] ?? 1) < 0.98)
+  if (failing.length === 0) return reason
+  const shares = failing.map(
+    (one) =>
+      `${share(1 - seen.of(one, 'success'))} of the requests${clients.length > 1 ? ` from ${thePart(one)}` : ''}`,
+  )
+  const headline = reason.headline.replace(/^It holds/, 'It meets the objective')
+  return { ...reason, headline, sentences: [...reason.sentences, `Yet ${list(shares)} fail.`] }
 }
 
 /** The parts that an objective is about and those that they call, callers first; for a part in the middle, its callers too. */

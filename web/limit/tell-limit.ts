@@ -2,8 +2,11 @@ import { list } from '../../analysis/methods/words.ts'
 import { activeFaults } from '../../models/contract/parts/faults-of-system.ts'
 import { resolveParameters } from '../../models/contract/resolve.ts'
 import { valueInWords } from '../words.ts'
-import { capitalPart, figure, withInterval, withSmall } from './amounts.ts'
+import { capitalPart, figure, thePart, withInterval, withSmall } from './amounts.ts'
 import type { Answer, Question } from './breaking-point.ts'
+import { clientsOf } from './load.ts'
+import { nothingFull } from './reason-other.ts'
+import { isHot } from './reason-types.ts'
 import { diagnose } from './reason.ts'
 
 /** An answer in words: a sentence whose number stands out, and what follows it. */
@@ -21,7 +24,7 @@ export interface Told {
 export function tellLimit(answer: Answer): Told {
   const { load, limit, trials } = answer
   const found = limit.each.filter((one) => one !== undefined).toSorted((a, b) => a - b)
-  const holds = recovers(answer) ? 'recovers' : 'holds'
+  const holds = verbOf(answer)
   const it = subjectOf(answer)
   if (found.length === limit.each.length) {
     const isWhole = load.kind === 'count'
@@ -68,13 +71,24 @@ function subjectOf({ setting: { content, study }, load }: Question): string {
     (name) =>
       name !== load.parameter && name in model.parameters && points[0]![name] !== model.parameters[name]!.default,
   )
-  const words = changed.map((name) => withSmall(valueInWords(model, name, points[0]![name]!)))
+  const words = changed.map((name) => valueInWords(model, name, points[0]![name]!))
   return words.length === 0 || words.length > 2 ? 'It' : `With ${list(words)}, it`
+}
+
+/** An objective that says nothing of the clients may be met by a system that fails. */
+function verbOf(question: Question): string {
+  const {
+    setting: { study },
+    objective,
+  } = question
+  const isOfClients = (name: string): boolean => clientsOf(study).includes(name.split('.')[0]!)
+  if (study.model.system === undefined) return 'holds'
+  if (!objective.until.names.some(isOfClients)) return 'meets the objective'
+  return recovers(question) ? 'recovers' : 'holds'
 }
 
 /** Whether all faults have ended when the runs begin to measure. */
 function recovers({ setting: { study } }: Question): boolean {
-  if (study.model.system === undefined) return false
   const { faults, intensity } = activeFaults(resolveParameters(study.model, study.points[0]!).resolved)
   const ends = faults.map((fault) =>
     typeof fault.for === 'number' && !('every' in fault) ? (fault.at ?? 0) + intensity * fault.for : Infinity,
@@ -87,21 +101,23 @@ function givesWay({ setting: { study }, objective, trials, limit }: Answer): str
   if (study.model.system === undefined) return ''
   const failing = trials.filter(({ holds }) => !holds).toSorted((a, b) => a.value - b.value)
   const beyond = limit.each.flatMap((_, i) => failing.find(({ record }) => record.replication === i)?.record ?? [])
-  const { part, isFull, seen, missed } = diagnose(study.model, beyond, objective)
-  if (missed.length === 0) return ''
-  if (part !== undefined && isFull === true) return ` ${capitalPart(part)} gives way first.`
+  const { part, isFull, seen, headline } = diagnose(study.model, beyond, objective)
+  if (part !== undefined && isFull === true)
+    return ` ${isHot(seen, part) ? `The busiest copy of ${thePart(part)}` : capitalPart(part)} gives way first.`
   const busiest = seen.busiestOf([...seen.graph.keys()])
-  return busiest !== undefined && seen.busiest(busiest) >= 0.5
-    ? ` ${capitalPart(busiest)} is the busiest part there.`
-    : ' No part is full at that load.'
+  if (busiest !== undefined && seen.busiest(busiest) >= 0.5)
+    return ` ${capitalPart(busiest)} is the busiest part there.`
+  return headline === nothingFull ? ' No part is full there.' : ` No part is full there, but ${inSentence(headline)}`
 }
+
+const inSentence = (headline: string): string => headline.replace(/^(The|Calls) /, withSmall)
 
 /** Why the lowest load fails too. */
 function atLowest({ setting: { study }, objective, trials }: Answer): string {
   if (study.model.system === undefined) return ''
   const lowest = Math.min(...trials.map(({ value }) => value))
   const runs = trials.filter(({ value }) => value === lowest).map(({ record }) => record)
-  const { headline, isFull, missed } = diagnose(study.model, runs, objective)
-  if (missed.length === 0) return ''
-  return isFull === true ? ` Even there: ${withSmall(headline)}` : ' Load is not the cause: no part is full there.'
+  const { headline, isFull } = diagnose(study.model, runs, objective)
+  if (isFull === true) return ` Even there, ${inSentence(headline)}`
+  return ` ${clientsOf(study).length > 1 ? 'This load' : 'Load'} alone is not the cause: no part is full there.`
 }
