@@ -144,6 +144,10 @@ export function specOf(settings: PlanSettings, { id: point, parameters }: Design
   return { id, study, model, point, replication, ...twin, seed, warmUp, horizon, parameters, ...along }
 }
 
+/** Any replication of the first design point of a study, also one beyond those that it plans. */
+export const replicationOf = (study: Parameters<typeof planOf>[0], replication: number): RunSpec =>
+  specOf(planSettings(study), pointsOf(study)[0]!, replication)
+
 /** A run spec without its files and program, as its record holds it. */
 export function withoutFiles({ files: _files, program: _program, ...named }: RunSpec): RunSpec {
   return named

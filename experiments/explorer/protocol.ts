@@ -1,3 +1,5 @@
+import type { History } from './watch/history.ts'
+
 /** A condition on a monitor, such as `servers.queue > 20`. */
 export interface Condition {
   readonly monitor: string
@@ -20,13 +22,17 @@ export interface Order {
   readonly isPlaying: boolean
   /** From when on views show something, s. */
   readonly from: number
-  /** From when on what moves is on its way, s. */
-  readonly movingFrom: number
-  /** Names of the monitors whose curves are drawn. */
-  readonly curves: readonly string[]
   /** Name of a process of which more is to be known. */
   readonly process?: string | undefined
 }
+
+/** Asks the worker for the statistics of a whole run. */
+export interface HistoryOrder extends Pick<Order, 'study' | 'replication'> {
+  readonly wantsHistory: true
+}
+
+/** What the worker answers, now and then until all intervals are done. */
+export type HistoryReply = History | { readonly problem: string }
 
 /** What there is to draw of a run. */
 export interface Frame {
@@ -46,10 +52,6 @@ export interface Frame {
   /** Why the run cannot begin, or has broken off. */
   readonly problem?: string
   readonly monitors: readonly Monitored[]
-  /** Records of `Curve`, by name. */
-  readonly curves: Readonly<Record<string, Float64Array>>
-  /** Of a system of parts. */
-  readonly parts?: PartsShown
   readonly messages?: MessagesShown
   readonly nodes?: NodesShown
   readonly rows: readonly Rows[]
@@ -69,45 +71,15 @@ export const brokenFrame = (error: unknown): Frame => ({
   latest: '',
   isStopped: false,
   monitors: [],
-  curves: {},
   rows: [],
   isCrowded: false,
   processes: [],
   problem: error instanceof Error ? error.message : String(error),
 })
 
-/** Requests in one part, or in one copy of it. */
-export interface Inside {
-  /** Index of the part among the names. */
-  readonly part: number
-  readonly copy: string
-  /** Being worked on. */
-  works: number
-  /** Without a server yet. */
-  waits: number
-  /** Gone on to a part that it calls. */
-  away: number
-  /** Their callers have given up. */
-  forNobody: number
-}
-
 /** The records of an array that holds one after the other, each of so many numbers. */
 export function* recordsOf(numbers: Float64Array, size: number): Generator<[number, number, number, number, number]> {
   for (let i = 0; i < numbers.length; i += size) yield numbers.subarray(i, i + size) as never
-}
-
-/** Numbers of a move. */
-export const moveSize = 4
-
-/** Where the requests of a system are. */
-export interface PartsShown {
-  readonly names: readonly string[]
-  readonly inside: readonly Inside[]
-  /**
-   * The latest moves, each as four numbers: when, s; index of the part from which and to which, -1 for clients; and what it was: 0 a call,
-   * 1 an answer, 2 a failure, 3 an answer after the caller timed out.
-   */
-  readonly moves: Float64Array
 }
 
 /** Numbers of a message. */
@@ -165,8 +137,6 @@ export interface ProcessShown {
 /** A monitor of the engine as it stands. */
 export interface Monitored {
   readonly name: string
-  readonly shows: 'level' | 'observations' | 'count' | '99th percentile'
-  /** How often it has changed. */
-  readonly changes: number
+  /** Its level or count, its latest observation, or its 99th percentile. */
   readonly value: number
 }

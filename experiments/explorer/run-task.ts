@@ -23,7 +23,8 @@ export interface Report {
 /** So many wait in one queue at most: the workers of a page share some gigabytes, and who takes more ends the page. */
 const mostWaiting = 500_000
 
-const exceeds = (waiting: number): string | undefined =>
+/** Why a run may not go on in a page, if it may not. */
+export const exceeds = (waiting: number): string | undefined =>
   waiting > mostWaiting ? `more than ${mostWaiting} are waiting, the limit in the explorer.` : undefined
 
 /** Does one run for the explorer. A run that throws gives a record with `stop: 'error'`. */

@@ -1,4 +1,4 @@
-import { planOf } from '../design/plan.ts'
+import { replicationOf } from '../design/plan.ts'
 import type { Study } from '../study/study.ts'
 import type { Frame, Goal, Order } from './protocol.ts'
 import { WatchedRun } from './watch/watched-run.ts'
@@ -22,7 +22,7 @@ export class Watcher {
     const { watched } = this
     if (watched?.study !== study || watched.replication !== replication || isBefore(goal, watched.run)) {
       watched?.run.close()
-      this.watched = { study, replication, run: new WatchedRun(read.model, planOf(read).specs[replication]!) }
+      this.watched = { study, replication, run: new WatchedRun(read.model, replicationOf(read, replication)) }
     }
     const { run } = this.watched!
     return run.frame(run.go(goal, until, shown.isPlaying ? shortest : longest, shown.from), shown)

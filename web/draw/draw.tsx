@@ -125,7 +125,7 @@ export function Draw({ given }: { readonly given: string }) {
       />
       {study && (
         <div class="more" key={drawn.map(({ name }) => name).join()}>
-          <OpenWatch study={study} />
+          <OpenWatch setting={{ study, content, levels: {}, key: JSON.stringify(study.content) }} />
           <Sweep setting={{ study, content, levels: {}, key: JSON.stringify(study.content) }} given={content} />
         </div>
       )}

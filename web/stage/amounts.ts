@@ -29,12 +29,17 @@ export function metricText(model: Model, metric: string, value: number | null, d
   return isShare(model, metric) ? perCent(value) : quantity(value, model.metrics[metric]!.unit, digits)
 }
 
-/** A time in a run: in seconds where the run is short, otherwise as `5 min 10 s` or `2 h 5 min`. */
+const day = 86_400
+const year = 365 * day
+
+/** A time in a run: in seconds where the run is short, otherwise as `5 min 10 s` or `2 h 5 min`, and in days or years. */
 export function timeText(time: number, horizon: number): string {
   if (horizon <= 300 || time < 59.5) {
     const decimals = Math.min(9, Math.max(0, 3 - Math.floor(Math.log10(horizon))))
     return `${Number(time.toFixed(decimals))} s`
   }
+  if (horizon > 3 * year) return `${figure(time / year)} y`
+  if (horizon > 3 * day) return `${figure(time / day)} d`
   const [count, large, small] = time < 3599.5 ? [Math.round(time), 'min', 's'] : [Math.round(time / 60), 'h', 'min']
   return `${Math.floor(count / 60)} ${large}${count % 60 === 0 ? '' : ` ${count % 60} ${small}`}`
 }

@@ -16,6 +16,8 @@ export class Clock {
   speed = 1
   /** Times at which playing stops, s. */
   stops: readonly number[] = []
+  /** The time at which playing waits for a picture that takes long to compute, s. */
+  reach = (): number => Infinity
   private readonly listeners = new Set<() => void>()
 
   get isRunning(): boolean {
@@ -50,7 +52,7 @@ export class Clock {
 
   /** Lets real time pass. @param seconds of it */
   advance(seconds: number): void {
-    const next = this.time + seconds * this.speed
+    const next = Math.max(this.time, Math.min(this.reach(), this.time + seconds * this.speed))
     const stop = Math.min(this.horizon, ...this.stops.filter((time) => time > this.time))
     this.set(next < stop ? { time: next } : { time: stop, isPlaying: false })
   }

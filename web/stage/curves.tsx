@@ -10,7 +10,7 @@ interface CurvesProps {
   readonly shown: Shown
   readonly metrics: readonly string[]
   /** Of the first metric. */
-  readonly outcome: Outcome
+  readonly outcome?: Outcome
   readonly clock: Clock
   /** Of a single plot on a wide screen, px. */
   readonly height: number

@@ -1,4 +1,4 @@
-import { planOf, type RunSpec } from '../../experiments/design/plan.ts'
+import { planOf, replicationOf, type RunSpec } from '../../experiments/design/plan.ts'
 import type { Recording } from '../../experiments/explorer/recording/recording.ts'
 import type { Study } from '../../experiments/study/study.ts'
 import type { Content } from '../catalogue.ts'
@@ -30,10 +30,10 @@ export const roundTimes: readonly number[] = [
 export const roundStep = (horizon: number, most: number): number =>
   roundTimes.find((time) => horizon / time <= most + 1e-9) ?? Math.ceil(horizon / most / 86_400) * 86_400
 
-/** The runs of a setting as time series from time 0: the same trajectories as those behind its estimates. */
-export function seriesSpecs(study: Study): RunSpec[] {
-  return planOf(study)
-    .specs.slice(0, mostRuns)
+/** The runs of a setting as time series from time 0: the same trajectories as those behind its estimates. @param shown the replication that comes first */
+export function seriesSpecs(study: Study, shown = 0): RunSpec[] {
+  return [replicationOf(study, shown), ...planOf(study).specs.filter(({ replication }) => replication !== shown)]
+    .slice(0, mostRuns)
     .map((spec) => ({ ...spec, warmUp: 0, intervals: Math.round(spec.horizon / roundStep(spec.horizon, 180)) }))
 }
 

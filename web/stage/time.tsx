@@ -3,7 +3,7 @@ import { Select } from '../select.tsx'
 import { metricLabel } from '../words.ts'
 import { figure } from './amounts.ts'
 import { type Clock, usualSpeed } from './clock.ts'
-import { stopsOf } from './moments.ts'
+import { type Stop, stopsOf } from './moments.ts'
 import { statisticsOf } from './picture.ts'
 import { readout } from './play-head.tsx'
 import type { Run } from './run.ts'
@@ -63,17 +63,23 @@ interface MoreTimeProps extends TimeProps {
   /** The metric that was chosen in place of the picture; empty for none. */
   readonly chosen: string
   readonly onChoose: (metric: string) => void
+  /** Default: those of the story of the run. */
+  readonly stops?: readonly Stop[]
+  /** A speed that is offered besides, at which single events can be followed. */
+  readonly slowest?: number | undefined
 }
 
 /** Step, speed, a condition to stop on, and other statistics. */
-export function MoreTime({ clock, run, chosen, onChoose }: MoreTimeProps) {
+export function MoreTime({ clock, run, chosen, onChoose, stops: given, slowest }: MoreTimeProps) {
   const [wantedSpeed, setSpeed] = useState(0)
   const [wantedStop, setStop] = useState('')
   if (run === undefined) return <div class="more-time" />
   const usual = usualSpeed(run.horizon)
-  const rounded = [usual / 50, usual / 6, usual * 3.4].map((speed) => Number(speed.toPrecision(1)))
+  const rounded = [Math.min(slowest ?? Infinity, usual / 50), usual / 50, usual / 6, usual * 3.4].map((speed) =>
+    Number(speed.toPrecision(1)),
+  )
   const speeds = [...new Set([...rounded, usual, ...(usual > 1 ? [1] : [])])].toSorted((a, b) => a - b)
-  const stops = stopsOf(run)
+  const stops = given ?? stopsOf(run)
   const stop = stops.find(({ name }) => name === wantedStop)
   clock.speed = speeds.includes(wantedSpeed) ? wantedSpeed : usual
   clock.stops = stop?.times ?? []

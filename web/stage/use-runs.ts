@@ -7,7 +7,7 @@ import { type Series, seriesSpecs } from './series.ts'
 export interface Runs {
   /** The first replication, then the others that have succeeded, in their order. */
   readonly series: readonly Series[]
-  /** The replication of each of them. */
+  /** The place of each of them in `seriesSpecs`. */
   readonly replications: readonly number[]
   readonly done: number
   readonly total: number
@@ -16,7 +16,7 @@ export interface Runs {
 }
 
 interface Entry {
-  /** By replication: its series, or why it has none. */
+  /** By the place of a run in `seriesSpecs`: its series, or why it has none. */
   readonly results: Map<number, Series | string>
   /** Who is told of each result, and how many replications they want. */
   readonly wishes: Map<() => void, number>
@@ -53,12 +53,14 @@ function follow(setting: Setting, entry: Entry): void {
   entry.work = undefined
   // The first has the workers to itself, and where it fails the others would too.
   const upTo = typeof results.get(0) === 'object' ? wanted : Math.min(1, wanted)
-  const specs = seriesSpecs(setting.study).filter(({ replication }) => replication < upTo && !results.has(replication))
+  const all = seriesSpecs(setting.study, setting.replication)
+  const placeOf = (replication: number): number => all.findIndex((spec) => spec.replication === replication)
+  const specs = all.filter((_, place) => place < upTo && !results.has(place))
   if (specs.length === 0) return
   const stop = new AbortController()
   entry.work = { stop, upTo }
   const take = (replication: number, result: Series | string): void => {
-    results.set(replication, result)
+    results.set(placeOf(replication), result)
     for (const tell of wishes.keys()) tell()
   }
   const run = async (): Promise<void> => {
@@ -68,7 +70,7 @@ function follow(setting: Setting, entry: Entry): void {
         take(replication, series ?? error!)
     } catch (error) {
       for (const { replication } of specs)
-        if (!stop.signal.aborted && !results.has(replication)) take(replication, (error as Error).message)
+        if (!stop.signal.aborted && !results.has(placeOf(replication))) take(replication, (error as Error).message)
     }
     if (stop.signal.aborted) return
     entry.work = undefined

@@ -17,7 +17,7 @@ export interface Shown {
 
 function useExplained(setting: Setting | undefined, { series, replications }: Runs): Run[] {
   return useMemo(() => {
-    const specs = series.length === 0 ? [] : seriesSpecs(setting!.study)
+    const specs = series.length === 0 ? [] : seriesSpecs(setting!.study, setting!.replication)
     return series.map((one, i) => runOf(setting!.study.model, specs[replications[i]!]!, one))
   }, [setting?.key, series.length])
 }

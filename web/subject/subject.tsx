@@ -8,6 +8,7 @@ import { Why } from '../limit/why.tsx'
 import { Stage } from '../stage/stage.tsx'
 import { Sweep } from '../sweep/sweep.tsx'
 import { useAwaited } from '../use-awaited.ts'
+import { ModelStage } from '../watch/model-stage.tsx'
 import { OpenWatch } from '../watch/open-watch.tsx'
 import { parameterLabel } from '../words.ts'
 import { baselineOf, differing, withChange, withChanges } from './changes.ts'
@@ -106,10 +107,16 @@ export function Subject({ given, hash }: SubjectProps) {
     <article class="subject">
       {heading}
       {isSystem ? (
-        <Stage {...{ setting, baseline, side }} />
+        <>
+          <Stage {...{ setting, baseline, side }} />
+          <OpenWatch setting={setting} />
+        </>
       ) : (
         <div class="bench">
-          <OpenWatch study={setting.study} />
+          <div>
+            <ModelStage {...{ setting, baseline }} first={metrics} />
+            <OpenWatch setting={setting} />
+          </div>
           {side}
         </div>
       )}

@@ -42,7 +42,13 @@ async function readWhole(content: Content): Promise<Whole> {
 export async function settingOf(content: Content, replication?: number): Promise<Setting> {
   const { measure, levels } = await wholeOf(content)
   const one = oneSetting(content, measure)
-  return { content, study: await studyOf(one), levels, replication, key: JSON.stringify(one) }
+  return {
+    content,
+    study: await studyOf(one),
+    levels,
+    replication,
+    key: JSON.stringify(replication ? { ...one, replication } : one),
+  }
 }
 
 /** Reads a setting whenever its content changes. */

@@ -1,6 +1,6 @@
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks'
 
-const names = ['ink', 'soft', 'line', 'accent', 'alarm', 'ground', 'raised', 'waits', 'idle'] as const
+const names = ['ink', 'soft', 'line', 'edge', 'accent', 'on-accent', 'warn', 'stage'] as const
 
 /** Colours of the page, which differ between a dark and a light scheme. */
 export type Colours = Readonly<Record<(typeof names)[number], string>>
@@ -19,16 +19,9 @@ interface CanvasProps {
   readonly label: string
   /** CSS pixels; it is as wide as there is room. */
   readonly height: number
-  /** Of a picture of that size, which is drawn smaller where there is less room, up to where words could not be read any more. */
-  readonly width?: number
-  /** As high as it is wide, where there is less room. */
-  readonly isSquare?: boolean
   readonly draw: (paper: Paper) => void
   readonly onPick?: ((x: number, y: number, width: number) => void) | undefined
 }
-
-/** Share of its size to which a picture with words may shrink. */
-const smallest = 0.9
 
 /** What the page's own properties say, which hold both schemes: the browser chooses when a property uses them. */
 function coloursOf(canvas: HTMLCanvasElement): Colours {
@@ -42,7 +35,7 @@ function coloursOf(canvas: HTMLCanvasElement): Colours {
 }
 
 /** A picture that is drawn again whenever there is something else to see. */
-export function Canvas({ label, height: most, width: fixed, isSquare = false, draw, onPick }: CanvasProps) {
+export function Canvas({ label, height, draw, onPick }: CanvasProps) {
   const canvas = useRef<HTMLCanvasElement>(null)
   const colours = useRef<Colours | undefined>(undefined)
   const [, setLooks] = useState(0)
@@ -64,7 +57,7 @@ export function Canvas({ label, height: most, width: fixed, isSquare = false, dr
   useLayoutEffect(() => {
     const { current } = canvas
     if (current === null) return
-    const { clientWidth: width, clientHeight: height } = current
+    const width = current.clientWidth
     const scale = devicePixelRatio
     if (current.width !== Math.round(width * scale) || current.height !== Math.round(height * scale)) {
       current.width = Math.round(width * scale)
@@ -73,8 +66,7 @@ export function Canvas({ label, height: most, width: fixed, isSquare = false, dr
     const pen = current.getContext('2d')!
     pen.setTransform(scale, 0, 0, scale, 0, 0)
     pen.clearRect(0, 0, width, height)
-    pen.font = '12px system-ui, sans-serif'
-    if (fixed !== undefined) pen.scale(width / fixed, width / fixed)
+    pen.font = '12px Inter, system-ui, sans-serif'
     draw({ pen, width, height, colours: (colours.current ??= coloursOf(current)) })
   })
   return (
@@ -82,15 +74,7 @@ export function Canvas({ label, height: most, width: fixed, isSquare = false, dr
       ref={canvas}
       role="img"
       aria-label={label}
-      style={{
-        ...(isSquare && { aspectRatio: '1', maxWidth: `${most}px` }),
-        ...(fixed !== undefined && {
-          aspectRatio: `${fixed} / ${most}`,
-          maxWidth: `${fixed}px`,
-          minWidth: `${smallest * fixed}px`,
-        }),
-        ...(!isSquare && fixed === undefined && { height: `${most}px` }),
-      }}
+      style={{ height }}
       onClick={onPick && ((event) => onPick(event.offsetX, event.offsetY, event.currentTarget.clientWidth))}
     />
   )

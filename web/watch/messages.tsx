@@ -1,51 +1,34 @@
+import { partLabel } from '../words.ts'
 import { between, Canvas, line, type Paper, type Point } from './canvas.tsx'
-import {
-  messageSize,
-  type MessagesShown,
-  type NodesShown,
-  nodeSize,
-  recordsOf,
-} from '../../experiments/explorer/protocol.ts'
+import { messageSize, type MessagesShown, recordsOf } from '../../experiments/explorer/protocol.ts'
 import { across, type TimeWindow } from './time-window.ts'
 
-/** CSS pixels between two lines, of the whole where nodes have places of their own, and at the edges. */
-const laneHeight = 44
-const fewest = 150
-const ofMany = 320
-const edge = 14
+/** CSS pixels above the first line and below the last, for their names. */
+const edge = 18
 /** Lines closer than this have no names. */
 const readable = 13
 
 const arrives = 0
 const isLost = 1
 
-/** Whether there is something to draw: messages that take time, or nodes that could send some. */
-export function travels({ lanes, messages }: MessagesShown): boolean {
-  for (let i = 0; i < messages.length; i += messageSize) if (messages[i + 1]! > messages[i]!) return true
-  return lanes.length > 0
-}
-
 interface MessagesProps {
   readonly shown: MessagesShown
-  readonly nodes: NodesShown | undefined
   readonly window: TimeWindow
+  /** CSS pixels. */
+  readonly height: number
 }
 
 /** Messages as lines in time from who sends to who receives: a space-time diagram. */
-export function Messages({ shown, nodes, window }: MessagesProps) {
+export function Messages({ shown, window, height }: MessagesProps) {
   const { lanes, messages } = shown
-  const height =
-    lanes.length > 0 ? Math.min(2 * ofMany, Math.max(fewest, 2 * edge + lanes.length * laneHeight)) : ofMany
-  const all = nodes === undefined ? [] : [...recordsOf(nodes.nodes, nodeSize)]
-  const places = new Map(all.map(([node, x], i) => [node, nodes?.shape === 'ring' ? x : i / all.length]))
-  const y = (node: number): number =>
-    edge + (nodes === undefined ? (node + 0.5) / lanes.length : (places.get(node) ?? 0)) * (height - 2 * edge)
-  const where = nodes === undefined ? `between ${lanes.join(', ')}` : 'between nodes, ordered by position'
+  const y = (lane: number): number => Math.round(edge + (lane / (lanes.length - 1 || 1)) * (height - 2 * edge)) + 0.5
   return (
     <figure>
-      <figcaption>Messages {where}</figcaption>
+      <figcaption>
+        <strong>Messages</strong> <span data-is="sent">delivered</span> <span data-is="lost">lost</span>
+      </figcaption>
       <Canvas
-        label={`${messages.length / messageSize} messages ${where}, over time`}
+        label={`${messages.length / messageSize} messages between ${lanes.join(', ')}, over time`}
         height={height}
         draw={(paper) => drawMessages(paper, shown, window, y)}
       />
@@ -57,7 +40,7 @@ function drawMessages(paper: Paper, shown: MessagesShown, window: TimeWindow, y:
   const { pen, width, height, colours } = paper
   const { lanes, messages } = shown
   const x = across(window, width)
-  pen.strokeStyle = colours.line
+  pen.strokeStyle = colours.edge
   pen.lineWidth = 1
   pen.beginPath()
   for (const lane of lanes.keys()) line(pen, [0, y(lane)], [width, y(lane)])
@@ -79,14 +62,15 @@ function drawMessages(paper: Paper, shown: MessagesShown, window: TimeWindow, y:
   }
   pen.strokeStyle = colours.accent
   pen.stroke(come)
-  pen.strokeStyle = colours.alarm
+  pen.strokeStyle = colours.warn
   pen.stroke(gone)
-  if (lanes.length * readable > height) return
-  for (const [lane, name] of lanes.entries()) {
-    pen.strokeStyle = colours.ground
+  if (lanes.length * readable > height - edge) return
+  for (const [lane, name] of lanes.map(partLabel).entries()) {
+    pen.strokeStyle = colours.stage
     pen.lineWidth = 4
+    pen.lineJoin = 'round'
     // Outside of the lines where there are two.
-    const place = y(lane) + (lane * 2 < lanes.length ? -5 : 14)
+    const place = y(lane) + (lanes.length === 2 && lane === 1 ? 14 : -5)
     pen.strokeText(name, 4, place)
     pen.fillStyle = colours.ink
     pen.fillText(name, 4, place)

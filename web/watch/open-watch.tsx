@@ -1,20 +1,16 @@
 import { useState } from 'preact/hooks'
-import type { Study } from '../../experiments/study/study.ts'
+import type { Setting } from '../subject/setting.ts'
+import { useAwaited } from '../use-awaited.ts'
+import './open-watch.css'
 
-/** Offers to watch one run; what it takes is loaded by who wants to. */
-export function OpenWatch({ study }: { readonly study: Study }) {
-  const [open, setOpen] = useState<typeof import('./watch.tsx') | undefined>()
-  const load = (): void => void import('./watch.tsx').then(setOpen)
+/** Offers to follow the run of a setting event by event; what that takes is loaded when it is opened. */
+export function OpenWatch({ setting }: { readonly setting: Setting }) {
+  const [isOpen, setOpen] = useState(false)
+  const loaded = useAwaited(async () => (isOpen ? await import('./watch.tsx') : undefined), [isOpen])
   return (
-    <section aria-labelledby="watch">
-      <h2 id="watch">One run, as it happens</h2>
-      {open === undefined ? (
-        <button type="button" onClick={load}>
-          Watch a run
-        </button>
-      ) : (
-        <open.Watch study={JSON.stringify(study.content)} description={study.description} />
-      )}
-    </section>
+    <details class="open-watch" onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
+      <summary>Follow the run event by event</summary>
+      {isOpen && loaded && <loaded.Watch setting={setting} />}
+    </details>
   )
 }

@@ -1,25 +1,27 @@
-import { inWords } from '../../analysis/chart/text.ts'
 import type { MetricDescription } from '../../analysis/record.ts'
+import type { Model } from '../../models/definition.ts'
 import { withUnit } from '../numbers.ts'
+import { metricLabel } from '../words.ts'
 import type { Frame } from '../../experiments/explorer/protocol.ts'
 
 interface OutcomeProps {
   readonly frame: Frame
+  readonly model: Model
   readonly metrics: readonly MetricDescription[]
 }
 
 /** What the run has found, once it is over: the row that it has in `runs.csv`. */
-export function Outcome({ frame: { result }, metrics }: OutcomeProps) {
+export function Outcome({ frame: { result }, model, metrics }: OutcomeProps) {
   if (result === undefined) return null
   return (
-    <details open class="wide">
+    <details open>
       <summary>Results of this run</summary>
       <table>
         <tbody>
           {metrics.map(({ name, doc, unit }) => (
             <tr key={name}>
               <th scope="row" title={doc}>
-                {inWords(name)}
+                {metricLabel(model, name)}
               </th>
               <td>
                 <data value={result[name] ?? ''}>{withUnit(result[name] ?? NaN, unit)}</data>

@@ -1,4 +1,6 @@
-import { between, Canvas, type Colours, line, type Paper, type Point } from './canvas.tsx'
+import { useRef } from 'preact/hooks'
+import { figure } from '../stage/amounts.ts'
+import { between, Canvas, line, type Paper, type Point } from './canvas.tsx'
 import {
   messageSize,
   type MessagesShown,
@@ -7,9 +9,11 @@ import {
   recordsOf,
 } from '../../experiments/explorer/protocol.ts'
 
-/** CSS pixels at most, and at the edges. */
-const largest = 460
-const edge = 10
+/** CSS pixels of the picture, and at its edges. */
+const side = 232
+const edge = 6
+/** Messages that are drawn at most: more would hide the nodes. */
+const mostLines = 30
 
 interface OverlayProps {
   readonly shown: NodesShown
@@ -19,25 +23,29 @@ interface OverlayProps {
   readonly underWay: number
 }
 
-/** In the order of the states; the legend has the same in `watch.css`. */
-const coloursOf = ({ accent, waits, idle }: Colours): readonly string[] => [accent, waits, idle]
+/** The token that colours the nodes in a state. */
+const colourOf = (states: readonly string[], state: number): 'warn' | 'accent' | 'ink' | 'edge' =>
+  states[state] === 'failed' ? 'warn' : state === 0 ? 'accent' : state === 1 ? 'ink' : 'edge'
 
 /** The nodes of an overlay where they stand, and messages on their way between them. */
 export function Overlay(props: OverlayProps) {
+  const hasSent = useRef(false)
+  hasSent.current ||= (props.messages?.messages.length ?? 0) > 0
   const { nodes, states, step } = props.shown
   const inState = states.map(() => 0)
   for (let i = 3; i < nodes.length; i += nodeSize) inState[nodes[i]!]!++
-  const words = states.map((state, i) => `${inState[i]} ${state}`)
+  const words = states.map((state, i) => `${figure(inState[i]!)} ${state}`)
   return (
     <figure class="overlay">
-      <Canvas label={words.join(', ')} height={largest} isSquare draw={(paper) => draw(paper, props, inState)} />
-      <figcaption class="legend">
-        {step > 1 && `One node in ${step} is shown: `}
+      <Canvas label={words.join(', ')} height={side} draw={(paper) => draw(paper, props, inState)} />
+      <figcaption>
+        <strong>{step > 1 ? `One node in ${step}` : 'Nodes'}</strong>
         {words.map((word, i) => (
-          <span key={i} data-state={i}>
+          <span key={i} data-is="node" style={{ '--colour': `var(--${colourOf(states, i)})` }}>
             {word}
           </span>
         ))}
+        {hasSent.current && <span data-is="latest">the latest messages</span>}
       </figcaption>
     </figure>
   )
@@ -54,22 +62,25 @@ function draw(paper: Paper, { shown, messages, now, underWay }: OverlayProps, in
     const angle = 2 * Math.PI * x - Math.PI / 2
     return [left + (size / 2) * (1 + Math.cos(angle)), top + (size / 2) * (1 + Math.sin(angle))]
   }
-  const kinds = coloursOf(colours)
   const places = new Map<number, Point>()
-  pen.strokeStyle = colours.line
+  pen.strokeStyle = colours.edge
+  pen.lineWidth = 0.5
   for (const [x0, x1, y0, y1] of recordsOf(zones, 4)) {
     const [x, y] = point(x0, y1)
     pen.strokeRect(x, y, (x1 - x0) * size, (y1 - y0) * size)
   }
   const count = nodes.length / nodeSize
   // So that there is some room between two, as long as they can be seen.
-  const radius = Math.max(1.2, Math.min(5, shape === 'ring' ? size / count : size / Math.sqrt(count) / 5))
+  const radius = Math.max(
+    0.8,
+    Math.min(5, shape === 'ring' ? Math.max(1.5, size / count) : size / Math.sqrt(count) / 3.2),
+  )
   for (const [node, x, y, state] of recordsOf(nodes, nodeSize)) {
     const place = point(x, y)
     places.set(node, place)
-    pen.fillStyle = kinds[state % kinds.length]!
+    pen.fillStyle = colours[colourOf(shown.states, state)]
     // One in a hundred would not be found among the others.
-    const dot = inState[state]! < count / 100 ? Math.max(3, radius) : radius
+    const dot = inState[state]! < count / 100 ? Math.max(2.5, radius) : radius
     if (dot < 2) {
       pen.fillRect(place[0] - dot, place[1] - dot, 2 * dot, 2 * dot)
       continue
@@ -88,10 +99,11 @@ function draw(paper: Paper, { shown, messages, now, underWay }: OverlayProps, in
   pen.stroke()
   pen.globalAlpha = 1
   pen.strokeStyle = pen.fillStyle = colours.ink
-  for (const [sentAt, arrivesAt, from, to] of messages ? recordsOf(messages.messages, messageSize) : []) {
+  const sent = messages ? [...recordsOf(messages.messages, messageSize)].filter(([sentAt]) => sentAt <= now) : []
+  for (const [sentAt, arrivesAt, from, to] of sent.slice(-mostLines)) {
     const [start, end] = [places.get(from), places.get(to)]
     const age = now - arrivesAt
-    if (start === undefined || end === undefined || sentAt > now || age > underWay) continue
+    if (start === undefined || end === undefined || age > underWay) continue
     const share = arrivesAt > sentAt ? Math.min(1, (now - sentAt) / (arrivesAt - sentAt)) : Math.min(1, age / underWay)
     pen.globalAlpha = age > 0 ? 1 - age / underWay : 1
     pen.lineWidth = 1

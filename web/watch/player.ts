@@ -1,5 +1,6 @@
 import { brokenFrame, type Condition, type Frame, type Goal, type Order } from '../../experiments/explorer/protocol.ts'
 import { type AnyWorker, needsNode, newWorker } from '../runs/node-worker.ts'
+import { prefersStillness } from '../stage/use-clock.ts'
 
 /** Simulated seconds in a second of the wall clock, from a remote call that can be followed to a day in a minute. */
 export const speeds = [0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10, 20, 50, 100, 200, 500, 1000]
@@ -12,9 +13,6 @@ const sample = 200
 /** Seconds of the wall clock that can be seen at once. */
 export const seen = 12
 
-/** Seconds of the wall clock that a request is seen on its way from one part to the next. */
-export const underWay = 0.6
-
 /** Milliseconds between two pictures for people who want nothing to move: each is a picture of its own. */
 const still = 700
 
@@ -25,10 +23,6 @@ export interface Watched {
   readonly time: number
   readonly speed: number
   readonly isPlaying: boolean
-  /** How far before that the latest moment is that can be seen, s. */
-  readonly back: number
-  /** Monitors that change from the start. */
-  readonly lively: readonly string[]
 }
 
 /** Has a worker do one run at the speed that is wanted, a frame at a time. */
@@ -36,12 +30,11 @@ export class Player {
   private readonly worker: AnyWorker
   private readonly run: Pick<Order, 'study' | 'replication'>
   private readonly onChange: (watched: Watched) => void
-  private watched: Watched = { time: 0, speed: 1, isPlaying: false, back: 0, lively: [] }
+  private watched: Watched = { time: 0, speed: 1, isPlaying: false }
   /** First so many events, which tell the speed to begin with. */
   private goal: Goal = { event: sample }
   private isSampled = false
   private until: Condition | undefined
-  private curves: readonly string[] = []
   private process: string | undefined
   private isAsked = false
   /** Something has changed since the worker was asked. */
@@ -65,7 +58,7 @@ export class Player {
 
   play(): void {
     this.drawnAt = performance.now()
-    this.change({ isPlaying: true, back: 0 })
+    this.change({ isPlaying: true })
     this.goTo(this.watched.time)
   }
 
@@ -81,7 +74,7 @@ export class Player {
   }
 
   goTo(time: number): void {
-    this.change({ time, back: 0 })
+    this.change({ time })
     this.goal = { time }
     this.ask()
   }
@@ -93,13 +86,6 @@ export class Player {
     this.ask()
   }
 
-  /** Shows what was before, without going there. */
-  lookBack(back: number): void {
-    const { time, speed } = this.watched
-    this.change({ back: Math.max(0, Math.min(back, time - speed * seen)) })
-    this.ask()
-  }
-
   setSpeed(speed: number): void {
     this.change({ speed })
     this.ask()
@@ -108,12 +94,6 @@ export class Player {
   /** Where it is to stop. */
   stopAt(until: Condition | undefined): void {
     this.until = until
-  }
-
-  show(curves: readonly string[]): void {
-    if (curves.join('\n') === this.curves.join('\n')) return
-    this.curves = curves
-    this.ask()
   }
 
   /** Wants to know more of a process. */
@@ -131,15 +111,13 @@ export class Player {
     this.isStale = this.isAsked
     if (this.isAsked) return
     this.isAsked = true
-    const { time, speed, back, isPlaying } = this.watched
+    const { time, speed, isPlaying } = this.watched
     const order: Order = {
       ...this.run,
       goal: this.goal,
       isPlaying,
       until: isPlaying ? this.until : undefined,
-      from: time - back - speed * seen,
-      movingFrom: time - speed * underWay,
-      curves: this.curves,
+      from: time - speed * seen,
       process: this.process,
     }
     // oxlint-disable-next-line unicorn/require-post-message-target-origin -- a worker has none
@@ -165,17 +143,16 @@ export class Player {
   }
 
   /** The first events are there: the run begins again, at a speed at which they can be followed. */
-  private begin({ events, time, problem, monitors }: Frame): void {
+  private begin({ events, time, problem }: Frame): void {
     this.isSampled = true
     const wanted = events === 0 ? 1 : (followed * time) / events
     const speed = speeds.findLast((one) => one <= wanted) ?? speeds[0]!
     if (problem === undefined || events > 0) this.change({ speed })
-    this.change({ lively: monitors.filter(({ changes }) => changes > 1).map(({ name }) => name) })
     this.goTo(0)
   }
 
   private playOn(): void {
-    const isStill = matchMedia('(prefers-reduced-motion: reduce)').matches
+    const isStill = prefersStillness()
     const next = (): void => {
       const now = performance.now()
       // A tab that was hidden goes on where it was.

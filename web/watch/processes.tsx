@@ -23,7 +23,12 @@ export function Processes({ frame, window, asked, onAsk, isOpen }: ProcessesProp
       <summary>Processes and what they wait for</summary>
       <Waits {...{ frame, asked, onAsk }} />
       {processRows && (
-        <Timeline group={processRows} window={window} onPick={({ what }) => onAsk(what.split(': ')[0]!)} />
+        <Timeline
+          group={processRows}
+          window={window}
+          rowHeight={18}
+          onPick={({ what }) => onAsk(what.split(': ')[0]!)}
+        />
       )}
     </details>
   )

@@ -1,5 +1,7 @@
 import { useState } from 'preact/hooks'
+import { inWords } from '../../analysis/chart/text.ts'
 import { parseExpression } from '../../experiments/design/expression.ts'
+import { short } from '../numbers.ts'
 import { Select } from '../select.tsx'
 import type { Condition, Monitored } from '../../experiments/explorer/protocol.ts'
 
@@ -22,7 +24,6 @@ function numberIn(text: string): number {
 export function StopCondition({ monitors, onChange }: StopConditionProps) {
   const [written, setWritten] = useState({ monitor: '', is: '>' as Condition['is'], text: '' })
   const { monitor, is, text } = written
-  const names = monitors.map(({ name }) => name)
   const change = (next: Partial<typeof written>): void => {
     const all = { ...written, ...next }
     setWritten(all)
@@ -31,24 +32,34 @@ export function StopCondition({ monitors, onChange }: StopConditionProps) {
     onChange(isWhole ? { monitor: all.monitor, is: all.is, value } : undefined)
   }
   return (
-    <fieldset class="stop-condition">
-      <legend>Stop when</legend>
-      <Select aria-label="Monitor" value={monitor} among={names} onChoose={(name) => change({ monitor: name })}>
-        <option value="">never</option>
+    <div class="stop-condition" role="group" aria-label="Stop when">
+      Stop when
+      <Select aria-label="Monitor" value={monitor} onChoose={(name) => change({ monitor: name })}>
+        <option value="">the run ends</option>
+        {monitors.map(({ name }) => (
+          <option key={name} value={name}>
+            {inWords(name)}
+          </option>
+        ))}
       </Select>
-      <Select aria-label="Comparison" value={is} onChoose={(sign) => change({ is: sign as Condition['is'] })}>
-        <option value=">">is more than</option>
-        <option value="<">is less than</option>
-        <option value="=">is</option>
-      </Select>
-      <input
-        type="text"
-        size={6}
-        aria-label="Value"
-        value={text}
-        aria-invalid={text.trim() !== '' && Number.isNaN(numberIn(text))}
-        onInput={({ currentTarget }) => change({ text: currentTarget.value })}
-      />
-    </fieldset>
+      {monitor !== '' && (
+        <>
+          <Select aria-label="Comparison" value={is} onChoose={(sign) => change({ is: sign as Condition['is'] })}>
+            <option value=">">is more than</option>
+            <option value="<">is less than</option>
+            <option value="=">is</option>
+          </Select>
+          <input
+            type="text"
+            size={6}
+            aria-label="Value"
+            value={text}
+            aria-invalid={text.trim() !== '' && Number.isNaN(numberIn(text))}
+            onInput={({ currentTarget }) => change({ text: currentTarget.value })}
+          />
+          <span>Now: {short(monitors.find(({ name }) => name === monitor)?.value ?? NaN)}</span>
+        </>
+      )}
+    </div>
   )
 }

@@ -1,4 +1,5 @@
 import { clock } from '../numbers.ts'
+import { Select } from '../select.tsx'
 import { type Player, seen, speeds, type Watched } from './player.ts'
 
 interface TimeControlsProps {
@@ -10,13 +11,9 @@ interface TimeControlsProps {
   readonly furthest: number
 }
 
-const nameOf = (speed: number): string =>
-  speed === 1 ? 'real time' : speed > 1 ? `${speed} times faster` : `${1 / speed} times slower`
-
-/** Play, pause, step, faster and slower, and any time to go to. */
+/** Play, pause, step, speed, and any time to go to. */
 export function TimeControls({ player, watched, horizon, furthest }: TimeControlsProps) {
   const { time, speed, isPlaying, frame } = watched
-  const step = speeds.indexOf(speed)
   const end = horizon < Infinity ? horizon : Math.max(furthest, speed * seen)
   const isOver = frame?.result !== undefined
   return (
@@ -29,29 +26,30 @@ export function TimeControls({ player, watched, horizon, furthest }: TimeControl
         {isPlaying ? 'Pause' : 'Play'}
       </button>
       <button type="button" disabled={(frame?.events ?? 0) === 0} onClick={() => player.step(-1)}>
-        Step back
+        Previous event
       </button>
       <button type="button" disabled={isOver} onClick={() => player.step(1)}>
-        Step
+        Next event
       </button>
       <button type="button" disabled={isOver} onClick={() => player.finish()}>
         To the end
       </button>
-      <span class="speed">
-        <button type="button" disabled={step === 0} onClick={() => player.setSpeed(speeds[step - 1]!)}>
-          Slower
-        </button>
-        <output>{nameOf(speed)}</output>
-        <button type="button" disabled={step === speeds.length - 1} onClick={() => player.setSpeed(speeds[step + 1]!)}>
-          Faster
-        </button>
-      </span>
+      <label>
+        Speed{' '}
+        <Select value={String(speed)} onChoose={(one) => player.setSpeed(Number(one))}>
+          {speeds.map((one) => (
+            <option key={one} value={one}>
+              {one}×
+            </option>
+          ))}
+        </Select>
+      </label>
       <label class="moment">
-        <span>
-          Time <output>{clock(time, speed * seen)}</output>
-        </span>
+        <span>Time {clock(time, speed * seen)}</span>
         <input
           type="range"
+          class="range"
+          style={{ '--part': time / end }}
           min="0"
           max={end}
           step="any"

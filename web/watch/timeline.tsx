@@ -1,63 +1,80 @@
-import { Canvas, type Colours, type Paper } from './canvas.tsx'
 import type { Rows, Span } from '../../experiments/explorer/protocol.ts'
+import { partLabel } from '../words.ts'
+import { Canvas, type Paper } from './canvas.tsx'
 import { across, type TimeWindow } from './time-window.ts'
 
-/** CSS pixels of a row, and between two. */
-const rowHeight = 18
-const gap = 3
+/** CSS pixels of the lowest row in which words can be read. */
+const readable = 17
 
 interface TimelineProps {
   readonly group: Rows
   readonly window: TimeWindow
-  readonly onPick?: (span: Span) => void
+  /** CSS pixels. */
+  readonly rowHeight: number
+  readonly onPick?: ((span: Span) => void) | undefined
 }
 
+/** Who is served works, who stands in a queue waits, and all others are blocked until somebody else goes on. */
+const stateOf = (what: string): 'working' | 'waiting' | 'blocked' =>
+  /: resource|waits/.test(what) ? 'waiting' : /: (?!delay|service|work)|blocks/.test(what) ? 'blocked' : 'working'
+
 /** Who does what, one after the other: a row each. */
-export function Timeline({ group: { name, rows }, window, onPick }: TimelineProps) {
-  const busy = rows.filter((row) => row.at(-1)?.to === Infinity).length
+export function Timeline({ group: { name, rows }, window, rowHeight, onPick }: TimelineProps) {
+  const busy = rows.filter((row) => (row.at(-1)?.to ?? 0) > window.now).length
+  const states = new Set(rows.flatMap((row) => row.map(({ what }) => stateOf(what))))
   const pick = (x: number, y: number, width: number): void => {
     const time = window.from + (x / width) * (window.to - window.from)
     const span = rows[Math.floor(y / rowHeight)]?.find(({ from, to }) => from <= time && time < to)
     if (span !== undefined) onPick?.(span)
   }
+  const draw = (paper: Paper): void => {
+    for (const [i, row] of rows.entries()) drawRow(paper, row, i * rowHeight, rowHeight, window)
+  }
   return (
     <figure>
-      <figcaption>{name}</figcaption>
+      <figcaption>
+        <strong>{partLabel(name)}</strong>
+        {[...states.add('working')]
+          .toSorted()
+          .toReversed()
+          .map((state) => (
+            <span key={state} data-is={state}>
+              {state === 'working' ? 'busy' : state}
+            </span>
+          ))}
+      </figcaption>
       <Canvas
-        label={`${name} over time: ${busy} of ${rows.length} are busy`}
+        label={`${partLabel(name)} over time: ${busy} of ${rows.length} shown are busy`}
         height={rows.length * rowHeight}
-        draw={(paper) => rows.forEach((row, i) => drawRow(paper, row, i * rowHeight, window))}
+        draw={draw}
         onPick={onPick && pick}
       />
     </figure>
   )
 }
 
-/** Who is served works, who stands in a queue waits, and all others wait for somebody else to go on. */
-function colourOf(what: string, colours: Colours): string | undefined {
-  if (/: resource|waits/.test(what)) return colours.waits
-  if (/: (?!delay|service|work)|blocks/.test(what)) return undefined
-  return colours.accent
-}
-
-function drawRow({ pen, width, colours }: Paper, row: readonly Span[], top: number, window: TimeWindow): void {
+function drawRow(paper: Paper, row: readonly Span[], top: number, rowHeight: number, window: TimeWindow): void {
+  const { pen, width, colours } = paper
   const x = across(window, width)
+  const height = rowHeight - (rowHeight < 8 ? 1 : 3)
   // Who has nothing to do has a row all the same.
   pen.fillStyle = colours.line
-  pen.fillRect(0, top + (rowHeight - gap) / 2, width, 1)
+  pen.fillRect(0, top + Math.floor(height / 2), width, 1)
+  pen.strokeStyle = colours.edge
   for (const { from, to, what } of row) {
     const [left, right] = [Math.max(0, x(from)), Math.min(width, x(Math.min(to, window.now)))]
     if (right <= 0 || left >= width) continue
-    const fill = colourOf(what, colours)
-    // A line of the ground tells one from the next.
+    const state = stateOf(what)
+    // A gap tells one from the next.
     const length = Math.max(1, right - left - 1)
-    pen.strokeStyle = colours.soft
-    pen.fillStyle = fill ?? colours.ground
-    pen.fillRect(left, top, length, rowHeight - gap)
-    if (fill === undefined && length > 2) pen.strokeRect(left + 0.5, top + 0.5, length - 1, rowHeight - gap - 1)
-    pen.fillStyle = fill === undefined ? colours.ink : colours.ground
-    if (length < 24) continue
+    pen.fillStyle = { working: colours.accent, waiting: colours.warn, blocked: colours.stage }[state]
+    // Waiting is thinner than work, so that colour is not the only sign.
+    const inset = state === 'waiting' && rowHeight < readable ? height / 4 : 0
+    pen.fillRect(left, top + inset, length, height - 2 * inset)
+    if (state === 'blocked') pen.strokeRect(left + 0.5, top + 0.5, length - 1, height - 1)
+    if (length < 24 || rowHeight < readable) continue
+    pen.fillStyle = state === 'blocked' ? colours.ink : colours['on-accent']
     const words = [what, what.split(': ')[0]!].find((text) => pen.measureText(text).width < length - 6)
-    if (words !== undefined) pen.fillText(words, left + 3, top + 12)
+    if (words !== undefined) pen.fillText(words, left + 3, top + height / 2 + 4)
   }
 }

@@ -1,94 +1,67 @@
-import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
-import type { StudyDescription } from '../../analysis/record.ts'
-import { Select } from '../select.tsx'
-import { ChosenCurves, Curves, usualCurves } from './curves.tsx'
-import { Messages, travels } from './messages.tsx'
-import { Outcome } from './outcome.tsx'
-import { OverTime } from './over-time.tsx'
-import { Overlay } from './overlay.tsx'
-import { Parts } from './parts.tsx'
-import { Processes } from './processes.tsx'
-import { Player, seen, underWay, type Watched } from './player.ts'
+import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks'
 import type { Condition, Span } from '../../experiments/explorer/protocol.ts'
+import { Select } from '../select.tsx'
+import type { Setting } from '../subject/setting.ts'
+import { Outcome } from './outcome.tsx'
+import { Player, seen, type Watched } from './player.ts'
+import { Processes } from './processes.tsx'
 import { StopCondition } from './stop-condition.tsx'
 import { TimeControls } from './time-controls.tsx'
-import { Timeline } from './timeline.tsx'
+import { fading, windowAt } from './time-window.ts'
+import { hasView, View } from './view.tsx'
 import './watch.css'
 
-interface WatchProps {
-  /** The study of one setting, as text. */
-  readonly study: string
-  readonly description: StudyDescription
-}
+const atStart: Watched = { time: 0, speed: 1, isPlaying: false }
 
-/** One run of a setting, as it happens. */
-export function Watch({ study, description }: WatchProps) {
-  const [replication, setReplication] = useState(0)
-  const [watched, setWatched] = useState<Watched>({ time: 0, speed: 1, isPlaying: false, back: 0, lively: [] })
+/** One run of a setting, event by event. */
+export function Watch({ setting }: { readonly setting: Setting }) {
+  const { model, description, content } = setting.study
+  const [chosen, setChosen] = useState(setting.replication ?? 0)
+  const count = Math.max(description.replications, chosen + 1)
+  const [watched, setWatched] = useState(atStart)
   const [player, setPlayer] = useState<Player | undefined>()
-  const [chosen, setChosen] = useState<readonly string[] | undefined>()
   const [until, setUntil] = useState<Condition | undefined>()
   const [asked, setAsked] = useState('')
   const furthest = useRef(0)
-  useEffect(() => {
-    const one = new Player({ study, replication }, setWatched)
+  useLayoutEffect(() => {
+    const one = new Player({ study: JSON.stringify(content), replication: chosen }, setWatched)
     setPlayer(one)
+    setWatched(atStart)
+    setAsked('')
     furthest.current = 0
     return () => one.close()
-  }, [study, replication])
-  const { frame, time, speed, back, lively } = watched
-  const monitors = frame?.monitors ?? []
-  const names = monitors.map(({ name }) => name).join('\n')
-  const curves = useMemo(() => chosen ?? usualCurves(monitors, lively), [chosen, names, lively])
-  useEffect(() => player?.show(curves), [player, curves])
+  }, [setting.key, chosen])
   useEffect(() => player?.stopAt(until), [player, until])
-  if (player === undefined || frame === undefined) return <p role="status">Preparing the run ...</p>
+  const { frame, time, speed } = watched
+  if (player === undefined) return null
   const ask = (process: string): void => {
     setAsked(process)
     player.lookAt(process)
   }
   furthest.current = Math.max(furthest.current, time)
-  const to = Math.max(time - back, speed * seen)
-  const window = { from: to - speed * seen, to, now: time }
-  const hasProcesses = (frame.processRows?.rows.length ?? 0) > 0
-  const replications = Array.from({ length: description.replications }, (_, i) => String(i))
-  const isSystem = frame.parts !== undefined
-  const onPick = ({ what }: Span): void => ask(what)
-  const servers = frame.rows.map((group) => (
-    <Timeline key={group.name} {...{ group, window }} {...(hasProcesses && { onPick })} />
-  ))
+  const window = windowAt(time, speed * seen)
+  const hasProcesses = (frame?.processRows?.rows.length ?? 0) > 0
+  const onPick = hasProcesses ? ({ what }: Span): void => ask(what) : undefined
+  const replications = Array.from({ length: count }, (_, i) => String(i))
   return (
-    <div class="watch">
+    <div class="stage by-event">
       <TimeControls {...{ player, watched, horizon: description.horizon, furthest: furthest.current }} />
       <div class="choices">
-        <StopCondition monitors={monitors} onChange={setUntil} />
+        <StopCondition monitors={frame?.monitors ?? []} onChange={setUntil} />
         <label>
-          Replication{' '}
-          <Select value={String(replication)} among={replications} onChoose={(one) => setReplication(Number(one))} />
+          Replication <Select value={String(chosen)} among={replications} onChoose={(one) => setChosen(Number(one))} />
         </label>
       </div>
-      <Latest {...watched} />
-      {frame.parts && description.parts && (
-        <Parts parts={description.parts} shown={frame.parts} now={time} underWay={speed * underWay} />
+      {frame === undefined ? (
+        <p role="status">Preparing the run …</p>
+      ) : (
+        <>
+          <Latest {...watched} />
+          {(hasView(frame) || frame.isCrowded) && <View {...{ frame, window, onPick }} underWay={speed * fading} />}
+          {hasProcesses && <Processes {...{ frame, window, asked, onAsk: ask, isOpen: !hasView(frame) }} />}
+          <Outcome {...{ frame, model }} metrics={description.metrics} />
+        </>
       )}
-      {frame.nodes && <Overlay shown={frame.nodes} messages={frame.messages} now={time} underWay={speed * underWay} />}
-      <OverTime {...{ window, back, onBack: (wanted) => player.lookBack(wanted) }}>
-        {frame.messages && travels(frame.messages) && (
-          <Messages shown={frame.messages} nodes={frame.nodes} window={window} />
-        )}
-        {!isSystem && servers}
-        {frame.isCrowded && <p class="question">Slow down to see individual servers and processes.</p>}
-        <Curves {...{ frame, names: curves, window }} />
-        {isSystem && servers.length > 0 && (
-          <details>
-            <summary>Individual servers</summary>
-            {servers}
-          </details>
-        )}
-        {hasProcesses && <Processes {...{ frame, window, asked, onAsk: ask, isOpen: !isSystem }} />}
-      </OverTime>
-      <Outcome frame={frame} metrics={description.metrics} />
-      <ChosenCurves {...{ monitors, curves, onChange: setChosen }} />
     </div>
   )
 }

@@ -1,4 +1,6 @@
-import { brokenFrame, type Frame, type Order } from '../../experiments/explorer/protocol.ts'
+import { replicationOf } from '../../experiments/design/plan.ts'
+import { brokenFrame, type HistoryOrder, type HistoryReply, type Order } from '../../experiments/explorer/protocol.ts'
+import { historyOf } from '../../experiments/explorer/watch/history.ts'
 import { Watcher } from '../../experiments/explorer/watcher.ts'
 import type { Study } from '../../experiments/study/study.ts'
 import type { Content } from '../catalogue.ts'
@@ -7,15 +9,25 @@ import { studyOf } from '../runs/library.ts'
 const watcher = new Watcher()
 let known: { readonly text: string; readonly study: Study } | undefined
 
-async function follow(order: Order): Promise<Frame> {
+/** Milliseconds between two reports of a history that is not complete. */
+const pace = 700
+
+// oxlint-disable-next-line unicorn/require-post-message-target-origin -- who employs it is the only one to hear
+const send = (reply: object): void => postMessage(reply)
+
+async function answer(order: Order | HistoryOrder): Promise<object> {
   if (known?.text !== order.study)
     known = { text: order.study, study: await studyOf(JSON.parse(order.study) as Content) }
-  return watcher.follow(known.study, order)
+  const { study } = known
+  if (!('wantsHistory' in order)) return watcher.follow(study, order)
+  let toldAt = performance.now()
+  return historyOf(study.model, replicationOf(study, order.replication), (soFar) => {
+    if (performance.now() - toldAt < pace) return
+    send(soFar() satisfies HistoryReply)
+    toldAt = performance.now()
+  })
 }
 
-addEventListener('message', ({ data }: MessageEvent<Order>) => {
-  // oxlint-disable-next-line unicorn/require-post-message-target-origin -- who employs it is the only one to hear
-  void follow(data)
-    .catch(brokenFrame)
-    .then((frame) => postMessage(frame))
+addEventListener('message', ({ data }: MessageEvent<Order | HistoryOrder>) => {
+  void answer(data).catch(brokenFrame).then(send)
 })

@@ -1,53 +1,41 @@
 import { Counter, type Monitor, Quantiles, type Simulation, Tally, TimeWeighted } from '../../../engine/index.ts'
 import type { Condition, Monitored } from '../protocol.ts'
-import { Curve } from './curve.ts'
 
-/** A monitor and what it has shown so far. */
+/** A monitor and its latest value. */
 class Followed<M extends Monitor = Monitor> {
   readonly monitor: M
   readonly name: string
-  readonly shows: Monitored['shows']
-  readonly curve = new Curve()
   value = NaN
-  changes = 0
   /** Observations and their sum so far, where it is a tally. */
   count = 0
   private sum = 0
 
-  constructor(monitor: M, name: string, shows: Monitored['shows']) {
+  constructor(monitor: M, name: string) {
     this.monitor = monitor
     this.name = name
-    this.shows = shows
-  }
-
-  note(time: number, value: number): void {
-    if (Number.isNaN(value)) return
-    this.value = value
-    this.changes++
-    this.curve.add(time, value)
   }
 
   /** Notes the mean of what a tally has recorded since the last time, which is one observation as a rule. */
-  noteObservations(time: number, { count, sum }: Tally): void {
+  noteObservations({ count, sum }: Tally): void {
     // The end of the warm-up has it begin again.
     const [before, sumBefore] = count > this.count ? [this.count, this.sum] : [0, 0]
-    if (count > before) this.note(time, (sum - sumBefore) / (count - before))
+    if (count > before) this.value = (sum - sumBefore) / (count - before)
     this.count = count
     this.sum = sum
   }
 }
 
-const valueOf = ({ monitor, value }: Followed): number =>
-  monitor instanceof Quantiles ? monitor.quantile(0.99) : value
+function valueOf({ monitor, value }: Followed): number {
+  if (monitor instanceof Quantiles) return monitor.quantile(0.99)
+  return monitor instanceof TimeWeighted ? monitor.level : monitor instanceof Counter ? monitor.count : value
+}
 
-/** All monitors of a run, over time. */
+/** All monitors of a run, each under a name of its own. */
 export class Monitors {
   private readonly sim: Simulation
   private readonly followed = new Map<string, Followed>()
   private known = 0
-  /** By kind, because all of them are looked at after each event. */
-  private readonly levels: Followed<TimeWeighted>[] = []
-  private readonly counters: Followed<Counter>[] = []
+  /** A tally does not keep its latest observation, so these are looked at after each event. */
   private readonly tallies: Followed<Tally>[] = []
 
   constructor(sim: Simulation) {
@@ -55,13 +43,11 @@ export class Monitors {
   }
 
   /** An event has run. */
-  look(time: number): void {
+  look(): void {
     const { monitors } = this.sim
     // A run can make some at any time.
     while (this.known < monitors.length) this.follow(monitors[this.known++]!)
-    for (const one of this.levels) if (one.monitor.level !== one.value) one.note(time, one.monitor.level)
-    for (const one of this.counters) if (one.monitor.count !== one.value) one.note(time, one.monitor.count)
-    for (const one of this.tallies) if (one.monitor.count !== one.count) one.noteObservations(time, one.monitor)
+    for (const one of this.tallies) if (one.monitor.count !== one.count) one.noteObservations(one.monitor)
   }
 
   holds({ monitor, is, value }: Condition): boolean {
@@ -71,14 +57,7 @@ export class Monitors {
   }
 
   get list(): Monitored[] {
-    return [...this.followed.values()].map(({ name, shows, value, changes }) => ({ name, shows, value, changes }))
-  }
-
-  curves(names: readonly string[], from: number): Record<string, Float64Array> {
-    const found = names.flatMap((name) => this.followed.get(name) ?? [])
-    // Quantiles take longer to read than an event to run, so they are looked at when somebody wants to see them.
-    for (const one of found) if (valueOf(one) !== one.value) one.note(this.sim.now, valueOf(one))
-    return Object.fromEntries(found.map(({ name, curve }) => [name, curve.since(from)]))
+    return [...this.followed.values()].map((one) => ({ name: one.name, value: valueOf(one) }))
   }
 
   private follow(monitor: Monitor): void {
@@ -86,13 +65,8 @@ export class Monitors {
     const isQuantiles = monitor instanceof Quantiles
     let called = this.followed.has(name) && isQuantiles ? `${name}, 99th percentile` : name
     for (let i = 2; this.followed.has(called); i++) called = `${name} (${i})`
-    const add = <M extends Monitor>(one: Followed<M>): Followed<M> => {
-      this.followed.set(called, one as unknown as Followed)
-      return one
-    }
-    if (monitor instanceof TimeWeighted) this.levels.push(add(new Followed(monitor, called, 'level')))
-    else if (monitor instanceof Counter) this.counters.push(add(new Followed(monitor, called, 'count')))
-    else if (monitor instanceof Tally) this.tallies.push(add(new Followed(monitor, called, 'observations')))
-    else add(new Followed(monitor, called, '99th percentile'))
+    const one = new Followed(monitor, called)
+    this.followed.set(called, one)
+    if (monitor instanceof Tally) this.tallies.push(one as Followed<Tally>)
   }
 }

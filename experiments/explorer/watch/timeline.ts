@@ -34,13 +34,18 @@ class Seats {
   private readonly taken = new Map<unknown, Row>()
   private readonly free: Row[] = []
 
-  rowOf(who: unknown): Row | undefined {
-    const known = this.taken.get(who)
-    if (known !== undefined) return known
-    if (this.free.length === 0 && this.rows.length < mostRows) {
+  /** Makes rows in advance, so that the picture keeps its height. */
+  reserve(count: number): void {
+    while (this.rows.length < Math.min(count, mostRows)) {
       this.rows.push(new Row())
       this.free.push(this.rows.at(-1)!)
     }
+  }
+
+  rowOf(who: unknown): Row | undefined {
+    const known = this.taken.get(who)
+    if (known !== undefined) return known
+    if (this.free.length === 0) this.reserve(this.rows.length + 1)
     this.free.sort((a, b) => this.rows.indexOf(a) - this.rows.indexOf(b))
     const row = this.free.shift()
     if (row !== undefined) this.taken.set(who, row)
@@ -65,6 +70,7 @@ class Seats {
 function serversOf(resource: Resource, monitors: readonly Monitor[]) {
   const { name } = resource
   const seats = new Seats()
+  seats.reserve(resource.capacity < Infinity ? resource.capacity : 1)
   /** Counts the grants; undefined where the resource does not observe itself. */
   const wait = monitors.find((one): one is Tally => one instanceof Tally && one.name === `${name}.wait`)
   let [inUse, grants] = [0, 0]
@@ -123,8 +129,8 @@ export class Timeline {
   shown(from: number): Rows[] {
     const groups = [
       ...this.workers.map(({ who, rows }) => ({ name: who.name, rows })),
-      // Copies, such as web.1 and web.2, stand together.
-      ...[...groupBy(this.servers, ({ name }) => name.replace(/\.\d+$/, ''))].map(([name, all]) => ({
+      // Copies, such as web.1 and web.2 or branch 1 and branch 2, stand together.
+      ...[...groupBy(this.servers, ({ name }) => name.replace(/[. ]\d+$/, ''))].map(([name, all]) => ({
         name,
         rows: all.flatMap(({ seats }) => seats.rows).slice(0, 2 * mostRows),
       })),

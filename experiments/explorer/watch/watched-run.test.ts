@@ -3,7 +3,6 @@ import type { PlainValue } from '../../../models/contract/parameter.ts'
 import type { Model } from '../../../models/definition.ts'
 import chord from '../../../models/p2p/chord/model.ts'
 import mmc from '../../../models/queueing/mmc/model.ts'
-import station from '../../../models/parts/station/model.ts'
 import retry from '../../../models/parts/retry/model.ts'
 import { simulate } from '../../../models/simulate.ts'
 import { WatchedRun } from './watched-run.ts'
@@ -14,7 +13,7 @@ const specOf = (model: Model, horizon: number, parameters: Readonly<Record<strin
 }
 
 const end = { time: Infinity }
-const nothing = { from: 0, movingFrom: 0, curves: [] }
+const nothing = { from: 0 }
 
 describe('a run that is watched', () => {
   it.each<[Model, number, Readonly<Record<string, PlainValue>>]>([
@@ -45,14 +44,9 @@ describe('a run that is watched', () => {
   it('stops in the event after which a condition holds', () => {
     const watched = new WatchedRun(mmc as Model, specOf(mmc as Model, 600))
     expect(watched.go(end, { monitor: 'servers.queue', is: '>', value: 3 }, Infinity)).toBe(true)
-    const { isStopped, monitors, curves, time } = watched.frame(true, {
-      from: 0,
-      movingFrom: 0,
-      curves: ['servers.queue'],
-    })
+    const { isStopped, monitors } = watched.frame(true, nothing)
     expect(isStopped).toBe(true)
     expect(monitors.find(({ name }) => name === 'servers.queue')!.value).toBe(4)
-    expect(Array.from(curves['servers.queue']!.subarray(-4))).toEqual([time, 4, 4, 4])
   })
 
   it('stops for a percentile too', () => {
@@ -61,25 +55,5 @@ describe('a run that is watched', () => {
     const { isStopped, time } = watched.frame(true, nothing)
     expect(isStopped).toBe(true)
     expect(time).toBeLessThan(600)
-  })
-
-  it('knows where each request is', () => {
-    const model = station as Model
-    const watched = new WatchedRun(model, specOf(model, 60, { 'clients.rate': 95, 'backend.work': '2ms' }))
-    let longest = 0
-    for (let event = 500; event < 5000; event += 250) {
-      watched.go({ event }, undefined, Infinity)
-      const { parts, monitors } = watched.frame(true, nothing)
-      const level = (name: string): number => monitors.find((monitor) => monitor.name === name)!.value
-      const [first, second] = ['station', 'backend'].map((name) =>
-        parts!.inside.find(({ part }) => parts!.names[part] === name)!,
-      )
-      // Its server is held while the job is at the backend.
-      expect(first!.works + first!.away).toBe(level('station.busy'))
-      expect(first!.waits).toBe(level('station.queue'))
-      expect(second!.works).toBe(first!.away)
-      longest = Math.max(longest, first!.waits)
-    }
-    expect(longest).toBeGreaterThan(3)
   })
 })

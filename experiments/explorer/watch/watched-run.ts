@@ -10,7 +10,6 @@ import { eventInWords } from './event-in-words.ts'
 import { Messages } from './messages.ts'
 import { Monitors } from './monitors.ts'
 import { nodesShown } from './overlay.ts'
-import { followRequests } from './requests.ts'
 import { Timeline } from './timeline.ts'
 import { processesShown } from './waits.ts'
 
@@ -29,7 +28,6 @@ export class WatchedRun {
   private monitors!: Monitors
   private messages!: Messages
   private timeline!: Timeline
-  private requests: ReturnType<typeof followRequests> | undefined
   private latest: TracedEvent | undefined
   private isSlow = true
   /** From when on somebody will look, s: what was done before need not be known. */
@@ -52,7 +50,6 @@ export class WatchedRun {
         this.messages = new Messages(sim)
         this.timeline = new Timeline(sim)
         showTo(sim, {
-          parts: (parts) => (this.requests = followRequests(sim, parts)),
           nodes: (nodes) => (this.messages.nodes = nodes),
           message: (from, to, sentAt, arrivesAt) => this.messages.note(from, to, sentAt, arrivesAt),
           workers: (workers) => this.timeline.follow(workers),
@@ -130,16 +127,14 @@ export class WatchedRun {
   }
 
   private look(time: number, processes: TracedEvent['processes']): void {
-    this.monitors.look(time)
+    this.monitors.look()
     this.messages.look()
-    if (this.isSlow && time >= this.seenFrom) this.timeline.look(time, processes)
+    // The last event before that time tells what is going on at it.
+    if (this.isSlow && this.sim.nextEventTime >= this.seenFrom) this.timeline.look(time, processes)
   }
 
   /** What there is to see now. */
-  frame(
-    isThere: boolean,
-    { from, movingFrom, curves, process }: Pick<Order, 'from' | 'movingFrom' | 'curves' | 'process'>,
-  ): Frame {
+  frame(isThere: boolean, { from, process }: Pick<Order, 'from' | 'process'>): Frame {
     const { result, problem, sim, monitors, messages, timeline } = this
     // Where more happens than can be told apart there is no need to know who did what.
     this.isSlow = this.events * Math.min(1, (this.time - from) / (this.time || 1)) < crowd
@@ -153,14 +148,12 @@ export class WatchedRun {
       ...(result && { result: result.responses }),
       ...(problem !== undefined && { problem }),
       monitors: monitors?.list ?? [],
-      curves: monitors?.curves(curves, from) ?? {},
       rows: this.isSlow ? (timeline?.shown(from) ?? []) : [],
       isCrowded: !this.isSlow && timeline.isWanted,
       ...(this.isSlow && timeline && { processRows: timeline.processesShown(from) }),
       processes: this.isSlow && problem === undefined ? processesShown(sim, process) : [],
       ...(messages?.isEmpty === false && { messages: messages.shown(from) }),
       ...(messages?.nodes && { nodes: nodesShown(messages.nodes) }),
-      ...(this.requests && { parts: this.requests(movingFrom) }),
     }
   }
 }

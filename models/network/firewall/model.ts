@@ -44,10 +44,10 @@ function filterPackets(sim: Simulation, p: Settings) {
       work.record(takes)
       delay.record(freeAt - sim.now)
     })
-  const before = watch()
+  let current = watch()
   sim.onWarmUpEnd(() => {
-    before.stop()
-    watch()
+    current.stop()
+    current = watch()
   })
   // Without refusals nothing else would be left to happen until the end of the warm-up.
   sim.schedule(1e9, () => undefined)

@@ -1,0 +1,51 @@
+import { expect, it } from 'vitest'
+import type { History } from '../../experiments/explorer/watch/history.ts'
+import type { Statistic } from '../../experiments/explorer/watch/samples.ts'
+import type { Model } from '../../models/definition.ts'
+import mmc from '../../models/queueing/mmc/model.ts'
+import { runOfHistory, spanOf, stopsIn, tellingOf } from './model-run.ts'
+
+const metric = (name: string, ...values: number[]): Statistic => ({ name, kind: 'metric', values })
+const rising = Array.from({ length: 10 }, (_, i) => i)
+const history: History = {
+  end: 100,
+  warmUp: 20,
+  intervals: 12,
+  done: 10,
+  events: 100_000,
+  isCumulative: false,
+  statistics: [
+    metric('meanWait', ...rising.map((i) => (i < 8 ? NaN : i))),
+    metric('p99Wait', ...rising.map((i) => (i < 9 ? NaN : i))),
+    metric('waitProbability', ...rising.map(() => 0.5)),
+    metric('utilisation', ...rising),
+    metric('throughput', ...rising),
+    { name: 'servers.queue', kind: 'level', values: rising },
+    { name: 'departures', kind: 'rate', values: rising },
+  ],
+}
+const run = runOfHistory(mmc as Model, history)
+
+it('begins with what the study asks about, unless that is constant or has few values', () => {
+  expect(tellingOf(run, ['p99Wait', 'waitProbability', 'meanWait', 'throughput'])).toEqual([
+    'throughput',
+    'utilisation',
+    'servers.queue length',
+    'departures per second',
+    'meanWait',
+  ])
+})
+
+it('has no values in the intervals that are still to come', () => {
+  expect(run.series['throughput']).toEqual([...rising, null, null])
+})
+
+it('stops in the middle of the intervals with the extremes', () => {
+  const times = stopsIn({ ...run, step: 10 }, 'meanWait', 20).map((stop) => stop.times)
+  expect(times).toEqual([[20], [95], [85]])
+})
+
+it('shows a stretch of some hundred events, or all of a short run', () => {
+  expect(spanOf(history, { rows: [] })).toBe(0.1)
+  expect(spanOf({ ...history, events: 300 }, { rows: [] })).toBe(100)
+})

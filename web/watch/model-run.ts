@@ -1,0 +1,70 @@
+import type { Frame } from '../../experiments/explorer/protocol.ts'
+import type { History } from '../../experiments/explorer/watch/history.ts'
+import { changes, type Statistic } from '../../experiments/explorer/watch/samples.ts'
+import type { Metric } from '../../models/contract/metric.ts'
+import type { Model } from '../../models/definition.ts'
+import type { Stop } from '../stage/moments.ts'
+import type { Run } from '../stage/run.ts'
+import { observed } from '../stage/series.ts'
+
+/** Share of the intervals in which a statistic needs a value to make a curve. */
+const dense = 0.25
+
+/** The levels that resources and stores keep, by the end of their names. */
+const levelWords: Readonly<Record<string, string>> = { queue: 'queue length', busy: 'busy servers', level: 'stored' }
+
+/** The name under which a monitor stands among the metrics: `servers.queue length`, `departures per second`. */
+function nameOf({ name, kind }: Statistic): string {
+  if (kind === 'rate') return `${name.replace(/\.ended$/, '.completions')} per second`
+  return kind === 'metric' ? name : name.replace(/(?<=\.)\w+$/, (own) => levelWords[own] ?? own)
+}
+
+/** The run of a model as a stage draws it. Its monitors count as further metrics. */
+export function runOfHistory(model: Model, { end, intervals, statistics }: History): Run {
+  const metrics: Record<string, Metric> = {}
+  const series: Record<string, (number | null)[]> = {}
+  for (const statistic of statistics) {
+    const { kind, values } = statistic
+    const name = nameOf(statistic)
+    const metric = kind === 'metric' ? model.metrics[name] : { unit: kind === 'rate' ? '1/s' : '', doc: '' }
+    const known = values.filter((value) => !Number.isNaN(value))
+    // Axes begin at 0, and a single value is no curve.
+    if (metric === undefined || known.length < 2 || known.some((value) => value < 0)) continue
+    if (kind !== 'metric' && name in model.metrics) continue
+    metrics[name] = metric
+    series[name] = Array.from({ length: intervals }, (_, i) => (Number.isNaN(values[i] ?? NaN) ? null : values[i]!))
+  }
+  const drawn = { ...model, metrics, signs: {} }
+  return { model: drawn, horizon: end, step: end / intervals, series, disturbances: [], symptoms: [] }
+}
+
+/**
+ * The statistics that change in a run, the most telling first: those that the study asks about, then the other metrics, then monitors.
+ * Those with few values come last.
+ */
+export function tellingOf({ series }: Run, asked: readonly string[]): string[] {
+  const counts = Object.values(series).map((values) => observed(values).length)
+  const isSparse = (name: string): number => Number(observed(series[name]!).length < dense * Math.max(...counts))
+  return [...new Set([...asked, ...Object.keys(series)])]
+    .filter((name) => name in series && changes({ values: observed(series[name]!) }))
+    .toSorted((a, b) => isSparse(a) - isSparse(b))
+}
+
+/** Where playing may stop in a run. @param metric that of the curve */
+export function stopsIn({ series, step }: Run, metric: string, warmUp: number): Stop[] {
+  const values = series[metric] ?? []
+  const known = observed(values)
+  const at = (value: number): number[] => [(values.indexOf(value) + 0.5) * step]
+  const extremes = [
+    { name: 'the curve is highest', times: at(Math.max(...known)) },
+    { name: 'the curve is lowest', times: at(Math.min(...known)) },
+  ]
+  return [...(warmUp > 0 ? [{ name: 'the warm-up ends', times: [warmUp] }] : []), ...(known.length > 0 ? extremes : [])]
+}
+
+/** The stretch of time that a view shows, s: a few jobs for each server, or the whole run if that is not much more. */
+export function spanOf({ end, intervals, done, events }: History, { rows }: Pick<Frame, 'rows'>): number {
+  const count = rows.reduce((sum, group) => sum + group.rows.length, 0)
+  const span = (((end * done) / intervals) * Math.max(160, 20 * count)) / events
+  return span < end / 4 ? Number(span.toPrecision(1)) : end
+}

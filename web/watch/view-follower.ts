@@ -1,0 +1,107 @@
+import type { Frame, Order } from '../../experiments/explorer/protocol.ts'
+import type { AnyWorker } from '../runs/node-worker.ts'
+import type { Clock } from '../stage/clock.ts'
+import { fading, type TimeWindow, windowAt } from './time-window.ts'
+import { hasView } from './view.tsx'
+
+/** Milliseconds between two pictures of a view that flows, and of one that would be a blur: that shows one moment after another. */
+const flowing = 30
+const stepping = 1000
+/** Seconds of the wall clock that a job needs on its way through the view to be followed by eye. */
+const legible = 2
+/** Seconds of the wall clock by which the play head may be ahead of the view. */
+const lead = 2.5
+
+/** What a view shows. */
+export interface Sight {
+  readonly frame: Frame
+  readonly window: TimeWindow
+  /** The run is on its way to the play head, which is far from this. */
+  readonly isBehind: boolean
+}
+
+interface Following {
+  readonly worker: AnyWorker
+  readonly run: Pick<Order, 'study' | 'replication'>
+  readonly clock: Clock
+  /** Whether nothing is to flow. */
+  readonly isStill: boolean
+  readonly onSight: (sight: Sight) => void
+}
+
+/** Keeps the run in a worker at the play head, and makes the play head wait where the machine is too slow. */
+export class ViewFollower {
+  private readonly following: Following
+  private readonly leave: () => void
+  private sight: Sight | undefined
+  /** What the worker is asked for. */
+  private asked: TimeWindow | undefined
+  private shownAt = -Infinity
+  /** Length of the stretch that is seen, s; undefined while it is not known how fast events come. */
+  private span: number | undefined
+
+  constructor(following: Following) {
+    const { worker, clock } = following
+    this.following = following
+    worker.addEventListener('message', ({ data }: MessageEvent<Frame>) => this.take(data))
+    this.leave = clock.listen(() => this.follow())
+    this.ask(windowAt(0, 0))
+  }
+
+  close(): void {
+    this.leave()
+    this.following.worker.terminate()
+    this.following.clock.reach = () => Infinity
+  }
+
+  setSpan(span: number | undefined): void {
+    this.span = span
+    this.follow()
+  }
+
+  private follow(): void {
+    const { sight, span } = this
+    const { clock, isStill } = this.following
+    if (this.asked !== undefined || sight === undefined || span === undefined) return
+    const window = windowAt(clock.time, span)
+    const isSameSpan = Math.abs(sight.window.to - sight.window.from - span) <= 1e-6 * span
+    if (window.now === sight.window.now && isSameSpan && !sight.isBehind) return
+    const flows = !isStill && (sight.frame.nodes !== undefined || span >= legible * clock.speed)
+    if (clock.isRunning && performance.now() - this.shownAt < (flows ? flowing : stepping)) return
+    const isUnchanged = isSameSpan && sight.window.now <= window.now && window.now < sight.frame.next
+    if (isUnchanged && !sight.isBehind) this.show({ frame: sight.frame, window, isBehind: false })
+    else this.ask(window)
+  }
+
+  private ask(window: TimeWindow): void {
+    const { worker, run, clock } = this.following
+    this.asked = window
+    const from = this.sight?.frame.nodes ? window.now - fading * clock.speed : window.from
+    // oxlint-disable-next-line unicorn/require-post-message-target-origin -- a worker has none
+    worker.postMessage({ ...run, goal: { time: window.now }, isPlaying: false, from } satisfies Order)
+  }
+
+  private take(frame: Frame): void {
+    const { clock, onSight } = this.following
+    const window = this.asked!
+    this.asked = undefined
+    if (frame.isThere) {
+      this.show({ frame, window, isBehind: false })
+      return frame.problem === undefined && hasView(frame) ? this.follow() : this.close()
+    }
+    const { sight } = this
+    const isFar = sight && (!clock.isPlaying || Math.abs(clock.time - sight.window.now) > 2 * lead * clock.speed)
+    if (isFar && !sight.isBehind) onSight((this.sight = { ...sight, isBehind: true }))
+    // To aim at a play head that moves on would be never to arrive.
+    const isOnItsWay = this.span === undefined || (clock.isPlaying && !isFar)
+    this.ask(isOnItsWay ? window : windowAt(clock.time, this.span!))
+  }
+
+  private show(sight: Sight): void {
+    const { clock, onSight } = this.following
+    this.sight = sight
+    this.shownAt = performance.now()
+    clock.reach = () => sight.window.now + lead * clock.speed
+    onSight(sight)
+  }
+}
