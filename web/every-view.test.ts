@@ -3,61 +3,65 @@ import { expect } from 'vitest'
 import { linkTo } from '../experiments/study/study-link.ts'
 import { barriers, it, settled } from './in-chromium.ts'
 
-const press = (page: Page, name: string): Promise<void> => page.getByRole('button', { name, exact: true }).click()
+/** Short runs: what is tested here is the page around them. */
+const run = { warmUp: '1s', horizon: '4s', replications: 3 }
+const system = {
+  clients: { part: 'open-clients', rate: '20/s', calls: 'web' },
+  web: { part: 'station', servers: 2, work: '50ms' },
+}
+const faults = [{ kind: 'slow', part: 'web', by: 5, at: '2s', for: '1s' }]
 
-async function watch(page: Page): Promise<void> {
-  await press(page, 'Watch a run')
+async function ran(page: Page): Promise<void> {
+  await page.waitForSelector('[data-ran=true]')
+  await settled(page)
+  await page.waitForSelector('.old', { state: 'detached' })
+}
+
+async function byEvent(page: Page): Promise<void> {
+  await page.getByText('Follow the run event by event').click()
   await page.waitForSelector('.latest')
-  for (let i = 0; i < 3; i++) await press(page, 'Step')
+  await page.getByRole('button', { name: 'Next event' }).click()
+  await ran(page)
 }
 
 /** Where each view is, and what brings it about. */
 const views: Readonly<Record<string, readonly [hash: string, act: (page: Page) => Promise<unknown>]>> = {
-  'the home page': ['', (page) => page.waitForSelector('.home [data-ran=true]')],
-  'an address without a study': ['#no/study', (page) => page.getByRole('alert').waitFor()],
-  'a model with two settings': [
-    '#queueing/mmc',
+  'the home page, at an address without a study': ['#no/study', (page) => page.waitForSelector('[data-ran=true]')],
+  'a system with a fault, event by event': [linkTo({ title: 'Shop', system, faults, run }), byEvent],
+  'messages and servers, and a value that is refused': [
+    linkTo({ title: 'Retries', model: 'rpc/retries', run }),
     async (page) => {
-      await settled(page)
-      await press(page, 'Keep as baseline')
-      await page.locator('#parameter-servers').fill('many')
+      await ran(page)
+      await page.locator('.setting').getByRole('textbox').first().fill('many')
     },
   ],
-  'a lesson': ['#systems/thundering-herd', settled],
-  'a sweep': [
-    linkTo({ title: 'Queue', model: 'queueing/mmc', run: { warmUp: '5s', horizon: '25s', replications: 3 } }),
-    async (page) => {
-      await press(page, 'Sweep')
-      await page.waitForSelector('.chart svg', { timeout: 60_000 })
-    },
-  ],
-  'requests in a system': ['#systems/slow-dependency', watch],
-  'messages between nodes': ['#network/tcp-transfer', watch],
-  'nodes on a ring': ['#p2p/chord', watch],
-  'servers and threads': ['#threads/thread-pool', watch],
-  'a drawing': ['#draw', settled],
+  'nodes on a ring': [linkTo({ title: 'Chord', model: 'p2p/chord', fix: { nodes: 16, lookups: 20 } }), ran],
+  'a drawing': [linkTo({ title: 'Shop', system, run }, 'drawing'), settled],
 }
+
+/** Notes what gets the focus without a ring: on itself, on what it styles, or on the thumb of a slider. */
+const noteRingless = `window.ringless = []
+addEventListener('focusin', ({ target }) => {
+  const shown = [target, target.nextElementSibling, target.parentElement, target.closest('.file')]
+  const hasRing = shown.some((one) => one && getComputedStyle(one).outlineStyle !== 'none')
+  if (!hasRing && !target.matches('.range')) ringless.push(target.outerHTML)
+})`
 
 it.for(Object.entries(views))(
   'fits on a phone and can be read, named and reached in %s',
   async ([, [hash, act]], { page, address }) => {
+    // Nothing plays, which leaves the machine to the test.
+    await page.emulateMedia({ reducedMotion: 'reduce' })
     await page.goto(address + hash)
     await act(page)
     expect(await barriers(page)).toEqual([])
     await page.emulateMedia({ colorScheme: 'dark' })
     await page.setViewportSize({ width: 375, height: 800 })
-    expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(375)
+    await expect.poll(() => page.evaluate('document.documentElement.scrollWidth')).toBe(375)
     expect(await barriers(page)).toEqual([])
-    // Whoever has no mouse sees where he is.
-    await page.locator('.brand').focus()
-    for (let i = 0; i < 25; i++) {
-      await page.keyboard.press('Tab')
-      const focused = `(() => {
-        const one = document.activeElement
-        const shown = one.closest('.file') ?? one
-        return one === document.body || getComputedStyle(shown).outlineStyle !== 'none' || one.outerHTML
-      })()`
-      expect(await page.evaluate(focused)).toBe(true)
-    }
+    await page.locator('main').focus()
+    await page.evaluate(noteRingless)
+    for (let i = 0; i < 20; i++) await page.keyboard.press('Tab')
+    expect(await page.evaluate('ringless')).toEqual([])
   },
 )

@@ -1,10 +1,10 @@
 import { useEffect, useReducer, useRef } from 'preact/hooks'
-import { planOf } from '../../experiments/design/plan.ts'
+import { replicationOf } from '../../experiments/design/plan.ts'
 import type { Recording, RecordingReply, RecordingTask } from '../../experiments/explorer/recording/recording.ts'
 import { type AnyWorker, needsNode, newWorker } from '../runs/node-worker.ts'
 import type { Setting } from '../subject/setting.ts'
 
-/** The recording of a setting's first replication, or of an earlier setting until that is there. */
+/** The recording of a setting's replication, or of an earlier setting until that is there. */
 export interface Recorded {
   /** Of a whole run. */
   readonly recording: Recording | undefined
@@ -42,7 +42,7 @@ function update(key: string, reply: RecordingReply): void {
 }
 
 /** Records in a worker. @returns what stops it */
-function start({ study, key }: Setting): () => void {
+function start({ study, key, replication = 0 }: Setting): () => void {
   const text = JSON.stringify(study.content)
   const isInNode = needsNode(text)
   const over = new AbortController()
@@ -69,7 +69,7 @@ function start({ study, key }: Setting): () => void {
     worker.addEventListener('message', take, { signal: over.signal })
     worker.addEventListener('error', fail, { signal: over.signal })
     // oxlint-disable-next-line unicorn/require-post-message-target-origin -- a worker has none
-    worker.postMessage({ study: text, spec: planOf(study).specs[0]!, records: true } satisfies RecordingTask)
+    worker.postMessage({ study: text, spec: replicationOf(study, replication), records: true } satisfies RecordingTask)
   }, rest)
   return stop
 }

@@ -20,7 +20,7 @@ it('plays a model by itself, and dims it and starts over when the setting change
   // The dimming may be over before a test could look.
   await page.evaluate(`new MutationObserver(() => (window.dimmed ||= document.querySelectorAll('.model-stage .old').length === 2))
     .observe(document.body, { subtree: true, attributes: true })`)
-  await page.locator('#parameter-servers').fill('12')
+  await page.getByRole('textbox', { name: 'Servers' }).fill('12')
   await page.getByRole('img', { name: /^Servers over time: \d+ of 12/ }).waitFor()
   await page.getByRole('button', { name: 'Pause' }).waitFor()
   expect(await time()).toBeLessThan(150)
