@@ -75,7 +75,7 @@ describe('a label', () => {
       ]) {
         const isOdd = (label: string, i: number): boolean =>
           labels.indexOf(label) < i || /^[^A-Z\d]|[~|#:]|[a-z]\.[a-z]|\b[a-z]+[A-Z]/.test(label)
-        expect(labels.filter(isOdd), model.name).toEqual([])
+        expect(labels.filter(isOdd).map((label) => `${model.name}: ${label}`)).toEqual([])
       }
   })
 
@@ -88,8 +88,8 @@ describe('a label', () => {
       for (const [name, kind] of kinds) {
         const [own, keys] = [labelsIn(table, name), Object.keys(kind[sort])]
         const missing = keys.filter((key) => !own.has(key) && !labelsIn(table, 'any').has(key))
-        expect(missing, name).toEqual([])
-        expect(keys, name).toEqual(expect.arrayContaining([...own.keys()]))
+        expect(missing.map((key) => `${name}.${key}`)).toEqual([])
+        expect(keys).toEqual(expect.arrayContaining([...own.keys()]))
       }
   })
 
@@ -100,10 +100,7 @@ describe('a label', () => {
     ] as const)
       for (const name of Object.keys(table)) {
         const keys = new Set((name === 'any' ? models : [named(name)]).flatMap((model) => Object.keys(model[sort])))
-        expect(
-          [...labelsIn(table, name).keys()].filter((key) => !keys.has(key)),
-          name,
-        ).toEqual([])
+        expect([...labelsIn(table, name).keys()].filter((key) => !keys.has(key))).toEqual([])
       }
   })
 })
@@ -135,14 +132,14 @@ it.each(
 it('tells the values of every choice apart', () => {
   for (const model of models)
     for (const [name, { choices }] of Object.entries(model.parameters))
-      expect(new Set(choices.map((choice) => choiceInWords(name, choice))).size, name).toBe(choices.length)
+      expect(new Set(choices.map((choice) => choiceInWords(name, choice))).size).toBe(choices.length)
 })
 
 describe('a share', () => {
   it('is every metric of a part that has no unit', () => {
     for (const model of models.filter((one) => one.system !== undefined))
       for (const [name, { unit }] of Object.entries(model.metrics))
-        expect(isShare(model, name), name).toBe(unit === '1')
+        expect([name, isShare(model, name)]).toEqual([name, unit === '1'])
   })
 
   it.each([

@@ -1,5 +1,6 @@
 import { metricNamed } from '../../models/contract/percentiles.ts'
 import type { Model } from '../../models/definition.ts'
+import { ExpressionProblem } from '../design/expression.ts'
 import { readObjective } from './read-objective.ts'
 import { choices, type Place } from './place.ts'
 import type { StudyContent } from './schema.ts'
@@ -13,7 +14,11 @@ export function checkLesson(place: Place, { set, picture, objective }: Lesson, m
   try {
     if (objective !== undefined) readObjective(objective, model)
   } catch (problem) {
-    throw place.at('objective').error((problem as Error).message)
+    const { cause, message } = problem as Error
+    const at = place.at('objective')
+    if (!(cause instanceof ExpressionProblem)) throw at.error(message)
+    const advice = message.slice(message.lastIndexOf('; expected'), -1)
+    throw at.error(`${at.name}: ${cause.message}${advice}`, cause.offset)
   }
   readValues(place.at('set'), set, model)
 }

@@ -15,7 +15,7 @@ export function isWithin(value: PlainValue, levels: Levels): boolean {
 }
 
 /**
- * The values of factors and derived parameters with which the page of a study opens, where they are not the defaults.
+ * The values of factors with which the page of a study opens, where they are not the defaults.
  * A factor has the value under `opening`; else its default, if that is within its levels; else its middle level, or its first if
  * the levels are no numbers. Where the study ties its parameters to each other, the nearest design point takes their place.
  * A lesson changes only by `opening`, because its story is about the system as it is written.
@@ -45,8 +45,7 @@ export function openingValues({ content, source, model, description, points, des
   const distances = isTied ? points.map(distance) : []
   const chosen = points[distances.indexOf(distances.reduce((a, b) => Math.min(a, b), Infinity))] ?? wanted
 
-  const derived = Object.keys(content.derive ?? {}).filter((name) => Object.hasOwn(model.parameters, name))
-  const all = [...Object.keys(wanted), ...derived].map((name) => [name, chosen[name]!] as const)
+  const all = Object.keys(wanted).map((name) => [name, chosen[name]!] as const)
   const values = Object.fromEntries(all)
   // A default may depend on another parameter, so each is compared in the presence of the others.
   const isDefault = (name: string): boolean => {

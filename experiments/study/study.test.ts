@@ -23,6 +23,7 @@ const keys =
 const parameters = 'arrivalRate, serviceRate, servers'
 const metrics = Object.keys(mmc.metrics).join(', ')
 const factorForms = 'a list such as [1, 2, 4], a range { range: 0.5..0.95, step: 0.05 }, or { log: 1..1024, factor: 2 }'
+const told = 'story: a, try: b, set: {}, answer: c'
 const varied = `${head}vary: { servers: [9, 10] }\n`
 
 describe('a bad study', () => {
@@ -58,6 +59,31 @@ describe('a bad study', () => {
       `${head}lesson: { story: a, try: b, set: { servers: no }, answer: c }\n`,
       '3:45: lesson.set.servers is "no"; expected an integer >= 1 (unit servers)',
     ],
+    [
+      `${head}lesson: { ${told}, picture: { overTime: [meanWeight] } }\n`,
+      `3:71: model "queueing/mmc" has no metric "meanWeight". Did you mean "meanWait"? It has: ${metrics}`,
+    ],
+    [
+      `${head}lesson: { ${told}, picture: { copies: web, show: calls } }\n`,
+      '3:68: there is no part "web" with copies. No part has copies',
+    ],
+    [
+      `${head}lesson: { ${told}, picture: { copies: web } }\n`,
+      '3:58: lesson.picture has copies; expected overTime, bars, or copies and show',
+    ],
+    [
+      `${head}lesson: { ${told}, picture: { bar: [meanWait] } }\n`,
+      '3:60: unknown key "bar" in "lesson.picture". Did you mean "bars"? Keys: overTime, bars, copies, show',
+    ],
+    [
+      `${head}lesson: { ${told}, source: { text: a, url: example.org } }\n`,
+      '3:73: lesson.source.url is "example.org"; expected an address that begins with https:// or http://',
+    ],
+    [
+      `${head}lesson: { ${told}, objective: meanWait }\n`,
+      '3:60: lesson.objective: it is a number, not true or false; expected a condition such as meanWait < 1',
+    ],
+    [`${head}opening: { servers: no }\n`, '3:21: opening.servers is "no"; expected an integer >= 1 (unit servers)'],
     // Parameters.
     [
       `${head}fix: { sever: 1 }\n`,

@@ -41,7 +41,8 @@ const mostNamed = 2
 export function baselineOf(setting: Setting | undefined, other: Setting | undefined): Baseline | undefined {
   if (setting === undefined || other === undefined) return undefined
   const { model } = setting.study
-  const names = differing(model, setting.content.fix, other.content.fix)
+  const follows = (name: string): boolean => [setting, other].every(({ derived = {} }) => Object.hasOwn(derived, name))
+  const names = differing(model, setting.content.fix, other.content.fix).filter((name) => !follows(name))
   if (names.length === 0) return undefined
   if (names.length > mostNamed) return { ...other, label: 'the earlier setting', otherLabel: 'this setting' }
   const labelOf = ({ content: { fix = {} } }: Setting): string =>

@@ -2,18 +2,37 @@ import { openingValues } from '../../experiments/study/opening.ts'
 import type { Model, PlainValue } from '../../models/definition.ts'
 import type { Content } from '../catalogue.ts'
 import { studyOf } from '../runs/library.ts'
-import { asWritten } from '../settings.ts'
+import { asWritten, oneSetting } from '../settings.ts'
+
+type Values = Readonly<Record<string, PlainValue>>
 
 /** The content with the values at which its page opens under `fix`. What is there already stays, and so does a study with a mistake. */
 export async function openingOf(content: Content): Promise<Content> {
   const study = await studyOf(asWritten(content)).catch(() => undefined)
   if (study === undefined) return content
-  const written = (name: string, value: PlainValue): PlainValue => {
-    const text = study.model.parameters[name]!.format(value)
-    return text === String(value) ? value : text
-  }
-  const values = Object.entries(openingValues(study)).map(([name, value]) => [name, written(name, value)])
-  return values.length === 0 ? content : { ...content, fix: { ...Object.fromEntries(values), ...content.fix } }
+  const values = written(study.model, openingValues(study))
+  return Object.keys(values).length === 0 ? content : { ...content, fix: { ...values, ...content.fix } }
+}
+
+/**
+ * The values that a study derives from a setting, for the parameters that are not set under `fix`.
+ * @throws {StudyError} if one cannot be computed, or the setting cannot be run
+ */
+export async function derivedOf(content: Content): Promise<Values> {
+  const open = Object.entries(content['derive'] ?? {}).filter(([name]) => !Object.hasOwn(content.fix ?? {}, name))
+  if (open.length === 0) return {}
+  const { model, points } = await studyOf({ ...oneSetting(content), derive: Object.fromEntries(open) })
+  const names = open.map(([name]) => name).filter((name) => Object.hasOwn(model.parameters, name))
+  return written(model, Object.fromEntries(names.map((name) => [name, points[0]![name]!])))
+}
+
+/** Values as a person would write them in a study file. */
+function written({ parameters }: Model, values: Values): Values {
+  const entries = Object.entries(values).map(([name, value]) => {
+    const text = parameters[name]!.format(value)
+    return [name, text === String(value) ? value : text]
+  })
+  return Object.fromEntries(entries)
 }
 
 /** The names under some keys of the study's charts, those of the first chart first. */

@@ -12,6 +12,8 @@ export interface Setting {
   readonly replication?: number | undefined
   /** The values over which the study varies each of its factors. */
   readonly levels: Readonly<Record<string, readonly PlainValue[]>>
+  /** The values under `fix` that nobody has set: the study derives them from the others. */
+  readonly derived?: Readonly<Record<string, PlainValue>>
   /** Equal for equal settings. */
   readonly key: string
 }

@@ -68,13 +68,15 @@ export function Subject({ given, hash }: SubjectProps) {
   const isSystem = description.parts !== undefined
   const metrics = mainMetrics(given, model)
   const set = (parameter: string, value: PlainValue): void =>
-    change({ set: withChange(model, opened.fix, view.set, parameter, value) })
+    change({ set: withChange(model, { ...setting.derived, ...opened.fix }, view.set, parameter, value) })
   const side = (
     <div class="controls">
       {lesson ? (
         <WhatIf
           lesson={lesson}
-          isTried={differing(model, setting.content.fix, withChanges(opened, lesson.set).fix).length === 0}
+          isTried={
+            differing(model, setting.content.fix, { ...setting.derived, ...opened.fix, ...lesson.set }).length === 0
+          }
           before={view.kept === undefined ? baseline?.label : undefined}
           onTry={() => change({ set: lesson.set, kept: undefined })}
           onBack={reset}
@@ -91,7 +93,7 @@ export function Subject({ given, hash }: SubjectProps) {
         </header>
         <Fields
           parameters={model.parameters}
-          fix={{ ...opened.fix, ...view.set }}
+          fix={{ ...setting.derived, ...opened.fix, ...view.set }}
           first={mainParameters(given, model)}
           labelOf={(parameter) => parameterLabel(model, parameter)}
           levels={setting.levels}

@@ -4,6 +4,8 @@ import type { Content } from '../catalogue.ts'
 import { studyOf } from '../runs/library.ts'
 import { asWritten, oneSetting } from '../settings.ts'
 import { useAwaited } from '../use-awaited.ts'
+import { withChanges } from './changes.ts'
+import { derivedOf } from './opening.ts'
 import type { Setting } from './setting.ts'
 
 /** The last sound setting, and what is wrong with the present one. */
@@ -39,13 +41,16 @@ async function readWhole(content: Content): Promise<Whole> {
 }
 
 /** @throws {StudyError} for the first problem */
-export async function settingOf(content: Content, replication?: number): Promise<Setting> {
-  const { measure, levels } = await wholeOf(content)
+export async function settingOf(given: Content, replication?: number): Promise<Setting> {
+  const { measure, levels } = await wholeOf(given)
+  const derived = await derivedOf(given)
+  const content = withChanges(given, derived)
   const one = oneSetting(content, measure)
   return {
     content,
     study: await studyOf(one),
     levels,
+    derived,
     replication,
     key: JSON.stringify(replication ? { ...one, replication } : one),
   }

@@ -49,7 +49,7 @@ lesson:
   set: { cache.sharesFetch: true }
   whatIf: What if one request fetches for all?
   verdict: It is built once.
-  answer: The database gets one call every eleven seconds, whatever the load. No request waits longer than before.
+  answer: The database gets one call every eleven seconds. No request waits longer than before.
   source:
     text: Nishtala et al., Scaling Memcache at Facebook, NSDI 2013, section 3.2.1
     url: https://www.usenix.org/conference/nsdi13/technical-sessions/presentation/nishtala

@@ -54,7 +54,7 @@ lesson:
   objective: database.calls < 100
   try: >-
     Give each layer a retry budget of 0.1: one retry per ten calls. How many calls reach the database?
-  set: { browser.budget: 0.1, web.budget: 0.1, service.budget: 0.1 }
+  set: { browser.budget: 0.1 }
   whatIf: What if each layer has a retry budget of 10 %?
   verdict: Only 67 calls per second.
   answer: >-

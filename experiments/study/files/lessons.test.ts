@@ -2,56 +2,237 @@ import { describe, expect, it } from 'vitest'
 import type { PlainValue } from '../../../models/contract/parameter.ts'
 import { system } from '../../../models/parts/index.ts'
 import { simulate } from '../../../models/simulate.ts'
+import { pointFilter } from '../conditions.ts'
+import { openingValues } from '../opening.ts'
+import { Place } from '../place.ts'
+import { readObjective } from '../read-objective.ts'
+import type { Study } from '../study.ts'
 import { bundledStudies } from './bundled.ts'
 import { loadStudy } from './load-study.ts'
 
-/** What the words of each lesson come to: a metric as its story has it, and as its answer has it. */
-const told: Readonly<Record<string, readonly [metric: string, before: number, after: number]>> = {
-  'autoscaler-headroom': ['clients.success', 2 / 3, 0.9],
-  'autoscaler-misled': ['clients.success', 0.4, 1],
-  'blocked-partition': ['topic.done', 0, 119],
-  'busy-workers-scaled-to-zero': ['queue.meanWait', 8, 0],
-  'cache-stampede': ['database.calls', 100 / 12, 1 / 11],
-  campaign: ['clients.success', 1 / 11, 1],
-  'cold-cache': ['clients.success', 1, 0.45],
-  'errors-delete-keys': ['clients.success', 0.17, 1],
-  'failing-server-preferred': ['clients.success', 0.4, 0.9],
-  'fallback-to-database': ['shoppers.success', 0, 1],
-  'garbage-collection': ['clients.throughput', 280 / 9, 280],
-  'health-check-outage': ['clients.success', 0, 1],
-  'hot-shard': ['clients.success', 0.82, 7 / 8],
-  'late-answers': ['clients.success', 0, 5 / 6],
-  'misconfigured-breakers': ['worker.utilisation', 1, 0.24],
-  'memcache-leases': ['memcached.fetches', 17_000, 1300],
-  'no-live-upstreams': ['clients.success', 0.6, 1],
-  'one-in-a-hundred': ['clients.success', 0.37, 0.9],
-  'poison-messages': ['queue.meanWait', 0.007, 10],
-  'pool-never-grows': ['clients.success', 0, 1],
-  'prioritised-shedding': ['people.success', 1 / 4, 1],
-  'retries-in-layers': ['database.calls', 1350, 67],
-  'retry-overflow': ['clients.success', 5 / 6, 1],
-  'retry-storm': ['clients.success', 1, 0],
-  'slow-dependency': ['clients.success', 1, 0],
-  'slow-request-retried': ['web.utilisation', 6 / 18, 1 / 18],
-  'standing-queue': ['clients.throughput', 0, 500],
-  'thundering-herd': ['clients.meanLatency', 100, 3],
+type Values = Readonly<Record<string, PlainValue>>
+
+/** The first replication of one setting. */
+interface Run {
+  (metric: string): number
+  /** The metric in equal intervals from the start. @param step their length, s */
+  over(metric: string, step: number): number[]
+  with(values: Values): Run
 }
 
+function runOf(study: Study, given: Values): Run {
+  const { content, description, model, source } = study
+  const values = Object.fromEntries(
+    Object.entries(given).map(([name, one]) => [name, model.parameters[name]!.parse(one)]),
+  )
+  const parameters = { ...values, ...pointFilter(new Place(source), content, model, {}).derived(values) }
+  const run = { parameters, seed: '1', replication: 0, warmUp: description.warmUp, horizon: description.horizon }
+  const runnable = system(model.system!)
+  let responses: Record<string, number | null> | undefined
+  return Object.assign((metric: string) => (responses ??= simulate(runnable, run).responses)[metric] ?? NaN, {
+    over: (metric: string, step: number) =>
+      simulate(runnable, { ...run, warmUp: 0, intervals: run.horizon / step }).series![metric]!.map(
+        (one) => one ?? NaN,
+      ),
+    with: (others: Values) => runOf(study, { ...given, ...others }),
+  })
+}
+
+/** Words of a lesson, the number that they mean, and what the run has for it. */
+type Fact = readonly [words: string, told: number, found: number]
+
+const success = 'clients.success'
+const count = (values: number[], is: (value: number) => boolean): number => values.filter(is).length
+const failing = (run: Run, step: number): number => step * count(run.over(success, step), (share) => share < 0.95)
+const capacity = (run: Run, part: string): number => run(`${part}.calls`) / run(`${part}.utilisation`)
+
+/** What each lesson says of its story and of its change. */
+const facts: Readonly<Record<string, (story: Run, changed: Run) => Fact[]>> = {
+  'autoscaler-headroom': (story, changed) => {
+    const copies = story.over('autoscaler.copies', 60)
+    return [
+      ['72 % CPU', 0.72, story.over('web.working', 300)[0]!],
+      ...[7, 9, 12, 15].map(
+        (told, i): Fact => ['7, 9, 12 and 15 servers, one step every four', told, copies[8 + 4 * i]!],
+      ),
+      ['16 minutes', 16 * 60, failing(story, 60)],
+      ['for four minutes', 4 * 60, failing(changed, 60)],
+      ['reports 100 %', 1, story.over('web.working', 60)[6]!],
+    ]
+  },
+  'autoscaler-misled': (story, changed) => [
+    ['half of the eight', 4, story('autoscaler.copies')],
+    ['Six in ten requests fail', 0.4, story(success)],
+    ['With 17', 17, changed('autoscaler.copies')],
+    ['all requests succeed', 1, changed(success)],
+  ],
+  'blocked-partition': (story, changed) => [
+    ['1 bad record in 100', 0.01, changed('topic.dead') / 120],
+    ['600 records per second', 600, 120 / changed('topic.utilisation')],
+    ['no record is processed', 0, story('topic.done')],
+    ['119 per second', 119, changed('topic.done')],
+  ],
+  'busy-workers-scaled-to-zero': (story, changed) => {
+    const waiting = story.over('queue.queueLength', 5).slice(0, 100)
+    return [
+      ['After five minutes', 300, 5 * waiting.findIndex((length) => length > 0)],
+      ['for 75 s', 75, 5 * count(waiting, (length) => length > 0) - 5],
+      ['Hardly any message waits', 0, changed('queue.meanWait')],
+    ]
+  },
+  'cache-stampede': (story, changed) => [
+    ['100 builds every twelve seconds', 100, 12 * story('database.calls')],
+    ['every eleven seconds', 11, 1 / changed('database.calls')],
+  ],
+  campaign: (story, changed) => [
+    ['2.5 times the normal load', 2.5, 1 / story.over('database.utilisation', 300)[0]!],
+    ['25 minutes after the campaign has ended, all requests still fail', 0, story.over(success, 60)[39]!],
+    ['There is no outage', 1, changed(success)],
+    ['2.4 servers', 2.4, 3 * changed.over('database.utilisation', 300)[2]!],
+  ],
+  'cold-cache': (story, changed) => [
+    ['handles 400', 400, capacity(story, 'database')],
+    ['More than half fail', 0.47, changed(success)],
+    ['At 800 requests per second it does', 1, changed.with({ 'clients.rate': 800 })(success)],
+  ],
+  'errors-delete-keys': (story, changed) => [
+    ['fewer than one read in five', 0.17, story(success)],
+    ['It recovers at once', 1, changed.over(success, 1)[10]!],
+  ],
+  'failing-server-preferred': (story, changed) => [
+    ['1 broken server of 10 fails 61 %', 0.39, story(success)],
+    ['Nine in ten', 0.9, changed(success)],
+  ],
+  'fallback-to-database': (story, changed) => [
+    ['no page is served, and the warehouses stop', 0, story('shoppers.success') + story('warehouses.success')],
+    ['Every page is served', 1, changed('shoppers.success')],
+    ['the warehouses keep working', 1, changed('warehouses.success')],
+  ],
+  'garbage-collection': (story, changed) => {
+    const saturated = story.with({ 'service.room': 2143, 'clients.rate': 500 })
+    return [
+      ['a ninth', 280 / 9, story('clients.throughput')],
+      ['It recovers', 280, changed('clients.throughput')],
+      ['Beyond 2,143', 280, saturated('clients.throughput')],
+    ]
+  },
+  'health-check-outage': (story, changed) => [
+    ['the whole site down', 0, story(success)],
+    ['All requests succeed', 1, changed(success)],
+  ],
+  'hot-shard': (story, changed) => [
+    ['handles 100 requests', 100, story('clients.throughput') / 16 / story('shard.utilisation')],
+    ['Nearly a fifth', 0.81, story(success)],
+    ['8 times the shards, and 1 in 8', 1 / 8, 1 - changed(success)],
+  ],
+  'late-answers': (story, changed) => [
+    ['no answer in time', 0, story(success)],
+    ['handles 100', 100, changed('clients.throughput')],
+    ['Five in six', 5 / 6, changed(success)],
+  ],
+  'memcache-leases': (story, changed) => [
+    ['17,000 queries', 17_000, story('memcached.fetches')],
+    ['about 1,300', 1300, changed('memcached.fetches')],
+  ],
+  'misconfigured-breakers': (story, changed) => [
+    ['always busy', 1, story('worker.utilisation')],
+    ['24 % busy', 0.24, changed('worker.utilisation')],
+    ['20 % without the outage', 0.2, changed('worker.working')],
+  ],
+  'no-live-upstreams': (story, changed) => [
+    ['one request in 50', 0.02, changed('web.failed')],
+    ['into 40 %', 0.6, story(success)],
+    ['answer 502', 0.4, story('balancer.refused')],
+    ['All requests succeed', 1, changed(success)],
+  ],
+  'one-in-a-hundred': (story, changed) => [
+    ['delays 63 %', 0.63, 1 - story(success)],
+    ['0.99 to the power of 100 is 0.37', 0.37, story(success)],
+    ['it is 0.90', 0.9, changed(success)],
+  ],
+  'poison-messages': (story, changed) => [
+    ['7 ms', 7, 1000 * story('queue.meanWait')],
+    ['by 11 s', 11, changed('queue.meanWait')],
+    ['15 s after ten minutes', 15, changed.over('queue.meanWait', 20).at(-1)!],
+  ],
+  'pool-never-grows': (story, changed) => [
+    ['stays at 10', 10, story('pool.poolSize')],
+    ['nearly every caller times out', 0.01, story(success)],
+    ['needs 15 threads', 15, changed('pool.poolSize') * changed('pool.utilisation')],
+    ['Nearly all requests', 1, changed(success)],
+  ],
+  'prioritised-shedding': (story, changed) => [
+    ['Three in four', 0.75, 1 - story('people.success')],
+    ['They all succeed', 1, changed('people.success')],
+    ['from 26 %', 0.26, story('devices.success')],
+    ['to 20 %', 0.2, changed('devices.success')],
+  ],
+  'retries-in-layers': (story, changed) => [
+    ['1,350', 1350, story('database.calls')],
+    ['Only 67', 67, changed('database.calls')],
+    ['at most 10 %', 1.1, changed('web.tries')],
+  ],
+  'retry-overflow': (story, changed) => [
+    ['1 request in 6', 1 / 6, 1 - story(success)],
+    ['No request fails', 1, changed(success)],
+  ],
+  'retry-storm': (story, changed) => [
+    ['handles 300', 300, capacity(story, 'database')],
+    ['40-second outage', 40, 10 + story('database.recovery')],
+    ['It never recovers', 0, changed(success)],
+    // It is for ever because the attempts exceed the capacity.
+    ['a permanent one', 360, changed('retry.tries') * changed('retry.calls')],
+  ],
+  'slow-dependency': (story, changed) => [
+    ['Nearly all requests succeed', 0.99, story(success)],
+    ['Every request fails', 0, changed(success)],
+    ['all 100 threads', 1, changed('api.utilisation')],
+  ],
+  'slow-request-retried': (story, changed) => [
+    ['18 workers', 6 / 18, story('web.utilisation')],
+    ['on all six servers', 6, story('nginx.report.tries')],
+    ['take 0.1 s', 0.1, changed.over('pages.meanLatency', 1200)[0]!],
+    ['time-out of 60 s', 1, changed('nginx.report.timedOut')],
+  ],
+  'standing-queue': (story, changed) => [
+    ['every request time out', 0, story(success)],
+    ['at most 1,024', 1024, story('threads.queueLength')],
+    ['took two seconds', 2, story('threads.meanWait')],
+    ['Nearly 500', 500, changed('clients.throughput')],
+  ],
+  'thundering-herd': (story, changed) => [
+    ['102 seconds', 102, story('clients.meanLatency')],
+    ['wait 3 seconds', 3, Math.round(changed('clients.meanLatency'))],
+  ],
+}
+
+/** Lessons whose story meets its objective, and those where neither the story nor the change does. */
+const sound = ['cold-cache', 'poison-messages', 'retry-storm', 'slow-dependency']
+const hopeless = ['hot-shard', 'late-answers']
+
+const numbersIn = (text: string): string[] => text.replaceAll(/(?<=\d),(?=\d{3})/g, '').match(/\d+(\.\d+)?/g) ?? []
+
 describe('a lesson', () => {
-  const names = bundledStudies()
-    .map(({ name }) => name)
-    .filter((name) => name.startsWith('systems/'))
+  const names = bundledStudies().flatMap(({ name }) => /^systems\/(.*)/.exec(name)?.[1] ?? [])
 
   it.each(names)('of %s tells what the system does', async (name) => {
-    const { content, description, model } = await loadStudy(name)
-    const { warmUp, horizon } = description
-    const [metric, ...words] = told[name.slice('systems/'.length)]!
-    for (const [i, set] of [{}, content.lesson!.set].entries()) {
-      const parameters = set as Readonly<Record<string, PlainValue>>
-      const run = { parameters, seed: '1', replication: 0, warmUp, horizon }
-      const found = simulate(system(model.system!), run).responses[metric]!
-      // One replication, beside numbers that are rounded for people: 'nine in ten'.
-      expect(Math.abs(found - words[i]!), `${metric} ${found}`).toBeLessThan(Math.max(0.02, 0.15 * words[i]!))
-    }
+    const study = await loadStudy(`systems/${name}`)
+    const { lesson, system: parts, faults } = study.content
+    const { teaser, headline, story, whatIf, verdict, answer, set, objective } = lesson!
+    expect(Object.keys(lesson!)).toEqual(expect.arrayContaining(['name', 'picture', 'source', 'whatIf', 'verdict']))
+    const text = [teaser, headline, story, whatIf, verdict, answer].join(' ')
+    const before = runOf(study, openingValues(study))
+    const after = before.with(set)
+    const all = facts[name]!(before, after)
+
+    expect(all.filter(([words]) => !text.includes(words))).toEqual([])
+    // One replication, beside numbers that are rounded for people: 'nine in ten'.
+    expect(all.filter(([, told, found]) => !(Math.abs(found - told) <= Math.max(0.006, 0.07 * told)))).toEqual([])
+    const known = numbersIn(JSON.stringify([parts, faults, set, all.map(([words]) => words)], undefined, 1))
+    expect(numbersIn(text).filter((number) => !known.includes(number))).toEqual([])
+
+    const condition = readObjective(objective!, study.model)
+    const holds = (run: Run) => condition.evaluate(Object.fromEntries(condition.names.map((one) => [one, run(one)])))
+    expect([holds(before), holds(after)]).toEqual([sound.includes(name), ![...sound, ...hopeless].includes(name)])
   })
 })
