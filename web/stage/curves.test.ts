@@ -1,0 +1,55 @@
+import { expect, it } from 'vitest'
+import { perCent, timeText } from './amounts.ts'
+import { placeFor } from './place.ts'
+import { problemInWords } from './problem.ts'
+import { stretchesOf, valueAxisOf } from './scales.ts'
+
+it('a curve goes on across two intervals without a value, and breaks at three', () => {
+  const stretches = stretchesOf([1, null, null, 2, null, null, null, 3], 8, { x: (time) => time, y: (value) => value })
+  expect(stretches.map((points) => points.map(([x]) => x))).toEqual([
+    [0, 0.5, 3.5, 4],
+    [7, 7.5, 8],
+  ])
+})
+
+it('an axis holds the peak, with round numbers and its unit', () => {
+  const top = (unit: string, peak: number): string => valueAxisOf(unit, peak).label(valueAxisOf(unit, peak).top)
+  expect([top('%', 0.3), top('s', 0.043), top('1/s', 71_000), top('copies', 29)]).toEqual([
+    '100 %',
+    '50 ms',
+    '80k/s',
+    '30',
+  ])
+})
+
+it('a note moves off a curve', () => {
+  const wall = {
+    stretches: [
+      [
+        [100, 0],
+        [101, 100],
+      ] as const,
+    ],
+    weight: 1,
+  }
+  const plot = { left: 0, top: 0, width: 400, height: 100 }
+  const { left, isFree } = placeFor({ left: 60, top: 40, width: 120, height: 20 }, plot, [wall])
+  expect(isFree && left > 101 && left < 130).toBe(true)
+})
+
+it('times and shares are rounded without becoming false', () => {
+  expect([timeText(10.5, 150), timeText(310, 900), timeText(7500, 36_000)]).toEqual([
+    '10.5 s',
+    '5 min 10 s',
+    '2 h 5 min',
+  ])
+  expect([0.99999, 0.996, 0.0004, 1].map(perCent)).toEqual(['99.9 %', '99.6 %', '0.04 %', '100 %'])
+})
+
+it('a run that ends for too many waiting says where, and what to do', () => {
+  const message =
+    'Ended at t=93.1s: more than 500000 are waiting, the limit in the explorer. The queue at database has been growing since t=1s, to 500100 now.'
+  expect(problemInWords(message)).toBe(
+    'The run stopped at 93.1 s: more than 500,000 requests are waiting for Database. Lower the load, or limit the queue.',
+  )
+})
