@@ -39,7 +39,11 @@ export function recoveryOf(
   // Latency also has peaks by chance: those that no disturbance explains do not count.
   const isExplained = ({ from, until }: Episode): boolean =>
     windows.some((window) => from < window.until + gap && until > window.from)
-  const episodes = episodesOf(symptoms, gap).filter(
+  const failures = episodesOf(symptoms.filter(isFailure), 0).filter(({ until }) => until > first.from)
+  // Where requests fail, it is about them: latency that stays high much longer is another matter.
+  const end = (failures.at(-1)?.until ?? Infinity) + gap
+  const trouble = symptoms.filter(({ until }) => until <= end)
+  const episodes = episodesOf(trouble, gap).filter(
     (episode) => episode.until > first.from && (episode.hasFailed || isExplained(episode)),
   )
   const last = episodes.at(-1)
@@ -56,7 +60,6 @@ export function recoveryOf(
     return { kind: 'not recovered', within: horizon - (window.until < Infinity ? window.until : window.from), window }
   }
   // A calm that is no longer than the pauses between failures may be one more of them.
-  const failures = episodesOf(symptoms.filter(isFailure), 0).filter(({ until }) => until > first.from)
   const pause = largest(failures.slice(1).map(({ from }, i) => from - failures[i]!.until))
   if (horizon - last.until <= 2 * pause) return undefined
   const window = windows.findLast(({ from }) => from < last.until)!

@@ -53,6 +53,8 @@ export function namesOf({ disturbances }: Run, x: Scales['x'], width: number): N
 export function Hatching({ run, names, x, plot }: OverTime & { readonly run: Run; readonly names: readonly Name[] }) {
   const id = useId()
   const { top, height, width } = plot
+  // Only the plot that names them has the band.
+  const band = names.length > 0 ? 9 : 0
   return (
     <g>
       <pattern id={id} width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
@@ -64,7 +66,13 @@ export function Hatching({ run, names, x, plot }: OverTime & { readonly run: Run
           const edges = windows.length > 12 ? [] : [from, until].filter((time) => time > 0 && time < Infinity)
           return (
             <g key={`${i} ${from}`} class="disturbance">
-              <rect x={x(from)} y={top} width={length} height={length > width / 2 ? 14 : height} fill={`url(#${id})`} />
+              <rect
+                x={x(from)}
+                y={top}
+                width={length}
+                height={length > width / 2 ? band : height}
+                fill={`url(#${id})`}
+              />
               {edges.map((time) => (
                 <line key={time} class="edge" x1={x(time)} x2={x(time)} y1={top - 4} y2={top + height} />
               ))}

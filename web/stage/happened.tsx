@@ -3,11 +3,13 @@ import { timeText } from './amounts.ts'
 import type { Clock } from './clock.ts'
 import './happened.css'
 import { momentsOf } from './moments.ts'
+import type { Outcome } from './outcome.ts'
 import type { Run } from './run.ts'
 import { useReading } from './use-clock.ts'
 
 interface HappenedProps {
   readonly run: Run
+  readonly outcome: Outcome
   readonly clock: Clock
   readonly isOld: boolean
   /** Is told that a line has led to its moment. */
@@ -15,9 +17,9 @@ interface HappenedProps {
 }
 
 /** The story of the run that is shown. Each line leads to its moment; those that have passed are filled. */
-export function Happened({ run, clock, isOld, onGo }: HappenedProps) {
+export function Happened({ run, outcome, clock, isOld, onGo }: HappenedProps) {
   const id = useId()
-  const moments = useMemo(() => momentsOf(run), [run])
+  const moments = useMemo(() => momentsOf(run, outcome.line), [run, outcome])
   const passed = useReading(clock, ({ time }) => moments.filter((moment) => moment.time <= time + 1e-9).length)
   const go = (time: number): void => {
     clock.set({ time, isPlaying: false })
@@ -28,7 +30,7 @@ export function Happened({ run, clock, isOld, onGo }: HappenedProps) {
       <h2 id={id}>What happened</h2>
       {moments.length === 0 ? (
         <p class={isOld ? 'quiet old' : 'quiet'}>
-          Nothing stands out in this run: no fault, and no lasting rise in failures or latency.
+          This run has no fault, and no lasting rise in the failures or the latency of its clients.
         </p>
       ) : (
         <ol class={isOld ? 'old' : undefined}>

@@ -3,7 +3,7 @@ import type { Model } from '../../models/definition.ts'
 import { partLabel } from '../words.ts'
 import { metricText, timeText } from './amounts.ts'
 import { disturbanceWords } from './disturbance-words.ts'
-import { troubleAtEnd } from './outcome.ts'
+import { type Outcome, troubleAtEnd } from './outcome.ts'
 import { clientsOf, partOf, recoveryIn, type Run } from './run.ts'
 
 /** What begins at one time of a run. */
@@ -25,8 +25,8 @@ function signText(model: Model, metric: string): string {
   return isGeneral ? says[0]!.toUpperCase() + says.slice(1) : `${part}: ${says}`
 }
 
-/** The story of a run, in order of time. What comes again and again is told once. */
-export function momentsOf(run: Run): Moment[] {
+/** The story of a run, in order of time. What comes again and again is told once. @param further what the curve adds */
+export function momentsOf(run: Run, further?: Outcome['line']): Moment[] {
   const { model, horizon, symptoms, disturbances } = run
   const recovery = recoveryIn(run)
   const clients = clientsOf(model)
@@ -35,7 +35,7 @@ export function momentsOf(run: Run): Moment[] {
     const alike = symptoms.filter((other) => other.metric === metric)
     if (alike.length > 2 && symptom !== alike[0]) return []
     const level = metric.endsWith('.meanLatency') ? ` (${metricText(model, metric, mean, 2)})` : ''
-    const endsWithRecovery = recovery?.kind === 'recovered' && Math.abs(recovery.at - until) < 0.05 * horizon
+    const endsWithRecovery = recovery?.kind === 'recovered' && Math.abs(recovery.at - until) <= 0.03 * horizon
     const end = until === Infinity || endsWithRecovery ? '' : `, until ${timeText(until, horizon)}`
     return [[from, signText(model, metric) + (alike.length > 2 ? ', on and off' : level + end)]]
   }
@@ -50,6 +50,7 @@ export function momentsOf(run: Run): Moment[] {
         ]
   })
   lines.push(...symptoms.flatMap(tell))
+  if (further !== undefined) lines.push([...further])
   if (recovery?.kind === 'recovered')
     lines.push([recovery.at, recovery.hasFailed ? 'Requests succeed again' : 'Latency is back to normal'])
   if (recovery?.kind === 'not recovered') lines.push([horizon, `Not recovered: ${troubleAtEnd(run, clients)}`])

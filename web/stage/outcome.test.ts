@@ -75,12 +75,17 @@ describe('the outcome of a run', () => {
     expect(said(latency((second) => (second >= 10 && second < 30) || second > 95))).toMatch(/^Recovered at 30 s/)
   })
 
+  it('tells failures that end from latency that stays high', () => {
+    const run = runWith([slow], { ...failsIn([12, 30]), 'clients.meanLatency': (second) => (second < 10 ? 0.1 : 2) })
+    expect(said(run)).toBe('Requests succeed again at 30 s | Latency stays high to the end')
+  })
+
   it('describes a metric that is not about failures', () => {
     const queue = (length: (second: number) => number): string =>
       said(runWith('none', { 'database.meanWait': length }), 'database.meanWait')
     expect(queue((second) => second)).toBe('Rises to about 97 s at the end')
     expect(queue((second) => Number(second < 30))).toBe('0 s from 30 s on')
-    expect(queue((second) => (second % 40 === 39 ? 8 : 0))).toMatch(/peaks? of .*8 s/i)
+    expect(queue((second) => (second % 40 === 39 ? 8 : 0))).toBe('Peaks at 8 s | Typically 0 s')
   })
 })
 

@@ -2,7 +2,7 @@ import { largest } from '../../analysis/extremes.ts'
 import { average } from '../../analysis/statistics/moments.ts'
 import { isFailure, type Recovery } from '../../experiments/explain/recovery.ts'
 import { median } from '../../experiments/explain/story.ts'
-import { partLabel } from '../words.ts'
+import { metricLabel, partLabel } from '../words.ts'
 import { metricText, perCent, timeText } from './amounts.ts'
 import { disturbanceWords } from './disturbance-words.ts'
 import { clientsOf, partOf, recoveryIn, type Run } from './run.ts'
@@ -17,6 +17,8 @@ export interface Outcome {
   readonly detail?: string
   /** The time that it speaks of, s. */
   readonly time?: number
+  /** A line for the story of the run, of what no symptom tells. */
+  readonly line?: readonly [time: number, text: string]
 }
 
 /**
@@ -50,6 +52,11 @@ function ofRecovery(run: Run, recovery: Recovery, clients: readonly string[]): O
   const what = disturbance.cause.kind === 'load' || disturbance.cause.kind === 'rise' ? 'change of load' : 'fault'
   if (kind === 'recovered') {
     const { at } = recovery
+    const slow = run.symptoms.find(({ metric, until }) => clients.includes(partOf(metric)) && until > at)
+    if (slow !== undefined && slow.from < at) {
+      const end = slow.until === Infinity ? 'to the end' : `until ${text(slow.until)}`
+      return { kind, result: `Requests succeed again at ${text(at)}`, detail: `Latency stays high ${end}`, time: at }
+    }
     const detail =
       at > window.until
         ? `${text(at - window.until)} after the ${what} ended`
@@ -112,17 +119,22 @@ export function courseOf(run: Run, metric: string): Outcome {
   }
   const text = (value: number): string => metricText(model, metric, value, 2)
   if (seen.every((value) => value === seen[0])) return steady(`${metricText(model, metric, seen[0]!)} throughout`)
+  const name = metricLabel(model, metric)
   const [peak, typical] = [largest(seen), median(values)]
   const pause = largest(values.slice(0, zeroFrom).map((_, i) => (values[i] ? 0 : zerosFrom(values, i))))
-  if (endsAtZero && values.length - zeroFrom > 2 * pause) return steady(`${text(0)} ${fromThen}`)
+  if (endsAtZero && values.length - zeroFrom > 2 * pause)
+    return { ...steady(`${text(0)} ${fromThen}`), line: [zeroFrom * step, `${name}: ${text(0)} from here on`] }
   const quarters = [0, 1, 2, 3].map((i) => median(values.slice((i * values.length) / 4, ((i + 1) * values.length) / 4)))
   const keeps = (goesOn: (next: number, before: number) => boolean): boolean =>
     quarters.slice(1).every((next, i) => goesOn(next, quarters[i]!))
   const atEnd = `about ${text(median(seen.slice(-5)))} at the end`
-  if (keeps((next, before) => next > 1.15 * before)) return steady(`Rises to ${atEnd}`)
-  if (keeps((next, before) => next < before / 1.15)) return steady(`Falls to ${atEnd}`)
-  if (peak > 4 * typical) return steady(`Typically ${text(typical)}`, `with a peak of ${text(peak)}`)
-  return steady(`Typically ${text(typical)}`)
+  const trend = keeps((next, before) => next > 1.15 * before)
+    ? 'Rises'
+    : keeps((next, before) => next < before / 1.15) && 'Falls'
+  if (trend) return { ...steady(`${trend} to ${atEnd}`), line: [horizon, `${name}: ${atEnd}`] }
+  if (peak <= 4 * typical) return steady(`Typically ${text(typical)}`)
+  const line = [values.indexOf(peak) * step, `${name}: ${text(peak)}, the peak of the run`] as const
+  return { ...steady(`Peaks at ${text(peak)}`, `Typically ${text(typical)}`), line }
 }
 
 /** How many intervals in a row have no value above 0. */

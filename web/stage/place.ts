@@ -37,7 +37,7 @@ export function placeFor(wanted: Box, plot: Box, obstacles: readonly Obstacle[])
     return [Math.min(last, Math.max(from, near)), last, ...grid]
   }
   for (const left of along(plot.left + 6, plot.width - width - 10, wanted.left, 16))
-    for (const top of along(plot.top + 4, plot.height - height - 8, wanted.top, 10)) {
+    for (const top of along(plot.top + 10, plot.height - height - 14, wanted.top, 10)) {
       const box = { left, top, width, height }
       const covered = obstacles.reduce((sum, { stretches, weight }) => sum + weight * crossings(box, stretches), 0)
       const cost = 1000 * covered + Math.abs(left - wanted.left) + 2 * Math.abs(top - wanted.top)

@@ -104,7 +104,7 @@ export function Stage(props: StageProps) {
           {side}
         </div>
       )}
-      {run && <Happened {...{ run, clock, isOld }} onGo={reveal} />}
+      {run && <Happened {...{ run, clock, isOld }} outcome={drawn!.outcome} onGo={reveal} />}
     </>
   )
 }
