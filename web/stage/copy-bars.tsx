@@ -31,10 +31,13 @@ export function CopyBars({ setting, baseline, picture: { copies: part, show } }:
   const axis = valueAxisOf(show === 'calls' ? '1/s' : '%', largest([...copies, ...dashed].map(valueOf)))
   const [name, values] = [partLabel(part), copies.map(valueOf)]
   const most = copies[values.indexOf(largest(values))]!
+  const ofAll = (calls: number): string => perCent(calls / (average(values) * values.length) || 0)
   const result =
-    show === 'calls'
-      ? `The most go to ${name} ${most.number}: ${perCent(most.calls / (average(values) * values.length) || 0)} of all calls`
-      : `${name} ${most.number} is ${text(valueOf(most))} busy, the median one ${text(median(values))}`
+    show === 'utilisation'
+      ? `${name} ${most.number} is ${text(valueOf(most))} busy, the median one ${text(median(values))}`
+      : most.calls > 1.5 * median(values)
+        ? `${name} ${most.number} gets ${ofAll(most.calls)} of all calls`
+        : `None gets more than ${ofAll(most.calls)} of all calls`
   const title = `${name}: ${show === 'calls' ? 'calls per second to' : 'utilisation of'} each of ${copies.length}`
   const height = (value: number): string => `${(100 * value) / axis.top}%`
   const every = copies.length <= 16 ? 1 : Math.ceil(copies.length / 8)

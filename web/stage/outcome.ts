@@ -66,7 +66,12 @@ function ofRecovery(run: Run, recovery: Recovery, clients: readonly string[]): O
   const state = troubleAtEnd(run, clients)
   const isOver = run.disturbances.every(({ windows }) => windows.length === 1 && windows[0]!.until < Infinity)
   const detail = isOver ? `${disturbanceWords(disturbance).ends}, but ${state}.` : `At the end, ${state}.`
-  return { kind, result: `Not recovered within ${text(recovery.within)}`, detail }
+  return {
+    kind,
+    result: `Not recovered within ${text(recovery.within)}`,
+    detail,
+    ...(isOver && { time: window.until }),
+  }
 }
 
 /** What is wrong for clients at the end of a run that does not recover: `every request fails`. */
@@ -83,6 +88,7 @@ export function troubleAtEnd(run: Run, clients: readonly string[]): string {
 
 function failing(success: number, whose = ''): string {
   if (success === 0 || success === 1) return `${success === 0 ? 'every' : 'no'} request${whose} fails`
+  if (success > 0.999) return `fewer than 0.1 % of requests${whose} fail`
   return `about ${perCent(1 - success)} of requests${whose} fail`
 }
 
@@ -110,7 +116,9 @@ export function courseOf(run: Run, metric: string): Outcome {
   const zeroFrom = values.findLastIndex((value) => value !== null && value > 0) + 1
   // A short time at 0 may be a pause.
   const endsAtZero = zeroFrom > 0 && observed(values.slice(zeroFrom)).length > 0.2 * values.length
-  const fromThen = `from ${timeText(zeroFrom * step, horizon)} on`
+  // Requests in flight are counted at the end of an interval.
+  const zeroAt = (zeroFrom + Number(metric.endsWith('.unfinished'))) * step
+  const fromThen = `from ${timeText(zeroAt, horizon)} on`
   if (metric.endsWith('.success') && clientsOf(model).includes(partOf(metric))) {
     if (endsAtZero) return steady(`Every request fails ${fromThen}`)
     const success = successFrom(run, metric, 0)!
@@ -123,7 +131,7 @@ export function courseOf(run: Run, metric: string): Outcome {
   const [peak, typical] = [largest(seen), median(values)]
   const pause = largest(values.slice(0, zeroFrom).map((_, i) => (values[i] ? 0 : zerosFrom(values, i))))
   if (endsAtZero && values.length - zeroFrom > 2 * pause)
-    return { ...steady(`${text(0)} ${fromThen}`), line: [zeroFrom * step, `${name}: ${text(0)} from here on`] }
+    return { ...steady(`${text(0)} ${fromThen}`), line: [zeroAt, `${name}: ${text(0)} from here on`] }
   const quarters = [0, 1, 2, 3].map((i) => median(values.slice((i * values.length) / 4, ((i + 1) * values.length) / 4)))
   const keeps = (goesOn: (next: number, before: number) => boolean): boolean =>
     quarters.slice(1).every((next, i) => goesOn(next, quarters[i]!))
@@ -132,9 +140,13 @@ export function courseOf(run: Run, metric: string): Outcome {
     ? 'Rises'
     : keeps((next, before) => next < before / 1.15) && 'Falls'
   if (trend) return { ...steady(`${trend} to ${atEnd}`), line: [horizon, `${name}: ${atEnd}`] }
-  if (peak <= 4 * typical) return steady(`Typically ${text(typical)}`)
+  // A peak at the very start is that of an empty system.
+  if (largest(observed(values.slice(0.05 * values.length))) <= 4 * typical) return steady(`Typically ${text(typical)}`)
   const line = [values.indexOf(peak) * step, `${name}: ${text(peak)}, the peak of the run`] as const
-  return { ...steady(`Peaks at ${text(peak)}`, `Typically ${text(typical)}`), line }
+  return {
+    ...steady(`Peaks at ${text(peak)}`, `Means of ${timeText(step, horizon)}; typically ${text(typical)}`),
+    line,
+  }
 }
 
 /** How many intervals in a row have no value above 0. */

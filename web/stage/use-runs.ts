@@ -8,7 +8,7 @@ export interface Runs {
   /** The first replication, then the others that have succeeded, in their order. */
   readonly series: readonly Series[]
   /** The place of each of them in `seriesSpecs`. */
-  readonly replications: readonly number[]
+  readonly places: readonly number[]
   readonly done: number
   readonly total: number
   /** The message of the first run that failed. */
@@ -104,7 +104,7 @@ export function useRuns(setting: Setting | undefined, most: number): Runs {
   const results = Array.from({ length: total }, (_, i) => entries.get(setting!.key)?.results.get(i))
   return {
     series: typeof results[0] === 'object' ? results.filter((result) => typeof result === 'object') : [],
-    replications: results.flatMap((result, i) => (typeof result === 'object' ? i : [])),
+    places: results.flatMap((result, i) => (typeof result === 'object' ? i : [])),
     done: results.filter((result) => result !== undefined).length,
     total,
     problem: results.find((result) => typeof result === 'string'),

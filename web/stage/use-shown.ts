@@ -15,10 +15,10 @@ export interface Shown {
   readonly isChanged: boolean
 }
 
-function useExplained(setting: Setting | undefined, { series, replications }: Runs): Run[] {
+function useExplained(setting: Setting | undefined, { series, places }: Runs): Run[] {
   return useMemo(() => {
     const specs = series.length === 0 ? [] : seriesSpecs(setting!.study, setting!.replication)
-    return series.map((one, i) => runOf(setting!.study.model, specs[replications[i]!]!, one))
+    return series.map((one, i) => runOf(setting!.study.model, specs[places[i]!]!, one))
   }, [setting?.key, series.length])
 }
 
