@@ -71,6 +71,7 @@ function Legend({ figure, panels }: { readonly figure: Figure; readonly panels: 
   return (
     <ul class="legend">
       {named.map((line) => entry(line.label, roleOf(line), sample(line, line.style)))}
+      {earlier && lines[0]!.label === '' && entry('this sweep', lines[0]!.role, sample(lines[0]!, 0))}
       {earlier && entry('published', 'earlier', sample(earlier, 0))}
       {lines.some(({ theory }) => theory.length > 0) && entry('closed form', '', <path class="theory" d="M0 7h26" />)}
       {marked &&

@@ -10,20 +10,17 @@ interface KeepProps {
   readonly isWhole: boolean
 }
 
-/** A button that makes a file and hands it over. */
-function Save({
-  name,
-  type,
-  make,
-  isWhole,
-  children,
-}: {
+interface SaveProps {
   readonly name: string
   readonly type: string
   readonly make: () => string | Promise<string>
   readonly isWhole: boolean
+  /** Its words, where they are not the name. */
   readonly children?: string
-}) {
+}
+
+/** A button that makes a file and hands it over. */
+function Save({ name, type, make, isWhole, children }: SaveProps) {
   const [problem, setProblem] = useState<string | undefined>()
   const hand = async (): Promise<void> => {
     setProblem(undefined)

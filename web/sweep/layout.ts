@@ -13,8 +13,10 @@ export interface LaidOut {
   readonly labels: readonly (Box | undefined)[] | undefined
 }
 
-/** Pixels between two panels, and the width from which two stand side by side. */
-export const [gutter, wide] = [20, 520]
+/** Pixels between two panels. */
+export const gutter = 20
+/** The width from which two panels stand side by side. */
+const wide = 520
 /** More curves than this leave no room for labels between them. */
 const mostLabelled = 8
 /** Share of the width that labels behind the curves may take. */

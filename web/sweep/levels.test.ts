@@ -24,6 +24,7 @@ it('keeps the arguments of a distribution together', () => {
 it.each([
   [' ', 'Servers has no levels'],
   ['1, many', 'Level 2 is "many"'],
+  ['1..8 step 0', 'The step is "0"'],
   ['1 to 8', 'write 1..8'],
   ['2, 2', 'Servers has the level 2 twice'],
 ])('says what is wrong with the levels "%s"', (text, message) => {

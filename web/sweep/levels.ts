@@ -16,6 +16,16 @@ export function writtenLevels(text: string): string | string[] {
     .filter((level) => level !== '')
 }
 
+/** A message about a place in a study file, for a field, which has neither keys nor items. */
+function inField(message: string, label: string): string {
+  if (!message.startsWith(label)) return message
+  const rest = message.slice(label.length)
+  const [inner, item, key = ''] = /^\[(\d+)]|^\.(\w+)/.exec(rest) ?? []
+  if (inner === undefined) return message
+  const what = item ? `Level ${Number(item) + 1}` : `The ${{ log: 'range', points: 'number of points' }[key] ?? key}`
+  return what + rest.slice(inner.length)
+}
+
 /**
  * Reads levels as a study file does.
  * @param label what messages call the parameter
@@ -23,11 +33,7 @@ export function writtenLevels(text: string): string | string[] {
  */
 export function readLevels(parameter: Parameter, label: string, text: string): readonly PlainValue[] {
   const written = writtenLevels(text)
-  const error = (_: unknown, message: string): StudyError =>
-    new StudyError(
-      message.replace(/^(.*?)\[(\d+)]/, (all, name, i) => (name === label ? `Level ${+i + 1}` : all)),
-      '',
-    )
+  const error = (_: unknown, message: string): StudyError => new StudyError(inField(message, label), '')
   if (written.length === 0) throw error([], `${label} has no levels; expected a list or a range`)
   const source = { file: 'study', content: { [label]: written }, error, place: () => undefined }
   return readFactor(new Place(source).at(label), parameter, false).levels

@@ -67,7 +67,7 @@ export function absenceOf(model: Model, { chart, figure, standing, isPublished }
   const { values, hasCurve, x } = standing
   const now = (name: string): string => valueInWords(model, name, values[name]!)
   if (isOfOther(standing))
-    return `${isPublished ? 'Published' : 'Run'} for another setting: ${differencesText(model, standing)}.`
+    return `${isPublished ? 'Published' : 'This chart is'} for another setting: ${differencesText(model, standing)}.`
   const groupings = [chart.by, chart.facet].filter((name) => name !== undefined)
   if (figure === undefined) return undefined
   if (!hasCurve) return `No curve is for this setting${groupings.length > 0 ? ` (${listed(groupings.map(now))})` : ''}.`
@@ -124,6 +124,9 @@ export function methodOf(model: Model, { swept, chart, figure, isPublished, unde
   const offAxis = figure?.offAxis ?? 0
   return [
     `${isPublished ? 'Published results' : 'Run here'}: ${runs} per ${chart.kind === 'timeseries' ? 'curve' : 'point'}${hasIntervals ? `, with ${numberText(100 * description.confidence)}\u00A0% confidence intervals` : ''}.`,
+    chart.kind === 'ecdf' &&
+      dots?.some(({ hasInterval }) => hasInterval) &&
+      `Bands are ${numberText(100 * description.confidence)} % confidence bands.`,
     chart.kind === 'box' && 'Boxes show median and quartiles.',
     under && isOfOther(under) && `The published curves are for ${differencesText(model, under)}.`,
     dots?.some(({ y }) => y === Infinity) && 'An arrow marks a value that grows without bound.',

@@ -2,7 +2,7 @@ import type { ChartBox, ChartPanel, ChartPoint } from '../../analysis/chart/char
 import type { ChartSpec } from '../../analysis/chart/chart-spec.ts'
 import { chartMetrics, keepsLevel, yNames } from '../../analysis/chart/check-chart.ts'
 import { readChart } from '../../analysis/chart/read-chart.ts'
-import { keptRows, StudyColumns } from '../../analysis/chart/study-columns.ts'
+import { type AtFactors, keptRows, StudyColumns } from '../../analysis/chart/study-columns.ts'
 import { shownUnit } from '../../analysis/chart/units.ts'
 import { runRow } from '../../analysis/csv/run-row.ts'
 import type { PlainValue, Quantity } from '../../analysis/record.ts'
@@ -59,11 +59,10 @@ export const levelsIn = ({ description }: Findings, chart: ChartSpec, factor: st
     keepsLevel(chart, factor, one),
   )
 
-/** The frame of a chart of which nothing can be drawn yet. */
-export function emptyPlot(findings: Findings, chart: ChartSpec): Plot {
+function axisOf(findings: Findings, chart: ChartSpec): Pick<Plot, 'x' | 'levels' | 'hasCategories'> {
   const levels = levelsIn(findings, chart, chart.x)
   const hasCategories = ['bar', 'box'].includes(chart.kind) || levels.some((level) => !Number.isFinite(level))
-  return { chart, x: xOf(findings, chart), levels, hasCategories, panels: [], offAxis: 0 }
+  return { x: xOf(findings, chart), levels, hasCategories }
 }
 
 /**
@@ -72,7 +71,7 @@ export function emptyPlot(findings: Findings, chart: ChartSpec): Plot {
  */
 export function plotOf(findings: Findings, chart: ChartSpec): Plot {
   const { description, summary, theory, runs } = findings
-  const frame = emptyPlot(findings, chart)
+  const axis = axisOf(findings, chart)
   const study = {
     ...description,
     factors: description.factors.map(unconverted),
@@ -85,13 +84,9 @@ export function plotOf(findings: Findings, chart: ChartSpec): Plot {
     series: () => series.map(unconverted),
     runs: runRows,
   })
-  const isOverTime = frame.x.is === 'time'
+  const isOverTime = axis.x.is === 'time'
   const isOfRuns = !isOverTime && data.runs !== undefined
-  const rows = keptRows<{ factors: Findings['summary'][number]['factors'] }>(
-    study,
-    chart,
-    isOverTime ? series : isOfRuns ? runRows() : summary,
-  )
+  const rows = keptRows<AtFactors>(study, chart, isOverTime ? series : isOfRuns ? runRows() : summary)
   const columns = new StudyColumns(study, chart, rows)
   const perSecond = shownUnit(
     's',
@@ -117,7 +112,7 @@ export function plotOf(findings: Findings, chart: ChartSpec): Plot {
     })
     return { level: facets[index % facets.length], group: panel.group, curves }
   }
-  return { ...frame, panels: data.panels.map(panelOf), offAxis: data.offAxis ?? 0 }
+  return { chart, ...axis, panels: data.panels.map(panelOf), offAxis: data.offAxis ?? 0 }
 }
 
 function boxDot(box: ChartBox, x: PlainValue): Dot {

@@ -75,7 +75,8 @@ export function Sweep({ setting, given, name, asked: linked, onAsk }: SweepProps
   ]
   const chosen = isOwn && asked.chart === undefined ? undefined : shown?.chart.id
   const isWhole = shown?.isPublished === true || state === 'done'
-  const canRunStudy = isKnown && !published && asked.sweep !== 'study' && (given.charts ?? []).length > 0
+  const hasCharts = (given.charts ?? []).length > 0
+  const canRunStudy = isKnown && !published && hasCharts && asked.sweep !== 'study'
   const run = (next: Asked): void => {
     ask(next)
     if (state === 'stopped' || state === 'failed') sweeping.restart()
@@ -85,7 +86,8 @@ export function Sweep({ setting, given, name, asked: linked, onAsk }: SweepProps
       ? asked.sweep
       : firstSweep(setting, published, shown?.chart)
   const isLogOf = (metric: string): boolean => shown?.chart.y === metric && hasLogY(shown.chart)
-  const isBare = isKnown && !published && !canRunStudy
+  // Where there is no chart to begin with, the fields are always open.
+  const isBare = isKnown && !published && !hasCharts
   return (
     <section class="sweep" aria-labelledby={id} data-swept={state === 'done'}>
       <h2 id={id}>{headingOf(model, shown?.chart)}</h2>
@@ -126,6 +128,11 @@ export function Sweep({ setting, given, name, asked: linked, onAsk }: SweepProps
         {!isBare && (
           <button type="button" class="button" aria-expanded={isOpen} onClick={() => setIsOpen(!isOpen)}>
             Sweep another setting
+          </button>
+        )}
+        {asked.sweep !== undefined && (
+          <button type="button" class="button plain" onClick={() => ask({})}>
+            Remove sweep
           </button>
         )}
         {shown && <SaveChart shown={shown} isWhole={isWhole} />}
