@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest'
-import { judge, readObjective } from './objective.ts'
+import { readObjective } from '../study/read-objective.ts'
+import { judge } from './objective.ts'
 
 const model = {
   metrics: { success: { unit: '1', doc: '' }, wait: { unit: 's', doc: '' }, gain: { unit: 's', doc: '' } },

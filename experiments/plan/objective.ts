@@ -6,8 +6,6 @@ import type { Model, PlainValue } from '../../models/definition.ts'
 import type { Expression } from '../design/expression.ts'
 import type { Figure } from './plan-answer.ts'
 
-export { readObjective } from '../study/read-objective.ts'
-
 /** Whether some runs meet an objective. */
 export interface Verdict {
   /** It holds wherever in their intervals the metrics are. */

@@ -1,6 +1,6 @@
 import { list } from '../../analysis/methods/words.ts'
 import type { Expression } from '../../experiments/design/expression.ts'
-import { readObjective } from '../../experiments/plan/objective.ts'
+import { readObjective } from '../../experiments/study/read-objective.ts'
 import { metricNamed } from '../../models/contract/percentiles.ts'
 import { formatQuantity, parseQuantity } from '../../models/contract/quantity.ts'
 import type { Model } from '../../models/definition.ts'

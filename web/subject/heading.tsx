@@ -10,7 +10,10 @@ export function Heading({ content, name }: { readonly content: Content; readonly
         <span aria-hidden="true">/</span>
         <span>{lesson?.name ?? name ?? 'Your study'}</span>
       </nav>
-      <h1>{lesson?.headline ?? title}</h1>
+      <h1>
+        {lesson?.headline?.split(/(?<=\. )(?=[A-Z])/).map((sentence) => <span key={sentence}>{sentence}</span>) ??
+          title}
+      </h1>
       <p>{lesson?.story ?? question ?? (description as string | undefined)}</p>
     </>
   )

@@ -47,7 +47,7 @@ export function addLimit(program: Command): void {
 }
 
 async function limit(name: string, options: LimitOptions): Promise<void> {
-  const { readObjective } = await import('../../../experiments/plan/objective.ts')
+  const { readObjective } = await import('../../../experiments/study/read-objective.ts')
   const { findLimit } = await import('../../../experiments/limit/find-limit.ts')
   const { vary, precision, smallest = false } = options
   const study = await settingOf(name, options)

@@ -39,7 +39,7 @@ claims:
 lesson:
   name: Slow request retried
   teaser: nginx runs one report on all six servers
-  headline: One report takes five minutes. Why are all pages slow?
+  headline: One report takes five minutes. Why do other pages stall?
   story: >-
     A site has 18 workers on six servers behind nginx, and its pages take 0.1 s. The reports are work for one worker, yet six are
     busy on average, and the mean latency of pages is several seconds.
