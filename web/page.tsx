@@ -4,13 +4,14 @@ import './page.css'
 import { isDocs, OpenDocs } from './docs/open-docs.tsx'
 import { OpenDraw } from './draw/open-draw.tsx'
 import { Home } from './home/home.tsx'
+import { NotLoaded } from './not-loaded.tsx'
 import { ModelsPanel } from './search/models-panel.tsx'
 import { usePanel } from './search/use-panel.ts'
 import { Footer } from './shell/footer.tsx'
 import { Header } from './shell/header.tsx'
 import { NotFound } from './shell/not-found.tsx'
 import { useArrival } from './shell/use-arrival.ts'
-import { Subject } from './subject/subject.tsx'
+import { useAwaited } from './use-awaited.ts'
 import { type Place, usePlace } from './use-place.ts'
 
 function titleOf({ hash, shows, study }: Place): string {
@@ -19,10 +20,26 @@ function titleOf({ hash, shows, study }: Place): string {
   return `${study?.lesson?.name ?? study?.title ?? other} – Meanwhile`
 }
 
+/** The page of a study is not loaded for the home page; for any other address it is, while the study is. */
+function useSubject(): typeof import('./subject/subject.tsx').Subject | undefined {
+  const isWanted = location.hash !== ''
+  const load = async () => {
+    const Subject = isWanted
+      ? await import('./subject/subject.tsx').then(
+          (one) => one.Subject,
+          () => NotLoaded,
+        )
+      : undefined
+    return { Subject }
+  }
+  return useAwaited(load, [isWanted])?.Subject
+}
+
 /** What the address names, between header and footer. */
 function Page() {
   const place = usePlace()
   const { hash = '', shows, study } = place ?? {}
+  const Subject = useSubject()
   const main = useRef<HTMLElement>(null)
   const [opening, openPanel] = usePanel()
   const isHome = place !== undefined && hash === ''
@@ -39,7 +56,7 @@ function Page() {
         {isHome && <Home onModels={openPanel} />}
         {shows === 'other' && !isHome && (isDocs(hash) ? <OpenDocs hash={hash}>{notFound}</OpenDocs> : notFound)}
         {shows === 'drawing' && <OpenDraw hash={hash} />}
-        {study && <Subject key={hash} given={study} hash={hash} />}
+        {study && Subject && <Subject key={hash} given={study} hash={hash} />}
       </main>
       <Footer />
       {opening && <ModelsPanel opening={opening} />}

@@ -3,6 +3,8 @@ import { LiveSystem } from '../system/live-system.tsx'
 import { breaking, example } from './example.ts'
 import { OpenFile } from './open-file.tsx'
 
+const warnings = { webServers: 'Give way first' }
+
 /**
  * The invitation to draw, with an example of what that tells.
  * @param mayRun the example's run loads a worker, which must not delay the first picture
@@ -25,7 +27,9 @@ export function OwnSystem({ mayRun }: { readonly mayRun: boolean }) {
         </div>
       </div>
       <figure class="stage" aria-label="Example of a drawn system">
-        <div class="sketch">{setting && <LiveSystem setting={setting} time="average" isMoving={false} />}</div>
+        <div class="sketch">
+          {setting && <LiveSystem setting={setting} time="average" isMoving={false} warnings={warnings} />}
+        </div>
         <figcaption>
           <strong>
             Breaks at {breaking.mean} ± {breaking.halfWidth} requests per second.

@@ -1,7 +1,6 @@
 import { useEffect, useState } from 'preact/hooks'
 import { linkToView } from '../../experiments/explorer/view-link.ts'
 import { NotLoaded } from '../not-loaded.tsx'
-import { homeSettings } from '../stage/home-settings.ts'
 import { type OnStage, Stage } from '../stage/stage.tsx'
 import type { Setting } from '../subject/setting.ts'
 import { useAwaited } from '../use-awaited.ts'
@@ -9,6 +8,8 @@ import { endingOf, runningName, slowFor, timeoutIn } from './incident.ts'
 import './running.css'
 
 const parameter = 'retry.attempts'
+/** With their runs, which no other page needs. */
+const loadSettings = async (): Promise<Setting[]> => (await import('../stage/home-settings.ts')).homeSettings()
 const attemptsIn = ({ content }: Setting): number => Number(content.fix?.[parameter])
 
 /**
@@ -16,7 +17,7 @@ const attemptsIn = ({ content }: Setting): number => Number(content.fix?.[parame
  * @param onPicture is told when its picture is there
  */
 export function Running({ onPicture }: { readonly onPicture: () => void }) {
-  const loaded = useAwaited(() => homeSettings().catch(() => 'failed' as const), [])
+  const loaded = useAwaited(() => loadSettings().catch(() => 'failed' as const), [])
   const [chosen, setChosen] = useState<Setting | undefined>()
   const [shown, setShown] = useState<OnStage | undefined>()
   useEffect(() => shown && onPicture(), [shown])
