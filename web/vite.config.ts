@@ -43,8 +43,6 @@ export default defineConfig({
     emptyOutDir: true,
     target: 'es2022',
     chunkSizeWarningLimit: 1000,
-    // One small style sheet: no rule depends on which pages were visited before.
-    cssCodeSplit: false,
     // What it adds asks for a document, which workers do not have.
     modulePreload: false,
     rollupOptions: {

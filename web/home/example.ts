@@ -1,4 +1,4 @@
-/** A system as people draw it, at the load at which it breaks. */
+/** A system as people draw it, just below the load at which it breaks. */
 export const example = {
   title: 'Three web servers and a database',
   system: {
@@ -11,4 +11,4 @@ export const example = {
 } as const
 
 /** What `meanwhile limit` finds for the example: the load, 1/s, at which the 99th percentile of the latency reaches `latency`. */
-export const breaking = { latency: '200ms', mean: 65, halfWidth: 4 } as const
+export const breaking = { latency: '200ms', mean: 66, halfWidth: 5 } as const

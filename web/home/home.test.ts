@@ -15,7 +15,7 @@ describe('the example of the home page', async () => {
   const { model } = study
   const executor = inThisThread((spec) => recordOf(async () => model, spec))
 
-  it('is drawn at the load at which it breaks, which its caption gives', async () => {
+  it('is drawn just below the load at which it breaks, which its caption gives', async () => {
     const until = parseExpression(`clients.p99Latency <= ${breaking.latency}`, Object.keys(model.metrics))
     const question = { vary: 'clients.rate', until, smallest: false, precision: 0.005 }
     const { mean, halfWidth } = await findLimit(
@@ -24,7 +24,7 @@ describe('the example of the home page', async () => {
       executor,
     )
     expect([mean, halfWidth].map(Math.round)).toEqual([breaking.mean, breaking.halfWidth])
-    expect(example.system.clients.rate).toBe(`${breaking.mean}/s`)
+    expect(example.system.clients.rate).toBe(`${Math.floor(mean)}/s`)
   })
 
   it('has its longest wait at the web servers', async () => {

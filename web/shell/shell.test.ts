@@ -56,8 +56,8 @@ describe('the models panel', () => {
   }) => {
     await page.goto(`${address}#no/study`)
     await page.getByRole('link', { name: 'See the incidents' }).press('/')
-    await page.getByRole('searchbox').pressSequentially('M/M/9')
-    await page.getByText('Nothing found for “M/M/9”').waitFor()
+    await page.getByRole('searchbox').pressSequentially('xyzzy/9')
+    await page.getByText('Nothing found for “xyzzy/9”').waitFor()
     await page.keyboard.press('Escape')
     expect(await focused(page)).toBe('See the incidents')
     await page.keyboard.press('/')
