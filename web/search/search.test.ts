@@ -41,6 +41,24 @@ describe('the search of the explorer', () => {
     expect(found(theirs!)).toContain(name)
   })
 
+  it.for([
+    ['bulkhead', 'maxConcurrentCalls poolSize max_requests maxWaitDuration connectionTimeout query_wait_timeout'],
+    ['station', 'workers concurrency latency serviceTime duration capacity backlog maxQueue'],
+    ['circuit-breaker', 'failureRateThreshold errorThresholdPercentage slidingWindowSize waitDurationInOpenState'],
+    ['circuit-breaker', 'halfOpenAfter permittedNumberOfCallsInHalfOpenState success_threshold'],
+    ['retry', 'initialBackoff baseDelay delay maxBackoff maxDelay'],
+    ['cache', 'maxAge eviction maxmemory-policy coalescing proxy_cache_lock singleflight'],
+    ['queue', 'visibilityTimeout'],
+    ['batcher', 'linger batchSize'],
+    ['balancer', 'least_conn least_request p2c ip_hash consistent'],
+  ])('has the %s among the best for each of: %s', ([part, words]) => {
+    const missed = words!.split(' ').filter((word) => {
+      const { best, hint } = search(entries, word)
+      return hint === '' || !best.slice(0, 4).some(({ name }) => name === `parts/${part}`)
+    })
+    expect(missed).toEqual([])
+  })
+
   it('gives no hint for a name of our own', () => {
     expect(search(entries, 'timeToLive').hint).toBe('')
     expect(found('timeToLive')).toContain('parts/cache')

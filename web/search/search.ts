@@ -48,8 +48,9 @@ function rank(entries: readonly Entry[], words: readonly string[]): { entry: Ent
 }
 
 function hintFor(given: string): string {
+  const typed = [given, ...given.split(/\s+/)].map(joined)
   // Nobody needs to be told that a load balancer is a balancer.
-  const ours = synonymsOf(joined(given)).filter((one) => ![...wordsOf(given), joined(given)].includes(joined(one)))
+  const ours = synonymsOf(joined(given)).filter((one) => !typed.includes(joined(one)))
   return ours.length === 0 ? '' : `"${given}" is called "${ours.join('" or "')}" here.`
 }
 
