@@ -34,10 +34,10 @@ it('has the server run and watch a system with code', async ({ browser, folder, 
   await settled(page)
   await expectSameTables(page, folder)
 
-  await page.getByRole('button', { name: 'Watch a run' }).click()
+  await page.getByText('Follow the run event by event').click()
   await page.getByRole('button', { name: 'To the end' }).click()
   await page.getByText('The run is over.').waitFor()
-  expect(Number(await page.locator('data').first().getAttribute('value'))).toBeCloseTo(0.3, 9)
+  expect(Number(await page.locator('.by-event data').first().getAttribute('value'))).toBeCloseTo(0.3, 9)
 
   await page.getByRole('textbox', { name: 'checkout.env.CALLS' }).fill('4')
   await page.getByRole('region', { name: 'Results' }).getByText('(checkout.ts:2) connects to stock').waitFor()

@@ -113,6 +113,8 @@ export interface NodesShown {
 /** Who does what after another: a row each. */
 export interface Rows {
   readonly name: string
+  /** There are more than have a row. */
+  readonly isPartial?: boolean
   /** What was done, latest last. */
   readonly rows: readonly (readonly Span[])[]
 }

@@ -7,6 +7,9 @@ import { observed, type Values } from './series.ts'
 /** Pixels left of the plot, for the labels of the axis and for Play; the same as `--gutter`. */
 export const gutter = 44
 
+/** Shares below this get an axis that fits them: a model may be about one as small as an unavailability. */
+const small = 0.25
+
 /** From times and values to pixels. */
 export interface Scales {
   readonly x: (time: number) => number
@@ -21,11 +24,12 @@ export interface ValueAxis {
 
 /** @param peak the largest value that it has to hold */
 export const valueAxis = (model: Model, metric: string, peak: number): ValueAxis =>
-  valueAxisOf(isShare(model, metric) ? '%' : model.metrics[metric]!.unit, peak)
+  valueAxisOf(isShare(model, metric) ? '%' : model.metrics[metric]!.unit, peak, model.system ? 0 : small)
 
 /** @param base the unit of the values; `%` for shares, whose axis goes up to 100 % at least */
-export function valueAxisOf(base: string, peak: number): ValueAxis {
-  if (base === '%' && peak <= 1 + 1e-9) return { top: 1, label: (value) => `${value * 100} %` }
+export function valueAxisOf(base: string, peak: number, fitsBelow = 0): ValueAxis {
+  if (base === '%' && peak <= 1 + 1e-9 && !(peak > 0 && peak < fitsBelow))
+    return { top: 1, label: (value) => `${value * 100} %` }
   const { unit, factor } = base === '%' ? { unit: base, factor: 100 } : shownUnit(base, [peak])
   const top = roundUp(peak > 0 ? peak * factor : 2) / factor
   // The name of the curve says what is counted.

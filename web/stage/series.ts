@@ -24,6 +24,8 @@ export const roundTimes: readonly number[] = [
   ...[1e-6, 1e-5, 1e-4, 1e-3, 0.01, 0.1, 1].flatMap((power) => [power, 2 * power, 5 * power]),
   ...[1, 60].flatMap((unit) => [10, 15, 30, 60, 120, 300].map((count) => count * unit)).filter((time) => time < 10_000),
   ...[6, 12, 24].map((hours) => hours * 3600),
+  ...[2, 5, 10, 20, 50, 100, 200].map((days) => days * 86_400),
+  ...[1, 2, 5, 10, 20, 50, 100, 200, 500, 1000].map((years) => years * 365 * 86_400),
 ]
 
 /** The shortest round time of which at most so many fill a run, s. */

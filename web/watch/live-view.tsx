@@ -45,7 +45,7 @@ export function LiveView({ setting, history, clock, onKnown, children }: LiveVie
   }, [key])
   const isThere = sight && hasView(sight.frame)
   useEffect(() => void (isThere !== undefined && onKnown(isThere)), [isThere])
-  const span = history && sight?.key === key && isThere ? spanOf(history, sight.frame) : undefined
+  const span = history && sight?.key === key ? spanOf(history, sight.frame) : undefined
   useEffect(() => follower.current?.setSpan(span), [span, sight?.key])
   if (sight === undefined) return <div class="above" />
   if (!isThere) return <div class="above">{children}</div>

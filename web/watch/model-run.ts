@@ -65,6 +65,6 @@ export function stopsIn({ series, step }: Run, metric: string, warmUp: number): 
 /** The stretch of time that a view shows, s: a few jobs for each server, or the whole run if that is not much more. */
 export function spanOf({ end, intervals, done, events }: History, { rows }: Pick<Frame, 'rows'>): number {
   const count = rows.reduce((sum, group) => sum + group.rows.length, 0)
-  const span = (((end * done) / intervals) * Math.max(160, 20 * count)) / events
+  const span = (((end * done) / intervals) * Math.max(160, 20 * Math.min(24, count))) / events
   return span < end / 4 ? Number(span.toPrecision(1)) : end
 }

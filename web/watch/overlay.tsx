@@ -73,12 +73,17 @@ function draw(paper: Paper, { shown, messages, now, underWay }: OverlayProps, in
   // So that there is some room between two, as long as they can be seen.
   const radius = Math.max(
     0.8,
-    Math.min(5, shape === 'ring' ? Math.max(1.5, size / count) : size / Math.sqrt(count) / 3.2),
+    Math.min(
+      5,
+      shape === 'ring' ? Math.max(1.5, size / count) : size / Math.sqrt(count) / (zones.length > 0 ? 6 : 3.2),
+    ),
   )
   for (const [node, x, y, state] of recordsOf(nodes, nodeSize)) {
     const place = point(x, y)
     places.set(node, place)
     pen.fillStyle = colours[colourOf(shown.states, state)]
+    // Those in the last of three states are the background of the others.
+    pen.globalAlpha = state < 2 ? 1 : 0.45
     // One in a hundred would not be found among the others.
     const dot = inState[state]! < count / 100 ? Math.max(2.5, radius) : radius
     if (dot < 2) {
@@ -106,7 +111,7 @@ function draw(paper: Paper, { shown, messages, now, underWay }: OverlayProps, in
     if (start === undefined || end === undefined || age > underWay) continue
     const share = arrivesAt > sentAt ? Math.min(1, (now - sentAt) / (arrivesAt - sentAt)) : Math.min(1, age / underWay)
     pen.globalAlpha = age > 0 ? 1 - age / underWay : 1
-    pen.lineWidth = 1
+    pen.lineWidth = 1.25
     pen.beginPath()
     line(pen, start, between(start, end, share))
     pen.stroke()

@@ -40,10 +40,13 @@ function useDrawn({ setting, baseline }: ModelStageProps, history: History | und
 /** How to read the curve, or how far it has come. */
 function remarkOn({ end, warmUp, intervals, done, isCumulative }: History, isMetric: boolean, replication = 0): string {
   if (done < intervals) return `Running … ${Math.floor((100 * done) / intervals)} %`
+  const step = end / intervals
   return [
     replication === 0 ? 'One run' : `Replication ${replication}`,
-    isCumulative && isMetric ? 'measured up to each moment' : `in intervals of ${quantity(end / intervals, 's', 2)}`,
-    warmUp > 0 && `warm-up until ${timeText(warmUp, end)}`,
+    isCumulative && isMetric
+      ? 'measured up to each moment'
+      : `in intervals of ${step < 60 ? quantity(step, 's', 2) : timeText(step, step)}`,
+    warmUp > 0 && `warm-up until ${timeText(warmUp, warmUp)}`,
   ]
     .filter(Boolean)
     .join(', ')

@@ -19,7 +19,7 @@ const stateOf = (what: string): 'working' | 'waiting' | 'blocked' =>
   /: resource|waits/.test(what) ? 'waiting' : /: (?!delay|service|work)|blocks/.test(what) ? 'blocked' : 'working'
 
 /** Who does what, one after the other: a row each. */
-export function Timeline({ group: { name, rows }, window, rowHeight, onPick }: TimelineProps) {
+export function Timeline({ group: { name, rows, isPartial }, window, rowHeight, onPick }: TimelineProps) {
   const busy = rows.filter((row) => (row.at(-1)?.to ?? 0) > window.now).length
   const states = new Set(rows.flatMap((row) => row.map(({ what }) => stateOf(what))))
   const pick = (x: number, y: number, width: number): void => {
@@ -34,6 +34,7 @@ export function Timeline({ group: { name, rows }, window, rowHeight, onPick }: T
     <figure>
       <figcaption>
         <strong>{partLabel(name)}</strong>
+        {isPartial && <span>{rows.length} shown</span>}
         {[...states.add('working')]
           .toSorted()
           .toReversed()

@@ -50,6 +50,7 @@ export class ViewFollower {
 
   close(): void {
     this.leave()
+    this.sight = undefined
     this.following.worker.terminate()
     this.following.clock.reach = () => Infinity
   }
@@ -86,8 +87,9 @@ export class ViewFollower {
     const window = this.asked!
     this.asked = undefined
     if (frame.isThere) {
+      const isOfUse = frame.problem === undefined && (this.sight !== undefined || hasView(frame))
       this.show({ frame, window, isBehind: false })
-      return frame.problem === undefined && hasView(frame) ? this.follow() : this.close()
+      return isOfUse ? this.follow() : this.close()
     }
     const { sight } = this
     const isFar = sight && (!clock.isPlaying || Math.abs(clock.time - sight.window.now) > 2 * lead * clock.speed)

@@ -50,7 +50,15 @@ export function View({ frame, window, underWay, isCompact = false, onPick }: Vie
       {frame.isCrowded && <p>Slow down to see individual servers and processes.</p>}
       <p class="seen">
         <span>{window.from > 0 ? `${quantity(span, 's')} ago` : '0'}</span>
-        {groups.length < rows.length && <span>Not shown: {rows.length - groups.length} more</span>}
+        {groups.length < rows.length && (
+          <span>
+            Not shown:{' '}
+            {rows
+              .slice(groups.length)
+              .map(({ name }) => name)
+              .join(', ')}
+          </span>
+        )}
         <span>{window.from > 0 ? 'now' : quantity(span, 's')}</span>
       </p>
     </div>

@@ -70,21 +70,22 @@ class Seats {
 function serversOf(resource: Resource, monitors: readonly Monitor[]) {
   const { name } = resource
   const seats = new Seats()
-  seats.reserve(resource.capacity < Infinity ? resource.capacity : 1)
+  seats.reserve(resource.capacity <= mostRows ? resource.capacity : 1)
   /** Counts the grants; undefined where the resource does not observe itself. */
   const wait = monitors.find((one): one is Tally => one instanceof Tally && one.name === `${name}.wait`)
   let [inUse, grants] = [0, 0]
+  const isCrowded = (): boolean => resource.inUse > 4 * mostRows
   const look = (time: number): void => {
     const granted = wait?.count ?? NaN
     if (resource.inUse === inUse && granted === grants) return
     inUse = resource.inUse
     grants = granted
-    if (inUse > 4 * mostRows) return
+    if (isCrowded()) return
     const held = resource.holders().map(({ process, since }) => ({ process, id: `${process} ${since}` }))
     seats.keep(time, new Set(held.map(({ id }) => id)))
     for (const { process, id } of held) seats.rowOf(id)?.begin(time, process, id)
   }
-  return { name, seats, look }
+  return { name, seats, look, isCrowded, resource }
 }
 
 /** What servers, threads and processes do, one thing after the other. */
@@ -127,12 +128,14 @@ export class Timeline {
 
   /** What was done since a time, s. */
   shown(from: number): Rows[] {
+    const legible = this.servers.filter((one) => !one.isCrowded())
     const groups = [
-      ...this.workers.map(({ who, rows }) => ({ name: who.name, rows })),
+      ...this.workers.map(({ who, rows }) => ({ name: who.name, rows, isPartial: who.count > mostRows })),
       // Copies, such as web.1 and web.2 or branch 1 and branch 2, stand together.
-      ...[...groupBy(this.servers, ({ name }) => name.replace(/[. ]\d+$/, ''))].map(([name, all]) => ({
+      ...[...groupBy(legible, ({ name }) => name.replace(/[. ]\d+$/, ''))].map(([name, all]) => ({
         name,
-        rows: all.flatMap(({ seats }) => seats.rows).slice(0, 2 * mostRows),
+        rows: all.flatMap(({ seats }) => seats.rows).slice(0, mostRows),
+        isPartial: all.reduce((sum, { resource }) => sum + resource.capacity, 0) > mostRows,
       })),
     ]
     return groups.filter(({ rows }) => rows.length > 0).map((group) => since(group, from))
@@ -144,7 +147,7 @@ export class Timeline {
   }
 }
 
-const since = ({ name, rows }: { readonly name: string; readonly rows: readonly Row[] }, from: number): Rows => ({
-  name,
+const since = ({ rows, ...group }: Omit<Rows, 'rows'> & { readonly rows: readonly Row[] }, from: number): Rows => ({
+  ...group,
   rows: rows.map((row) => row.since(from)),
 })
