@@ -26,7 +26,10 @@ export interface ValueAxis {
 export const valueAxis = (model: Model, metric: string, peak: number): ValueAxis =>
   valueAxisOf(isShare(model, metric) ? '%' : model.metrics[metric]!.unit, peak, model.system ? 0 : small)
 
-/** @param base the unit of the values; `%` for shares, whose axis goes up to 100 % at least */
+/**
+ * @param base the unit of the values; `%` for shares, whose axis goes up to 100 % at least
+ * @param fitsBelow a peak below which the axis of shares ends near it
+ */
 export function valueAxisOf(base: string, peak: number, fitsBelow = 0): ValueAxis {
   if (base === '%' && peak <= 1 + 1e-9 && !(peak > 0 && peak < fitsBelow))
     return { top: 1, label: (value) => `${value * 100} %` }

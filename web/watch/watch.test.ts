@@ -28,13 +28,13 @@ it('plays a model by itself, and dims it and starts over when the setting change
 })
 
 it('has no stage for a model in which nothing changes', async ({ page, address }) => {
-  await page.goto(address + linkTo({ title: 'Broadcast', model: 'network/broadcast' }))
+  await page.goto(address + linkTo({ title: 'Updates', model: 'rpc/optimistic-update' }))
   await page.getByText('no statistic changes during a run').waitFor()
   expect(await page.locator('.model-stage').isVisible()).toBe(false)
 })
 
 it('follows the replication of a link event by event, to a condition and to its row', async ({ page, address }) => {
-  await page.goto(`${address}${linkTo(queue)}&replication=1`)
+  await page.goto(`${address}${linkTo(queue)}?@replication=1`)
   await page.getByText('Follow the run event by event').click()
   await page.waitForSelector('.latest')
   const told: string[] = []
