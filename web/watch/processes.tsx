@@ -12,14 +12,13 @@ interface ProcessesProps {
   /** Of which more is known; empty for none. */
   readonly asked: string
   readonly onAsk: (name: string) => void
-  readonly isOpen: boolean
 }
 
 /** The processes of the engine over time, and what one of them waits for. */
-export function Processes({ frame, window, asked, onAsk, isOpen }: ProcessesProps) {
+export function Processes({ frame, window, asked, onAsk }: ProcessesProps) {
   const { processRows } = frame
   return (
-    <details open={isOpen}>
+    <details open>
       <summary>Processes and what they wait for</summary>
       <Waits {...{ frame, asked, onAsk }} />
       {processRows && (

@@ -58,7 +58,7 @@ export function Watch({ setting }: { readonly setting: Setting }) {
         <>
           <Latest {...watched} />
           {(hasView(frame) || frame.isCrowded) && <View {...{ frame, window, onPick }} underWay={speed * fading} />}
-          {hasProcesses && <Processes {...{ frame, window, asked, onAsk: ask, isOpen: !hasView(frame) }} />}
+          {hasProcesses && <Processes {...{ frame, window, asked, onAsk: ask }} />}
           <Outcome {...{ frame, model }} metrics={description.metrics} />
         </>
       )}
