@@ -4,7 +4,7 @@ import type { System } from '../models/contract/parts/description.ts'
 import { listModels, loadModel } from '../models/contract/registry.ts'
 import type { Model } from '../models/definition.ts'
 import { partKinds, system } from '../models/parts/index.ts'
-import { choiceInWords, isShare, labelInPart, metricLabel, parameterLabel, partLabel, valueInWords } from './words.ts'
+import { choiceInWords, isShare, metricLabel, parameterLabel, partLabel, valueInWords } from './words.ts'
 import { metricsOfModels } from './words/of-model-metrics.ts'
 import { parametersOfModels } from './words/of-model-parameters.ts'
 import { metricsOfParts, parametersOfParts } from './words/of-parts.ts'
@@ -48,7 +48,6 @@ describe('a label', () => {
       'Database utilisation',
     ])
     expect(partLabel('playApi')).toBe('Play API')
-    expect(labelInPart('station', 'servers', 'servers')).toBe('Servers')
   })
 
   it('names the part where another has the same, and the class of requests', () => {

@@ -6,7 +6,6 @@ import { type Label, labelOf, withAbout } from './words/labels.ts'
 import { nameInWords } from './words/of-names.ts'
 import { phraseOf } from './words/values.ts'
 
-export { labelInPart } from './words/labels.ts'
 export { choiceInWords } from './words/of-names.ts'
 
 const textOf = ({ words, about }: Label): string => withAbout(words, about)

@@ -82,12 +82,6 @@ function ofSystem(model: Model, sort: Sort, name: string, unit: string): Label {
   return { words: named, about, pattern: isOnly ? pattern && pattern + perCopy : undefined, part }
 }
 
-/** The label of a parameter where its part is known: `Service time`, `Attempts per request`. */
-export function labelInPart(kind: string, key: string, unit: string): string {
-  const entry = entryOfKind('parameters', kind, key)
-  return entry === undefined ? labelOfName(key, unit) : withCapital(entry.replace(/^~|\|.*/g, ''))
-}
-
 function ofModel(model: Model, sort: Sort, name: string, unit: string): Label {
   const table = ofModels[sort]
   const entry = labelsIn(table, model.name).get(name) ?? labelsIn(table, 'any').get(name) ?? labelOfName(name, unit)
