@@ -1,61 +1,145 @@
-import type { PartKind } from '../../models/contract/parts/part.ts'
-import { callsOf, isCodeKind, type PartOf } from '../../models/contract/parts/description.ts'
-import { withCall, withOtherCall, withPart } from './edit-text.ts'
+import { presetsOf } from '../../models/contract/parts/presets.ts'
+import { partKinds } from '../../models/parts/index.ts'
+import { copiesOf, withCopies } from './copies.ts'
+import { withCall, withOtherCall, withPart, withValueOf } from './edit-text.ts'
+import { database, type Item, servers } from './items.ts'
+import { NotEditable } from './not-editable.ts'
+import { type Read, readText } from './read-text.ts'
+import {
+  calledBy,
+  callersOf,
+  downstream,
+  entranceOf,
+  freeName,
+  inFrontOf,
+  inOrder,
+  isClients,
+  isDatabase,
+  isLooseEnd,
+  isService,
+  kindOf,
+} from './wiring.ts'
 
-export type Parts = Readonly<Record<string, PartOf>>
-
-/** Names that say what a part is to its system. */
-const shortNames: Readonly<Record<string, string>> = {
-  'open-clients': 'clients',
-  'closed-clients': 'clients',
-  'replicated-store': 'store',
+/** The part whose settings are shown. */
+export interface Selection {
+  readonly name: string
+  /** Whether it was chosen, and not just added: only then do new parts go next to it. */
+  readonly isChosen: boolean
 }
 
-/** `rateLimiter` for a `rate-limiter`, `station2` where there is a `station`. */
-function freeName(kind: string, parts: Parts): string {
-  const name = shortNames[kind] ?? kind.replaceAll(/-(\w)/g, (_, letter: string) => letter.toUpperCase())
-  for (let number = 1; ; number++) {
-    const free = number === 1 ? name : `${name}${number}`
-    if (!Object.hasOwn(parts, free)) return free
+/** What pressing a button of the palette came to. */
+export interface Pressed {
+  readonly text: string
+  /** The part that it is about. */
+  readonly name: string
+  readonly did: 'added' | 'copied' | 'set' | 'found'
+}
+
+/** Adds a part. Where the system has one like it, adds a copy of that, makes it the product, or only finds it. */
+export function press(text: string, item: Item, selection?: Selection): Pressed {
+  const read = readText(text)
+  const name = existing(read, item, selection)
+  if (name === undefined) return withNewPart(text, item, selection)
+  if (item.isCopied) return { name, did: 'copied', text: withCopies(text, name, copiesOf(read, name) + 1) }
+  if (item.like === undefined || read.parts[name]!['like'] === item.like) return { name, did: 'found', text }
+  return { name, did: 'set', text: asProduct(text, read, name, item) }
+}
+
+/** The text in which a part has the defaults of a product, and keeps the values that the product leaves open. */
+function asProduct(text: string, { parts }: Read, name: string, { kind, like = '', values = {} }: Item): string {
+  const preset = Object.keys(presetsOf(partKinds.get(kind)!.parameters)[like]!.sets)
+  const replaced = [...new Set([...preset, ...Object.keys(values).filter((key) => parts[name]![key] === undefined)])]
+  return replaced.reduce(
+    (left, key) => withValueOf(left, name, key, values[key]),
+    withValueOf(text, name, 'like', like),
+  )
+}
+
+/** The part that a button stands for, if the system has it where it would be added. */
+function existing(read: Read, item: Item, selection: Selection | undefined): string | undefined {
+  const fits = (name: string): boolean =>
+    item.kind === 'station'
+      ? isService(read, name) && isDatabase(read, name) === (item === database)
+      : read.parts[name]?.part === item.kind
+  if (selection !== undefined && fits(selection.name)) return selection.name
+  const chosen = chosenOf(read, selection)
+  if (chosen === undefined || item === servers || item.place === 'source') return inOrder(read).find(fits)
+  if (item.place === 'beside') {
+    const service = serviceFor(read, chosen)
+    return read.drawn.find(({ name, watches }) => fits(name) && watches.includes(service ?? ''))?.name
   }
+  if (item.place === 'called') return downstream(read, [chosen]).find(fits)
+  const target = targetOf(read, item, chosen)
+  const service = target && serviceFor(read, target)
+  return service ? inFrontOf(read, service).find(fits) : undefined
 }
 
-/**
- * The text with one more part, wired to the selected one: clients call it, a station is called by it, and what passes calls on stands in
- * front of it, or behind clients.
- */
-export function withNewPart(
-  text: string,
-  parts: Parts,
-  kind: PartKind,
-  kinds: ReadonlyMap<string, PartKind>,
-  selected: string,
-): { readonly text: string; readonly name: string } {
-  const name = freeName(kind.name, parts)
-  const added = (calls?: string): string =>
-    withPart(text, name, { part: kind.name, ...referred(kind, parts, selected), ...(calls !== undefined && { calls }) })
-  const near = kinds.get(parts[selected]?.part ?? '')
-  // Nothing is wired to what only watches.
-  if (near === undefined || near.calls === 'nobody' || kind.calls === 'nobody') return { name, text: added() }
-  const next = near.isCalled === false ? callsOf(parts[selected]!)[0]?.to : selected
-  if (kind.isCalled === false) return { name, text: added(next) }
-  if (kind.calls === 'optional' || next === undefined) return { name, text: withCall(added(), selected, name) }
-  const callsNext = (caller: string): boolean => callsOf(parts[caller]!).some(({ to }) => to === next)
-  const callers = near.isCalled === false ? [selected] : Object.keys(parts).filter(callsNext)
-  return { name, text: callers.reduce((left, caller) => withOtherCall(left, caller, next, name), added(next)) }
+/** Nothing is wired to what only watches. */
+const chosenOf = (read: Read, selection: Selection | undefined): string | undefined =>
+  selection?.isChosen && (kindOf(read, selection.name)?.calls ?? 'nobody') !== 'nobody' ? selection.name : undefined
+
+/** The first service at or behind a part, or of the system. */
+const serviceFor = (read: Read, from: string | undefined): string | undefined =>
+  (from === undefined ? inOrder(read) : downstream(read, [from])).find((name) => isService(read, name))
+
+/** The part in front of which one goes that passes calls on. */
+function targetOf(read: Read, { place }: Item, chosen: string | undefined): string | undefined {
+  const all = inOrder(read)
+  const services = all.filter((name) => isService(read, name))
+  const usual = place === 'front' ? services[0] : (services.find((name) => isDatabase(read, name)) ?? services.at(-1))
+  const near = chosen ?? (place === 'entry' || place === 'source' ? all.find((name) => isClients(read, name)) : usual)
+  if (near === undefined) return all.find((name) => kindOf(read, name)?.isCalled !== false)
+  return isClients(read, near) ? calledBy(read, near)[0] : entranceOf(read, near)
 }
 
-/** What a controller watches or changes to begin with: the selected part, or the first that it can be. */
-function referred({ refersTo = {} }: PartKind, parts: Parts, selected: string | undefined): Record<string, string> {
-  const found = Object.entries(refersTo).map(([word, { part, hasCopies = false }]) => {
-    const fitting = Object.keys(parts).filter((name) => {
-      const other = parts[name]!
-      return (
-        (part === undefined || part === (isCodeKind(other.part) ? 'station' : other.part)) &&
-        (!hasCopies || other.copies !== undefined)
-      )
-    })
-    return [word, fitting.find((name) => name === selected) ?? fitting[0]] as const
-  })
-  return Object.fromEntries(found.filter((one): one is [string, string] => one[1] !== undefined))
+/** Adds a part, wired so that the system runs, even if there is one like it. */
+export function withNewPart(given: string, item: Item, selection?: Selection): Pressed {
+  const read = readText(given)
+  const chosen = chosenOf(read, selection)
+  const isFurther = item === servers && Object.hasOwn(read.parts, item.name)
+  const name = freeName(read, isFurther ? 'service' : item.name)
+  const brought = item.brings && freeName(read, item.brings.name)
+  const added = (text: string, wires: object, after?: string): string => {
+    const part = { part: item.kind, ...(item.like && { like: item.like }), ...item.values, ...wires }
+    const alone = withPart(text, name, part, after)
+    return brought ? withPart(alone, brought, { part: 'station', ...item.brings!.values }, name) : alone
+  }
+  const done = (text: string): Pressed => ({ text, name, did: 'added' })
+  if (item.place === 'beside') return done(added(...watching(given, item, serviceFor(read, chosen))))
+  const target = targetOf(read, item, chosen)
+  if (item.place === 'source') return done(added(given, { calls: target }))
+  const loose = inOrder(read).find((other) => isLooseEnd(read, other))
+  const caller = loose ?? (item.place === 'called' ? callerFor(read, item, chosen) : undefined)
+  if (caller !== undefined) return done(withCall(added(given, { calls: brought }), caller, name))
+  // Without servers to call it, a queue or a store stands beside what the clients call.
+  const clients = inOrder(read).find((other) => isClients(read, other))
+  if (target === undefined || (item.place === 'called' && item !== servers)) {
+    const alone = added(given, { calls: brought })
+    return done(clients === undefined ? alone : withCall(alone, clients, name))
+  }
+  const behindClients = chosen !== undefined && isClients(read, chosen)
+  const callers = behindClients ? [chosen] : callersOf(read, target)
+  const text = added(given, { calls: brought ? [target, brought] : target }, callers[0])
+  return done(callers.reduce((left, one) => withOtherCall(left, one, target, name), text))
+}
+
+/** The service that calls a new one: the chosen, else the first that is no database; a database goes behind the last tier. */
+function callerFor(read: Read, item: Item, chosen: string | undefined): string | undefined {
+  if (chosen !== undefined && isService(read, chosen) && !isDatabase(read, chosen)) return chosen
+  const tiers = inOrder(read).filter((name) => isService(read, name) && !isDatabase(read, name))
+  const called = tiers.filter((name) => /^service\d*$/.test(name))
+  return (item === database ? called.at(-1) : undefined) ?? tiers[0]
+}
+
+/** The text in which a service has the copies and the balancer that a controller needs, and what the controller refers to. */
+function watching(given: string, { kind, label }: Item, service: string | undefined): [string, object] {
+  if (service === undefined) throw new NotEditable(`${label} needs servers to watch. Add some first.`)
+  const text = withCopies(given, service, copiesOf(readText(given), service))
+  const read = readText(text)
+  const references = Object.entries(partKinds.get(kind)!.refersTo ?? {})
+  const balancer = callersOf(read, service).find((name) => read.parts[name]!.part === 'balancer')
+  if (balancer === undefined && references.some(([, { part }]) => part === 'balancer'))
+    throw new NotEditable(`${label} needs a load balancer in front of the servers. Add one first.`)
+  const wires = references.map(([word, { part }]) => [word, part === 'balancer' ? balancer : service])
+  return [text, Object.fromEntries(wires) as object]
 }

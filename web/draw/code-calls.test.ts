@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
 import { parse } from 'yaml'
-import { partKinds } from '../../models/parts/index.ts'
 import { withNewPart } from './add-part.ts'
 import { withoutPart, withValueOf } from './edit-text.ts'
+import { balancer } from './items.ts'
 import { readText } from './read-text.ts'
 import { withName } from './rename-part.ts'
 
@@ -36,9 +36,8 @@ it('renames a box, and not its file or its export', () => {
 
 it('lets the unchanged code reach a part that is renamed, or one that is put in front of it', () => {
   expect(parse(withName(text, 'db', 'store', [])).system.app).toEqual(redirected('store'))
-  const { parts, kinds } = readText(text)
-  const added = withNewPart(text, parts, partKinds.get('retry')!, kinds, 'db')
-  expect(parse(added.text).system.app).toEqual(redirected('retry'))
+  const added = withNewPart(text, balancer, { name: 'db', isChosen: true })
+  expect(parse(added.text).system.app).toEqual(redirected('loadBalancer'))
 })
 
 it('removes the hosts and responses of a part with it', () => {

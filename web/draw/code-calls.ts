@@ -1,7 +1,5 @@
 import { type Document, isMap, isScalar, type Scalar } from 'yaml'
-
-/** A change that the drawing cannot make; the message says what to do. */
-export class NotEditable extends Error {}
+import { NotEditable } from './not-editable.ts'
 
 /**
  * A box of code names the parts that it calls under `hosts` and `respond` too, and its code names them as hosts.

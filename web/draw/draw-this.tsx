@@ -1,4 +1,5 @@
 import { useState } from 'preact/hooks'
+import { baseOf } from '../../experiments/explorer/view-link.ts'
 import { linkTo } from '../../experiments/study/study-link.ts'
 import type { Study } from '../../experiments/study/study.ts'
 import type { Content } from '../catalogue.ts'
@@ -9,17 +10,17 @@ interface DrawThisProps {
   readonly content: Content
 }
 
-/** Opens the system on the page as a drawing that can be changed. */
+/** Opens the system on the page, with its present setting, as a drawing that can be changed. */
 export function DrawThis({ study, content }: DrawThisProps) {
-  // The address changes with the setting; the first one tells which file it was.
-  const [origin] = useState(location.hash)
+  // The first address tells which file it was.
+  const [origin] = useState(baseOf(location.hash))
   const open = async (): Promise<void> => {
     const { textToDraw } = await import('./text-to-draw.ts')
     location.hash = linkTo(await textToDraw(origin, content, study.model), 'drawing')
   }
   return (
     <button type="button" onClick={() => void open()}>
-      Draw this system
+      Edit this system
     </button>
   )
 }

@@ -1,134 +1,139 @@
-import { useRef, useState } from 'preact/hooks'
-import { linkTo } from '../../experiments/study/study-link.ts'
-import { partKinds } from '../../models/parts/index.ts'
-import { followInAddress } from '../address.ts'
-import { resultsOf, useExplored } from '../runs/use-explored.ts'
-import { oneSetting } from '../settings.ts'
-import { Estimates } from '../subject/estimates.tsx'
+import { useMemo, useRef, useState } from 'preact/hooks'
+import type { View } from '../../experiments/explorer/view-link.ts'
+import type { PlainValue } from '../../models/contract/parameter.ts'
+import { useLimit } from '../limit/use-limit.ts'
+import { WhereItBreaks } from '../limit/where-it-breaks.tsx'
+import { Why } from '../limit/why.tsx'
+import { Stage } from '../stage/stage.tsx'
+import { withChanges } from '../subject/changes.ts'
+import { Findings } from '../subject/findings.tsx'
+import { mainMetrics } from '../subject/opening.ts'
+import '../subject/subject.css'
+import { useCompared } from '../subject/use-compared.ts'
+import { useSetting } from '../subject/use-setting.ts'
 import { Sweep } from '../sweep/sweep.tsx'
 import { OpenWatch } from '../watch/open-watch.tsx'
-import { withNewPart } from './add-part.ts'
-import { Canvas } from './canvas.tsx'
-import { NotEditable } from './code-calls.ts'
+import type { Selection } from './add-part.ts'
+import { Board } from './board.tsx'
+import { withCopies } from './copies.ts'
 import './draw.css'
-import { withCall, withoutPart, withValueOf } from './edit-text.ts'
-import { Palette } from './palette.tsx'
+import { withFixed, withValueOf } from './edit-text.ts'
+import { FaultsPanel } from './faults-panel.tsx'
+import { Heading } from './heading.tsx'
+import { LoadField, loadOf } from './load-field.tsx'
 import { PartPanel } from './part-panel.tsx'
-import { type Read, readText, useProblem } from './read-text.ts'
-import { withName } from './rename-part.ts'
-import { TextPane } from './text-pane.tsx'
-import { useSheet } from './use-sheet.ts'
+import { type Read, useProblem } from './read-text.ts'
+import { withoutPartAndUses } from './remove-part.ts'
+import { showError, TextPane } from './text-pane.tsx'
+import { useDrawing } from './use-drawing.ts'
+import { settingWarnings, wiringWarnings } from './warnings.ts'
+import { inOrder, isService } from './wiring.ts'
 
-const refers = [...partKinds.values()].flatMap(({ refersTo = {} }) => Object.keys(refersTo))
+interface DrawProps {
+  /** The text in the address; without one, the last drawing. */
+  readonly given: string | undefined
+  /** What else the address says. */
+  readonly view: View | undefined
+  readonly isDamaged: boolean
+}
 
 /** A system that is drawn and written at once: whatever is done to the drawing is done to the text, and the other way round. */
-export function Draw({ given }: { readonly given: string }) {
-  const sheet = useSheet(given, (text) => followInAddress(linkTo(text, 'drawing')))
-  const { text, write, undo } = sheet
-  const [chosen, setChosen] = useState<string | undefined>()
-  const problem = useProblem(text)
-  const last = useRef<Read>({ content: { title: '' }, parts: {}, kinds: partKinds, drawn: [] })
-  let isRead = true
-  try {
-    last.current = readText(text)
-  } catch {
-    // What was drawn before stays until the text can be read again.
-    isRead = false
-  }
-  const { content, parts, kinds, drawn } = last.current
-  const selected = chosen !== undefined && Object.hasOwn(parts, chosen) ? chosen : Object.keys(parts)[0]
-  const setting = oneSetting(content)
-  const explored = useExplored(setting)
-  const { study } = explored
-  const clients = drawn.filter(({ name }) => !drawn.some(({ calls }) => calls.includes(name))).map(({ name }) => name)
-  const first = Object.keys(study?.model.metrics ?? {}).filter((metric) =>
-    [...clients, selected].includes(metric.split('.')[0]),
-  )
-  const [refused, setRefused] = useState('')
-  const edit = (change: () => string, what?: string): void => {
-    try {
-      write(change(), what)
-      setRefused('')
-    } catch (error) {
-      setRefused(
-        error instanceof NotEditable
-          ? error.message
-          : 'This part uses YAML features, such as an alias, that can only be edited in the study file.',
-      )
-    }
-  }
+export function Draw({ given, view, isDamaged }: DrawProps) {
+  const drawing = useDrawing(given, view)
+  const { sheet, link, chart, kept } = drawing
+  const { text, read, isRead, edit } = sheet
+  const { setting, problem } = useSetting(read.content)
+  const isSound = isRead && problem === undefined
+  const isOld =
+    !isSound || JSON.stringify(setting?.content) !== JSON.stringify(withChanges(read.content, setting?.derived ?? {}))
+  const textProblem = useProblem(text)
+  const other = useSetting(kept).setting
+  const baseline =
+    other && other.key !== setting?.key
+      ? { ...other, label: 'the kept drawing', otherLabel: 'this drawing' }
+      : undefined
+  const compared = useCompared(setting, baseline)
+  const search = useLimit(isSound ? setting : undefined)
+  const ofWiring = useMemo(() => wiringWarnings(read), [read])
+  const ofSetting = useMemo(() => (setting ? settingWarnings(setting) : []), [setting])
+  const warnings = !isRead ? [] : isSound ? [...ofWiring, ...ofSetting] : ofWiring
+  const [selected, select] = useState<Selection | undefined>()
+  const selection = selected && Object.hasOwn(read.parts, selected.name) ? selected : firstSelection(read)
+  const page = useRef<HTMLElement>(null)
+  const area = useRef<HTMLTextAreaElement>(null)
   const remove = (name: string): void => {
-    edit(() => withoutPart(text, name))
+    if (Object.keys(read.parts).length > 1) edit((now) => withoutPartAndUses(now, name))
     // What had the focus is gone: whoever has no mouse goes on from the part that is selected now.
-    requestAnimationFrame(() => document.querySelector<HTMLElement>('.canvas [aria-pressed=true]')?.focus())
+    requestAnimationFrame(() => page.current?.querySelector<HTMLElement>('[data-part] [aria-pressed=true]')?.focus())
   }
+  const set = (name: string, value: PlainValue): void => edit((now) => withParameter(now, read, name, value), name)
+  const load = loadOf(read)
+  const stale = { class: isSound ? undefined : 'old', inert: !isSound }
   return (
-    <article class="draw">
-      <h1>{content.title}</h1>
-      <section class="drawn" aria-label="The drawing">
-        <Palette
-          isOff={!isRead}
-          kinds={partKinds}
-          onAdd={(kind) =>
-            edit(() => {
-              const added = withNewPart(text, parts, kind, kinds, selected ?? '')
-              setChosen(added.name)
-              return added.text
-            })
-          }
-        />
-        {refused !== '' && <p role="alert">{refused}</p>}
-        <Canvas
-          parts={drawn}
-          isCaller={({ kind }) => kinds.get(kind)?.calls !== 'nobody'}
-          selected={selected}
-          onSelect={setChosen}
-          onWire={(from, to) => edit(() => withCall(text, from, to))}
+    <article class="subject draw" ref={page}>
+      <Heading drawing={drawing} />
+      {isDamaged && <p role="alert">This link is incomplete, so the page cannot show all that it held.</p>}
+      <div class="bench">
+        <Board
+          {...{ sheet, setting, isOld, warnings, selection }}
+          problem={isSound || warnings.length > 0 ? undefined : (textProblem ?? problem ?? '').split('\n')[0]}
+          onSelect={select}
           onRemove={remove}
+          onShowError={() => showError(area.current!, textProblem ?? '')}
         />
-        <button type="button" disabled={undo === undefined} onClick={undo}>
-          Undo
-        </button>
-      </section>
-      <fieldset class="side" disabled={!isRead}>
-        {selected !== undefined && (
-          <PartPanel
-            name={selected}
-            parts={parts}
-            fix={content.fix ?? {}}
-            kinds={kinds}
-            onName={(name) =>
-              edit(() => {
-                const renamed = withName(text, selected, name, refers)
-                setChosen(name)
-                return renamed
-              })
-            }
-            onCall={(to) => edit(() => withCall(text, selected, to))}
-            onValue={(key, value) =>
-              edit(() => withValueOf(text, selected, key, value === '' ? undefined : value), `${selected}.${key}`)
-            }
-            onRemove={() => remove(selected)}
+        <fieldset class="controls" disabled={!isRead} aria-label="Settings">
+          <div>
+            {load && <LoadField key={load} {...{ read, load }} found={search.found} onChange={set} />}
+            <div {...stale}>{setting && <WhereItBreaks {...{ setting, search }} />}</div>
+          </div>
+          {selection && (
+            <PartPanel
+              key={selection.name}
+              {...{ sheet, name: selection.name, without: load }}
+              onRenamed={(name) => select({ ...selection, name })}
+              onRemove={() => remove(selection.name)}
+            />
+          )}
+        </fieldset>
+        {setting && (
+          <div>
+            <FaultsPanel
+              sheet={sheet}
+              window={setting.study.description}
+              chosen={selection?.isChosen ? selection.name : undefined}
+            />
+            <div {...stale}>
+              <Stage {...{ setting, baseline }} hasSystem={false} />
+              <OpenWatch setting={setting} />
+            </div>
+          </div>
+        )}
+      </div>
+      <div {...stale}>{setting && <Why {...{ setting, search }} results={compared.results} onSet={set} />}</div>
+      <TextPane {...{ sheet, area }} problem={textProblem} />
+      <div {...stale}>
+        {setting && (
+          <Findings
+            {...{ setting, compared, link }}
+            first={mainMetrics(setting.content, setting.study.model)}
+            onKeep={other?.key === setting.key ? undefined : drawing.keep}
+            sweep={<Sweep setting={setting} given={setting.content} asked={chart} onAsk={drawing.ask} />}
           />
         )}
-      </fieldset>
-      {explored.problem === undefined || explored.needsNode === true ? (
-        <Estimates first={first} compared={{ ...explored, results: resultsOf(explored), comparison: undefined }} />
-      ) : (
-        <p role="status">Nothing runs until the study file is fixed.</p>
-      )}
-      <TextPane
-        text={text}
-        problem={problem}
-        onWrite={(next) => edit(() => next, 'text')}
-        onOpen={(next) => edit(() => next)}
-      />
-      {study && (
-        <div class="more" key={drawn.map(({ name }) => name).join()}>
-          <OpenWatch setting={{ study, content, levels: {}, key: JSON.stringify(study.content) }} />
-          <Sweep setting={{ study, content, levels: {}, key: JSON.stringify(study.content) }} given={content} />
-        </div>
-      )}
+      </div>
     </article>
   )
+}
+
+function firstSelection(read: Read): Selection | undefined {
+  const all = inOrder(read)
+  const name = all.find((one) => isService(read, one)) ?? all[0]
+  return name === undefined ? undefined : { name, isChosen: false }
+}
+
+/** The text with another value of a parameter of the system, such as `web.servers`. */
+function withParameter(text: string, { parts }: Read, name: string, value: PlainValue): string {
+  const [part = '', ...rest] = name.split('.')
+  if (rest.length === 0 || !Object.hasOwn(parts, part)) return withFixed(text, name, value)
+  return rest[0] === 'copies' ? withCopies(text, part, Number(value)) : withValueOf(text, part, rest.join('.'), value)
 }

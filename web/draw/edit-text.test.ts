@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
 import { parse } from 'yaml'
-import { partKinds } from '../../models/parts/index.ts'
-import { type Parts, withNewPart } from './add-part.ts'
+import { withNewPart } from './add-part.ts'
 import { withCall, withFixed, withoutPart, withPart, withValueOf } from './edit-text.ts'
+import { balancer } from './items.ts'
 import { withName } from './rename-part.ts'
 
 /** Comments, spaces and words that nobody who draws has anything to do with. */
@@ -75,22 +75,9 @@ it('renames a part wherever it is meant, and nothing else', () => {
   )
 })
 
-it('wires a part to the selected one', () => {
-  const add = (kind: string, selected: string, to = text): Parts => {
-    const { system } = parse(to) as { system: Parts }
-    return (parse(withNewPart(to, system, partKinds.get(kind)!, partKinds, selected).text) as { system: Parts }).system
-  }
-  const retry = add('retry', 'clients')
-  expect([retry['clients']!.calls, retry['retry']!.calls]).toEqual(['retry', 'web'])
-  const balancer = add('balancer', 'database')
-  expect([balancer['web']!.calls, balancer['balancer']!.calls]).toEqual([
-    [{ to: 'balancer', share: '25%' }],
-    'database',
-  ])
-  expect(add('station', 'clients')['clients']!.calls).toEqual(['web', 'station'])
-  expect(add('open-clients', 'database')['clients2']!.calls).toBe('database')
-  const copied = withValueOf(text, 'web', 'copies', 2)
-  expect(add('autoscaler', 'clients', copied)['autoscaler']).toEqual({ part: 'autoscaler', scales: 'web' })
+it('keeps the share of a call when a part is put in its way', () => {
+  const { system } = parse(withNewPart(text, balancer, { name: 'database', isChosen: true }).text)
+  expect([system.web.calls, system.loadBalancer.calls]).toEqual([[{ to: 'loadBalancer', share: '25%' }], 'database'])
 })
 
 it('changes what the study fixes where it is fixed', () => {

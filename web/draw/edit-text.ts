@@ -13,7 +13,7 @@ import {
 import { redirect } from './code-calls.ts'
 
 /** Where something stands in a study file. */
-type Path = readonly string[]
+type Path = readonly (string | number)[]
 
 /** What the value at a path is: keys of a study that lead there, as `['system', 'web']`. */
 const at = (document: Document, path: Path): Node | undefined => {
@@ -49,34 +49,38 @@ const systemOf = (document: Document): YAMLMap<Node, Node> | undefined => {
   return isMap<Node, Node>(system) ? system : undefined
 }
 
-/** From the beginning of the line on which a pair begins to the end of that on which it ends. */
-function linesOf(text: string, { key, value }: Pair<Node, Node | null>): readonly [start: number, end: number] {
-  const start = text.lastIndexOf('\n', key.range![0] - 1) + 1
-  const last = (value ?? key).range![1]
-  const content = text.slice(start, last).trimEnd().length + start
+/** A key of the study with its value. */
+export const pairOf = (document: Document, name: string): Pair<Node, Node | null> | undefined =>
+  (document.contents as YAMLMap<Node, Node | null>).items.find(({ key }) => String(key) === name)
+
+/** From the beginning of the line on which one node begins to the end of that on which another ends. */
+export function linesOf(text: string, first: Node, last: Node): readonly [start: number, end: number] {
+  const start = text.lastIndexOf('\n', first.range![0]) + 1
+  const content = text.slice(start, last.range![1]).trimEnd().length + start
   const lineEnd = text.indexOf('\n', content)
   return [start, lineEnd < 0 ? text.length : lineEnd]
 }
 
-/** The text with one more part behind the others, on a line of its own. */
-export function withPart(text: string, name: string, part: Readonly<Record<string, unknown>>): string {
-  const document = parseDocument(text)
-  const system = systemOf(document)
-  const last = system?.items.at(-1)
-  const line = `${name}: ${written(flowing(document, part), 0)}`
+/** The text with one more part, on a line of its own. @param after the part that it follows; default: the last */
+export function withPart(text: string, name: string, part: object, after?: string): string {
+  const system = systemOf(parseDocument(text))
+  const last = system?.items.find(({ key }) => String(key) === after) ?? system?.items.at(-1)
+  const line = `${name}: ${onOneLine(part)}`
   // What stands without a value gives way.
   if (last === undefined) return `${text.replace(/^system:.*\n?/m, '').trimEnd()}\nsystem:\n  ${line}\n`
   if (system!.flow === true)
     return changed(text, ['system'], (whole) => whole.setIn(['system', name], flowing(whole, part)))
-  const [start, end] = linesOf(text, last)
+  const [start, end] = linesOf(text, last.key, last.value ?? last.key)
   const indent = ' '.repeat(last.key.range![0] - start)
   return `${text.slice(0, end)}\n${indent}${line}${text.slice(end)}`
 }
 
 /** A map on one line. */
-function flowing(document: Document, value: unknown): Node {
+export function flowing(document: Document, value: unknown): Node {
   return document.createNode(value, { flow: true })
 }
+
+export const onOneLine = (value: object): string => written(flowing(new Document(), value), 0)
 
 /** The text without a part: who called it calls whom it called in its place, where there is one. */
 export function withoutPart(text: string, name: string): string {
@@ -92,10 +96,8 @@ export function withoutPart(text: string, name: string): string {
   }, text)
   const system = systemOf(parseDocument(alone))!
   if (system.flow === true) return changed(alone, ['system'], (whole) => whole.deleteIn(['system', name]))
-  const [start, end] = linesOf(
-    alone,
-    system.items.find(({ key }) => String(key) === name)!,
-  )
+  const { key, value } = system.items.find((pair) => String(pair.key) === name)!
+  const [start, end] = linesOf(alone, key, value ?? key)
   return alone.slice(0, start) + alone.slice(end + 1)
 }
 
@@ -149,7 +151,7 @@ const plain = (value: unknown): unknown =>
   typeof value === 'string' && /^-?\d+(\.\d+)?$/.test(value) ? Number(value) : value
 
 /** The text with another value under a key; undefined takes it away. @param path of the map that has the key */
-function withKey(text: string, path: Path, key: string, value: unknown): string {
+export function withKey(text: string, path: Path, key: string, value: unknown): string {
   if (parseDocument(text).getIn([...path, key]) === plain(value)) return text
   return changed(text, path, (document) => {
     if (value === undefined) document.deleteIn([...path, key])
@@ -164,6 +166,8 @@ export function withValueOf(text: string, part: string, key: string, value: unkn
   if (isFixed) return withKey(text, ['fix'], name, value)
   // The environment of a box of code is a map in it.
   if (key.startsWith('env.')) return withKey(text, ['system', part, 'env'], key.slice('env.'.length), value)
+  const [ofClass, own] = key.split('.') as [string, string?]
+  if (own !== undefined) return withKey(text, ['system', part, 'byClass', ofClass], own, value)
   return withKey(text, ['system', part], key, value)
 }
 
@@ -171,5 +175,14 @@ export function withValueOf(text: string, part: string, key: string, value: unkn
 export function withFixed(text: string, name: string, value: unknown): string {
   const document = parseDocument(text)
   if (document.has('fix')) return withKey(text, ['fix'], name, value)
-  return `${text.trimEnd()}\nfix: ${written(flowing(document, { [name]: value }), 0)}\n`
+  return `${text.trimEnd()}\nfix: ${onOneLine({ [name]: value })}\n`
+}
+
+/** The text without the values that it fixes of a part. */
+export function withoutFixed(text: string, part: string): string {
+  const fix = parseDocument(text).get('fix', true)
+  const names = isMap(fix) ? fix.items.map(({ key }) => String(key)) : []
+  return names
+    .filter((name) => name.startsWith(`${part}.`))
+    .reduce((left, name) => withKey(left, ['fix'], name, undefined), text)
 }

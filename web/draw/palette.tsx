@@ -1,38 +1,42 @@
-import { groupBy } from '../../analysis/group-by.ts'
-import type { PartKind } from '../../models/contract/parts/part.ts'
-
-const groupOf = ({ calls, isCalled }: PartKind): string => {
-  if (calls === 'nobody') return 'Control'
-  if (isCalled === false) return 'Clients'
-  return calls === 'optional' ? 'Services' : calls === 'choice' ? 'Routing' : 'Middleware'
-}
-const order = ['Clients', 'Services', 'Routing', 'Middleware', 'Control']
+import { useState } from 'preact/hooks'
+import { partKinds } from '../../models/parts/index.ts'
+import { type Item, moreItems, usualItems } from './items.ts'
 
 interface PaletteProps {
-  readonly kinds: ReadonlyMap<string, PartKind>
   /** Whether nothing can be added now. */
   readonly isOff: boolean
-  readonly onAdd: (kind: PartKind) => void
+  readonly onPress: (item: Item) => void
 }
 
-/** Every kind of part, to be put into the drawing. */
-export function Palette({ kinds, isOff, onAdd }: PaletteProps) {
-  const groups = groupBy([...kinds.values()], groupOf)
+/** The parts that can be put into the drawing: the usual ones, and the others on request. */
+export function Palette({ isOff, onPress }: PaletteProps) {
+  const [isOpen, setOpen] = useState(false)
+  const button = (item: Item) => (
+    <button
+      key={item.label}
+      type="button"
+      class="button add"
+      title={partKinds.get(item.kind)!.title}
+      onClick={() => onPress(item)}
+    >
+      {item.label}
+    </button>
+  )
   return (
-    <fieldset class="palette" disabled={isOff}>
-      <legend>Add a part</legend>
-      {order.map((group) => (
-        <div key={group}>
-          <span>{group}</span>
-          <div>
-            {groups.get(group)!.map((kind) => (
-              <button key={kind.name} type="button" title={kind.title} onClick={() => onAdd(kind)}>
-                {kind.name}
-              </button>
-            ))}
+    <fieldset class="palette" disabled={isOff} aria-label="Add a part">
+      <div>
+        {usualItems.map(button)}
+        <button type="button" class="button plain more" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
+          More parts
+        </button>
+      </div>
+      {isOpen &&
+        Object.entries(moreItems).map(([group, items]) => (
+          <div key={group} class="group" role="group" aria-label={group}>
+            <span>{group}</span>
+            <div>{items.map(button)}</div>
           </div>
-        </div>
-      ))}
+        ))}
     </fieldset>
   )
 }

@@ -1,13 +1,19 @@
 import { useState } from 'preact/hooks'
-import type { Parameter, PlainValue } from '../../models/contract/parameter.ts'
-import { callsOf, isCodeKind } from '../../models/contract/parts/description.ts'
-import type { PartKind } from '../../models/contract/parts/part.ts'
+import type { Parameters, PlainValue } from '../../models/contract/parameter.ts'
+import { isCodeKind } from '../../models/contract/parts/description.ts'
 import { boolean, integer } from '../../models/definition.ts'
+import { partKinds } from '../../models/parts/index.ts'
 import { Select } from '../select.tsx'
 import { TextField } from '../subject/field.tsx'
 import { Fields } from '../subject/fields.tsx'
 import { parsed } from '../subject/slider-range.ts'
-import type { Parts } from './add-part.ts'
+import { partLabel } from '../words.ts'
+import { withCopies } from './copies.ts'
+import { withCall, withValueOf } from './edit-text.ts'
+import { keyLabel } from './key-label.ts'
+import { nameFrom, withName } from './rename-part.ts'
+import type { Sheet } from './use-sheet.ts'
+import { calledBy, inOrder, kindOf } from './wiring.ts'
 
 const copies = integer({
   default: 1,
@@ -16,111 +22,165 @@ const copies = integer({
   doc: 'Number of copies of the part; a balancer chooses among them.',
 })
 const together = boolean({ default: false, doc: 'Whether calls are made in parallel rather than in sequence.' })
+const refers = [...partKinds.values()].flatMap(({ refersTo = {} }) => Object.keys(refersTo))
 
 interface PanelProps {
+  readonly sheet: Sheet
   readonly name: string
-  readonly parts: Parts
-  /** What the study fixes, by `web.servers`; it counts more than what the parts say. */
-  readonly fix: Readonly<Record<string, PlainValue>>
-  readonly kinds: ReadonlyMap<string, PartKind>
-  readonly onName: (name: string) => void
-  readonly onCall: (to: string) => void
-  readonly onValue: (key: string, value: PlainValue) => void
+  /** A parameter, by its full name, whose field stands elsewhere. */
+  readonly without: string | undefined
+  readonly onRenamed: (name: string) => void
   readonly onRemove: () => void
 }
 
-/** What can be said of one part. */
-export function PartPanel({ name, parts, fix, kinds, onName, onCall, onValue, onRemove }: PanelProps) {
-  const part = parts[name]!
-  const kind = kinds.get(part.part)
-  if (kind === undefined) return <section aria-label={name} />
-  const isCode = isCodeKind(kind.name)
-  const called = callsOf(part).map(({ to }) => to)
-  const others = Object.keys(parts).filter((other) => other !== name)
-  const parameters: Record<string, Parameter> = {
-    ...((kind.calls === 'optional' || part.copies !== undefined) && { copies }),
-    ...(called.length > 1 && kind.calls !== 'choice' && !isCode && { together }),
-    ...kind.parameters,
-  }
-  const fixed = Object.keys(parameters).map((key) => [key, fix[`${name}.${key}`] ?? part[key]] as const)
-  const given = fixed.filter(([key, value]) => value !== undefined && parsed(parameters[key]!, value) !== undefined)
+/** The settings, calls and name of one part. */
+export function PartPanel({ sheet, name, without, onRenamed, onRemove }: PanelProps) {
+  const { read, edit } = sheet
+  const part = read.parts[name]!
+  const kind = kindOf(read, name)
+  const others = inOrder(read).filter((other) => other !== name)
+  const isCode = isCodeKind(part.part)
+  const parameters: Parameters = Object.fromEntries(
+    Object.entries({
+      ...((kind?.calls === 'optional' || part.copies !== undefined) && { copies }),
+      ...kind?.parameters,
+      ...(calledBy(read, name).length > 1 && kind?.calls !== 'choice' && !isCode && { together }),
+    }).filter(([key]) => `${name}.${key}` !== without),
+  )
+  const values = Object.keys(parameters).map((key) => [key, read.content.fix?.[`${name}.${key}`] ?? part[key]] as const)
+  const given = values.filter(([key, value]) => value !== undefined && parsed(parameters[key]!, value) !== undefined)
+  // A part declares its main parameters first. The order stays, so that no field moves while somebody types in it.
+  const main = Object.keys(parameters).filter((key) => key !== 'like')
+  const [first] = useState(
+    Object.keys(parameters).filter((key) => main.indexOf(key) === 0 || given.some(([one]) => one === key)),
+  )
+  const set = (key: string, value: PlainValue): void =>
+    edit(
+      (text) =>
+        key === 'copies'
+          ? withCopies(text, name, Number(copies.parse(value)))
+          : withValueOf(text, name, key, value === '' ? undefined : value),
+      `${name}.${key}`,
+    )
+  const rename = (to: string): void =>
+    edit((text) => {
+      const renamed = withName(text, name, to, refers)
+      onRenamed(to)
+      return renamed
+    })
   return (
-    <section class="panel" aria-label={`Part ${name}`}>
-      <h2>{name}</h2>
-      <p class="question">
-        {kind.title}.{isCode && ' Its file, env, hosts and responses are edited in the study file.'}
-      </p>
-      <NameField name={name} taken={others} onName={onName} />
-      {kind.calls !== 'nobody' && (
-        <fieldset>
-          <legend>Calls</legend>
-          {others
-            .filter((other) => kinds.get(parts[other]!.part)?.isCalled !== false)
-            .map((other) => (
-              <label key={other}>
-                <input type="checkbox" checked={called.includes(other)} onChange={() => onCall(other)} /> {other}
-              </label>
-            ))}
-        </fieldset>
+    <section class="part-panel" aria-labelledby="selected-part">
+      <header>
+        <h2 id="selected-part">{partLabel(name)}</h2>
+        <button
+          type="button"
+          class="button plain"
+          disabled={others.length === 0}
+          aria-label={`Remove ${partLabel(name)}`}
+          onClick={onRemove}
+        >
+          Remove
+        </button>
+      </header>
+      {kind && (
+        <p class="small quiet">
+          {kind.title}.{isCode && ' Its file, env, hosts and responses are edited in the study file.'}
+        </p>
       )}
-      {Object.entries(kind.refersTo ?? {}).map(([word, { doc }]) => (
+      {Object.entries(kind?.refersTo ?? {}).map(([word, { doc }]) => (
         <div key={word} class="field">
-          <label for={`part-${word}`}>{word}</label>
-          <Select
-            id={`part-${word}`}
-            value={String(part[word] ?? '')}
-            among={others}
-            onChoose={(to) => onValue(word, to)}
-          >
-            <option value="">none</option>
+          <label for={`part-${word}`} title={`The name of ${doc}.`}>
+            {partLabel(word)}
+          </label>
+          <Select id={`part-${word}`} value={String(part[word] ?? '')} onChoose={(to) => set(word, to)}>
+            {others.map((other) => (
+              <option key={other} value={other}>
+                {partLabel(other)}
+              </option>
+            ))}
           </Select>
-          <small>The name of {doc}.</small>
         </div>
       ))}
-      <Settings
-        key={name}
-        parameters={parameters}
-        given={Object.fromEntries(given) as PanelProps['fix']}
-        onValue={onValue}
+      <Fields
+        {...{ parameters, first }}
+        fix={Object.fromEntries(given) as Record<string, PlainValue>}
+        labelOf={(key) => keyLabel(read, name, key)}
+        onChange={set}
       />
-      <button type="button" disabled={others.length === 0} onClick={onRemove}>
-        Remove {name}
-      </button>
+      <details>
+        <summary>Name and calls</summary>
+        <NameField name={name} taken={others} onName={rename} />
+        {kind?.calls !== 'nobody' && <Calls {...{ sheet, name }} />}
+      </details>
     </section>
   )
 }
 
-interface SettingsProps extends Pick<PanelProps, 'onValue'> {
-  readonly parameters: Readonly<Record<string, Parameter>>
-  readonly given: PanelProps['fix']
+function Calls({ sheet: { read, edit }, name }: Pick<PanelProps, 'sheet' | 'name'>) {
+  const called = calledBy(read, name)
+  const isFallback = read.parts[name]!.part === 'fallback'
+  const toggle = (text: string, to: string): string => withCall(text, name, to)
+  // A call that is removed and added again comes last.
+  const promote = (to: string): void =>
+    edit((text) => called.filter((one) => one !== to).reduce((left, one) => toggle(toggle(left, one), one), text))
+  return (
+    <fieldset class="calls">
+      <legend>Calls</legend>
+      {Object.keys(read.parts)
+        .filter((other) => other !== name && kindOf(read, other)?.isCalled !== false)
+        .map((other) => (
+          <div key={other}>
+            <label>
+              <input
+                type="checkbox"
+                checked={called.includes(other)}
+                onChange={() => edit((text) => toggle(text, other))}
+              />
+              {partLabel(other)}
+              {isFallback && called[0] === other && ' (primary)'}
+            </label>
+            {isFallback && called.indexOf(other) > 0 && (
+              <button type="button" class="button plain" onClick={() => promote(other)}>
+                Make primary
+              </button>
+            )}
+          </div>
+        ))}
+    </fieldset>
+  )
 }
 
-/** Parameters that are shown even if they are not given: a part declares its main ones first. */
-const mainParameters = 5
-
-/** The fields of a part. Their order is fixed when the part is selected, so that none moves while somebody types in it. */
-function Settings({ parameters, given, onValue }: SettingsProps) {
-  const [first] = useState([...Object.keys(parameters).slice(0, mainParameters), ...Object.keys(given)])
-  return <Fields parameters={parameters} labelOf={String} fix={given} first={first} onChange={onValue} />
+interface NameFieldProps {
+  readonly name: string
+  readonly taken: readonly string[]
+  readonly onName: (name: string) => void
 }
 
 /** A name, which counts once it is whole: every letter of it would be another part. */
-function NameField({ name, taken, onName }: Pick<PanelProps, 'name' | 'onName'> & { taken: readonly string[] }) {
+function NameField({ name, taken, onName }: NameFieldProps) {
   const [draft, setDraft] = useState<string | undefined>()
-  const shown = draft ?? name
-  const problem = !/^[a-z][a-zA-Z0-9]*$/.test(shown)
-    ? 'Use letters and digits, such as webServer.'
-    : taken.includes(shown)
-      ? `A part named ${shown} already exists.`
-      : undefined
+  const wanted = draft === undefined ? name : nameFrom(draft)
+  const problem =
+    wanted === undefined
+      ? 'Use the letters a to z and digits, and begin with a letter.'
+      : taken.includes(wanted)
+        ? 'Another part has this name.'
+        : undefined
   const finish = (): void => {
-    if (problem === undefined && shown !== name) onName(shown)
+    if (problem === undefined && wanted !== name) onName(wanted!)
     setDraft(undefined)
   }
   return (
     <div class="field">
       <label for="part-name">Name</label>
-      <TextField id="part-name" value={shown} problem={problem} onWrite={setDraft} onChange={finish} />
+      <TextField
+        id="part-name"
+        class="long"
+        value={draft ?? partLabel(name)}
+        problem={problem}
+        onWrite={setDraft}
+        onChange={finish}
+      />
     </div>
   )
 }

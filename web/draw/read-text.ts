@@ -9,10 +9,11 @@ import { partKinds } from '../../models/parts/index.ts'
 import type { Content } from '../catalogue.ts'
 import { studyOfText } from '../runs/library.ts'
 import { useAwaited } from '../use-awaited.ts'
-import type { Parts } from './add-part.ts'
 
 /** What a study file is called in messages, and when it is saved. */
 export const fileName = 'study.yaml'
+
+export type Parts = Readonly<Record<string, PartOf>>
 
 /** A text as far as it can be drawn. */
 export interface Read {
@@ -39,10 +40,20 @@ export function readText(text: string): Read {
   // Nothing can point to a part that is still to be written.
   const drawn = drawnParts({ name: 'drawn', title: '', parts }).map((part) => ({
     ...part,
-    copies: Number(part.copies) || 1,
+    copies: Number(content.fix?.[`${part.name}.copies`] ?? part.copies) || 1,
     calls: part.calls.filter(isThere),
   }))
   return { content, parts, kinds, drawn }
+}
+
+/** Undefined for a text that is no YAML, or whose parts cannot be told apart. */
+export function tryToRead(text: string): Read | undefined {
+  try {
+    return readText(text)
+  } catch {
+    // `useProblem` says what is wrong, and where.
+    return undefined
+  }
 }
 
 /** What is wrong with a text, in the words of the command line; undefined while nothing is known to be. */

@@ -55,3 +55,10 @@ export function withName(given: string, from: string, to: string, refers: readon
     .sort(([a], [b]) => b - a)
     .reduce((left, [start, end]) => left.slice(0, start) + to + left.slice(end), text)
 }
+
+/** `orderService` for `Order service`; undefined where no part can be called so. */
+export function nameFrom(words: string): string | undefined {
+  const joined = words.trim().replaceAll(/[\s_-]+(.)/g, (_, letter: string) => letter.toUpperCase())
+  const name = joined.replace(/^[A-Z]+(?![a-z])|^[A-Z]/, (capitals) => capitals.toLowerCase())
+  return /^[a-z][a-zA-Z0-9]*$/.test(name) ? name : undefined
+}

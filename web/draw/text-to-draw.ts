@@ -1,7 +1,8 @@
-import { Document, isPair, isScalar, visit } from 'yaml'
+import { Document, isPair, isScalar, parse, visit } from 'yaml'
 import { isJson, textInLink } from '../../experiments/study/study-link.ts'
 import type { Model } from '../../models/definition.ts'
 import type { Content } from '../catalogue.ts'
+import { oneSetting } from '../settings.ts'
 import { withFixed, withValueOf } from './edit-text.ts'
 
 /** The files of the bundled systems, comments and all. */
@@ -12,18 +13,21 @@ const files = import.meta.glob<string>('../../experiments/studies/systems/*.yaml
  * @param origin address that brought it: where that has a file, it is this one with what was set since
  */
 export async function textToDraw(origin: string, content: Content, model: Model): Promise<string> {
+  const { fix = {}, vary = {} } = content
+  // A factor such as `intensity` has no part in which its present value could stand, so the study is reduced to this setting.
+  if (Object.keys(vary).some((name) => !name.includes('.') && Object.hasOwn(fix, name)))
+    return textOf({ ...oneSetting(content), ...(content.lesson && { lesson: content.lesson }) }, model)
   const text = (await files[`../../experiments/studies/${origin.slice(1)}.yaml`]?.()) ?? textInLink(origin)
   if (text === undefined || isJson(text)) return textOf(content, model)
   return withSetting(text, content)
 }
 
 /** A file with what was set on the page: in the parts, unless the file has it under `fix`. */
-function withSetting(text: string, { fix = {}, vary = {}, system = {} }: Content): string {
+function withSetting(text: string, { fix = {}, system = {} }: Content): string {
   return Object.entries(fix).reduce((left, [name, value]) => {
-    const [part = '', first, second] = name.split('.')
-    const key = first === 'env' ? `env.${second}` : first
-    if (key !== undefined && Object.hasOwn(system, part)) return withValueOf(left, part, key, value)
-    return Object.hasOwn(vary, name) ? left : withFixed(left, name, value)
+    const [part = '', ...key] = name.split('.')
+    const isOfPart = key.length > 0 && Object.hasOwn(system, part)
+    return isOfPart ? withValueOf(left, part, key.join('.'), value) : withFixed(left, name, value)
   }, text)
 }
 
@@ -34,7 +38,13 @@ const longest = 110
 function textOf({ model: _, title, question, system, faults, fix, ...rest }: Content, model: Model): string {
   const parts = system ?? (model.system!.parts as NonNullable<Content['system']>)
   const { faults: happens = faults ?? model.system!.faults, ...set } = fix ?? {}
-  const content = { title, question, system: parts, faults: happens, ...rest }
+  const content = {
+    title,
+    question,
+    system: parts,
+    faults: typeof happens === 'string' ? parse(happens) : happens,
+    ...rest,
+  }
   const document = new Document(JSON.parse(JSON.stringify(content)))
   visit(document, {
     Collection(_, node, path) {

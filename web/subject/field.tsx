@@ -200,7 +200,7 @@ function Slider({ label, parameter, stops, value, boundary, onMove }: SliderProp
   )
 }
 
-interface TextFieldProps extends Pick<InputHTMLAttributes, 'onBlur' | 'onChange' | 'class'> {
+interface TextFieldProps extends Pick<InputHTMLAttributes, 'onBlur' | 'onChange' | 'class' | 'placeholder'> {
   readonly id: string
   readonly value: string
   readonly problem: string | undefined

@@ -34,7 +34,7 @@ export const withSmall = (words: string): string =>
   words.replace(/^(?!Zipf)[A-Z](?![a-z]*[A-Z\d])/, (first) => first.toLowerCase())
 
 /** What the table has for a parameter or metric of a kind of part, as it is written there. */
-function entryOfKind(sort: Sort, kind: string, key: string): string | undefined {
+export function entryOfKind(sort: Sort, kind: string, key: string): string | undefined {
   const table = ofParts[sort]
   return labelsIn(table, isCodeKind(kind) ? 'code' : kind).get(key) ?? labelsIn(table, 'any').get(key)
 }

@@ -1,0 +1,140 @@
+import { useRef, useState } from 'preact/hooks'
+import type { FaultOf } from '../../models/contract/faults/part-faults.ts'
+import { Select } from '../select.tsx'
+import { TextField } from '../subject/field.tsx'
+import { partLabel } from '../words.ts'
+import { copiesOf } from './copies.ts'
+import { faultsIn, partsOfFault, withFault, withFaultValue, withoutFault } from './edit-faults.ts'
+import './faults-panel.css'
+import { faultLabels, faultProblem, newFault, offered, targetsOf, type Window } from './new-fault.ts'
+import type { Sheet } from './use-sheet.ts'
+
+interface FaultsPanelProps {
+  readonly sheet: Sheet
+  readonly window: Window
+  /** The part that a new fault strikes, if it can. */
+  readonly chosen: string | undefined
+}
+
+/** Buttons that add faults, and a line for each that there is. */
+export function FaultsPanel({ sheet, window, chosen }: FaultsPanelProps) {
+  const { read, isRead, edit } = sheet
+  const buttons = useRef<HTMLDivElement>(null)
+  const faults = faultsIn(read.content)
+  const remove = (index: number): void => {
+    edit((text) => withoutFault(text, index))
+    buttons.current!.querySelector('button')!.focus()
+  }
+  return (
+    <fieldset class="faults" disabled={!isRead} aria-labelledby="faults">
+      <div class="offer" ref={buttons}>
+        <h2 id="faults">Faults</h2>
+        {(Object.keys(offered) as (keyof typeof offered)[]).map((kind) => {
+          const fault = newFault(read, kind, window, chosen)
+          return (
+            <button
+              key={kind}
+              type="button"
+              class="button add"
+              disabled={fault === undefined}
+              onClick={() => edit((text) => withFault(text, fault!))}
+            >
+              {faultLabels[kind]}
+            </button>
+          )
+        })}
+      </div>
+      {faults.map((fault, index) => (
+        <FaultLine
+          key={`${faults.length} ${index}`}
+          {...{ sheet, window, fault, index }}
+          onRemove={() => remove(index)}
+        />
+      ))}
+    </fieldset>
+  )
+}
+
+/** The field that says how much, and what it is called. */
+const amounts: Partial<Record<FaultOf['kind'], readonly [key: string, label: string]>> = {
+  slow: ['by', 'Times slower'],
+  load: ['by', 'Times the load'],
+  fail: ['share', 'Share of calls'],
+  delay: ['by', 'Delay'],
+  loss: ['probability', 'Share lost'],
+}
+
+/** What an empty field means. */
+const defaults: Readonly<Record<string, string>> = { at: '0s', for: 'for ever', share: '100%' }
+
+/** Up to so many copies are offered one by one. */
+const mostCopies = 10
+
+interface FaultLineProps extends Pick<FaultsPanelProps, 'sheet' | 'window'> {
+  readonly fault: FaultOf
+  readonly index: number
+  readonly onRemove: () => void
+}
+
+function FaultLine({ sheet: { read, edit }, window, fault, index, onRemove }: FaultLineProps) {
+  const [draft, setDraft] = useState<{ key: string; text: string; problem: string | undefined } | undefined>()
+  const label = faultLabels[fault.kind] ?? fault.kind
+  const set = (key: string, value: unknown): void =>
+    edit((text) => withFaultValue(text, index, key, value), `faults.${index}.${key}`)
+  const write = (key: string, text: string): void => {
+    const value = text.trim() === '' ? undefined : text.trim()
+    const problem = faultProblem(fault, key, value, window)
+    setDraft({ key, text, problem })
+    if (problem === undefined) set(key, value)
+  }
+  const struck = partsOfFault(fault).join()
+  const targets = targetsOf(read, fault.kind).flatMap((name) => {
+    const copies = read.parts[name]!.copies === undefined ? 0 : Math.min(mostCopies, copiesOf(read, name))
+    return [name, ...Array.from({ length: copies }, (_, i) => `${name}.${i + 1}`)]
+  })
+  const amount = amounts[fault.kind]
+  const fields = [['at', 'Starts at'], ['for', 'Lasts'], ...(amount ? [amount] : [])] as const
+  const rest = Object.keys(fault).filter(
+    (key) => !['kind', 'part', 'parts', ...fields.map(([one]) => one)].includes(key),
+  )
+  return (
+    <div class="fault" role="group" aria-label={`Fault ${index + 1}: ${label}`}>
+      <strong>{label}</strong>
+      <label>
+        Part
+        <Select value={struck} onChoose={(to) => set('parts' in fault ? 'parts' : 'part', to)}>
+          {[...new Set([...targets, struck])].map((target) => (
+            <option key={target} value={target}>
+              {target.split(',').map(targetLabel).join(' and ')}
+            </option>
+          ))}
+        </Select>
+      </label>
+      {fields.map(([key, words]) => (
+        <label key={key}>
+          {words}
+          <TextField
+            id={`fault-${index}-${key}`}
+            placeholder={defaults[key]}
+            value={draft?.key === key ? draft.text : String(fault[key] ?? '')}
+            problem={draft?.key === key ? draft.problem : undefined}
+            onWrite={(text) => write(key, text)}
+            onBlur={() => setDraft(undefined)}
+          />
+        </label>
+      ))}
+      <button type="button" class="button plain" aria-label={`Remove fault ${index + 1}`} onClick={onRemove}>
+        Remove
+      </button>
+      {rest.length > 0 && (
+        <small class="quiet">In the study file: {rest.map((key) => `${key}: ${String(fault[key])}`).join(', ')}</small>
+      )}
+    </div>
+  )
+}
+
+/** `Web servers, copy 2` for `webServers.2`. */
+function targetLabel(target: string): string {
+  const [name = '', copy] = target.split('.')
+  return partLabel(name) + (copy === undefined ? '' : `, copy ${copy}`)
+}
