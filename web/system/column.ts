@@ -58,25 +58,20 @@ export function routesDown({ order, detours }: Column, rects: ReadonlyMap<string
     const { name: from, calls } = order[i]!
     if (!calls.includes(to)) return []
     const [upper, lower] = [rects.get(from)!, rects.get(to)!]
-    // The numbers of detours take the left of the space above a part.
+    // The numbers of detours take the space above a part, so this wire moves aside and is labelled like them.
     const isShared = detours.some((one) => one.to === to)
-    const x = isShared ? upper.right - 76 : middleX(upper)
+    const x = isShared ? upper.right - 18 : middleX(upper)
     const y = upper.bottom + step / 2
     const labels = [
       { left: x + 20, width: upper.right - x - 20, y, place: 'right' },
       { left: upper.left, width: x - 20 - upper.left, y, place: 'left' },
     ] as const
-    return [
-      {
-        from,
-        to,
-        points: [
-          [x, upper.bottom],
-          [x, lower.top],
-        ],
-        labels,
-      },
-    ]
+    const named = { left: upper.left, width: x - upper.left, y, place: 'right' } as const
+    const points = [
+      [x, upper.bottom],
+      [x, lower.top],
+    ] as const
+    return [isShared ? { from, to, points, labels: [named, named], namesCaller: true } : { from, to, points, labels }]
   })
   const around = detours.map(({ from, to, track, index }): Route => {
     const [caller, called] = [rects.get(from)!, rects.get(to)!]

@@ -2,8 +2,14 @@ import type { Recording, Series } from '../../experiments/explorer/recording/rec
 
 const happens = (series: Series): boolean => series.some((value) => value > 0)
 
+interface KeyProps {
+  readonly recording: Recording | undefined
+  /** See `Layout.isTerse`. */
+  readonly isTerse: boolean
+}
+
 /** What the dots and the hatching mean, as far as a run has them. */
-export function Key({ recording }: { readonly recording: Recording | undefined }) {
+export function Key({ recording, isTerse }: KeyProps) {
   const { wires = [], parts = {} } = recording ?? {}
   const hasWaste = Object.values(parts).some((copies) =>
     copies.some(({ wasted, servers }) => happens(wasted) && happens(servers)),
@@ -22,6 +28,7 @@ export function Key({ recording }: { readonly recording: Recording | undefined }
           <i class={look} /> {words}
         </li>
       ))}
+      {isTerse && <li>+7: seven waiting at that copy</li>}
     </ul>
   )
 }

@@ -75,7 +75,7 @@ function Drawing(props: DrawingProps) {
   const layout = useMemo(() => layoutOf(boxes, (box) => rows.get(box)!, width), [rows, width])
   const routes = useRoutes(list, layout)
   const busiest = useMemo(() => (recording ? busiestOf(recording) : 0), [recording])
-  const key = useMemo(() => <Key recording={recording} />, [recording])
+  const key = useMemo(() => <Key recording={recording} isTerse={layout.isTerse} />, [recording, layout])
   const loads = useMemo(() => recording && loadsAt(recording, time, boxes, isOld), [recording, time, boxes, isOld])
   return (
     <div

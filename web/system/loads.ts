@@ -1,6 +1,7 @@
 import type { FaultRecording, Recording } from '../../experiments/explorer/recording/recording.ts'
 import { count, duration, exactPercent } from './amounts.ts'
 import type { Box } from './boxes.ts'
+import { type Flow, flowAt } from './flow.ts'
 import { readerAt, type Time } from './moment.ts'
 
 /** One copy, or all copies of a part together. */
@@ -21,9 +22,6 @@ export interface PartLoad extends Load {
   /** See `Recording.levels`. */
   readonly level: number
 }
-
-/** Each in 1/s: see `WireRecording`. */
-export type Flow = Readonly<Record<'calls' | 'repeated' | 'answers' | 'failures' | 'late', number>>
 
 /** What a system does at some time. */
 export interface Loads {
@@ -65,16 +63,7 @@ export function loadsAt(recording: Recording, time: Time, boxes: readonly Box[],
     const [servers, busy, wasted, queue] = [sum('servers'), sum('busy'), sum('wasted'), sum('queue')]
     parts.set(name, { copies, level, servers, busy, wasted, queue, ended: sum('ended'), failed: sum('failed') })
   }
-  const wires = recording.wires.map(({ from, to, calls, repeated, answers, failures, late }): [string, Flow] => [
-    wireKey(from, to),
-    {
-      calls: read(calls),
-      repeated: read(repeated),
-      answers: read(answers),
-      failures: read(failures),
-      late: read(late),
-    },
-  ])
+  const wires = recording.wires.map((wire) => [wireKey(wire.from, wire.to), flowAt(recording, wire, time)] as const)
   return { parts, wires: new Map(wires) }
 }
 

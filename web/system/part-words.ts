@@ -1,6 +1,7 @@
 import { count, counted, duration, percent, rate } from './amounts.ts'
 import type { Box } from './boxes.ts'
-import { type Flow, isFull, type Load, type Loads, type PartLoad, utilisationOf } from './loads.ts'
+import type { Flow } from './flow.ts'
+import { isFull, type Load, type Loads, type PartLoad, utilisationOf } from './loads.ts'
 
 /** Whole jobs. */
 const jobs = (mean: number): string => count(Math.round(mean))
@@ -31,7 +32,8 @@ export function stateInWords(box: Box, { parts }: Loads): string {
     const starting = level - (parts.get(box.watches[0] ?? '')?.copies.length ?? level)
     return starting > 0 ? `${starting} starting` : ''
   }
-  if (level === 0) return hasQueue(load) ? `${jobs(load.queue)} waiting` : ''
+  if (level === 0)
+    return hasQueue(load) ? `${jobs(load.queue)} ${box.kind === 'retry' ? 'backing off' : 'waiting'}` : ''
   if (box.kind !== 'circuit-breaker') return `${level} taken out`
   return box.copies === 1 ? 'open' : `${level} of ${box.copies} open`
 }
@@ -60,9 +62,13 @@ const notable = 0.05
 /** Names the successes on the wire of clients, and elsewhere what goes wrong most. */
 export function flowInWords(flow: Flow, isFromClients: boolean, digits: number): FlowWords {
   const { calls, repeated, answers, failures, late } = flow
-  const isBad = failures + late > notable * (answers + failures + late)
+  const isBad = failures + late > notable * (answers + failures + late) || answers < notable * calls
   const [value, kind] =
-    isFromClients || !isBad ? [answers, 'succeed'] : late > failures ? [late, 'too late'] : [failures, 'fail']
+    isFromClients || !isBad || failures + late === 0
+      ? [answers, 'succeed']
+      : late > failures
+        ? [late, 'too late']
+        : [failures, 'fail']
   return {
     calls: rate(calls, digits),
     isRepeating: repeated > notable * calls,

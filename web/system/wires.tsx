@@ -67,13 +67,17 @@ function Numbers({ route: { from, to, labels, namesCaller }, caller, loads, isAv
   if (flow === undefined || labels === undefined) return null
   const { calls, isRepeating, answers, isBad } = flowInWords(flow, isClients(caller), isAverage ? 3 : 2)
   const there = <b class={isRepeating ? 'bad' : ''}>{calls}</b>
-  const back = (isBad || !isAverage) && (
+  const back = (isBad || (!isAverage && flow.calls + flow.answers > 0)) && (
     <b class={isBad ? 'bad' : ''}>
       {answers[0]} <span>{answers[1]}</span>
     </b>
   )
   const at = ({ left, width, y, place }: Label, text: ComponentChildren) => (
-    <p class={place} style={{ left: `${left}px`, width: `${width}px`, top: `${y}px` }} data-wire={wireKey(from, to)}>
+    <p
+      class={namesCaller ? `${place} named` : place}
+      style={{ left: `${left}px`, width: `${width}px`, top: `${y}px` }}
+      data-wire={wireKey(from, to)}
+    >
       {text}
     </p>
   )

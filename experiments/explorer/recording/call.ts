@@ -9,6 +9,8 @@ export class Call implements Frame {
   readonly caller: Call | undefined
   isRepeated = false
   isOpen = true
+  /** Its place among the calls inside its copy. */
+  index = 0
   /** The last call that it has made. */
   latest: Call | undefined = undefined
 

@@ -8,11 +8,14 @@ const kinds = ['present', 'servers', 'busy', 'wasted', 'queue', 'calls', 'ended'
 /** Kinds without slots in which a call that has made no other is waiting. */
 const holdBack = new Set(['balancer', 'rate-limiter', 'retry', 'cache'])
 
+/** Calls that are looked at for each sample on average: a longer queue is looked at less often. */
+const perSample = 2000
+
 /** What one copy of a part does, interval by interval. */
 export class CopyLog extends Rates<(typeof kinds)[number]> {
-  /** The calls inside it. */
-  readonly open = new Set<Call>()
   readonly copy: object
+  /** The calls inside it. */
+  private readonly open: Call[] = []
   private readonly number: number
   private readonly slots: Slots | undefined
   private readonly holdsBack: boolean
@@ -21,6 +24,9 @@ export class CopyLog extends Rates<(typeof kinds)[number]> {
   /** Calls that were seen on a server in this interval, and the abandoned ones among them. */
   private served = 0
   private abandoned = 0
+  /** What the last look has found, and the samples since. */
+  private found = { served: 0, abandoned: 0, waiting: 0 }
+  private age = 0
 
   /** @param past intervals that are over */
   constructor(copy: object, kind: string, number: number, past: number) {
@@ -32,16 +38,40 @@ export class CopyLog extends Rates<(typeof kinds)[number]> {
     this.holds = !('holds' in copy) || copy.holds === true
   }
 
+  enter(call: Call): void {
+    this.now.calls++
+    call.index = this.open.push(call) - 1
+  }
+
+  leave(call: Call, hasFailed: boolean): void {
+    this.now.ended++
+    if (hasFailed) this.now.failed++
+    const last = this.open.pop()!
+    if (last === call) return
+    last.index = call.index
+    this.open[call.index] = last
+  }
+
   /** Samples what no statistic of the part keeps. @param elapsed since the last sample, s */
   sample(elapsed: number, isPresent: boolean): void {
     if (isPresent) this.now.present += elapsed
+    if (++this.age * perSample >= this.open.length) this.look()
+    this.served += this.found.served
+    this.abandoned += this.found.abandoned
+    this.now.queue += this.found.waiting * elapsed
+  }
+
+  private look(): void {
+    const found = { served: 0, abandoned: 0, waiting: 0 }
     if (this.slots !== undefined) {
       for (const call of this.open) {
         if (call.isAway ? !this.holds : call.job.waits) continue
-        this.served++
-        if (call.isAbandoned) this.abandoned++
+        found.served++
+        if (call.isAbandoned) found.abandoned++
       }
-    } else if (this.holdsBack) for (const call of this.open) if (!call.isAway) this.now.queue += elapsed
+    } else if (this.holdsBack) for (const call of this.open) if (!call.isAway) found.waiting++
+    this.found = found
+    this.age = 0
   }
 
   override close(length: number): void {

@@ -104,8 +104,7 @@ export class Traffic {
       counts.calls++
       if (call.isRepeated) counts.repeated++
     }
-    log.now.calls++
-    log.open.add(call)
+    log.enter(call)
     this.open++
     job.frame = call
     /** Null if the call is cancelled. */
@@ -115,9 +114,7 @@ export class Traffic {
     } finally {
       job.frame = before
       this.open--
-      log.open.delete(call)
-      log.now.ended++
-      if (outcome !== undefined) log.now.failed++
+      log.leave(call, outcome !== undefined)
       if (counts !== undefined) counts[outcome !== undefined ? 'failures' : call.isAbandoned ? 'late' : 'answers']++
       call.isOpen = false
     }

@@ -107,6 +107,8 @@ export class Faults {
   private forEach({ kind, parts: names }: PartFault, tell: (part: Faulty) => void): void {
     const prepared = (part: Faulty): void => {
       if (kind === 'crash' || kind === 'churn' || kind === 'partition') this.gate(part).expect(kind !== 'partition')
+      // An observer has to stand before the gate to see the calls that end there, so the gate must exist first.
+      else if ((kind === 'fail' || kind === 'delay') && spectatorOf(this.sim)?.fault !== undefined) this.gate(part)
       tell(part)
     }
     for (const name of names) {
