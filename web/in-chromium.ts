@@ -92,7 +92,7 @@ export async function saved(
   page: Page,
   folder: string,
   button: string,
-  { name = button, among = '.downloads' } = {},
+  { name = button, among = '.share' } = {},
 ): Promise<string> {
   const coming = page.waitForEvent('download')
   await page.locator(among).last().getByRole('button', { name: button }).click()
@@ -114,8 +114,11 @@ export const commandIn = (folder: string, ...args: readonly string[]): string =>
  * @param among where the buttons are that save the tables
  */
 export async function expectSameTables(page: Page, folder: string, study?: string, among?: string): Promise<void> {
-  const file = study ?? (await saved(page, folder, 'study.yaml'))
-  const own = [await saved(page, folder, 'summary.csv', { among }), await saved(page, folder, 'runs.csv', { among })]
+  const file = study ?? (await saved(page, folder, 'Study file', { name: 'study.yaml' }))
+  const own = [
+    await saved(page, folder, 'Results (CSV)', { name: 'summary.csv', among }),
+    await saved(page, folder, 'Runs (CSV)', { name: 'runs.csv', among }),
+  ]
   commandIn(folder, 'sweep', file, '--out', 'out')
   for (const [i, name] of ['summary.csv', 'runs.csv'].entries())
     expect(readFileSync(own[i]!, 'utf8')).toBe(readFileSync(join(folder, 'out', name), 'utf8'))

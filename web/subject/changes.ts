@@ -34,6 +34,12 @@ export function withChange(
   return isBack ? others : { ...changes, [name]: value }
 }
 
+/** What takes a lesson back to its story: nothing, unless the page was opened with the lesson's change. */
+export function undoing(model: Model, fix: Changes = {}, change: Changes): Changes {
+  if (differing(model, fix, { ...fix, ...change }).length > 0) return {}
+  return Object.fromEntries(Object.keys(change).map((name) => [name, defaultOf(model.parameters, name, fix)]))
+}
+
 /** More differences than this are not named. */
 const mostNamed = 2
 

@@ -1,14 +1,24 @@
+import overview from 'virtual:overview'
 import type { Content } from '../catalogue.ts'
+import { topicOf } from '../topics.ts'
 
 /** Where a page stands among the others, what it is about, and its question. @param name of a bundled study */
 export function Heading({ content, name }: { readonly content: Content; readonly name: string | undefined }) {
   const { title, question, description, lesson } = content
+  const { incidents } = overview
+  const place = incidents.findIndex((incident) => incident.name === name)
+  const next = place < 0 ? undefined : incidents[place + 1]
   return (
     <>
       <nav aria-label="Breadcrumb">
-        <a href="#">{name === undefined ? 'Home' : lesson ? 'Incidents' : 'Models'}</a>
+        <a href="#">{place < 0 ? 'Home' : 'Incidents'}</a>
         <span aria-hidden="true">/</span>
-        <span>{lesson?.name ?? name ?? 'Your study'}</span>
+        <span>{lesson?.name ?? (name === undefined ? 'Your study' : topicOf(name))}</span>
+        {next && (
+          <a class="next" href={`#${next.name}`}>
+            Next: {next.title}
+          </a>
+        )}
       </nav>
       <h1>
         {lesson?.headline?.split(/(?<=\. )(?=[A-Z])/).map((sentence) => <span key={sentence}>{sentence}</span>) ??

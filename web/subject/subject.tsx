@@ -1,22 +1,25 @@
+import { useState } from 'preact/hooks'
 import { baseOf } from '../../experiments/explorer/view-link.ts'
+import { isJson, textInLink } from '../../experiments/study/study-link.ts'
 import type { PlainValue } from '../../models/contract/parameter.ts'
 import type { Content } from '../catalogue.ts'
 import { DrawThis } from '../draw/draw-this.tsx'
 import { useLimit } from '../limit/use-limit.ts'
 import { WhereItBreaks } from '../limit/where-it-breaks.tsx'
 import { Why } from '../limit/why.tsx'
-import { Stage } from '../stage/stage.tsx'
+import { type OnStage, Stage } from '../stage/stage.tsx'
 import { Sweep } from '../sweep/sweep.tsx'
 import { useAwaited } from '../use-awaited.ts'
 import { ModelStage } from '../watch/model-stage.tsx'
 import { OpenWatch } from '../watch/open-watch.tsx'
 import { parameterLabel } from '../words.ts'
-import { baselineOf, differing, withChange, withChanges } from './changes.ts'
+import { baselineOf, differing, undoing, withChange, withChanges } from './changes.ts'
 import { Fields } from './fields.tsx'
 import { Findings } from './findings.tsx'
 import { Glance } from './glance.tsx'
 import { Heading, Source } from './heading.tsx'
 import { mainMetrics, mainParameters, openingOf } from './opening.ts'
+import { SaveCurve } from './save-curve.tsx'
 import './subject.css'
 import { useCompared } from './use-compared.ts'
 import { useSetting } from './use-setting.ts'
@@ -32,7 +35,12 @@ interface SubjectProps {
 /** One model or system: its picture, its setting, what the runs say of it, and how that changes over a range. */
 export function Subject({ given, hash }: SubjectProps) {
   const { view, link, isDamaged, change } = useView(hash)
-  const opened = useAwaited(() => openingOf(given).catch(() => given), [given])
+  // JSON in a link is a setting as somebody saw it; a name or the text of a file is a study, which has an opening.
+  const opened = useAwaited(
+    async () => (isJson(textInLink(hash) ?? '') ? given : await openingOf(given).catch(() => given)),
+    [given],
+  )
+  const [onStage, setOnStage] = useState<OnStage | undefined>()
   const { setting, problem } = useSetting(opened && withChanges(opened, view.set), view.replication)
   const baseline = baselineOf(
     setting,
@@ -79,7 +87,7 @@ export function Subject({ given, hash }: SubjectProps) {
           }
           before={view.kept === undefined ? baseline?.label : undefined}
           onTry={() => change({ set: lesson.set, kept: undefined })}
-          onBack={reset}
+          onBack={() => change({ set: undoing(model, opened.fix, lesson.set), kept: undefined })}
         />
       ) : (
         <Glance compared={compared} metric={metrics[0]} />
@@ -110,7 +118,7 @@ export function Subject({ given, hash }: SubjectProps) {
       {heading}
       {isSystem ? (
         <>
-          <Stage {...{ setting, baseline, side }} />
+          <Stage {...{ setting, baseline, side }} onShow={setOnStage} />
           <OpenWatch setting={setting} />
         </>
       ) : (
@@ -129,6 +137,7 @@ export function Subject({ given, hash }: SubjectProps) {
         onKeep={baseline && (() => change({ kept: view.set }))}
         sweep={<Sweep {...{ setting, given, name }} asked={view.chart} onAsk={(chart) => change({ chart })} />}
       >
+        {isSystem && <SaveCurve {...{ setting, baseline }} metric={onStage?.metric} />}
         {isSystem && <DrawThis study={setting.study} content={setting.content} />}
       </Findings>
       <Source content={given} />

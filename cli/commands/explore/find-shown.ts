@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
+import { stringify } from 'yaml'
 import { hasManifest } from '../../../analysis/manifest.ts'
 import { baseOf, linkToView } from '../../../experiments/explorer/view-link.ts'
 import { registerModel } from '../../../experiments/own-model/register-model.ts'
@@ -75,12 +76,15 @@ async function findLinked(place: string): Promise<Shown> {
 /** A system goes to the page as the text of its file, if any, so that the editor keeps the comments. */
 function ofStudy(study: Study): Shown {
   const { content, model, file, description } = study
-  if (content.system === undefined) return withModel(linkTo({ ...content, model: model.name }), model)
+  if (content.system === undefined) return withModel(linkTo(asText({ ...content, model: model.name })), model)
   return {
-    place: linkTo(isModule(file) || description.set ? content : textOf(file, 'study ')),
+    place: linkTo(isModule(file) || description.set ? asText(content) : textOf(file, 'study ')),
     ...(hasCode(model.system) && { withCode: study }),
   }
 }
+
+/** The page takes text for a study, and JSON for one setting of it. */
+const asText = (content: object): string => stringify(JSON.parse(JSON.stringify(content)))
 
 function ofRun({ model, system, content, replication }: ShownRun): Shown {
   const place = linkToView(linkTo(content), { set: {}, replication: replication || undefined })

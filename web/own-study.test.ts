@@ -1,0 +1,59 @@
+import { mkdirSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { describe, expect } from 'vitest'
+import { estimateOf, expectSameTables, it, serve, settled } from './in-chromium.ts'
+
+describe('a study from a file', () => {
+  it('shows a percentile that a study names in a chart alone', async ({ page, folder, faults }) => {
+    const charts = '[{ id: tail, kind: line, x: servers, y: p99.9Wait }]'
+    const study = `model: queueing/mmc\ntitle: Tail\nvary: { servers: [10, 12] }\ncharts: ${charts}\n`
+    writeFileSync(join(folder, 'tail.yaml'), study)
+    const [server, address] = await serve(['tail.yaml'], folder)
+    try {
+      await page.goto(address)
+      await expect.poll(() => estimateOf(page, '99.9th percentile of wait'), { timeout: 60_000 }).toMatch(/^\d.* ± /)
+      await page.getByRole('button', { name: 'Run the study’s sweep' }).click()
+      await page.waitForSelector('[data-swept=true]')
+      await page.getByRole('application', { name: /^99\.9th percentile of wait.* against servers/ }).waitFor()
+    } finally {
+      server.kill()
+      // Its requests went to a server of its own.
+      faults.splice(0, Infinity, ...faults.filter((fault) => !fault.startsWith(new URL(address).origin)))
+    }
+  })
+
+  it('runs a model of the user, with the same bytes as the command line', async ({ page, folder, faults }) => {
+    const model = `
+      import { Resource } from 'meanwhile'
+      import { defineModel, real } from 'meanwhile/models'
+      export default defineModel({
+        name: 'shop/tills', title: 'Tills of a shop', source: 'our own',
+        parameters: { rate: real({ default: 1, unit: '1/s', above: 0, doc: 'Customers who come.' }) },
+        metrics: { busy: { unit: '1', doc: 'Tills that are busy.' } },
+        run: { horizon: 100, replications: 3 },
+        build(sim, p) {
+          const [till, stream] = [new Resource(sim, { name: 'till', capacity: 1 }), sim.stream('customers')]
+          const come = () => {
+            till.request((lease) => sim.schedule(0.5, () => lease.release()))
+            sim.schedule(stream.exponential(1 / p.rate), come)
+          }
+          come()
+          return () => ({ busy: till.busy.mean })
+        },
+      })`
+    mkdirSync(join(folder, 'models', 'shop', 'tills'), { recursive: true })
+    writeFileSync(join(folder, 'models', 'shop', 'tills', 'model.js'), model)
+    writeFileSync(join(folder, 'package.json'), '{ "type": "module" }')
+    const [own, shown] = await serve(['shop/tills'], folder)
+    try {
+      await page.goto(shown)
+      await settled(page)
+      expect(await estimateOf(page, 'Busy')).toMatch(/^(0\.)?[45]/)
+      await expectSameTables(page, folder)
+    } finally {
+      own.kill()
+      // Its requests went to a server of its own.
+      faults.splice(0, Infinity, ...faults.filter((fault) => !fault.startsWith(new URL(shown).origin)))
+    }
+  })
+})
