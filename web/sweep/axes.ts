@@ -65,7 +65,8 @@ export function yAxis(figure: Figure, sheet: Sheet): Axis {
   const { unit, factor } = metricUnit(model, sheet.metric, values)
   const isTime = sheet.metric.unit === 's'
   const shown = values.map((value) => value * factor)
-  const fromZero = hasBars(figure) || chart.kind === 'histogram'
+  // A flat curve would stand in the middle of its axis, and 100 % below 150 %.
+  const fromZero = hasBars(figure) || chart.kind === 'histogram' || smallest(values) === largest(values)
   const range = isLog ? logRange(shown, 5) : snug(linearRange(shown, fromZero), unit === '%' ? 2.5 : 3.5)
   const textOf = (tick: number): string => {
     const own = isTime && isLog && factor >= 1 ? shownUnit('s', [Math.min(1, tick / factor)]) : { unit, factor }

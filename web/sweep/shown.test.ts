@@ -7,6 +7,7 @@ import { publishedTexts } from '../build/published-modules.ts'
 import type { Content } from '../catalogue.ts'
 import { studyOf } from '../runs/library.ts'
 import { settingOf } from '../subject/use-setting.ts'
+import { yAxis } from './axes.ts'
 import { isJoined } from './figure.ts'
 import { tableCsv } from './files.ts'
 import { laidOut } from './layout.ts'
@@ -79,6 +80,12 @@ it.each([420, 584])('labels each curve in a chart of %i px, and no label covers 
     labels.some((b) => a !== b && a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom),
   )
   expect([labels.length, covering]).toEqual([3, []])
+})
+
+it('ends the axis of a share at 100 % where every request succeeds', async () => {
+  const figure = (await shownAt('systems/retry-storm', {})).shown.figure!
+  const flat = { ...figure.sheets[0]!, lines: figure.sheets[0]!.lines.slice(0, 1) }
+  expect(yAxis({ ...figure, sheets: [flat] }, flat).ticks.map(({ text }) => text)).toEqual(['0 %', '50 %', '100 %'])
 })
 
 it('refuses a sweep from a link that is too large, or of no parameter', async () => {
