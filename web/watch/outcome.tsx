@@ -1,7 +1,7 @@
 import type { MetricDescription } from '../../analysis/record.ts'
 import type { Model } from '../../models/definition.ts'
-import { withUnit } from '../numbers.ts'
-import { metricLabel } from '../words.ts'
+import { short, withUnit } from '../numbers.ts'
+import { isShare, metricLabel } from '../words.ts'
 import type { Frame } from '../../experiments/explorer/protocol.ts'
 
 interface OutcomeProps {
@@ -24,7 +24,11 @@ export function Outcome({ frame: { result }, model, metrics }: OutcomeProps) {
                 {metricLabel(model, name)}
               </th>
               <td>
-                <data value={result[name] ?? ''}>{withUnit(result[name] ?? NaN, unit)}</data>
+                <data value={result[name] ?? ''}>
+                  {isShare(model, name) && typeof result[name] === 'number'
+                    ? `${short(100 * result[name])} %`
+                    : withUnit(result[name] ?? NaN, unit)}
+                </data>
               </td>
             </tr>
           ))}

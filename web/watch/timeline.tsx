@@ -73,7 +73,8 @@ function drawRow(paper: Paper, row: readonly Span[], top: number, rowHeight: num
     const inset = state === 'waiting' && rowHeight < readable ? height / 4 : 0
     pen.fillRect(left, top + inset, length, height - 2 * inset)
     if (state === 'blocked') pen.strokeRect(left + 0.5, top + 0.5, length - 1, height - 1)
-    if (length < 24 || rowHeight < readable) continue
+    // A job that is no process has no name.
+    if (length < 24 || rowHeight < readable || what === 'unknown') continue
     pen.fillStyle = state === 'blocked' ? colours.ink : colours['on-accent']
     const words = [what, what.split(': ')[0]!].find((text) => pen.measureText(text).width < length - 6)
     if (words !== undefined) pen.fillText(words, left + 3, top + height / 2 + 4)
