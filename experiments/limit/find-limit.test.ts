@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import type { RunRecord } from '../../analysis/record.ts'
 import { meanWait } from '../../models/queueing/mmc/theory.ts'
 import type { Model } from '../../models/definition.ts'
 import { system } from '../../models/parts/index.ts'
@@ -9,7 +10,7 @@ import { runOf } from '../executor/run-spec.ts'
 import { serialExecutor } from '../executor/serial.ts'
 import { singleRun } from '../study/files/named-model.ts'
 import { type SingleRunStudy, studyOfRun } from '../study/single-run.ts'
-import { findLimit, type Limit } from './find-limit.ts'
+import { findLimit, holds, type Limit } from './find-limit.ts'
 
 async function limitOf(vary: string, until: string, smallest: boolean, set: Record<string, string>): Promise<Limit> {
   const study = await singleRun('queueing/mmc', { parameters: set, replications: 6, warmUp: '100', horizon: '2100' })
@@ -91,4 +92,14 @@ describe('the limit of an objective', () => {
     // A job keeps a server for 60 ms at the least.
     for (const servers of each) expect(servers).toBeGreaterThan(50)
   })
+})
+
+it('counts jobs that still wait against an objective, unless their part keeps up', () => {
+  const until = parseExpression('clients.success > 99%', ['clients.success'])
+  const remarks = [{ kind: 'censored', subject: 'pool', text: '' }]
+  const holdsWith = (utilisation: number, queueLength: number): boolean => {
+    const responses = { 'clients.success': 1, 'pool.utilisation': utilisation, 'pool.queueLength': queueLength }
+    return holds({ remarks, responses } as unknown as RunRecord, until)
+  }
+  expect([holdsWith(0.05, 1), holdsWith(1, 1), holdsWith(0.05, 500)]).toEqual([true, false, false])
 })

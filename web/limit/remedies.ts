@@ -1,7 +1,7 @@
 import type { PlainValue } from '../../models/contract/parameter.ts'
 import { sharesJobs } from '../../models/contract/parts/flow.ts'
 import type { Setting } from '../subject/setting.ts'
-import { valueInWords } from '../words.ts'
+import { parameterLabel, valueInWords } from '../words.ts'
 import { withCapital } from '../../analysis/chart/text.ts'
 import { count, figure, thePart } from './amounts.ts'
 import { retriesBefore } from './causes.ts'
@@ -67,9 +67,14 @@ function sizes({ seen, part, isFull }: Diagnosis): Remedy[] {
       const { unit } = seen.model.parameters[parameter]!
       const words = (value: number): string => {
         if (parameter === scaling?.least) return `At least ${count(value, 'copies')} of ${thePart(part)}`
-        const where =
-          parameter === slots && seen.copies(part) > 1 ? `in each copy of` : parameter === slots ? 'in' : 'of'
-        return `${count(value, unit)} ${where} ${thePart(part)} instead of ${figure(now, 15)}`
+        const isOfEach = parameter === slots && seen.copies(part) > 1
+        const isOnly = [...seen.graph.keys()].every((one) => one === part || !(seen.slots(one) < Infinity))
+        const where = isOnly
+          ? isOfEach
+            ? ' per copy'
+            : ''
+          : ` ${isOfEach ? 'per copy of' : parameter === slots ? 'in' : 'of'} ${thePart(part)}`
+        return `${count(value, unit)}${where} instead of ${figure(now, 15)}`
       }
       const most = parameter === scaling?.least ? Number(seen.p[scaling.most]) : Infinity
       const steps = wholeNumbers(Math.max(1, now), Math.min(most, farthest * Math.max(now, seen.copies(part))))
@@ -101,8 +106,15 @@ function levels({ content: { lesson }, study: { model, points }, levels: varied 
     const values = new Set(listed.flatMap((one) => (one === undefined ? [] : declared.parse(one))))
     const size = (value: PlainValue): number => (value === 'unlimited' ? Number.MAX_SAFE_INTEGER : Number(value))
     const distance = (value: PlainValue): number => Math.abs(size(value) - size(now)) || 0
+    const wordsOf = (value: PlainValue): string => {
+      const words = valueInWords(model, parameter, value)
+      // The name of a policy alone does not say what it is a policy of.
+      return declared.kind === 'choice' && !words.includes(' ')
+        ? `${parameterLabel(model, parameter)}: ${words}`
+        : withCapital(words)
+    }
     const others = [...values].filter((value) => value !== now).toSorted((a, b) => distance(a) - distance(b))
-    const steps = others.map((value) => ({ value, words: withCapital(valueInWords(model, parameter, value)) }))
+    const steps = others.map((value) => ({ value, words: wordsOf(value) }))
     return { parameter, isOrdered: false, steps }
   })
 }

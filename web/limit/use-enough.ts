@@ -1,4 +1,5 @@
-import { useEffect, useState } from 'preact/hooks'
+import { useEffect, useRef, useState } from 'preact/hooks'
+import type { Executor } from '../../experiments/executor/executor.ts'
 import { webWorkers } from '../runs/web-workers.ts'
 import { type Enough, findEnough, type Shortfall } from './enough.ts'
 
@@ -11,8 +12,16 @@ export interface Remedies {
 
 const none: Remedies = { found: [], isDone: false }
 
-/** Tries remedies in the background, and stops when it is given another shortfall or none. */
-export function useEnough(shortfall: Shortfall | undefined): Remedies {
+/** Milliseconds between two looks at whether a pause is over. */
+const pace = 200
+
+/**
+ * Tries remedies in the background, and stops when it is given another shortfall or none.
+ * @param isPaused while the reader waits for other runs, which then have the processors to themselves
+ */
+export function useEnough(shortfall: Shortfall | undefined, isPaused: boolean): Remedies {
+  const paused = useRef(isPaused)
+  paused.current = isPaused
   const [latest, setLatest] = useState<Remedies & { readonly of?: Shortfall }>(none)
   useEffect(() => {
     if (shortfall === undefined) return
@@ -22,7 +31,13 @@ export function useEnough(shortfall: Shortfall | undefined): Remedies {
       void (stop.signal.aborted || setLatest({ of: shortfall, found: [...found], ...state }))
     const search = async (): Promise<void> => {
       const workers = webWorkers(JSON.stringify(shortfall.setting.study.content), () => {})
-      for await (const enough of findEnough(shortfall, workers, stop.signal)) {
+      const patient: Executor = {
+        async *execute(specs, signal) {
+          while (paused.current && !stop.signal.aborted) await new Promise((resolve) => setTimeout(resolve, pace))
+          yield* workers.execute(specs, signal)
+        },
+      }
+      for await (const enough of findEnough(shortfall, patient, stop.signal)) {
         found.push(enough)
         show({ isDone: false })
       }

@@ -35,7 +35,7 @@ function examine(setting: Setting, results?: Results, objective?: Objective): Sh
 export function Why({ setting, results, search, onSet }: WhyProps) {
   const objective = search.question?.objective
   const present = useMemo(() => examine(setting, results, objective), [setting.key, results, objective?.until.text])
-  const remedies = useEnough(present?.diagnosis.missed.length ? present : undefined)
+  const remedies = useEnough(present?.diagnosis.missed.length ? present : undefined, search.state?.is === 'searching')
   const heading = useRef<HTMLHeadingElement>(null)
   // While the next runs are under way the panel keeps its place, dimmed.
   const last = useRef<readonly [Shortfall, Remedies] | undefined>(undefined)
@@ -120,8 +120,8 @@ function EnoughList({ shown, tried: { found, isDone, problem }, isOld, onSet }: 
         {isDone &&
           problem === undefined &&
           (found.length > 0
-            ? `For ${objective} in every run.`
-            : `No change of a single setting that was tried gives ${objective} in every run.`)}
+            ? `Every run then meets the objective: ${objective}.`
+            : `None of the single changes that were tried meets the objective in every run: ${objective}.`)}
       </p>
     </div>
   )

@@ -1,0 +1,54 @@
+import { planSettings, specOf } from '../../experiments/design/plan.ts'
+import { pointId } from '../../experiments/design/run-id.ts'
+import { type Executor, recordsOf } from '../../experiments/executor/executor.ts'
+import { runSpec } from '../../experiments/executor/run-spec.ts'
+import type { Model } from '../../models/definition.ts'
+import type { Content } from '../catalogue.ts'
+import { settingOf } from '../subject/use-setting.ts'
+import { type Question, studyOfSearch, usualQuestion } from './breaking-point.ts'
+import type { Shortfall } from './enough.ts'
+import { diagnose } from './reason.ts'
+
+/** Does runs in this thread, for tests. */
+export const executorOf = (model: Model): Executor => ({
+  async *execute(specs, signal) {
+    for (const spec of specs) if (signal?.aborted !== true) yield runSpec(model, spec)
+  },
+})
+
+/** A system with short runs. */
+export const systemOf = (system: NonNullable<Content['system']>, more: Partial<Content> = {}): Content => ({
+  title: 'Test',
+  system,
+  run: { warmUp: '10s', horizon: '40s', replications: 2 },
+  ...more,
+})
+
+/** Clients, a retry and a database that handles 30 calls per second and is slow from 2 s to 12 s. */
+export const storm = (attempts: number): Content =>
+  systemOf(
+    {
+      clients: { part: 'open-clients', rate: '12/s', calls: 'retry' },
+      retry: { part: 'retry', attempts: 2, timeout: '1s', backoff: 'none', calls: 'database' },
+      database: { part: 'station', servers: 3, work: '100ms' },
+    },
+    {
+      faults: [{ kind: 'slow', part: 'database', by: 10, at: '2s', for: '10s' }],
+      vary: { 'retry.attempts': [2, 3] },
+      fix: { 'retry.attempts': attempts },
+      run: { warmUp: '90s', horizon: '130s', replications: 3 },
+    },
+  )
+
+export const questionOf = async (content: Content): Promise<Question> => usualQuestion(await settingOf(content))!
+
+/** Runs a setting, and holds it against its usual objective. */
+export async function examined(content: Content): Promise<Shortfall> {
+  const { setting, objective } = await questionOf(content)
+  const study = studyOfSearch(setting.study)
+  const settings = planSettings(study)
+  const point = { id: pointId(study.values, settings.added), parameters: study.values }
+  const specs = Array.from({ length: settings.replications }, (_, i) => specOf(settings, point, i))
+  const runs = await recordsOf(executorOf(study.model), specs)
+  return { setting, objective, diagnosis: diagnose(study.model, runs, objective) }
+}

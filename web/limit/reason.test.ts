@@ -1,0 +1,93 @@
+import { describe, expect, it } from 'vitest'
+import type { Content } from '../catalogue.ts'
+import { type Enough, findEnough } from './enough.ts'
+import { examined, executorOf, storm, systemOf } from './in-node.ts'
+import { overloadsInWords } from './overloads.ts'
+
+async function reasonOf(content: Content): Promise<string> {
+  const { headline, sentences } = (await examined(content)).diagnosis
+  return [headline, ...sentences].filter(Boolean).join(' ').replaceAll('\u00A0', ' ')
+}
+
+const shop = (rate: string, more: Partial<Content> = {}, policy = 'round-robin'): Content =>
+  systemOf(
+    {
+      clients: { part: 'open-clients', rate, keys: 'zipf(10, 3)', calls: 'balancer' },
+      balancer: { part: 'balancer', policy, calls: 'web' },
+      web: { part: 'station', copies: 3, work: '10ms', calls: 'database' },
+      database: { part: 'station', work: '10ms' },
+    },
+    more,
+  )
+
+describe('why a system misses its objective', () => {
+  it('is that retries multiply the load beyond the capacity', async () => {
+    expect(await reasonOf(storm(3))).toBe(
+      'The database is the bottleneck. Retries multiply the load: 12 requests × 3 attempts = 36 calls per second. Its 3 servers handle 30, so the queue keeps growing.',
+    )
+    const { setting, diagnosis } = await examined(storm(3))
+    expect(diagnosis.bars.map(({ text }) => text)).toEqual(['36/s', '30/s'])
+    expect(overloadsInWords(setting.study, diagnosis).join()).toMatch(/^The database is overloaded from 2.s to 12.s/)
+  })
+
+  it('is the database, and not the servers that wait for it', async () => {
+    expect(await reasonOf(shop('150/s'))).toMatch(/^The database is the bottleneck.* Web, which finish 100 of 150 /)
+  })
+
+  it('is a hot copy where the average has room', async () => {
+    expect(await reasonOf(shop('70/s', {}, 'hash'))).toMatch(/^The busiest copy of Web .* key to the same copy/)
+  })
+
+  it('is a slow dependency that holds the servers of its caller', async () => {
+    const more = {
+      fix: { 'database.servers': 100 },
+      faults: [{ kind: 'slow', part: 'database', by: 10, at: '0s' }],
+    }
+    expect(await reasonOf(shop('50/s', more))).toMatch(
+      /^Web is full of calls that wait for the database. A fault makes the database 10 times slower\./,
+    )
+  })
+
+  it('is a fault where no part is full', async () => {
+    const faults = [{ kind: 'crash', part: 'web.1', at: '20s', for: '10s' }]
+    expect(await reasonOf(shop('20/s', { faults }))).toMatch(
+      /^1\d % of the calls to Web fail. A fault takes 1 copy of Web down from 20 s to 30 s\.$/,
+    )
+  })
+})
+
+describe('a system that meets its objective', () => {
+  it('is told how far its busiest part is from full', async () => {
+    const content = systemOf({
+      clients: { part: 'open-clients', rate: '50/s', calls: 'database' },
+      database: { part: 'station', servers: 2, work: '10ms' },
+    })
+    expect(await reasonOf(content)).toMatch(/database, is 2\d % busy. Its 2 servers can handle 200 .*, 4 times as/)
+  })
+
+  it('catches up after a fault if even all attempts fit', async () => {
+    expect(await reasonOf(storm(2))).toMatch(/^The database catches up.* 12 requests × 2 attempts = 24 calls/)
+  })
+
+  it('is not said to hold while its requests fail', async () => {
+    const lesson = { story: 'a', try: 'b', set: { 'web.copies': 4 }, answer: 'c', objective: 'database.calls < 100' }
+    const faults = [{ kind: 'fail', part: 'database', at: '0s' }]
+    expect(await reasonOf(shop('20/s', { lesson, faults }))).toMatch(/^It meets the .* 100 % of the requests fail\.$/)
+  })
+})
+
+describe('what would be enough', () => {
+  it('meets the objective in every run, and one step less does not', async () => {
+    const shortfall = await examined(storm(3))
+    const found: Enough[] = []
+    for await (const one of findEnough(shortfall, executorOf(shortfall.setting.study.model))) found.push(one)
+    expect(found.map(({ parameter }) => parameter)).toEqual(['retry.attempts', 'database.servers', 'clients.rate'])
+    const missed = async (parameter: string, value: number): Promise<number> =>
+      (await examined({ ...storm(3), fix: { 'retry.attempts': 3, [parameter]: value } })).diagnosis.missed.length
+    const less: Record<string, number> = { 'retry.attempts': 1, 'database.servers': -1, 'clients.rate': 0.1 }
+    for (const { parameter, value } of found) {
+      expect(await missed(parameter, Number(value))).toBe(0)
+      expect(await missed(parameter, Number((Number(value) + less[parameter]!).toFixed(1)))).toBeGreaterThan(0)
+    }
+  })
+})
