@@ -87,9 +87,9 @@ describe('the usual objective', () => {
     expect(await textOf(queued)).toBe('clients.success >= 99% and queue.meanWait <= 100ms')
   })
 
-  it('exists for a queueing model, and not for a model without a load', async () => {
+  it('exists for a queueing model, and not for a model without service times', async () => {
     expect(await textOf({ title: 'a', model: 'queueing/mmc' })).toBe('p99TimeInSystem <= 20s')
-    expect(await textOf({ title: 'a', model: 'network/broadcast' })).toBeUndefined()
+    expect(await textOf({ title: 'a', model: 'network/switch' })).toBeUndefined()
   })
 })
 

@@ -19,6 +19,8 @@ export interface Question {
 export interface Answer extends Question {
   readonly limit: Limit
   readonly trials: readonly Trial[]
+  /** Whether higher loads were left out because their runs are long. */
+  readonly isCutShort: boolean
 }
 
 /** The question that is asked unless the reader chooses another; undefined where no load or no objective is evident. */
@@ -85,13 +87,13 @@ export async function findBreakingPoint(
         ? getOrInsert(tooLong, value, () => value > load.now && record.events > effort * affordable)
         : value <= load.now / lowest,
   })
-  return { ...question, limit, trials }
+  return { ...question, limit, trials, isCutShort: [...tooLong.values()].includes(true) }
 }
 
 const quoted = (word: string): string => (/^[\w./=%-]+$/.test(word) ? word : `'${word.replaceAll("'", `'\\''`)}'`)
 
-/** The command that gives the same numbers. @param file the study file, if the setting is a system */
-export function commandOf({ setting, load, objective }: Question, file = 'study.yaml'): string {
+/** The command that gives the same numbers; a system is read from the study file that the page saves. */
+export function commandOf({ setting, load, objective }: Question): string {
   const { model, values, description } = studyOfSearch(setting.study)
   const { warmUp, horizon, replications, seed } = description
   const set = Object.keys(setting.content.fix ?? {}).map(
@@ -103,7 +105,7 @@ export function commandOf({ setting, load, objective }: Question, file = 'study.
     ['--warm-up', `${warmUp}s`, ...(horizon < Infinity ? ['--horizon', `${horizon}s`] : [])],
     ['--replications', String(replications), '--seed', seed],
   ]
-  return ['meanwhile', 'limit', setting.content.model ?? file, ...options.flat()].map(quoted).join(' ')
+  return ['meanwhile', 'limit', setting.content.model ?? 'study.yaml', ...options.flat()].map(quoted).join(' ')
 }
 
 /** Equal for questions with the same answer: the present load does not matter, unless the answer is a factor of it. */

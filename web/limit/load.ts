@@ -58,7 +58,7 @@ function loadOfModel({ model, points }: Study): Load[] {
   if (typeof now !== 'number' || now <= 0) return []
   if (isClosed) return [{ parameter, now, kind: 'count', words: 'clients' }]
   if (unit === '1/s') return [{ parameter, now, kind: 'rate', words: 'arrivals per second' }]
-  return [{ parameter, now, kind: 'factor', words: `of ${withSmall(parameterLabel(model, parameter))}` }]
+  return [{ parameter, now, kind: 'factor', words: `(${withSmall(parameterLabel(model, parameter))})` }]
 }
 
 /** The value of the parameter that a number of a load stands for. */

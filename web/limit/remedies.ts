@@ -76,7 +76,9 @@ function sizes({ seen, part, isFull }: Diagnosis): Remedy[] {
           : ` ${isOfEach ? 'per copy of' : parameter === slots ? 'in' : 'of'} ${thePart(part)}`
         return `${count(value, unit)}${where} instead of ${figure(now, 15)}`
       }
-      const most = parameter === scaling?.least ? Number(seen.p[scaling.most]) : Infinity
+      const ceiling =
+        parameter === scaling?.least ? scaling.most : parameter === slots && flow.growsFrom && `${part}.${kind.places}`
+      const most = ceiling ? Number(seen.p[ceiling]) : Infinity
       const steps = wholeNumbers(Math.max(1, now), Math.min(most, farthest * Math.max(now, seen.copies(part))))
       return { parameter, isOrdered: true, steps: steps.map((value) => ({ value, words: words(value) })) }
     })

@@ -16,8 +16,6 @@ export interface Told {
   readonly after: string
   /** The limit, if every run has one. */
   readonly value?: number
-  /** Whether a search with longer runs could find more. */
-  readonly canGoOn?: boolean
 }
 
 /** What a search has found, as far as its runs show it. */
@@ -41,7 +39,7 @@ export function tellLimit(answer: Answer): Told {
     after: ` ${load.words}.${after}`,
   })
   if (trials.every((trial) => trial.holds))
-    return { ...told(`${it} ${holds} at every load tried, up to `, Math.max(...values), ''), canGoOn: true }
+    return told(`${it} ${holds} at every load tried, up to `, Math.max(...values), '')
   if (found.length === 0 && trials.every((trial) => !trial.holds))
     return told(`${it} misses the objective at every load tried, down to `, Math.min(...values), atLowest(answer))
   const open = limit.each.flatMap((one, replication) =>
@@ -59,7 +57,6 @@ export function tellLimit(answer: Answer): Told {
     before: '',
     number: 'Chance decides.',
     after: ` Of ${limit.each.length} runs, ${list(outcomes)}.`,
-    canGoOn: always > 0,
   }
 }
 

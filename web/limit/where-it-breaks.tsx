@@ -43,7 +43,7 @@ export function WhereItBreaks({ setting, search }: { readonly setting: Setting; 
         )}
       </p>
       {state?.is === 'failed' && <p role="alert">The search failed. {state.problem}</p>}
-      {state?.is === 'done' && state.told.canGoOn && (
+      {state?.is === 'done' && state.answer.isCutShort && state.told.value === undefined && (
         <button type="button" class="button plain" onClick={() => search.start(further * state.effort)}>
           Search higher loads (slower)
         </button>
