@@ -18,6 +18,9 @@ export interface Enough {
   readonly words: string
 }
 
+/** Difference in the success rate of two runs that may be chance. */
+const chance = 0.02
+
 /** A setting that misses an objective. */
 export interface Shortfall {
   readonly setting: Setting
@@ -39,6 +42,10 @@ export async function* findEnough(
   const { model, description } = setting.study
   const settings = planSettings(studyOfSearch(setting.study))
   const all = Array.from({ length: description.replications }, (_, replication) => replication)
+  // Giving up on slow requests meets a bound on latency too, but is no remedy.
+  const successes = objective.until.names.map((name) => `${name.split('.')[0]}.success`)
+  const failsMore = ({ responses }: RunRecord): boolean =>
+    successes.some((name) => (responses[name] ?? 1) < (diagnosis.seen.responses[name] ?? 0) - chance)
   /** The first of some replications that misses the objective with a value. */
   const missing = async (
     parameter: string,
@@ -56,7 +63,7 @@ export async function* findEnough(
     const specs = among.map((replication) => specOf(settings, point, replication))
     const runs = await recordsOf(executor, specs, signal)
     signal?.throwIfAborted()
-    return runs.find((run) => run.stop === 'error' || !holds(run, objective.until))?.replication
+    return runs.find((run) => run.stop === 'error' || !holds(run, objective.until) || failsMore(run))?.replication
   }
   /** Bisects with one replication, and goes on from there with any other for which that is not enough. */
   const least = async ({ parameter, steps, isOrdered }: Remedy): Promise<number | undefined> => {

@@ -77,6 +77,26 @@ describe('a system that meets its objective', () => {
 })
 
 describe('what would be enough', () => {
+  it('is not to give up on the requests that are slow', async () => {
+    const lesson = {
+      story: 'a',
+      try: 'b',
+      set: { 'retry.attempts': 1 },
+      answer: 'c',
+      objective: 'clients.meanLatency < 100ms',
+    }
+    const system = {
+      clients: { part: 'open-clients', rate: '20/s', calls: 'retry' },
+      retry: { part: 'retry', attempts: 9, backoff: 'fixed', backoffBase: '1s', calls: 'server' },
+      server: { part: 'station', work: '1ms' },
+    }
+    const shortfall = await examined(
+      systemOf(system, { lesson, faults: [{ kind: 'fail', part: 'server', share: '30%', at: '0s' }] }),
+    )
+    expect(shortfall.diagnosis.missed).toHaveLength(2)
+    expect((await findEnough(shortfall, executorOf(shortfall.setting.study.model)).next()).value).toBeUndefined()
+  })
+
   it('meets the objective in every run, and one step less does not', async () => {
     const shortfall = await examined(storm(3))
     const found: Enough[] = []

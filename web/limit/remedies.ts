@@ -64,7 +64,8 @@ function sizes({ seen, part, isFull }: Diagnosis): Remedy[] {
     .filter((parameter) => seen.model.parameters[parameter]?.kind === 'integer')
     .map((parameter) => {
       const now = Number(seen.p[parameter])
-      const { unit } = seen.model.parameters[parameter]!
+      const unit =
+        seen.kindOf(part) === 'bulkhead' && parameter === slots ? 'slots' : seen.model.parameters[parameter]!.unit
       const words = (value: number): string => {
         if (parameter === scaling?.least) return `At least ${count(value, 'copies')} of ${thePart(part)}`
         const isOfEach = parameter === slots && seen.copies(part) > 1
