@@ -34,7 +34,7 @@ claims:
     source: M/M/1 with room for 50 at a load of 5/6
 lesson:
   name: Hot shard
-  teaser: 8 times the shards, and 1 in 8 still rejected
+  teaser: 8 times the shards, and 11 % still rejected
   headline: One key gets a fifth of the requests. Do more shards help?
   story: >-
     Each of 16 shards handles 100 requests per second, and 1,000 arrive. The popular key is stored on one shard. Nearly a fifth of
@@ -46,7 +46,7 @@ lesson:
   whatIf: What if there are 128 shards?
   verdict: They help little.
   answer: >-
-    One request in eight is still rejected. A key lives on one shard, however many others there are. It would help if every server
+    One request in nine is still rejected. A key lives on one shard, however many others there are. It would help if every server
     could serve every key.
   source:
     text: Amazon DynamoDB developer guide, hot partitions

@@ -17,6 +17,8 @@ interface Run {
   (metric: string): number
   /** The metric in equal intervals from the start. @param step their length, s */
   over(metric: string, step: number): number[]
+  /** Over all replications, where these differ much. */
+  mean(metric: string): number
   with(values: Values): Run
 }
 
@@ -34,6 +36,10 @@ function runOf(study: Study, given: Values): Run {
       simulate(runnable, { ...run, warmUp: 0, intervals: run.horizon / step }).series![metric]!.map(
         (one) => one ?? NaN,
       ),
+    mean: (metric: string) =>
+      Array.from({ length: description.replications }, (_, replication) =>
+        simulate(runnable, { ...run, replication }),
+      ).reduce((sum, one) => sum + one.responses[metric]! / description.replications, 0),
     with: (others: Values) => runOf(study, { ...given, ...others }),
   })
 }
@@ -123,7 +129,7 @@ const facts: Readonly<Record<string, (story: Run, changed: Run) => Fact[]>> = {
   'hot-shard': (story, changed) => [
     ['handles 100 requests', 100, story('clients.throughput') / 16 / story('shard.utilisation')],
     ['Nearly a fifth', 0.81, story(success)],
-    ['8 times the shards, and 1 in 8', 1 / 8, 1 - changed(success)],
+    ['8 times the shards, and 11 %', 0.11, 1 - changed.mean(success)],
   ],
   'late-answers': (story, changed) => [
     ['no answer in time', 0, story(success)],
