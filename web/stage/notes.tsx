@@ -20,6 +20,9 @@ interface NotesProps {
 
 const lineHeight = 19
 
+/** How far down a curve is at some place, px; Infinity beyond its end. */
+const levelAt = (curve: Curve, at: number): number => curve.flat().find(([x]) => x >= at)?.[1] ?? Infinity
+
 /** What a picture says, written into it where it covers no curve. The picture's text alternative says the same. */
 export function Notes(props: NotesProps) {
   const { outcome, label, main, hasFailures } = props
@@ -28,7 +31,7 @@ export function Notes(props: NotesProps) {
     <div aria-hidden="true">
       {notes.map(({ left, top, width, height, isFree, result, detail }) => {
         // A note stands before the play head, on the colour of its area.
-        const level = main.flat().find(([x]) => x >= left + width / 2)?.[1] ?? Infinity
+        const level = levelAt(main, left + width / 2)
         const ground = !isFree ? 'raised' : top + height / 2 > level ? 'good' : hasFailures ? 'bad' : 'plain'
         return (
           <p
@@ -51,17 +54,19 @@ function notesOf({ outcome, label, plot, x, main, others, dashed = [] }: NotesPr
   const obstacles: Obstacle[] = [
     { stretches: main, weight: 3 },
     { stretches: dashed, weight: 1 },
-    { stretches: others.flat(), weight: 0.02 },
+    { stretches: others.flat(), weight: 0.02, isFaint: true },
   ]
   const notes: Note[] = []
-  const end = dashed.at(-1)?.at(-1)
+  // The dashed curve is named where it last stands apart from the thick one.
+  const isApart = ([at, y]: Point): boolean => Math.abs(levelAt(main, at) - y) > 24
+  const end = dashed.flat().findLast(isApart) ?? dashed.at(-1)?.at(-1)
   if (label !== undefined && end !== undefined) {
     const width = Math.min(textWidth(label), plot.width - 16)
     const height = lineHeight * Math.ceil(textWidth(label) / width)
     // It belongs to the dashed curve, whatever else passes there.
-    const near = obstacles.map(({ stretches, weight }) => ({ stretches, weight: weight / 2000 }))
+    const near = obstacles.map((obstacle) => ({ ...obstacle, weight: obstacle.weight / 2000 }))
     const wanted = {
-      left: end[0] - width,
+      left: end[0] - width - 8,
       top: end[1] < plot.top + 28 ? end[1] + 5 : end[1] - height - 5,
       width,
       height,

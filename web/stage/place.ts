@@ -15,6 +15,8 @@ export const textWidth = (text: string): number => 6.7 * text.length
 export interface Obstacle {
   readonly stretches: readonly (readonly Point[])[]
   readonly weight: number
+  /** Whether a note that covers it still counts as free. */
+  readonly isFaint?: boolean
 }
 
 /** The outline of a box, with its middle line. */
@@ -29,7 +31,7 @@ export const asObstacle = ({ left, top, width, height }: Box): Obstacle => ({
 /** The place for a note in a plot that covers least, and of those the nearest to where it is wanted. */
 export function placeFor(wanted: Box, plot: Box, obstacles: readonly Obstacle[]): Box & { readonly isFree: boolean } {
   const { width, height } = wanted
-  let best = { ...wanted, isFree: false }
+  let best = wanted
   let least = Infinity
   const along = (from: number, room: number, near: number, step: number): number[] => {
     const last = Math.max(from, from + room)
@@ -41,9 +43,9 @@ export function placeFor(wanted: Box, plot: Box, obstacles: readonly Obstacle[])
       const box = { left, top, width, height }
       const covered = obstacles.reduce((sum, { stretches, weight }) => sum + weight * crossings(box, stretches), 0)
       const cost = 1000 * covered + Math.abs(left - wanted.left) + 2 * Math.abs(top - wanted.top)
-      if (cost < least) [best, least] = [{ ...box, isFree: covered === 0 }, cost]
+      if (cost < least) [best, least] = [box, cost]
     }
-  return best
+  return { ...best, isFree: obstacles.every(({ stretches, isFaint }) => isFaint || crossings(best, stretches) === 0) }
 }
 
 const margin = 3
