@@ -14,6 +14,9 @@ export function Key({ recording, isTerse }: KeyProps) {
   const hasWaste = Object.values(parts).some((copies) =>
     copies.some(({ wasted, servers }) => happens(wasted) && happens(servers)),
   )
+  const hasQueues = Object.values(parts).some(
+    (copies) => copies.length > 1 && copies.some(({ queue }) => queue.some((jobs) => jobs >= 0.5)),
+  )
   const hasRepeats = wires.some(({ repeated }) => happens(repeated))
   const items = [
     ['plain', hasRepeats ? 'first attempt, or answer in time' : 'request, or answer in time'],
@@ -28,7 +31,7 @@ export function Key({ recording, isTerse }: KeyProps) {
           <i class={look} /> {words}
         </li>
       ))}
-      {isTerse && <li>+7: seven waiting at that copy</li>}
+      {isTerse && hasQueues && <li>+7: seven waiting at that copy</li>}
     </ul>
   )
 }

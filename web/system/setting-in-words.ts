@@ -31,7 +31,7 @@ function arrivals(own: Own, what: string): string {
   const peak = pattern.peak().rate
   return peak > pattern.rate || pattern.rates.at(0) !== pattern.rate
     ? `varying, up to ${rate(peak * pace)}`
-    : rate(pattern.rate * pace).replace('/', ` ${what}/`)
+    : rate(pattern.rate * pace).replace(/^(.*)\//, (_, amount) => `${amount} ${what}${amount === '1' ? '' : 's'}/`)
 }
 
 function retry(own: Own): string {
@@ -70,12 +70,18 @@ function closedClients(own: Own): string {
   return typeof clients === 'number' ? counted(clients, 'client') : 'varying number'
 }
 
+function rateLimiter(own: Own): string {
+  if (/bucket|window/.test(String(own('policy'))))
+    return isSet(own, 'rate') ? `up to ${rate(number(own, 'rate'))}` : 'no limit'
+  return own('minLimit') === own('maxLimit') ? `${limit(own, 'maxLimit', 'call')} at a time` : 'adaptive limit'
+}
+
 const limit = (own: Own, name: string, noun: string): string =>
   isSet(own, name) ? counted(number(own, name), noun) : `unlimited ${noun}s`
 
 const lines: Readonly<Record<string, (own: Own) => string>> = {
-  'open-clients': (own) => arrivals(own, 'requests'),
-  sessions: (own) => arrivals(own, 'sessions'),
+  'open-clients': (own) => arrivals(own, 'request'),
+  sessions: (own) => arrivals(own, 'session'),
   'closed-clients': closedClients,
   station,
   code: (own) => ((own('work') as Law).mean > 0 ? `your code, ${mean(own, 'work')}` : 'your code'),
@@ -93,10 +99,7 @@ const lines: Readonly<Record<string, (own: Own) => string>> = {
   'health-check': (own) => `every ${duration(number(own, 'every'))}`,
   hedge: (own) => (isSet(own, 'after') ? `again after ${duration(number(own, 'after'))}` : 'asks once'),
   queue: (own) => (own('isPulled') === true ? 'consumers scale' : limit(own, 'consumers', 'consumer')),
-  'rate-limiter': (own) =>
-    /bucket|window/.test(String(own('policy'))) && isSet(own, 'rate')
-      ? `up to ${rate(number(own, 'rate'))}`
-      : 'adaptive limit',
+  'rate-limiter': rateLimiter,
   remote: (own) =>
     `${mean(own, 'latency')} each way${number(own, 'loss') > 0 ? `, ${exactPercent(number(own, 'loss'))} loss` : ''}`,
   'replicated-store': (own) =>
