@@ -26,7 +26,8 @@ async function byEvent(page: Page): Promise<void> {
 
 /** Where each view is, and what brings it about. */
 const views: Readonly<Record<string, readonly [hash: string, act: (page: Page) => Promise<unknown>]>> = {
-  'the home page, at an address without a study': ['#no/study', (page) => page.waitForSelector('[data-ran=true]')],
+  'the home page': ['', (page) => page.waitForSelector('[data-ran=true]')],
+  'an address without a study': ['#no/study', (page) => page.getByRole('alert').waitFor()],
   'a system with a fault, event by event': [linkTo({ title: 'Shop', system, faults, run }), byEvent],
   'messages and servers, and a value that is refused': [
     linkTo({ title: 'Retries', model: 'rpc/retries', run }),
