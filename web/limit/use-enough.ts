@@ -30,7 +30,7 @@ export function useEnough(shortfall: Shortfall | undefined, isPaused: boolean): 
     const show = (state: Omit<Remedies, 'found'>): void =>
       void (stop.signal.aborted || setLatest({ of: shortfall, found: [...found], ...state }))
     const search = async (): Promise<void> => {
-      const workers = webWorkers(JSON.stringify(shortfall.setting.study.content), () => {})
+      const workers = webWorkers(JSON.stringify(shortfall.setting.study.content), 'background')
       const patient: Executor = {
         async *execute(specs, signal) {
           while (paused.current && !stop.signal.aborted) await new Promise((resolve) => setTimeout(resolve, pace))

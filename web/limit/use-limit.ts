@@ -64,7 +64,7 @@ export function useLimit(setting: Setting | undefined): LimitSearch {
     const show = (state: SearchState): void => void (signal.aborted || setLatest({ key, state }))
     const onTrials = (trials: readonly Trial[]): void => show({ is: 'searching', asked: question, trials })
     onTrials([])
-    const workers = webWorkers(JSON.stringify(question.setting.study.content), () => {})
+    const workers = webWorkers(JSON.stringify(question.setting.study.content), 'limit')
     findBreakingPoint(question, workers, { signal, onTrials, effort })
       .then((answer) => show({ is: 'done', answer, told: tellLimit(answer), effort }))
       .catch((error: Error) => show({ is: 'failed', problem: error.message }))

@@ -39,7 +39,7 @@ export async function explore(
     onReport(now)
     reportedAt = performance.now()
   }
-  const results = await experiment(study, webWorkers(JSON.stringify(study.content), report), {
+  const results = await experiment(study, webWorkers(JSON.stringify(study.content), 'estimates', report), {
     signal,
     onRun(run, done, total) {
       runs.push(run)

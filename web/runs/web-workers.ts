@@ -1,87 +1,62 @@
 import type { RunRecord } from '../../analysis/record.ts'
 import type { Executor } from '../../experiments/executor/executor.ts'
 import type { Report, Task } from '../../experiments/explorer/run-task.ts'
-import { type AnyWorker, needsNode, newWorker } from './node-worker.ts'
-
-/** More of them than this take memory and gain little: the runs of a page are short. */
-const most = 8
-/** In Node each takes one of the six connections that a browser opens to a server, and a page runs several studies at once. */
-const mostInNode = 2
-
-/** Workers without a task, which have the model of the last one loaded. */
-const idle: AnyWorker[] = []
+import { needsNode } from './node-worker.ts'
+import { poolOf, type Purpose } from './pool.ts'
 
 /**
- * Does the runs of a study in Web Workers, one for each core; those of a system with code in Node.
+ * Does the runs of a study in the page's Web Workers; those of a system with code in Node.
  * @param study its content, as text
  * @param onReport receives the fraction of simulated time that is done, and any overload warning
  */
-export function webWorkers(study: string, onReport: (report: Report) => void): Executor {
-  const isInNode = needsNode(study)
+export function webWorkers(study: string, purpose: Purpose, onReport?: (report: Report) => void): Executor {
+  const pool = poolOf(needsNode(study))
   return {
     async *execute(specs, signal) {
       const waiting = [...specs]
       const total = waiting.length
-      const reports = new Map<AnyWorker, Report>()
-      let done = 0
+      const reports = new Map<number, Report>()
       const records: RunRecord[] = []
-      /** Those at work, each with what ends our listening to it: others may employ it then. */
-      const busy = new Map<AnyWorker, AbortController>()
+      const over = new AbortController()
+      let done = 0
       let broken: Error | undefined
       let wake = (): void => {}
-      const give = (worker: AnyWorker): void => {
-        const spec = signal?.aborted ? undefined : waiting.shift()
-        if (spec === undefined) {
-          busy.get(worker)?.abort()
-          busy.delete(worker)
-          if (!isInNode) idle.push(worker)
-          return
+      const take = (lane: number, reply: RunRecord | Report): boolean => {
+        if ('share' in reply) {
+          const all = [...reports.set(lane, reply).values()]
+          const share = (done + all.reduce((sum, one) => sum + one.share, 0)) / total
+          onReport?.({ share, notice: all.find(({ notice }) => notice !== '')?.notice ?? '' })
+          return false
         }
-        // oxlint-disable-next-line unicorn/require-post-message-target-origin -- a worker has none
-        worker.postMessage({ study, spec } satisfies Task)
+        reports.delete(lane)
+        done++
+        records.push(reply)
+        wake()
+        return true
       }
-      // Whoever works for somebody who has gone is dismissed: a long run would hold up the next ones.
-      const stop = (): void => {
-        for (const worker of busy.keys()) worker.terminate()
-        busy.clear()
+      const work = async (lane: number): Promise<void> => {
+        while (waiting.length > 0 && !over.signal.aborted) {
+          const task: Task = { study, spec: waiting.shift()! }
+          await pool.ask<RunRecord | Report>(task, purpose, (reply) => take(lane, reply), over.signal)
+        }
+      }
+      const stop = (error?: Error): void => {
+        broken ??= error
+        over.abort()
         wake()
       }
-      signal?.addEventListener('abort', stop, { once: true })
-      const wanted = Math.min(isInNode ? mostInNode : most, navigator.hardwareConcurrency || 2, waiting.length)
-      for (let i = 0; i < wanted; i++) {
-        const worker = (isInNode ? undefined : idle.pop()) ?? newWorker('worker', isInNode)
-        const over = new AbortController()
-        busy.set(worker, over)
-        const take = ({ data }: MessageEvent<RunRecord | Report>): void => {
-          if ('share' in data) {
-            reports.set(worker, data)
-            const all = [...reports.values()]
-            const share = (done + all.reduce((sum, one) => sum + one.share, 0)) / total
-            return onReport({ share, notice: all.find(({ notice }) => notice !== '')?.notice ?? '' })
-          }
-          reports.delete(worker)
-          done++
-          records.push(data)
-          give(worker)
-          wake()
-        }
-        const fail = ({ message, error }: ErrorEvent): void => {
-          broken = (error as Error | null) ?? new Error(`A web worker has stopped: ${message}`)
-          wake()
-        }
-        worker.addEventListener('message', take, { signal: over.signal })
-        worker.addEventListener('error', fail, { signal: over.signal })
-        give(worker)
-      }
+      if (signal?.aborted === true) return
+      signal?.addEventListener('abort', () => stop(), { signal: over.signal })
+      for (let lane = 0; lane < pool.size; lane++) work(lane).catch(stop)
       try {
-        while (records.length > 0 || busy.size > 0) {
-          if (broken !== undefined) throw broken
+        for (;;) {
           if (records.length > 0) yield records.shift()!
+          else if (broken !== undefined) throw broken
+          else if (done === total || over.signal.aborted) return
           else await new Promise<void>((resolve) => (wake = resolve))
         }
       } finally {
-        signal?.removeEventListener('abort', stop)
-        if (busy.size > 0) stop()
+        over.abort()
       }
     },
   }

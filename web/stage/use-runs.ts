@@ -65,7 +65,7 @@ function follow(setting: Setting, entry: Entry): void {
   }
   const run = async (): Promise<void> => {
     try {
-      const executor = webWorkers(JSON.stringify(setting.study.content), () => {})
+      const executor = webWorkers(JSON.stringify(setting.study.content), upTo === 1 ? 'picture' : 'further curves')
       for await (const { replication, series, error } of executor.execute(specs, stop.signal))
         take(replication, series ?? error!)
     } catch (error) {

@@ -7,6 +7,7 @@ import { DrawThis } from '../draw/draw-this.tsx'
 import { useLimit } from '../limit/use-limit.ts'
 import { WhereItBreaks } from '../limit/where-it-breaks.tsx'
 import { Why } from '../limit/why.tsx'
+import { poolOf } from '../runs/pool.ts'
 import { type OnStage, Stage } from '../stage/stage.tsx'
 import { Sweep } from '../sweep/sweep.tsx'
 import { useAwaited } from '../use-awaited.ts'
@@ -25,6 +26,9 @@ import { useCompared } from './use-compared.ts'
 import { useSetting } from './use-setting.ts'
 import { useView } from './use-view.ts'
 import { WhatIf } from './what-if.tsx'
+
+// One worker for the curve and one for the system load while the study does.
+for (let i = 0; i < 2; i++) poolOf(false).warmUp()
 
 interface SubjectProps {
   readonly given: Content

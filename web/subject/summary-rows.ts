@@ -35,8 +35,8 @@ const meanings: readonly (readonly [flag: string, words: string])[] = [
   ['LAW', 'violates a law of the model'],
   ['FEWTAIL', 'rough: too few observations'],
   ['FEW-EVENTS', 'rough: too few events'],
-  ['AT-MOST', 'not observed in any run'],
-  ['AT-LEAST', 'no counterexample in any run'],
+  ['AT-MOST', 'never seen in these runs'],
+  ['AT-LEAST', 'no exception in these runs'],
 ]
 
 /** @param kept the results of the setting that is compared with */
@@ -47,7 +47,7 @@ export function findingOf(model: Model, { name, unit }: MetricDescription, resul
     estimate: uncertain(found),
     closedForm: theory?.estimate,
     isOutside: isApart(found, theory),
-    remarks: meanings
+    remarks: (uncertain(found) ? meanings : meanings.filter(([flag]) => ['UNSTABLE', 'FAILED'].includes(flag)))
       .filter(([flag]) => found?.flags.some((given) => given.startsWith(flag)))
       .map(([, words]) => words),
     before: uncertain(before),

@@ -41,7 +41,7 @@ async function sweep(content: Content, signal: AbortSignal, tell: (news: Partial
     runs.length === 0 ? {} : { ...counts, swept: { content, study, findings: findingsOf(study, runs) } }
   const { findings } = await runStudy(study, {
     signal,
-    executor: webWorkers(JSON.stringify(study.content), ({ share }) => look(() => ({ ...soFar(), share }))),
+    executor: webWorkers(JSON.stringify(study.content), 'sweep', ({ share }) => look(() => ({ ...soFar(), share }))),
     onRun(run, done, total) {
       runs.push(run)
       counts = { done, total }

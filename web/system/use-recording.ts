@@ -1,7 +1,8 @@
 import { useEffect, useReducer, useRef } from 'preact/hooks'
 import { replicationOf } from '../../experiments/design/plan.ts'
 import type { Recording, RecordingReply, RecordingTask } from '../../experiments/explorer/recording/recording.ts'
-import { type AnyWorker, needsNode, newWorker } from '../runs/node-worker.ts'
+import { needsNode } from '../runs/node-worker.ts'
+import { poolOf } from '../runs/pool.ts'
 import type { Setting } from '../subject/setting.ts'
 
 /** The recording of a setting's replication, or of an earlier setting until that is there. */
@@ -26,8 +27,6 @@ const most = 8
 const rest = 60
 
 const entries = new Map<string, Entry>()
-/** A worker without a task, which has the parts loaded. */
-let idle: AnyWorker | undefined
 
 /** Hands over a recording that was made elsewhere, by `record`. @param key of its setting */
 export function seedRecording(key: string, recording: Recording): void {
@@ -44,34 +43,22 @@ function update(key: string, reply: RecordingReply): void {
 /** Records in a worker. @returns what stops it */
 function start({ study, key, replication = 0 }: Setting): () => void {
   const text = JSON.stringify(study.content)
-  const isInNode = needsNode(text)
   const over = new AbortController()
-  let worker: AnyWorker | undefined
-  const stop = (): void => {
-    clearTimeout(timer)
-    over.abort()
-    worker?.terminate()
-  }
-  const take = ({ data }: MessageEvent<RecordingReply>): void => {
-    update(key, data)
-    if (!data.isLast) return
-    if (!isInNode) [idle, worker] = [worker, idle]
-    stop()
-  }
-  // The study's own runs meet the same problem, and say what it is.
-  const fail = (): void => {
-    update(key, { isLast: true })
-    stop()
+  const take = (reply: RecordingReply): boolean => {
+    update(key, reply)
+    return reply.isLast
   }
   const timer = setTimeout(() => {
-    if (!isInNode) [worker, idle] = [idle, undefined]
-    worker ??= newWorker('worker', isInNode)
-    worker.addEventListener('message', take, { signal: over.signal })
-    worker.addEventListener('error', fail, { signal: over.signal })
-    // oxlint-disable-next-line unicorn/require-post-message-target-origin -- a worker has none
-    worker.postMessage({ study: text, spec: replicationOf(study, replication), records: true } satisfies RecordingTask)
+    const task: RecordingTask = { study: text, spec: replicationOf(study, replication), records: true }
+    poolOf(needsNode(text))
+      .ask(task, 'picture', take, over.signal)
+      // The study's own runs meet the same problem, and say what it is.
+      .catch(() => update(key, { isLast: true }))
   }, rest)
-  return stop
+  return () => {
+    clearTimeout(timer)
+    over.abort()
+  }
 }
 
 /** @returns what ends the listening, and with the last listener a run that is under way */
