@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact'
-import { useEffect, useRef, useState } from 'preact/hooks'
+import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
 import type { History } from '../../experiments/explorer/watch/history.ts'
 import { newWorker } from '../runs/node-worker.ts'
 import type { Clock } from '../stage/clock.ts'
@@ -45,7 +45,11 @@ export function LiveView({ setting, history, clock, onKnown, children }: LiveVie
   }, [key])
   const isThere = sight && hasView(sight.frame)
   useEffect(() => void (isThere !== undefined && onKnown(isThere)), [isThere])
-  const span = history && sight?.key === key ? spanOf(history, sight.frame) : undefined
+  // It does not grow with the rows of a pool: the run remembers nothing from before the stretch that was asked for.
+  const span = useMemo(
+    () => (history && sight?.key === key ? spanOf(history, sight.frame) : undefined),
+    [history, sight?.key, key],
+  )
   useEffect(() => follower.current?.setSpan(span), [span, sight?.key])
   if (sight === undefined) return <div class="above" />
   if (!isThere) return <div class="above">{children}</div>
