@@ -86,7 +86,25 @@ describe('the dependency rule', () => {
         'lint',
       ],
       cli: ['terminal', 'options', 'testing', 'commands'],
-      web: ['build', 'runs', 'lessons', 'watch', 'views', 'draw'],
+      web: [
+        'words',
+        'runs',
+        'fields',
+        'setting',
+        'findings',
+        'system',
+        'stage',
+        'watch',
+        'limit',
+        'sweep',
+        'draw',
+        'subject',
+        'docs',
+        'search',
+        'shell',
+        'home',
+        'build',
+      ],
     }
     for (const [folder, order] of Object.entries(subfolders)) {
       const place = (path: string): number => order.indexOf(path.split('/')[1]!)

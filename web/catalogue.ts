@@ -44,9 +44,6 @@ export type Picture =
   | { readonly bars: readonly string[] }
   | { readonly copies: string; readonly show: 'utilisation' | 'calls' }
 
-/** A curve of a small chart: places between 0 and 1. */
-export type Curve = readonly (readonly [x: number, y: number])[]
-
 /** A bundled study, as it is listed and searched. */
 export interface Entry {
   /** `area/name`, as on the command line. */

@@ -22,7 +22,6 @@ const ofModel: OptionNames<Model> = {
   program: true,
   always: true,
   overloads: true,
-  flows: true,
   idle: true,
   timeless: true,
   ofWaits: true,

@@ -3,7 +3,6 @@ import type { Laws } from './laws.ts'
 import type { Metrics } from './metric.ts'
 import type { Dependencies, EachFor, Idle } from './dependencies.ts'
 import type { Parameter, Parameters, PlainValue } from './parameter.ts'
-import type { FlowGraph } from './parts/flow.ts'
 import type { Overload, Shown } from './parts/load.ts'
 import type { Remark } from './remarks.ts'
 import type { System } from './parts/description.ts'
@@ -74,8 +73,6 @@ export interface Model<P extends Parameters = Parameters, M extends Metrics = Me
    * @param horizon end of the run, s; without it, overloads at any time are reported
    */
   overloads?(p: Resolved<P>, horizon?: number): readonly Overload[]
-  /** How jobs flow through the parts of a system. */
-  flows?(p: Resolved<P>): FlowGraph
   /** Settings of a system that have no effect: see `idle-settings.ts`. @param values canonical, of all parameters */
   idle?(values: Readonly<Record<string, PlainValue>>): readonly Idle[]
   /** Names of the parameters of a system that say nothing of its time scales: see `looksOf`. @param values canonical, of all parameters */

@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks'
-import type { Setting } from '../subject/setting.ts'
+import type { Setting } from '../setting/setting.ts'
 import { LiveSystem } from '../system/live-system.tsx'
 import { partLabel } from '../words.ts'
 import { type Pressed, press, type Selection, withNewPart } from './add-part.ts'

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { parse } from 'yaml'
-import { settingOf } from '../subject/use-setting.ts'
+import { settingOf } from '../setting/use-setting.ts'
 import { withFault, withFaultValue, withoutFault } from './edit-faults.ts'
 import { beginning } from './items.ts'
 import { newFault, offered } from './new-fault.ts'

@@ -1,7 +1,7 @@
 import { useRef, useState } from 'preact/hooks'
 import type { FaultOf } from '../../models/contract/faults/part-faults.ts'
 import { Select } from '../select.tsx'
-import { TextField } from '../subject/field.tsx'
+import { TextField } from '../fields/field.tsx'
 import { partLabel } from '../words.ts'
 import { copiesOf } from './copies.ts'
 import { faultsIn, partsOfFault, withFault, withFaultValue, withoutFault } from './edit-faults.ts'

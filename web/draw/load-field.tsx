@@ -1,6 +1,6 @@
 import type { PlainValue } from '../../models/contract/parameter.ts'
 import type { LimitSearch } from '../limit/use-limit.ts'
-import { Field } from '../subject/field.tsx'
+import { Field } from '../fields/field.tsx'
 import { keyLabel } from './key-label.ts'
 import type { Read } from './read-text.ts'
 import { inOrder, isClients, kindOf } from './wiring.ts'

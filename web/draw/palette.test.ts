@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { parse } from 'yaml'
 import { simulate } from '../../models/simulate.ts'
-import { settingOf } from '../subject/use-setting.ts'
+import { settingOf } from '../setting/use-setting.ts'
 import { press, type Selection, withNewPart } from './add-part.ts'
 import { withCall, withoutPart, withValueOf } from './edit-text.ts'
 import { beginning, type Item, moreItems, usualItems } from './items.ts'

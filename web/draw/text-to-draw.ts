@@ -2,7 +2,7 @@ import { Document, isPair, isScalar, parse, visit } from 'yaml'
 import { isJson, textInLink } from '../../experiments/study/study-link.ts'
 import type { Model } from '../../models/definition.ts'
 import type { Content } from '../catalogue.ts'
-import { oneSetting } from '../settings.ts'
+import { oneSetting } from '../setting/contents.ts'
 import { withFixed, withValueOf } from './edit-text.ts'
 
 /** The files of the bundled systems, comments and all. */

@@ -1,4 +1,4 @@
-import { useSetting } from '../subject/use-setting.ts'
+import { useSetting } from '../setting/use-setting.ts'
 import { LiveSystem } from '../system/live-system.tsx'
 import { breaking, example } from './example.ts'
 import { OpenFile } from './open-file.tsx'

@@ -3,7 +3,7 @@ import { findLimit, type Limit, type Trial } from '../../experiments/limit/find-
 import type { SingleRunStudy } from '../../experiments/study/single-run.ts'
 import type { Study } from '../../experiments/study/study.ts'
 import { getOrInsert } from '../../models/contract/maps.ts'
-import type { Setting } from '../subject/setting.ts'
+import type { Setting } from '../setting/setting.ts'
 import { type Load, loadsOf } from './load.ts'
 import type { Objective } from './objective.ts'
 import { usualObjective } from './usual-objective.ts'

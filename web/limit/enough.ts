@@ -5,7 +5,7 @@ import { type Executor, recordsOf } from '../../experiments/executor/executor.ts
 import { holds } from '../../experiments/limit/find-limit.ts'
 import type { PlainValue } from '../../models/contract/parameter.ts'
 import { resolveParameters } from '../../models/contract/resolve.ts'
-import type { Setting } from '../subject/setting.ts'
+import type { Setting } from '../setting/setting.ts'
 import { studyOfSearch } from './breaking-point.ts'
 import type { Objective } from './objective.ts'
 import type { Diagnosis } from './reason.ts'

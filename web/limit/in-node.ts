@@ -4,7 +4,7 @@ import { type Executor, recordsOf } from '../../experiments/executor/executor.ts
 import { runSpec } from '../../experiments/executor/run-spec.ts'
 import type { Model } from '../../models/definition.ts'
 import type { Content } from '../catalogue.ts'
-import { settingOf } from '../subject/use-setting.ts'
+import { settingOf } from '../setting/use-setting.ts'
 import { type Question, studyOfSearch, usualQuestion } from './breaking-point.ts'
 import type { Shortfall } from './enough.ts'
 import { diagnose } from './reason.ts'

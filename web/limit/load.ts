@@ -1,7 +1,7 @@
 import type { Study } from '../../experiments/study/study.ts'
 import { timesPattern } from '../../models/contract/arrival-pattern.ts'
 import type { PlainValue } from '../../models/contract/parameter.ts'
-import type { Setting } from '../subject/setting.ts'
+import type { Setting } from '../setting/setting.ts'
 import { parameterLabel } from '../words.ts'
 import { figure, thePart, withSmall } from './amounts.ts'
 

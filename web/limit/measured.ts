@@ -6,6 +6,7 @@ import { callersFirst, type FlowGraph, type FlowNode } from '../../models/contra
 import { loadOverTime } from '../../models/contract/parts/load-over-time.ts'
 import type { Overload, Values } from '../../models/contract/parts/load.ts'
 import { copiesOf, placesOfCopy } from '../../models/contract/parts/system-parts.ts'
+import { flowsOf } from '../../models/contract/parts/system.ts'
 import { type Demand, traffic } from '../../models/contract/parts/traffic.ts'
 import { resolveParameters } from '../../models/contract/resolve.ts'
 import type { Model } from '../../models/definition.ts'
@@ -29,7 +30,7 @@ export class Measured {
     this.model = model
     this.runs = runs
     this.p = resolveParameters(model, runs[0]!.parameters).resolved
-    this.graph = model.flows!(this.p)
+    this.graph = flowsOf(model, this.p)
     this.responses = meansOf(runs)
     this.overloads = model.overloads!(this.p, runs[0]!.horizon)
     this.demands = new Map(traffic(this.graph, this.p)().map((demand) => [demand.part, demand]))

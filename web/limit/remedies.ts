@@ -1,6 +1,6 @@
 import type { PlainValue } from '../../models/contract/parameter.ts'
 import { sharesJobs } from '../../models/contract/parts/flow.ts'
-import type { Setting } from '../subject/setting.ts'
+import type { Setting } from '../setting/setting.ts'
 import { parameterLabel, valueInWords } from '../words.ts'
 import { withCapital } from '../../analysis/chart/text.ts'
 import { count, figure, thePart } from './amounts.ts'

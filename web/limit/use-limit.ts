@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
 import type { Trial } from '../../experiments/limit/find-limit.ts'
 import { webWorkers } from '../runs/web-workers.ts'
-import type { Setting } from '../subject/setting.ts'
+import type { Setting } from '../setting/setting.ts'
 import { type Answer, findBreakingPoint, keyOf, type Question, usualQuestion } from './breaking-point.ts'
 import { loadsOf } from './load.ts'
 import { objectiveOf } from './objective.ts'

@@ -2,8 +2,9 @@ import type { Study } from '../../experiments/study/study.ts'
 import { type FlowGraph, timesBehind, withFlows } from '../../models/contract/parts/flow.ts'
 import { loadOverTime } from '../../models/contract/parts/load-over-time.ts'
 import type { Values } from '../../models/contract/parts/load.ts'
+import { flowsOf } from '../../models/contract/parts/system.ts'
 import { resolveParameters } from '../../models/contract/resolve.ts'
-import type { Setting } from '../subject/setting.ts'
+import type { Setting } from '../setting/setting.ts'
 import { clientsOf } from './load.ts'
 import { type Condition, type Objective, objectiveOf, textOfConditions } from './objective.ts'
 
@@ -37,7 +38,7 @@ function soon(metric: string, work: number): Condition {
 
 function ofSystem(study: Study): Condition[] {
   const p = resolveParameters(study.model, study.points[0]!).resolved
-  const graph = study.model.flows!(p)
+  const graph = flowsOf(study.model, p)
   const behind = timesBehind(atItsSlowest(graph, p, study.description.horizon))
   // Nobody waits for what is behind a queue, so clients do not notice when it is overloaded.
   const queues = [...graph.values()].filter(({ given }) => given.part === 'queue')

@@ -1,4 +1,4 @@
-import type { Setting } from '../subject/setting.ts'
+import type { Setting } from '../setting/setting.ts'
 import { commandOf } from './breaking-point.ts'
 import './limit.css'
 import { objectiveInWords } from './objective.ts'

@@ -1,7 +1,7 @@
 import { useMemo, useRef } from 'preact/hooks'
 import type { Results } from '../../experiments/programs/results.ts'
 import type { PlainValue } from '../../models/contract/parameter.ts'
-import type { Setting } from '../subject/setting.ts'
+import type { Setting } from '../setting/setting.ts'
 import { metricLabel } from '../words.ts'
 import type { Shortfall } from './enough.ts'
 import { boundInWords, metricAmount, type Objective, objectiveInWords } from './objective.ts'

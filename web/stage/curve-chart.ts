@@ -1,7 +1,7 @@
 import { explore } from '../runs/explore.ts'
 import { studyOf } from '../runs/library.ts'
-import { timeOf } from '../settings.ts'
-import type { Setting } from '../subject/setting.ts'
+import { timeOf } from '../setting/contents.ts'
+import type { Setting } from '../setting/setting.ts'
 
 /**
  * The curve of a stage as SVG, as `meanwhile sweep` draws it: the mean of the runs over time.

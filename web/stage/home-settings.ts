@@ -1,6 +1,6 @@
 import runs from 'virtual:home-runs'
-import type { Setting } from '../subject/setting.ts'
-import { settingOf } from '../subject/use-setting.ts'
+import type { Setting } from '../setting/setting.ts'
+import { settingOf } from '../setting/use-setting.ts'
 import { seedRecording } from '../system/use-recording.ts'
 import { keepFirstRun } from './use-runs.ts'
 

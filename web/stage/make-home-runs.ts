@@ -6,7 +6,7 @@ import { runSpec } from '../../experiments/executor/run-spec.ts'
 import { record } from '../../experiments/explorer/recording/record.ts'
 import type { Content } from '../catalogue.ts'
 import { studyOf } from '../runs/library.ts'
-import { oneSetting, withValue } from '../settings.ts'
+import { oneSetting, withValue } from '../setting/contents.ts'
 import { type HomeRun, seriesSpecs } from './series.ts'
 
 const folder = join(import.meta.dirname, '..', '..', 'experiments', 'studies', 'systems')

@@ -1,5 +1,5 @@
 import type { Picture } from '../catalogue.ts'
-import type { Setting } from '../subject/setting.ts'
+import type { Setting } from '../setting/setting.ts'
 import { clientsOf, type Run } from './run.ts'
 import { observed } from './series.ts'
 

@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact'
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
-import type { Baseline, Setting } from '../subject/setting.ts'
+import type { Baseline, Setting } from '../setting/setting.ts'
 import { LiveSystem } from '../system/live-system.tsx'
 import { Bars } from './bars.tsx'
 import { type Clock, usualSpeed } from './clock.ts'

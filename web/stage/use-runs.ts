@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'preact/hooks'
 import { webWorkers } from '../runs/web-workers.ts'
-import type { Setting } from '../subject/setting.ts'
+import type { Setting } from '../setting/setting.ts'
 import { type Series, seriesSpecs } from './series.ts'
 
 /** The runs of a setting, as far as they have come. */

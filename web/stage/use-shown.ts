@@ -1,5 +1,5 @@
 import { useMemo, useRef } from 'preact/hooks'
-import type { Baseline, Setting } from '../subject/setting.ts'
+import type { Baseline, Setting } from '../setting/setting.ts'
 import { type Run, runOf } from './run.ts'
 import { seriesSpecs } from './series.ts'
 import { type Runs, useRuns } from './use-runs.ts'

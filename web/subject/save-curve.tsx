@@ -1,7 +1,7 @@
 import { useState } from 'preact/hooks'
 import { save } from '../save.ts'
 import { curveChart } from '../stage/curve-chart.ts'
-import type { Setting } from './setting.ts'
+import type { Setting } from '../setting/setting.ts'
 
 interface SaveCurveProps {
   readonly setting: Setting

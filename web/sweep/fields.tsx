@@ -1,6 +1,6 @@
 import { useId, useState } from 'preact/hooks'
 import { Select } from '../select.tsx'
-import type { Setting } from '../subject/setting.ts'
+import type { Setting } from '../setting/setting.ts'
 import { metricLabel, parameterLabel } from '../words.ts'
 import type { OwnSweep, Varied } from './asked.ts'
 import type { Swept } from './published.ts'

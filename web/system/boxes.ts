@@ -1,6 +1,6 @@
 import type { DrawnPart } from '../../analysis/record.ts'
 import { resolveParameters } from '../../models/contract/resolve.ts'
-import type { Setting } from '../subject/setting.ts'
+import type { Setting } from '../setting/setting.ts'
 import { partLabel } from '../words.ts'
 import { type Own, settingInWords } from './setting-in-words.ts'
 

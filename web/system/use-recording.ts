@@ -3,7 +3,7 @@ import { replicationOf } from '../../experiments/design/plan.ts'
 import type { Recording, RecordingReply, RecordingTask } from '../../experiments/explorer/recording/recording.ts'
 import { needsNode } from '../runs/node-worker.ts'
 import { poolOf } from '../runs/pool.ts'
-import type { Setting } from '../subject/setting.ts'
+import type { Setting } from '../setting/setting.ts'
 
 /** The recording of a setting's replication, or of an earlier setting until that is there. */
 export interface Recorded {

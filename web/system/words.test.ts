@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Recording } from '../../experiments/explorer/recording/recording.ts'
 import { partKinds } from '../../models/parts/index.ts'
-import { settingOf } from '../subject/use-setting.ts'
+import { settingOf } from '../setting/use-setting.ts'
 import { boxesOf } from './boxes.ts'
 import { flowAt } from './flow.ts'
 import { badgeOf } from './loads.ts'

@@ -1,4 +1,4 @@
-import type { Baseline, Setting } from '../subject/setting.ts'
+import type { Baseline, Setting } from '../setting/setting.ts'
 import { useAwaited } from '../use-awaited.ts'
 import './model-stage.css'
 

@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks'
-import type { Setting } from '../subject/setting.ts'
+import type { Setting } from '../setting/setting.ts'
 import { useAwaited } from '../use-awaited.ts'
 import './open-watch.css'
 

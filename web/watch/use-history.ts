@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'preact/hooks'
 import type { HistoryOrder, HistoryReply } from '../../experiments/explorer/protocol.ts'
 import { newWorker } from '../runs/node-worker.ts'
-import type { Setting } from '../subject/setting.ts'
+import type { Setting } from '../setting/setting.ts'
 
 /** Milliseconds of rest after which a change counts: a slider that moves asks for nothing. */
 export const rest = 60

@@ -1,7 +1,7 @@
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks'
 import type { Condition, Span } from '../../experiments/explorer/protocol.ts'
 import { Select } from '../select.tsx'
-import type { Setting } from '../subject/setting.ts'
+import type { Setting } from '../setting/setting.ts'
 import { Outcome } from './outcome.tsx'
 import { Player, seen, type Watched } from './player.ts'
 import { Processes } from './processes.tsx'

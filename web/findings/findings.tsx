@@ -1,7 +1,7 @@
 import type { ComponentChildren } from 'preact'
 import { Estimates } from './estimates.tsx'
 import './findings.css'
-import type { Setting } from './setting.ts'
+import type { Setting } from '../setting/setting.ts'
 import { Share } from './share.tsx'
 import type { Compared } from './use-compared.ts'
 

@@ -7,7 +7,7 @@ import { bundledStudies } from '../../experiments/study/files/bundled.ts'
 import { isWithin } from '../../experiments/study/opening.ts'
 import type { Content } from '../catalogue.ts'
 import { studyOf } from '../runs/library.ts'
-import { asWritten, oneSetting } from '../settings.ts'
+import { asWritten, oneSetting } from './contents.ts'
 import { mainMetrics, mainParameters, openingOf } from './opening.ts'
 import { settingOf } from './use-setting.ts'
 

@@ -1,5 +1,5 @@
 import { percent } from '../../analysis/methods/words.ts'
-import { Amount } from '../amount.tsx'
+import { Amount } from './amount.tsx'
 import { metricLabel } from '../words.ts'
 import { type Finding, findingOf } from './summary-rows.ts'
 import type { Compared } from './use-compared.ts'

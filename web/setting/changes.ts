@@ -5,7 +5,7 @@ import type { Model } from '../../models/definition.ts'
 import type { Content } from '../catalogue.ts'
 import { valueInWords } from '../words.ts'
 import type { Baseline, Setting } from './setting.ts'
-import { parsed } from './slider-range.ts'
+import { parsed } from '../fields/slider-range.ts'
 
 export const withChanges = (content: Content, changes: Changes): Content =>
   Object.keys(changes).length === 0 ? content : { ...content, fix: { ...content.fix, ...changes } }

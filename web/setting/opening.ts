@@ -2,7 +2,7 @@ import { openingValues } from '../../experiments/study/opening.ts'
 import type { Model, PlainValue } from '../../models/definition.ts'
 import type { Content } from '../catalogue.ts'
 import { studyOf } from '../runs/library.ts'
-import { asWritten, oneSetting } from '../settings.ts'
+import { asWritten, oneSetting } from './contents.ts'
 
 type Values = Readonly<Record<string, PlainValue>>
 

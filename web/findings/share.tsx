@@ -2,7 +2,7 @@ import type { ComponentChildren } from 'preact'
 import { useState } from 'preact/hooks'
 import type { Results } from '../../experiments/programs/results.ts'
 import { save } from '../save.ts'
-import type { Setting } from './setting.ts'
+import type { Setting } from '../setting/setting.ts'
 import { linkToShare } from './shared-link.ts'
 
 interface ShareProps {

@@ -1,5 +1,5 @@
-import type { ShownUnit } from '../analysis/chart/units.ts'
-import { behind, short } from './numbers.ts'
+import type { ShownUnit } from '../../analysis/chart/units.ts'
+import { behind, short } from '../numbers.ts'
 
 interface AmountProps {
   readonly value: number

@@ -1,5 +1,5 @@
-import type { PlainValue } from '../models/contract/parameter.ts'
-import type { Content } from './catalogue.ts'
+import type { PlainValue } from '../../models/contract/parameter.ts'
+import type { Content } from '../catalogue.ts'
 
 /** Keys that say what is simulated; all others say what is done with it. */
 const subject = ['title', 'question', 'description', 'model', 'system', 'faults', 'fix'] as const

@@ -1,7 +1,7 @@
 import type { Results } from '../../experiments/programs/results.ts'
 import type { Content } from '../catalogue.ts'
 import { type Explored, resultsOf, useExplored } from '../runs/use-explored.ts'
-import type { Baseline, Setting } from './setting.ts'
+import type { Baseline, Setting } from '../setting/setting.ts'
 
 /** The runs of a setting, and of the one that it is compared with. */
 export interface Compared extends Explored {
