@@ -62,10 +62,16 @@ export default defineConfig({
         entryFileNames: '[name].js',
         codeSplitting: {
           groups: [
-            { name: 'core', test: inEngine('(?!network/(?!faults)|index)'), priority: 1 },
-            { name: 'network', test: inEngine('network/') },
-            // Those of an area together: a file for each would hold hardly anything.
-            { name: (id) => `studies-${/(\w+)[\\/][^\\/]+$/.exec(id)![1]}`, test: /\.yaml$/ },
+            { name: 'core', test: inEngine('(?!network/(?!faults)|index).*ts$'), priority: 1 },
+            // Most systems take a link at most.
+            {
+              name: 'link',
+              test: inEngine('network/(?!faults|fluid|topology|transport|latency|index).*ts$'),
+              priority: 1,
+            },
+            { name: 'network', test: inEngine('network/.*ts$') },
+            // Those of an area together: a file for each would hold hardly anything. Lessons are longer, and the first pages that people see.
+            { name: (id) => `studies-${/(\w+)[\\/][^\\/]+$/.exec(id)![1]}`, test: /(?<!systems[\\/][^\\/]+)\.yaml$/ },
           ],
         },
         // Events are called after the functions that run in them.

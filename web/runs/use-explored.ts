@@ -2,7 +2,8 @@ import { useEffect, useState } from 'preact/hooks'
 import type { Report } from '../../experiments/explorer/run-task.ts'
 import type { Study } from '../../experiments/study/study.ts'
 import type { Content } from '../catalogue.ts'
-import { explore, type Progress } from './explore.ts'
+import type { Progress } from './explore.ts'
+import { firstPicture } from './first-picture.ts'
 import { studyOf } from './library.ts'
 import { NeedsNode } from './node-worker.ts'
 
@@ -46,6 +47,7 @@ export function useExplored(content: Content | undefined): Explored {
       try {
         const study = await studyOf(JSON.parse(text) as Content)
         update(({ progress }) => ({ study, ...(progress && { progress, isOld: true }) }))
+        const { explore } = await firstPicture.then(() => import('./explore.ts'))
         const show = (progress: Progress): void => {
           const isDone = progress.done === progress.total
           if (isDone) keep(text, { study, progress })

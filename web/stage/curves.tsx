@@ -1,4 +1,5 @@
-import { useLayoutEffect, useRef, useState } from 'preact/hooks'
+import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks'
+import { pictureIsDrawn } from '../runs/first-picture.ts'
 import type { Clock } from './clock.ts'
 import './curves.css'
 import { Hover } from './hover.tsx'
@@ -19,6 +20,7 @@ interface CurvesProps {
 
 /** Metrics over time, one below the other, each on an axis of its own. */
 export function Curves({ shown, metrics, outcome, clock, height, remark }: CurvesProps) {
+  useEffect(pictureIsDrawn, [])
   const box = useRef<HTMLDivElement>(null)
   const [width, setWidth] = useState(0)
   useLayoutEffect(() => {

@@ -1,6 +1,5 @@
 import { useState } from 'preact/hooks'
 import { save } from '../save.ts'
-import { curveChart } from '../stage/curve-chart.ts'
 import type { Setting } from '../setting/setting.ts'
 
 interface SaveCurveProps {
@@ -18,6 +17,7 @@ export function SaveCurve({ setting, baseline, metric }: SaveCurveProps) {
     setIsDrawing(true)
     setProblem(undefined)
     try {
+      const { curveChart } = await import('../stage/curve-chart.ts')
       save('chart.svg', 'image/svg+xml', await curveChart(setting, metric!, baseline))
     } catch (error) {
       setProblem((error as Error).message)

@@ -2,14 +2,13 @@ import { useState } from 'preact/hooks'
 import { baseOf } from '../../experiments/explorer/view-link.ts'
 import { isJson, textInLink } from '../../experiments/study/study-link.ts'
 import type { PlainValue } from '../../models/contract/parameter.ts'
+import { afterPicture } from '../after-picture.tsx'
 import type { Content } from '../catalogue.ts'
 import { DrawThis } from '../draw/draw-this.tsx'
 import { useLimit } from '../limit/use-limit.ts'
 import { WhereItBreaks } from '../limit/where-it-breaks.tsx'
-import { Why } from '../limit/why.tsx'
 import { poolOf } from '../runs/pool.ts'
 import { type OnStage, Stage } from '../stage/stage.tsx'
-import { Sweep } from '../sweep/sweep.tsx'
 import { useAwaited } from '../use-awaited.ts'
 import { ModelStage } from '../watch/model-stage.tsx'
 import { OpenWatch } from '../watch/open-watch.tsx'
@@ -25,6 +24,9 @@ import { useCompared } from '../findings/use-compared.ts'
 import { useSetting } from '../setting/use-setting.ts'
 import { useView } from './use-view.ts'
 import { WhatIf } from './what-if.tsx'
+
+const Why = afterPicture(async () => (await import('../limit/why.tsx')).Why)
+const Sweep = afterPicture(async () => (await import('../sweep/sweep.tsx')).Sweep)
 
 // One worker for the curve and one for the system load while the study does.
 for (let i = 0; i < 2; i++) poolOf(false).warmUp()
