@@ -7,6 +7,7 @@ import { linkPreviews } from './build/link-previews.ts'
 import { publishedModules } from './build/published-modules.ts'
 import { studyModules } from './build/study-modules.ts'
 import { vegaForCharts } from './build/vega-for-charts.ts'
+import { withoutFiles } from './build/without-files.ts'
 
 const root = import.meta.dirname
 
@@ -37,6 +38,7 @@ export default defineConfig({
     studyModules(),
     publishedModules(),
     vegaForCharts(),
+    withoutFiles(),
   ],
   build: {
     outDir: join(root, '..', 'dist', 'web'),

@@ -3,6 +3,7 @@ import type { View } from '../../experiments/explorer/view-link.ts'
 import type { PlainValue } from '../../models/contract/parameter.ts'
 import { useLimit } from '../limit/use-limit.ts'
 import { WhereItBreaks } from '../limit/where-it-breaks.tsx'
+import { pictureIsDrawn } from '../runs/first-picture.ts'
 import { Why } from '../limit/why.tsx'
 import { Stage } from '../stage/stage.tsx'
 import { withChanges } from '../setting/changes.ts'
@@ -38,6 +39,8 @@ interface DrawProps {
 
 /** A system that is drawn and written at once: whatever is done to the drawing is done to the text, and the other way round. */
 export function Draw({ given, view, isDamaged }: DrawProps) {
+  // The drawing itself is the picture.
+  pictureIsDrawn()
   const drawing = useDrawing(given, view)
   const { sheet, link, chart, kept } = drawing
   const { text, read, isRead, edit } = sheet

@@ -2,6 +2,7 @@ import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/ho
 import type { HistoryReply } from '../../experiments/explorer/protocol.ts'
 import type { History } from '../../experiments/explorer/watch/history.ts'
 import { quantity, timeText } from '../stage/amounts.ts'
+import { pictureIsDrawn } from '../runs/first-picture.ts'
 import { Curves } from '../stage/curves.tsx'
 import { problemInWords } from '../stage/problem.ts'
 import '../stage/stage.css'
@@ -81,6 +82,7 @@ export function RunningModel(props: ModelStageProps) {
   const [hasView, setHasView] = useState(true)
   const isConstant = drawn !== undefined && drawn.history.done === drawn.history.intervals && telling.length === 0
   const isEmpty = problem === undefined && isConstant && (!hasView || metric === undefined)
+  useEffect(() => void ((isEmpty || problem !== undefined) && pictureIsDrawn()), [isEmpty, problem])
   const isMetric = metric !== undefined && metric in setting.study.model.metrics
   return (
     <>
