@@ -1,66 +1,67 @@
 import { execFileSync } from 'node:child_process'
+import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { brotliCompressSync, gzipSync } from 'node:zlib'
-import type { Page } from 'playwright-core'
+import { gzipSync } from 'node:zlib'
+import type { Browser, Page } from 'playwright-core'
 import { median } from '../analysis/statistics/sample-quantile.ts'
 import { it } from './in-chromium.ts'
 
-// npm run bench:web: how soon the explorer has numbers, how fast runs are there, and what is loaded for them.
+// npm run bench:web: how soon the explorer has its picture, how fast runs are there, and what is loaded for them.
 
 const rounds = 7
+const built = join(import.meta.dirname, '..', 'dist', 'web')
 
 /** Resolves with the time of the page, ms, at which its first estimate has another text than before. */
 const changed = (page: Page, before: string): Promise<number> =>
   page
     .waitForFunction((old) => {
-      const text = document.querySelector('tbody td')?.textContent ?? ''
+      const text = document.querySelector('.estimates tbody td')?.textContent ?? ''
       return /\d/.test(text) && text !== old && performance.now()
     }, before)
     .then((handle) => handle.jsonValue() as Promise<number>)
 
-it('tells its figures', async ({ browser, address, page }) => {
-  const first: number[] = []
-  const loaded = new Map<string, Buffer>()
-  const sum = (pack: (body: Buffer) => Buffer): string =>
-    `${(Array.from(loaded.values()).reduce((total, body) => total + pack(body).length, 0) / 1000).toFixed(0)} kB`
-  const tellLoaded = (what: string): void =>
+/** Opens a page in a browser that has seen nothing of it. @returns when its curve is drawn, ms, and the bytes with gzip until then */
+async function firstPicture(browser: Browser, address: string, place: string): Promise<[time: number, size: number]> {
+  const page = await browser.newPage()
+  const asked = new Map<string, number>()
+  page.on('request', (request) => {
+    const file = new URL(request.url()).pathname.slice(1) || 'index.html'
+    if (request.url().startsWith(address) && !asked.has(file)) asked.set(file, Date.now())
+  })
+  await page.addInitScript(() =>
+    new MutationObserver((_, observer) => {
+      if (document.querySelector('.stage .curve') === null) return
+      Object.assign(globalThis, { drawn: [performance.now(), Date.now()] })
+      observer.disconnect()
+    }).observe(document, { childList: true, subtree: true }),
+  )
+  await page.goto(address + place)
+  const [time, date] = (await (await page.waitForFunction('globalThis.drawn')).jsonValue()) as [number, number]
+  await page.close()
+  const files = [...asked].filter(([, at]) => at <= date).map(([file]) => readFileSync(join(built, file)))
+  return [time, files.reduce((sum, file) => sum + gzipSync(file).length, 0)]
+}
+
+it('tells its figures', { timeout: 600_000 }, async ({ browser, address, page }) => {
+  for (const place of ['', '#systems/retry-storm', '#systems/hot-shard', '#queueing/mmc']) {
+    const found: [number, number][] = []
+    for (let i = 0; i < rounds; i++) found.push(await firstPicture(browser, address, place))
+    const [time, size] = [0, 1].map((column) => median(found.map((one) => one[column]!)) / 1000)
     console.log(
-      `loaded ${what}: ${loaded.size} files, ${sum((body) => body)}, ${sum(gzipSync)} with gzip, ${sum(brotliCompressSync)} with Brotli`,
+      `first picture of ${place || 'the home page'}: ${time!.toFixed(2)} s (at most 1.5), ${size!.toFixed(0)} kB with gzip (at most 500)`,
     )
-  for (let i = 0; i < rounds; i++) {
-    // A browser that has seen nothing of the page yet.
-    const context = await browser.newContext()
-    const fresh = await context.newPage()
-    fresh.on('response', (response) => {
-      const { pathname } = new URL(response.url())
-      if (!response.url().startsWith(address)) return
-      void response.body().then(
-        (body) => loaded.set(pathname, body),
-        () => undefined,
-      )
-    })
-    await fresh.goto(`${address}#queueing/mmc`)
-    first.push(await changed(fresh, ''))
-    await fresh.waitForSelector('[data-done=true]')
-    if (i === rounds - 1) {
-      tellLoaded('for M/M/c')
-      await fresh.waitForSelector('.chart svg', { timeout: 120_000 })
-      tellLoaded('with its charts (gzip: at most 500 kB)')
-    }
-    await context.close()
   }
-  console.log(`first figure after opening: ${(median(first) / 1000).toFixed(2)} s (at most 2)`)
 
   await page.goto(`${address}#queueing/mmc`)
   await page.waitForSelector('[data-done=true]')
   const moved: number[] = []
   for (let i = 0; i < rounds; i++) {
     const before = await page
-      .locator('tbody td')
+      .locator('.estimates tbody td')
       .first()
       .evaluate(({ textContent }) => textContent ?? '')
     const began = await page.evaluate(() => performance.now())
-    await page.locator('#parameter-servers').fill(String(11 + (i % 2)))
+    await page.locator('#parameter-servers').fill(String(11 + i))
     moved.push((await changed(page, before)) - began)
     await page.waitForSelector('[data-done=true]')
   }
