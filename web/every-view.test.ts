@@ -51,8 +51,6 @@ addEventListener('focusin', ({ target }) => {
 it.for(Object.entries(views))(
   'fits on a phone and can be read, named and reached in %s',
   async ([, [hash, act]], { page, address }) => {
-    // Nothing plays, which leaves the machine to the test.
-    await page.emulateMedia({ reducedMotion: 'reduce' })
     await page.goto(address + hash)
     await act(page)
     expect(await barriers(page)).toEqual([])

@@ -5,14 +5,14 @@ import { createRequire } from 'node:module'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { type Browser, chromium, type Page } from 'playwright-core'
-import { beforeEach, expect, test } from 'vitest'
+import { expect, test, type TestAPI } from 'vitest'
 import { chromium as installed } from '../.ci/other-engines.ts'
 
 const command = join(import.meta.dirname, '..', 'dist', 'cli', 'main.js')
 const axe = createRequire(import.meta.url).resolve('axe-core/axe.min.js')
 
 /** Begins to serve the page, and gives its address. */
-export async function serve(args: readonly string[] = [], cwd = '.'): Promise<[ChildProcess, string]> {
+async function serve(args: readonly string[] = [], cwd = '.'): Promise<[ChildProcess, string]> {
   const started = spawn(process.execPath, [command, 'explore', '--no-open', '--port', '0', ...args], {
     stdio: ['ignore', 'pipe', 'inherit'],
     cwd,
@@ -29,11 +29,15 @@ interface Fixtures {
   readonly folder: string
   /** What the page must not do: errors, and requests to others. A test fails that leaves some. */
   readonly faults: string[]
+  /** With reduced motion: nothing plays, which leaves the machine to the test. */
   readonly page: Page
+  /** The origins that the page may ask. */
+  readonly origins: Set<string>
+  /** Serves the explorer with arguments, from the folder and for this test alone, and gives its address. */
+  readonly serveWith: (...args: readonly string[]) => Promise<string>
 }
 
-/** A test that gets the explorer in a real browser; skipped where there is no Chromium on the PATH. */
-export const it = test.extend<Fixtures>({
+const withExplorer = test.extend<Fixtures>({
   address: [
     // oxlint-disable-next-line no-empty-pattern -- vitest reads from the braces that it needs no others
     async ({}, use) => {
@@ -41,7 +45,7 @@ export const it = test.extend<Fixtures>({
       await use(address)
       server.kill()
     },
-    { scope: 'file' },
+    { scope: 'worker' },
   ],
   browser: [
     // oxlint-disable-next-line no-empty-pattern -- as above
@@ -50,7 +54,7 @@ export const it = test.extend<Fixtures>({
       await use(browser)
       await browser.close()
     },
-    { scope: 'file' },
+    { scope: 'worker' },
   ],
   // oxlint-disable-next-line no-empty-pattern -- as above
   folder: async ({}, use) => {
@@ -64,23 +68,35 @@ export const it = test.extend<Fixtures>({
     await use(faults)
     if (faults.length > 0) throw new Error(`On the page: ${faults.join('; ')}`)
   },
-  page: async ({ browser, address, faults }, use) => {
-    const page = await browser.newPage()
+  origins: async ({ address }, use) => await use(new Set([new URL(address).origin])),
+  serveWith: async ({ folder, origins }, use) => {
+    const servers: ChildProcess[] = []
+    await use(async (...args) => {
+      const [server, address] = await serve(args, folder)
+      servers.push(server)
+      origins.add(new URL(address).origin)
+      return address
+    })
+    for (const server of servers) server.kill()
+  },
+  page: async ({ browser, origins, faults }, use) => {
+    const page = await browser.newPage({ reducedMotion: 'reduce' })
     page.on('pageerror', ({ message }) => faults.push(message))
     page.on('console', (message) => message.type() === 'error' && faults.push(message.text()))
-    page.on(
-      'request',
-      (request) =>
-        /^(blob:|data:)/.test(request.url()) || request.url().startsWith(address) || faults.push(request.url()),
-    )
+    page.on('request', (request) => {
+      const { protocol, origin, href } = new URL(request.url())
+      if (protocol !== 'data:' && !origins.has(origin)) faults.push(href)
+    })
     await use(page)
     await page.close()
   },
 })
 
-beforeEach(({ skip }) => {
-  if (installed === undefined) skip('no Chromium on the PATH')
-})
+/** A test that gets the explorer in a real browser; skipped where there is no Chromium on the PATH. */
+export const it = withExplorer.skipIf(installed === undefined) as TestAPI<Fixtures>
+
+/** Lets the page play by itself. */
+export const withMotion = (page: Page): Promise<void> => page.emulateMedia({ reducedMotion: 'no-preference' })
 
 export const settled = (page: Page): Promise<unknown> => page.waitForSelector('[data-done=true]', { timeout: 90_000 })
 

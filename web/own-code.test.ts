@@ -1,8 +1,8 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { expect, onTestFinished } from 'vitest'
+import { expect } from 'vitest'
 import { linkTo } from '../experiments/study/study-link.ts'
-import { estimateOf, expectSameTables, it, serve, settled } from './in-chromium.ts'
+import { estimateOf, expectSameTables, it, settled } from './in-chromium.ts'
 
 const code = `export async function checkout() {
   if (process.env.CALLS === '4') await fetch('http://stock/')
@@ -17,20 +17,17 @@ system:
 run: { warmUp: 1s, horizon: 11s, replications: 2 }
 `
 
-it('has the server run and watch a system with code', async ({ browser, folder, faults }) => {
+it('has the server run and watch a system with code', async ({ page, folder, serveWith }) => {
   writeFileSync(join(folder, 'checkout.ts'), code)
   writeFileSync(join(folder, 'checkout.yaml'), study)
-  const [server, address] = await serve(['checkout.yaml'], folder)
-  onTestFinished(() => void server.kill())
-  const page = await browser.newPage()
-  page.on('pageerror', ({ message }) => faults.push(message))
+  const address = await serveWith('checkout.yaml')
   await page.goto(address)
   await settled(page)
-  expect(await page.locator('.drawing').first().textContent()).toContain('code')
-  expect(await estimateOf(page, 'Clients: mean latency')).toMatch(/^100\s?ms/)
+  expect(await page.locator('[data-part=checkout]').textContent()).toContain('code')
+  expect(await estimateOf(page, 'Mean latency')).toMatch(/^100\s?ms/)
 
   await page.getByRole('textbox', { name: 'checkout.env.CALLS' }).fill('3')
-  await expect.poll(() => estimateOf(page, 'Clients: mean latency'), { timeout: 20_000 }).toMatch(/^300\s?ms/)
+  await expect.poll(() => estimateOf(page, 'Mean latency')).toMatch(/^300\s?ms/)
   await settled(page)
   await expectSameTables(page, folder)
 

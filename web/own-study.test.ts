@@ -1,28 +1,21 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect } from 'vitest'
-import { estimateOf, expectSameTables, it, serve, settled } from './in-chromium.ts'
+import { estimateOf, expectSameTables, it, settled } from './in-chromium.ts'
 
 describe('a study from a file', () => {
-  it('shows a percentile that a study names in a chart alone', async ({ page, folder, faults }) => {
+  it('shows a percentile that a study names in a chart alone', async ({ page, folder, serveWith }) => {
     const charts = '[{ id: tail, kind: line, x: servers, y: p99.9Wait }]'
-    const study = `model: queueing/mmc\ntitle: Tail\nvary: { servers: [10, 12] }\ncharts: ${charts}\n`
+    const study = `model: queueing/mmc\ntitle: Tail\nvary: { servers: [10, 12] }\nrun: { warmUp: 5s, horizon: 65s, replications: 3 }\ncharts: ${charts}\n`
     writeFileSync(join(folder, 'tail.yaml'), study)
-    const [server, address] = await serve(['tail.yaml'], folder)
-    try {
-      await page.goto(address)
-      await expect.poll(() => estimateOf(page, '99.9th percentile of wait'), { timeout: 60_000 }).toMatch(/^\d.* ± /)
-      await page.getByRole('button', { name: 'Run the study’s sweep' }).click()
-      await page.waitForSelector('[data-swept=true]')
-      await page.getByRole('application', { name: /^99\.9th percentile of wait.* against servers/ }).waitFor()
-    } finally {
-      server.kill()
-      // Its requests went to a server of its own.
-      faults.splice(0, Infinity, ...faults.filter((fault) => !fault.startsWith(new URL(address).origin)))
-    }
+    await page.goto(await serveWith('tail.yaml'))
+    await expect.poll(() => estimateOf(page, '99.9th percentile of wait')).toMatch(/^\d.*\s±\s/)
+    await page.getByRole('button', { name: 'Run the study’s sweep' }).click()
+    await page.waitForSelector('[data-swept=true]')
+    await page.getByRole('application', { name: /^99\.9th percentile of wait.* against servers/ }).waitFor()
   })
 
-  it('runs a model of the user, with the same bytes as the command line', async ({ page, folder, faults }) => {
+  it('runs a model of the user, with the same bytes as the command line', async ({ page, folder, serveWith }) => {
     const model = `
       import { Resource } from 'meanwhile'
       import { defineModel, real } from 'meanwhile/models'
@@ -44,16 +37,9 @@ describe('a study from a file', () => {
     mkdirSync(join(folder, 'models', 'shop', 'tills'), { recursive: true })
     writeFileSync(join(folder, 'models', 'shop', 'tills', 'model.js'), model)
     writeFileSync(join(folder, 'package.json'), '{ "type": "module" }')
-    const [own, shown] = await serve(['shop/tills'], folder)
-    try {
-      await page.goto(shown)
-      await settled(page)
-      expect(await estimateOf(page, 'Busy')).toMatch(/^(0\.)?[45]/)
-      await expectSameTables(page, folder)
-    } finally {
-      own.kill()
-      // Its requests went to a server of its own.
-      faults.splice(0, Infinity, ...faults.filter((fault) => !fault.startsWith(new URL(shown).origin)))
-    }
+    await page.goto(await serveWith('shop/tills'))
+    await settled(page)
+    expect(await estimateOf(page, 'Busy')).toMatch(/^(0\.)?[45]/)
+    await expectSameTables(page, folder)
   })
 })

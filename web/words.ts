@@ -2,6 +2,7 @@ import { withCapital } from '../analysis/chart/text.ts'
 import type { PlainValue } from '../models/contract/parameter.ts'
 import { metricNamed } from '../models/contract/percentiles.ts'
 import type { Model } from '../models/definition.ts'
+import { perCent, quantity } from './words/amounts.ts'
 import { type Label, labelOf, withAbout } from './words/labels.ts'
 import { nameInWords } from './words/of-names.ts'
 import { phraseOf } from './words/values.ts'
@@ -33,4 +34,10 @@ const ofShare = /(^|: )(the |time-average |mean |overall |cache )*(fraction|shar
 export function isShare(model: Model, name: string): boolean {
   const { unit, doc = '', proportion } = metricNamed(model.metrics, name) ?? {}
   return unit === '1' && (proportion === true || ofShare.test(doc) || /(success|utili[sz]ation)$/i.test(name))
+}
+
+/** A value of a metric; a dash where nothing was observed. */
+export function metricText(model: Model, metric: string, value: number | null, digits = 3): string {
+  if (value === null) return '–'
+  return isShare(model, metric) ? perCent(value) : quantity(value, model.metrics[metric]!.unit, digits)
 }

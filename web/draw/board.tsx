@@ -2,6 +2,7 @@ import { useState } from 'preact/hooks'
 import type { Setting } from '../setting/setting.ts'
 import { LiveSystem } from '../system/live-system.tsx'
 import { partLabel } from '../words.ts'
+import { listed } from '../words/labels.ts'
 import { type Pressed, press, type Selection, withNewPart } from './add-part.ts'
 import './board.css'
 import { copiesOf } from './copies.ts'
@@ -129,5 +130,5 @@ function outcome(read: Read, { name, did, item }: Pressed & { readonly item: Ite
   if (did === 'set') return `${label} now has the defaults of ${item.label}.`
   if (did === 'found') return `The system has ${label} already.`
   const callers = callersOf(read, name).map(partLabel)
-  return `Added ${label}${callers.length === 0 ? '' : ` behind ${callers.join(' and ')}`}.`
+  return `Added ${label}${callers.length === 0 ? '' : ` behind ${listed(callers)}`}.`
 }

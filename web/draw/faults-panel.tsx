@@ -3,6 +3,7 @@ import type { FaultOf } from '../../models/contract/faults/part-faults.ts'
 import { Select } from '../select.tsx'
 import { TextField } from '../fields/field.tsx'
 import { partLabel } from '../words.ts'
+import { listed } from '../words/labels.ts'
 import { copiesOf } from './copies.ts'
 import { faultsIn, partsOfFault, withFault, withFaultValue, withoutFault } from './edit-faults.ts'
 import './faults-panel.css'
@@ -105,7 +106,7 @@ function FaultLine({ sheet: { read, edit }, window, fault, index, onRemove }: Fa
         <Select value={struck} onChoose={(to) => set('parts' in fault ? 'parts' : 'part', to)}>
           {[...new Set([...targets, struck])].map((target) => (
             <option key={target} value={target}>
-              {target.split(',').map(targetLabel).join(' and ')}
+              {listed(target.split(',').map(targetLabel))}
             </option>
           ))}
         </Select>

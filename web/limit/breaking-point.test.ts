@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { Content } from '../catalogue.ts'
-import { withInterval } from './amounts.ts'
+import { withInterval } from '../words/estimates.ts'
 import { findBreakingPoint, keyOf } from './breaking-point.ts'
 import { executorOf, questionOf, storm, systemOf } from './in-node.ts'
 import { tellLimit } from './tell-limit.ts'

@@ -79,7 +79,7 @@ export async function findBreakingPoint(
   const limit = await findLimit(studyOfSearch(setting.study), asked, executor, {
     signal,
     onRound(round) {
-      trials.push(...round)
+      for (const trial of round) trials.push(trial)
       onTrials?.([...trials])
     },
     isLast: ({ value, holds, record }) =>

@@ -1,9 +1,11 @@
+import { largest } from '../../analysis/extremes.ts'
 import { activeFaults } from '../../models/contract/parts/faults-of-system.ts'
 import type { PartFault } from '../../models/contract/faults/part-faults.ts'
 import { poolOf } from '../../models/contract/parts/seen.ts'
-import { amount, capitalPart, count, figure, share, thePart } from './amounts.ts'
+import { counted, figure, perCent, quantity } from '../words/amounts.ts'
 import type { Measured } from './measured.ts'
 import { when } from './overloads.ts'
+import { capitalPart, thePart } from './the-part.ts'
 
 /** Shares and excesses below this are not worth a sentence. */
 const notable = 0.05
@@ -22,14 +24,14 @@ export function moreCalls(seen: Measured, part: string): string | undefined {
   const fallback = ofKind('fallback', 'fellBack')
   if (fallback !== undefined) {
     const [first] = seen.node(fallback).calls
-    return `${share(seen.of(fallback, 'fellBack'))} of the calls to ${thePart(first!.to)} fail and fall back.`
+    return `${perCent(seen.of(fallback, 'fellBack'))} of the calls to ${thePart(first!.to)} fail and fall back.`
   }
   const cache = before.find((one) => seen.kindOf(one) === 'cache' && seen.of(one, 'calls') > 0)
   if (cache !== undefined)
-    return `${capitalPart(cache)} answers ${share(seen.of(cache, 'hits'))} of the reads itself and passes on ${figure(seen.of(cache, 'fetches'))} per second.`
+    return `${capitalPart(cache)} answers ${perCent(seen.of(cache, 'hits'))} of the reads itself and passes on ${figure(seen.of(cache, 'fetches'))} per second.`
   const queue = [part, ...before].find((one) => seen.kindOf(one) === 'queue' && failingBehind(seen, one) > notable)
   if (queue === undefined) return undefined
-  return `${share(failingBehind(seen, queue))} of the deliveries fail.`
+  return `${perCent(failingBehind(seen, queue))} of the deliveries fail.`
 }
 
 function failingBehind(seen: Measured, queue: string): number {
@@ -46,7 +48,7 @@ function multiplied(seen: Measured, retries: readonly string[]): string {
   const requests = Number(seen.arriving(chain[0]!).toPrecision(3))
   const tries = chain.map((one) => Number(seen.of(one, 'tries').toPrecision(3)))
   const calls = tries.reduce((all, each) => all * each, requests)
-  const sum = `${count(requests, 'requests')} × ${tries.join(' × ')} attempts = ${figure(calls)} calls per second`
+  const sum = `${counted(requests, 'requests')} × ${tries.join(' × ')} attempts = ${figure(calls)} calls per second`
   return `Retries multiply the load: ${sum}.`
 }
 
@@ -61,7 +63,7 @@ export function faultOf(seen: Measured, part: string): string | undefined {
     const does = inWords(fault)
     if (struck.length === 0 || does === undefined || at >= horizon || end <= warmUp) continue
     const copies = 'pick' in fault ? fault.pick : struck.includes(part) ? undefined : struck.length
-    const whom = copies === undefined ? thePart(part) : `${count(copies, 'copies')} of ${thePart(part)}`
+    const whom = copies === undefined ? thePart(part) : `${counted(copies, 'copies')} of ${thePart(part)}`
     const isOnce = !('every' in fault) && typeof length === 'number'
     const span = when({ ...(at > warmUp && { from: at }), ...(end < horizon && { from: at, until: end }) })
     return `A fault ${does.replace('…', () => whom)}${isOnce ? span : ' at times'}.`
@@ -72,7 +74,7 @@ export function faultOf(seen: Measured, part: string): string | undefined {
 function inWords(fault: PartFault): string | undefined {
   if (fault.kind === 'slow') return fault.by > 1 ? `makes … ${figure(fault.by)} times slower` : undefined
   if (fault.kind === 'fail')
-    return (fault.share ?? 1) < 1 ? `fails ${share(fault.share!)} of the calls to …` : 'makes … fail'
+    return (fault.share ?? 1) < 1 ? `fails ${perCent(fault.share!)} of the calls to …` : 'makes … fail'
   if (fault.kind === 'load') return undefined
   return {
     crash: 'takes … down',
@@ -88,15 +90,15 @@ export function lessCapacity(seen: Measured, part: string): string | undefined {
   const { scaling, flow, kind } = seen.node(part)
   if (scaling !== undefined) {
     const scaler = scaling.mean.split('.')[0]!
-    return `${capitalPart(scaler)} runs ${count(Number(seen.copies(part).toPrecision(2)), 'copies')} on average.`
+    return `${capitalPart(scaler)} runs ${counted(Number(seen.copies(part).toPrecision(2)), 'copies')} on average.`
   }
   const most = seen.copies(part) * Number(seen.p[`${part}.${kind.places}`])
   if (flow.growsFrom !== undefined && seen.slots(part) < most)
-    return `It may have ${count(most, 'servers')}, but adds one only when its queue is full.`
+    return `It may have ${counted(most, 'servers')}, but adds one only when its queue is full.`
   const isCrowded = Number(seen.p[`${part}.crowding`]) > 0 && seen.capacity(part) < 0.8 * seen.nominal(part)
   if (!isCrowded) return undefined
   const inside = figure(seen.of(part, 'queueLength'), 2)
-  return `Each call inside slows it down, and ${inside} are waiting; when empty it handles ${amount(seen.nominal(part), '1/s')}.`
+  return `Each call inside slows it down, and ${inside} are waiting; when empty it handles ${quantity(seen.nominal(part), '1/s')}.`
 }
 
 /** That most of a part's work is wasted; undefined if it is not. */
@@ -114,11 +116,11 @@ export function heavyClass(seen: Measured, part: string): string | undefined {
   const slow = classes.find((name) => shareOf(name, 'utilisation') > 0.5 && shareOf(name, 'calls') < 0.25)
   if (slow === undefined) {
     const most = classes.length < 2 ? undefined : classes.find((name) => shareOf(name, 'calls') > 0.75)
-    return most && `${share(shareOf(most, 'calls'))} of its calls are of the class “${most}”.`
+    return most && `${perCent(shareOf(most, 'calls'))} of its calls are of the class “${most}”.`
   }
-  const tries = Math.max(0, ...seen.before(part).map((one) => seen.of(one, `${slow}.tries`)))
+  const tries = largest([0, ...seen.before(part).map((one) => seen.of(one, `${slow}.tries`))])
   const repeated = tries > 1 + notable ? `, with ${figure(tries, 2)} attempts per request` : ''
-  return `The class “${slow}” makes ${share(shareOf(slow, 'calls'))} of its calls and ${share(shareOf(slow, 'utilisation'))} of its work${repeated}.`
+  return `The class “${slow}” makes ${perCent(shareOf(slow, 'calls'))} of its calls and ${perCent(shareOf(slow, 'utilisation'))} of its work${repeated}.`
 }
 
 /** The part for which a station's servers wait most of their time; undefined if they mostly work. */

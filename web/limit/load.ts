@@ -3,7 +3,9 @@ import { timesPattern } from '../../models/contract/arrival-pattern.ts'
 import type { PlainValue } from '../../models/contract/parameter.ts'
 import type { Setting } from '../setting/setting.ts'
 import { parameterLabel } from '../words.ts'
-import { figure, thePart, withSmall } from './amounts.ts'
+import { figure } from '../words/amounts.ts'
+import { withSmall } from '../words/labels.ts'
+import { thePart } from './the-part.ts'
 
 /** A parameter that says how much is asked of a system. */
 export interface Load {

@@ -1,12 +1,12 @@
 import type { RunRecord } from '../../analysis/record.ts'
 import { average } from '../../analysis/statistics/moments.ts'
 import { activeFaults } from '../../models/contract/parts/faults-of-system.ts'
+import { flowsOf } from '../../models/contract/parts/flows-of-model.ts'
 import { poolOf } from '../../models/contract/parts/seen.ts'
 import { callersFirst, type FlowGraph, type FlowNode } from '../../models/contract/parts/flow.ts'
 import { loadOverTime } from '../../models/contract/parts/load-over-time.ts'
 import type { Overload, Values } from '../../models/contract/parts/load.ts'
 import { copiesOf, placesOfCopy } from '../../models/contract/parts/system-parts.ts'
-import { flowsOf } from '../../models/contract/parts/system.ts'
 import { type Demand, traffic } from '../../models/contract/parts/traffic.ts'
 import { resolveParameters } from '../../models/contract/resolve.ts'
 import type { Model } from '../../models/definition.ts'
@@ -183,7 +183,7 @@ export class Measured {
 }
 
 /** The mean of each metric that some of the runs have observed. */
-export function meansOf(runs: readonly RunRecord[]): Record<string, number> {
+function meansOf(runs: readonly RunRecord[]): Record<string, number> {
   const each = runs.map((run) => run.soFar?.responses ?? run.responses)
   const means = Object.keys(each[0] ?? {}).flatMap((name) => {
     const seen = each.map((responses) => responses[name] ?? NaN).filter(Number.isFinite)

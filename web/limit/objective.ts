@@ -5,7 +5,8 @@ import { metricNamed } from '../../models/contract/percentiles.ts'
 import { formatQuantity, parseQuantity } from '../../models/contract/quantity.ts'
 import type { Model } from '../../models/definition.ts'
 import { isShare, metricLabel } from '../words.ts'
-import { amount, figure, withSmall } from './amounts.ts'
+import { figure, quantity } from '../words/amounts.ts'
+import { withSmall } from '../words/labels.ts'
 
 const relations = { '>=': 'at least', '<=': 'at most', '>': 'above', '<': 'below' } as const
 
@@ -65,7 +66,7 @@ export const textOfConditions = (model: Model, conditions: readonly Condition[])
 /** A value of a metric, beside its label: a label that says "per second" needs no unit. */
 export function metricAmount(model: Model, metric: string, value: number): string {
   if (isShare(model, metric)) return `${figure(100 * value, value > 0.99 ? 5 : 3)}\u00A0%`
-  return unitOf(model, metric) === 's' ? amount(value, 's') : figure(value)
+  return unitOf(model, metric) === 's' ? quantity(value, 's') : figure(value)
 }
 
 /** `at least`. */

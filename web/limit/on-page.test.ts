@@ -4,7 +4,7 @@ import { expect } from 'vitest'
 import { stringify } from 'yaml'
 import { linkTo } from '../../experiments/study/study-link.ts'
 import { commandIn, it } from '../in-chromium.ts'
-import { withInterval } from './amounts.ts'
+import { withInterval } from '../words/estimates.ts'
 import { storm } from './in-node.ts'
 
 it('finds the limit of its command, keeps it for another load, and sets a remedy', async ({

@@ -1,8 +1,9 @@
 import type { Study } from '../../experiments/study/study.ts'
 import type { Overload } from '../../models/contract/parts/load.ts'
 import { resolveParameters } from '../../models/contract/resolve.ts'
-import { amount, capitalPart, figure } from './amounts.ts'
+import { figure, quantity } from '../words/amounts.ts'
 import type { Reason } from './reason-types.ts'
+import { capitalPart } from './the-part.ts'
 
 /**
  * The overloads that follow from a setting alone, a sentence each.
@@ -30,7 +31,7 @@ export function overloadsInWords(
 
 /** ` from 10 s to 20 s`; empty for an overload that lasts. */
 export function when({ from, until, lasts }: Pick<Overload, 'from' | 'until' | 'lasts'>): string {
-  const begins = from === undefined ? '' : ` from ${amount(from, 's')}${until === undefined ? ' on' : ''}`
-  const ends = until === undefined ? '' : `${from === undefined ? ' until' : ' to'} ${amount(until, 's')}`
+  const begins = from === undefined ? '' : ` from ${quantity(from, 's')}${until === undefined ? ' on' : ''}`
+  const ends = until === undefined ? '' : `${from === undefined ? ' until' : ' to'} ${quantity(until, 's')}`
   return `${begins}${ends}${lasts === undefined ? '' : ' during peaks'}`
 }

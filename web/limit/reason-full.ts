@@ -1,7 +1,8 @@
-import { amount, capitalPart, count, figure, share, thePart } from './amounts.ts'
+import { counted, figure, perCent, quantity } from '../words/amounts.ts'
 import { faultOf, lessCapacity, moreCalls, retriesBefore, tooLate, waitedFor } from './causes.ts'
 import type { Measured } from './measured.ts'
 import { callBars, copyBars, handles, isHot, type Reason, slotsInWords } from './reason-types.ts'
+import { capitalPart, thePart } from './the-part.ts'
 
 /** Utilisation from which a part is the bottleneck of a system that misses its objective. */
 const nearlyFull = 0.9
@@ -32,7 +33,7 @@ export function whyFull(seen: Measured, parts: readonly string[]): Reason | unde
   const more = moreCalls(seen, part)
   const end = outcome(seen, front, isAbove)
   if (part !== front) {
-    const busy = `It is ${share(seen.of(part, 'utilisation'))} busy and holds up the ${slotsInWords(seen, front)} of ${thePart(front)}`
+    const busy = `It is ${perCent(seen.of(part, 'utilisation'))} busy and holds up the ${slotsInWords(seen, front)} of ${thePart(front)}`
     const left = isAbove
       ? `, which finish${seen.slots(front) === 1 ? 'es' : ''} ${figure(handled)} of ${figure(arriving)} calls per second`
       : ''
@@ -54,9 +55,9 @@ export function whyFull(seen: Measured, parts: readonly string[]): Reason | unde
 /** What becomes of the calls to a full part, as the end of a sentence. */
 function outcome(seen: Measured, part: string, isAbove: boolean): string {
   const [rejected, wait] = [seen.rejected(part), seen.of(part, 'meanWait')]
-  if (rejected > 0.005) return `, so ${share(rejected)} are rejected`
+  if (rejected > 0.005) return `, so ${perCent(rejected)} are rejected`
   if (isAbove && seen.hasBacklog(part)) return ', so the queue keeps growing'
-  return wait > 0 ? `, so calls wait ${amount(wait, 's')} on average` : ''
+  return wait > 0 ? `, so calls wait ${quantity(wait, 's')} on average` : ''
 }
 
 function hotCopy(seen: Measured, part: string): Reason {
@@ -67,10 +68,10 @@ function hotCopy(seen: Measured, part: string): Reason {
     isFull: true,
     headline: `The busiest copy of ${thePart(part)} is the bottleneck.`,
     sentences: [
-      `It is ${share(seen.busiest(part))} busy, while the average of the ${count(seen.copies(part), 'copies')} is ${share(seen.of(part, 'utilisation'))}.`,
+      `It is ${perCent(seen.busiest(part))} busy, while the average of the ${counted(seen.copies(part), 'copies')} is ${perCent(seen.of(part, 'utilisation'))}.`,
       faultOf(seen, part),
       router && `${capitalPart(router)} sends all calls for a key to the same copy.`,
-      rejected > 0.005 ? `${share(rejected)} of all calls are rejected.` : undefined,
+      rejected > 0.005 ? `${perCent(rejected)} of all calls are rejected.` : undefined,
     ],
     bars: copyBars(seen, part),
   }

@@ -1,7 +1,8 @@
-import { capitalPart, count, figure, share, thePart } from './amounts.ts'
+import { counted, figure, perCent } from '../words/amounts.ts'
 import { moreCalls } from './causes.ts'
 import type { Measured } from './measured.ts'
 import { callBars, copyBars, full, handles, isHot, type Reason } from './reason-types.ts'
+import { capitalPart, thePart } from './the-part.ts'
 
 /** The busiest part of a system that meets its objective, and how far it is from full. @param parts callers first */
 export function whyItHolds(seen: Measured, parts: readonly string[]): Reason {
@@ -12,8 +13,8 @@ export function whyItHolds(seen: Measured, parts: readonly string[]): Reason {
   if (seen.busiest(part) > 0.5 && isHot(seen, part))
     return {
       part,
-      headline: `It holds. The busiest copy of ${thePart(part)} is ${share(seen.busiest(part))} busy.`,
-      sentences: [`The average of the ${count(seen.copies(part), 'copies')} is ${share(busy)}.`],
+      headline: `It holds. The busiest copy of ${thePart(part)} is ${perCent(seen.busiest(part))} busy.`,
+      sentences: [`The average of the ${counted(seen.copies(part), 'copies')} is ${perCent(busy)}.`],
       bars: copyBars(seen, part),
     }
   const [arriving, capacity, rejected] = [seen.arriving(part), seen.capacity(part), seen.rejected(part)]
@@ -23,7 +24,7 @@ export function whyItHolds(seen: Measured, parts: readonly string[]): Reason {
       told: [part],
       headline: `It holds, though ${thePart(part)} is full.`,
       sentences: [
-        `${figure(arriving)} calls per second arrive and its ${handles(seen, part, capacity)}${rejected > 0.005 ? `, so ${share(rejected)} are rejected` : ''}.`,
+        `${figure(arriving)} calls per second arrive and its ${handles(seen, part, capacity)}${rejected > 0.005 ? `, so ${perCent(rejected)} are rejected` : ''}.`,
       ],
       bars: callBars(arriving, 'Calls it handles', capacity),
     }
@@ -35,17 +36,17 @@ export function whyItHolds(seen: Measured, parts: readonly string[]): Reason {
   return (
     catchesUp(seen, part) ?? {
       part,
-      headline: `It holds. The busiest part, ${thePart(part)}, is ${share(busy)} busy.`,
+      headline: `It holds. The busiest part, ${thePart(part)}, is ${perCent(busy)} busy.`,
       sentences: [
         isKnown ? `${its} ${handles(seen, part, capacity, true)} calls per second, ${times}.` : undefined,
-        rejected > 0.005 ? `At times it is full, and it rejects ${share(rejected)} of its calls.` : undefined,
+        rejected > 0.005 ? `At times it is full, and it rejects ${perCent(rejected)} of its calls.` : undefined,
         moreCalls(seen, part),
       ],
       bars: isKnown
         ? callBars(arriving, 'Calls it can handle', capacity)
         : [
-            { label: 'Busy', value: busy, text: share(busy) },
-            { label: 'Full', value: 1, text: share(1) },
+            { label: 'Busy', value: busy, text: perCent(busy) },
+            { label: 'Full', value: 1, text: perCent(1) },
           ],
     }
   )

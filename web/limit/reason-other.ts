@@ -1,8 +1,9 @@
-import { amount, capitalPart, count, figure, share, thePart } from './amounts.ts'
+import { counted, figure, perCent, quantity } from '../words/amounts.ts'
 import { faultOf, heavyClass, lessCapacity, moreCalls } from './causes.ts'
 import type { Measured } from './measured.ts'
 import { when } from './overloads.ts'
 import { callBars, type Reason } from './reason-types.ts'
+import { capitalPart, thePart } from './the-part.ts'
 
 /** Failures, rejections and time-outs below this share explain nothing. */
 const few = 0.005
@@ -26,7 +27,7 @@ const backlog: Finding = (seen, parts) => {
   const isInOrder = seen.node(part).flow.isPartitioned === true
   return {
     part,
-    headline: `Calls pile up at ${thePart(part)}, though it is only ${share(seen.of(part, 'utilisation'))} busy.`,
+    headline: `Calls pile up at ${thePart(part)}, though it is only ${perCent(seen.of(part, 'utilisation'))} busy.`,
     sentences: [
       firstFault(seen, seen.behind(part)),
       moreCalls(seen, part),
@@ -43,7 +44,7 @@ const rejections: Finding = (seen, parts) => {
   return {
     part,
     isFull: !['balancer', 'circuit-breaker'].includes(seen.kindOf(part)),
-    headline: `${capitalPart(part)} rejects ${share(seen.rejected(part))} of its calls.`,
+    headline: `${capitalPart(part)} rejects ${perCent(seen.rejected(part))} of its calls.`,
     sentences: [
       firstFault(seen, seen.behind(part)),
       whyRejected(seen, part),
@@ -55,23 +56,23 @@ const rejections: Finding = (seen, parts) => {
 
 function whyRejected(seen: Measured, part: string): string | undefined {
   const kind = seen.kindOf(part)
-  if (kind === 'circuit-breaker') return `It is open ${share(seen.of(part, 'open'))} of the time.`
+  if (kind === 'circuit-breaker') return `It is open ${perCent(seen.of(part, 'open'))} of the time.`
   if (kind === 'rate-limiter') {
     const limit = seen.of(part, 'meanLimit')
     const passed = `${figure(seen.arriving(part) * (1 - seen.rejected(part)))} of ${figure(seen.arriving(part))} calls per second`
     return limit > 0
-      ? `It admits ${count(Math.round(limit), 'calls')} at a time, which is ${passed}.`
+      ? `It admits ${counted(Math.round(limit), 'calls')} at a time, which is ${passed}.`
       : `It admits ${passed}.`
   }
   if (kind !== 'balancer')
-    return `It is ${share(seen.of(part, 'utilisation'))} busy on average, but at times more calls arrive than it has room for. ${lessCapacity(seen, part) ?? ''}`.trim()
+    return `It is ${perCent(seen.of(part, 'utilisation'))} busy on average, but at times more calls arrive than it has room for. ${lessCapacity(seen, part) ?? ''}`.trim()
   const all = seen.node(part).calls.reduce((sum, { to }) => sum + seen.copies(to), 0)
   const check = [...seen.graph.values()].find(
     ({ name, given }) => given['tells'] === part && seen.of(name, 'avoided') > 0,
   )
-  const out = (value: number): string => `${figure(value, 2)} of its ${count(all, 'servers')}`
+  const out = (value: number): string => `${figure(value, 2)} of its ${counted(all, 'servers')}`
   if (check !== undefined)
-    return `${share(seen.of(check.name, 'failed'))} of the health checks fail, which keeps ${out(seen.of(check.name, 'avoided'))} out of rotation on average.`
+    return `${perCent(seen.of(check.name, 'failed'))} of the health checks fail, which keeps ${out(seen.of(check.name, 'avoided'))} out of rotation on average.`
   const ejected = seen.of(part, 'ejected')
   return ejected > 0
     ? `On average ${out(ejected)} are ejected after failures; it rejects calls while none is left.`
@@ -98,7 +99,7 @@ const failures: Finding = (seen, parts) => {
     )
   return {
     part,
-    headline: `${share(failed)} of the calls to ${thePart(part)} fail.`,
+    headline: `${perCent(failed)} of the calls to ${thePart(part)} fail.`,
     sentences: [
       faultOf(seen, part),
       isPreferred
@@ -106,7 +107,7 @@ const failures: Finding = (seen, parts) => {
         : undefined,
       retry === undefined
         ? moreCalls(seen, part)
-        : `${capitalPart(retry)} does not repeat them all: it makes ${figure(seen.of(retry, 'tries'))} attempts per request, and gives up on ${share(seen.of(retry, 'gaveUp'))}.`,
+        : `${capitalPart(retry)} does not repeat them all: it makes ${figure(seen.of(retry, 'tries'))} attempts per request, and gives up on ${perCent(seen.of(retry, 'gaveUp'))}.`,
     ],
     bars: callBars(arriving, 'Calls that succeed', arriving * (1 - failed)),
   }
@@ -124,7 +125,7 @@ const waits: Finding = (seen, parts) => {
   // A part that holds its slots during calls may only pass on the waits of one behind it.
   const behind = seen.awaited(front).filter((one) => waiting.includes(one))
   const part = most(behind, (one) => seen.of(one, 'working'), 0) ?? front
-  const wait = `wait ${amount(seen.of(front, 'meanWait'), 's')} on average${part === front ? '' : ` at ${thePart(front)}`}`
+  const wait = `wait ${quantity(seen.of(front, 'meanWait'), 's')} on average${part === front ? '' : ` at ${thePart(front)}`}`
   const { warmUp } = seen.runs[0]!
   const peak = seen.overloads.find(
     (one) => one.part === part && !one.isClosed && when(one) !== '' && (one.until ?? Infinity) > warmUp,
@@ -150,7 +151,7 @@ const waits: Finding = (seen, parts) => {
     sentences: [
       busy < 0.1
         ? `They ${wait}, though it is idle most of the time.`
-        : `They ${wait}, and ${part === front ? 'it' : thePart(part)} is ${share(busy)} busy.`,
+        : `They ${wait}, and ${part === front ? 'it' : thePart(part)} is ${perCent(busy)} busy.`,
       faultOf(seen, part),
       heavyClass(seen, part) ?? moreCalls(seen, part),
       scaled && starting(seen, scaled),
@@ -181,10 +182,10 @@ const timeOuts: Finding = (seen, parts) => {
   const width = fanOut === undefined ? 0 : seen.node(fanOut).to.reduce((sum, { calls }) => sum + calls, 0)
   const attempts = seen.arriving(part) * (seen.of(part, 'tries') || 1)
   return {
-    headline: `${share(seen.of(part, 'timedOut'))} of the calls time out${timeout < Infinity ? ` after ${amount(timeout, 's')}` : ''}.`,
+    headline: `${perCent(seen.of(part, 'timedOut'))} of the calls time out${timeout < Infinity ? ` after ${quantity(timeout, 's')}` : ''}.`,
     sentences: [
       firstFault(seen, seen.behind(part)),
-      width > 1 ? `Each waits for the slowest of ${count(width, 'calls')}.` : undefined,
+      width > 1 ? `Each waits for the slowest of ${counted(width, 'calls')}.` : undefined,
       busiestInWords(seen, parts),
     ],
     bars: callBars(attempts, 'Answered in time', attempts * (1 - seen.of(part, 'timedOut'))),
@@ -196,7 +197,7 @@ function busiestInWords(seen: Measured, parts: readonly string[]): string | unde
   if (part === undefined) return undefined
   return seen.busiest(part) < 0.01
     ? 'All parts are nearly idle.'
-    : `The busiest part, ${thePart(part)}, is ${share(seen.busiest(part))} busy.`
+    : `The busiest part, ${thePart(part)}, is ${perCent(seen.busiest(part))} busy.`
 }
 
 /** Why a system misses its objective although no part is full on average. @param parts callers first */

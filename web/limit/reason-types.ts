@@ -1,5 +1,6 @@
-import { figure, share, thePart } from './amounts.ts'
+import { figure, perCent } from '../words/amounts.ts'
 import type { Measured } from './measured.ts'
+import { thePart } from './the-part.ts'
 
 /** One of two amounts that are compared. */
 export interface Bar {
@@ -58,7 +59,7 @@ export const isHot = (seen: Measured, part: string): boolean => seen.busiest(par
 export function copyBars(seen: Measured, part: string): Bar[] {
   const [busiest, mean] = [seen.busiest(part), seen.of(part, 'utilisation')]
   return [
-    { label: 'Busiest copy', value: busiest, text: share(busiest), isTooMuch: busiest >= full },
-    { label: 'Average copy', value: mean, text: share(mean) },
+    { label: 'Busiest copy', value: busiest, text: perCent(busiest), isTooMuch: busiest >= full },
+    { label: 'Average copy', value: mean, text: perCent(mean) },
   ]
 }

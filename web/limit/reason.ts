@@ -2,7 +2,7 @@ import { list } from '../../analysis/methods/words.ts'
 import type { RunRecord } from '../../analysis/record.ts'
 import { holds } from '../../experiments/limit/find-limit.ts'
 import type { Model } from '../../models/definition.ts'
-import { share, thePart } from './amounts.ts'
+import { perCent } from '../words/amounts.ts'
 import { clientsOf } from './load.ts'
 import { Measured } from './measured.ts'
 import type { Objective } from './objective.ts'
@@ -10,6 +10,7 @@ import { whyItHolds } from './reason-holding.ts'
 import { whyFull } from './reason-full.ts'
 import { whyWithoutOverload } from './reason-other.ts'
 import type { Reason } from './reason-types.ts'
+import { thePart } from './the-part.ts'
 
 /** What the runs of a setting show. */
 export interface Diagnosis extends Reason {
@@ -37,7 +38,7 @@ function withFailures(seen: Measured, parts: readonly string[], reason: Reason):
   if (failing.length === 0) return reason
   const shares = failing.map(
     (one) =>
-      `${share(1 - seen.of(one, 'success'))} of the requests${clients.length > 1 ? ` from ${thePart(one)}` : ''}`,
+      `${perCent(1 - seen.of(one, 'success'))} of the requests${clients.length > 1 ? ` from ${thePart(one)}` : ''}`,
   )
   const headline = reason.headline.replace(/^It holds/, 'It meets the objective')
   return { ...reason, headline, sentences: [...reason.sentences, `Yet ${list(shares)} fail.`] }

@@ -3,10 +3,11 @@ import { sharesJobs } from '../../models/contract/parts/flow.ts'
 import type { Setting } from '../setting/setting.ts'
 import { parameterLabel, valueInWords } from '../words.ts'
 import { withCapital } from '../../analysis/chart/text.ts'
-import { count, figure, thePart } from './amounts.ts'
+import { counted, inFull } from '../words/amounts.ts'
 import { retriesBefore } from './causes.ts'
 import { loadInWords, loadsOf, valueOfLoad } from './load.ts'
 import type { Diagnosis } from './reason.ts'
+import { thePart } from './the-part.ts'
 
 /** Values of one parameter that may make a system meet its objective, the smallest change first. */
 export interface Remedy {
@@ -50,7 +51,7 @@ function attempts({ seen, part }: Diagnosis): Remedy[] {
     return {
       parameter,
       isOrdered: true,
-      steps: steps.map((value) => ({ value, words: `${count(value, 'attempts')} ${at}` })),
+      steps: steps.map((value) => ({ value, words: `${counted(value, 'attempts')} ${at}` })),
     }
   })
 }
@@ -67,7 +68,7 @@ function sizes({ seen, part, isFull }: Diagnosis): Remedy[] {
       const unit =
         seen.kindOf(part) === 'bulkhead' && parameter === slots ? 'slots' : seen.model.parameters[parameter]!.unit
       const words = (value: number): string => {
-        if (parameter === scaling?.least) return `At least ${count(value, 'copies')} of ${thePart(part)}`
+        if (parameter === scaling?.least) return `At least ${counted(value, 'copies')} of ${thePart(part)}`
         const isOfEach = parameter === slots && seen.copies(part) > 1
         const isOnly = [...seen.graph.keys()].every((one) => one === part || !(seen.slots(one) < Infinity))
         const where = isOnly
@@ -75,7 +76,7 @@ function sizes({ seen, part, isFull }: Diagnosis): Remedy[] {
             ? ' per copy'
             : ''
           : ` ${isOfEach ? 'per copy of' : parameter === slots ? 'in' : 'of'} ${thePart(part)}`
-        return `${count(value, unit)}${where} instead of ${figure(now, 15)}`
+        return `${counted(value, unit)}${where} instead of ${inFull(now)}`
       }
       const ceiling =
         parameter === scaling?.least ? scaling.most : parameter === slots && flow.growsFrom && `${part}.${kind.places}`

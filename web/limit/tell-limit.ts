@@ -1,13 +1,17 @@
+import { largest, smallest } from '../../analysis/extremes.ts'
 import { list } from '../../analysis/methods/words.ts'
 import { activeFaults } from '../../models/contract/parts/faults-of-system.ts'
 import { resolveParameters } from '../../models/contract/resolve.ts'
 import { valueInWords } from '../words.ts'
-import { capitalPart, figure, thePart, withInterval, withSmall } from './amounts.ts'
+import { figure, inFull } from '../words/amounts.ts'
+import { withInterval } from '../words/estimates.ts'
+import { withSmall } from '../words/labels.ts'
 import type { Answer, Question } from './breaking-point.ts'
 import { clientsOf } from './load.ts'
 import { nothingFull } from './reason-other.ts'
 import { isHot } from './reason-types.ts'
 import { diagnose } from './reason.ts'
+import { capitalPart, thePart } from './the-part.ts'
 
 /** An answer in words: a sentence whose number stands out, and what follows it. */
 export interface Told {
@@ -29,7 +33,7 @@ export function tellLimit(answer: Answer): Told {
     // Of whole numbers the median and the range, as on the command line.
     const value = isWhole ? found[Math.floor(found.length / 2)]! : limit.mean
     const range = isWhole && found[0] !== found.at(-1) ? ` (from ${found[0]} to ${found.at(-1)} in single runs)` : ''
-    const number = isWhole ? figure(value, 15) : withInterval(value, limit.halfWidth)
+    const number = isWhole ? inFull(value) : withInterval(value, limit.halfWidth)
     return { before: `${it} ${holds} up to `, number, after: ` ${load.words}${range}.${givesWay(answer)}`, value }
   }
   const values = trials.map(({ value }) => value)
@@ -39,9 +43,9 @@ export function tellLimit(answer: Answer): Told {
     after: ` ${load.words}.${after}`,
   })
   if (trials.every((trial) => trial.holds))
-    return told(`${it} ${holds} at every load tried, up to `, Math.max(...values), '')
+    return told(`${it} ${holds} at every load tried, up to `, largest(values), '')
   if (found.length === 0 && trials.every((trial) => !trial.holds))
-    return told(`${it} misses the objective at every load tried, down to `, Math.min(...values), atLowest(answer))
+    return told(`${it} misses the objective at every load tried, down to `, smallest(values), atLowest(answer))
   const open = limit.each.flatMap((one, replication) =>
     one === undefined ? trials.find(({ record }) => record.replication === replication)! : [],
   )
@@ -112,7 +116,7 @@ const inSentence = (headline: string): string => headline.replace(/^(The|Calls) 
 /** Why the lowest load fails too. */
 function atLowest({ setting: { study }, objective, trials }: Answer): string {
   if (study.model.system === undefined) return ''
-  const lowest = Math.min(...trials.map(({ value }) => value))
+  const lowest = smallest(trials.map(({ value }) => value))
   const runs = trials.filter(({ value }) => value === lowest).map(({ record }) => record)
   const { headline, isFull } = diagnose(study.model, runs, objective)
   if (isFull === true) return ` Even there, ${inSentence(headline)}`

@@ -1,5 +1,6 @@
+import { largest, smallest } from '../../analysis/extremes.ts'
 import type { Trial } from '../../experiments/limit/find-limit.ts'
-import { figure } from './amounts.ts'
+import { figure } from '../words/amounts.ts'
 import { type Load, loadInWords } from './load.ts'
 
 /** Where a search stands: `Between 60 and 120 requests per second …`. */
@@ -11,10 +12,10 @@ export function tellProgress(load: Load, trials: readonly Trial[]): string {
   ]
   const [good, bad] = [latest(true), latest(false)]
   if (good.length + bad.length === 0) return `Trying ${loadInWords(load, load.now)}.`
-  if (bad.length === 0) return `It holds at ${loadInWords(load, Math.min(...good))}.`
-  if (good.length === 0) return `It fails at ${loadInWords(load, Math.max(...bad))}.`
+  if (bad.length === 0) return `It holds at ${loadInWords(load, smallest(good))}.`
+  if (good.length === 0) return `It fails at ${loadInWords(load, largest(bad))}.`
   const ends = [...good, ...bad]
-  return `Between ${figure(Math.min(...ends))} and ${loadInWords(load, Math.max(...ends))} so far.`
+  return `Between ${figure(smallest(ends))} and ${loadInWords(load, largest(ends))} so far.`
 }
 
 /** Runs in which a replication halves a doubling to the precision of the search. */
@@ -27,5 +28,5 @@ export function shareDone(trials: readonly Trial[]): number {
     const turn = own.findIndex(({ holds }) => holds !== own[0]!.holds)
     return turn < 0 ? 0.2 * (1 - 0.5 ** own.length) : 0.2 + (0.8 * (own.length - turn - 1)) / (halvings + 1)
   })
-  return shares.length === 0 ? 0 : Math.min(1, ...shares)
+  return shares.length === 0 ? 0 : smallest([1, ...shares])
 }

@@ -1,4 +1,5 @@
 import { useMemo, useRef } from 'preact/hooks'
+import { largest } from '../../analysis/extremes.ts'
 import type { Results } from '../../experiments/programs/results.ts'
 import type { PlainValue } from '../../models/contract/parameter.ts'
 import type { Setting } from '../setting/setting.ts'
@@ -77,7 +78,7 @@ function footnote({ setting: { study }, diagnosis }: Shortfall): string {
 }
 
 function Bars({ bars }: { readonly bars: readonly Bar[] }) {
-  const longest = Math.max(...bars.map(({ value }) => value))
+  const longest = largest(bars.map(({ value }) => value))
   return bars.length === 0 ? null : (
     <dl>
       {bars.map(({ label, value, text, isTooMuch }) => (

@@ -1,3 +1,4 @@
+import { largest } from '../../analysis/extremes.ts'
 import { synonymsOf } from '../../models/contract/synonyms.ts'
 import type { Entry } from '../catalogue.ts'
 import { subjectIndex } from './subject-index.ts'
@@ -78,6 +79,6 @@ export function scorerFor(term: string): (entry: Entry) => number {
     const bySynonym = hasOurs ? (isPart(entry) ? worth.synonymInPart : worth.keyword) : 0
     // The best match decides; the others break ties.
     const further = inFields.reduce((sum, value) => sum + value, 0) / 1000
-    return Math.max(...inFields, ...inIndex, isNamed ? worth.wholeName : 0, bySynonym) + further
+    return largest([...inFields, ...inIndex, isNamed ? worth.wholeName : 0, bySynonym]) + further
   }
 }

@@ -2,24 +2,22 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Page } from 'playwright-core'
 import { describe, expect } from 'vitest'
-import { barriers, it } from '../in-chromium.ts'
+import { barriers, it, withMotion } from '../in-chromium.ts'
 
 const focused = (page: Page): Promise<string> => page.evaluate('document.activeElement.textContent')
 const title = (page: Page): Promise<string | null> => page.getByRole('heading', { level: 1 }).textContent()
-const slowly = { timeout: 30_000 }
 
 describe('the home page', () => {
   it('runs the retry storm without a click, and tells the ending of each setting', async ({ page, address }) => {
+    await withMotion(page)
     await page.goto(address)
-    await expect
-      .poll(() => title(page), slowly)
-      .toBe('A database was slow for 10 seconds. The service never recovered.')
+    await expect.poll(() => title(page)).toBe('A database was slow for 10 seconds. The service never recovered.')
     await page.getByRole('button', { name: 'Pause' }).waitFor()
     await page
       .getByRole('group', { name: /^Callers time out after 1\ss/ })
       .getByLabel('2')
       .check()
-    await expect.poll(() => title(page), slowly).toMatch(/The service was back 30 seconds later\.$/)
+    await expect.poll(() => title(page)).toMatch(/The service was back 30 seconds later\.$/)
     await page.getByRole('radio', { name: '1' }).check()
     await page.getByRole('link', { name: 'See why' }).click()
     await page.waitForURL('**/#systems/retry-storm?retry.attempts=1')
@@ -29,10 +27,10 @@ describe('the home page', () => {
     await page.goto(address)
     await page.getByRole('link', { name: 'See why' }).waitFor()
     await page.getByRole('link', { name: 'M/M/c' }).press('Enter')
-    await expect.poll(() => page.evaluate('document.activeElement.id'), slowly).toBe('main')
+    await expect.poll(() => page.evaluate('document.activeElement.id')).toBe('main')
     expect(await page.evaluate('scrollY')).toBe(0)
     await page.goBack()
-    await expect.poll(() => focused(page), slowly).toBe('M/M/c')
+    await expect.poll(() => focused(page)).toBe('M/M/c')
     expect(await page.evaluate('scrollY')).toBeGreaterThan(500)
   })
 
@@ -74,7 +72,7 @@ describe('the models panel', () => {
     const all = page.getByRole('button', { name: /^All \d+ incidents/ })
     const count = Number(/\d+/.exec(await all.innerText()))
     await all.click()
-    await expect.poll(() => page.getByRole('dialog').getByRole('link').count(), slowly).toBe(count)
+    await expect.poll(() => page.getByRole('dialog').getByRole('link').count()).toBe(count)
   })
 })
 
@@ -87,5 +85,5 @@ it('skips the header without leaving the page, and reaches the documentation', a
   expect([await focused(page), new URL(page.url()).hash]).toEqual(['Search models', '#study=cut'])
   await page.getByRole('link', { name: 'How the numbers are made' }).click()
   await page.getByRole('link', { name: 'Other percentiles' }).click()
-  await expect.poll(() => focused(page), slowly).toBe('Percentiles')
+  await expect.poll(() => focused(page)).toBe('Percentiles')
 })

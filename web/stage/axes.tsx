@@ -1,5 +1,5 @@
 import { useId } from 'preact/hooks'
-import { timeText } from './amounts.ts'
+import { timeText } from '../words/times.ts'
 import { disturbanceWords } from './disturbance-words.ts'
 import { type Box, textWidth } from './place.ts'
 import type { Run } from './run.ts'

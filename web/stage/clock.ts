@@ -1,3 +1,5 @@
+import { smallest } from '../../analysis/extremes.ts'
+
 /** Real seconds that a run takes at its usual speed. */
 const duration = 25
 
@@ -53,7 +55,7 @@ export class Clock {
   /** Lets real time pass. @param seconds of it */
   advance(seconds: number): void {
     const next = Math.max(this.time, Math.min(this.reach(), this.time + seconds * this.speed))
-    const stop = Math.min(this.horizon, ...this.stops.filter((time) => time > this.time))
+    const stop = smallest([this.horizon, ...this.stops.filter((time) => time > this.time)])
     this.set(next < stop ? { time: next } : { time: stop, isPlaying: false })
   }
 }

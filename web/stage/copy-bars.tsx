@@ -6,7 +6,7 @@ import type { Baseline, Setting } from '../setting/setting.ts'
 import { copiesAt, type CopyLoad } from '../system/moment.ts'
 import { useRecording } from '../system/use-recording.ts'
 import { partLabel } from '../words.ts'
-import { perCent, quantity } from './amounts.ts'
+import { perCent, quantity } from '../words/amounts.ts'
 import { meanText } from './bars.tsx'
 import { valueAxisOf } from './scales.ts'
 

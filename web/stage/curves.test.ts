@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest'
-import { perCent, timeText } from './amounts.ts'
+import { perCent } from '../words/amounts.ts'
+import { timeText } from '../words/times.ts'
 import { placeFor } from './place.ts'
 import { problemInWords } from './problem.ts'
 import { stretchesOf, valueAxisOf } from './scales.ts'
@@ -43,7 +44,9 @@ it('times and shares are rounded without becoming false', () => {
     '5 min 10 s',
     '2 h 5 min',
   ])
-  expect([0.99999, 0.996, 0.0004, 1].map(perCent)).toEqual(['99.9 %', '99.6 %', '0.04 %', '100 %'])
+  expect([0.99999, 0.996, 0.0004, 1].map(perCent)).toEqual(
+    ['99.9', '99.6', '0.04', '100'].map((number) => `${number}\u00A0%`),
+  )
 })
 
 it('a run that ends for too many waiting says where, and what to do', () => {

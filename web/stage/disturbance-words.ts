@@ -1,6 +1,6 @@
 import type { Disturbance } from '../../experiments/explain/disturbances.ts'
 import { partLabel } from '../words.ts'
-import { figure, perCent, quantity } from './amounts.ts'
+import { figure, perCent, quantity } from '../words/amounts.ts'
 
 /** What a disturbance is called on the curve, and the sentences for its beginning and its end. */
 export interface DisturbanceWords {

@@ -1,5 +1,5 @@
 import { useId, useMemo } from 'preact/hooks'
-import { timeText } from './amounts.ts'
+import { timeText } from '../words/times.ts'
 import type { Clock } from './clock.ts'
 import './happened.css'
 import { momentsOf } from './moments.ts'

@@ -1,7 +1,7 @@
 import type { Symptom } from '../../experiments/explain/story.ts'
 import type { Model } from '../../models/definition.ts'
-import { partLabel } from '../words.ts'
-import { metricText, timeText } from './amounts.ts'
+import { metricText, partLabel } from '../words.ts'
+import { timeText } from '../words/times.ts'
 import { disturbanceWords } from './disturbance-words.ts'
 import { type Outcome, troubleAtEnd } from './outcome.ts'
 import { clientsOf, partOf, recoveryIn, type Run } from './run.ts'
@@ -49,7 +49,7 @@ export function momentsOf(run: Run, further?: Outcome['line']): Moment[] {
           [until, ends],
         ]
   })
-  lines.push(...symptoms.flatMap(tell))
+  for (const line of symptoms.flatMap(tell)) lines.push(line)
   if (further !== undefined) lines.push([...further])
   if (recovery?.kind === 'recovered')
     lines.push([recovery.at, recovery.hasFailed ? 'Requests succeed again' : 'Latency is back to normal'])

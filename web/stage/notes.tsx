@@ -1,4 +1,5 @@
 import { useMemo } from 'preact/hooks'
+import { largest } from '../../analysis/extremes.ts'
 import type { Outcome } from './outcome.ts'
 import { asObstacle, type Box, type Obstacle, placeFor, textWidth } from './place.ts'
 import type { Point, Scales } from './scales.ts'
@@ -79,7 +80,7 @@ function notesOf({ outcome, label, plot, x, main, others, dashed = [] }: NotesPr
   const left = time === undefined ? plot.left + 0.2 * plot.width : x(time) + 16
   const place = (detail: string | undefined, room: number): Note => {
     const widths = [1.06 * textWidth(result), textWidth(detail ?? '')]
-    const width = Math.min(room, Math.max(...widths))
+    const width = Math.min(room, largest(widths))
     const height = lineHeight * widths.reduce((lines, each) => lines + Math.ceil(each / width), 0)
     const wanted = { left, top: plot.top + (plot.height - height) / 2, width, height }
     return { ...placeFor(wanted, plot, obstacles), result, detail }

@@ -29,7 +29,7 @@ const failsIn = (...spans: [from: number, until: number][]) => ({
 })
 const said = (runs: Run | Run[], metric = 'clients.success'): string => {
   const { result, detail } = outcomeOf([runs].flat(), metric)
-  return detail === undefined ? result : `${result} | ${detail}`
+  return (detail === undefined ? result : `${result} | ${detail}`).replaceAll('\u00A0', ' ')
 }
 
 describe('the outcome of a run', () => {

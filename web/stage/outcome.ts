@@ -1,9 +1,12 @@
+import { withCapital } from '../../analysis/chart/text.ts'
 import { largest } from '../../analysis/extremes.ts'
 import { average } from '../../analysis/statistics/moments.ts'
 import { isFailure, type Recovery } from '../../experiments/explain/recovery.ts'
 import { median } from '../../experiments/explain/story.ts'
-import { metricLabel, partLabel } from '../words.ts'
-import { metricText, perCent, timeText } from './amounts.ts'
+import { metricLabel, metricText, partLabel } from '../words.ts'
+import { perCent } from '../words/amounts.ts'
+import { withSmall } from '../words/labels.ts'
+import { timeText } from '../words/times.ts'
 import { disturbanceWords } from './disturbance-words.ts'
 import { clientsOf, partOf, recoveryIn, type Run } from './run.ts'
 import { observed } from './series.ts'
@@ -37,10 +40,8 @@ export function outcomeOf(runs: readonly Run[], metric: string): Outcome {
     ? [lost, 'does not recover', 'do not recover']
     : [runs.length - lost, 'recovers', 'recover']
   const result = `Chance decides. ${count} of ${runs.length} runs ${count === 1 ? one : many}`
-  return { ...own, kind: 'chance', result, detail: `This run: ${uncapitalised(own.result)}` }
+  return { ...own, kind: 'chance', result, detail: `This run: ${withSmall(own.result)}` }
 }
-
-export const uncapitalised = (text: string): string => text[0]!.toLowerCase() + text.slice(1)
 
 function ofRecovery(run: Run, recovery: Recovery, clients: readonly string[]): Outcome {
   const { kind } = recovery
@@ -123,7 +124,7 @@ export function courseOf(run: Run, metric: string): Outcome {
     if (endsAtZero) return steady(`Every request fails ${fromThen}`)
     const success = successFrom(run, metric, 0)!
     const words = failing(success)
-    return steady(words[0]!.toUpperCase() + words.slice(1), success > 0 && success < 1 ? 'over the whole run' : '')
+    return steady(withCapital(words), success > 0 && success < 1 ? 'over the whole run' : '')
   }
   const text = (value: number): string => metricText(model, metric, value, 2)
   if (seen.every((value) => value === seen[0])) return steady(`${metricText(model, metric, seen[0]!)} throughout`)

@@ -35,7 +35,7 @@ export function Panel({ shown, metric, outcome, clock, width, height, isFirst, i
     const axis = valueAxis(model, metric, largest(all.flatMap(({ series }) => observed(series[metric] ?? []))))
     const x = (time: number): number => gutter + ((width - gutter) * Math.min(time, horizon)) / horizon
     const names = isFirst ? namesOf(run, x, width) : []
-    const top = 8 + 15 * Math.max(0, ...names.map(({ row }) => row + 1))
+    const top = 8 + 15 * largest([0, ...names.map(({ row }) => row + 1)])
     const scales = { x, y: (value: number): number => top + height * (1 - value / axis.top) }
     const curves = all.map((one) => {
       const values = (one.series[metric] ?? []).map((value, i) => (i * one.step < horizon ? value : null))

@@ -1,4 +1,5 @@
-import { metricText, timeText } from './amounts.ts'
+import { metricText } from '../words.ts'
+import { timeText } from '../words/times.ts'
 import type { Clock } from './clock.ts'
 import type { Box } from './place.ts'
 import type { Run } from './run.ts'

@@ -1,7 +1,7 @@
 import { shownUnit } from '../../analysis/chart/units.ts'
 import type { Model } from '../../models/definition.ts'
-import { behind } from '../numbers.ts'
 import { isShare } from '../words.ts'
+import { behind } from '../words/amounts.ts'
 import { observed, type Values } from './series.ts'
 
 /** Pixels left of the plot, for the labels of the axis and for Play; the same as `--gutter`. */

@@ -20,7 +20,7 @@ export interface HomeRun {
 export const mostRuns = 5
 
 /** Lengths of time that read well, s. */
-export const roundTimes: readonly number[] = [
+const roundTimes: readonly number[] = [
   ...[1e-6, 1e-5, 1e-4, 1e-3, 0.01, 0.1, 1].flatMap((power) => [power, 2 * power, 5 * power]),
   ...[1, 60].flatMap((unit) => [10, 15, 30, 60, 120, 300].map((count) => count * unit)).filter((time) => time < 10_000),
   ...[6, 12, 24].map((hours) => hours * 3600),

@@ -1,7 +1,7 @@
 import type { Page } from 'playwright-core'
 import { describe, expect } from 'vitest'
 import { linkTo } from '../../experiments/study/study-link.ts'
-import { it } from '../in-chromium.ts'
+import { it, withMotion } from '../in-chromium.ts'
 
 /** A small retry storm: few events, so that its runs take no time. */
 const storm = {
@@ -23,10 +23,11 @@ const press = (page: Page, name: string | RegExp): Promise<void> =>
 
 describe('the stage', () => {
   it('plays by itself, goes where it is told, and draws a change over the old curve', async ({ page, address }) => {
+    await withMotion(page)
     await page.goto(address + linkTo(storm))
     const curve = page.getByRole('img', { name: /^Success rate over time/ })
     expect(await curve.getAttribute('aria-label')).toMatch(/Database 10× slower\. Recovered at 1\d(\.5)? s/)
-    await expect.poll(() => time(page), { timeout: 20_000 }).toBeGreaterThan(0)
+    await expect.poll(() => time(page)).toBeGreaterThan(0)
 
     await press(page, /Database is back at full speed/)
     await page.getByRole('button', { name: 'Play' }).waitFor()
@@ -40,11 +41,10 @@ describe('the stage', () => {
     await press(page, 'What if they retry?')
     await page.getByRole('img', { name: /Not recovered within 35 s.*Dashed: 1 attempt/ }).waitFor()
     await page.locator('.hover').hover()
-    expect(await page.locator('.tip').innerText()).toMatch(/6 attempts: 0 %[^]*1 attempt \(dashed\): 100 %/)
+    expect(await page.locator('.tip').innerText()).toMatch(/6 attempts: 0\s%[^]*1 attempt \(dashed\): 100\s%/)
   })
 
   it('stands still with reduced motion, and says when it cannot run', async ({ page, address }) => {
-    await page.emulateMedia({ reducedMotion: 'reduce' })
     await page.goto(address + linkTo(storm))
     await page.locator('[data-ran=true]').waitFor()
     expect(await time(page)).toBe(20)

@@ -1,7 +1,7 @@
 import { useState } from 'preact/hooks'
 import { Select } from '../select.tsx'
 import { metricLabel } from '../words.ts'
-import { figure } from './amounts.ts'
+import { figure } from '../words/amounts.ts'
 import { type Clock, usualSpeed } from './clock.ts'
 import { type Stop, stopsOf } from './moments.ts'
 import { statisticsOf } from './picture.ts'

@@ -1,4 +1,5 @@
 import { useEffect, useState } from 'preact/hooks'
+import { largest } from '../../analysis/extremes.ts'
 import { webWorkers } from '../runs/web-workers.ts'
 import type { Setting } from '../setting/setting.ts'
 import { type Series, seriesSpecs } from './series.ts'
@@ -47,7 +48,7 @@ export function keepFirstRun({ key }: Setting, series: Series): void {
 /** Starts the runs that are wanted and missing, and stops those that nobody wants any more. */
 function follow(setting: Setting, entry: Entry): void {
   const { results, wishes, work } = entry
-  const wanted = Math.max(0, ...wishes.values())
+  const wanted = largest([0, ...wishes.values()])
   if (work !== undefined && work.upTo <= wanted) return
   work?.stop.abort()
   entry.work = undefined

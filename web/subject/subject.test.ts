@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
-import { expect, onTestFinished } from 'vitest'
+import { expect } from 'vitest'
 import { linkTo } from '../../experiments/study/study-link.ts'
-import { barriers, estimateOf, expectSameTables, it, saved, serve, settled } from '../in-chromium.ts'
+import { barriers, estimateOf, expectSameTables, it, saved, settled } from '../in-chromium.ts'
 
 it('answers a what-if with one click, beside the story, in the numbers of the command line', async ({
   page,
@@ -46,7 +46,7 @@ it('dims old numbers, refuses a bad value, and keeps setting and comparison in t
   await page.getByText(/lower than before \(11 servers\)/).waitFor()
   expect(await barriers(page)).toEqual([])
   await expect.poll(() => page.url()).toContain('#queueing/mmc?servers=12&@kept=')
-  const other = await browser.newPage()
+  const other = await browser.newPage({ reducedMotion: 'reduce' })
   await other.goto(page.url())
   await other.getByRole('columnheader', { name: '11 servers' }).waitFor()
   expect(await other.locator('.estimates table').first().innerText()).toBe(
@@ -65,10 +65,9 @@ it('shows a link that holds a whole study at its own setting, also outside the l
   await page.locator('#parameter-servers').waitFor()
 })
 
-it('copies a link to the published site', async ({ browser }) => {
-  const [server, address] = await serve(['--site', 'https://example.org/sim'])
-  onTestFinished(() => void server.kill())
-  const page = await browser.newPage({ permissions: ['clipboard-read', 'clipboard-write'] })
+it('copies a link to the published site', async ({ page, serveWith }) => {
+  const address = await serveWith('--site', 'https://example.org/sim')
+  await page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
   await page.goto(`${address}queueing.mmc.html#queueing/mmc?servers=11`)
   await page.getByRole('button', { name: 'Copy link' }).click()
   await page.getByText('Link copied.').waitFor()
@@ -79,5 +78,4 @@ it('copies a link to the published site', async ({ browser }) => {
     'https://example.org/sim/preview.png',
   )
   expect(await page.locator('[property="og:title"]').getAttribute('content')).toBe('What one more server is worth')
-  await page.close()
 })

@@ -4,9 +4,10 @@ import { lawUnit, levelUnit, shownUnit } from '../../analysis/chart/units.ts'
 import { largest, smallest } from '../../analysis/extremes.ts'
 import type { PlainValue } from '../../analysis/record.ts'
 import { isShare } from '../words.ts'
+import { numberText } from '../words/estimates.ts'
 import type { Figure, Sheet } from './figure.ts'
 import { xLabel } from './readings.ts'
-import { levelAmong, levelText, metricUnit, numberText, withUnitOnce } from './texts.ts'
+import { levelAmong, levelText, metricUnit, withUnitOnce } from './texts.ts'
 
 export interface Tick {
   /** From 0 to 1 along the axis. */

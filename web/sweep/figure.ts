@@ -1,9 +1,10 @@
 import type { PlainValue, Quantity } from '../../analysis/record.ts'
 import type { Model } from '../../models/definition.ts'
 import { metricLabel, parameterLabel } from '../words.ts'
+import { listed } from '../words/labels.ts'
 import type { Curve, Panel, Plot } from './plot.ts'
 import type { Standing } from './standing.ts'
-import { levelLabel, levelText, listed } from './texts.ts'
+import { levelLabel, levelText } from './texts.ts'
 
 /** A plot, and where the present setting stands in it. */
 export interface Layer {

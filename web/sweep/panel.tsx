@@ -1,4 +1,5 @@
 import { useLayoutEffect, useRef, useState } from 'preact/hooks'
+import { smallest } from '../../analysis/extremes.ts'
 import type { PlainValue } from '../../analysis/record.ts'
 import { type Frame, longestSlanted } from './frame.ts'
 import { withSmall } from '../words/labels.ts'
@@ -19,7 +20,7 @@ export function Panel({ figure, sheet, frame, labels }: LaidOut) {
     const weight = figure.x.is === 'metric' ? 1 : 0
     const dots = sheet.lines.flatMap((line) => line.dots)
     const away = dots.map(({ x, y }) => Math.hypot(frame.x(x) + left - clientX, weight * (frame.y(y) + top - clientY)))
-    choose(dots[away.indexOf(Math.min(...away))]?.x)
+    choose(dots[away.indexOf(smallest(away))]?.x)
   }
   const press = (event: KeyboardEvent): void => {
     const now = at === undefined ? -1 : stops.indexOf(at)

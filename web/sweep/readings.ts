@@ -1,9 +1,10 @@
 import type { PlainValue } from '../../analysis/record.ts'
-import { behind } from '../numbers.ts'
 import { isShare, metricLabel, parameterLabel } from '../words.ts'
+import { behind } from '../words/amounts.ts'
+import { numberText } from '../words/estimates.ts'
 import type { Figure, Line, Sheet } from './figure.ts'
 import type { Dot } from './plot.ts'
-import { dotText, levelText, metricUnit, numberText, ratioText } from './texts.ts'
+import { dotText, levelText, metricUnit, ratioText } from './texts.ts'
 
 /** What one curve has at a place of the x axis. */
 export interface Reading {

@@ -57,7 +57,7 @@ it('does not mark a setting in which a derived parameter has another value', asy
 
 it('says by how much one policy beats another, from the published table', async () => {
   const { shown, texts } = await shownAt('parts/balancer', { 'clients.rate': 1600, 'balancer.policy': 'round-robin' })
-  expect(comparisonOf(shown)).toMatch(/27\.\d+ ± [\d.]+ ms\. It is 58\s% lower with least loaded,/)
+  expect(comparisonOf(shown)).toMatch(/27\.\d+\s±\s[\d.]+ ms\. It is 58\s% lower with least loaded,/)
   expect(tableCsv(shown, 'summary')).toBe(texts.summary)
 })
 
@@ -99,6 +99,6 @@ it('writes an estimate to two digits of its interval, and a lopsided interval by
   const { model } = (await shownAt('queueing/mmc', {})).setting.study
   const text = (name: string, unit: string, y: number, low: number, high: number): string =>
     dotText(model, { name, unit }, { x: 0, y, low, high, hasInterval: true, segment: 0 })
-  expect(text('meanWait', 's', 0.031_44, 0.0302, 0.032_68)).toBe('31.4 ± 1.2 ms')
+  expect(text('meanWait', 's', 0.031_44, 0.0302, 0.032_68)).toBe('31.4\u00A0±\u00A01.2 ms')
   expect(text('utilisation', '1', 0.998, 0.97, 1)).toBe('99.8 % (97.0 to 100.0)')
 })

@@ -70,5 +70,5 @@ it('draws a new sweep over the published one, which its link and its files bring
   await page.waitForSelector('[data-swept=true]')
   expect(await sweep.locator('.marks').innerHTML()).toBe(drawn)
   for (const key of ['Home', 'ArrowRight']) await sweep.getByRole('application').press(key)
-  expect(await sweep.locator('.tip').innerText()).toMatch(/6\/s\s+[\d.]+ ± [\d.]+ ms\s+closed form/)
+  expect(await sweep.locator('.tip').innerText()).toMatch(/6\/s\s+[\d.]+\s±\s[\d.]+ ms\s+closed form/)
 })

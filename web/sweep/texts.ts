@@ -1,20 +1,11 @@
-import { powerTexts } from '../../analysis/chart/scales.ts'
 import { lawOf, lawUnit, levelUnit, type ShownUnit, shownUnit } from '../../analysis/chart/units.ts'
 import type { PlainValue, Quantity } from '../../analysis/record.ts'
 import type { Model } from '../../models/definition.ts'
-import { behind } from '../numbers.ts'
 import { isShare, valueInWords } from '../words.ts'
-
+import { behind } from '../words/amounts.ts'
+import { isWide, numberText, toInterval, withInterval } from '../words/estimates.ts'
 import { amountOf } from '../words/values.ts'
 import type { Dot } from './plot.ts'
-
-/** A number with commas between thousands, to some significant digits; very small and very large ones as powers of ten. */
-export function numberText(value: number, digits = 6): string {
-  const size = Math.abs(value)
-  const rounded = Number(value.toPrecision(digits))
-  const power = size >= 1e7 || size < 1e-4 ? powerTexts([rounded], true)?.get(rounded) : undefined
-  return power ?? value.toLocaleString('en-GB', { maximumSignificantDigits: digits }).replace('-', '−')
-}
 
 /** The unit in which values of a metric read best; shares are in per cent. */
 export const metricUnit = (model: Model, { name, unit }: Quantity, values: readonly number[]): ShownUnit =>
@@ -33,17 +24,11 @@ export function dotText(model: Model, metric: Quantity, { y, low, high, hasInter
   if (y === Infinity) return 'grows without bound'
   const { unit, factor } = metricUnit(model, metric, [y])
   const half = ((high - low) / 2) * factor
-  if (!hasInterval || !(half > 1e-7 * Math.abs(y * factor))) return numberText(y * factor, 4) + behind(unit)
-  const decimals = Math.max(0, 1 - Math.floor(Math.log10(half)))
-  const text = (value: number): string =>
-    decimals > 7
-      ? numberText(value, 3)
-      : value
-          .toLocaleString('en-GB', { minimumFractionDigits: decimals, maximumFractionDigits: decimals })
-          .replace('-', '−')
+  if (!hasInterval || !isWide(y * factor, half)) return numberText(y * factor, 4) + behind(unit)
+  const text = (value: number): string => toInterval(value * factor, half)
   const isEven = box === undefined && Math.abs(high + low - 2 * y) * factor < 0.2 * half
-  if (isEven) return `${text(y * factor)} ± ${text(half)}${behind(unit)}`
-  return `${text(y * factor)}${behind(unit)} (${text(low * factor)} to ${text(high * factor)})`
+  if (isEven) return withInterval(y * factor, half) + behind(unit)
+  return `${text(y)}${behind(unit)} (${text(low)} to ${text(high)})`
 }
 
 /** How many times as large one estimate is as another, `2.8×`; empty where their intervals overlap or nothing is to divide. */
@@ -80,5 +65,3 @@ export function levelLabel(model: Model, name: string, level: PlainValue, levels
   )
   return areShort ? valueInWords(model, name, level) : levelAmong(model, name, level, levels)
 }
-
-export const listed = (words: readonly string[]): string => new Intl.ListFormat('en-GB').format(words)

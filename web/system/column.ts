@@ -1,3 +1,4 @@
+import { largest } from '../../analysis/extremes.ts'
 import type { DrawnPart } from '../../analysis/record.ts'
 import { isWatcher } from './boxes.ts'
 import { inOrder } from './grid.ts'
@@ -36,7 +37,7 @@ export function columnOf(parts: readonly DrawnPart[]): Column {
   for (const call of far.toSorted((a, b) => span(a)[1] - span(a)[0] - (span(b)[1] - span(b)[0]))) {
     const [first, last] = span(call)
     const beside = detours.filter((other) => span(other)[0] <= last + 0.5 && span(other)[1] + 0.5 >= first)
-    const track = Math.max(-1, ...beside.map((other) => other.track)) + 1
+    const track = largest([-1, ...beside.map((other) => other.track)]) + 1
     detours.push({ ...call, track, index: detours.filter(({ to }) => to === call.to).length })
   }
   const above = order.map(({ name }, i): [string, number] => {
@@ -47,7 +48,7 @@ export function columnOf(parts: readonly DrawnPart[]): Column {
     order,
     detours,
     above: new Map(above),
-    left: Math.max(0, ...detours.map(({ track }) => (track + 1) * trackWidth + 4)),
+    left: largest([0, ...detours.map(({ track }) => (track + 1) * trackWidth + 4)]),
     right: order.filter(({ watches }) => watches.length > 0).length * dashWidth,
   }
 }

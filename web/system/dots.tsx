@@ -1,4 +1,5 @@
 import { useEffect, useLayoutEffect, useMemo, useRef } from 'preact/hooks'
+import { largest } from '../../analysis/extremes.ts'
 import type { Recording } from '../../experiments/explorer/recording/recording.ts'
 import { Lane, type Mix } from './lane.ts'
 import { type Loads, wireKey } from './loads.ts'
@@ -13,7 +14,7 @@ export function busiestOf({ wires }: Recording): number {
     const used = calls.filter((rate) => rate > 0).toSorted((a, b) => a - b)
     return used[Math.floor(used.length * 0.9)] ?? 0
   })
-  return 1.15 * Math.max(0, ...usual)
+  return 1.15 * largest([0, ...usual])
 }
 
 interface DotsProps {

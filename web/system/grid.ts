@@ -1,3 +1,4 @@
+import { largest } from '../../analysis/extremes.ts'
 import type { DrawnPart } from '../../analysis/record.ts'
 import { isWatcher } from './boxes.ts'
 
@@ -45,7 +46,7 @@ function ranksOf(order: readonly DrawnPart[]): Map<string, number> {
   const ranks = new Map<string, number>()
   for (const { name } of order) {
     const callers = order.filter((one) => ranks.has(one.name) && one.calls.includes(name))
-    ranks.set(name, Math.max(0, ...callers.map((one) => ranks.get(one.name)! + 1)))
+    ranks.set(name, largest([0, ...callers.map((one) => ranks.get(one.name)! + 1)]))
   }
   return ranks
 }
@@ -71,7 +72,7 @@ class Places {
 export function gridOf(parts: readonly DrawnPart[], most: number): Grid {
   const order = inOrder(parts)
   const ranks = ranksOf(order)
-  const length = Math.max(0, ...ranks.values()) + 1
+  const length = largest([0, ...ranks.values()]) + 1
   const columns = Math.ceil(length / Math.ceil(length / most))
   const places = new Places()
   const cells = new Map<string, Cell>()

@@ -6,7 +6,7 @@ export type Mix = readonly [plain: number, repeated: number, lost: number]
 /** Of all dots, px/s. */
 const speed = 70
 /** Pixels from one dot to the next on the busiest wire: they just do not touch. */
-export const closest = 7.5
+const closest = 7.5
 
 interface Dot {
   along: number

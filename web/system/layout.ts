@@ -1,4 +1,5 @@
 import type { CSSProperties } from 'preact'
+import { largest } from '../../analysis/extremes.ts'
 import { type Box, isWatcher } from './boxes.ts'
 import { columnOf, routesDown } from './column.ts'
 import { gridOf, inOrder } from './grid.ts'
@@ -61,7 +62,7 @@ function across(boxes: readonly Box[], rowsOf: (box: Box) => number, width: numb
     return box.servers > 0 ? single : 0
   }
   const tracks = Array.from({ length: grid.columns }, (_, i) => {
-    const widest = Math.max(0, ...boxes.filter(({ name }) => grid.cells.get(name)!.column === i).map(widthOf))
+    const widest = largest([0, ...boxes.filter(({ name }) => grid.cells.get(name)!.column === i).map(widthOf)])
     return `minmax(${widest >= twoNarrow ? twoNarrow / 16 : 4.5}rem, ${widest === 0 ? 'max-content' : `${widest / 16}rem`})`
   })
   const order = new Set([...(inOrder(boxes) as Box[]), ...boxes])

@@ -18,7 +18,6 @@ it('draws the copies of the setting, each with its own queue, and turns downward
   page,
   address,
 }) => {
-  await page.emulateMedia({ reducedMotion: 'reduce' })
   await page.goto(address + linkTo(study))
   const web = page.locator('[data-part=web]')
   await web.getByText('copy 2: 100× slower').waitFor()
@@ -30,5 +29,5 @@ it('draws the copies of the setting, each with its own queue, and turns downward
   }
   expect(await isBelow()).toBe(false)
   await page.setViewportSize({ width: 375, height: 800 })
-  await expect.poll(isBelow, { timeout: 10_000 }).toBe(true)
+  await expect.poll(isBelow).toBe(true)
 })

@@ -1,5 +1,6 @@
 import type { ComponentChildren } from 'preact'
 import { useMemo, useRef } from 'preact/hooks'
+import { largest } from '../../analysis/extremes.ts'
 import type { DrawnPart } from '../../analysis/record.ts'
 import type { FaultRecording, Recording } from '../../experiments/explorer/recording/recording.ts'
 import type { Setting } from '../setting/setting.ts'
@@ -122,5 +123,5 @@ function copyRows({ name, servers, copies, isScaled }: Box, recording: Recording
   if (servers === 0 || (copies === 1 && !isScaled)) return 0
   const recorded = isScaled && recording && Object.hasOwn(recording.parts, name) ? recording.parts[name]! : []
   const counts = recording?.ends.map((_, i) => recorded.reduce((sum, { present }) => sum + present[i]!, 0)) ?? []
-  return Math.max(1, ...[copies, ...counts].map(Math.round).map((count) => (count > mostRows ? 3 : count)))
+  return largest([1, ...[copies, ...counts].map(Math.round).map((count) => (count > mostRows ? 3 : count))])
 }

@@ -1,5 +1,6 @@
 import type { FaultRecording, Recording } from '../../experiments/explorer/recording/recording.ts'
-import { count, duration, exactPercent } from './amounts.ts'
+import { exactPerCent, figure } from '../words/amounts.ts'
+import { duration } from '../words/times.ts'
 import type { Box } from './boxes.ts'
 import { type Flow, flowAt } from './flow.ts'
 import { readerAt, type Time } from './moment.ts'
@@ -74,16 +75,16 @@ export function faultsAt({ faults, warmUp, ends }: Recording, time: Time): Fault
 }
 
 /** `10× slower`. */
-export function faultInWords({ kind, size }: FaultRecording): string {
+function faultInWords({ kind, size }: FaultRecording): string {
   switch (kind) {
     case 'slow':
-      return size < 1 ? `${count(1 / size)}× faster` : `${count(size)}× slower`
+      return size < 1 ? `${figure(1 / size)}× faster` : `${figure(size)}× slower`
     case 'load':
-      return `${count(size)}× the load`
+      return `${figure(size)}× the load`
     case 'loss':
-      return `${exactPercent(size)} lost`
+      return `${exactPerCent(size)} lost`
     case 'fail':
-      return size < 1 ? `${exactPercent(size)} fail` : 'failing'
+      return size < 1 ? `${exactPerCent(size)} fail` : 'failing'
     case 'delay':
       return `${duration(size)} delay`
     case 'partition':

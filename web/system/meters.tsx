@@ -1,4 +1,4 @@
-import { count, percent } from './amounts.ts'
+import { figure, wholePerCent } from '../words/amounts.ts'
 import type { Box } from './boxes.ts'
 import { isFull, type Load, type PartLoad, utilisationOf } from './loads.ts'
 import { hasQueue, loadInWords } from './part-words.ts'
@@ -40,7 +40,7 @@ interface Row {
 }
 
 /** Each copy, or of many the busiest, the median and the idlest. */
-export function rowsOf(copies: number, load: PartLoad | undefined): Row[] {
+function rowsOf(copies: number, load: PartLoad | undefined): Row[] {
   const many = load?.copies.length ?? copies
   if (many <= mostRows)
     return Array.from({ length: many }, (_, i) => ({
@@ -93,8 +93,8 @@ export function Copies({ box, load, room, columns, struck, isAverage, isOld }: C
 }
 
 function CopyLoad({ load, showsQueue }: { readonly load: Load; readonly showsQueue: boolean }) {
-  if (!showsQueue) return <>{load.servers > 0 ? percent(utilisationOf(load)) : loadInWords(load)}</>
-  const waiting = count(Math.round(load.queue), 2)
+  if (!showsQueue) return <>{load.servers > 0 ? wholePerCent(utilisationOf(load)) : loadInWords(load)}</>
+  const waiting = figure(Math.round(load.queue), 2)
   return (
     <span class="waiting" title={`${waiting} waiting`}>
       {waiting}

@@ -1,15 +1,16 @@
-import { count, counted, duration, percent, rate } from './amounts.ts'
+import { counted, figure, rate, wholePerCent } from '../words/amounts.ts'
+import { duration } from '../words/times.ts'
 import type { Box } from './boxes.ts'
 import type { Flow } from './flow.ts'
 import { isFull, type Load, type Loads, type PartLoad, utilisationOf } from './loads.ts'
 
 /** Whole jobs. */
-const jobs = (mean: number): string => count(Math.round(mean))
+const jobs = (mean: number): string => figure(Math.round(mean))
 
 /** `40 % busy`, `Full`, or `12 busy` where there is no limit. */
 export function loadInWords(load: Load): string {
   if (isFull(load)) return 'Full'
-  return load.servers > 0 ? `${percent(utilisationOf(load))} busy` : `${jobs(load.busy)} busy`
+  return load.servers > 0 ? `${wholePerCent(utilisationOf(load))} busy` : `${jobs(load.busy)} busy`
 }
 
 export const hasQueue = ({ queue }: Load): boolean => queue >= 0.5
@@ -41,7 +42,7 @@ export function stateInWords(box: Box, { parts }: Loads): string {
 /** Its setting, after the number of its copies where it has several. */
 export function settingLine({ copies, isScaled, words, servers }: Box, load: PartLoad | undefined): string {
   if (copies === 1 && !isScaled) return words
-  const many = counted(load?.copies.length ?? copies, 'copy', 'copies')
+  const many = counted(load?.copies.length ?? copies, 'copies')
   return servers > 0 && /^\d/.test(words) && servers < Infinity
     ? `${many} × ${words.split(', ')[0]}`
     : `${many}, ${words}`

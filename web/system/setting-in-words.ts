@@ -1,6 +1,7 @@
 import type { Law } from '../../engine/index.ts'
 import type { ArrivalPattern } from '../../models/contract/arrival-kinds.ts'
-import { counted, duration, exactPercent, rate } from './amounts.ts'
+import { counted, exactPerCent, rate } from '../words/amounts.ts'
+import { duration } from '../words/times.ts'
 
 /** The parameters of one part, as its run receives them. */
 export type Own = (name: string) => unknown
@@ -37,22 +38,22 @@ function arrivals(own: Own, what: string): string {
 function retry(own: Own): string {
   const attempts = number(own, 'attempts')
   if (attempts === 1) return isSet(own, 'timeout') ? `timeout ${duration(number(own, 'timeout'))}` : '1 attempt'
-  const tries = attempts === Infinity ? 'unlimited attempts' : `up to ${counted(attempts, 'attempt')}`
-  return isSet(own, 'budget') ? `${tries}, ${exactPercent(number(own, 'budget'))} budget` : tries
+  const tries = attempts === Infinity ? 'unlimited attempts' : `up to ${counted(attempts, 'attempts')}`
+  return isSet(own, 'budget') ? `${tries}, ${exactPerCent(number(own, 'budget'))} budget` : tries
 }
 
 function station(own: Own): string {
   const [servers, most] = [number(own, 'servers'), number(own, 'maxServers')]
   if (servers === Infinity) return `${mean(own, 'work')}, no limit`
   const size =
-    most > servers && most < Infinity ? `${servers} to ${counted(most, 'server')}` : counted(servers, 'server')
+    most > servers && most < Infinity ? `${servers} to ${counted(most, 'servers')}` : counted(servers, 'servers')
   return `${size}, ${mean(own, 'work')}`
 }
 
 function cache(own: Own): string {
   if (typeof own('hitRatio') === 'number' && isSet(own, 'hitRatio'))
-    return `${exactPercent(number(own, 'hitRatio'))} hits`
-  const size = isSet(own, 'size') ? counted(number(own, 'size'), 'key') : 'all keys'
+    return `${exactPerCent(number(own, 'hitRatio'))} hits`
+  const size = isSet(own, 'size') ? counted(number(own, 'size'), 'keys') : 'all keys'
   const life = own('timeToLive')
   const seconds = typeof life === 'number' ? life : ((life as Law | undefined)?.mean ?? Infinity)
   return seconds < Infinity ? `${size} for ${duration(seconds)}` : size
@@ -62,12 +63,12 @@ function autoscaler(own: Own): string {
   const follows = String(own('follows'))
   const target = number(own, 'target')
   const isShare = follows === 'utilisation' || follows === 'working'
-  return `aims at ${isShare ? exactPercent(target) : target} ${measures[follows]}`
+  return `aims at ${isShare ? exactPerCent(target) : target} ${measures[follows]}`
 }
 
 function closedClients(own: Own): string {
   const clients = own('number')
-  return typeof clients === 'number' ? counted(clients, 'client') : 'varying number'
+  return typeof clients === 'number' ? counted(clients, 'clients') : 'varying number'
 }
 
 function rateLimiter(own: Own): string {
@@ -77,7 +78,7 @@ function rateLimiter(own: Own): string {
 }
 
 const limit = (own: Own, name: string, noun: string): string =>
-  isSet(own, name) ? counted(number(own, name), noun) : `unlimited ${noun}s`
+  isSet(own, name) ? counted(number(own, name), `${noun}s`) : `unlimited ${noun}s`
 
 const lines: Readonly<Record<string, (own: Own) => string>> = {
   'open-clients': (own) => arrivals(own, 'request'),
@@ -101,9 +102,9 @@ const lines: Readonly<Record<string, (own: Own) => string>> = {
   queue: (own) => (own('isPulled') === true ? 'consumers scale' : limit(own, 'consumers', 'consumer')),
   'rate-limiter': rateLimiter,
   remote: (own) =>
-    `${mean(own, 'latency')} each way${number(own, 'loss') > 0 ? `, ${exactPercent(number(own, 'loss'))} loss` : ''}`,
+    `${mean(own, 'latency')} each way${number(own, 'loss') > 0 ? `, ${exactPerCent(number(own, 'loss'))} loss` : ''}`,
   'replicated-store': (own) =>
-    `${counted(number(own, 'replicas'), 'replica')}, R\u00A0${own('reads')}, W\u00A0${own('writes')}`,
+    `${counted(number(own, 'replicas'), 'replicas')}, R\u00A0${own('reads')}, W\u00A0${own('writes')}`,
 }
 
 /** What matters most in the setting of a part, in a few words; only its kind if the setting is unknown. */

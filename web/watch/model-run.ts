@@ -1,3 +1,4 @@
+import { largest, smallest } from '../../analysis/extremes.ts'
 import type { Frame } from '../../experiments/explorer/protocol.ts'
 import type { History } from '../../experiments/explorer/watch/history.ts'
 import { changes, type Statistic } from '../../experiments/explorer/watch/samples.ts'
@@ -44,7 +45,7 @@ export function runOfHistory(model: Model, { end, intervals, statistics }: Histo
  */
 export function tellingOf({ series }: Run, asked: readonly string[]): string[] {
   const counts = Object.values(series).map((values) => observed(values).length)
-  const isSparse = (name: string): number => Number(observed(series[name]!).length < dense * Math.max(...counts))
+  const isSparse = (name: string): number => Number(observed(series[name]!).length < dense * largest(counts))
   return [...new Set([...asked, ...Object.keys(series)])]
     .filter((name) => name in series && changes({ values: observed(series[name]!) }))
     .toSorted((a, b) => isSparse(a) - isSparse(b))
@@ -56,8 +57,8 @@ export function stopsIn({ series, step }: Run, metric: string, warmUp: number): 
   const known = observed(values)
   const at = (value: number): number[] => [(values.indexOf(value) + 0.5) * step]
   const extremes = [
-    { name: 'the curve is highest', times: at(Math.max(...known)) },
-    { name: 'the curve is lowest', times: at(Math.min(...known)) },
+    { name: 'the curve is highest', times: at(largest(known)) },
+    { name: 'the curve is lowest', times: at(smallest(known)) },
   ]
   return [...(warmUp > 0 ? [{ name: 'the warm-up ends', times: [warmUp] }] : []), ...(known.length > 0 ? extremes : [])]
 }

@@ -1,14 +1,6 @@
-import type { Baseline, Setting } from '../setting/setting.ts'
 import { useAwaited } from '../use-awaited.ts'
 import './model-stage.css'
-
-export interface ModelStageProps {
-  readonly setting: Setting
-  /** Its curve is dashed. */
-  readonly baseline?: Baseline | undefined
-  /** The metrics that the study is about, the most important first. */
-  readonly first: readonly string[]
-}
+import type { ModelStageProps } from './running-model.tsx'
 
 /** The stage of a model that is no system of parts. Its code is loaded when it is first shown. */
 export function ModelStage(props: ModelStageProps) {

@@ -1,8 +1,8 @@
 import type { MetricDescription } from '../../analysis/record.ts'
 import type { Model } from '../../models/definition.ts'
-import { short, withUnit } from '../numbers.ts'
 import { isShare, metricLabel } from '../words.ts'
 import type { Frame } from '../../experiments/explorer/protocol.ts'
+import { numberText, withUnit } from '../words/estimates.ts'
 
 interface OutcomeProps {
   readonly frame: Frame
@@ -26,7 +26,7 @@ export function Outcome({ frame: { result }, model, metrics }: OutcomeProps) {
               <td>
                 <data value={result[name] ?? ''}>
                   {isShare(model, name) && typeof result[name] === 'number'
-                    ? `${short(100 * result[name])} %`
+                    ? `${numberText(100 * result[name], 4)} %`
                     : withUnit(result[name] ?? NaN, unit)}
                 </data>
               </td>

@@ -1,5 +1,5 @@
 import { useRef } from 'preact/hooks'
-import { figure } from '../stage/amounts.ts'
+import { inFull } from '../words/amounts.ts'
 import { between, Canvas, line, type Paper, type Point } from './canvas.tsx'
 import {
   messageSize,
@@ -34,7 +34,7 @@ export function Overlay(props: OverlayProps) {
   const { nodes, states, step } = props.shown
   const inState = states.map(() => 0)
   for (let i = 3; i < nodes.length; i += nodeSize) inState[nodes[i]!]!++
-  const words = states.map((state, i) => `${figure(inState[i]!)} ${state}`)
+  const words = states.map((state, i) => `${inFull(inState[i]!)} ${state}`)
   return (
     <figure class="overlay">
       <Canvas label={words.join(', ')} height={side} draw={(paper) => draw(paper, props, inState)} />

@@ -1,9 +1,8 @@
-import { metricText } from '../stage/amounts.ts'
 import type { Clock } from '../stage/clock.ts'
 import type { Run } from '../stage/run.ts'
 import { valueAt } from '../stage/series.ts'
 import { useReading } from '../stage/use-clock.ts'
-import { metricLabel } from '../words.ts'
+import { metricLabel, metricText } from '../words.ts'
 
 /** Statistics that stand side by side. */
 const most = 4

@@ -1,19 +1,28 @@
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
 import type { HistoryReply } from '../../experiments/explorer/protocol.ts'
 import type { History } from '../../experiments/explorer/watch/history.ts'
-import { quantity, timeText } from '../stage/amounts.ts'
 import { pictureIsDrawn } from '../runs/first-picture.ts'
+import type { Baseline, Setting } from '../setting/setting.ts'
 import { Curves } from '../stage/curves.tsx'
 import { problemInWords } from '../stage/problem.ts'
 import '../stage/stage.css'
 import { MoreTime, Time } from '../stage/time.tsx'
 import { prefersStillness, useClock } from '../stage/use-clock.ts'
 import type { Shown } from '../stage/use-shown.ts'
+import { quantity } from '../words/amounts.ts'
+import { timeText } from '../words/times.ts'
 import { LiveView } from './live-view.tsx'
 import { runOfHistory, spanOf, stopsIn, tellingOf } from './model-run.ts'
-import type { ModelStageProps } from './model-stage.tsx'
 import { Readings } from './readings.tsx'
 import { useHistory } from './use-history.ts'
+
+export interface ModelStageProps {
+  readonly setting: Setting
+  /** Its curve is dashed. */
+  readonly baseline?: Baseline | undefined
+  /** The metrics that the study is about, the most important first. */
+  readonly first: readonly string[]
+}
 
 /** Milliseconds before a run is said to be running: what is done sooner needs no word. */
 const patience = 300

@@ -1,9 +1,9 @@
 import { useState } from 'preact/hooks'
 import { inWords } from '../../analysis/chart/text.ts'
 import { parseExpression } from '../../experiments/design/expression.ts'
-import { short } from '../numbers.ts'
 import { Select } from '../select.tsx'
 import type { Condition, Monitored } from '../../experiments/explorer/protocol.ts'
+import { numberText } from '../words/estimates.ts'
 
 interface StopConditionProps {
   readonly monitors: readonly Monitored[]
@@ -57,7 +57,7 @@ export function StopCondition({ monitors, onChange }: StopConditionProps) {
             aria-invalid={text.trim() !== '' && Number.isNaN(numberIn(text))}
             onInput={({ currentTarget }) => change({ text: currentTarget.value })}
           />
-          <span>Now: {short(monitors.find(({ name }) => name === monitor)?.value ?? NaN)}</span>
+          <span>Now: {numberText(monitors.find(({ name }) => name === monitor)?.value ?? NaN, 4)}</span>
         </>
       )}
     </div>

@@ -1,5 +1,5 @@
-import { clock } from '../numbers.ts'
 import { Select } from '../select.tsx'
+import { clockText } from '../words/times.ts'
 import { type Player, seen, speeds, type Watched } from './player.ts'
 
 interface TimeControlsProps {
@@ -45,7 +45,7 @@ export function TimeControls({ player, watched, horizon, furthest }: TimeControl
         </Select>
       </label>
       <label class="moment">
-        <span>Time {clock(time, speed * seen)}</span>
+        <span>Time {clockText(time, speed * seen)}</span>
         <input
           type="range"
           class="range"
@@ -54,7 +54,7 @@ export function TimeControls({ player, watched, horizon, furthest }: TimeControl
           max={end}
           step="any"
           value={time}
-          aria-valuetext={clock(time, speed * seen)}
+          aria-valuetext={clockText(time, speed * seen)}
           onInput={({ currentTarget }) => player.goTo(currentTarget.valueAsNumber)}
         />
       </label>

@@ -1,5 +1,5 @@
 import type { Frame, Span } from '../../experiments/explorer/protocol.ts'
-import { quantity } from '../stage/amounts.ts'
+import { quantity } from '../words/amounts.ts'
 import { Messages } from './messages.tsx'
 import { Overlay } from './overlay.tsx'
 import type { TimeWindow } from './time-window.ts'

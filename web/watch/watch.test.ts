@@ -1,7 +1,7 @@
 import type { Page } from 'playwright-core'
 import { expect } from 'vitest'
 import { linkTo } from '../../experiments/study/study-link.ts'
-import { commandIn, it } from '../in-chromium.ts'
+import { commandIn, it, withMotion } from '../in-chromium.ts'
 
 const queue = { title: 'A queue', model: 'queueing/mmc', run: { warmUp: '20s', horizon: '200s', replications: 2 } }
 
@@ -9,10 +9,11 @@ const events = (page: Page): Promise<number> => page.locator('.latest').getAttri
 const press = (page: Page, name: string): Promise<void> => page.getByRole('button', { name, exact: true }).click()
 
 it('plays a model by itself, and dims it and starts over when the setting changes', async ({ page, address }) => {
+  await withMotion(page)
   await page.goto(address + linkTo(queue))
   const slider = page.getByLabel('Time in the run')
   const time = (): Promise<number> => slider.inputValue().then(Number)
-  await expect.poll(time, { timeout: 20_000 }).toBeGreaterThan(0)
+  await expect.poll(time).toBeGreaterThan(0)
   await press(page, 'Pause')
   await slider.fill('150')
   await page.getByRole('img', { name: /^Servers over time: [1-9]\d? of 10/ }).waitFor()

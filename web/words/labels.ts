@@ -33,6 +33,9 @@ export const withAbout = (words: string, about: readonly string[]): string =>
 export const withSmall = (words: string): string =>
   words.replace(/^(?!Zipf)[A-Z](?![a-z]*[A-Z\d])/, (first) => first.toLowerCase())
 
+/** `a, b and c`. */
+export const listed = (words: readonly string[]): string => new Intl.ListFormat('en-GB').format(words)
+
 /** What the table has for a parameter or metric of a kind of part, as it is written there. */
 export function entryOfKind(sort: Sort, kind: string, key: string): string | undefined {
   const table = ofParts[sort]

@@ -55,7 +55,7 @@ const takesTime =
   /\b(response|lookup|download|service|completion|detection|processing|round trip|switch|creation|sync)$/
 
 /** `99th percentile of latency`, `median latency`. @param digits as in a name: 99, 99.9, or 999 for the same */
-export function percentileOf(digits: string, subject: string): string {
+function percentileOf(digits: string, subject: string): string {
   if (digits === '50') return `median ${subject}`
   const rank = digits.replace(/^99(?=\d)/, '99.')
   const ending = /(?<!1)[123]$/.test(rank) ? ['st', 'nd', 'rd'][Number(rank.at(-1)) - 1]! : 'th'

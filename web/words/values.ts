@@ -1,4 +1,5 @@
 import type { Parameter, PlainValue } from '../../models/contract/parameter.ts'
+import { exactPerCent } from './amounts.ts'
 import { type Label, withAbout, withSmall } from './labels.ts'
 import { choiceInWords } from './of-names.ts'
 
@@ -12,7 +13,7 @@ export function amountOf(name: string, parameter: Parameter, value: PlainValue):
   if (kind === 'choice' || kind === 'weights') return choiceInWords(name, String(value))
   const isShare =
     unit === '1' && /fraction|probability|hit ratio|target value|offered load|ratio of load|retry budget/i.test(doc)
-  if (isShare && typeof value === 'number' && value <= 1) return `${Number((100 * value).toPrecision(12))}\u00A0%`
+  if (isShare && typeof value === 'number' && value <= 1) return exactPerCent(value)
   if (value === 0 && unit === 's') return '0\u00A0s'
   return parameter
     .format(value)

@@ -6,7 +6,7 @@ import { Station } from '../../../models/parts/station/station.ts'
 /** Reads how much the integral of a level has grown since it was last read. */
 export type Gauge = (elapsed: number) => number
 
-export function gaugeOf(level: TimeWeighted): Gauge {
+function gaugeOf(level: TimeWeighted): Gauge {
   let before = level.lifetimeIntegral
   return () => {
     const grown = level.lifetimeIntegral - before

@@ -9,7 +9,8 @@ import { Copies } from './copies.ts'
 import { metricsOf, parametersOf } from './declarations.ts'
 import type { System } from './description.ts'
 import { addedByFaults } from './faults-of-system.ts'
-import { type FlowGraph, flowGraph } from './flow.ts'
+import { flowGraph } from './flow.ts'
+import { keepParts } from './flows-of-model.ts'
 import { partsFullAtTimes } from './full-at-times.ts'
 import { idleInSystem } from './idle-in-system.ts'
 import type { Values } from './load.ts'
@@ -23,12 +24,6 @@ import { partsWithWaits } from './still-waiting.ts'
 import { ownValues, partsOf, type SystemPart, valuesByClass } from './system-parts.ts'
 import { wire } from './wiring.ts'
 
-/** The parts of each system that has become a model. They cannot be a key of `Model`: kinds of parts are defined in its terms. */
-const partsBySystem = new WeakMap<System, readonly SystemPart[]>()
-
-/** How jobs flow through the parts of a system. @param model made by `modelOfSystem` */
-export const flowsOf = (model: Model, p: Values): FlowGraph => flowGraph(partsBySystem.get(model.system!)!, p)
-
 /**
  * Makes a model of a system: its parameters are `web.servers`, `web.copies` and so on, its metrics `web.utilisation`. Where faults
  * happen, `faults` and their `intensity` are parameters too, and each part measures its `recovery`.
@@ -38,7 +33,7 @@ export const flowsOf = (model: Model, p: Values): FlowGraph => flowGraph(partsBy
 export function modelOfSystem(system: System, kinds: ReadonlyMap<string, PartKind>): Model {
   const { name, title, faults, run } = system
   const parts = partsOf(system, kinds)
-  partsBySystem.set(system, parts)
+  keepParts(system, parts)
   const parameters: Record<string, Parameter> = {}
   const added: Record<string, PlainValue> = {}
   const metrics: Record<string, Metric> = {}
