@@ -24,7 +24,7 @@ export interface Column {
 }
 
 /** Pixels for the numbers of a wire between neighbours, for those of a detour, for a track, and for a dashed wire. */
-const [step, note, trackWidth, dashWidth] = [40, 24, 24, 10]
+const [step, note, trackWidth, dashWidth] = [44, 24, 24, 10]
 
 export function columnOf(parts: readonly DrawnPart[]): Column {
   const order = [...parts.filter(isWatcher), ...inOrder(parts)]
@@ -62,7 +62,8 @@ export function routesDown({ order, detours }: Column, rects: ReadonlyMap<string
     // The numbers of detours take the space above a part, so this wire moves aside and is labelled like them.
     const isShared = detours.some((one) => one.to === to)
     const x = isShared ? upper.right - 18 : middleX(upper)
-    const y = upper.bottom + step / 2
+    // Above the middle, because the badge of a fault rises from the lower part.
+    const y = upper.bottom + step / 2 - 3
     const labels = [
       { left: x + 20, width: upper.right - x - 20, y, place: 'right' },
       { left: upper.left, width: x - 20 - upper.left, y, place: 'left' },

@@ -42,7 +42,8 @@ export class Lane {
   move(mix: Mix, busiest: number, elapsed: number): void {
     const by = speed * elapsed
     for (const dot of this.dots) dot.along += by
-    this.dots = this.dots.filter(({ along }) => along < this.length)
+    // Dots stand for the present rate, so none stay of a kind that has stopped.
+    this.dots = this.dots.filter(({ along, look }) => along < this.length && mix[look]! > 0)
     const gap = Math.min(gapOf(mix, busiest), mix.some((rate) => rate > 0) ? 3 * speed : Infinity)
     for (this.due += by / gap; this.due >= 1; this.due--) this.add(mix, Math.min(by, (this.due - 1) * gap))
   }

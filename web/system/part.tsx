@@ -82,7 +82,7 @@ export function Part(props: PartProps) {
         </div>
       )}
       {badge && <span class={`fault${old}`}>{badge}</span>}
-      {state && <span class={`state${old}`}>{state}</span>}
+      {state && <span class={`doing${old}`}>{state}</span>}
       {warning && <p class="warning">{warning}</p>}
       <p class="sr">{callsInWords(box, isOld ? undefined : loads, isAverage)}</p>
       {props.children}
