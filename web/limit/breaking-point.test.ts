@@ -3,6 +3,7 @@ import type { Content } from '../catalogue.ts'
 import { withInterval } from '../words/estimates.ts'
 import { findBreakingPoint, keyOf } from './breaking-point.ts'
 import { executorOf, questionOf, storm, systemOf } from './in-node.ts'
+import { withBoundsOf } from './objective.ts'
 import { tellLimit } from './tell-limit.ts'
 
 async function answerTo(content: Content, effort = 1): Promise<string> {
@@ -90,6 +91,21 @@ describe('the usual objective', () => {
   it('exists for a queueing model, and not for a model without service times', async () => {
     expect(await textOf({ title: 'a', model: 'queueing/mmc' })).toBe('p99TimeInSystem <= 20s')
     expect(await textOf({ title: 'a', model: 'network/switch' })).toBeUndefined()
+  })
+
+  it('does not exist where the load has no effect', async () => {
+    const content = { title: 'a', model: 'network/communication-time' }
+    expect(await textOf(content)).toBe('responseTime <= 200ms')
+    expect(await textOf({ ...content, fix: { operation: 'broadcast' } })).toBeUndefined()
+  })
+
+  it('can keep the bounds of an earlier one', async () => {
+    const [earlier, { setting, objective }] = [
+      await questionOf(served({})),
+      await questionOf(served({}, { work: '1s' })),
+    ]
+    expect(objective.until.text).toMatch(/<= 20s$/)
+    expect(withBoundsOf(setting.study.model, objective, earlier.objective).until.text).toMatch(/<= 1s$/)
   })
 })
 

@@ -1,5 +1,6 @@
 import type { Study } from '../../experiments/study/study.ts'
 import { timesPattern } from '../../models/contract/arrival-pattern.ts'
+import { withoutEffect } from '../../models/contract/dependencies.ts'
 import type { PlainValue } from '../../models/contract/parameter.ts'
 import type { Setting } from '../setting/setting.ts'
 import { parameterLabel } from '../words.ts'
@@ -47,12 +48,12 @@ export function loadsOf({ study, content }: Setting): Load[] {
 export const clientsOf = ({ model }: Pick<Study, 'model'>): string[] =>
   Object.keys(model.system?.parts ?? {}).filter((part) => `${part}.unfinished` in model.metrics)
 
-/** The load of a model without parts, where it has one of the usual names. */
+/** The load of a model without parts, where it has one of the usual names and the setting uses it. */
 function loadOfModel({ model, points }: Study): Load[] {
   const values = points[0]!
   const isClosed = 'load' in values ? values['load'] === 'closed' : Number(values['clients']) > 0
   const parameter = (isClosed ? ['clients'] : ['arrivalRate', 'rate', 'load']).find((name) => name in values)
-  if (parameter === undefined) return []
+  if (parameter === undefined || withoutEffect(model, values).includes(parameter)) return []
   const { kind, unit } = model.parameters[parameter]!
   const now = values[parameter]
   if (typeof now === 'string' && kind === 'real' && unit === '1/s')
@@ -67,6 +68,10 @@ function loadOfModel({ model, points }: Study): Load[] {
 export const valueOfLoad = ({ points }: Study, { parameter, kind }: Load, number: number): PlainValue =>
   kind === 'pattern' ? timesPattern(number, points[0]![parameter] as string) : number
 
+/** What stands behind a number of a load: `clients`, but `client` behind 1. */
+export const wordsBehind = ({ words }: Load, number: number): string =>
+  number === 1 ? words.replace(/^(client|request|session|arrival)s/, '$1') : words
+
 /** `93 requests per second`. */
-export const loadInWords = ({ words, kind }: Load, number: number): string =>
-  `${figure(number, kind === 'count' ? 15 : 3)} ${words}`
+export const loadInWords = (load: Load, number: number): string =>
+  `${figure(number, load.kind === 'count' ? 15 : 3)} ${wordsBehind(load, number)}`

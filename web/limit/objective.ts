@@ -63,6 +63,17 @@ export function boundAsText(model: Model, { metric, bound }: Condition): string 
 export const textOfConditions = (model: Model, conditions: readonly Condition[]): string =>
   conditions.map((one) => `${one.metric} ${one.relation} ${boundAsText(model, one)}`).join(' and ')
 
+/** An objective with the bounds of an earlier one, on the metrics that both have. */
+export function withBoundsOf(model: Model, objective: Objective, earlier: Objective | undefined): Objective {
+  const { conditions } = objective
+  const kept = conditions.map(
+    (own) =>
+      earlier?.conditions.find(({ metric, relation }) => metric === own.metric && relation === own.relation) ?? own,
+  )
+  if (kept.every(({ bound }, i) => bound === conditions[i]!.bound)) return objective
+  return objectiveOf(model, textOfConditions(model, kept)) ?? objective
+}
+
 /** A value of a metric, beside its label: a label that says "per second" needs no unit. */
 export function metricAmount(model: Model, metric: string, value: number): string {
   if (isShare(model, metric)) return `${figure(100 * value, value > 0.99 ? 5 : 3)}\u00A0%`

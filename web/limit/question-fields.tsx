@@ -6,6 +6,7 @@ import type { Question } from './breaking-point.ts'
 import { loadsOf } from './load.ts'
 import { boundAsText, type Condition, readBound, relationInWords, textOfConditions } from './objective.ts'
 import type { LimitSearch } from './use-limit.ts'
+import { usualObjective } from './usual-objective.ts'
 
 /** The bounds of the objective and, where there are several, the load that is raised. */
 export function QuestionFields({ question, search }: { readonly question: Question; readonly search: LimitSearch }) {
@@ -23,8 +24,12 @@ export function QuestionFields({ question, search }: { readonly question: Questi
           onChange={(bound) => change(i, { ...condition, bound })}
         />
       ))}
-      {search.choice.objective !== undefined && (
-        <button type="button" class="button plain" onClick={() => search.choose({ objective: undefined })}>
+      {objective.until.text !== usualObjective(setting)?.until.text && (
+        <button
+          type="button"
+          class="button plain"
+          onClick={() => search.choose({ objective: undefined, used: undefined })}
+        >
           Reset the objective
         </button>
       )}

@@ -7,7 +7,7 @@ import { figure, inFull } from '../words/amounts.ts'
 import { withInterval } from '../words/estimates.ts'
 import { withSmall } from '../words/labels.ts'
 import type { Answer, Question } from './breaking-point.ts'
-import { clientsOf } from './load.ts'
+import { clientsOf, wordsBehind } from './load.ts'
 import { nothingFull } from './reason-other.ts'
 import { isHot } from './reason-types.ts'
 import { diagnose } from './reason.ts'
@@ -34,13 +34,18 @@ export function tellLimit(answer: Answer): Told {
     const value = isWhole ? found[Math.floor(found.length / 2)]! : limit.mean
     const range = isWhole && found[0] !== found.at(-1) ? ` (from ${found[0]} to ${found.at(-1)} in single runs)` : ''
     const number = isWhole ? inFull(value) : withInterval(value, limit.halfWidth)
-    return { before: `${it} ${holds} up to `, number, after: ` ${load.words}${range}.${givesWay(answer)}`, value }
+    return {
+      before: `${it} ${holds} up to `,
+      number,
+      after: ` ${wordsBehind(load, value)}${range}.${givesWay(answer)}`,
+      value,
+    }
   }
   const values = trials.map(({ value }) => value)
   const told = (before: string, value: number, after: string): Told => ({
     before,
     number: figure(value),
-    after: ` ${load.words}.${after}`,
+    after: ` ${wordsBehind(load, value)}.${after}`,
   })
   if (trials.every((trial) => trial.holds))
     return told(`${it} ${holds} at every load tried, up to `, largest(values), '')

@@ -4,13 +4,15 @@ import { webWorkers } from '../runs/web-workers.ts'
 import type { Setting } from '../setting/setting.ts'
 import { type Answer, findBreakingPoint, keyOf, type Question, usualQuestion } from './breaking-point.ts'
 import { loadsOf } from './load.ts'
-import { objectiveOf } from './objective.ts'
+import { type Objective, objectiveOf, withBoundsOf } from './objective.ts'
 import { tellLimit, type Told } from './tell-limit.ts'
 
 /** What the reader has chosen instead of the usual: a parameter, and the text of an objective. */
 export interface Choice {
   readonly load?: string | undefined
   readonly objective?: string | undefined
+  /** That of the last search. Its bounds stay while the system is edited, so that limits can be compared. */
+  readonly used?: Objective | undefined
 }
 
 /** How far a search has come. */
@@ -26,7 +28,6 @@ export interface LimitSearch {
   readonly found?: { readonly parameter: string; readonly value: number; readonly holds: 'below' | 'above' }
   /** Undefined where no load or no objective is evident. */
   readonly question: Question | undefined
-  readonly choice: Choice
   /** Undefined until this question is asked. */
   readonly state: SearchState | undefined
   readonly choose: (choice: Choice) => void
@@ -40,7 +41,7 @@ function questionOf(setting: Setting, choice: Choice): Question | undefined {
   if (usual === undefined) return undefined
   const load = loadsOf(setting).find(({ parameter }) => parameter === choice.load) ?? usual.load
   const chosen = choice.objective === undefined ? undefined : objectiveOf(setting.study.model, choice.objective)
-  return { setting, load, objective: chosen ?? usual.objective }
+  return { setting, load, objective: chosen ?? withBoundsOf(setting.study.model, usual.objective, choice.used) }
 }
 
 /** Searches when it is asked to, and forgets the search when anything but the load changes. */
@@ -59,6 +60,7 @@ export function useLimit(setting: Setting | undefined): LimitSearch {
   )
   const start = (effort = 1): void => {
     if (question === undefined) return
+    setChoice({ ...choice, used: question.objective })
     running.current?.abort()
     const { signal } = (running.current = new AbortController())
     const show = (state: SearchState): void => void (signal.aborted || setLatest({ key, state }))
@@ -78,7 +80,6 @@ export function useLimit(setting: Setting | undefined): LimitSearch {
   return {
     ...(value !== undefined && { found: { parameter: question!.load.parameter, value, holds: 'below' } }),
     question,
-    choice,
     state,
     choose: (next) => setChoice({ ...choice, ...next }),
     start,
