@@ -9,6 +9,7 @@ import { metricsOfModels } from './words/of-model-metrics.ts'
 import { parametersOfModels } from './words/of-model-parameters.ts'
 import { metricsOfParts, parametersOfParts } from './words/of-parts.ts'
 import { labelsIn } from './words/table.ts'
+import { meantBy, typedOf } from './words/values.ts'
 
 const of = (parts: System['parts']): Model => system({ name: 'system/test', title: 'Test', parts })
 const storm = of({
@@ -135,6 +136,15 @@ it('tells the values of every choice apart', () => {
 })
 
 describe('a share', () => {
+  it('is typed in per cent, with or without the sign', () => {
+    const target = shop.parameters['autoscaler.target']!
+    const all = Array.from({ length: 100 }, (_, i) => i + 1)
+    expect(all.map((one) => typedOf(target, one / 100))).toEqual(all.map((one) => `${one}%`))
+    expect(typedOf(storm.parameters['retry.attempts']!, 1)).toBe('1')
+    const hits = shop.parameters['cache.hitRatio']!
+    expect(['60', '0.6', '600'].map((text) => meantBy(hits, text))).toEqual(['60%', '0.6', '600'])
+  })
+
   it('is every metric of a part that has no unit', () => {
     for (const model of models.filter((one) => one.system !== undefined))
       for (const [name, { unit }] of Object.entries(model.metrics))

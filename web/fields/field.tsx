@@ -3,6 +3,7 @@ import { useEffect, useId, useMemo, useState } from 'preact/hooks'
 import type { Parameter, PlainValue } from '../../models/contract/parameter.ts'
 import { Select } from '../select.tsx'
 import { choiceInWords } from '../words.ts'
+import { meantBy, typedOf } from '../words/values.ts'
 import './field.css'
 import { parsed } from './slider-range.ts'
 import { placeAmong, stopsOf } from './stops.ts'
@@ -124,12 +125,16 @@ function Written({
   const [opening] = useState(plain ?? parameter.default)
   const stops = useMemo(() => stopsOf(parameter, levels, opening), [levels.join()])
   // A value that is set elsewhere replaces what was typed.
-  useEffect(() => setDraft((now) => (now && parsed(parameter, now.text) === plain ? now : undefined)), [plain])
+  useEffect(
+    () => setDraft((now) => (now && parsed(parameter, meantBy(parameter, now.text)) === plain ? now : undefined)),
+    [plain],
+  )
   const write = (text: string): void => {
     try {
-      const read = parameter.parse(text)
+      const meant = meantBy(parameter, text)
+      const read = parameter.parse(meant)
       setDraft({ text })
-      if (read !== plain) onChange(name, text)
+      if (read !== plain) onChange(name, meant)
     } catch (error) {
       setDraft({ text, problem: (error as Error).message })
     }
@@ -138,9 +143,9 @@ function Written({
     setDraft(undefined)
     onChange(name, text)
   }
-  const text = plain === undefined ? String(value) : parameter.format(plain)
-  const isLong = [opening, ...levels].some((one) => parameter.format(one).length > longest)
-  const written = (stops.length > 0 ? stops : levels).map((one) => parameter.format(one))
+  const text = plain === undefined ? String(value) : typedOf(parameter, plain)
+  const isLong = [opening, ...levels].some((one) => typedOf(parameter, one).length > longest)
+  const written = (stops.length > 0 ? stops : levels).map((one) => typedOf(parameter, one))
   return (
     <>
       <TextField
@@ -155,7 +160,7 @@ function Written({
         <Slider
           {...{ label, parameter, stops, boundary }}
           value={plain}
-          onMove={(moved) => take(parameter.format(moved))}
+          onMove={(moved) => take(typedOf(parameter, moved))}
         />
       )}
       {written.length > 1 && written.length <= mostButtons && (
@@ -182,19 +187,19 @@ function Slider({ label, parameter, stops, value, boundary, onMove }: SliderProp
         min={0}
         max={last}
         aria-label={label}
-        aria-valuetext={parameter.format(value)}
+        aria-valuetext={typedOf(parameter, value)}
         value={Math.round(placeAmong(stops, value) * last)}
         onInput={({ currentTarget }) => onMove(stops[currentTarget.valueAsNumber]!)}
       />
       <p aria-hidden="true">
-        <span>{parameter.format(stops[0]!)}</span>
+        <span>{typedOf(parameter, stops[0]!)}</span>
         {boundary && (
           <strong>
             breaks {boundary.holds === 'below' ? 'above' : 'below'}{' '}
-            {parameter.format(Number(boundary.value.toPrecision(3)))}
+            {typedOf(parameter, Number(boundary.value.toPrecision(3)))}
           </strong>
         )}
-        <span>{parameter.format(stops[last]!)}</span>
+        <span>{typedOf(parameter, stops[last]!)}</span>
       </p>
     </div>
   )

@@ -2,8 +2,7 @@ import type { ComponentChildren } from 'preact'
 import { percent } from '../../analysis/methods/words.ts'
 import type { MetricDescription } from '../../analysis/record.ts'
 import type { Model } from '../../models/definition.ts'
-import { behind } from '../words/amounts.ts'
-import { withUnit } from '../words/estimates.ts'
+import { behind, timeText } from '../words/amounts.ts'
 import { Amount } from './amount.tsx'
 import { UnderWay } from '../runs/under-way.tsx'
 import { metricLabel } from '../words.ts'
@@ -33,7 +32,10 @@ export function Estimates({ compared, first, children }: EstimatesProps) {
   return (
     <section class="estimates" aria-labelledby="estimates">
       <h2 id="estimates">
-        Results{warmUp > 0 && Number.isFinite(horizon) && ` from ${withUnit(warmUp, 's')} to ${withUnit(horizon, 's')}`}
+        Results
+        {warmUp > 0 &&
+          Number.isFinite(horizon) &&
+          ` from ${timeText(warmUp, horizon)} to ${timeText(horizon, horizon)}`}
       </h2>
       {(problem ?? failure) !== undefined && <p role="alert">{problem ?? failure}</p>}
       {report && problem === undefined && <UnderWay report={report} />}

@@ -40,6 +40,8 @@ export function undoing(model: Model, fix: Changes = {}, change: Changes): Chang
   return Object.fromEntries(Object.keys(change).map((name) => [name, defaultOf(model.parameters, name, fix)]))
 }
 
+const withoutPart = (words: string): string => words.replace(/ \([^(]*\)$/, '')
+
 /** More differences than this are not named. */
 const mostNamed = 2
 
@@ -48,10 +50,17 @@ export function baselineOf(setting: Setting | undefined, other: Setting | undefi
   if (setting === undefined || other === undefined) return undefined
   const { model } = setting.study
   const follows = (name: string): boolean => [setting, other].every(({ derived = {} }) => Object.hasOwn(derived, name))
-  const names = differing(model, setting.content.fix, other.content.fix).filter((name) => !follows(name))
+  const all = differing(model, setting.content.fix, other.content.fix)
+  const names = all.filter((name) => !follows(name))
   if (names.length === 0) return undefined
   if (names.length > mostNamed) return { ...other, label: 'the earlier setting', otherLabel: 'this setting' }
-  const labelOf = ({ content: { fix = {} } }: Setting): string =>
-    names.map((name) => valueInWords(model, name, valueOf(model, fix, name)!)).join(', ')
+  const wordsOf = (fix: Changes, name: string): string => {
+    const [own, ...ofFollowers] = [name, ...all.filter(follows)].map((one) =>
+      valueInWords(model, one, valueOf(model, fix, one)!),
+    )
+    // What other parts follow is not a change of one part.
+    return ofFollowers.map(withoutPart).includes(withoutPart(own!)) ? withoutPart(own!) : own!
+  }
+  const labelOf = ({ content: { fix = {} } }: Setting): string => names.map((name) => wordsOf(fix, name)).join(', ')
   return { ...other, label: labelOf(other), otherLabel: labelOf(setting) }
 }

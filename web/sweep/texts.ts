@@ -4,19 +4,20 @@ import type { Model } from '../../models/definition.ts'
 import { isShare, valueInWords } from '../words.ts'
 import { behind } from '../words/amounts.ts'
 import { isWide, numberText, toInterval, withInterval } from '../words/estimates.ts'
-import { amountOf } from '../words/values.ts'
+import { amountOf, counts } from '../words/values.ts'
 import type { Dot } from './plot.ts'
 
 /** The unit in which values of a metric read best; shares are in per cent. */
 export const metricUnit = (model: Model, { name, unit }: Quantity, values: readonly number[]): ShownUnit =>
   isShare(model, name) ? { unit: '%', factor: 100 } : shownUnit(unit, values)
 
-/** A label with a unit, unless it says it already: `Timeout, ms`, `Requests per second`. */
+/** A label with a unit, unless it says it already: `Timeout, ms`, `Requests per second`, `Shards`. */
 export function withUnitOnce(label: string, unit: string): string {
   const words = unit === '1/s' ? 'per second' : unit
   const says = (some: string): boolean => ` ${label.toLowerCase()} `.includes(` ${some.toLowerCase()} `)
   const isSaid = unit === '' || unit === '1' || says(words) || (/^[a-z]{4,}\/s$/.test(unit) && says('per second'))
-  return isSaid ? label : `${label}, ${words}`
+  const isCount = /^[a-z]{3,}s$/.test(unit) && counts(label)
+  return isSaid || isCount ? label : `${label}, ${words}`
 }
 
 /** An estimate to two digits of its interval: `31.4 ± 1.2 ms`, or `99.8 % (99.1 to 100.0)` where the interval is lopsided. */
@@ -43,7 +44,7 @@ export function ratioText(dot: Dot, base: Dot): string {
 /** A level alone, with its unit unless that only names what is counted: `400/s`, `10 ms`, `3`, `least loaded`. */
 export function levelText(model: Model, name: string, level: PlainValue): string {
   const parameter = model.parameters[name]!
-  if (typeof level === 'boolean') return level ? 'yes' : 'no'
+  if (typeof level === 'boolean') return level ? 'on' : 'off'
   if (typeof level !== 'number' || !Number.isFinite(level) || parameter.unit === '1')
     return amountOf(name, parameter, level).replace(/@[0-9a-f]{16}\b/g, '')
   const { unit, factor } = levelUnit(parameter.unit, [level])

@@ -7,13 +7,27 @@ import { choiceInWords } from './of-names.ts'
 const vague =
   /^(none|nothing|all|any|auto|other|same|first|custom|true|false|queued|together|apart|reject|fail|wait|pass|count|ignored?|counts|exact|rate|back|\d.*)$/
 
+/** Whether a parameter is a share, which is shown in per cent. */
+const takesShare = ({ unit, doc }: Parameter): boolean =>
+  unit === '1' && /fraction|probability|hit ratio|target value|offered load|ratio of load|retry budget/i.test(doc)
+
+/** A value as it is typed into a field or a study file: `1s`, `10%`. */
+export function typedOf(parameter: Parameter, value: PlainValue): string {
+  const share = takesShare(parameter) && typeof value === 'number' && value <= 1 ? `${Number((100 * value).toPrecision(12))}%` : undefined
+  return share !== undefined && canonical(parameter, share) === value ? share : parameter.format(value)
+}
+
+/** What is meant by a text in a field: `60%` by `60`, for a share that cannot be 60. */
+export const meantBy = (parameter: Parameter, text: string): string =>
+  takesShare(parameter) && canonical(parameter, text) === undefined && canonical(parameter, `${text}%`) !== undefined
+    ? `${text}%`
+    : text
+
 /** A value as people write it: `1 s`, `10 %`, `1,200`, `least loaded`. */
 export function amountOf(name: string, parameter: Parameter, value: PlainValue): string {
-  const { kind, unit, doc } = parameter
+  const { kind, unit } = parameter
   if (kind === 'choice' || kind === 'weights') return choiceInWords(name, String(value))
-  const isShare =
-    unit === '1' && /fraction|probability|hit ratio|target value|offered load|ratio of load|retry budget/i.test(doc)
-  if (isShare && typeof value === 'number' && value <= 1) return exactPerCent(value)
+  if (takesShare(parameter) && typeof value === 'number' && value <= 1) return exactPerCent(value)
   if (value === 0 && unit === 's') return '0\u00A0s'
   return parameter
     .format(value)
@@ -30,7 +44,7 @@ const withSingular = (words: string): string =>
   )
 
 /** Whether a label names things that are counted, so that their number can go in front: `Leaf servers`, `Clients per file`. */
-const counts = (words: string): boolean =>
+export const counts = (words: string): boolean =>
   !/^(Minimum|Maximum|Share)\b/.test(words) &&
   /[^sui]s$/.test(words.split(/ (?:per|in|to|before|of|at|down|asked|needed)\b/)[0]!)
 
