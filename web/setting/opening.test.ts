@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { parse } from 'yaml'
+import { keepsLevel } from '../../analysis/chart/check-chart.ts'
 import { studiesRoot } from '../../experiments/package-root.ts'
 import { bundledStudies } from '../../experiments/study/files/bundled.ts'
 import { isWithin } from '../../experiments/study/opening.ts'
@@ -65,6 +66,9 @@ describe('the opening setting', () => {
     // So the published results have it, with every parameter that is fixed or derived.
     expect(points).toContainEqual(values)
     expect(factors.map((factor) => factor.name)).toEqual(expect.arrayContaining(Object.keys(content['opening'] ?? {})))
+    const [chart] = description.charts
+    if (chart && !content.lesson)
+      expect(factors.filter(({ name: one }) => !keepsLevel(chart, one, values![one]!))).toEqual([])
     expect(asWritten(opened)).toEqual(asWritten(content))
     expect(factors.some((factor) => mainParameters(content, model).includes(factor.name))).toBe(true)
   })

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest'
 import type { History } from '../../experiments/explorer/watch/history.ts'
 import type { Statistic } from '../../experiments/explorer/watch/samples.ts'
+import feedback from '../../models/control/feedback/model.ts'
 import type { Model } from '../../models/definition.ts'
 import mmc from '../../models/queueing/mmc/model.ts'
 import { runOfHistory, spanOf, stopsIn, tellingOf } from './model-run.ts'
@@ -33,6 +34,14 @@ it('begins with what the study asks about, unless that is constant or has few va
     'servers.queue length',
     'departures per second',
     'meanWait',
+  ])
+})
+
+it('begins with the state that a model is about', () => {
+  const statistics = [metric('servers', ...rising), metric('growth', ...rising)]
+  expect(tellingOf(runOfHistory(feedback as Model, { ...history, statistics }), ['growth'])).toEqual([
+    'servers',
+    'growth',
   ])
 })
 

@@ -41,12 +41,15 @@ export function runOfHistory(model: Model, { end, intervals, statistics }: Histo
 
 /**
  * The statistics that change in a run, the most telling first: those that the study asks about, then the other metrics, then monitors.
- * Those with few values come last.
+ * Those with few values come last. A model whose first metric is a final state is about the way there, so that metric leads.
  */
-export function tellingOf({ series }: Run, asked: readonly string[]): string[] {
+export function tellingOf({ model, series }: Run, asked: readonly string[]): string[] {
+  const state = Object.keys(model.metrics)
+    .slice(0, 1)
+    .filter((name) => model.metrics[name]!.doc.includes('at the end of the run'))
   const counts = Object.values(series).map((values) => observed(values).length)
   const isSparse = (name: string): number => Number(observed(series[name]!).length < dense * largest(counts))
-  return [...new Set([...asked, ...Object.keys(series)])]
+  return [...new Set([...state, ...asked, ...Object.keys(series)])]
     .filter((name) => name in series && changes({ values: observed(series[name]!) }))
     .toSorted((a, b) => isSparse(a) - isSparse(b))
 }

@@ -5,7 +5,7 @@ question: As bulk traffic grows, how long do urgent, normal and bulk customers w
 vary:
   discipline: [fifo, non-preemptive, preemptive-resume]
   bulkRate: [0.05, 0.1, 0.2, 0.3, 0.35, 0.4]
-opening: { discipline: fifo }
+opening: { discipline: non-preemptive }
 run:
   warmUp: 500s
   horizon: 20500s

@@ -13,7 +13,7 @@ vary:
   contextSwitch: [0s, 200us, 1ms]
   crowding: [0s, 20us]
   threads: { log: 1..128, factor: 2 }
-opening: { crowding: 20us, threads: 32 }
+opening: { contextSwitch: 200us, threads: 32 }
 run:
   warmUp: 5s
   horizon: 25s
