@@ -61,7 +61,9 @@ function ofRecovery(run: Run, recovery: Recovery, clients: readonly string[]): O
     const detail =
       at > window.until
         ? `${text(at - window.until)} after the ${what} ended`
-        : `${text(at - window.from)} after the ${what} began`
+        : at === window.until
+          ? `as soon as the ${what} ended`
+          : `${text(at - window.from)} after the ${what} began`
     return { kind, result: `Recovered at ${text(at)}`, detail, time: at }
   }
   const state = troubleAtEnd(run, clients)

@@ -49,7 +49,12 @@ export function Panel({ shown, metric, outcome, clock, width, height, isFirst, i
   const bottom = plot.top + height
   const hasFailures = metric.endsWith('.success')
   const name = metricLabel(model, metric)
-  const said = [`${name} over time`, ...names.map(({ text }) => text), outcome?.result, outcome?.detail]
+  const said = [
+    `${name} over time`,
+    ...names.map(({ text }) => text),
+    outcome?.result,
+    outcome?.detail?.replace(/\.$/, ''),
+  ]
   const alternative = [...said, before && `Dashed: ${before.label}`].filter(Boolean).join('. ')
   const shares = height > 150 ? [0, 0.25, 0.5, 0.75, 1] : [0, 0.5, 1]
   return (
