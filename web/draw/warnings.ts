@@ -42,7 +42,8 @@ export function wiringWarnings(read: Read): Warning[] {
     const warning = (brief: string, text: string, remedies: Remedy[] = []): Warning[] => [
       { part, brief, text, remedies },
     ]
-    if (kind === undefined) return warning('Unknown kind of part', `${label} is of no known kind.`)
+    if (kind === undefined)
+      return warning('Unknown kind of part', `${label} is of no known kind. Correct its key "part" in the study file.`)
     if (isLooseEnd(read, part))
       return warning(
         'Calls nothing',

@@ -1,5 +1,6 @@
 import type { RunRecord } from '../../analysis/record.ts'
 import { average } from '../../analysis/statistics/moments.ts'
+import { isCodeKind } from '../../models/contract/parts/description.ts'
 import { activeFaults } from '../../models/contract/parts/faults-of-system.ts'
 import { flowsOf } from '../../models/contract/parts/flows-of-model.ts'
 import { poolOf } from '../../models/contract/parts/seen.ts'
@@ -148,6 +149,11 @@ export class Measured {
     const own = this.of(part, 'calls')
     const isBehind = this.hasBacklog(part) || this.busiest(part) > 0.9 || this.kindOf(part) === 'queue'
     return this.snapped(isBehind ? Math.max(own, sent) : own, this.demands.get(part)?.wanted, sent)
+  }
+
+  /** Whether calls to a part go uncounted: they still wait at the end, and only the code that made them knows how many they are. */
+  hasUncountedCalls(part: string): boolean {
+    return this.hasBacklog(part) && this.callersOf(part).some(({ given }) => isCodeKind(given.part))
   }
 
   private callersOf(part: string): FlowNode[] {

@@ -28,7 +28,8 @@ export function whyFull(seen: Measured, parts: readonly string[]): Reason | unde
   const handled = isBehind ? seen.served(front) : seen.capacity(front)
   const isAbove = arriving > 1.01 * handled
   const label = isAbove ? 'Calls it handles' : 'Calls it can handle'
-  const bars = callBars(arriving, label, handled, part === front ? undefined : front)
+  const isCounted = isAbove || !seen.hasUncountedCalls(front)
+  const bars = isCounted ? callBars(arriving, label, handled, part === front ? undefined : front) : []
   const reason = { part, isFull: true, headline: `${capitalPart(part)} is the bottleneck.`, bars, told: [part, front] }
   const more = moreCalls(seen, part)
   const end = outcome(seen, front, isAbove)
@@ -45,10 +46,11 @@ export function whyFull(seen: Measured, parts: readonly string[]): Reason | unde
   const against = more?.includes(` ${figure(arriving)} `)
     ? `${retriesBefore(seen, part).length > 0 ? 'Its' : `${capitalPart(part)}’s`} ${capacity}`
     : `${figure(arriving)} calls per second arrive and its ${capacity}`
+  const load = isCounted ? against : `Calls pile up, and it finishes ${figure(seen.served(part))} per second`
   return {
     ...reason,
     ...(slow !== undefined && { headline: `${capitalPart(part)} is full of calls that wait for ${thePart(slow)}.` }),
-    sentences: [...causes, `${against}${end}.`, causes.some(Boolean) ? undefined : tooLate(seen, part)],
+    sentences: [...causes, `${load}${end}.`, causes.some(Boolean) ? undefined : tooLate(seen, part)],
   }
 }
 

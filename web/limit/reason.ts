@@ -41,7 +41,12 @@ function withFailures(seen: Measured, parts: readonly string[], reason: Reason):
       `${perCent(1 - seen.of(one, 'success'))} of the requests${clients.length > 1 ? ` from ${thePart(one)}` : ''}`,
   )
   const headline = reason.headline.replace(/^It holds/, 'It meets the objective')
-  return { ...reason, headline, sentences: [...reason.sentences, `Yet ${list(shares)} fail.`] }
+  const isTold = reason.sentences.some((sentence) => /\breject/.test(sentence ?? ''))
+  return {
+    ...reason,
+    headline,
+    sentences: [...reason.sentences, `${isTold ? 'In all,' : 'Yet'} ${list(shares)} fail.`],
+  }
 }
 
 /** The parts that an objective is about and those that they call, callers first; for a part in the middle, its callers too. */

@@ -21,7 +21,7 @@ const choices: Readonly<Record<string, string>> = {
 
 const measures: Readonly<Record<string, string>> = {
   utilisation: 'busy',
-  working: 'working',
+  working: 'CPU',
   queueLength: 'waiting per copy',
   backlog: 'backlog per copy',
 }

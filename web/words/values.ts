@@ -13,7 +13,10 @@ const takesShare = ({ unit, doc }: Parameter): boolean =>
 
 /** A value as it is typed into a field or a study file: `1s`, `10%`. */
 export function typedOf(parameter: Parameter, value: PlainValue): string {
-  const share = takesShare(parameter) && typeof value === 'number' && value <= 1 ? `${Number((100 * value).toPrecision(12))}%` : undefined
+  const share =
+    takesShare(parameter) && typeof value === 'number' && value <= 1
+      ? `${Number((100 * value).toPrecision(12))}%`
+      : undefined
   return share !== undefined && canonical(parameter, share) === value ? share : parameter.format(value)
 }
 
