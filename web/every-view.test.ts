@@ -14,7 +14,6 @@ const faults = [{ kind: 'slow', part: 'web', by: 5, at: '2s', for: '1s' }]
 async function ran(page: Page): Promise<void> {
   await page.waitForSelector('[data-ran=true]')
   await settled(page)
-  await page.waitForSelector('.old', { state: 'detached' })
 }
 
 async function byEvent(page: Page): Promise<void> {

@@ -11,6 +11,14 @@ import { chromium as installed } from '../.ci/other-engines.ts'
 const command = join(import.meta.dirname, '..', 'dist', 'cli', 'main.js')
 const axe = createRequire(import.meta.url).resolve('axe-core/axe.min.js')
 
+/** The first three would load pages of Chromium's own with each window. The list replaces Playwright's, so it repeats those that matter here. */
+const disabled = [
+  'WebUIOmniboxPopup,WebUIOmniboxAimPopup,SpareRendererForSitePerProcess',
+  'AvoidUnnecessaryBeforeUnloadCheckSync,DestroyProfileOnBrowserClose,PaintHolding,ThirdPartyStoragePartitioning',
+  'AimEnabled,HttpsUpgrades,LensOverlay,MediaRouter,NetworkTimeServiceQuerying,OptimizationHints,PreconnectToSearch',
+]
+const flags = ['--no-sandbox', '--disable-gpu', `--disable-features=${disabled.join()}`]
+
 /** Begins to serve the page, and gives its address. */
 async function serve(args: readonly string[] = [], cwd = '.'): Promise<[ChildProcess, string]> {
   const started = spawn(process.execPath, [command, 'explore', '--no-open', '--port', '0', ...args], {
@@ -50,7 +58,7 @@ const withExplorer = test.extend<Fixtures>({
   browser: [
     // oxlint-disable-next-line no-empty-pattern -- as above
     async ({}, use) => {
-      const browser = await chromium.launch({ executablePath: installed!, args: ['--no-sandbox'] })
+      const browser = await chromium.launch({ executablePath: installed!, args: flags })
       await use(browser)
       await browser.close()
     },
@@ -142,6 +150,8 @@ export async function expectSameTables(page: Page, folder: string, study?: strin
 
 /** What axe finds on a page that keeps people out, each with the first place. */
 export async function barriers(page: Page): Promise<string[]> {
+  // What is dimmed until its new runs are done is not meant to be read.
+  await page.waitForSelector('.old', { state: 'detached', timeout: 90_000 })
   // The page lets no script in from outside.
   await page.evaluate(readFileSync(axe, 'utf8'))
   const { violations } = (await page.evaluate('axe.run()')) as {

@@ -24,10 +24,11 @@ it('has the server run and watch a system with code', async ({ page, folder, ser
   await page.goto(address)
   await settled(page)
   expect(await page.locator('[data-part=checkout]').textContent()).toContain('code')
-  expect(await estimateOf(page, 'Mean latency')).toMatch(/^100\s?ms/)
+  expect(await estimateOf(page, 'Mean latency, ms')).toBe('100')
 
-  await page.getByRole('textbox', { name: 'checkout.env.CALLS' }).fill('3')
-  await expect.poll(() => estimateOf(page, 'Mean latency')).toMatch(/^300\s?ms/)
+  await page.getByText(/^\d+ more settings$/).click()
+  await page.getByRole('textbox', { name: 'CALLS' }).fill('3')
+  await expect.poll(() => estimateOf(page, 'Mean latency, ms')).toBe('300')
   await settled(page)
   await expectSameTables(page, folder)
 
@@ -36,10 +37,10 @@ it('has the server run and watch a system with code', async ({ page, folder, ser
   await page.getByText('The run is over.').waitFor()
   expect(Number(await page.locator('.by-event data').first().getAttribute('value'))).toBeCloseTo(0.3, 9)
 
-  await page.getByRole('textbox', { name: 'checkout.env.CALLS' }).fill('4')
+  await page.getByRole('textbox', { name: 'CALLS' }).fill('4')
   await page.getByRole('region', { name: 'Results' }).getByText('(checkout.ts:2) connects to stock').waitFor()
 
   await page.goto(address.split('#')[0] + linkTo(study.replace('./checkout.ts', './other.ts'), 'drawing'))
-  await page.getByRole('button', { name: /^checkout/ }).waitFor()
-  await page.getByText('This server runs code only in the system of checkout.yaml').waitFor()
+  await page.locator('[data-part=checkout]').waitFor()
+  await page.getByText('This server runs code only in the system of checkout.yaml').first().waitFor()
 })
