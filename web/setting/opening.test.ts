@@ -91,6 +91,11 @@ describe('what a page shows first', () => {
     expect((await shown(bundled('systems/no-live-upstreams')))[0]).toContain('balancer.maxFails')
   })
 
+  it('includes a percentile that only a chart names', async () => {
+    const charts = [{ id: 'tail', kind: 'line', x: 'servers', y: 'p99.9Wait' }]
+    expect((await shown(mmc({ vary: { servers: [10, 12] }, charts })))[1]![0]).toBe('p99.9Wait')
+  })
+
   it('is load and size where nothing is varied', async () => {
     const system = { clients: { part: 'open-clients', calls: 'web' }, web: { part: 'station' } }
     expect(await shown({ title: 'Test', system })).toEqual([

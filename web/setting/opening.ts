@@ -1,4 +1,5 @@
 import { openingValues } from '../../experiments/study/opening.ts'
+import { metricNamed } from '../../models/contract/percentiles.ts'
 import type { Model, PlainValue } from '../../models/definition.ts'
 import type { Content } from '../catalogue.ts'
 import { studyOf } from '../runs/library.ts'
@@ -69,7 +70,7 @@ export function mainMetrics(content: Content, model: Model): string[] {
   const names = Object.keys(model.metrics)
   const inObjective = lesson?.objective?.match(/[A-Za-z][\w.]*/g) ?? []
   const drawn = [...inObjective, ...charted(content, ['y', 'z', 'x'])]
-  const asked = [...drawn.filter((name) => names.includes(name) || measure.includes(name)), ...measure]
+  const asked = [...drawn.filter((name) => metricNamed(model.metrics, name) !== undefined), ...measure]
   const ofParts = (...keys: string[]): string[] =>
     Object.keys(model.system?.parts ?? {}).flatMap((part) =>
       keys.map((key) => `${part}.${key}`).filter((name) => names.includes(name)),
