@@ -15,12 +15,14 @@ interface TimeControlsProps {
 export function TimeControls({ player, watched, horizon, furthest }: TimeControlsProps) {
   const { time, speed, isPlaying, frame } = watched
   const end = horizon < Infinity ? horizon : Math.max(furthest, speed * seen)
-  const isOver = frame?.result !== undefined
+  // The player begins at 0 once it is prepared, whatever it was told before.
+  const isPrepared = frame !== undefined
+  const canGoOn = isPrepared && frame.result === undefined
   return (
     <div class="time-controls">
       <button
         type="button"
-        disabled={isOver && !isPlaying}
+        disabled={!canGoOn && !isPlaying}
         onClick={() => (isPlaying ? player.pause() : player.play())}
       >
         {isPlaying ? 'Pause' : 'Play'}
@@ -28,10 +30,10 @@ export function TimeControls({ player, watched, horizon, furthest }: TimeControl
       <button type="button" disabled={(frame?.events ?? 0) === 0} onClick={() => player.step(-1)}>
         Previous event
       </button>
-      <button type="button" disabled={isOver} onClick={() => player.step(1)}>
+      <button type="button" disabled={!canGoOn} onClick={() => player.step(1)}>
         Next event
       </button>
-      <button type="button" disabled={isOver} onClick={() => player.finish()}>
+      <button type="button" disabled={!canGoOn} onClick={() => player.finish()}>
         To the end
       </button>
       <label>
@@ -54,6 +56,7 @@ export function TimeControls({ player, watched, horizon, furthest }: TimeControl
           max={end}
           step="any"
           value={time}
+          disabled={!isPrepared}
           aria-valuetext={clockText(time, speed * seen)}
           onInput={({ currentTarget }) => player.goTo(currentTarget.valueAsNumber)}
         />
