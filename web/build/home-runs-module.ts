@@ -1,11 +1,44 @@
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { type Plugin, runnerImport } from 'vite'
+import { pathToFileURL } from 'node:url'
+import { build } from 'esbuild'
+import type { Plugin } from 'vite'
 
 const name = 'virtual:home-runs'
+const stage = join(import.meta.dirname, '..', 'stage')
 
 /** Digits that nobody sees would be most of the module. */
 const rounded = (_key: string, value: unknown): unknown =>
   typeof value === 'number' && !Number.isInteger(value) ? Number(value.toPrecision(5)) : value
+
+/** Packages in CommonJS need `require`. The runs are those of a system, which needs none of the models that Vite finds by a glob. */
+const banner = `import { createRequire as requireFrom } from 'node:module'
+const require = requireFrom(import.meta.url)
+const noModels = () => ({})`
+
+/** The simulator has `using`, which Node 20 cannot read. In one file, it runs several times as fast as in Vite's module runner. */
+async function homeRuns(): Promise<unknown> {
+  const folder = mkdtempSync(join(tmpdir(), 'meanwhile-home-runs-'))
+  const outfile = join(folder, 'home-runs.mjs')
+  try {
+    await build({
+      entryPoints: [join(stage, 'make-home-runs.ts')],
+      outfile,
+      bundle: true,
+      format: 'esm',
+      platform: 'node',
+      target: 'es2022',
+      // Events are called after the functions that run in them.
+      keepNames: true,
+      banner: { js: banner },
+      define: { 'import.meta.dirname': JSON.stringify(stage), 'import.meta.glob': 'noModels' },
+    })
+    return ((await import(pathToFileURL(outfile).href)) as { default: unknown }).default
+  } finally {
+    rmSync(folder, { recursive: true })
+  }
+}
 
 /** What the page imports as `virtual:home-runs`: runs made when the page is built, so that its first picture needs no worker. */
 export function homeRunsModule(): Plugin {
@@ -14,10 +47,7 @@ export function homeRunsModule(): Plugin {
     resolveId: (id) => (id === name ? `\0${name}` : undefined),
     async load(id) {
       if (id !== `\0${name}`) return undefined
-      // The simulator has `using`, which Node 20 cannot read: it is compiled as for the page.
-      const source = join(import.meta.dirname, '..', 'stage', 'make-home-runs.ts')
-      const { module } = await runnerImport<{ default: unknown }>(source, { oxc: { target: 'es2022' } })
-      return `export default JSON.parse(${JSON.stringify(JSON.stringify(module.default, rounded))})`
+      return `export default JSON.parse(${JSON.stringify(JSON.stringify(await homeRuns(), rounded))})`
     },
   }
 }
