@@ -7,6 +7,6 @@ system:
   recorder: { code: ./job-queue.ts, run: record, env: { BATCH: 1 }, calls: store }
   store:    { part: station, servers: 8, work: exponential(10ms) }
 vary: { recorder.env.BATCH: [1, 4, 16] }
-run: { warmUp: 2s, horizon: 12s, replications: 3 }
+run: { warmUp: 2s, horizon: 7s, replications: 3 }
 measure: [clients.throughput, clients.meanLatency, store.calls]
 accept: { latency-of-few: the throughput shows how many requests are rejected }
