@@ -72,14 +72,17 @@ describe('a fit', () => {
     expect(fit.doubts).toEqual([{ kind: 'outlier', value: 400, share: expect.closeTo(0.9, 1) }])
   })
 
+  const usualValues = drawn(laws.lognormal(25, 0.5), 1500).map((value) => Math.round(1000 * value) / 1000)
+  let without: Fit | undefined
+
   it.each([
     ['a zero', [0]],
     ['a time too short to be one', [1e-7]],
     ['what stands for failures', [-1, -1, -1]],
     ['slips of a clock', [-0.4, -3]],
   ])('is that of the other values, whatever %s would make of it', (_, odd) => {
-    const values = drawn(laws.lognormal(25, 0.5), 1500).map((value) => Math.round(1000 * value) / 1000)
-    const [without, fit] = [fitted(values), fitted(Float64Array.from([...odd, ...values]))]
+    without ??= fitted(usualValues)
+    const fit = fitted(Float64Array.from([...odd, ...usualValues]))
     expect([fit.verdict, fit.candidates[0]!.family.name]).toEqual(['fits', 'lognormal'])
     expect(fit.candidates[0]!.law).toEqual(without.candidates[0]!.law)
     expect(fit.doubts).toEqual([{ kind: 'odd', count: odd.length, least: Math.min(...odd), most: Math.max(...odd) }])

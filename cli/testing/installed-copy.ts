@@ -1,5 +1,15 @@
 import { spawn, spawnSync, type ChildProcess } from 'node:child_process'
-import { cpSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import {
+  copyFileSync,
+  cpSync,
+  linkSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join, resolve } from 'node:path'
 import { compiledRoot, packageRoot } from '../../experiments/package-root.ts'
@@ -18,7 +28,7 @@ export interface Ended {
 export interface InstalledCopy {
   /** Working folder of the commands. */
   readonly folder: string
-  /** Writes a file below the working folder and returns its path. */
+  /** Writes a file below the working folder and returns its path. Compiled files are links: change them only with this. */
   write(path: string, text: string): string
   /** Runs the command and waits for its end. */
   run(...words: string[]): Ended
@@ -29,19 +39,39 @@ export interface InstalledCopy {
   remove(): void
 }
 
+/** Hard links take a seventh of the time of copies. Maps and benchmarks are not installed. */
+function linkCompiled(from: string, to: string): void {
+  mkdirSync(to)
+  for (const entry of readdirSync(from, { withFileTypes: true })) {
+    const [source, target] = [join(from, entry.name), join(to, entry.name)]
+    if (source.endsWith('.map') || source === join(compiledRoot, 'bench')) continue
+    if (entry.isDirectory()) linkCompiled(source, target)
+    else linkOrCopy(source, target)
+  }
+}
+
+function linkOrCopy(source: string, target: string): void {
+  try {
+    linkSync(source, target)
+  } catch {
+    // The folder for temporary files is on another file system.
+    copyFileSync(source, target)
+  }
+}
+
 /** Makes the copy; the package must have been built. */
 export function installedCopy(): InstalledCopy {
   const root = mkdtempSync(join(tmpdir(), 'meanwhile-installed-'))
   const folder = join(root, 'work')
   mkdirSync(folder)
-  // Maps and benchmarks are not installed.
-  const isInstalled = (path: string): boolean => !path.endsWith('.map') && path !== join(compiledRoot, 'bench')
-  cpSync(compiledRoot, join(root, 'dist'), { recursive: true, filter: isInstalled })
+  linkCompiled(compiledRoot, join(root, 'dist'))
   cpSync(join(packageRoot, 'package.json'), join(root, 'package.json'))
   cpSync(join(packageRoot, 'experiments', 'studies'), join(root, 'experiments', 'studies'), { recursive: true })
   symlinkSync(join(packageRoot, 'node_modules'), join(root, 'node_modules'))
   const write = (path: string, text: string): string => {
     mkdirSync(dirname(path), { recursive: true })
+    // To write through a link would change the package under test.
+    if (path.startsWith(join(root, 'dist'))) rmSync(path, { force: true })
     writeFileSync(path, text)
     return path
   }

@@ -10,10 +10,10 @@ import { modelFolder } from '../registry.ts'
 import { ParameterError, resolveParameters } from '../resolve.ts'
 import { loaded } from './loaded.ts'
 
-/** The start of the default run: a fifth is enough for most questions, and quick for all models together. */
+/** The start of the default run: a twentieth is enough for most questions, and quick for all models together. */
 function defaultRun(
   model: Model,
-  { share = 0.2, replication = 0, eventList = 'ladder' as 'ladder' | 'heap', given = {} } = {},
+  { share = 0.05, replication = 0, eventList = 'ladder' as 'ladder' | 'heap', given = {} } = {},
 ): RunResult {
   const { warmUp: fullWarmUp = 0, horizon: fullHorizon } = model.run
   const warmUp = fullWarmUp * share
@@ -52,6 +52,8 @@ function withoutValue({ responses }: RunResult): string[] {
 
 describe.each([...loaded])('the model %s', (name, { model, claims }) => {
   const folder = modelFolder(name)
+  let short: RunResult | undefined
+  const shortRun = (): RunResult => (short ??= defaultRun(model))
 
   it('accepts its own defaults', () => {
     expect(() => resolveParameters(model, {})).not.toThrow()
@@ -76,11 +78,12 @@ describe.each([...loaded])('the model %s', (name, { model, claims }) => {
   })
 
   it('has a value on its defaults for every metric, unless a claim gives it one', () => {
-    // A model that ends by itself may need the whole run to get there.
-    const without = withoutValue(defaultRun(model)).length === 0 ? [] : withoutValue(defaultRun(model, { share: 1 }))
     // Some metrics need more than the defaults (two classes of peers): then a claim must show them at work.
     const claimed = new Set(claims.flatMap((claim) => Object.keys(isOrder(claim) ? claim.order : claim.expected)))
-    const idle = without.filter((metric) => !claimed.has(metric))
+    const idleIn = (run: RunResult): string[] => withoutValue(run).filter((metric) => !claimed.has(metric))
+    let idle = idleIn(shortRun())
+    // A model that ends by itself may need the whole run to get there.
+    for (const share of [0.2, 1]) if (idle.length > 0) idle = idleIn(defaultRun(model, { share }))
     expect(idle, 'No value in the default run, and no claim: choose other defaults or add a claim').toEqual([])
   })
 
@@ -104,7 +107,6 @@ describe.each([...loaded])('the model %s', (name, { model, claims }) => {
   })
 
   it('repeats a run byte for byte, on another event list too', () => {
-    const [one, other] = (['ladder', 'heap'] as const).map((eventList) => defaultRun(model, { share: 0.05, eventList }))
-    expect(JSON.stringify(other)).toBe(JSON.stringify(one))
+    expect(JSON.stringify(defaultRun(model, { eventList: 'heap' }))).toBe(JSON.stringify(shortRun()))
   })
 })
