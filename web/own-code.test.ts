@@ -17,7 +17,7 @@ system:
 run: { warmUp: 1s, horizon: 11s, replications: 2 }
 `
 
-it('has the server run and watch a system with code', async ({ page, folder, serveWith }) => {
+it('has the server run and watch a system with code', async ({ page, folder, serveWith, faults }) => {
   writeFileSync(join(folder, 'checkout.ts'), code)
   writeFileSync(join(folder, 'checkout.yaml'), study)
   const address = await serveWith('checkout.yaml')
@@ -43,4 +43,7 @@ it('has the server run and watch a system with code', async ({ page, folder, ser
   await page.goto(address.split('#')[0] + linkTo(study.replace('./checkout.ts', './other.ts'), 'drawing'))
   await page.locator('[data-part=checkout]').waitFor()
   await page.getByText('This server runs code only in the system of checkout.yaml').first().waitFor()
+  // Chromium logs each refusal as an error.
+  await page.close()
+  expect(faults.splice(0).filter((fault) => !fault.includes('409 (Conflict)'))).toEqual([])
 })
