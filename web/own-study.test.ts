@@ -6,7 +6,7 @@ import { estimateOf, expectSameTables, it, settled } from './in-chromium.ts'
 describe('a study from a file', () => {
   it('shows a percentile that a study names in a chart alone', async ({ page, folder, serveWith }) => {
     const charts = '[{ id: tail, kind: line, x: servers, y: p99.9Wait }]'
-    const study = `model: queueing/mmc\ntitle: Tail\nvary: { servers: [10, 12] }\nrun: { warmUp: 5s, horizon: 65s, replications: 3 }\ncharts: ${charts}\n`
+    const study = `model: queueing/mmc\ntitle: Tail\nvary: { servers: [10, 12] }\ncharts: ${charts}\n`
     writeFileSync(join(folder, 'tail.yaml'), study)
     await page.goto(await serveWith('tail.yaml'))
     await expect.poll(() => estimateOf(page, '99.9th percentile of wait')).toMatch(/^\d.*\s±\s/)
