@@ -1,8 +1,8 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { expect, onTestFinished } from 'vitest'
+import { expect } from 'vitest'
 import { linkTo } from '../experiments/study/study-link.ts'
-import { estimateOf, expectSameTables, it, serve, settled } from './in-chromium.ts'
+import { estimateOf, expectSameTables, it, settled } from './in-chromium.ts'
 
 const code = `export async function checkout() {
   if (process.env.CALLS === '4') await fetch('http://stock/')
@@ -17,32 +17,33 @@ system:
 run: { warmUp: 1s, horizon: 11s, replications: 2 }
 `
 
-it('has the server run and watch a system with code', async ({ browser, folder, faults }) => {
+it('has the server run and watch a system with code', async ({ page, folder, serveWith, faults }) => {
   writeFileSync(join(folder, 'checkout.ts'), code)
   writeFileSync(join(folder, 'checkout.yaml'), study)
-  const [server, address] = await serve(['checkout.yaml'], folder)
-  onTestFinished(() => void server.kill())
-  const page = await browser.newPage()
-  page.on('pageerror', ({ message }) => faults.push(message))
+  const address = await serveWith('checkout.yaml')
   await page.goto(address)
   await settled(page)
-  expect(await page.locator('.drawing').first().textContent()).toContain('code')
-  expect(await estimateOf(page, 'Clients: mean latency')).toMatch(/^100\s?ms/)
+  expect(await page.locator('[data-part=checkout]').textContent()).toContain('code')
+  expect(await estimateOf(page, 'Mean latency, ms')).toBe('100')
 
-  await page.getByRole('textbox', { name: 'checkout.env.CALLS' }).fill('3')
-  await expect.poll(() => estimateOf(page, 'Clients: mean latency'), { timeout: 20_000 }).toMatch(/^300\s?ms/)
+  await page.getByText(/^\d+ more settings$/).click()
+  await page.getByRole('textbox', { name: 'CALLS' }).fill('3')
+  await expect.poll(() => estimateOf(page, 'Mean latency, ms')).toBe('300')
   await settled(page)
   await expectSameTables(page, folder)
 
-  await page.getByRole('button', { name: 'Watch a run' }).click()
+  await page.getByText('Follow the run event by event').click()
   await page.getByRole('button', { name: 'To the end' }).click()
   await page.getByText('The run is over.').waitFor()
-  expect(Number(await page.locator('data').first().getAttribute('value'))).toBeCloseTo(0.3, 9)
+  expect(Number(await page.locator('.by-event data').first().getAttribute('value'))).toBeCloseTo(0.3, 9)
 
-  await page.getByRole('textbox', { name: 'checkout.env.CALLS' }).fill('4')
+  await page.getByRole('textbox', { name: 'CALLS' }).fill('4')
   await page.getByRole('region', { name: 'Results' }).getByText('(checkout.ts:2) connects to stock').waitFor()
 
   await page.goto(address.split('#')[0] + linkTo(study.replace('./checkout.ts', './other.ts'), 'drawing'))
-  await page.getByRole('button', { name: /^checkout/ }).waitFor()
-  await page.getByText('This server runs code only in the system of checkout.yaml').waitFor()
+  await page.locator('[data-part=checkout]').waitFor()
+  await page.getByText('This server runs code only in the system of checkout.yaml').first().waitFor()
+  // Chromium logs each refusal as an error.
+  await page.close()
+  expect(faults.splice(0).filter((fault) => !fault.includes('409 (Conflict)'))).toEqual([])
 })

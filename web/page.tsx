@@ -1,60 +1,65 @@
 import { render } from 'preact'
-import { useEffect, useLayoutEffect, useRef } from 'preact/hooks'
-import entries from 'virtual:catalogue'
+import { useEffect, useRef } from 'preact/hooks'
 import './page.css'
+import { isDocs, OpenDocs } from './docs/open-docs.tsx'
 import { OpenDraw } from './draw/open-draw.tsx'
-import { usePlace } from './use-place.ts'
-import { Gallery } from './views/gallery.tsx'
-import { Subject } from './subject/subject.tsx'
+import { Home } from './home/home.tsx'
+import { NotLoaded } from './not-loaded.tsx'
+import { ModelsPanel } from './search/models-panel.tsx'
+import { usePanel } from './search/use-panel.ts'
+import { Footer } from './shell/footer.tsx'
+import { Header } from './shell/header.tsx'
+import { NotFound } from './shell/not-found.tsx'
+import { useArrival } from './shell/use-arrival.ts'
+import { useAwaited } from './use-awaited.ts'
+import { type Place, usePlace } from './use-place.ts'
 
-/** How the gallery was left, for whoever comes back to it. */
-interface Left {
-  readonly scrolled: number
-  readonly focused: Element | null
+function titleOf({ hash, shows, study }: Place): string {
+  if (hash === '') return 'Meanwhile: see where a distributed system breaks'
+  const other = shows === 'drawing' ? 'Draw a system' : isDocs(hash) ? 'Documentation' : 'No such page'
+  return `${study?.lesson?.name ?? study?.title ?? other} – Meanwhile`
 }
 
-/** A study where the address has one, otherwise the gallery. */
+/** The page of a study is not loaded for the home page; for any other address it is, while the study is. */
+function useSubject(): typeof import('./subject/subject.tsx').Subject | undefined {
+  const isWanted = location.hash !== ''
+  const load = async () => {
+    const Subject = isWanted
+      ? await import('./subject/subject.tsx').then(
+          (one) => one.Subject,
+          () => NotLoaded,
+        )
+      : undefined
+    return { Subject }
+  }
+  return useAwaited(load, [isWanted])?.Subject
+}
+
+/** What the address names, between header and footer. */
 function Page() {
   const place = usePlace()
   const { hash = '', shows, study } = place ?? {}
+  const Subject = useSubject()
   const main = useRef<HTMLElement>(null)
-  const left = useRef<Left | undefined>(undefined)
+  const [opening, openPanel] = usePanel()
+  const isHome = place !== undefined && hash === ''
   useEffect(() => {
-    document.title = study === undefined ? 'Meanwhile' : `${study.title} – Meanwhile`
-  }, [study?.title])
-  // The browser takes all addresses for places on one page: it neither goes to the top of the next nor back to where one was.
-  useLayoutEffect(() => {
-    if (shows === undefined) return
-    if (shows === 'gallery') {
-      scrollTo(0, left.current?.scrolled ?? 0)
-      if (left.current?.focused instanceof HTMLElement) left.current.focused.focus({ preventScroll: true })
-      const leave = (): void => void (left.current = { scrolled: scrollY, focused: document.activeElement })
-      addEventListener('hashchange', leave)
-      return () => removeEventListener('hashchange', leave)
-    }
-    scrollTo(0, 0)
-    if (left.current !== undefined) main.current?.focus({ preventScroll: true })
-    return
-  }, [hash, shows])
+    if (place !== undefined) document.title = titleOf(place)
+  }, [place])
+  useArrival(place?.hash, main)
+  const onModels = (): void => openPanel()
+  const notFound = <NotFound {...{ hash, onModels }} />
   return (
     <>
-      <header>
-        <a href="#">Meanwhile</a>
-        <span>Distributed systems, simulated in your browser</span>
-      </header>
-      <main ref={main} tabIndex={-1}>
-        {/* It keeps what was looked for in it. */}
-        {(shows === 'gallery' || left.current !== undefined) && (
-          <div hidden={shows !== 'gallery'}>
-            {shows === 'gallery' && hash.length > 1 && (
-              <p role="alert">This link is incomplete or names no study. Available studies:</p>
-            )}
-            <Gallery entries={entries} />
-          </div>
-        )}
+      <Header {...{ isHome, onModels }} isDocs={isDocs(hash)} onSkip={() => main.current!.focus()} />
+      <main ref={main} id="main" class="wrap" tabIndex={-1}>
+        {isHome && <Home onModels={openPanel} />}
+        {shows === 'other' && !isHome && (isDocs(hash) ? <OpenDocs hash={hash}>{notFound}</OpenDocs> : notFound)}
         {shows === 'drawing' && <OpenDraw hash={hash} />}
-        {study && <Subject key={hash} given={study} hash={hash} />}
+        {study && Subject && <Subject key={hash} given={study} hash={hash} />}
       </main>
+      <Footer />
+      {opening && <ModelsPanel opening={opening} />}
     </>
   )
 }

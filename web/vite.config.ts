@@ -2,9 +2,12 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { defineConfig, normalizePath, type Plugin } from 'vite'
 import { catalogueModule } from './build/catalogue-module.ts'
+import { homeRunsModule } from './build/home-runs-module.ts'
 import { linkPreviews } from './build/link-previews.ts'
+import { publishedModules } from './build/published-modules.ts'
 import { studyModules } from './build/study-modules.ts'
 import { vegaForCharts } from './build/vega-for-charts.ts'
+import { withoutFiles } from './build/without-files.ts'
 
 const root = import.meta.dirname
 
@@ -27,7 +30,16 @@ const fontLicence: Plugin = {
 export default defineConfig({
   root,
   base: './',
-  plugins: [fontLicence, linkPreviews(), catalogueModule(), studyModules(), vegaForCharts()],
+  plugins: [
+    fontLicence,
+    linkPreviews(),
+    catalogueModule(),
+    homeRunsModule(),
+    studyModules(),
+    publishedModules(),
+    vegaForCharts(),
+    withoutFiles(),
+  ],
   build: {
     outDir: join(root, '..', 'dist', 'web'),
     emptyOutDir: true,
@@ -52,10 +64,16 @@ export default defineConfig({
         entryFileNames: '[name].js',
         codeSplitting: {
           groups: [
-            { name: 'core', test: inEngine('(?!network/(?!faults)|index)'), priority: 1 },
-            { name: 'network', test: inEngine('network/') },
-            // Those of an area together: a file for each would hold hardly anything.
-            { name: (id) => `studies-${/(\w+)[\\/][^\\/]+$/.exec(id)![1]}`, test: /\.yaml$/ },
+            { name: 'core', test: inEngine('(?!network/(?!faults)|index).*ts$'), priority: 1 },
+            // Most systems take a link at most.
+            {
+              name: 'link',
+              test: inEngine('network/(?!faults|fluid|topology|transport|latency|index).*ts$'),
+              priority: 1,
+            },
+            { name: 'network', test: inEngine('network/.*ts$') },
+            // Those of an area together: a file for each would hold hardly anything. Lessons are longer, and the first pages that people see.
+            { name: (id) => `studies-${/(\w+)[\\/][^\\/]+$/.exec(id)![1]}`, test: /(?<!systems[\\/][^\\/]+)\.yaml$/ },
           ],
         },
         // Events are called after the functions that run in them.

@@ -1,26 +1,35 @@
+import { useState } from 'preact/hooks'
 import { baseOf } from '../../experiments/explorer/view-link.ts'
+import { isJson, textInLink } from '../../experiments/study/study-link.ts'
 import type { PlainValue } from '../../models/contract/parameter.ts'
+import { afterPicture } from '../after-picture.tsx'
 import type { Content } from '../catalogue.ts'
 import { DrawThis } from '../draw/draw-this.tsx'
 import { useLimit } from '../limit/use-limit.ts'
 import { WhereItBreaks } from '../limit/where-it-breaks.tsx'
-import { Why } from '../limit/why.tsx'
-import { Stage } from '../stage/stage.tsx'
-import { Sweep } from '../sweep/sweep.tsx'
+import { poolOf } from '../runs/pool.ts'
+import { type OnStage, Stage } from '../stage/stage.tsx'
 import { useAwaited } from '../use-awaited.ts'
+import { ModelStage } from '../watch/model-stage.tsx'
 import { OpenWatch } from '../watch/open-watch.tsx'
 import { parameterLabel } from '../words.ts'
-import { baselineOf, differing, withChange, withChanges } from './changes.ts'
-import { Fields } from './fields.tsx'
-import { Findings } from './findings.tsx'
-import { Glance } from './glance.tsx'
+import { baselineOf, differing, undoing, withChange, withChanges } from '../setting/changes.ts'
+import { Fields } from '../fields/fields.tsx'
+import { Findings } from '../findings/findings.tsx'
+import { Glance } from '../findings/glance.tsx'
 import { Heading, Source } from './heading.tsx'
-import { mainMetrics, mainParameters, openingOf } from './opening.ts'
-import './subject.css'
-import { useCompared } from './use-compared.ts'
-import { useSetting } from './use-setting.ts'
+import { mainMetrics, mainParameters, openingOf } from '../setting/opening.ts'
+import { SaveCurve } from './save-curve.tsx'
+import { useCompared } from '../findings/use-compared.ts'
+import { useSetting } from '../setting/use-setting.ts'
 import { useView } from './use-view.ts'
 import { WhatIf } from './what-if.tsx'
+
+const Why = afterPicture(async () => (await import('../limit/why.tsx')).Why)
+const Sweep = afterPicture(async () => (await import('../sweep/sweep.tsx')).Sweep)
+
+// One worker for the curve and one for the system load while the study does.
+for (let i = 0; i < 2; i++) poolOf(false).warmUp()
 
 interface SubjectProps {
   readonly given: Content
@@ -31,7 +40,12 @@ interface SubjectProps {
 /** One model or system: its picture, its setting, what the runs say of it, and how that changes over a range. */
 export function Subject({ given, hash }: SubjectProps) {
   const { view, link, isDamaged, change } = useView(hash)
-  const opened = useAwaited(() => openingOf(given).catch(() => given), [given])
+  // JSON in a link is a setting as somebody saw it; a name or the text of a file is a study, which has an opening.
+  const opened = useAwaited(
+    async () => (isJson(textInLink(hash) ?? '') ? given : await openingOf(given).catch(() => given)),
+    [given],
+  )
+  const [onStage, setOnStage] = useState<OnStage | undefined>()
   const { setting, problem } = useSetting(opened && withChanges(opened, view.set), view.replication)
   const baseline = baselineOf(
     setting,
@@ -67,16 +81,18 @@ export function Subject({ given, hash }: SubjectProps) {
   const isSystem = description.parts !== undefined
   const metrics = mainMetrics(given, model)
   const set = (parameter: string, value: PlainValue): void =>
-    change({ set: withChange(model, opened.fix, view.set, parameter, value) })
+    change({ set: withChange(model, { ...setting.derived, ...opened.fix }, view.set, parameter, value) })
   const side = (
     <div class="controls">
       {lesson ? (
         <WhatIf
           lesson={lesson}
-          isTried={differing(model, setting.content.fix, withChanges(opened, lesson.set).fix).length === 0}
+          isTried={
+            differing(model, setting.content.fix, { ...setting.derived, ...opened.fix, ...lesson.set }).length === 0
+          }
           before={view.kept === undefined ? baseline?.label : undefined}
           onTry={() => change({ set: lesson.set, kept: undefined })}
-          onBack={reset}
+          onBack={() => change({ set: undoing(model, opened.fix, lesson.set), kept: undefined })}
         />
       ) : (
         <Glance compared={compared} metric={metrics[0]} />
@@ -90,7 +106,7 @@ export function Subject({ given, hash }: SubjectProps) {
         </header>
         <Fields
           parameters={model.parameters}
-          fix={{ ...opened.fix, ...view.set }}
+          fix={{ ...setting.derived, ...opened.fix, ...view.set }}
           first={mainParameters(given, model)}
           labelOf={(parameter) => parameterLabel(model, parameter)}
           levels={setting.levels}
@@ -106,10 +122,16 @@ export function Subject({ given, hash }: SubjectProps) {
     <article class="subject">
       {heading}
       {isSystem ? (
-        <Stage {...{ setting, baseline, side }} />
+        <>
+          <Stage {...{ setting, baseline, side }} onShow={setOnStage} />
+          <OpenWatch setting={setting} />
+        </>
       ) : (
         <div class="bench">
-          <OpenWatch study={setting.study} />
+          <div>
+            <ModelStage {...{ setting, baseline }} first={metrics} />
+            <OpenWatch setting={setting} />
+          </div>
           {side}
         </div>
       )}
@@ -120,6 +142,7 @@ export function Subject({ given, hash }: SubjectProps) {
         onKeep={baseline && (() => change({ kept: view.set }))}
         sweep={<Sweep {...{ setting, given, name }} asked={view.chart} onAsk={(chart) => change({ chart })} />}
       >
+        {isSystem && <SaveCurve {...{ setting, baseline }} metric={onStage?.metric} />}
         {isSystem && <DrawThis study={setting.study} content={setting.content} />}
       </Findings>
       <Source content={given} />

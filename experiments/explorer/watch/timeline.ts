@@ -34,13 +34,18 @@ class Seats {
   private readonly taken = new Map<unknown, Row>()
   private readonly free: Row[] = []
 
-  rowOf(who: unknown): Row | undefined {
-    const known = this.taken.get(who)
-    if (known !== undefined) return known
-    if (this.free.length === 0 && this.rows.length < mostRows) {
+  /** Makes rows in advance, so that the picture keeps its height. */
+  reserve(count: number): void {
+    while (this.rows.length < Math.min(count, mostRows)) {
       this.rows.push(new Row())
       this.free.push(this.rows.at(-1)!)
     }
+  }
+
+  rowOf(who: unknown): Row | undefined {
+    const known = this.taken.get(who)
+    if (known !== undefined) return known
+    if (this.free.length === 0) this.reserve(this.rows.length + 1)
     this.free.sort((a, b) => this.rows.indexOf(a) - this.rows.indexOf(b))
     const row = this.free.shift()
     if (row !== undefined) this.taken.set(who, row)
@@ -65,20 +70,22 @@ class Seats {
 function serversOf(resource: Resource, monitors: readonly Monitor[]) {
   const { name } = resource
   const seats = new Seats()
+  seats.reserve(resource.capacity <= mostRows ? resource.capacity : 1)
   /** Counts the grants; undefined where the resource does not observe itself. */
   const wait = monitors.find((one): one is Tally => one instanceof Tally && one.name === `${name}.wait`)
   let [inUse, grants] = [0, 0]
+  const isCrowded = (): boolean => resource.inUse > 4 * mostRows
   const look = (time: number): void => {
     const granted = wait?.count ?? NaN
     if (resource.inUse === inUse && granted === grants) return
     inUse = resource.inUse
     grants = granted
-    if (inUse > 4 * mostRows) return
+    if (isCrowded()) return
     const held = resource.holders().map(({ process, since }) => ({ process, id: `${process} ${since}` }))
     seats.keep(time, new Set(held.map(({ id }) => id)))
     for (const { process, id } of held) seats.rowOf(id)?.begin(time, process, id)
   }
-  return { name, seats, look }
+  return { name, seats, look, isCrowded, resource }
 }
 
 /** What servers, threads and processes do, one thing after the other. */
@@ -121,12 +128,14 @@ export class Timeline {
 
   /** What was done since a time, s. */
   shown(from: number): Rows[] {
+    const legible = this.servers.filter((one) => !one.isCrowded())
     const groups = [
-      ...this.workers.map(({ who, rows }) => ({ name: who.name, rows })),
-      // Copies, such as web.1 and web.2, stand together.
-      ...[...groupBy(this.servers, ({ name }) => name.replace(/\.\d+$/, ''))].map(([name, all]) => ({
+      ...this.workers.map(({ who, rows }) => ({ name: who.name, rows, isPartial: who.count > mostRows })),
+      // Copies, such as web.1 and web.2 or branch 1 and branch 2, stand together.
+      ...[...groupBy(legible, ({ name }) => name.replace(/[. ]\d+$/, ''))].map(([name, all]) => ({
         name,
-        rows: all.flatMap(({ seats }) => seats.rows).slice(0, 2 * mostRows),
+        rows: all.flatMap(({ seats }) => seats.rows).slice(0, mostRows),
+        isPartial: all.reduce((sum, { resource }) => sum + resource.capacity, 0) > mostRows,
       })),
     ]
     return groups.filter(({ rows }) => rows.length > 0).map((group) => since(group, from))
@@ -138,7 +147,7 @@ export class Timeline {
   }
 }
 
-const since = ({ name, rows }: { readonly name: string; readonly rows: readonly Row[] }, from: number): Rows => ({
-  name,
+const since = ({ rows, ...group }: Omit<Rows, 'rows'> & { readonly rows: readonly Row[] }, from: number): Rows => ({
+  ...group,
   rows: rows.map((row) => row.since(from)),
 })

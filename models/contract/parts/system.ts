@@ -10,6 +10,7 @@ import { metricsOf, parametersOf } from './declarations.ts'
 import type { System } from './description.ts'
 import { addedByFaults } from './faults-of-system.ts'
 import { flowGraph } from './flow.ts'
+import { keepParts } from './flows-of-model.ts'
 import { partsFullAtTimes } from './full-at-times.ts'
 import { idleInSystem } from './idle-in-system.ts'
 import type { Values } from './load.ts'
@@ -32,6 +33,7 @@ import { wire } from './wiring.ts'
 export function modelOfSystem(system: System, kinds: ReadonlyMap<string, PartKind>): Model {
   const { name, title, faults, run } = system
   const parts = partsOf(system, kinds)
+  keepParts(system, parts)
   const parameters: Record<string, Parameter> = {}
   const added: Record<string, PlainValue> = {}
   const metrics: Record<string, Metric> = {}

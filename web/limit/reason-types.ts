@@ -1,0 +1,65 @@
+import { figure, perCent } from '../words/amounts.ts'
+import type { Measured } from './measured.ts'
+import { thePart } from './the-part.ts'
+
+/** One of two amounts that are compared. */
+export interface Bar {
+  readonly label: string
+  readonly value: number
+  readonly text: string
+  /** Whether it is more than can be handled. */
+  readonly isTooMuch?: boolean
+}
+
+/** Why a system works or does not, in words and two bars. */
+export interface Reason {
+  /** The part that it is about. */
+  readonly part?: string
+  /** Whether that part lacks capacity, so that less load would help it. */
+  readonly isFull?: boolean
+  /** Parts whose lasting overload it tells. */
+  readonly told?: readonly string[]
+  /** Present if it tells the overload of its part during a peak or a fault. */
+  readonly tellsPeak?: true
+  readonly headline: string
+  /** Those that are undefined do not apply. */
+  readonly sentences: readonly (string | undefined)[]
+  readonly bars: readonly Bar[]
+}
+
+/** Calls that arrive against others. @param at the part, if it is not the one that the headline names */
+export function callBars(arriving: number, label: string, other: number, at?: string): Bar[] {
+  if (!Number.isFinite(arriving + other) || arriving === 0) return []
+  const bar = (words: string, value: number): Bar => ({ label: words, value, text: `${figure(value)}/s` })
+  const first = bar(at === undefined ? 'Calls that arrive' : `Calls to ${thePart(at)}`, arriving)
+  return [{ ...first, isTooMuch: arriving >= other }, bar(label, other)]
+}
+
+/** `12 servers`, of all copies. */
+export function slotsInWords(seen: Measured, part: string): string {
+  const { places = 'servers' } = seen.node(part).kind
+  const noun = { size: 'slot', copies: 'copy', consumers: 'consumer', partitions: 'partition' }[places] ?? 'server'
+  const slots = Math.round(seen.slots(part))
+  return slots === 1 ? `single ${noun}` : `${figure(slots, 15)} ${noun.replace(/y$/, 'ie')}s`
+}
+
+/** `12 servers handle 300`, or `can handle`. */
+export function handles(seen: Measured, part: string, calls: number, isSpare = false): string {
+  const verb = isSpare ? 'can handle' : Math.round(seen.slots(part)) === 1 ? 'handles' : 'handle'
+  return `${slotsInWords(seen, part)} ${verb} ${figure(calls)}`
+}
+
+/** Utilisation from which a part is full, as in the drawing of the system. */
+export const full = 0.97
+
+/** Whether one copy of a part is much busier than the average. */
+export const isHot = (seen: Measured, part: string): boolean => seen.busiest(part) > 1.3 * seen.of(part, 'utilisation')
+
+/** The busiest copy of a part against the average. */
+export function copyBars(seen: Measured, part: string): Bar[] {
+  const [busiest, mean] = [seen.busiest(part), seen.of(part, 'utilisation')]
+  return [
+    { label: 'Busiest copy', value: busiest, text: perCent(busiest), isTooMuch: busiest >= full },
+    { label: 'Average copy', value: mean, text: perCent(mean) },
+  ]
+}
