@@ -118,7 +118,6 @@ async function refine(
 ): Promise<{ fits: Fit[]; posterior: Posterior; noise: LoadNoise[] }> {
   const { problem, effort } = simulator
   let best: Fit = { ...rough[0]!, residuals: await residualsAt(simulator, rough[0]!.point) }
-  let hints = rough
   for (let round = 1; ; round++) {
     const noise = noiseOf(problem.loads, (await simulator.all([best.point]))[0]!, effort)
     const { point } = await descend(simulator, best.point, posteriorOf(noise, [best]).weights, { slopes: best.slopes })
@@ -128,8 +127,8 @@ async function refine(
       slopes: await slopesAt(simulator, point, true),
     }
     const { weights } = posteriorOf(noise, [from])
+    const hints = round === 1 ? rough : []
     const fits = await walkIntegers(simulator, from, weights, { firstStep: 0.03, margin: 12, hints })
-    hints = fits.concat(hints)
     const posterior = posteriorOf(noise, fits)
     best = likeliest(fits, posterior)
     const isSettled = best === from && maxNorm(stepOf(from, posterior.weights).by) < 0.05

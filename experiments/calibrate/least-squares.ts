@@ -87,8 +87,6 @@ export async function residualsAt(simulator: Simulator, point: Vector): Promise<
 export interface Descent {
   /** Those of a point nearby, used for as long as they lead downhill. */
   readonly slopes?: Fit['slopes']
-  /** Whether the start is near the minimum, so that these slopes tell how low that is. */
-  readonly isNear?: boolean
   /** The search ends when it cannot get below this cost. */
   readonly hopeless?: number
   readonly steps?: number
@@ -104,9 +102,15 @@ export async function descend(simulator: Simulator, start: Vector, weights: Weig
   for (let i = 0; i < steps && radius > 0.005; i++) {
     const cost = costOf(fit.residuals, weights)
     const step = stepOf(heldAtBounds(simulator, fit, weights), weights, radius)
-    if (cost - step.cost < 0.1 + 0.01 * cost) break
+    const isFlat = cost - step.cost < 0.1 + 0.01 * cost
+    // Slopes from another point are no reason to give up on a poor fit.
+    if (isFlat && (isFresh || cost <= hopeless)) break
+    if (isFlat) {
+      fit = { point: fit.point, residuals: fit.residuals, slopes: await slopesAt(simulator, fit.point) }
+      isFresh = true
+      continue
+    }
     if (isFresh && step.cost > hopeless && cost - step.cost < 0.3 * cost) break
-    if (how.isNear === true && step.cost > 2 * hopeless) break
     const point = moved(unknowns, fit.point, step.by)
     const residuals = await residualsAt(simulator, point)
     const gained = (cost - costOf(residuals, weights)) / (cost - step.cost)
@@ -114,7 +118,7 @@ export async function descend(simulator: Simulator, start: Vector, weights: Weig
     if (gained > 0) [fit, radius, isFresh] = [{ ...fit, point, residuals }, Math.min(1, 2 * radius), false]
     else if (isFresh) radius = length / 3
     if (isFresh || (gained > 0.5 && length < 0.15)) continue
-    fit = { ...fit, slopes: await slopesAt(simulator, fit.point) }
+    fit = { point: fit.point, residuals: fit.residuals, slopes: await slopesAt(simulator, fit.point) }
     isFresh = true
   }
   return fit

@@ -85,7 +85,7 @@ export async function walkIntegers(simulator: Simulator, from: Fit, weights: Wei
           const point = last.point.with(i, value)
           const hopeless = cost(best) + walk.margin
           const hint = walk.hints?.find((one) => keyOf(one.point) === keyOf(point))
-          const how = { slopes: (hint ?? last).slopes, isNear: hint !== undefined, hopeless }
+          const how = { slopes: (hint ?? last).slopes, hopeless }
           last = fits.get(keyOf(point)) ?? (await descend(simulator, hint?.point ?? point, weights, how))
           fits.set(keyOf(point), last)
           if (stepOf(last, weights).cost > hopeless) break
