@@ -1,0 +1,70 @@
+import { markdownTable } from '../../models/contract/readme.ts'
+import type { Prediction } from './predict.ts'
+import { type Estimate, latencies } from './summary.ts'
+
+/** The largest relative errors that count as agreement. */
+const bars: Readonly<Record<string, number>> = { throughput: 0.05, mean: 0.15, p99: 0.15 }
+
+const figure = (value: number): string => (value >= 100 ? value.toFixed(0) : value.toPrecision(3))
+const percent = (fraction: number): string => `${(100 * fraction).toFixed(0)} %`
+
+/** The error of a prediction, in bold if it misses its bar. */
+function error(metric: string, predicted: number, measured: number): string {
+  const relative = predicted / measured - 1
+  const text = `${relative < 0 ? '−' : '+'}${Math.abs(100 * relative).toFixed(1)} %`
+  return Math.abs(relative) > (bars[metric] ?? Infinity) ? `**${text}**` : text
+}
+
+const withInterval = ([value, low, high]: Estimate): string => `${figure(value)} (${figure(low)}–${figure(high)})`
+
+/** A row for each load that calibration did not see. */
+function errorTable(predictions: readonly Prediction[]): string {
+  const rows = predictions.flatMap(({ name, recorded, loads }) =>
+    recorded.loads.flatMap(({ calibrates, share, rate, throughput, latency }, i) => {
+      if (calibrates) return []
+      const predicted = loads[i]!
+      const errors = latencies.map((metric) => error(metric, predicted.latency[metric][0], latency[metric][0]))
+      const measured = [`${figure(rate)}/s, ${percent(share)}`, withInterval(latency.mean), withInterval(latency.p99)]
+      return [[name, ...measured, error('throughput', predicted.throughput, throughput), ...errors]]
+    }),
+  )
+  return markdownTable(['service', 'load', 'measured mean, ms', 'measured p99, ms', 'throughput', ...latencies], rows)
+}
+
+/** What calibration found, and the capacity that follows from it. */
+function calibrationTable(predictions: readonly Prediction[]): string {
+  const rows = predictions.map(({ name, estimates, recorded, capacity }) => {
+    const found = estimates.map(({ name: unknown, unit, value, low, high }) => {
+      const shown = (one: number | null): string => (one === null ? '?' : figure(unit === 's' ? 1000 * one : one))
+      return `\`${unknown}\` ${shown(value)}${unit === 's' ? ' ms' : ''} (${shown(low)}–${shown(high)})`
+    })
+    return [name, found.join(', '), `${figure(recorded.capacity)}/s`, error('throughput', capacity, recorded.capacity)]
+  })
+  return markdownTable(['service', 'found (95 % interval)', 'measured capacity', 'error'], rows)
+}
+
+function conditions(predictions: readonly Prediction[]): string {
+  const all = predictions.map(({ recorded }) => recorded)
+  const loads = all.flatMap((recorded) => recorded.loads)
+  const { date, machine } = all[0]!
+  const versions = all.flatMap((recorded) => Object.entries(recorded.versions).map((entry) => entry.join(' ')))
+  const range = (values: number[], show: (value: number) => string): string =>
+    `${show(Math.min(...values))} to ${show(Math.max(...values))}`
+  const [before, under] = [all.map(({ idleBefore }) => idleBefore), loads.map(({ idle }) => idle)]
+  const [counts, lags] = [loads.map(({ rate, duration }) => rate * duration), loads.map(({ lag }) => lag)]
+  return [
+    `Measured on ${date} on ${machine.cores} cores (${machine.cpu}), with Node ${machine.node.slice(1)}, ${[...new Set(versions)].join(', ')}.`,
+    `The processors were ${range(before, percent)} idle before each service started, and ${range(under, percent)} idle under load.`,
+    `A load had ${range(counts, (count) => (100 * Math.round(count / 100)).toFixed(0))} requests; ${loads.reduce((sum, { failed }) => sum + failed, 0)} failed in all.`,
+    `The generator was ${range(lags, (lag) => lag.toFixed(1))} ms late on average, which counts as latency.`,
+  ].join(' ')
+}
+
+/** The generated parts of docs/measured.md, by the names of their places. */
+export function tablesOf(predictions: readonly Prediction[]): Record<string, string> {
+  return {
+    errors: errorTable(predictions),
+    calibration: calibrationTable(predictions),
+    conditions: conditions(predictions),
+  }
+}
