@@ -7,7 +7,7 @@ const series = ['mean', 'p99'] as const
 const [seen, heldOut] = ['measured, used to calibrate', 'measured, held out']
 
 function point(share: number, name: string, [y, low, high]: Estimate): PlacedPoint {
-  const hasInterval = Number.isFinite(low + high)
+  const hasInterval = low > 0 && Number.isFinite(high)
   return { x: 100 * share, y, low: hasInterval ? low : y, high: hasInterval ? high : y, hasInterval, series: name }
 }
 
@@ -40,6 +40,14 @@ export function latencyChart(predictions: readonly Prediction[]): Promise<string
     rows: [],
     warnings: [],
   }
-  const chart = { id: 'latency', kind: 'line', x: 'load', y: 'latency', size: 'acm-wide', theme: 'light' } as const
+  const chart = {
+    id: 'latency',
+    kind: 'line',
+    x: 'load',
+    y: 'latency',
+    yScale: 'log',
+    size: 'acm-wide',
+    theme: 'light',
+  } as const
   return renderSvg(chart, data, 'Measured and simulated latency of four services', caption)
 }

@@ -1,6 +1,7 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
+import { largest } from '../../analysis/extremes.ts'
 import { packageRoot } from '../../experiments/package-root.ts'
 import { withTable } from '../../models/contract/readme.ts'
 import { latencyChart } from './chart.ts'
@@ -62,6 +63,9 @@ async function measureAll(all: readonly Service[]): Promise<void> {
       const observed = await measure(service, short ? 0.01 : 1)
       done.set(service, observed)
       saveRequests(join(results, service.name), observed)
+      const steal = Math.round(100 * largest(observed.loads.map((load) => load.steal)))
+      if (!short && steal > 5)
+        console.log(`  warning: the host took up to ${steal} % of the processor time (steal): use a quieter machine.`)
       const failed = observed.loads.flatMap(({ requests }) => requests).filter(({ succeeded }) => !succeeded)
       if (short && failed.length > 0) throw new Error(`${failed.length} requests to ${service.name} failed.`)
     })

@@ -1,8 +1,16 @@
+import { existsSync, readFileSync } from 'node:fs'
 import { cpus } from 'node:os'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { closedLoop, httpClient, openLoop, type Timed } from './load-generator.ts'
 import { loads, type Service } from './plan.ts'
 import { Processes } from './processes.ts'
+
+/** Fractions of the time of all processors. */
+interface ProcessorUse {
+  readonly idle: number
+  /** Taken away by the host of a virtual machine; 0 where the system does not tell. */
+  readonly steal: number
+}
 
 /** What was observed of a service. */
 export interface Observed {
@@ -10,8 +18,8 @@ export interface Observed {
   readonly idleBefore: number
   /** Throughput with `saturatingClients` requests always in progress, per second. */
   readonly capacity: number
-  /** In the order of the plan, each with the idle fraction of the processors under it. */
-  readonly loads: readonly { readonly duration: number; readonly idle: number; readonly requests: readonly Timed[] }[]
+  /** In the order of the plan. */
+  readonly loads: readonly (ProcessorUse & { readonly duration: number; readonly requests: readonly Timed[] })[]
 }
 
 export const saturatingClients = 48
@@ -23,7 +31,7 @@ const fewestRequests = 10
  * @param scale multiplies all durations
  */
 export async function measure(service: Service, scale: number): Promise<Observed> {
-  const [, idleBefore] = await withIdle(() => sleep(1000 * scale))
+  const [, { idle: idleBefore }] = await watched(() => sleep(1000 * scale))
   using processes = new Processes()
   using client = httpClient(await service.start(processes))
   await closedLoop(client.send, saturatingClients, 3 * scale)
@@ -34,16 +42,23 @@ export async function measure(service: Service, scale: number): Promise<Observed
     const rate = load.share * capacity
     const period = { warmUp: scale, duration: Math.max(load.duration * scale, fewestRequests / rate) }
     const seed = `${service.name} ${load.share}`
-    const [requests, idle] = await withIdle(() => openLoop(client.send, rate, period, seed))
-    observed.push({ duration: period.duration, idle, requests })
+    const [requests, use] = await watched(() => openLoop(client.send, rate, period, seed))
+    observed.push({ duration: period.duration, ...use, requests })
   }
   return { idleBefore, capacity, loads: observed }
 }
 
-/** The result of an action, and the fraction of its time for which the processors were idle. */
-async function withIdle<T>(action: () => Promise<T>): Promise<[T, number]> {
-  const idle = (): number => cpus().reduce((sum, { times }) => sum + times.idle, 0) / cpus().length
-  const [before, start] = [idle(), performance.now()]
+/** The result of an action, and how the processors were used meanwhile. */
+async function watched<T>(action: () => Promise<T>): Promise<[T, ProcessorUse]> {
+  const [idle, steal, start] = [idleTime(), stealTime(), performance.now()]
   const result = await action()
-  return [result, Math.min(1, (idle() - before) / (performance.now() - start))]
+  const share = (time: number): number => Math.min(1, time / cpus().length / (performance.now() - start))
+  return [result, { idle: share(idleTime() - idle), steal: share(stealTime() - steal) }]
 }
+
+/** Milliseconds of all processors since the system started. */
+const idleTime = (): number => cpus().reduce((sum, { times }) => sum + times.idle, 0)
+
+/** Like `idleTime`. Linux gives it as the eighth number, in hundredths of a second. */
+const stealTime = (): number =>
+  existsSync('/proc/stat') ? 10 * Number(readFileSync('/proc/stat', 'utf8').split(/\s+/)[8]) : 0

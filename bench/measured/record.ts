@@ -14,7 +14,12 @@ export interface Recorded {
   readonly versions: Readonly<Record<string, string | undefined>>
   readonly idleBefore: number
   readonly capacity: number
-  readonly loads: readonly (Summary & { readonly share: number; readonly calibrates: boolean; readonly idle: number })[]
+  readonly loads: readonly (Summary & {
+    readonly share: number
+    readonly calibrates: boolean
+    readonly idle: number
+    readonly steal?: number
+  })[]
 }
 
 const versionOfPackage = (name: string): string =>
@@ -31,10 +36,11 @@ export function save(folder: string, service: Service, observed: Observed): void
     },
     idleBefore: rounded(observed.idleBefore),
     capacity: rounded(observed.capacity),
-    loads: observed.loads.map(({ requests, duration, idle }, i) => ({
+    loads: observed.loads.map(({ requests, duration, idle, steal }, i) => ({
       ...loads[i]!,
       ...summarise(requests, duration),
       idle: rounded(idle),
+      steal: rounded(steal),
     })),
   }
   mkdirSync(folder, { recursive: true })

@@ -1,3 +1,4 @@
+import { largest, smallest } from '../../analysis/extremes.ts'
 import { markdownTable } from '../../models/contract/readme.ts'
 import type { Prediction } from './predict.ts'
 import { type Estimate, latencies } from './summary.ts'
@@ -36,7 +37,8 @@ function calibrationTable(predictions: readonly Prediction[]): string {
   const rows = predictions.map(({ name, estimates, recorded, capacity }) => {
     const found = estimates.map(({ name: unknown, unit, value, low, high }) => {
       const shown = (one: number | null): string => (one === null ? '?' : figure(unit === 's' ? 1000 * one : one))
-      return `\`${unknown}\` ${shown(value)}${unit === 's' ? ' ms' : ''} (${shown(low)}–${shown(high)})`
+      const interval = low === null && high === null ? 'not determined' : `${shown(low)}–${shown(high)}`
+      return `\`${unknown}\` ${shown(value)}${unit === 's' ? ' ms' : ''} (${interval})`
     })
     return [name, found.join(', '), `${figure(recorded.capacity)}/s`, error('throughput', capacity, recorded.capacity)]
   })
@@ -49,7 +51,7 @@ function conditions(predictions: readonly Prediction[]): string {
   const { date, machine } = all[0]!
   const versions = all.flatMap((recorded) => Object.entries(recorded.versions).map((entry) => entry.join(' ')))
   const range = (values: number[], show: (value: number) => string): string =>
-    `${show(Math.min(...values))} to ${show(Math.max(...values))}`
+    `${show(smallest(values))} to ${show(largest(values))}`
   const [before, under] = [all.map(({ idleBefore }) => idleBefore), loads.map(({ idle }) => idle)]
   const [counts, lags] = [loads.map(({ rate, duration }) => rate * duration), loads.map(({ lag }) => lag)]
   return [
