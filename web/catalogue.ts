@@ -68,3 +68,6 @@ export interface Overview {
   /** The published mean wait in an M/M/c queue, with the half-width of its interval and its closed form, s. */
   readonly wait: { readonly mean: number; readonly halfWidth: number; readonly theory: number }
 }
+
+/** The incident of the home page. Its study gives times in seconds, and has one fault. */
+export const homeIncident = 'systems/retry-storm'

@@ -2,7 +2,7 @@ import { useState } from 'preact/hooks'
 import overview from 'virtual:overview'
 import { incidentsTopic } from '../topics.ts'
 import './home.css'
-import { runningName } from './incident.ts'
+import { homeIncident } from '../catalogue.ts'
 import { OwnSystem } from './own-system.tsx'
 import { Running } from './running.tsx'
 
@@ -38,7 +38,7 @@ function Incidents({ onModels }: HomeProps) {
       <ol>
         {incidents.slice(0, listed).map(({ name, title, teaser }) => (
           <li key={name}>
-            <a href={`#${name}`} aria-current={name === runningName ? 'true' : undefined}>
+            <a href={`#${name}`} aria-current={name === homeIncident ? 'true' : undefined}>
               <strong>{title}</strong> <span>{teaser}</span>
             </a>
           </li>
@@ -101,7 +101,7 @@ function Trust() {
         <li>
           <strong>Same bytes.</strong> The command line gives the same files:{' '}
           <code>
-            meanwhile sweep <span class="amount">{runningName}</span>
+            meanwhile sweep <span class="amount">{homeIncident}</span>
           </code>
         </li>
         <li>

@@ -1,9 +1,6 @@
 import type { Content } from '../catalogue.ts'
 import type { Outcome } from '../stage/outcome.ts'
 
-/** The incident of the home page. Its study gives times in seconds, and has one fault. */
-export const runningName = 'systems/retry-storm'
-
 const seconds = (time: unknown): number => Number.parseFloat(String(time))
 const faultIn = ({ faults }: Content): Readonly<Record<string, unknown>> => (faults as Record<string, unknown>[])[0]!
 

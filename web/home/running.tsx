@@ -1,10 +1,11 @@
 import { useEffect, useState } from 'preact/hooks'
 import { linkToView } from '../../experiments/explorer/view-link.ts'
+import { homeIncident } from '../catalogue.ts'
 import { NotLoaded } from '../not-loaded.tsx'
 import { type OnStage, Stage } from '../stage/stage.tsx'
 import type { Setting } from '../setting/setting.ts'
 import { useAwaited } from '../use-awaited.ts'
-import { endingOf, runningName, slowFor, timeoutIn } from './incident.ts'
+import { endingOf, slowFor, timeoutIn } from './incident.ts'
 import './running.css'
 
 const parameter = 'retry.attempts'
@@ -41,7 +42,7 @@ export function Running({ onPicture }: { readonly onPicture: () => void }) {
       </fieldset>
       <a
         class="button primary"
-        href={linkToView(`#${runningName}`, { set: isLesson ? {} : { [parameter]: attemptsIn(setting) } })}
+        href={linkToView(`#${homeIncident}`, { set: isLesson ? {} : { [parameter]: attemptsIn(setting) } })}
       >
         See why
         <svg width="14" height="14" aria-hidden="true" fill="none" stroke="currentColor" stroke-width="1.6">

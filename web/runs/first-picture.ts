@@ -1,5 +1,5 @@
 /** Milliseconds after which a page that has no curve, or a slow one, goes on without it. */
-const patience = 2500
+const patience = 4000
 
 let settle: () => void
 

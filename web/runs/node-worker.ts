@@ -21,8 +21,22 @@ export class NeedsNode extends Error {
 export const needsNode = (study: string): boolean =>
   Object.values((JSON.parse(study) as Content).system ?? {}).some(isCodeBox)
 
+const start = (job: Job): Worker => new Worker(new URL(`${job}.js`, document.baseURI), { type: 'module' })
+
+const spare: Record<Job, Worker[]> = { worker: [], watch: [] }
+
+/** Starts the two workers of a picture ahead of their tasks, so that they load while the study does. */
+export function prepareWorkers(job: Job): void {
+  while (spare[job].length < 2) {
+    const worker = start(job)
+    // One that has failed to load would never answer.
+    worker.addEventListener('error', () => (spare[job] = spare[job].filter((other) => other !== worker)))
+    spare[job].push(worker)
+  }
+}
+
 export const newWorker = (job: Job, isInNode: boolean): AnyWorker =>
-  isInNode ? (new NodeWorker(job) as AnyWorker) : new Worker(new URL(`${job}.js`, document.baseURI), { type: 'module' })
+  isInNode ? (new NodeWorker(job) as AnyWorker) : (spare[job].shift() ?? start(job))
 
 /** Stands in for a worker: the server of `meanwhile explore` answers its messages. */
 class NodeWorker extends EventTarget {

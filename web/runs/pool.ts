@@ -68,11 +68,6 @@ export class Pool {
     })
   }
 
-  /** Starts a worker ahead of its first task, so that it loads while the page does. */
-  warmUp(): void {
-    if (this.idle.length + this.busy < 2) this.idle.push(this.make())
-  }
-
   private next(): void {
     for (const queue of this.waiting) for (const start of queue) if (this.busy < this.size) start()
   }

@@ -46,13 +46,14 @@ export async function settingOf(given: Content, replication?: number): Promise<S
   const derived = await derivedOf(given)
   const content = withChanges(given, derived)
   const one = oneSetting(content, measure)
+  const study = await studyOf(one)
   return {
     content,
-    study: await studyOf(one),
+    study,
     levels,
     derived,
     replication,
-    key: JSON.stringify(replication ? { ...one, replication } : one),
+    key: JSON.stringify({ ...one, fix: study.points[0], replication: replication || undefined }),
   }
 }
 

@@ -3,11 +3,11 @@ import { baseOf } from '../../experiments/explorer/view-link.ts'
 import { isJson, textInLink } from '../../experiments/study/study-link.ts'
 import type { PlainValue } from '../../models/contract/parameter.ts'
 import { afterPicture } from '../after-picture.tsx'
-import type { Content } from '../catalogue.ts'
+import { type Content, homeIncident } from '../catalogue.ts'
 import { DrawThis } from '../draw/draw-this.tsx'
 import { useLimit } from '../limit/use-limit.ts'
 import { WhereItBreaks } from '../limit/where-it-breaks.tsx'
-import { poolOf } from '../runs/pool.ts'
+import { prepareWorkers } from '../runs/node-worker.ts'
 import { type OnStage, Stage } from '../stage/stage.tsx'
 import { useAwaited } from '../use-awaited.ts'
 import { ModelStage } from '../watch/model-stage.tsx'
@@ -28,8 +28,18 @@ import { WhatIf } from './what-if.tsx'
 const Why = afterPicture(async () => (await import('../limit/why.tsx')).Why)
 const Sweep = afterPicture(async () => (await import('../sweep/sweep.tsx')).Sweep)
 
-// One worker for the curve and one for the system load while the study does.
-for (let i = 0; i < 2; i++) poolOf(false).warmUp()
+/** The setting with which a page opens, with what can be had before it is read. */
+async function open(given: Content, hash: string): Promise<Content> {
+  // The runs of the home page are those of its lesson too.
+  if (baseOf(hash) === `#${homeIncident}`)
+    await import('../stage/home-settings.ts').then(
+      ({ homeSettings }) => homeSettings(),
+      () => [],
+    )
+  else prepareWorkers(given.model === undefined || String(given.model).startsWith('parts/') ? 'worker' : 'watch')
+  // JSON in a link is a setting as somebody saw it; a name or the text of a file is a study, which has an opening.
+  return isJson(textInLink(hash) ?? '') ? given : await openingOf(given).catch(() => given)
+}
 
 interface SubjectProps {
   readonly given: Content
@@ -40,11 +50,7 @@ interface SubjectProps {
 /** One model or system: its picture, its setting, what the runs say of it, and how that changes over a range. */
 export function Subject({ given, hash }: SubjectProps) {
   const { view, link, isDamaged, change } = useView(hash)
-  // JSON in a link is a setting as somebody saw it; a name or the text of a file is a study, which has an opening.
-  const opened = useAwaited(
-    async () => (isJson(textInLink(hash) ?? '') ? given : await openingOf(given).catch(() => given)),
-    [given],
-  )
+  const opened = useAwaited(() => open(given, hash), [given])
   const [onStage, setOnStage] = useState<OnStage | undefined>()
   const { setting, problem } = useSetting(opened && withChanges(opened, view.set), view.replication)
   const baseline = baselineOf(
