@@ -68,13 +68,16 @@ function weightsOf(noise: readonly LoadNoise[], [factor, own, shared]: Sizes, le
   })
 }
 
-/** The grid, with the prior weight of each point. */
+/**
+ * The grid, with the prior weight of each point. A disturbance is uniform up to 10 %: equal weights on its logarithm would favour none at all,
+ * and give intervals that are too narrow. Source: Gelman, Prior distributions for variance parameters, Bayesian Analysis 1 (2006).
+ */
 function* gridOf(noise: readonly LoadNoise[]): Generator<readonly [Sizes, number]> {
   const factors = noise.every(({ load }) => isStated(load)) ? [0.5, 1, 1, 2] : [1 / 64, 1 / 16, 1 / 4, 1, 4, 16, 64]
   for (const factor of factors)
     for (let deviation = 0.002; deviation < 1.5; deviation *= 1.5) {
       const variance = deviation * deviation
-      const prior = Math.min(1, 0.01 / variance)
+      const prior = Math.min(deviation / 0.1, 0.01 / variance)
       yield [[factor, variance, 0], prior]
       yield [[factor, variance, variance], prior / 4]
       yield [[factor, variance / 8, variance], prior / 4]
