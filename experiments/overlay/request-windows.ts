@@ -36,7 +36,8 @@ export function requestWindows(target: OverlayTarget, requests: MeasuredRequests
     if (!Number.isNaN(latency)) window.latencies.push(latency)
   })
   const percentiles = description.metrics.flatMap(({ name, quantile }) => {
-    const own = `${/p[\d.]+(?=[A-Z]\w*$)/.exec(name)?.[0]}Latency`
+    const percentile = /p[\d.]+(?=[A-Z]\w*$)/.exec(name)?.[0]
+    const own = `${percentile}Latency`
     return quantile !== undefined && metricFor(target, own) === name ? [[own, quantile] as const] : []
   })
   return windows
