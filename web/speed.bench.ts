@@ -8,7 +8,7 @@ import { it } from './in-chromium.ts'
 
 // npm run bench:web: how soon the explorer has its picture, how fast runs are there, and what is loaded for them.
 
-const rounds = 7
+const rounds = 5
 const built = join(import.meta.dirname, '..', 'dist', 'web')
 
 /** Resolves with the time of the page, ms, at which its first estimate has another text than before. */

@@ -53,7 +53,7 @@ export async function settingOf(given: Content, replication?: number): Promise<S
     levels,
     derived,
     replication,
-    key: JSON.stringify({ ...one, fix: study.points[0], replication: replication || undefined }),
+    key: JSON.stringify([{ ...one, fix: undefined }, study.points[0], replication ?? 0]),
   }
 }
 
