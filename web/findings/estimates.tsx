@@ -59,7 +59,7 @@ export function Estimates({ compared, first, children }: EstimatesProps) {
           {comparison && ' Both settings meet the same random numbers.'}
           {!isOld &&
             rows?.some(({ isOutside }) => isOutside) &&
-            ' About one interval in 20 misses its closed form by chance.'}
+            ` By chance, ${percent(1 - confidence)} of intervals miss their closed form.`}
         </p>
       )}
       {children}

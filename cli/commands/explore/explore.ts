@@ -15,7 +15,7 @@ export function addExplore(program: Command): void {
     .command('explore')
     .argument(
       '[study]',
-      'bundled study, study file, your own model, results folder, or link copied from the explorer (default: list all studies)',
+      'bundled study, study file, your own model, results folder, or link copied from the explorer (default: the home page)',
     )
     .argument('[name=value...]', 'parameter values, as with --set', [])
     .description('open the explorer, a web page for running models and systems interactively')
@@ -28,7 +28,7 @@ export function addExplore(program: Command): void {
     .option('--export <folder>', 'write the explorer as static files for a web server, and exit')
     .option('--no-open', 'do not open the browser')
     .examples([
-      ['meanwhile explore', 'browse all studies'],
+      ['meanwhile explore', 'watch an incident, or search the models'],
       ['meanwhile explore queueing/mmc', 'change the load of a queue and watch the waiting time'],
       ['meanwhile explore my-system.yaml', 'explore your own system'],
       ['meanwhile explore models/shop/tills', 'explore your own model'],
