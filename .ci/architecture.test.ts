@@ -80,6 +80,7 @@ describe('the dependency rule', () => {
         'real',
         'explorer',
         'precision',
+        'rare',
         'reproduce',
         'sweep',
         'limit',

@@ -436,6 +436,29 @@ export class Simulation {
   }
 
   /**
+   * Internal: runs all events of the next instant before `until`, for an observer that reads the state between instants.
+   * @returns undefined if the run can go on; otherwise what `run(until)` returns
+   */
+  runInstant(until: number): StopReason | undefined {
+    const time = this.events.peekTime()
+    if (!(time < until)) return this.run(until)
+    this.inRun = true
+    this.stopping = false
+    this.limit = time
+    try {
+      this.loop()
+    } finally {
+      this.inRun = false
+    }
+    return this.stopping ? 'stopped' : undefined
+  }
+
+  /** Internal: whether this is a path of importance splitting, which can redraw a time only if a sampler has returned it. */
+  get isSplit(): boolean {
+    return false
+  }
+
+  /**
    * Runs until a waitable is over, and returns what it returned or throws what it threw.
    * @throws SimulationError if the events run out first
    */

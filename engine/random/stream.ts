@@ -47,10 +47,10 @@ export class RandomStream {
    * The state of Alea: its last three draws, and the carry. It runs three draws ahead of the stream, so that a variate
    * need not wait for the arithmetic of its own draws.
    */
-  private first: number
-  private second: number
-  private third: number
-  private carry: number
+  private first = NaN
+  private second = NaN
+  private third = NaN
+  private carry = 0
   /** Mirrors or reports a draw; undefined for a plain stream. */
   private readonly filter: ((draw: number) => number) | undefined
   private lognormalCv = NaN
@@ -65,6 +65,12 @@ export class RandomStream {
     const { antithetic = false, onDraw } = checkOptions('Random stream', given, known)
     this.name = name
     this.path = `${simulationSeed}/${name}`
+    this.seedGenerator()
+    this.filter = onDraw === undefined ? (antithetic ? mirrored : undefined) : reported(onDraw, antithetic)
+  }
+
+  /** Internal: derives the state from `path`. A subclass with its own `uniform01` can save the time. */
+  protected seedGenerator(): void {
     // Not alea(path): then the first draws of neighbours such as peer-1 and peer-2 are weakly dependent. 128 of the
     // 256 bits are more than the state of alea holds, and halve the time to seed it.
     const draw = alea(bytesToHex(sha256(utf8ToBytes(this.path)).subarray(0, 16)), { state: true })
@@ -72,7 +78,6 @@ export class RandomStream {
     this.second = draw()
     this.third = draw()
     this.carry = draw.state().c
-    this.filter = onDraw === undefined ? (antithetic ? mirrored : undefined) : reported(onDraw, antithetic)
   }
 
   /**

@@ -84,7 +84,7 @@ export class Station extends Occupied implements Service {
     this.size = this.rules?.pool?.size ?? (servers === Infinity ? this.servers.busy : this.servers.staffed)
     if (this.rules === undefined) {
       this.servers.shelve(this.shelf)
-      this.inversion = this.draw === ownDraw ? inversionOf(work) : undefined
+      this.inversion = this.draw === ownDraw && !sim.isSplit ? inversionOf(work) : undefined
     }
   }
 
