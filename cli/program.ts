@@ -16,6 +16,7 @@ import { addFit } from './commands/fit/fit.ts'
 import { addInit } from './commands/models/init.ts'
 import { addLimit } from './commands/run/limit.ts'
 import { addPlan } from './commands/run/plan.ts'
+import { addRare } from './commands/run/rare.ts'
 import { addExplain } from './commands/run/explain.ts'
 import { addLint } from './commands/study/lint.ts'
 import { addList } from './commands/models/list.ts'
@@ -42,7 +43,7 @@ import { warn } from './terminal/terminal.ts'
 /** The commands as the help lists them: first the five that a newcomer needs. */
 const groups = {
   'Start here': [addList, addDescribe, addRun, addSweep, addExplore],
-  Run: [addLimit, addPlan, addCalibrate, addExplain, addWarmUp, addLongRun, addQuickstart],
+  Run: [addLimit, addPlan, addRare, addCalibrate, addExplain, addWarmUp, addLongRun, addQuickstart],
   Study: [addLint, addBest, addExtend, addWorker, addMerge],
   Results: [addChart, addReport, addMethods, addContrast, addSql, addExport],
   Evidence: [addValidate, addCheck, addCompare, addWhy, addRerun, addRepeatable, addPack, addReproduce],

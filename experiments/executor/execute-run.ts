@@ -29,7 +29,7 @@ export async function executeRun(spec: RunSpec, eventList?: EventListKind, liste
 }
 
 /** The model of a run, which may have come along with it. */
-async function modelOf(spec: RunSpec): Promise<Model> {
+export async function modelOf(spec: RunSpec): Promise<Model> {
   takeFiles(spec.files)
   const key = spec.program ?? spec.model
   let loading = models.get(key)
@@ -95,7 +95,7 @@ export function outsidePromises<T>({ system }: Model, work: () => T): T | Promis
 
 /** The record of a run that has thrown. */
 export function failureOf(spec: RunSpec, error: unknown): RunRecord {
-  return failedRun(spec, error instanceof EndedEarly ? error : describe(error))
+  return failedRun(spec, error instanceof EndedEarly ? error : describeFailure(error))
 }
 
 /** A run record with a latency breakdown. */
@@ -113,7 +113,7 @@ function following(model: Model, spec: RunSpec, eventList?: EventListKind, watch
   return { ...record, timeSpent: { parts: looker!.table(), basis: looker!.basis } }
 }
 
-function describe(error: unknown): string {
+export function describeFailure(error: unknown): string {
   if (!(error instanceof Error)) return `The model threw ${String(error)}, which is not an Error.`
   // Our own errors say where they happened; those of JavaScript (TypeError, ...) need their place in the code.
   let origin = error

@@ -35,6 +35,8 @@ export type { ModuleFunction, StudyInput } from '../study/schema.ts'
 export type { Options, ReplicateOptions, StudyObject } from './experiment.ts'
 export type { PlanAnswer, SizesAnswer } from '../plan/plan-answer.ts'
 export { plan, type PlanQuestion } from './plan.ts'
+export type { RareAnswer, RareValue } from '../rare/asking/answer.ts'
+export { rare, type RareOptions } from './rare.ts'
 export type { MeasuredInput } from '../study/measured-schema.ts'
 export { Chart, type ChartOptions, Results } from './results.ts'
 

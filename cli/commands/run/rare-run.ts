@@ -1,0 +1,130 @@
+import { join } from 'node:path'
+import { outsidePromises } from '../../../experiments/executor/execute-run.ts'
+import type { RareAnswer } from '../../../experiments/rare/asking/answer.ts'
+import { ask, type Memory, type Request } from '../../../experiments/rare/asking/ask.ts'
+import { openJournal } from '../../../experiments/rare/asking/journal.ts'
+import { type RareChoices, requestOf } from '../../../experiments/rare/asking/request.ts'
+import { loadSubject, type Subject } from '../../../experiments/rare/asking/subject.ts'
+import { workers } from '../../../experiments/rare/asking/workers.ts'
+import { writeAnswers } from '../../../experiments/rare/asking/write-answers.ts'
+import { sentenceOf } from '../../../experiments/rare/framing/sentence.ts'
+import { readWords } from '../../../experiments/rare/framing/words.ts'
+import { vocabularyOf } from '../../../experiments/rare/levels/vocabulary.ts'
+import { assignments } from '../../options/assignments.ts'
+import { interruptible } from '../../terminal/interrupt.ts'
+import { ProgressLine } from '../../terminal/progress.ts'
+import { givenCommand } from '../../terminal/shell.ts'
+import { exitCodes, note, print, stop } from '../../terminal/terminal.ts'
+import { levelList, reportAnswers, warnOfAnswers } from './rare-report.ts'
+
+/** What the options of `meanwhile rare` say. */
+export interface RareCommand extends RareChoices {
+  readonly list?: boolean
+  readonly study?: boolean
+  /** Wall-clock seconds. */
+  readonly budget?: number
+  readonly set: readonly string[]
+  readonly out?: string
+  readonly fresh?: boolean
+  readonly json?: boolean
+  readonly jobs: number
+}
+
+export async function rare(name: string, options: RareCommand): Promise<void> {
+  const subject = await loadSubject(name, assignments(options.set), options.study)
+  const { model, points, description } = subject
+  const vocabulary = await outsidePromises(model, () => vocabularyOf(model, points[0]!))
+  if (options.list === true) return print(levelList(vocabulary.quantities, options.json === true))
+  const given = requestOf(subject, options)
+  readWords(vocabulary, given.words)
+  const usesBudget = options.budget !== undefined && (options.precision ?? options.replications) === undefined
+  const request = usesBudget ? { ...given, precision: 0 } : given
+  const folder = join(options.out ?? join('results', ...subject.name.split('/')), 'rare')
+  const journal = openJournal(folder, model, options.fresh === true)
+  try {
+    const { answers, isInterrupted } = await attend(subject, request, journal, options)
+    const [problem, ...others] = new Set(answers.map((answer) => answer.problem))
+    if (isInterrupted && answers.every((answer) => answer.problem !== undefined))
+      return stop(
+        `Stopped before the first estimate. What was finished is saved in ${folder}; run the same command to resume.`,
+      )
+    if (problem !== undefined && others.length === 0) throw new Error(problem)
+    const study = { ...subject, description: { ...description, name: subject.name, seed: request.settings.seed } }
+    const charts = await writeAnswers(
+      folder,
+      study,
+      { ...request, command: givenCommand(), code: journal.code },
+      answers,
+    )
+    if (options.json === true) print(JSON.stringify({ confidence: description.confidence, answers }, undefined, 2))
+    else {
+      print(reportAnswers(answers, request, description))
+      print(`Results: ${folder}/{rare.csv,levels.csv,rare.json}`)
+      for (const id of charts) print(`Chart:   ${folder}/${id}.{svg,pdf,png,txt}`)
+    }
+    warnOfAnswers(answers)
+    if (isInterrupted)
+      return stop('Stopped early: these are the finished replications. Run the same command to resume.')
+    reportShortfall(answers, given)
+  } finally {
+    journal.close()
+  }
+}
+
+/** Milliseconds before the first sign of progress, and between two. */
+const [patience, pace] = [700, 200]
+
+/** Asks with a progress bar, until ^C or the end of the budget. */
+async function attend(
+  subject: Subject,
+  request: Request,
+  memory: Memory,
+  { jobs, budget, json }: RareCommand,
+): Promise<{ answers: RareAnswer[]; isInterrupted: boolean }> {
+  const line = new ProgressLine()
+  const began = performance.now()
+  let [done, total] = [0, 0]
+  const timer = setInterval(() => {
+    const elapsed = performance.now() - began
+    if (!process.stderr.isTTY || elapsed < patience) return
+    const share = Math.max(request.precision === 0 ? 0 : done / total, elapsed / (1000 * (budget ?? Infinity)))
+    line.show({ title: 'rare', share: Math.min(1, share), elapsed, done, total, failed: 0, round: 1 })
+  }, pace)
+  const hide = (): void => {
+    clearInterval(timer)
+    line.hide()
+  }
+  const limit = new AbortController()
+  // A longer delay would be taken as 1 ms.
+  const alarm = budget === undefined ? undefined : setTimeout(() => limit.abort(), Math.min(1000 * budget, 2 ** 31 - 1))
+  try {
+    return await interruptible(async (interrupt) => {
+      interrupt.addEventListener('abort', hide)
+      const answers = await ask(subject, request, {
+        performer: workers(jobs),
+        memory,
+        signal: AbortSignal.any([interrupt, limit.signal]),
+        onProgress: (finished, wanted) => void ([done, total] = [finished, wanted]),
+        onFramed(framed) {
+          if (json === true || subject.points.length > 1) return
+          line.hide()
+          print(`${sentenceOf(framed)}\n`)
+        },
+      })
+      return { answers, isInterrupted: interrupt.aborted }
+    })
+  } finally {
+    clearTimeout(alarm)
+    hide()
+  }
+}
+
+/** Sets the exit code where a design point has no estimate, or not the one that was asked for. */
+function reportShortfall(answers: readonly RareAnswer[], { precision, replications }: Request): void {
+  const isRough = ({ probability, perExcursion = probability }: RareAnswer): boolean =>
+    precision !== undefined && !((perExcursion!.high! - perExcursion!.low!) / (2 * perExcursion!.estimate) <= precision)
+  const estimated = answers.filter(({ probability }) => (probability?.estimate ?? 0) > 0)
+  const isShort = estimated.some((answer) => answer.replications < replications || isRough(answer))
+  if (isShort) note('The estimate is less precise than was asked for. Run the command again to go on from here.')
+  if (isShort || estimated.length < answers.length) process.exitCode = exitCodes.incomplete
+}

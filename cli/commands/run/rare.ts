@@ -1,0 +1,56 @@
+import { Option } from 'commander'
+import type { Command } from '../../options/command.ts'
+import { wallTime } from '../../options/executor-options.ts'
+import { fraction, positiveInteger } from '../../options/options.ts'
+import type { RareCommand } from './rare-run.ts'
+
+export function addRare(program: Command): void {
+  program
+    .command('rare')
+    .argument('<model>', 'model or bundled study by name, or path of a study or model file')
+    .description('estimate how likely a rare event is, such as an overflow or the loss of all replicas')
+    .option('--level <expression>', "what has to reach the target, such as 'queue.length' or 'web.inside + db.inside'")
+    .option('--to <value>', 'the target: a number such as 30 or 2s, or an expression of parameters')
+    .option('--list', 'list what can be a level in this model')
+    .option(
+      '--from <value>',
+      'value at which an excursion begins and ends (default: the value at rest, or a usual one)',
+    )
+    .option('--within <duration>', 'ask for the probability within this simulated time, such as 10min or 1y')
+    .option('--before <condition>', "ask for the probability before a condition becomes true, such as 'db.inside == 0'")
+    .option('--warm-up <duration>', 'simulated time before a path begins; 0 starts from the initial state')
+    .addOption(
+      new Option('--method <name>', 'splitting method (default: fixed-effort)').choices(['fixed-effort', 'adaptive']),
+    )
+    .option(
+      '--levels <values>',
+      'intermediate levels for fixed effort, such as 5,10,20 (default: a pilot chooses them)',
+      (text) => text.split(','),
+    )
+    .option('--effort <n>', 'number of paths at each level of one replication', positiveInteger)
+    .option(
+      '--replications <n>',
+      'number of independent replications; with --precision, the least number',
+      positiveInteger,
+    )
+    .option('--precision <fraction>', 'add replications until the interval is this narrow, such as 10%', fraction)
+    .option(
+      '--budget <duration>',
+      'wall-clock time limit; without --precision or --replications, all of it is used',
+      wallTime('Expected a duration, such as 10min or 90s.'),
+    )
+    .option('--max-events <n>', 'maximum number of events in one path', positiveInteger)
+    .option('--study', 'take the bundled study, where a model has the same name')
+    .takes('set', 'seed', 'json', 'out', 'fresh', 'jobs')
+    .examples([
+      ["meanwhile rare queueing/mmc --level 'queue.length' --to 100", 'how often 100 customers wait'],
+      ['meanwhile rare queueing/machine-repair --list', 'what can be a level'],
+      ['meanwhile rare shop.yaml --level database.inside --to 200 --within 1y', 'the risk in a year'],
+    ])
+    .addHelpText(
+      'after',
+      'Without --within or --before, the answer is the probability that the level reaches the target before it is back where it\n' +
+        'started (one excursion), and the mean time between such events. An interrupted command resumes.\n',
+    )
+    .action(async (name: string, options: RareCommand) => (await import('./rare-run.ts')).rare(name, options))
+}

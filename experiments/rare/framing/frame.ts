@@ -1,0 +1,94 @@
+import type { Formula } from '../levels/formula.ts'
+import type { Quantity } from '../levels/quantity.ts'
+import type { Framing } from '../levels/question-of.ts'
+import type { Vocabulary } from '../levels/vocabulary.ts'
+import { steadyState, type SteadyState } from './steady-state.ts'
+import { survey } from './survey.ts'
+import { whyUnsteady } from './time-scales.ts'
+import { readWords, type ReadWords, type Usual, type Words } from './words.ts'
+
+/** A question with all its defaults chosen. Plain data. */
+export interface Framed {
+  readonly framing: Framing
+  /** What the level is. */
+  readonly subject: Pick<Quantity, 'doc' | 'unit'>
+  /** Present if paths are excursions of the steady state. */
+  readonly excursions?: SteadyState['excursions']
+  /** Present if the probability within this time, s, is to follow from the rate of excursions that reach the target. */
+  readonly period?: number
+  /** Why the question is about one run, if the user has not said so. */
+  readonly unsteady?: string
+  /** Of the plain runs that chose the defaults. */
+  readonly events: number
+}
+
+/** In a period with so many independent excursions, the time that one takes to reach the target is negligible. */
+const manyExcursions = 1000
+/** Events to wait for the first value of a level. */
+const patience = 1_000_000
+
+/**
+ * Decides where the paths of a question begin and end, with the help of a plain run.
+ * @throws when the question cannot be asked of this model
+ */
+export function frame(vocabulary: Vocabulary, words: Words, usual: Usual): Framed {
+  const read = readWords(vocabulary, words)
+  const { level, from, within, before, warmUp } = read
+  const { doc = level.text, unit } = level.only ?? {}
+  const subject = { doc, ...(unit && { unit }) }
+  checkLimit(read, vocabulary)
+  const unsteady = from === undefined ? whyUnsteady(vocabulary) : undefined
+  const isOpen = within === undefined && before === undefined
+  const needsExcursions = from !== undefined || (isOpen && unsteady === undefined)
+  const hasNone = whyNoExcursions(level)
+  if (needsExcursions && hasNone !== undefined) throw new Error(hasNone)
+  const mayUseRate = before === undefined && warmUp !== 0 && (unsteady ?? hasNone) === undefined
+  const steady = needsExcursions || mayUseRate ? steadyState(vocabulary, read, usual) : undefined
+  if (steady !== undefined && 'excursions' in steady) {
+    const { excursions } = steady
+    if (within === undefined) return { ...steady, subject }
+    const shortest = (manyExcursions * (1 + excursions.memory)) / excursions.perSecond
+    if (within >= shortest) return { ...steady, subject, period: within }
+    if (from !== undefined)
+      throw new Error(
+        `--from is for excursions, and --within ${words.within} is too short to count them: leave one out.`,
+      )
+  } else if (steady !== undefined && needsExcursions) throw new Error(steady.problem)
+  const { framing, events } = fromStart(vocabulary, read, usual)
+  return { framing, subject, ...(isOpen && { unsteady: unsteady! }), events: events + (steady?.events ?? 0) }
+}
+
+/** Paths that begin at a fixed time. Without another end they last as long as a run. */
+function fromStart(
+  vocabulary: Vocabulary,
+  { level, target, within, before, warmUp = 0 }: ReadWords,
+  { seed, horizon }: Usual,
+): Pick<Framed, 'framing' | 'events'> {
+  const isEnough = (events: number, { length }: readonly number[]): boolean => length > 0 || events > patience
+  const { values, events } = survey(vocabulary, { seed, warmUp, bind: level.bind, isEnough })
+  const [start = -Infinity] = values
+  if (start === target && warmUp === 0)
+    throw new Error(`${level.text} is ${target} at the start already: give another --to, or a --warm-up.`)
+  const duration = within ?? (before === undefined ? horizon - warmUp : Infinity)
+  if (duration <= 0) throw new Error(`A run ends at t=${horizon} s, within the warm-up: add --within.`)
+  const ends = { ...(duration < Infinity && { within: duration }), ...(before && { before: before.text }) }
+  return { framing: { level: level.text, target, falls: target < start, warmUp, ...ends }, events }
+}
+
+function checkLimit({ level: { only }, target }: ReadWords, { quantities }: Vocabulary): void {
+  if (only?.limit === undefined || target <= only.limit.value) return
+  const { name, limit } = only
+  const counts = ['failures', 'rejected'].map((word) => name.replace(/(?:inside|waiting)$/, word))
+  const lost = counts.find((count) => quantities.some((one) => one.name === count && one.kind === 'count'))
+  const overflow =
+    lost === undefined ? '' : ` For an overflow, ask for --level '${name} + ${lost}' --to ${limit.value + 1}.`
+  throw new Error(`${name} cannot reach ${target}: ${limit.reason}.${overflow}`)
+}
+
+function whyNoExcursions({ text, quantities }: Formula): string | undefined {
+  const metric = quantities.find(({ kind }) => kind === 'metric')
+  if (metric !== undefined)
+    return `${metric.name} is a metric, a statistic over time, so it has no excursions. Ask for the probability --within a time, or take a current value as the level: see --list.`
+  if (quantities.some(({ kind }) => kind !== 'count')) return undefined
+  return `${text} only counts up, so it has no excursions. Ask for the probability --within a time or --before a condition, or add what leads up to it, as in 'web.inside + web.failures'.`
+}

@@ -1,0 +1,57 @@
+import { readAmount, readDuration } from '../levels/amounts.ts'
+import { type Formula, readFormula } from '../levels/formula.ts'
+import type { Vocabulary } from '../levels/vocabulary.ts'
+
+/** A question as the user gives it; values may have units. See docs/rare-events.md. */
+export interface Words {
+  /** What is to reach the target: a name such as `web.inside`, or an expression. */
+  readonly level: string
+  /** The target: a number such as `30` or `2s`, or an expression of parameters. */
+  readonly to: string | number
+  /** The value at which an excursion begins and ends; default: the value at rest, or the one that is left most often. */
+  readonly from?: string | number | undefined
+  /** Asks for the probability within this time, such as `1y`. */
+  readonly within?: string | number | undefined
+  /** Asks for the probability before this condition becomes true. */
+  readonly before?: string | undefined
+  /** Simulated time before a path begins. */
+  readonly warmUp?: string | number | undefined
+}
+
+/** The same in base units. */
+export interface ReadWords {
+  readonly level: Formula
+  readonly target: number
+  readonly from: number | undefined
+  readonly within: number | undefined
+  readonly before: Formula | undefined
+  readonly warmUp: number | undefined
+}
+
+/** @throws when a name or a value cannot be used, or two options contradict each other */
+export function readWords(vocabulary: Vocabulary, words: Words): ReadWords {
+  const level = readFormula('--level', words.level, 'number', vocabulary)
+  const given = <T, R>(value: T | undefined, read: (value: T) => R): R | undefined =>
+    value === undefined ? undefined : read(value)
+  const read = {
+    level,
+    target: readAmount('--to', words.to, level, vocabulary),
+    from: given(words.from, (from) => readAmount('--from', from, level, vocabulary)),
+    within: given(words.within, (within) => readDuration('--within', within)),
+    before: given(words.before, (before) => readFormula('--before', before, 'boolean', vocabulary)),
+    warmUp: given(words.warmUp, (warmUp) => readDuration('--warm-up', warmUp)),
+  }
+  if (read.within === 0) throw new Error(`--within ${words.within}: expected a duration above 0.`)
+  if (read.from === read.target) throw new Error(`--from and --to are both ${read.target}: expected different values.`)
+  if (read.from !== undefined && read.before !== undefined)
+    throw new Error('--from and --before each say where a path ends: give one of them.')
+  return read
+}
+
+/** What a study says of the runs at a design point. */
+export interface Usual {
+  readonly seed: string
+  readonly confidence: number
+  readonly warmUp: number
+  readonly horizon: number
+}
