@@ -34,6 +34,10 @@ const afterParts = {
     'models/contract/parts/drawing.js',
     'models/contract/facts.js',
   ],
+  // Apart from the studies, so that a run to its first event loads no solver.
+  formulas: ['experiments/design/formulas.js', 'experiments/design/formula-words.js'],
+  answers: ['cli/commands/models/describe-formulas.js'],
+  boxes: ['experiments/own-code/box/code-kind.js'],
   parts: ['models/parts/index.js'],
   results: [
     'experiments/executor/threads.js',

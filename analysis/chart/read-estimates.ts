@@ -23,7 +23,9 @@ interface XAxis {
 }
 
 /** A place on the x axis with the row that belongs there; no row is a gap. */
-type Placed = readonly [x: number | string, row: SummaryRow | undefined]
+type Placed<Row = SummaryRow> = readonly [x: number | string, row: Row | undefined]
+
+type Valued = Pick<SummaryRow, 'factors' | 'estimate'>
 
 /**
  * A chart of estimates, from the rows of `summary.csv`.
@@ -64,7 +66,7 @@ export function readEstimates(
 
   /** Closed forms at the design points and, on a numeric axis, between them. */
   const theory = (
-    places: readonly Placed[],
+    places: readonly Placed<Valued>[],
     inside: readonly TheoryRow[],
     series: string,
     { factor }: ShownUnit,
@@ -103,7 +105,11 @@ export function readEstimates(
     const overlaid = chart.overlay === 'none' || x.isMetric ? [] : series
     const forms = overlaid.flatMap((selection) => {
       const mine = ofSeries(here, selection).filter((row) => row.method === 'theory')
-      return theory(placedByFactor(chart, x, mine), ofSeries(inside, selection), selection.label, unit)
+      const ofTable = ofSeries(inside, selection)
+      // The exact values of a system at its design points are in theory.csv too.
+      const isSystem = mine.length === 0 && study.parts !== undefined
+      const atPoints = isSystem ? ofTable.map(({ factors, value }) => ({ factors, estimate: value })) : mine
+      return theory(placedByFactor(chart, x, atPoints), ofTable, selection.label, unit)
     })
     const placed = series.map((selection) => {
       const mine = ofSeries(here, selection).filter((row) => row.method !== 'theory')
@@ -164,7 +170,7 @@ function measuredX(chart: ChartSpec, x: XAxis, { factors, metrics }: MeasuredPoi
 }
 
 /** One place for each level of x, in the order of the axis; no row at it is a gap. */
-function placedByFactor(chart: ChartSpec, x: XAxis, rows: readonly SummaryRow[]): Placed[] {
+function placedByFactor<Row extends Valued>(chart: ChartSpec, x: XAxis, rows: readonly Row[]): Placed<Row>[] {
   const byLevel = new Map(rows.map((row) => [String(row.factors[chart.x]), row]))
   const levels = x.isText ? x.levels : numbers(x.levels).toSorted((a, b) => a - b)
   return levels.map((level) => {

@@ -2,7 +2,7 @@ import type { PlainValue, StudyDescription } from '../record.ts'
 import { factorLines, type TableOwner, unitOfRow } from './factor-lines.ts'
 import { type Columns, factorText } from './factor-text.ts'
 
-/** Value of a closed form between two design points. A row of `theory.csv`. */
+/** Value of a closed form between two design points; of a system, at one too. A row of `theory.csv`. */
 export interface TheoryRow {
   readonly factors: Readonly<Record<string, PlainValue>>
   readonly metric: string

@@ -20,6 +20,7 @@ export const packFile = 'pack.json'
 /** Files of results that some studies have, and what they are. */
 const optional: readonly (readonly [name: string, what: string])[] = [
   ['theory.csv', 'closed forms between the design points, for smooth curves'],
+  ['formulas.csv', 'the values of a system by formula, exact or with their stated error'],
   ['series.csv', 'samples over time of some runs'],
   [measuredFile, 'the measurements of a real system that the charts show'],
   ['effects.csv', 'estimated effects of the factors'],

@@ -18,6 +18,7 @@ import type { LintRule, LintSubject, Severity, StudyResults } from './rule.ts'
 import { runRules } from './run-rules.ts'
 import { overloadedPart } from './system-rules.ts'
 import { uncachedPrompts } from './uncached-prompts.ts'
+import { unusedControl } from './unused-control.ts'
 
 /**
  * All rules, after the checklists of R. Jain, The Art of Computer Systems Performance Analysis (1991), ch. 2, 10 and 25, and
@@ -29,6 +30,7 @@ export const lintRules: readonly LintRule[] = [
   overloadedPart,
   ...idleRules,
   missedTheoryRule,
+  unusedControl,
   hiddenEffect,
   uncachedPrompts,
   ...designRules,
@@ -86,6 +88,7 @@ export function lintSummary(
     factorWithoutEffect,
     latencyOfFew,
     missedTheoryRule,
+    unusedControl,
     hiddenEffect,
     uncachedPrompts,
   ]

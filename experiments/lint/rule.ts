@@ -5,7 +5,7 @@ import type { Resolved } from '../../models/definition.ts'
 import type { Parameters } from '../../models/contract/parameter.ts'
 import { resolveParameters } from '../../models/contract/resolve.ts'
 import type { OverloadedPart } from '../sweep/overloaded-parts.ts'
-import type { Study } from '../study/study.ts'
+import type { PlannedStudy, Study } from '../study/study.ts'
 
 /** `error`: the study's numbers would mislead; `warning`: they could be better, or be misread. */
 export type Severity = 'error' | 'warning'
@@ -80,7 +80,7 @@ export function fewOf(texts: readonly string[]): string {
 }
 
 /** The factor levels of a design point, as they could be typed. */
-export function pointText({ description, model }: Study, point: Readonly<Record<string, PlainValue>>): string {
+export function pointText({ description, model }: PlannedStudy, point: Readonly<Record<string, PlainValue>>): string {
   const words = description.factors.map(({ name }) => `${name}=${model.parameters[name]!.format(point[name]!)}`)
   return words.join(' ') || 'the only design point'
 }

@@ -40,8 +40,8 @@ export function samplerOf(
   return new StudySampler({ ...sampling, timeIsOver: () => clock() >= end })
 }
 
-function closedFormsOf({ model }: PlannedStudy, points: readonly DesignPoint[]): Map<string, number> {
-  const finite = theoryValues(model, points).filter(({ value }) => Number.isFinite(value))
+function closedFormsOf({ model, description }: PlannedStudy, points: readonly DesignPoint[]): Map<string, number> {
+  const finite = theoryValues(model, points, description.control).filter(({ value }) => Number.isFinite(value))
   return new Map(finite.map(({ point, metric, value }) => [`${point} ${metric}`, value]))
 }
 

@@ -33,7 +33,7 @@ export function resummarise(
 ): Resummarised {
   const points = new Map(records.map(({ point, parameters }) => [point, { id: point, parameters } as DesignPoint]))
   const again = new Map(
-    summarise(study, records, theoryValues(model, [...points.values()])).map((row) => [keyOf(row), row]),
+    summarise(study, records, theoryValues(model, [...points.values()], study.control)).map((row) => [keyOf(row), row]),
   )
   const before = readSummary(join(results, 'summary.csv'), { study }).filter(
     ({ point }) => repeated?.has(point) ?? true,

@@ -45,6 +45,7 @@ const products = [
   'runs.csv',
   'summary.csv',
   'theory.csv',
+  'formulas.csv',
   'series.csv',
   'effects.csv',
   'best.csv',

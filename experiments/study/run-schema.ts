@@ -9,7 +9,7 @@ const count = integer('an integer >= 1')
 const fraction = { error: 'a number between 0 and 1, such as 0.95' }
 const confidence = z.number(fraction).gt(0, fraction).lt(1, fraction)
 const seed = 'some text or a number'
-const controls = 'a metric of known mean, or a list of them, such as utilisation'
+const controls = 'auto, a metric of known mean such as utilisation, or a list of them'
 
 const widths = z.strictObject({
   relative: optional('Target half-width of the confidence interval relative to the estimate, such as 2%.', share),
@@ -66,7 +66,7 @@ export const run = keys('a map with horizon, replications, ...', {
     oneOf(['antithetic']),
   ),
   control: optional(
-    'Control variates: metrics with a known mean, declared by the model, that reduce the variance of others.',
+    'Control variates: metrics with a known mean that reduce the variance of others; auto chooses them.',
     either(controls, text(controls), z.array(text(controls)).min(1, { error: controls })),
   ),
   limits: optional('Time and memory limits per run; a run that exceeds them is stopped.', limits),

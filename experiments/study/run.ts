@@ -5,6 +5,7 @@ import { parseQuantity } from '../../models/contract/quantity.ts'
 import { windowProblem } from '../../models/contract/run-length.ts'
 import { didYouMean } from '../../models/contract/suggest.ts'
 import { ValueProblem } from '../../models/contract/value-problem.ts'
+import { hasFormulas } from '../design/has-formulas.ts'
 import type { Place } from './place.ts'
 import { defaultConfidence, defaultSeed, parseHeap, parseTime } from './run-settings.ts'
 import { seedText } from './seed-text.ts'
@@ -106,6 +107,9 @@ function readTarget(place: Place, unit: string): PrecisionTarget {
   throw place.wrong('expected { relative: 2% }, { absolute: 0.1 } or both', null)
 }
 
+/** How many control variates `auto` takes: each costs a degree of freedom, so there is one for eight replications, up to three. */
+export const mostControls = (replications: number): number => Math.min(3, Math.max(1, Math.floor(replications / 8)))
+
 /** Reads the variance reduction: antithetic pairs, or control variates that the model declares. */
 function readReduction(
   place: Place,
@@ -125,6 +129,14 @@ function readReduction(
   if (control === undefined) return {}
   const declared = model.controls ?? []
   const names = [control].flat()
+  // Those of a system depend on its design points: see controls.ts.
+  if (hasFormulas(model)) return { control: names }
+  if (control === 'auto' && !declared.includes(control)) {
+    if (declared.length > 0) return { control: declared.slice(0, mostControls(min)) }
+    throw place
+      .at('control')
+      .error(`run.control: model "${model.name}" declares no metric of known mean; run.pairs needs none`)
+  }
   const unknown = names.find((name) => !declared.includes(name))
   if (unknown === undefined) return { control: names }
   const problem = `model "${model.name}" does not declare "${unknown}" as a metric of known mean`

@@ -7,6 +7,7 @@ import type { PartKind } from '../../models/contract/parts/part.ts'
 import { inModelOrder } from '../../models/contract/percentiles.ts'
 import { didYouMean, namesLike } from '../../models/contract/suggest.ts'
 import type { Model } from '../../models/definition.ts'
+import { hasFormulas } from '../design/has-formulas.ts'
 import { checkCharts } from './charts.ts'
 import { checkShape } from './check-shape.ts'
 import { type BoxOfStudy, isCodeBox, readCodeBox } from './code-box.ts'
@@ -65,6 +66,8 @@ export interface StudyLibrary {
    * @param only names of the kinds that are needed; the other built-in ones may be left out
    */
   systems?(ownParts: readonly string[], only?: readonly string[]): Promise<Systems>
+  /** Set if boxes of code are only described, and not bundled: a second attempt to read a system then costs little. */
+  readonly describesCode?: boolean
   /**
    * The text of a file by its path from the folder of the study; undefined when there is none.
    * @param mayBeLog whether a log of requests is read line by line, and may therefore be larger than a table
@@ -86,18 +89,23 @@ export async function readStudy(name: string, source: StudySource, library: Stud
   const { model } = found
   const metrics = readMeasure(root, content, model)
   const run = readRun(root.at('run'), content.run ?? {}, model, metrics)
+  // Only these studies need the solvers to be read.
+  const controls = run.control !== undefined && hasFormulas(model) ? await import('./controls.ts') : undefined
   const { design, ...planned } = withFiles(inputReader(library.readText), () => {
     const { points, factors, design } = makePoints(root, content, model, run.seed, library.readText)
     checkContradictions(root, content, model, points)
+    const { control: named = [], ...others } = run
+    const control = controls?.readControls(root.at('run', 'control'), named, model, points, run.replications) ?? named
     const windows = pointsWithLongerWindows(content, model, points)
     const study = plannedStudy(found, {
       name,
       title: content.title,
       ...(model.system !== undefined && { parts: drawnParts(model.system) }),
       factors,
-      metrics,
+      // Without its controls a mean could not be estimated again from runs.csv.
+      metrics: [...metrics, ...control],
       points,
-      ...run,
+      ...(control.length > 0 ? { ...run, control } : others),
       ...(windows && { windows }),
       ...(design.kind !== 'full' && { design: design.kind }),
       // The schema and checkCharts make sure of it; the schema's type has its optional keys as "| undefined".
@@ -136,7 +144,7 @@ async function findSystem(
     return [systems, withFiles(inputReader(library.readText), () => readParts(place, system, systems.kinds))]
   }
   const named = Object.keys(system).map((part) => String(place.at(part, 'part').value))
-  const isPlain = ownParts(system).length === 0 && !Object.values(system).some(isCodeBox)
+  const isPlain = ownParts(system).length === 0 && (library.describesCode ?? !Object.values(system).some(isCodeBox))
   // The kinds in use are enough for a sound system. A message may need all: which other part has a preset, say.
   const [systems, parts] = await (isPlain ? partsWith(named).catch(() => partsWith()) : partsWith())
   if (faults === undefined) return systems.find({ name, title, parts })
@@ -192,14 +200,13 @@ async function findModel(place: Place, given: string, library: StudyLibrary): Pr
 
 /** The metrics under `measure`, and the further percentiles that the study names anywhere. */
 function readMeasure(root: Place, content: StudyContent, model: Model): string[] {
-  const { measure, run } = content
+  const { measure } = content
   const further = namedPercentiles(root, content, model)
   const names = Object.keys(model.metrics)
   measure?.forEach((name, i) => {
     if (!names.includes(name) && !further.includes(name))
       throw root.at('measure', i).error(`model "${model.name}" has no metric "${name}".${choices(name, names)}`)
   })
-  // Without its controls a mean could not be estimated again from runs.csv.
-  const controls = [run?.control ?? []].flat()
+  const controls = [content.run?.control ?? []].flat().filter((name) => names.includes(name))
   return inModelOrder(model.metrics, [...withRatioParts(model, measure ?? names), ...controls, ...further])
 }

@@ -5,7 +5,7 @@ import type { TheoryRow } from '../../analysis/csv/theory.ts'
 import { pointsOf } from '../design/plan.ts'
 import { theoryValues } from '../design/theory.ts'
 import type { PlannedStudy } from '../study/study.ts'
-import { theoryGrid } from './theory-grid.ts'
+import { theoryRows } from './theory-grid.ts'
 
 /** What the runs of a study found out, before any of it is a file. */
 export interface Findings {
@@ -14,7 +14,7 @@ export interface Findings {
   /** In the order of the design, replications inside. */
   readonly runs: readonly RunRecord[]
   readonly summary: readonly SummaryRow[]
-  /** The closed forms between the design points. */
+  /** The closed forms between the design points; of a system, its exact values at them too. */
   readonly theory: readonly TheoryRow[]
   /** Metrics over time; absent where the study does not ask for them, and while its runs are being done. */
   readonly series?: readonly SeriesRow[]
@@ -28,7 +28,7 @@ export function findingsOf(
 ): Findings {
   const { description = study.description, notes = [] } = known
   const points = pointsOf(study)
-  const { theory = theoryValues(study.model, points) } = known
+  const { theory = theoryValues(study.model, points, description.control) } = known
   const summary = summarise(description, runs, theory, notes)
-  return { description, runs, summary, theory: theoryGrid(study.model, description, points) }
+  return { description, runs, summary, theory: theoryRows(study.model, description, points) }
 }

@@ -69,7 +69,7 @@ export async function runStudy(study: Parameters<typeof samplerOf>[0], options: 
   const points = pointsOf(study)
   const { sampler = samplerOf(study) } = options
   const estimated = sampler instanceof StudySampler ? sampler : undefined
-  const theory = options.theory ?? (estimated && theoryValues(study.model, points))
+  const theory = options.theory ?? (estimated && theoryValues(study.model, points, study.description.control))
   const series = overTime === undefined ? [] : pilotSpecs(planSettings(study), points, overTime)
   const rounds = new Rounds(options)
   const isComplete = (await rounds.all(sampler)) && (await rounds.also(series)) && options.shard === undefined

@@ -2,6 +2,7 @@ import { existsSync, readdirSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { writeWholeFile } from '../../analysis/atomic-file.ts'
 import { saveMeasurements } from '../../analysis/csv/files/saved-measurements.ts'
+import { type FormulaRow, formulasText } from '../../analysis/csv/formulas-text.ts'
 import { runsText } from '../../analysis/csv/runs-text.ts'
 import { summaryText } from '../../analysis/csv/summary-text.ts'
 import { seriesText } from '../../analysis/csv/series.ts'
@@ -9,6 +10,7 @@ import { theoryText } from '../../analysis/csv/theory.ts'
 import { buildManifest, codeState, writeManifest } from '../../analysis/manifest.ts'
 import type { RunRecord, StudyDescription } from '../../analysis/record.ts'
 import type { SummaryRow } from '../../analysis/summary.ts'
+import { formulaRows } from '../design/formulas.ts'
 import { planSettings, pointsOf } from '../design/plan.ts'
 import { theoryValues } from '../design/theory.ts'
 import type { Executor } from '../executor/executor.ts'
@@ -23,6 +25,7 @@ import { saveInputs } from '../store/input-files.ts'
 import { Journal } from '../store/journal.ts'
 import type { Shard } from '../store/shard.ts'
 import { withStoredIds } from '../store/stored-ids.ts'
+import { controlHint } from './control-hint.ts'
 import type { Findings } from './findings.ts'
 import { measuredOfSweep } from './measured-of-sweep.ts'
 import { type OverloadedPart, overloadedParts } from './overloaded-parts.ts'
@@ -61,6 +64,10 @@ export interface SweepResult extends Omit<StudyRuns, 'allocation' | 'findings'> 
   readonly overloaded: readonly OverloadedPart[]
   /** What makes results that cannot be made again, and charts hard to read or easy to misread. */
   readonly warnings: readonly string[]
+  /** Whether there is a formulas.csv. */
+  readonly hasFormulas?: boolean
+  /** What would give narrower intervals from the same runs; absent if nothing is known to. */
+  readonly hint?: string | undefined
 }
 
 /** Milliseconds after which the workers have started and have their first runs. */
@@ -77,7 +84,7 @@ export async function sweep(asked: AllocatedStudy, options: SweepOptions): Promi
   const { description } = study
   const points = pointsOf(study)
   // Before the folder is touched: a closed form with a mistake should show at once.
-  const theory = theoryValues(study.model, points)
+  const theory = theoryValues(study.model, points, description.control)
   const measured = await measuredOfSweep(study, out)
   for (const note of measured.notes) options.notice?.(note)
   const identity = { study: study.name, model: description.model, set: description.set, real: description.real }
@@ -105,10 +112,12 @@ export async function sweep(asked: AllocatedStudy, options: SweepOptions): Promi
     const codeHash = oneCode(journal, findings.runs, out)
     saveInputs(out, study.model, findings.runs)
     saveMeasurements(out, findings.description, measured.points)
-    const warnings = await writeResults(findings, codeHash, options)
+    const formulas = formulaRows(study, points)
+    const warnings = await writeResults(findings, formulas, codeHash, options)
+    const byFormula = { hasFormulas: formulas.length > 0, hint: controlHint(study, findings) }
     const overloaded = study.model.system === undefined ? [] : overloadedParts(findings.runs)
     const { description: settled, summary } = findings
-    return { out, description: settled, ...counts, complete: true, summary, overloaded, warnings }
+    return { out, description: settled, ...counts, complete: true, summary, overloaded, warnings, ...byFormula }
   } finally {
     clearTimeout(loading)
     journal.close()
@@ -136,6 +145,7 @@ function oneCode(journal: Journal, records: readonly RunRecord[], out: string): 
 /** @returns what the user should know of them */
 async function writeResults(
   { description: study, runs, summary, theory, series }: Findings,
+  formulas: readonly FormulaRow[],
   codeHash: string | undefined,
   { out, command }: SweepOptions,
 ): Promise<string[]> {
@@ -143,6 +153,8 @@ async function writeResults(
   writeWholeFile(join(out, 'summary.csv'), summaryText(study, summary))
   if (theory.length > 0) writeWholeFile(join(out, 'theory.csv'), theoryText(study, theory))
   else rmSync(join(out, 'theory.csv'), { force: true })
+  if (formulas.length > 0) writeWholeFile(join(out, 'formulas.csv'), formulasText(study, formulas))
+  else rmSync(join(out, 'formulas.csv'), { force: true })
   if (series !== undefined) writeWholeFile(join(out, 'series.csv'), seriesText(study, series))
   else rmSync(join(out, 'series.csv'), { force: true })
   // Of another command, which writes it after its runs.

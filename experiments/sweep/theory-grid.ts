@@ -1,15 +1,38 @@
 import exp from '@stdlib/math-base-special-exp'
 import ln from '@stdlib/math-base-special-ln'
+import { chartMetrics } from '../../analysis/chart/check-chart.ts'
 import { groupBy } from '../../analysis/group-by.ts'
 import type { TheoryRow } from '../../analysis/csv/theory.ts'
 import type { StudyDescription, TheoryValue } from '../../analysis/record.ts'
 import type { Model } from '../../models/definition.ts'
 import { ParameterError, resolveParameters } from '../../models/contract/resolve.ts'
+import { formulaRows, withExactValues } from '../design/formulas.ts'
+import { hasFormulas } from '../design/has-formulas.ts'
 import type { DesignPoint } from '../design/plan.ts'
 import { theoryValues } from '../design/theory.ts'
 
 /** Values of a closed form between two neighbouring design points: enough for a curve without corners. */
 const between = 12
+
+/** With more design points than this, the curve of a system is a polygon through them: each value needs a solver. */
+const mostWithCurves = 200
+
+/**
+ * The rows of `theory.csv`. A system has its exact values there, at the design points too, for the metrics that its charts draw:
+ * `summary.csv` holds only what its runs have found.
+ */
+export function theoryRows(model: Model, study: StudyDescription, points: readonly DesignPoint[]): TheoryRow[] {
+  if (!hasFormulas(model)) return theoryGrid(model, study, points)
+  const charts = study.charts.filter(({ kind, overlay }) => (kind === 'line' || kind === 'bar') && overlay !== 'none')
+  const drawn = [...new Set(charts.flatMap(chartMetrics))]
+  if (drawn.length === 0) return []
+  const rows = formulaRows({ model, description: study }, points)
+    .filter(({ metric, isExact, value }) => isExact && Number.isFinite(value) && drawn.includes(metric))
+    .map(({ factors, metric, value }) => ({ factors, metric, value }))
+  if (points.length > mostWithCurves) return rows
+  const { always: _, ...exact } = withExactValues(model, [...new Set(rows.map(({ metric }) => metric))])
+  return [...rows, ...theoryGrid(exact, study, points)]
+}
 
 /**
  * Closed forms between the design points, along the numeric x axis of each line chart, so that the curve of the theory

@@ -1,7 +1,9 @@
 import type { KnownModel } from '../../../experiments/own-model/register-model.ts'
 import type { StudyClaim } from '../../../analysis/claims/claim.ts'
-import type { ClaimFacts, ModelFacts } from '../../../models/contract/facts.ts'
+import type { ClaimFacts } from '../../../models/contract/facts.ts'
+import { assignments } from '../../options/assignments.ts'
 import type { Command } from '../../options/command.ts'
+import type { Described } from './describe-formulas.ts'
 import { table } from '../../terminal/table.ts'
 import { print } from '../../terminal/terminal.ts'
 
@@ -9,36 +11,66 @@ export function addDescribe(program: Command): void {
   program
     .command('describe')
     .argument('<model>', 'model name (area/name), path of your own model or study, or kind of part, such as station')
-    .description('show the parameters, metrics and validation claims of a model or a system part')
+    .description(
+      'show the parameters, metrics and validation claims of a model or part, and the answer by formula of a system',
+    )
+    .option(
+      '--set <name=value...>',
+      'for a system: parameter values for its answer, also of those that its study varies',
+      [],
+    )
     .examples([
       ['meanwhile describe queueing/mmc', 'parameters and metrics of a model'],
       ['meanwhile describe station', 'parameters and metrics of a part'],
       ['meanwhile describe code', 'keys and metrics of a box that runs your own code'],
-      ['meanwhile describe my-system.yaml', 'how the parts of a system call each other'],
+      ['meanwhile describe my-system.yaml', 'how the parts of a system call each other, and its answer by formula'],
+      ['meanwhile describe my-system.yaml --set web.servers=8', 'the answer with another value'],
     ])
     .action(describe)
 }
 
-async function describe(given: string): Promise<void> {
+async function describe(given: string, options: { set: string[] }): Promise<void> {
+  const set = assignments(options.set)
   const { notedFacts } = await import('../../../models/contract/facts-index.ts')
   const { isBundled } = await import('../../../models/contract/registry.ts')
   const facts = isBundled(given) ? notedFacts().get(given) : undefined
-  if (facts !== undefined) return tell(given, given, facts)
-  const { studyWithSystem } = await import('../../../experiments/study/files/named-model.ts')
+  const refuseSet = (): void => {
+    if (options.set.length === 0) return
+    throw new Error(
+      `--set changes the answer by formula of a system, and ${given} has none. To simulate a model with other values, use meanwhile run.`,
+    )
+  }
+  if (facts !== undefined && facts.system === undefined) {
+    refuseSet()
+    return tell(given, given, facts)
+  }
+  const { singleRun, studyWithSystem } = await import('../../../experiments/study/files/named-model.ts')
   const { registerModel } = await import('../../../experiments/own-model/register-model.ts')
   const { UnknownModelError } = await import('../../../models/contract/registry.ts')
   const { factsOf } = await import('../../../models/contract/facts.ts')
-  const study = await studyWithSystem(given)
-  if (study !== undefined)
-    return tell(given, study.model.name, factsOf(study.model, [], study.description), study.content.claims ?? [])
+  const { describing } = await import('../../../experiments/study/files/library.ts')
+  const study = await studyWithSystem(given, describing)
+  if (study !== undefined) {
+    const { withFormulas, withSet } = await import('./describe-formulas.ts')
+    const described = withFormulas(factsOf(study.model, [], study.description), withSet(study, set))
+    return tell(given, study.model.name, described, study.content.claims ?? [])
+  }
   let known: KnownModel
   try {
     known = await registerModel(given)
   } catch (error) {
     if (!(error instanceof UnknownModelError)) throw error
+    refuseSet()
     return given === 'code' ? (await import('./describe-code.ts')).describeCode() : describePart(given, error)
   }
-  await tell(given, known.model.name, factsOf(known.model, await known.claims()))
+  const own = facts ?? factsOf(known.model, await known.claims())
+  const { hasFormulas } = await import('../../../experiments/design/has-formulas.ts')
+  if (!hasFormulas(known.model)) {
+    refuseSet()
+    return tell(given, known.model.name, own)
+  }
+  const { withFormulas } = await import('./describe-formulas.ts')
+  await tell(given, known.model.name, withFormulas(own, await singleRun(given, { parameters: set })))
 }
 
 /**
@@ -98,7 +130,7 @@ const wiring = {
 async function tell(
   given: string,
   name: string,
-  { title, source, system, parameters, metrics, percentiles, run, claims }: ModelFacts,
+  { title, source, system, parameters, metrics, percentiles, run, claims, answer }: Described,
   ofStudy?: readonly StudyClaim[],
 ): Promise<void> {
   const { bundledStudies } = await import('../../../experiments/study/files/bundled.ts')
@@ -107,6 +139,7 @@ async function tell(
   print(`${table(['Parameter', 'Default', 'Accepts', 'Meaning'], parameters)}\n`)
   print(`${table(['Metric', 'Unit', 'Theory', 'Meaning'], metrics)}\n`)
   if (percentiles !== undefined) print(`${percentiles}\n`)
+  if (answer !== undefined) print(`${answer}\n`)
   print(`Default run: ${run}.`)
   const more = (ofStudy ?? []).map(({ claim, expect, within, at, source: from }) => {
     const nearness = within === undefined ? '' : ` within ${within}`

@@ -6,14 +6,20 @@ import type { RunRecord } from '../../../analysis/record.ts'
 import { intervalWords } from '../../../analysis/estimate.ts'
 import type { SummaryMethod } from '../../../analysis/summary.ts'
 import type { SingleRunStudy } from '../../../experiments/study/single-run.ts'
+import { errorText } from '../../../experiments/design/formula-words.ts'
+import { formulasAt } from '../../../experiments/design/formulas.ts'
 import { pointsOf } from '../../../experiments/design/plan.ts'
 import { theoryValues } from '../../../experiments/design/theory.ts'
+import { missedFormulas, missedTheoryRule } from '../../../experiments/lint/missed-theory.ts'
 import type { Findings } from '../../../experiments/sweep/findings.ts'
 import { defaultOf } from '../../../models/contract/defaults.ts'
 import { hasCode } from '../../../models/contract/parts/description.ts'
 import { formatQuantity, roundedQuantity } from '../../../models/contract/quantity.ts'
+import type { Formulas } from '../../../models/shared/solver/answer.ts'
 import { commandLine } from '../../../analysis/command-line.ts'
+import { noteLines } from '../../terminal/formulas.ts'
 import { formatHalfWidth, formatNumber, right, table } from '../../terminal/table.ts'
+import { warn } from '../../terminal/terminal.ts'
 
 interface Response {
   unit: string
@@ -37,6 +43,7 @@ export function asJson(study: SingleRunStudy, findings: Findings): string {
   const failures = findings.runs
     .filter(({ stop }) => stop === 'error')
     .map(({ replication, error, soFar }) => ({ replication, error, ...(soFar && { soFar }) }))
+  const formulas = formulasAt(study, study.values)
   return toJson({
     model,
     ...(real && { real }),
@@ -46,6 +53,7 @@ export function asJson(study: SingleRunStudy, findings: Findings): string {
     warmUp,
     horizon,
     responses: responses(findings),
+    ...(formulas && { formulas }),
     ...(failures.length > 0 && { failures }),
   })
 }
@@ -63,7 +71,9 @@ export function asTable(study: SingleRunStudy, findings: Findings): string {
   const { model } = study
   const theory = new Map(theoryValues(model, pointsOf(study)).map(({ metric, value }) => [metric, value]))
   const estimates = Object.entries(responses(findings))
-  const withTheory = estimates.some(([metric]) => theory.has(metric))
+  const formulas = formulasAt(study, study.values)
+  const withFormulas = formulas !== undefined && estimates.some(([metric]) => formulaCells(formulas, metric)[0] !== '')
+  const withTheory = !withFormulas && estimates.some(([metric]) => theory.has(metric))
   const told = (flags: readonly string[]): string => flags.filter((flag) => reasons.test(flag)).join(' ')
   const withReasons = estimates.some(([, { flags }]) => told(flags) !== '')
   const rows = estimates.map(([metric, { unit, mean, halfWidth, low, high, method, flags }]) => [
@@ -73,12 +83,32 @@ export function asTable(study: SingleRunStudy, findings: Findings): string {
       (method === 'wilson' && halfWidth !== null ? `${short(low!)} to ${short(high!)}` : formatHalfWidth(halfWidth)),
     unit,
     ...(withTheory ? [theory.has(metric) ? formatNumber(theory.get(metric)!) : ''] : []),
+    ...(withFormulas ? formulaCells(formulas, metric, theory.get(metric)) : []),
     ...(withReasons ? [told(flags)] : []),
   ])
   const methods = [...new Set(estimates.map(([, { method }]) => method))]
-  const more = [...(withTheory ? [right('Theory')] : []), ...(withReasons ? [''] : [])]
+  const more = [
+    ...(withTheory ? [right('Theory')] : []),
+    ...(withFormulas ? [right('Formula'), 'Error'] : []),
+    ...(withReasons ? [''] : []),
+  ]
   const columns = ['Metric', right('Mean'), '', 'Unit', ...more]
-  return `${model.title}\n\n${table(columns, rows)}\n\n${howMade(study, methods)}\n${commands(study)}`
+  const notes = [howMade(study, methods), ...(withFormulas ? noteLines([formulas]) : []), commands(study)]
+  return `${model.title}\n\n${table(columns, rows)}\n\n${notes.join('\n')}`
+}
+
+/** The value of a metric and its stated error, or its bound, in the unit of the estimate beside it. @param constant what it is in every run */
+function formulaCells({ values, bounds }: Formulas, metric: string, constant?: number): string[] {
+  const [found, bound] = [values[metric], bounds[metric]]
+  if (constant !== undefined) return [formatNumber(constant), 'exact']
+  if (found === undefined) return bound === undefined ? ['', ''] : [short(bound.value), bound.side]
+  return [found.isExact ? formatNumber(found.value) : `~${short(found.value)}`, errorText(found, short)]
+}
+
+/** Warns on standard error of estimates that contradict their formula, unless the study accepts that. */
+export function tellMissedFormulas(study: SingleRunStudy, { summary }: Findings): void {
+  const text = study.accepted?.includes(missedTheoryRule.code) ? undefined : missedFormulas(study, summary)
+  if (text !== undefined) warn(text)
 }
 
 /** The metrics of runs that were ended before their time, each for itself: they make no mean. @param ended with responses so far */

@@ -86,6 +86,7 @@ async function run(name: string, settings: readonly string[], options: RunOption
   if (!records.some(({ remarks = [] }) => remarks.some(({ kind }) => kind === 'censored'))) tellOverloads(study)
   tellRemarks(records)
   tellIdle(study)
+  if (study.model.system !== undefined) (await import('./run-output.ts')).tellMissedFormulas(study, findings)
   if (interrupted !== undefined) {
     const finished = records.length - failures.length
     stop(`Stopped: ${finished} of ${study.description.replications} replications finished.`)

@@ -26,7 +26,8 @@ export function addLint(program: Command): void {
     ])
     .addHelpText(
       'after',
-      'Exit code 1 if there is an error that the study does not accept; otherwise 0, even with warnings.\n' +
+      'For a system that is named, the answer by formula comes first; it is no finding, and is left out of --json.\n' +
+        'Exit code 1 if there is an error that the study does not accept; otherwise 0, even with warnings.\n' +
         'To accept a finding, give a reason in the study file:  accept: { few-replications: the model has no randomness }\n',
     )
     .action(lintStudies)
@@ -38,6 +39,7 @@ async function lintStudies(names: string[], { results, json, rules }: LintOption
   const { bundledStudies } = await import('../../../experiments/study/files/bundled.ts')
   const { measuredOfSweep } = await import('../../../experiments/sweep/measured-of-sweep.ts')
   const { findingLines, countFindings } = await import('../../terminal/findings.ts')
+  const { answerLines, answersOf } = await import('../../terminal/formulas.ts')
   if (rules === true) {
     const rows = lintRules.map(({ code, severity, why }) => [code, severity, why])
     print(table(['Rule', '', 'Why'], rows))
@@ -46,6 +48,7 @@ async function lintStudies(names: string[], { results, json, rules }: LintOption
   if (results !== undefined && names.length !== 1)
     throw new Error('--results applies to a single study; name exactly one.')
   const all: Finding[] = []
+  const answers: string[] = []
   let unreadable = 0
   for (const name of names.length > 0 ? names : bundledStudies().map((study) => study.name)) {
     try {
@@ -53,6 +56,9 @@ async function lintStudies(names: string[], { results, json, rules }: LintOption
       const folder = results ?? join('results', ...study.name.split('/'))
       for (const finding of lintStudy(study, folder)) all.push(finding)
       await measuredOfSweep(study, folder)
+      const found = names.length > 0 && json !== true ? answersOf(study) : []
+      if (found.length > 0)
+        answers.push(...(names.length > 1 ? [`${name}:`] : []), answerLines(study, found).join('\n'), '')
     } catch (error) {
       // One broken study must not hide what is wrong with the others.
       reportError(error)
@@ -64,7 +70,7 @@ async function lintStudies(names: string[], { results, json, rules }: LintOption
   else {
     const accepted = all.length - open.length
     const aside = accepted === 0 ? '' : `; ${accepted} accepted`
-    print([...findingLines(open), `${countFindings(open, unreadable)}${aside}`].join('\n'))
+    print([...answers, ...findingLines(open), `${countFindings(open, unreadable)}${aside}`].join('\n'))
   }
   if (unreadable > 0 || open.some(({ severity }) => severity === 'error')) process.exitCode = exitCodes.usage
 }

@@ -1,3 +1,4 @@
+import { chartMetrics } from '../../../analysis/chart/check-chart.ts'
 import { many } from '../../../analysis/methods/words.ts'
 import { gainsOf } from '../../../analysis/summary.ts'
 import type { Executor } from '../../../experiments/executor/executor.ts'
@@ -44,6 +45,7 @@ export function reportSweep(result: SweepResult, asked: Study): void {
   const estimates = estimatesTable(study, result.summary)
   if (estimates !== undefined) print(`\n${estimates}`)
   for (const { text, why } of lintSummary(study, result.out, result.summary, result.overloaded)) warn(`${text} ${why}`)
+  if (result.hint !== undefined) note(result.hint)
   reportEffects(study, result.out)
 }
 
@@ -59,9 +61,17 @@ function tellResult(result: SweepResult): void {
   )
   if (warmUpRule?.rule === 'mser-5')
     print(`Warm-up: ${warmUp} s, found by MSER-5 in ${points * pilotReplications} pilot runs`)
-  const gains = [...gainsOf(result.summary)].map(([metric, gain]) => `${metric} ${gain}`)
+  const isSystem = description.parts !== undefined
+  if (isSystem && description.control !== undefined) print(`Control variates: ${description.control.join(', ')}`)
+  const all = [...gainsOf(result.summary)]
+  // A system has dozens of metrics.
+  const drawn = description.charts.flatMap(chartMetrics)
+  const main = all.filter(([metric]) => drawn.includes(metric) || metric.endsWith('.meanLatency'))
+  const gains = (isSystem && all.length > 4 && main.length > 0 ? main : all).map(
+    ([metric, gain]) => `${metric} ${gain}`,
+  )
   if (gains.length > 0) print(`Variance reduction factor (median of the design points): ${gains.join(', ')}`)
-  print(`Results: ${out}/{runs.csv,summary.csv,manifest.json}`)
+  print(`Results: ${out}/{runs.csv,summary.csv,${result.hasFormulas === true ? 'formulas.csv,' : ''}manifest.json}`)
   for (const { id } of description.charts) print(`Chart:   ${out}/charts/${id}.{svg,pdf,png,vl.json,csv,txt}`)
   result.warnings.forEach(warn)
   reportFailures(result)

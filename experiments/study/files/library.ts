@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { relative, resolve } from 'node:path'
 import { type Fail, textOfFile } from '../../../analysis/text-of-file.ts'
 import { shortHash } from '../../../models/contract/hash.ts'
@@ -75,6 +75,33 @@ export function onDisk(folder: string, read?: FilesRead): StudyLibrary {
         bytesOf('', path, () => joinedData(files, mayBeLog)),
         failIn(path),
       )
+    },
+  }
+}
+
+/** The same for a study that is only described: its code is not bundled, which takes a second, and so cannot run. */
+export function describing(folder: string): StudyLibrary {
+  const library = onDisk(folder)
+  return {
+    ...library,
+    describesCode: true,
+    async systems(ownParts, only) {
+      const systems = await library.systems!(ownParts, only)
+      const kinds = new Map(systems.kinds)
+      return {
+        kinds,
+        async addCode(box) {
+          const { name, sources, env } = box
+          // The bundler has the message for a file that is not there.
+          if (sources.inline === undefined && !existsSync(resolve(folder, sources.code))) await systems.addCode(box)
+          const kind = (await import('../../own-code/box/code-kind.ts')).codeKind(name, sources.code, env)
+          kinds.set(kind.name, kind)
+        },
+        async find(system) {
+          const { modelOfSystem } = await import('../../../models/contract/parts/system.ts')
+          return { model: modelOfSystem(system, kinds) }
+        },
+      }
     },
   }
 }

@@ -12,13 +12,19 @@ import { isModule, readModule } from './module.ts'
  * Reads a study by the path of its file (YAML, or a module whose default export is made by `defineStudy`) or by the name
  * of a bundled one.
  * @param set values of parameters in place of those in the file, as if they stood under its `fix`
+ * @param libraryIn where a study in a folder finds what it names
  * @throws {StudyError} for a problem in the file, with its place, or in a setting
  */
-export async function loadStudy(nameOrFile: string, set: Settings = {}, read?: FilesRead): Promise<Study> {
+export async function loadStudy(
+  nameOrFile: string,
+  set: Settings = {},
+  read?: FilesRead,
+  libraryIn = onDisk,
+): Promise<Study> {
   const { name, file } = findStudy(nameOrFile)
   const text = textOf(file, 'study ')
   read?.add(resolve(file))
-  const library = onDisk(dirname(file), read)
+  const library = libraryIn(dirname(file), read)
   const source = isModule(file) ? await readModule(file, text, read) : new StudyText(file, text)
   if (Object.keys(set).length === 0) return readStudy(name, source, library)
   const study = await readStudy(name, withSettings(source, set), library)

@@ -19,10 +19,11 @@ export async function namedModel(given: string): Promise<Model> {
 
 /**
  * The study that is meant where a model is asked for, by its path or bundled name; undefined when a model is.
+ * @param libraryIn where a study in a folder finds what it names
  * @throws when it has no system
  */
-export async function studyWithSystem(given: string): Promise<Study | undefined> {
-  return isStudy(given) ? await loadSystem(given) : undefined
+export async function studyWithSystem(given: string, libraryIn = onDisk): Promise<Study | undefined> {
+  return isStudy(given) ? await loadSystem(given, libraryIn) : undefined
 }
 
 /** Whether a study is meant: many a bundled one has the name of its model. */
@@ -31,10 +32,10 @@ function isStudy(given: string): boolean {
   return !isBundled(given) && !projectModels().has(given) && bundledStudies().some(({ name }) => name === given)
 }
 
-async function loadSystem(file: string): Promise<Study> {
+async function loadSystem(file: string, libraryIn: typeof onDisk): Promise<Study> {
   // What reads studies takes as long to load as all else.
   const { loadStudy } = await import('./load-study.ts')
-  const study = await loadStudy(file)
+  const study = await loadStudy(file, {}, undefined, libraryIn)
   if (study.content.system !== undefined) return study
   throw new Error(`${file} is a study of ${study.model.name} and has no system of its own: name the model.`)
 }

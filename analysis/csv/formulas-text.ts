@@ -1,0 +1,31 @@
+import type { PlainValue, StudyDescription } from '../record.ts'
+import { type Columns, factorText } from './factor-text.ts'
+
+/** The long-run value of a metric of a system by formula, at one design point. A row of `formulas.csv`. */
+export interface FormulaRow {
+  readonly point: string
+  readonly factors: Readonly<Record<string, PlainValue>>
+  readonly metric: string
+  readonly unit: string
+  readonly value: number
+  /** The ends of the stated error; both equal `value` if it is exact. */
+  readonly low: number
+  readonly high: number
+  readonly isExact: boolean
+  readonly method: string
+}
+
+const after: Columns<FormulaRow> = {
+  metric: ({ metric }) => metric,
+  unit: ({ unit }) => unit,
+  value: ({ value }) => value,
+  low: ({ low }) => low,
+  high: ({ high }) => high,
+  exact: ({ isExact }) => isExact,
+  method: ({ method }) => method,
+}
+
+/** The content of `formulas.csv`, with the columns `point,<factors...>,metric,unit,value,low,high,exact,method`. */
+export function formulasText(study: StudyDescription, rows: readonly FormulaRow[]): string {
+  return factorText(study.factors, { point: ({ point }) => point }, after, rows)
+}

@@ -1,0 +1,108 @@
+import { chartMetrics } from '../../analysis/chart/check-chart.ts'
+import { answerText, errorText, noteTexts, overloadText, valueText } from '../../experiments/design/formula-words.ts'
+import { formulasAt, spread } from '../../experiments/design/formulas.ts'
+import type { PlannedStudy } from '../../experiments/study/planned.ts'
+import { roundedQuantity } from '../../models/contract/quantity.ts'
+import type { Formulas } from '../../models/shared/solver/answer.ts'
+import { right, table } from './table.ts'
+
+const most = { points: 16, columns: 4, rows: 24, notes: 6 }
+
+/** The metrics of parts that a first answer shows, most telling first. */
+const usual = ['meanLatency', 'p99Latency', 'throughput', 'utilisation', 'meanWait', 'queueLength']
+
+/** A design point and what formulas say of it. */
+export interface Answer {
+  readonly point: PlannedStudy['points'][number]
+  readonly formulas: Formulas
+}
+
+/** The answers at the design points of a system, or at some of them in a large design; none for any other model. */
+export function answersOf(study: PlannedStudy): Answer[] {
+  return spread(study.points, most.points).flatMap((point) => {
+    const formulas = formulasAt(study, point)
+    return formulas === undefined ? [] : [{ point, formulas }]
+  })
+}
+
+/**
+ * The answer by formula to a study of a system: a table, what it assumes, and the parts that have no formula.
+ * @param answers at least one
+ */
+export function answerLines(study: PlannedStudy, answers: readonly Answer[]): string[] {
+  const all = answers.map(({ formulas }) => formulas)
+  const metrics = shownMetrics(study, all)
+  const overloads = all.map(overloadText)
+  const notes = noteLines(all)
+  if (metrics.length === 0) {
+    const overload = overloads.findLast((text) => text !== undefined)
+    return [`No answer by formula${overload === undefined ? '' : `: ${overload}`}.`, ...notes]
+  }
+  const [only] = all
+  const shown = answers.length === 1 ? ofOnePoint(study, only!, metrics) : ofPoints(study, answers, metrics)
+  const total = study.points.length
+  const some = answers.length < total ? `, at ${answers.length} of ${total} design points` : ''
+  const values = all.flatMap((formulas) => Object.values(formulas.values))
+  const legend = values.some(({ isExact }) => !isExact) ? '; ~ is approximate, with its expected error' : ''
+  const overload = answers.length === 1 && overloads[0] !== undefined ? [`No steady state: ${overloads[0]}.`] : []
+  return [`By formula, in the long run${some}${legend}:`, ...shown, ...overload, ...notes]
+}
+
+/** What the values assume, and why others are missing. */
+export function noteLines(all: readonly Formulas[]): string[] {
+  const lines = (heading: string, key: 'assumptions' | 'withoutFormula'): string[] => {
+    const texts = noteTexts(all.flatMap((formulas) => formulas[key]))
+    const rest = texts.length - most.notes
+    return [
+      ...texts.slice(0, most.notes).map((text) => `${heading} ${text}.`),
+      ...(rest > 0 ? [`... and ${rest} more.`] : []),
+    ]
+  }
+  return [...lines('Assumed for', 'assumptions'), ...lines('No formula for', 'withoutFormula')]
+}
+
+/** Those with a value or a bound: what the charts draw, then what the clients see and how busy the parts are, busiest first. */
+function shownMetrics({ model, description }: PlannedStudy, all: readonly Formulas[]): string[] {
+  const measured = description.metrics.map(({ name }) => name)
+  const size = (name: string): number => all.reduce((sum, { values }) => sum + (values[name]?.value ?? 0), 0)
+  const ofParts = usual.flatMap((key) => {
+    const names = Object.keys(model.metrics).filter((name) => name.endsWith(`.${key}`))
+    return key === 'utilisation' ? names.toSorted((a, b) => size(b) - size(a)) : names
+  })
+  const chosen = measured.length < Object.keys(model.metrics).length ? measured : []
+  const percentiles = measured.filter((name) => !Object.hasOwn(model.metrics, name))
+  const wanted = new Set([...description.charts.flatMap(chartMetrics), ...chosen, ...percentiles, ...ofParts])
+  return [...wanted].filter((name) => all.some(({ values, bounds }) => (values[name] ?? bounds[name]) !== undefined))
+}
+
+const unitOf = ({ model, description }: PlannedStudy, metric: string): string =>
+  (model.metrics[metric] ?? description.metrics.find(({ name }) => name === metric)!).unit
+
+function ofOnePoint(study: PlannedStudy, { values, bounds }: Formulas, metrics: readonly string[]): string[] {
+  const parts = Object.keys(study.model.system!.parts)
+  const place = (metric: string): number => parts.indexOf(metric.split('.')[0]!)
+  const shown = metrics.slice(0, most.rows).toSorted((a, b) => place(a) - place(b))
+  const rows = shown.map((metric) => {
+    const [unit, found, bound] = [unitOf(study, metric), values[metric], bounds[metric]]
+    if (found === undefined) return [metric, roundedQuantity(bound!.value, unit), bound!.side, bound!.method]
+    return [metric, valueText(found, unit), errorText(found, (end) => roundedQuantity(end, unit, 2)), found.method]
+  })
+  const rest = metrics.length - shown.length
+  const more = rest > 0 ? [`... and ${rest} more; those under "measure" in the study come first.`] : []
+  return [table(['Metric', right('Value'), 'Error', 'Method'], rows), ...more]
+}
+
+function ofPoints(study: PlannedStudy, answers: readonly Answer[], metrics: readonly string[]): string[] {
+  const { model, description } = study
+  const factors = description.factors.map(({ name }) => name)
+  const shown = metrics.slice(0, most.columns)
+  const rows = answers.map(({ point, formulas }) => [
+    ...factors.map((name) => model.parameters[name]!.format(point[name]!)),
+    ...shown.map((metric) => answerText(formulas, metric, unitOf(study, metric)) || '-'),
+    overloadText(formulas) ?? '',
+  ])
+  const methods = answers.flatMap(({ formulas: { values, bounds } }) =>
+    shown.flatMap((metric) => (values[metric] ?? bounds[metric])?.method ?? []),
+  )
+  return [table([...factors, ...shown, ''], rows), `Methods: ${[...new Set(methods)].join('; ')}.`]
+}
