@@ -7,6 +7,7 @@ import { pictureIsDrawn } from '../runs/first-picture.ts'
 import { Why } from '../limit/why.tsx'
 import { Stage } from '../stage/stage.tsx'
 import { withChanges } from '../setting/changes.ts'
+import { ByFormula } from '../findings/by-formula.tsx'
 import { Findings } from '../findings/findings.tsx'
 import { mainMetrics } from '../setting/opening.ts'
 import { useCompared } from '../findings/use-compared.ts'
@@ -70,6 +71,7 @@ export function Draw({ given, view, isDamaged }: DrawProps) {
   }
   const set = (name: string, value: PlainValue): void => edit((now) => withParameter(now, read, name, value), name)
   const load = loadOf(read)
+  const metrics = setting ? mainMetrics(setting.content, setting.study.model) : []
   const stale = { class: isSound ? undefined : 'old', inert: !isSound }
   return (
     <article class="subject draw" ref={page}>
@@ -99,6 +101,9 @@ export function Draw({ given, view, isDamaged }: DrawProps) {
         </fieldset>
         {setting && (
           <div>
+            <div {...stale}>
+              <ByFormula model={setting.study.model} formulas={compared.formulas} metrics={metrics} />
+            </div>
             <FaultsPanel
               sheet={sheet}
               window={setting.study.description}
@@ -117,7 +122,7 @@ export function Draw({ given, view, isDamaged }: DrawProps) {
         {setting && (
           <Findings
             {...{ setting, compared, link }}
-            first={mainMetrics(setting.content, setting.study.model)}
+            first={metrics}
             onKeep={other?.key === setting.key ? undefined : drawing.keep}
             sweep={<Sweep setting={setting} given={setting.content} asked={chart} onAsk={drawing.ask} />}
           />

@@ -8,7 +8,8 @@ import { Amount } from './amount.tsx'
 import { UnderWay } from '../runs/under-way.tsx'
 import { metricLabel } from '../words.ts'
 import './estimates.css'
-import { type Finding, findingOf, type Uncertain } from './summary-rows.ts'
+import { Formula, hasAnswer } from './formula.tsx'
+import { type Finding, findingOf, missesFormula, type Uncertain } from './summary-rows.ts'
 import type { Compared } from './use-compared.ts'
 
 interface EstimatesProps {
@@ -19,16 +20,20 @@ interface EstimatesProps {
   readonly children?: ComponentChildren
 }
 
-/** What the runs of one setting say of each metric, beside the closed form or another setting. */
+/** What the runs of one setting say of each metric, beside the closed form, the formula or another setting. */
 export function Estimates({ compared, first, children }: EstimatesProps) {
-  const { study, progress, isOld = false, report, problem, results, comparison } = compared
+  const { study, progress, isOld = false, report, problem, results, comparison, formulas } = compared
   const failure = isOld ? undefined : progress?.results.runs.find(({ error }) => error !== undefined)?.error
   const metrics = progress?.results.description.metrics ?? []
   const chosen = first.flatMap((name) => metrics.filter((metric) => metric.name === name))
   const others = chosen.length === 0 ? [] : metrics.filter((metric) => !chosen.includes(metric))
   const { warmUp = 0, horizon = Infinity, confidence = 0.95 } = study?.description ?? {}
   const rowsOf = (some: readonly MetricDescription[]): Row[] =>
-    some.map((metric) => ({ metric, ...findingOf(study!.model, metric, progress!.results, comparison?.kept) }))
+    some.map((metric) => {
+      const finding = findingOf(study!.model, metric, progress!.results, comparison?.kept)
+      const isOutside = finding.isOutside || (!isOld && missesFormula(finding, formulas?.values[metric.name]))
+      return { metric, ...finding, isOutside }
+    })
   const rows = study && progress ? rowsOf(chosen.length === 0 ? metrics : chosen) : undefined
   return (
     <section class="estimates" aria-labelledby="estimates">
@@ -41,12 +46,17 @@ export function Estimates({ compared, first, children }: EstimatesProps) {
       {(problem ?? failure) !== undefined && <p role="alert">{problem ?? failure}</p>}
       {report && problem === undefined && <UnderWay report={report} />}
       {rows && (
-        <div class={isOld ? 'old' : undefined} aria-busy={isOld}>
-          <Table {...{ rows, comparison, confidence }} model={study!.model} />
+        <div aria-busy={isOld}>
+          <Table {...{ rows, comparison, confidence, formulas, isOld }} model={study!.model} />
           {others.length > 0 && (
             <details>
               <summary>{others.length} more metrics</summary>
-              <Table {...{ comparison, confidence }} rows={rowsOf(others)} model={study!.model} isExplained />
+              <Table
+                {...{ comparison, confidence, formulas, isOld }}
+                rows={rowsOf(others)}
+                model={study!.model}
+                isExplained
+              />
             </details>
           )}
         </div>
@@ -59,7 +69,7 @@ export function Estimates({ compared, first, children }: EstimatesProps) {
           {comparison && ' Both settings meet the same random numbers.'}
           {!isOld &&
             rows?.some(({ isOutside }) => isOutside) &&
-            ` By chance, ${percent(1 - confidence)} of intervals miss their closed form.`}
+            ` By chance, ${percent(1 - confidence)} of intervals miss their ${formulas ? 'long-run value' : 'closed form'}.`}
         </p>
       )}
       {children}
@@ -71,16 +81,20 @@ interface Row extends Finding {
   readonly metric: MetricDescription
 }
 
-interface TableProps extends Pick<Compared, 'comparison'> {
+interface TableProps extends Pick<Compared, 'comparison' | 'formulas'> {
+  /** The estimates are those of an earlier setting; the formulas never are. */
+  readonly isOld: boolean
   readonly model: Model
   readonly rows: readonly Row[]
   readonly confidence: number
   readonly isExplained?: boolean
 }
 
-function Table({ model, rows, comparison, confidence, isExplained = false }: TableProps) {
+function Table({ model, rows, comparison, confidence, formulas, isOld, isExplained = false }: TableProps) {
   const { label, otherLabel } = comparison?.baseline ?? {}
-  const hasTheory = comparison === undefined && rows.some(({ closedForm }) => closedForm !== undefined)
+  const hasFormula = rows.some(({ metric }) => hasAnswer(formulas, metric.name))
+  const dimmed = { class: isOld ? 'old' : undefined }
+  const hasTheory = !hasFormula && comparison === undefined && rows.some(({ closedForm }) => closedForm !== undefined)
   return (
     <table class={comparison && 'compared'}>
       <thead>
@@ -90,6 +104,7 @@ function Table({ model, rows, comparison, confidence, isExplained = false }: Tab
           {hasTheory && <th scope="col">Closed form</th>}
           {comparison && <th scope="col">{label}</th>}
           {comparison && <th scope="col">Difference</th>}
+          {hasFormula && <th scope="col">By formula</th>}
         </tr>
       </thead>
       <tbody>
@@ -100,18 +115,26 @@ function Table({ model, rows, comparison, confidence, isExplained = false }: Tab
             <tr key={name}>
               <th scope="row" title={doc}>
                 {withItsUnit(metricLabel(model, name), shown.unit)}
-                {remarks.length > 0 && <small>{remarks.join('; ')}</small>}
+                {remarks.length > 0 && <small {...dimmed}>{remarks.join('; ')}</small>}
                 {isExplained && <small>{doc}</small>}
               </th>
-              <td data-is={otherLabel}>{number(estimate)}</td>
+              <td data-is={otherLabel} {...dimmed}>
+                {number(estimate)}
+              </td>
               {hasTheory && (
-                <td>
+                <td {...dimmed}>
                   {closedForm !== undefined && number({ value: closedForm, half: 0 })}
                   {isOutside && <small>outside the interval</small>}
                 </td>
               )}
               {comparison && <td data-is={label}>{number(before)}</td>}
               {comparison && <td data-is="Difference">{number(difference, true)}</td>}
+              {hasFormula && (
+                <td data-is={hasAnswer(formulas, name) ? 'By formula' : undefined}>
+                  <Formula formulas={formulas} metric={name} shown={{ ...shown, unit: '' }} />
+                  {isOutside && <small>outside the interval</small>}
+                </td>
+              )}
             </tr>
           )
         })}

@@ -1,7 +1,8 @@
 import { percent } from '../../analysis/methods/words.ts'
 import { Amount } from './amount.tsx'
 import { metricLabel } from '../words.ts'
-import { type Finding, findingOf } from './summary-rows.ts'
+import { Formula } from './formula.tsx'
+import { type Finding, findingOf, shownOf } from './summary-rows.ts'
 import type { Compared } from './use-compared.ts'
 
 /** The main result beside the settings, so that a change shows its effect without scrolling. */
@@ -12,25 +13,33 @@ export function Glance({
   readonly compared: Compared
   readonly metric: string | undefined
 }) {
-  const { study, progress, isOld = false, comparison, problem } = compared
+  const { study, progress, isOld = false, comparison, problem, formulas } = compared
   const metric = study?.description.metrics.find((one) => one.name === name)
   if (problem !== undefined) return null
   if (study === undefined || metric === undefined) return <section class="glance" />
   const finding = progress && findingOf(study.model, metric, progress.results, comparison?.kept)
+  const byFormula = (formulas?.values[metric.name] ?? formulas?.bounds[metric.name])?.value
+  const note = isOld ? 'small quiet old' : 'small quiet'
   return (
-    <section class={isOld ? 'glance old' : 'glance'} aria-busy={isOld}>
+    <section class="glance" aria-busy={isOld}>
       <h2 title={metric.doc}>{metricLabel(study.model, metric.name)}</h2>
-      <strong>
+      <strong class={isOld ? 'old' : undefined}>
         {finding?.estimate ? <Amount {...finding.estimate} shown={finding.shown} /> : finding ? '–' : '…'}
       </strong>
       {finding && comparison && <Change finding={finding} label={comparison.baseline.label} />}
-      {finding?.closedForm !== undefined && (
+      {byFormula !== undefined && (
         <p class="small quiet">
+          By formula:{' '}
+          <Formula formulas={formulas} metric={metric.name} shown={shownOf(study.model, metric.name, [byFormula])} />
+        </p>
+      )}
+      {byFormula === undefined && finding?.closedForm !== undefined && (
+        <p class={note}>
           Closed form: <Amount value={finding.closedForm} shown={finding.shown} />
         </p>
       )}
       {finding?.remarks.includes('no steady state') && (
-        <p class="small quiet">Load exceeds capacity: there is no steady state.</p>
+        <p class={note}>Load exceeds capacity: there is no steady state.</p>
       )}
     </section>
   )

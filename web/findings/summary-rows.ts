@@ -3,7 +3,9 @@ import type { MetricDescription } from '../../analysis/record.ts'
 import { pairedDifference } from '../../analysis/statistics/paired-difference.ts'
 import type { SummaryRow } from '../../analysis/summary.ts'
 import type { Results } from '../../experiments/programs/results.ts'
+import { metricNamed } from '../../models/contract/percentiles.ts'
 import type { Model } from '../../models/definition.ts'
+import type { FormulaValue } from '../../models/shared/solver/answer.ts'
 import { isShare } from '../words.ts'
 
 /** A value, and half of its confidence interval. */
@@ -40,7 +42,7 @@ const meanings: readonly (readonly [flag: string, words: string])[] = [
 ]
 
 /** @param kept the results of the setting that is compared with */
-export function findingOf(model: Model, { name, unit }: MetricDescription, results: Results, kept?: Results): Finding {
+export function findingOf(model: Model, { name }: MetricDescription, results: Results, kept?: Results): Finding {
   const [found, theory, before] = [rowOf(results, name), rowOf(results, name, true), kept && rowOf(kept, name)]
   const values = [found, theory, before].flatMap((row) => row?.estimate ?? [])
   return {
@@ -52,8 +54,19 @@ export function findingOf(model: Model, { name, unit }: MetricDescription, resul
       .map(([, words]) => words),
     before: uncertain(before),
     difference: kept && differenceOf(name, results, kept),
-    shown: isShare(model, name) ? { unit: '%', factor: 100 } : shownUnit(unit, values),
+    shown: shownOf(model, name, values),
   }
+}
+
+/** The unit in which some values of a metric are shown. */
+export const shownOf = (model: Model, name: string, values: readonly number[]): ShownUnit =>
+  isShare(model, name) ? { unit: '%', factor: 100 } : shownUnit(metricNamed(model.metrics, name)?.unit ?? '', values)
+
+/** Whether an interval misses a formula and all its stated error, by more than 1 %; not where the interval itself is in doubt. */
+export function missesFormula({ estimate, remarks }: Finding, formula: FormulaValue | undefined): boolean {
+  if (estimate === undefined || formula === undefined || !(estimate.half > 0) || remarks.length > 0) return false
+  const distance = Math.max(formula.low - estimate.value, estimate.value - formula.high)
+  return distance > Math.max(estimate.half, 0.01 * Math.abs(formula.value))
 }
 
 const rowOf = ({ summary }: Results, metric: string, isTheory = false): SummaryRow | undefined =>

@@ -1,7 +1,9 @@
 import type { Results } from '../../experiments/programs/results.ts'
+import type { Formulas } from '../../models/shared/solver/answer.ts'
 import type { Content } from '../catalogue.ts'
 import { type Explored, resultsOf, useExplored } from '../runs/use-explored.ts'
 import type { Baseline, Setting } from '../setting/setting.ts'
+import { useFormulas } from './use-formulas.ts'
 
 /** The runs of a setting, and of the one that it is compared with. */
 export interface Compared extends Explored {
@@ -9,6 +11,8 @@ export interface Compared extends Explored {
   readonly results: Results | undefined
   /** Present only when both settings have all their runs: before that there is no difference to show. */
   readonly comparison: { readonly baseline: Baseline; readonly kept: Results } | undefined
+  /** Of the present setting of a system, also while the runs are those of an earlier one. */
+  readonly formulas: Formulas | undefined
 }
 
 /** Runs a setting, and then its baseline. */
@@ -17,5 +21,6 @@ export function useCompared(setting: Setting | undefined, baseline?: Baseline): 
   const results = resultsOf(explored)
   const other = useExplored(results && (baseline?.study.content as Content | undefined))
   const kept = results && baseline && resultsOf(other)
-  return { ...explored, results, comparison: kept && { baseline, kept } }
+  const formulas = useFormulas(setting)
+  return { ...explored, results, formulas, comparison: kept && { baseline, kept } }
 }

@@ -26,6 +26,7 @@ import { useView } from './use-view.ts'
 import { WhatIf } from './what-if.tsx'
 
 const Why = afterPicture(async () => (await import('../limit/why.tsx')).Why)
+const ByFormula = afterPicture(async () => (await import('../findings/by-formula.tsx')).ByFormula)
 const Sweep = afterPicture(async () => (await import('../sweep/sweep.tsx')).Sweep)
 
 /** The setting with which a page opens, with what can be had before it is read. */
@@ -122,6 +123,7 @@ export function Subject({ given, hash }: SubjectProps) {
         {problem !== undefined && <p role="alert">{problem} The page shows the last valid setting.</p>}
       </section>
       <WhereItBreaks {...{ setting, search }} />
+      {compared.formulas && <ByFormula {...{ model, metrics }} formulas={compared.formulas} />}
     </div>
   )
   return (

@@ -1,0 +1,41 @@
+import type { ShownUnit } from '../../analysis/chart/units.ts'
+import { errorText } from '../../experiments/design/formula-words.ts'
+import type { Formulas } from '../../models/shared/solver/answer.ts'
+import { behind } from '../words/amounts.ts'
+import { numberText } from '../words/estimates.ts'
+
+/** Whether a metric has a value or a bound by formula. */
+export const hasAnswer = (formulas: Formulas | undefined, metric: string): boolean =>
+  (formulas?.values[metric] ?? formulas?.bounds[metric]) !== undefined
+
+interface FormulaProps {
+  readonly formulas: Formulas | undefined
+  readonly metric: string
+  readonly shown: ShownUnit
+}
+
+/** A metric by formula: its value, then in small print `exact` or its expected error; or its bound. */
+export function Formula({ formulas, metric, shown: { factor, unit } }: FormulaProps) {
+  const [found, bound] = [formulas?.values[metric], formulas?.bounds[metric]]
+  const written = (value: number, digits: number): string => numberText(value * factor, digits)
+  if (found === undefined)
+    return (
+      bound && (
+        <span class="amount" title={bound.method}>
+          {bound.side} {written(bound.value, 3) + behind(unit)}
+        </span>
+      )
+    )
+  const error = errorText(found, (end) => written(end, 2))
+    .replaceAll('%', '\u00A0%')
+    .replace(/^-/, '−')
+  return (
+    <>
+      <span class="amount" title={found.method}>
+        {found.isExact ? written(found.value, 4) : `≈\u00A0${written(found.value, 3)}`}
+        {behind(unit)}
+      </span>{' '}
+      <small>{/\d/.test(error) ? `approximate, ${error}` : error}</small>
+    </>
+  )
+}
