@@ -3,27 +3,37 @@ import { batchCases, type CoverageCase, replicationCases, skewedCases } from './
 import { coverageOf } from './coverage.ts'
 import { defaultRunCases } from './default-runs.ts'
 import { bestCases, narrowerCases } from './fewer-runs.ts'
+import { systemControlCases } from './system-controls.ts'
 
-const USAGE = `Usage: npm run bench:coverage -- [--repetitions N] [--defaults | --fewer-runs]
+const USAGE = `Usage: npm run bench:coverage -- [--repetitions N] [--defaults | --fewer-runs | --controls]
 
 How often the intervals of Meanwhile hold the true value, on data where that is known: N repetitions, default 1000, with
 fixed seeds, some minutes; default runs of 19 models a hundredth as often, and with --defaults these alone, a tenth as often, in an hour;
---fewer-runs what best, antithetic pairs, control variates and simultaneous intervals promise. Prints a table in Markdown, and ends with
+--fewer-runs what best, antithetic pairs, control variates and simultaneous intervals promise; --controls the control variates of systems.
+Prints a table in Markdown, and ends with
 1 when a method misses its bar.`
 
-await runProgram(USAGE, { repetitions: '1000', defaults: false, 'fewer-runs': false }, async (values) => {
-  const count = countOf('repetitions', values.repetitions)
-  console.log(`${count} repetitions with fixed seeds.\n`)
-  console.log('| Method | Data | Nominal | Coverage | Refused | Expected |')
-  console.log('| --- | --- | --- | --- | --- | --- |')
-  if (values['fewer-runs']) {
-    for (const cases of [narrowerCases, bestCases]) cases(count).forEach(report)
-    return
-  }
-  if (!values.defaults) for (const cases of [skewedCases, batchCases, replicationCases]) cases(count).forEach(report)
-  // These are long runs.
-  for await (const one of defaultRunCases(Math.ceil(count / (values.defaults ? 10 : 100)))) report(one)
-})
+await runProgram(
+  USAGE,
+  { repetitions: '1000', defaults: false, 'fewer-runs': false, controls: false },
+  async (values) => {
+    const count = countOf('repetitions', values.repetitions)
+    console.log(`${count} repetitions with fixed seeds.\n`)
+    console.log('| Method | Data | Nominal | Coverage | Refused | Expected |')
+    console.log('| --- | --- | --- | --- | --- | --- |')
+    if (values.controls) {
+      for await (const one of systemControlCases(count)) report(one)
+      return
+    }
+    if (values['fewer-runs']) {
+      for (const cases of [narrowerCases, bestCases]) cases(count).forEach(report)
+      return
+    }
+    if (!values.defaults) for (const cases of [skewedCases, batchCases, replicationCases]) cases(count).forEach(report)
+    // These are long runs.
+    for await (const one of defaultRunCases(Math.ceil(count / (values.defaults ? 10 : 100)))) report(one)
+  },
+)
 
 function report({ method, data, nominal, truth, bar, reference, intervals }: CoverageCase): void {
   const { fraction, error, refused } = coverageOf(intervals, truth)

@@ -1,6 +1,6 @@
 import { scratchFolder } from '../../analysis/scratch-folder.ts'
 import { median } from '../../analysis/statistics/sample-quantile.ts'
-import { bar, begin, command, secondsOf, writeSystem } from './measure.ts'
+import { answerBar, bar, begin, command, ofReadme, secondsOf, writeSystem } from './measure.ts'
 
 // How long commands take to begin, the runs left out: npm run bench:start [-- rounds]
 
@@ -18,15 +18,22 @@ const commands = [
 using folder = scratchFolder('start')
 writeSystem(folder.path)
 const all = [
-  { name: 'node alone', words: ['-e', '0'] },
-  ...commands.map((words) => ({ name: `meanwhile ${words.join(' ')}`, words: command(words) })),
+  { name: 'node alone', words: ['-e', '0'], most: Infinity },
+  ...commands.map((words) => ({ name: `meanwhile ${words.join(' ')}`, words: command(words), most: bar })),
+  ...ofReadme.map((file) => ({
+    name: `meanwhile describe ${file}`,
+    words: command(['describe', file]),
+    most: answerBar,
+  })),
 ]
 // In turn, so that other work on the machine meets all of them.
 const figures = Array.from({ length: rounds }, () => all.map(({ words }) => secondsOf(words, folder.path)))
-console.log(`Medians of ${rounds} rounds, in seconds; at most ${bar} on an idle machine.\n`)
-for (const [i, { name }] of all.entries()) {
+console.log(
+  `Medians of ${rounds} rounds, in seconds; at most ${bar} on an idle machine, and ${answerBar} for the studies of the README.\n`,
+)
+for (const [i, { name, most }] of all.entries()) {
   const seconds = median(figures.map((round) => round[i]!))
-  const isLate = i > 0 && seconds > bar
+  const isLate = seconds > most
   if (isLate) process.exitCode = 1
   console.log(`${seconds.toFixed(2)}    ${name}${isLate ? '   above the bar' : ''}`)
 }

@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process'
-import { writeFileSync } from 'node:fs'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { compiledRoot } from '../../experiments/package-root.ts'
+import { compiledRoot, packageRoot } from '../../experiments/package-root.ts'
 
 /** Seconds that a command may take to begin on an idle machine. */
 export const bar = 0.25
@@ -17,9 +17,18 @@ system:
   balancer: { part: balancer, calls: web }
   web: { part: station, copies: 4, servers: 2, work: exponential(20ms) }
 `
-/** Writes `system.yaml`, which the commands read. */
+
+/** Seconds within which `describe` shows the answer by formula of a system of the README. */
+export const answerBar = 0.3
+
+/** The first two studies of the README, by the names that it gives them. */
+export const ofReadme = ['agents.yaml', 'shop.yaml']
+
+/** Writes `system.yaml` and the studies of the README, which the commands read. */
 export function writeSystem(folder: string): void {
   writeFileSync(join(folder, 'system.yaml'), system)
+  const blocks = readFileSync(join(packageRoot, 'README.md'), 'utf8').split('```yaml\n').slice(1)
+  for (const [i, name] of ofReadme.entries()) writeFileSync(join(folder, name), blocks[i]!.split('```')[0]!)
 }
 
 /** The arguments with which Node runs a command. */

@@ -1,10 +1,10 @@
-import { bar, begin, command, secondsOf, writeSystem } from '../../start/measure.ts'
+import { answerBar, bar, begin, command, ofReadme, secondsOf, writeSystem } from '../../start/measure.ts'
 import type { Target } from '../target.ts'
 
-const untilItBegins = (name: string, words: readonly string[]): Target => ({
+const untilItBegins = (name: string, words: readonly string[], atMost = bar): Target => ({
   name,
   unit: 'seconds',
-  bar: { atMost: bar },
+  bar: { atMost },
   rounds: 11,
   prepare(folder) {
     writeSystem(folder)
@@ -16,4 +16,5 @@ const untilItBegins = (name: string, words: readonly string[]): Target => ({
 export const start: readonly Target[] = [
   untilItBegins('run system.yaml, to the first event', ['run', 'system.yaml', ...begin]),
   untilItBegins('describe system.yaml', ['describe', 'system.yaml']),
+  ...ofReadme.map((file) => untilItBegins(`describe ${file} of the README`, ['describe', file], answerBar)),
 ]

@@ -1,0 +1,71 @@
+import { expect, it } from 'vitest'
+import { planOf } from '../design/plan.ts'
+import { runSpec } from '../executor/execute-run.ts'
+import { lintSummary } from '../lint/lint.ts'
+import { controlHint } from '../sweep/control-hint.ts'
+import { type Findings, findingsOf } from '../sweep/findings.ts'
+import { parseStudy } from './files/load-study.ts'
+import type { Study } from './study.ts'
+
+/** Loads of 0.6, 0.4 and 0.1. */
+const tandem = `
+  clients: { part: open-clients, rate: 1/s, calls: web }
+  web: { part: station, work: exponential(400ms), holds: false, calls: [database, log] }
+  database: { part: station, work: exponential(600ms) }
+  log: { part: station, work: exponential(100ms) }`
+
+const study = (run: string, system = tandem): Promise<Study> =>
+  parseStudy(
+    { name: 'tandem', file: 'tandem.yaml' },
+    `system:${system}\nmeasure: [clients.meanLatency]\nrun: { warmUp: 20s, horizon: 220s, ${run} }\n`,
+  )
+
+const findings = (of: Study): Findings =>
+  findingsOf(
+    of,
+    planOf(of).specs.map((spec) => runSpec(of.model, spec)),
+  )
+
+it.each([
+  [5, ['database.utilisation']],
+  [100, ['database.utilisation', 'web.utilisation']],
+])('chooses the busiest stations for %i replications, and measures them', async (replications, control) => {
+  const { description } = await study(`replications: ${replications}, control: auto`)
+  expect(description.control).toEqual(control)
+  expect(description.metrics.map(({ name }) => name)).toEqual(expect.arrayContaining(control))
+})
+
+it('corrects the mean of the same runs by the exact utilisation, as the hint has promised', async () => {
+  const [plain, auto] = [await study('replications: 15'), await study('replications: 15, control: auto')]
+  expect(planOf(auto).specs.map(({ id }) => id)).toEqual(planOf(plain).specs.map(({ id }) => id))
+  const controlled = findings(auto)
+  const [latency, , expected] = controlled.summary
+  expect(expected).toMatchObject({ metric: 'database.utilisation', method: 'theory', estimate: 0.6 })
+  expect(latency!.method).toBe('controlled-t')
+  const same = findingsOf(plain, controlled.runs)
+  const [before, after] = [same.summary[0]!, latency!].map(({ low, high }) => high - low)
+  const gain = Number(((before! / after!) ** 2).toPrecision(2))
+  expect(controlHint(plain, same)).toContain(`clients.meanLatency as precisely as ${gain} times as many`)
+  expect(controlHint(auto, controlled)).toBeUndefined()
+})
+
+it('refuses a metric whose mean is not that of every run, and names those that are', async () => {
+  await expect(study('control: web.meanWait')).rejects.toThrow(
+    /long run only.*Expected auto, or some of .*clients\.throughput/,
+  )
+  await expect(study('control: web.utilization')).rejects.toThrow('Did you mean "web.utilisation"?')
+})
+
+it('warns where auto finds nothing, and where the replications are too few', async () => {
+  const warnings = async (run: string, system?: string): Promise<string[]> =>
+    lintSummary(await study(run, system), '', []).flatMap(({ code, text }) => (code === 'unused-control' ? text : []))
+  const overloaded =
+    '\n  clients: { part: open-clients, rate: 2/s, calls: web }\n  web: { part: station, work: exponential(1s) }'
+  expect(await warnings('control: auto', overloaded)).toEqual([
+    '"control: auto" finds none, since web is overloaded (200% of its capacity).',
+  ])
+  expect(await warnings('replications: 3, control: auto')).toEqual([
+    'With 1 control variate a design point needs 4 replications, and has 3.',
+  ])
+  expect(await warnings('replications: 4, control: auto')).toEqual([])
+})
