@@ -1,6 +1,6 @@
 import { estimateMetric } from '../../analysis/estimate.ts'
 import { average } from '../../analysis/statistics/moments.ts'
-import { runSpec } from '../../experiments/executor/execute-run.ts'
+import { runSpec } from '../../experiments/executor/run-spec.ts'
 import { planOf } from '../../experiments/design/plan.ts'
 import { parseStudy } from '../../experiments/study/files/load-study.ts'
 import { findingsOf } from '../../experiments/sweep/findings.ts'

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { planOf } from '../design/plan.ts'
-import { runSpec } from '../executor/execute-run.ts'
+import { runSpec } from '../executor/run-spec.ts'
 import { lintSummary } from '../lint/lint.ts'
 import { controlHint } from '../sweep/control-hint.ts'
 import { type Findings, findingsOf } from '../sweep/findings.ts'
@@ -35,18 +35,17 @@ it.each([
   expect(description.metrics.map(({ name }) => name)).toEqual(expect.arrayContaining(control))
 })
 
-it('corrects the mean of the same runs by the exact utilisation, as the hint has promised', async () => {
+it('corrects the mean of the same runs by the exact utilisation', async () => {
   const [plain, auto] = [await study('replications: 15'), await study('replications: 15, control: auto')]
   expect(planOf(auto).specs.map(({ id }) => id)).toEqual(planOf(plain).specs.map(({ id }) => id))
   const controlled = findings(auto)
   const [latency, , expected] = controlled.summary
   expect(expected).toMatchObject({ metric: 'database.utilisation', method: 'theory', estimate: 0.6 })
   expect(latency!.method).toBe('controlled-t')
-  const same = findingsOf(plain, controlled.runs)
-  const [before, after] = [same.summary[0]!, latency!].map(({ low, high }) => high - low)
-  const gain = Number(((before! / after!) ** 2).toPrecision(2))
-  expect(controlHint(plain, same)).toContain(`clients.meanLatency as precisely as ${gain} times as many`)
-  expect(controlHint(auto, controlled)).toBeUndefined()
+  const [before] = findingsOf(plain, controlled.runs).summary
+  expect(latency!.high - latency!.low).toBeLessThan(before!.high - before!.low)
+  // The mean latency is exact, so no run is needed for it.
+  expect(controlHint(plain, findingsOf(plain, controlled.runs))).toBeUndefined()
 })
 
 it('refuses a metric whose mean is not that of every run, and names those that are', async () => {

@@ -43,10 +43,10 @@ export function controlHint(study: PlannedStudy, { description, runs }: Findings
     return gains.length === 0 ? 1 : median(gains)
   }
   const wanted = [...charts.flatMap(chartMetrics), ...Object.keys(replicationRule?.until ?? {})]
-  const [best] = metrics
+  const best = metrics
     .filter(({ name }) => (wanted.length > 0 ? wanted.includes(name) : name.endsWith('.meanLatency')))
     .map((metric) => ({ name: metric.name, gain: gainOf(metric) }))
-    .filter(({ gain }) => gain >= least.gain)
+    .find(({ gain }) => gain >= least.gain)
   if (best === undefined) return undefined
   return `With "control: auto" under "run", these runs estimate ${best.name} as precisely as ${Number(best.gain.toPrecision(2))} times as many.`
 }

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { readChart } from '../../analysis/chart/read-chart.ts'
 import { planOf } from '../design/plan.ts'
-import { runSpec } from '../executor/execute-run.ts'
+import { runSpec } from '../executor/run-spec.ts'
 import { parseStudy } from '../study/files/load-study.ts'
 import { type Findings, findingsOf } from './findings.ts'
 

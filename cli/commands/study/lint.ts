@@ -57,8 +57,8 @@ async function lintStudies(names: string[], { results, json, rules }: LintOption
       for (const finding of lintStudy(study, folder)) all.push(finding)
       await measuredOfSweep(study, folder)
       const found = names.length > 0 && json !== true ? answersOf(study) : []
-      if (found.length > 0)
-        answers.push(...(names.length > 1 ? [`${name}:`] : []), answerLines(study, found).join('\n'), '')
+      const heading = names.length > 1 ? `${name}:\n` : ''
+      if (found.length > 0) answers.push(`${heading}${answerLines(study, found).join('\n')}\n`)
     } catch (error) {
       // One broken study must not hide what is wrong with the others.
       reportError(error)
