@@ -102,9 +102,9 @@ function Table({ model, rows, comparison, confidence, formulas, isOld, isExplain
           <th scope="col">Mean ± {percent(confidence)} confidence interval</th>
           <th scope="col">{otherLabel ?? 'Simulated'}</th>
           {hasTheory && <th scope="col">Closed form</th>}
+          {hasFormula && <th scope="col">By formula</th>}
           {comparison && <th scope="col">{label}</th>}
           {comparison && <th scope="col">Difference</th>}
-          {hasFormula && <th scope="col">By formula</th>}
         </tr>
       </thead>
       <tbody>
@@ -127,14 +127,18 @@ function Table({ model, rows, comparison, confidence, formulas, isOld, isExplain
                   {isOutside && <small>outside the interval</small>}
                 </td>
               )}
-              {comparison && <td data-is={label}>{number(before)}</td>}
-              {comparison && <td data-is="Difference">{number(difference, true)}</td>}
               {hasFormula && (
                 <td data-is={hasAnswer(formulas, name) ? 'By formula' : undefined}>
                   <Formula formulas={formulas} metric={name} shown={{ ...shown, unit: '' }} />
                   {isOutside && <small>outside the interval</small>}
                 </td>
               )}
+              {comparison && (
+                <td data-is={label} class="kept">
+                  {number(before)}
+                </td>
+              )}
+              {comparison && <td data-is="Difference">{number(difference, true)}</td>}
             </tr>
           )
         })}

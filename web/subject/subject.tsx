@@ -123,7 +123,6 @@ export function Subject({ given, hash }: SubjectProps) {
         {problem !== undefined && <p role="alert">{problem} The page shows the last valid setting.</p>}
       </section>
       <WhereItBreaks {...{ setting, search }} />
-      {compared.formulas && <ByFormula {...{ model, metrics }} formulas={compared.formulas} />}
     </div>
   )
   return (
@@ -131,7 +130,16 @@ export function Subject({ given, hash }: SubjectProps) {
       {heading}
       {isSystem ? (
         <>
-          <Stage {...{ setting, baseline, side }} onShow={setOnStage} />
+          <Stage
+            {...{ setting, baseline }}
+            side={
+              <>
+                {side}
+                {compared.formulas && <ByFormula {...{ model, metrics }} formulas={compared.formulas} />}
+              </>
+            }
+            onShow={setOnStage}
+          />
           <OpenWatch setting={setting} />
         </>
       ) : (
