@@ -1,7 +1,6 @@
 import type { FormulaRow } from '../../analysis/csv/formulas-text.ts'
 import type { StudyDescription } from '../../analysis/record.ts'
 import type { Values } from '../../models/contract/parts/load.ts'
-import { resolveParameters } from '../../models/contract/resolve.ts'
 import type { Model } from '../../models/definition.ts'
 import type { Formulas, FormulaValue } from '../../models/shared/solver/answer.ts'
 import { solveSystem } from '../../models/shared/solver/solve.ts'
@@ -20,13 +19,25 @@ const solved = new WeakMap<
   { readonly model: Model; readonly key: string; readonly formulas: Formulas | undefined }
 >()
 
+const lastResolved = new WeakMap<Model, { readonly parameters: DesignPoint['parameters']; readonly resolved: Values }>()
+
+/** Design points are checked already, and differ in few of their parameters: to read them all again takes as long as to solve. */
+function resolvedAt(model: Model, parameters: DesignPoint['parameters']): Values {
+  const last = lastResolved.get(model)
+  const resolved: Record<string, unknown> = {}
+  for (const [name, value] of Object.entries(parameters))
+    resolved[name] = last?.parameters[name] === value ? last.resolved[name] : model.parameters[name]!.resolve(value)
+  lastResolved.set(model, { parameters, resolved })
+  return resolved
+}
+
 /** What formulas say of a system at a design point; undefined for any other model, and for one with its own `theory`. */
 export function formulasAt({ model, description }: Asked, parameters: DesignPoint['parameters']): Formulas | undefined {
   if (!hasFormulas(model)) return undefined
   const percentiles = description.metrics.map(({ name }) => name).filter((name) => !Object.hasOwn(model.metrics, name))
   const [known, key] = [solved.get(parameters), percentiles.join()]
   if (known?.model === model && known.key === key) return known.formulas
-  const formulas = solveSystem(model, resolveParameters(model, parameters).resolved, { percentiles })
+  const formulas = solveSystem(model, resolvedAt(model, parameters), { percentiles })
   solved.set(parameters, { model, key, formulas })
   return formulas
 }
