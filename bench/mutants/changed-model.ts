@@ -2,6 +2,7 @@ import { existsSync, readdirSync } from 'node:fs'
 import { dirname, join, relative, resolve, sep } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { build, type Plugin, transformSync } from 'esbuild'
+import { mendUsing } from '../../experiments/own-code/bundle/mend-using.ts'
 import { compiledRoot, packageRoot } from '../../experiments/package-root.ts'
 
 const tsconfigRaw = {
@@ -51,7 +52,7 @@ export const loadTheory = () => import('../../contract/every-model/theory.test.t
     logLevel: 'silent',
     plugins: [alone(folder), restApart(model.startsWith('parts/') ? dirname(folder) : folder, changed)],
   })
-  return outputFiles[0]!.text
+  return mendUsing(outputFiles[0]!.text)
 }
 
 /** What a text comes to once it is compiled: of two that are equal, one is no change. */

@@ -3,6 +3,7 @@ import { pathToFileURL } from 'node:url'
 import type { Message, Plugin } from 'esbuild'
 import { withSourceExcerpt } from '../../analysis/source-excerpt.ts'
 import { ownCopy } from '../../models/contract/import-program.ts'
+import { mendUsing } from '../own-code/bundle/mend-using.ts'
 
 /** Collects the absolute paths of the user's files that are read, for callers that must copy them. */
 export type FilesRead = Set<string> | undefined
@@ -57,7 +58,7 @@ export async function compileModule(
     })
     for (const input of Object.keys(metafile.inputs))
       if (!/[\\/]node_modules[\\/]/.test(`/${input}`)) options.read?.add(resolve(dirname(file), input))
-    return outputFiles[0]!.text
+    return mendUsing(outputFiles[0]!.text)
   } catch (error) {
     const { errors = [] } = error as { errors?: readonly Message[] }
     if (errors.length === 0) throw error

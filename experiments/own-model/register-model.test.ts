@@ -35,6 +35,20 @@ describe('a model of the user', () => {
     expect(inWorker.map(({ title }) => title)).toEqual(['first', 'second'])
   })
 
+  it('goes on with a loop after an error has ended a block with "using"', async () => {
+    write(
+      'loops.ts',
+      `const caught = []
+      for (const pass of [1, 2, 3])
+        try {
+          using _held = { [Symbol.dispose]() {} }
+          if (pass === 2) throw new Error('late')
+        } catch { caught.push(pass) }
+      export default { name: 'shop/loops', title: caught.join(), build() {} }`,
+    )
+    expect((await registerModel('./loops.ts', folder)).model.title).toBe('2')
+  })
+
   it('that does not compile is told of with its line', async () => {
     write('broken.ts', 'export default defineModel({\n  name: oh no\n})\n')
     await expect(registerModel('./broken.ts', folder)).rejects.toThrow(

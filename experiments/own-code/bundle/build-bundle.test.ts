@@ -26,6 +26,15 @@ it('a package may name another that is not installed, until it needs it', async 
   )
 })
 
+it.each(['using', 'await using'])('an error that ends a block with "%s" is thrown once in a loop', async (word) => {
+  const source = `for (const pass of [1, 2])
+    try {
+      ${word} _held = { [Symbol.dispose]() {} }
+      if (pass === 1) throw new Error('late')
+    } catch { console.log(pass) }`
+  expect(await logOf(source, {})).toEqual(['0 1'])
+})
+
 it('paths and decorators follow tsconfig.json, and JSON can be imported', async () => {
   const compilerOptions = { experimentalDecorators: true, paths: { '@/*': ['./lib/*'] } }
   const others = { 'tsconfig.json': JSON.stringify({ compilerOptions }), 'lib/price.json': '{ "price": 3 }' }

@@ -8,6 +8,7 @@ import { type CodeBundle, hooks, isInPackage, nativePrefix } from './bundle.ts'
 import { guarded } from './guard-loops.ts'
 import { type InlineCode, inlineCode, inlineImport } from './inline-code.ts'
 import { loadSources, outsidePrefix } from './load-source.ts'
+import { mendUsing } from './mend-using.ts'
 import { readableFiles } from './readable-files.ts'
 
 /** What a bundle is made of; paths count from the folder of the study. */
@@ -107,7 +108,7 @@ async function compile(
           (text, prefix) => text.replaceAll(`${prefix}node_modules/`, 'node_modules/'),
           outputFiles.find(({ path }) => path.endsWith(ending))!.text,
         )
-    return { text: output('.js'), map: output('.map'), inputs }
+    return { text: mendUsing(output('.js')), map: output('.map'), inputs }
   } catch (error) {
     const { errors = [] } = error as Partial<BuildFailure>
     if (errors.length === 0) throw error

@@ -1,0 +1,9 @@
+const disposal = /(__callDispose\d*\(_stack\d*, _error\d*, (_hasError\d*))\)/g
+
+/**
+ * Corrects what esbuild makes of `using` for Node 20. It keeps the error that ended a block in a `var`, and so throws it again at the end of
+ * every later pass of a loop: after one time-out, a process would time out forever. The lines stay where they are.
+ */
+export function mendUsing(compiled: string): string {
+  return compiled.replace(disposal, '$1 && !($2 = false))')
+}
