@@ -40,8 +40,9 @@ export default defineConfig({
     exclude,
     // Files share a process: what one of them changes there, it puts back. Loading all again for each took longer than the tests.
     isolate: false,
-    // Compiled code is loaded as Node does it, so that there is one copy of it.
-    server: { deps: { external: [/\/dist\//] } },
+    // Node imports the sources itself, which is faster; `vi.mock` is not available.
+    experimental: { viteModuleRunner: false, nodeLoader: false },
+    execArgv: ['--import', new URL('.ci/compile-on-import.js', import.meta.url).href, '--disable-warning=DEP0205'],
     testTimeout,
     hookTimeout,
   },
