@@ -1,5 +1,5 @@
 // The build begins with this file, whatever state it finds: it imports none that could be joined.
-import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 
 /** The first line of a module that the build has joined with others: it names the file with what the compiler wrote. */
@@ -26,6 +26,10 @@ export function isJoined(file: string): boolean {
 export function splitBundle(folder: string): void {
   for (const { name, parentPath } of readdirSync(folder, { recursive: true, withFileTypes: true })) {
     const file = join(parentPath, name)
-    if (name.endsWith('.js') && isJoined(file)) writeFileSync(file, moduleText(file))
+    if (!name.endsWith('.js') || !isJoined(file)) continue
+    // Another command may be doing the same, and must never read half a file.
+    const draft = `${file}.${process.pid}`
+    writeFileSync(draft, moduleText(file))
+    renameSync(draft, file)
   }
 }
