@@ -86,6 +86,19 @@ export function turnover(n: number, exponent: number, size: number): { requests:
   return { requests, misses }
 }
 
+/**
+ * `cheHits` or `fifoHitsOfMany` for Zipf-distributed popularity, fast to compute for any number of keys.
+ * @param size capacity, above 0 and below the number of keys
+ */
+export function zipfHits(n: number, exponent: number, size: number, policy: 'lru' | 'fifo'): number {
+  if (policy === 'lru') return 1 - turnover(n, exponent, size).misses
+  const groups = zipfGroups(n, exponent)
+  const held = (requests: number): number =>
+    groups.reduce((sum, { share, count }) => sum + count * insideOnceFetched(share * requests), 0)
+  const requests = firstAbove(size, held)
+  return groups.reduce((sum, { share, count }) => sum + count * share * insideOnceFetched(share * requests), 0)
+}
+
 /** The characteristic time, in requests: the stay at which the expected number of cached keys equals the capacity. */
 function timeInside(shares: readonly number[], size: number, inside: (expected: number) => number): number {
   return firstAbove(size, (requests) => shares.reduce((sum, share) => sum + inside(share * requests), 0))

@@ -1,49 +1,91 @@
-import { isExponential } from '../../contract/durations.ts'
-import { erlangWait } from '../../contract/formulas/erlang.ts'
 import type { Model } from '../../contract/model.ts'
-import { timesBehind } from '../../contract/parts/flow.ts'
+import { activeFaults } from '../../contract/parts/faults-of-system.ts'
 import { flowsOf } from '../../contract/parts/flows-of-model.ts'
 import type { Values } from '../../contract/parts/load.ts'
-import { traffic } from '../../contract/parts/traffic.ts'
-import type { Law } from '../../../engine/index.ts'
-import type { FormulaOptions, Formulas, FormulaValue } from './answer.ts'
+import type { FormulaOptions, Formulas, PartNote } from './answer.ts'
+import { type Reading, readParts } from './parts/read-parts.ts'
+import { boundsOf } from './results/bounds.ts'
+import type { Solved } from './results/errors.ts'
+import { type Sight, valuesOf } from './results/values.ts'
+import { behind } from './system/guards.ts'
+import { NoFormula } from './system/network.ts'
+import { overloadBehind, solveNetwork } from './system/solve-network.ts'
+import { type Unknown, unknownFrom } from './system/unknown.ts'
+
+/** Larger systems take too long. */
+export const mostParts = 300
+
+const nothing: Formulas = { values: {}, bounds: {}, assumptions: [], withoutFormula: [], overloaded: [] }
 
 /**
  * The long-run metrics of a system by formula; undefined for a model that is not a system of parts.
  * @param p resolved parameters, as `build` receives them
  */
-export function solveSystem(model: Model, p: Values, _options: FormulaOptions = {}): Formulas | undefined {
+export function solveSystem(model: Model, p: Values, { percentiles = [] }: FormulaOptions = {}): Formulas | undefined {
   if (model.system === undefined) return undefined
-  const graph = flowsOf(model, p)
-  const none = { values: {}, bounds: {}, assumptions: [], withoutFormula: [], overloaded: [] }
-  const known = ['part', 'calls', 'rate', 'servers', 'work', 'holds']
-  const others = [...graph.values()].filter(({ name, kind, flow, given, to }) => {
-    if (p['faults'] !== undefined || Object.keys(given).some((key) => !known.includes(key))) return true
-    if (kind.name === 'open-clients') return flow.pattern?.isPoisson !== true
-    return kind.name !== 'station' || !isExponential(p[`${name}.work`] as Law) || (flow.holds! && to.length > 0)
-  })
-  const withoutFormula = others.map(({ name }) => ({ part: name, text: 'it is no part of a Jackson network' }))
-  if (others.length > 0) return { ...none, withoutFormula }
-  const demands = traffic(graph, p)()
-  const overloaded = demands.flatMap(({ part, rate, capacity }) =>
-    rate < capacity ? [] : { part, load: rate / capacity },
-  )
-  if (overloaded.length > 0) return { ...none, overloaded }
-  const waits = new Map(
-    demands.map(({ part, rate, held, places }) => [part, places < Infinity ? erlangWait(rate, held, places)! : 0]),
-  )
-  const behind = timesBehind(graph, (part) => waits.get(part)!)
-  const values: Record<string, FormulaValue> = {}
-  const set = (name: string, value: number, isControl = false): void => {
-    values[name] = { value, low: value, high: value, isExact: true, method: 'Jackson network', isControl }
-  }
-  for (const { part, rate, capacity } of demands)
-    if (graph.get(part)!.kind.name === 'station') {
-      if (capacity < Infinity) set(`${part}.utilisation`, rate / capacity, true)
-      set(`${part}.meanWait`, waits.get(part)!)
-    } else {
-      set(`${part}.throughput`, rate, true)
-      set(`${part}.meanLatency`, behind.get(part)!)
+  const names = Object.keys(model.system.parts)
+  if (activeFaults(p).faults.length > 0)
+    return {
+      ...nothing,
+      withoutFormula: [
+        { part: 'faults', text: 'the formulas do not cover faults; set intensity to 0 to leave them out' },
+      ],
     }
-  return { ...none, values }
+  if (names.length > mostParts)
+    return {
+      ...nothing,
+      withoutFormula: [{ part: names[mostParts]!, text: `the formulas cover systems of up to ${mostParts} parts` }],
+    }
+  const reading = readParts(flowsOf(model, p), p)
+  const { solved, unknown, reasons, loads } = solveWhatHasFormulas(reading)
+  const sight: Sight = (visit) => {
+    const { name } = visit.part
+    if (unknown.load.has(name)) return 'nothing'
+    return unknown.response.has(name) ? 'own' : overloadBehind(visit) === undefined ? 'all' : 'stalled'
+  }
+  const values = valuesOf(solved, sight, model.metrics, percentiles)
+  const assumed = new Map(Array.from(solved.checks, ([{ part }, { text }]) => [part.name, text]))
+  const notes = (texts: ReadonlyMap<string, string>): PartNote[] =>
+    names.flatMap((part) => (texts.has(part) ? { part, text: texts.get(part)! } : []))
+  return {
+    values,
+    bounds: Object.fromEntries(
+      Object.entries(boundsOf(reading.graph, p)).filter(([name]) => values[name] === undefined),
+    ),
+    assumptions: notes(assumed),
+    withoutFormula: notes(reasons),
+    overloaded: names.flatMap((part) => (loads.has(part) ? { part, load: loads.get(part)! } : [])),
+  }
+}
+
+interface Outcome {
+  readonly solved: Solved
+  readonly unknown: Unknown
+  readonly reasons: ReadonlyMap<string, string>
+  /** Of the overloaded parts. */
+  readonly loads: ReadonlyMap<string, number>
+}
+
+/** Whether a time-out acts shows only in the solution. Each part that turns out to have no formula is taken out, and the rest solved again. */
+function solveWhatHasFormulas(reading: Reading): Outcome {
+  const reasons = new Map(reading.reasons)
+  const loads = new Map<string, number>()
+  for (;;) {
+    const unknown = unknownFrom(reading, reasons.keys())
+    try {
+      const solved = solveNetwork(reading, unknown)
+      const acting = [...solved.checks].filter(([, { isNegligible }]) => !isNegligible)
+      // Behind a part that rejects or cancels calls the load is less than it seems.
+      const spared = acting.flatMap(([visit]) => (visit.role.guard!.sheds === true ? [...behind(visit)] : []))
+      for (const queue of solved.network.queues)
+        if (queue.isOverloaded && !spared.some(({ inflow }) => inflow?.queue === queue))
+          loads.set(queue.name, queue.load)
+      for (const [{ part }, { text }] of acting) reasons.set(part.name, text)
+      if (acting.length === 0) return { solved, unknown, reasons, loads }
+    } catch (error) {
+      if (!(error instanceof NoFormula) || reasons.has(error.part)) throw error
+      reasons.set(error.part, error.message)
+      if (error.load !== undefined) loads.set(error.part, error.load)
+    }
+  }
 }

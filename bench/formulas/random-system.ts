@@ -1,0 +1,166 @@
+import { math, RandomStream } from '../../engine/index.ts'
+import type { CallOf, PartOf } from '../../models/parts/index.ts'
+
+/** A system for the formulas, with a time in which it gets about one request, s. */
+export interface DrawnSystem {
+  readonly parts: Readonly<Record<string, PartOf>>
+  readonly gap: number
+  /** The longest think time, s. */
+  readonly think: number
+}
+
+/** A part, and the mean time of a call to it that meets no queue, s. */
+interface Drawn {
+  readonly to: string
+  readonly time: number
+}
+
+/** Draws a system of open or closed clients and one to five stations or pools, each loaded to between 20 and 92 %. */
+export function drawSystem(seed: string): DrawnSystem {
+  return new Drawing(new RandomStream(seed, 'system')).system()
+}
+
+const rate = 100
+
+class Drawing {
+  private readonly parts: Record<string, PartOf> = {}
+  private readonly stream: RandomStream
+  private readonly isExponential: boolean
+  private readonly hasClasses: boolean
+  /** Parts that call nothing and have capacity for a second caller, with the rate that is left. */
+  private readonly spare: (Drawn & { rate: number })[] = []
+
+  constructor(stream: RandomStream) {
+    this.stream = stream
+    this.isExponential = this.chance(0.25)
+    this.hasClasses = this.chance(0.25)
+  }
+
+  system(): DrawnSystem {
+    const { to, time } = this.service(rate, this.pick([1, 1, 2, 2, 3, 3, 4, 5]))
+    const sources = this.chance(0.2) ? [0.7, 0.3] : [1]
+    let longest = 0
+    for (const [i, share] of sources.entries()) {
+      const classes = this.hasClasses && {
+        class: sources.length === 1 ? 'small 70%, large 30%' : ['small', 'large'][i],
+      }
+      const kind = this.pick(['open', 'open', 'open', 'open', 'closed', 'closed', 'closed', 'sessions'])
+      const think = time * this.pick([0.3, 1, 3, 10, 30])
+      const number = Math.max(1, Math.round(share * rate * (think + time) * this.stream.uniform(0.7, 1.8)))
+      const own =
+        kind === 'open'
+          ? { part: 'open-clients', rate: share * rate }
+          : kind === 'closed'
+            ? { part: 'closed-clients', number, think: this.law(think, false) }
+            : { part: 'sessions', rate: (share * rate) / 4, requests: 'geometric(0.25)', think: this.law(think, false) }
+      this.parts[i === 0 ? 'clients' : 'others'] = { ...own, ...classes, calls: to }
+      if (kind !== 'open') longest = Math.max(longest, think)
+    }
+    return { parts: this.parts, gap: 1 / rate, think: longest + time }
+  }
+
+  private chance(probability: number): boolean {
+    return this.stream.uniform01() < probability
+  }
+
+  private pick<T>(values: readonly T[]): T {
+    return values[this.stream.integer(0, values.length - 1)]!
+  }
+
+  private add(name: string, part: PartOf, time: number): Drawn {
+    const to = `${name}${Object.keys(this.parts).length}`
+    this.parts[to] = part
+    return { to, time }
+  }
+
+  private law(exactMean: number, mayBeConstant = true): string {
+    const mean = Number(exactMean.toPrecision(3))
+    if (this.isExponential || this.chance(0.3)) return `exponential(${mean})`
+    return this.pick([
+      mayBeConstant ? `deterministic(${mean})` : `uniform(0, ${2 * mean})`,
+      `erlang(${this.pick([2, 4, 8])}, ${mean})`,
+      `uniform(${mean / 2}, ${1.5 * mean})`,
+      `lognormal(${mean}, ${this.pick([0.3, 0.5, 1, 1.5])})`,
+      `lognormal(${mean}, ${this.pick([0.5, 1, 2])})`,
+      `hyperexponential(${mean}, ${this.pick([1.5, 2, 3])})`,
+    ])
+  }
+
+  /** `size` stations or pools, perhaps behind something else. */
+  private service(arrivals: number, size: number): Drawn {
+    const front = this.stream.uniform01()
+    if (front < 0.08) {
+      const { to, time } = this.service(arrivals, size)
+      return this.add('network', { part: 'remote', latency: this.law(time / 6), calls: to }, (4 * time) / 3)
+    }
+    if (front < 0.15) {
+      const hitRatio = this.pick([0.3, 0.6, 0.9])
+      const { to, time } = this.service(arrivals * (1 - hitRatio), size)
+      return this.add('cache', { part: 'cache', hitRatio, calls: to }, time * (1 - hitRatio))
+    }
+    if (front < 0.19) {
+      const { to, time } = this.service(arrivals, size)
+      return this.add('retry', { part: 'retry', timeout: time * this.pick([20, 50, 200]), calls: to }, time)
+    }
+    if (front < 0.29 && size > 1) {
+      const { to, time } = this.service(arrivals, size - 1)
+      const slots = Math.ceil((arrivals * time) / this.stream.uniform(0.15, 0.7))
+      return this.add(
+        'pool',
+        { part: 'bulkhead', size: slots, ...(this.chance(0.2) && { queueLimit: this.pick([0, 5]) }), calls: to },
+        time,
+      )
+    }
+    const shared = size === 1 ? this.spare.find((one) => one.rate >= arrivals) : undefined
+    if (shared === undefined) return this.stations(arrivals, size)
+    shared.rate -= arrivals
+    return shared
+  }
+
+  private stations(arrivals: number, size: number): Drawn {
+    const copies = this.chance(0.35) ? this.pick([2, 3, 4, 8, 16]) : 1
+    const isFanOut = copies > 1 && size === 1 && copies < 16 && this.chance(0.25)
+    const all = isFanOut ? arrivals * copies : arrivals
+    const { calls, time: behind } = this.calls(all, size - 1)
+    const holds = size > 1 && this.chance(0.65)
+    const load = this.pick([0.2, 0.4, 0.5, 0.6, 0.7, 0.8, 0.85, 0.92]) * (holds ? 0.85 : 1)
+    const forCalls = holds ? Math.ceil((all * behind * this.pick([1.2, 2, 3])) / copies / load) : 0
+    const servers = Math.max(forCalls, this.pick(copies > 1 ? [1, 1, 2, 4, 8] : [1, 1, 1, 2, 3, 4, 8, 16, 40]))
+    const work = (load * servers * copies) / all - (holds ? behind : 0)
+    const byClass = this.hasClasses && this.chance(0.6)
+    const part = {
+      part: 'station',
+      servers,
+      work: this.law(byClass ? work / 1.9 : work),
+      ...(byClass && { byClass: { large: { work: this.law((4 * work) / 1.9) } } }),
+      ...(copies > 1 && { copies }),
+      ...(size > 1 && { holds }),
+      ...(size === 1 && this.chance(0.12) && { queueLimit: this.pick([0, 2, 10]) }),
+      ...calls,
+    }
+    const station = this.add('station', part, work + behind)
+    const policy = this.pick(['random', 'round-robin', 'least-loaded', 'least-loaded', 'best-of-2'])
+    const front =
+      copies === 1
+        ? station
+        : isFanOut
+          ? this.add('search', { part: 'fan-out', calls: station.to }, station.time * (1 + math.ln(copies) / 2))
+          : this.add('balancer', { part: 'balancer', policy, calls: station.to }, station.time)
+    if (size === 1 && load <= 0.5) this.spare.push({ ...front, rate: arrivals * (0.9 / load - 1) })
+    return front
+  }
+
+  private calls(arrivals: number, size: number): { calls: Partial<PartOf>; time: number } {
+    if (size === 0) return { calls: {}, time: 0 }
+    const first = size > 1 && this.chance(0.5) ? this.stream.integer(1, size - 1) : size
+    const together = first < size && this.chance(0.3)
+    let time = 0
+    const calls = [first, size - first].filter(Boolean).map((each): CallOf => {
+      const [times, share] = [this.pick([1, 1, 1, 1, 2, 4]), this.pick([1, 1, 1, 0.3, 0.7])]
+      const called = this.service(arrivals * times * share, each)
+      time += times * share * called.time * (together ? 0.75 : 1)
+      return { to: called.to, times, share }
+    })
+    return { calls: { calls, ...(together && { together }) }, time }
+  }
+}

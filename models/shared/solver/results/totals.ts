@@ -1,0 +1,164 @@
+import type { FormulaValue } from '../answer.ts'
+import { behind } from '../system/guards.ts'
+import { admittedOf, heldBy, total, type Visit } from '../system/network.ts'
+import type { Errors, Solved } from './errors.ts'
+import { methodOfQueue, methodOfTime } from './methods.ts'
+
+/** A value with its stated error, which is 0 only if it is exact. */
+export function stated(value: number, error: number, method: string, most = Infinity, isControl = false): FormulaValue {
+  const within = Math.min(most, Math.max(0, value))
+  const isExact = error === 0
+  return {
+    value: within,
+    isExact,
+    low: Math.max(0, within - error),
+    high: Math.min(most, within + error),
+    method,
+    isControl: isControl && isExact,
+  }
+}
+
+/** The means over the visits of one part, for all requests or those of one class. */
+export class Totals {
+  readonly visits: readonly Visit[]
+  readonly copies: number
+  private readonly solved: Solved
+  private readonly errors: ReadonlyMap<Visit, Errors>
+
+  constructor(visits: readonly Visit[], solved: Solved, errors: ReadonlyMap<Visit, Errors>) {
+    this.visits = visits
+    this.copies = solved.network.copiesOf(visits[0]!.part.name)
+    this.solved = solved
+    this.errors = errors
+  }
+
+  /** Whether its arrivals are those of open-loop clients alone, whatever happens to them. */
+  private get isOffered(): boolean {
+    const { visits, limits } = this.solved.network
+    const isClosed = this.visits.some(({ request }) => limits.some(({ name }) => name === request.clients))
+    return !isClosed && visits.every(({ inflow }) => (inflow?.queue.lost ?? 0) === 0)
+  }
+
+  private get methodOfRate(): string {
+    const { limits } = this.solved.network
+    const closed = limits.find(({ name }) => this.visits.some(({ request }) => request.clients === name))
+    return closed === undefined ? 'traffic equations' : methodOfTime(closed.visits, this.solved, this.errors)
+  }
+
+  get methodOfTime(): string {
+    return methodOfTime(this.visits, this.solved, this.errors)
+  }
+
+  get methodOfWait(): string {
+    const queue = this.visits[0]!.inflow?.queue
+    return queue === undefined ? 'more servers than jobs' : methodOfQueue(queue, this.solved)
+  }
+
+  private sum(of: (visit: Visit, errors: Errors) => number): number {
+    return total(this.visits, (visit) => of(visit, this.errors.get(visit)!))
+  }
+
+  /** The sum over the visits of their rate times a value. @param error of that value */
+  perSecond(
+    value: (visit: Visit) => number,
+    error: (errors: Errors, visit: Visit) => number = () => 0,
+    scale = 1,
+    most = Infinity,
+  ): FormulaValue {
+    const absolute = this.sum(
+      (visit, errors) => visit.rate * (value(visit) * (errors.rate + errors.stall) + error(errors, visit)),
+    )
+    const method = scale === 1 ? this.methodOfRate : 'utilisation law'
+    return stated(
+      this.sum((visit) => visit.rate * value(visit)) / scale,
+      absolute / scale,
+      method,
+      most,
+      this.isOffered,
+    )
+  }
+
+  /** The mean of a value over the arrivals, or with other weights. Uncertain rates make it inexact, since they weigh the visits. */
+  mean(
+    value: (visit: Visit) => number,
+    error: (errors: Errors, visit: Visit) => number,
+    method: string,
+    most = Infinity,
+    weight = (visit: Visit): number => visit.rate,
+  ): FormulaValue {
+    const weights = this.sum(weight)
+    const mean = this.sum((visit) => weight(visit) * value(visit)) / weights
+    const absolute = this.sum(
+      (visit, errors) => weight(visit) * (error(errors, visit) + errors.rate * Math.abs(value(visit) - mean)),
+    )
+    return stated(mean, absolute / weights, method, most)
+  }
+
+  get calls(): FormulaValue {
+    return this.perSecond(() => 1)
+  }
+
+  get throughput(): FormulaValue {
+    return this.perSecond(
+      ({ response }) => response.success,
+      ({ failure }) => failure,
+    )
+  }
+
+  get failed(): FormulaValue {
+    return this.mean(
+      ({ response }) => 1 - response.success,
+      ({ failure }) => failure,
+      this.methodOfLosses,
+      1,
+    )
+  }
+
+  get methodOfLosses(): string {
+    const lossy = this.visits.flatMap((visit) => [...behind(visit)]).find(({ inflow }) => (inflow?.queue.lost ?? 0) > 0)
+    return lossy === undefined ? 'traffic equations' : methodOfQueue(lossy.inflow!.queue, this.solved)
+  }
+
+  get meanWait(): FormulaValue {
+    return this.mean(
+      ({ wait }) => wait.mean,
+      ({ wait }) => wait,
+      this.methodOfWait,
+    )
+  }
+
+  /** From arrival to departure, of the admitted jobs. */
+  get meanTime(): FormulaValue {
+    return this.mean(
+      ({ wait, served }) => wait.mean + served.mean,
+      ({ wait, served }) => wait + served,
+      this.methodOfTime,
+    )
+  }
+
+  get queueLength(): FormulaValue {
+    const waiting = this.perSecond(
+      (visit) => admitted(visit) * visit.wait.mean,
+      ({ wait, lost }, visit) => wait + lost * visit.wait.mean,
+    )
+    return { ...waiting, method: this.methodOfWait, isControl: false }
+  }
+
+  /** The mean number of busy servers over `servers`. @param ownWork counts only those that do the work of the part itself */
+  busy(servers: number, ownWork = false, most = 1): FormulaValue {
+    const time = (visit: Visit): number => (ownWork ? visit.role.work! : heldBy(visit)).mean
+    const holds = !ownWork && this.visits[0]!.role.pool!.holds
+    const busy = this.perSecond(
+      (visit) => admitted(visit) * time(visit),
+      ({ served, lost }, visit) => (holds ? served : 0) + lost * time(visit),
+      servers,
+      most,
+    )
+    // Servers that are held in other queues are busy for a time that takes long to settle.
+    const waits =
+      holds && this.visits.some((visit) => visit.calls.some(({ to }) => to.response.ok.mean > to.idleOk.mean))
+    return { ...busy, method: 'utilisation law', isControl: busy.isControl && !waits }
+  }
+}
+
+const admitted = (visit: Visit): number => admittedOf(visit) / visit.rate

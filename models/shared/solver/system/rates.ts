@@ -1,0 +1,94 @@
+import { noTime, scvOf } from '../times/time.ts'
+import { admittedOf, heldBy, isParallel, type Network, NoFormula, rateOf, type Visit, visitsOf } from './network.ts'
+import { respond } from './responses.ts'
+
+/** A cycle that has not died away after so many rounds does not end. */
+const mostRounds = 4000
+
+/**
+ * Makes a pass over the visits once or, if calls go in cycles, until the values that it returns no longer change.
+ * @throws NoFormula if they grow without end
+ */
+export function settle(network: Network, visits: readonly Visit[], pass: (visit: Visit) => number): void {
+  const before = visits.map(() => NaN)
+  for (let round = 0; ; round++) {
+    let changed: Visit | undefined
+    for (const [i, visit] of visits.entries()) {
+      const value = pass(visit)
+      if (!(Math.abs(value - before[i]!) <= 1e-13 * value && value < Infinity)) changed = visit
+      before[i] = value
+    }
+    if (changed === undefined || !network.hasCycles) return
+    if (round > Math.min(mostRounds, 200_000 / visits.length))
+      throw new NoFormula(changed.part.name, 'its calls go round a cycle too often')
+  }
+}
+
+/** Sets the times of all visits from their waits. */
+export function setResponses(network: Network): void {
+  const calleesFirst = network.visits.toReversed()
+  // Distributions begin anew, or their depth would grow with every solution.
+  if (network.hasCycles)
+    for (const visit of calleesFirst) visit.response = { ...visit.response, ok: noTime, failed: noTime }
+  settle(network, calleesFirst, (visit) => {
+    respond(visit, network.copiesOf)
+    return visit.response.ok.mean + visit.response.success
+  })
+}
+
+/** For each visit, the calls that lead to it, with their place among those of the caller. */
+export function callersOf({ visits }: Network): Map<Visit, (readonly [caller: Visit, place: number])[]> {
+  const callers = new Map(visits.map((visit) => [visit, [] as (readonly [Visit, number])[]]))
+  for (const visit of visits) for (const [place, { to }] of visit.calls.entries()) callers.get(to)!.push([visit, place])
+  return callers
+}
+
+/**
+ * Sets the arrival rates of all visits by the traffic equations, and their variability.
+ * @source Whitt, The Queueing Network Analyzer, Bell System Technical Journal 62(9), 1983.
+ */
+export function setRates(network: Network): void {
+  const callers = callersOf(network)
+  const closed = new Map(network.limits.map(({ name, throughput }) => [name, throughput]))
+  settle(network, network.visits, (visit) => {
+    const { part, role, request } = visit
+    let [rate, serialRate, excess] = [0, 0, 0]
+    if (role.source !== undefined)
+      rate = serialRate = request.share * (closed.get(part.name) ?? role.source.rate! * network.copiesOf(part.name))
+    for (const [caller, place] of callers.get(visit)!) {
+      const { count, serialCount } = caller.calls[place]!
+      const admitted = admittedOf(caller)
+      // Within a limit of its own, every job of the caller is on its critical path.
+      const isOwn = caller.inflow?.queue.limit !== undefined || caller.rate === 0
+      rate += admitted * count
+      serialRate += admitted * serialCount * (isOwn ? 1 : caller.serialRate / caller.rate)
+      excess += admitted * count * excessOfCall(caller, place)
+    }
+    visit.rate = rate
+    visit.serialRate = serialRate
+    visit.excess = rate > 0 ? excess / rate : 0
+    return rate
+  })
+  for (const visit of network.visits.toReversed()) {
+    const last = visit.calls.at(-1)
+    visit.excessAfter = last?.count === 1 && !isParallel(visit) ? last.to.excessAfter : excessOfDepartures(visit)
+  }
+}
+
+function excessOfCall(caller: Visit, place: number): number {
+  const { calls, role } = caller
+  const { share, count } = calls[place]!
+  const before = role.choice === undefined && !isParallel(caller) ? calls[place - 1] : undefined
+  const stream = before?.count === 1 ? before.to.excessAfter : excessOfDepartures(caller)
+  if (role.choice?.spread === 'round-robin' && share < 1) return share * (1 + stream) - 1
+  return stream * Math.min(1, count)
+}
+
+/** The jobs of a visit are a random part of all that leave its queue. */
+function excessOfDepartures(visit: Visit): number {
+  const queue = visit.inflow?.queue
+  if (queue === undefined || visit.rate === 0) return visit.excess
+  const square = Math.min(1, queue.load) * Math.min(1, queue.load)
+  const ofService = (scvOf(heldBy(visit)) - 1) / Math.sqrt(queue.servers * queue.copies)
+  return (1 - square) * visit.excess + (square * ofService * visit.rate) / rateOf(visitsOf(queue))
+}

@@ -1,0 +1,99 @@
+import type { Reading } from '../parts/read-parts.ts'
+import type { Solved } from '../results/errors.ts'
+import { buildNetwork } from './build.ts'
+import { solveClosedExactly } from './exact-closed.ts'
+import { smoothVisits, theoremOf } from './exactness.ts'
+import { behind, type Check, checkGuard, seldom } from './guards.ts'
+import { iterate } from './iterate.ts'
+import { isParallel, type Network, NoFormula, type Queue, type Visit } from './network.ts'
+import type { Unknown } from './unknown.ts'
+import { hasShape } from '../times/time.ts'
+
+/**
+ * Solves the parts of a system whose load is known.
+ * @throws NoFormula
+ */
+export function solveNetwork(reading: Reading, unknown: Unknown): Solved {
+  const network = buildNetwork(reading, unknown)
+  refuseBeforehand(network)
+  const theorems = new Map<Queue, string>()
+  let smooth = new Set<Visit>()
+  const classify = (): void => {
+    smooth = smoothVisits(network)
+    theorems.clear()
+    for (const queue of network.queues) {
+      const theorem = theoremOf(queue, smooth)
+      if (theorem !== undefined) theorems.set(queue, theorem)
+    }
+  }
+  const change = iterate(network, () => {
+    classify()
+    return theorems.size > 0 && network.limits.every(({ inflows }) => inflows.every(({ queue }) => theorems.has(queue)))
+      ? 1e-11
+      : 5e-4
+  })
+  classify()
+  const closed = [...theorems].flatMap(([queue, theorem]) => (theorem === 'product form' ? queue : []))
+  const methods = solveClosedExactly(network, closed)
+  for (const queue of closed) {
+    const method = methods.get(queue)
+    if (method === 'mean value analysis' || (method !== undefined && change < 1e-9)) theorems.set(queue, method)
+    else theorems.delete(queue)
+  }
+  refuseAfterwards(network, change)
+  const checks = new Map<Visit, Check>()
+  for (const visit of network.visits) {
+    const check = checkGuard(visit, network)
+    if (check !== undefined) checks.set(visit, check)
+  }
+  return { network, smooth, theorems, checks, change }
+}
+
+function refuseBeforehand({ visits, limits }: Network): void {
+  for (const visit of visits) {
+    const { fork } = visit.role
+    if (
+      fork !== undefined &&
+      fork.needs < fork.width &&
+      [...behind(visit)].some(({ inflow }) => inflow?.limit !== undefined)
+    )
+      throw new NoFormula(
+        visit.part.name,
+        'calls that it does not wait for outlast the requests of closed-loop clients or of a pool',
+      )
+  }
+  for (const { name, queue, visits: own, inflows } of limits) {
+    const isRandom = own.some((first) => [...behind(first)].some(({ role }) => role.isContinuous === true))
+    if (queue === undefined && inflows.length > 0 && !isRandom)
+      throw new NoFormula(name, 'no time varies continuously, so its clients stay in step')
+  }
+}
+
+function refuseAfterwards({ visits, queues }: Network, change: number): void {
+  for (const { name, load, limit, room, lost, isOverloaded, inflows, spread = 1 } of queues) {
+    const isOpen = inflows.every((inflow) => inflow.limit === undefined)
+    if (limit !== undefined && isOpen && room === Infinity && Math.abs(load - 1) < 0.03)
+      throw new NoFormula(name, 'its load is within 3 % of a capacity that is only approximate')
+    if (!isOverloaded && lost > seldom && spread !== 1)
+      throw new NoFormula(name, 'full copies are covered only behind a balancer that picks at random')
+    if (change > 0.05 && !isOpen) throw new NoFormula(name, 'the approximation does not converge')
+  }
+  for (const visit of visits) {
+    const { part, role, calls, called } = visit
+    if (isParallel(visit) && !hasShape(called.ok))
+      throw new NoFormula(part.name, 'the distribution of the times of its calls is not known')
+    const goesOn = role.source?.requests !== undefined || isParallel(visit) || calls.some(({ optional }) => optional)
+    const full = goesOn ? overloadBehind(visit) : undefined
+    if (full !== undefined) throw new NoFormula(full.name, 'it is overloaded', full.load)
+  }
+}
+
+/** An overloaded queue that the jobs of a visit wait for, its own included. */
+export function overloadBehind(visit: Visit): Queue | undefined {
+  const reached = new Set([visit])
+  for (const { calls, inflow } of reached) {
+    if (inflow?.queue.isOverloaded === true) return inflow.queue
+    for (const { to } of calls) if (to.role.isAsynchronous !== true) reached.add(to)
+  }
+  return undefined
+}
