@@ -18,7 +18,9 @@ export interface States {
 }
 
 /** Thrown when a solution needs more than its `Effort`. */
-export class TooLarge extends Error {}
+export class TooLarge extends Error {
+  override readonly name = 'TooLarge'
+}
 
 /** How thoroughly a solution sums. */
 export interface Effort {
