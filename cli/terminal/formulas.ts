@@ -1,9 +1,16 @@
 import { chartMetrics } from '../../analysis/chart/check-chart.ts'
-import { answerText, errorText, noteTexts, overloadText, valueText } from '../../experiments/design/formula-words.ts'
+import {
+  answerText,
+  errorText,
+  noteTexts,
+  overloadText,
+  unsolved,
+  valueText,
+} from '../../experiments/design/formula-words.ts'
 import { formulasAt, spread } from '../../experiments/design/formulas.ts'
 import type { PlannedStudy } from '../../experiments/study/planned.ts'
 import { roundedQuantity } from '../../models/contract/quantity.ts'
-import type { Formulas } from '../../models/shared/solver/answer.ts'
+import type { Formulas, PartNote } from '../../models/shared/solver/answer.ts'
 import { right, table } from './table.ts'
 
 const most = { points: 16, columns: 4, rows: 24, notes: 6 }
@@ -45,20 +52,21 @@ export function answerLines(study: PlannedStudy, answers: readonly Answer[]): st
   const values = all.flatMap((formulas) => Object.values(formulas.values))
   const legend = values.some(({ isExact }) => !isExact) ? '; ~ is approximate, with its expected error' : ''
   const overload = answers.length === 1 && overloads[0] !== undefined ? [`No steady state: ${overloads[0]}.`] : []
-  return [`By formula, in the long run${some}${legend}:`, ...shown, ...overload, ...notes]
+  const heading = values.length === 0 ? 'No answer by formula, only bounds' : 'By formula, in the long run'
+  return [`${heading}${some}${legend}:`, ...shown, ...overload, ...notes]
 }
 
 /** What the values assume, and why others are missing. */
 export function noteLines(all: readonly Formulas[]): string[] {
-  const lines = (heading: string, key: 'assumptions' | 'withoutFormula'): string[] => {
-    const texts = noteTexts(all.flatMap((formulas) => formulas[key]))
+  const lines = (heading: string, of: (formulas: Formulas) => readonly PartNote[]): string[] => {
+    const texts = noteTexts(all.flatMap(of))
     const rest = texts.length - most.notes
     return [
       ...texts.slice(0, most.notes).map((text) => `${heading} ${text}.`),
       ...(rest > 0 ? [`... and ${rest} more.`] : []),
     ]
   }
-  return [...lines('Assumed for', 'assumptions'), ...lines('No formula for', 'withoutFormula')]
+  return [...lines('Assumed for', ({ assumptions }) => assumptions), ...lines('No formula for', unsolved)]
 }
 
 /** Those with a value or a bound: what the charts draw, then what the clients see and how busy the parts are, busiest first. */

@@ -41,10 +41,17 @@ export function overloadText({ overloaded }: Formulas): string | undefined {
   return `${worst.part} is overloaded${load}`
 }
 
-/** Notes of one or more design points as `web, api: text`. Of those that differ only in their numbers, the last one stands for all. */
+/** The parts without a formula, but for those that are overloaded: `overloadText` tells of these. */
+export const unsolved = ({ withoutFormula, overloaded }: Formulas): PartNote[] =>
+  withoutFormula.filter(({ part }) => !overloaded.some((one) => one.part === part))
+
+/** Notes of one or more design points as `web, api: text`. Of those that differ only in their numbers, the last one stands for all; so does one that adds a clause. */
 export function noteTexts(notes: readonly PartNote[]): string[] {
   const alike = groupBy(notes, ({ part, text }) => `${part} ${text.replaceAll(/\d[\d.e+-]*\w*/g, '#')}`)
-  const distinct = [...alike.values()].map((group) => group.at(-1)!)
+  const keys = [...alike.keys()]
+  const distinct = [...alike].flatMap(([key, group]) =>
+    keys.some((other) => other.startsWith(`${key};`)) ? [] : group.at(-1)!,
+  )
   return [...groupBy(distinct, ({ text }) => text)].map(([text, group]) => {
     const parts = group.map(({ part }) => part)
     const named = parts.length <= 4 ? parts.join(', ') : `${parts.slice(0, 3).join(', ')} and ${parts.length - 3} more`

@@ -7,7 +7,8 @@ import type { Formulas } from '../../models/shared/solver/answer.ts'
 import { answerText } from '../design/formula-words.ts'
 import { formulasAt } from '../design/formulas.ts'
 import { hasFormulas } from '../design/has-formulas.ts'
-import { pointsOf } from '../design/plan.ts'
+import { pointId } from '../design/run-id.ts'
+import { addedSince } from '../store/stored-ids.ts'
 import type { PlannedStudy } from '../study/planned.ts'
 import { fewOf, type LintRule, pointText, runPath } from './rule.ts'
 
@@ -60,7 +61,8 @@ export function missedFormulas(
 ): string | undefined {
   const isSame = JSON.stringify(made.parts) === JSON.stringify(study.description.parts)
   if (!hasFormulas(study.model) || made.real === true || !isSame) return undefined
-  const points = new Map(pointsOf({ ...study, description: made }).map(({ id, parameters }) => [id, parameters]))
+  const added = made === study.description ? made.added : addedSince(study.model, made)
+  const points = new Map(study.points.map((parameters) => [pointId(parameters, added), parameters]))
   const formulasOf = ({ point }: SummaryRow): Formulas | undefined =>
     points.has(point) ? formulasAt(study, points.get(point)!) : undefined
   const valueOf = (row: SummaryRow): Formulas['values'][string] | undefined => formulasOf(row)?.values[row.metric]

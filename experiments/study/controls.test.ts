@@ -68,3 +68,27 @@ it('warns where auto finds nothing, and where the replications are too few', asy
   ])
   expect(await warnings('replications: 4, control: auto')).toEqual([])
 })
+
+/** Without an exact mean latency. */
+const general = `
+  clients: { part: open-clients, rate: 1/s, calls: web }
+  web: { part: station, servers: 2, work: "erlang(2, 1s)" }`
+
+it('refuses an approximation', async () => {
+  await expect(study('control: clients.meanLatency', general)).rejects.toThrow(
+    'is approximate, and its error would bias',
+  )
+})
+
+it('suggests auto with the gain that it then has, but not from a few runs', async () => {
+  const [plain, auto] = [
+    await study('replications: 15', general),
+    await study('replications: 15, control: auto', general),
+  ]
+  const { runs, summary } = findings(auto)
+  const same = findingsOf(plain, runs)
+  const [before, after] = [same.summary[0]!, summary[0]!].map(({ low, high }) => high - low)
+  const gain = Number(((before! / after!) ** 2).toPrecision(2))
+  expect(controlHint(plain, same)).toContain(`clients.meanLatency as precisely as ${gain} times as many`)
+  expect(controlHint(plain, findingsOf(plain, runs.slice(0, 9)))).toBeUndefined()
+})

@@ -1,7 +1,7 @@
 import { didYouMean } from '../../models/contract/suggest.ts'
 import type { Model } from '../../models/definition.ts'
 import type { Formulas } from '../../models/shared/solver/answer.ts'
-import { noteTexts, overloadText } from '../design/formula-words.ts'
+import { noteTexts, overloadText, unsolved } from '../design/formula-words.ts'
 import { type Asked, formulasAt, spread } from '../design/formulas.ts'
 import type { Assignment } from './design.ts'
 import type { Place } from './place.ts'
@@ -43,7 +43,7 @@ export function chosenControls(asked: Asked, points: readonly Assignment[], repl
 /** Why a system has no control variate, as a clause. */
 export function whyNoControl(asked: Asked, points: readonly Assignment[]): string {
   const answers = answersAt(asked, points)
-  const [without] = noteTexts(answers.flatMap(({ withoutFormula }) => withoutFormula))
+  const [without] = noteTexts(answers.flatMap(unsolved))
   const overloads = answers.map(overloadText)
   if (without !== undefined) return `there is no formula for ${without}`
   if (!overloads.includes(undefined)) return overloads[0]!

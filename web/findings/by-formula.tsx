@@ -1,4 +1,4 @@
-import { noteTexts, overloadText } from '../../experiments/design/formula-words.ts'
+import { noteTexts, overloadText, unsolved } from '../../experiments/design/formula-words.ts'
 import type { Model } from '../../models/definition.ts'
 import type { Formulas, PartNote } from '../../models/shared/solver/answer.ts'
 import { metricLabel, partLabel } from '../words.ts'
@@ -20,7 +20,8 @@ const inWords = (notes: readonly PartNote[]): PartNote[] =>
 /** The answer that needs no run, with what it assumes and the parts that have no formula. */
 export function ByFormula({ model, formulas, metrics }: ByFormulaProps) {
   if (formulas === undefined) return null
-  const { values, bounds, assumptions, withoutFormula, overloaded } = formulas
+  const { values, bounds, assumptions, overloaded } = formulas
+  const withoutFormula = unsolved(formulas)
   const known = metrics.filter((metric) => hasAnswer(formulas, metric))
   const methods = new Set(known.map((metric) => (values[metric] ?? bounds[metric]!).method))
   const overload = overloadText({

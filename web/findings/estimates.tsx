@@ -92,7 +92,7 @@ interface TableProps extends Pick<Compared, 'comparison' | 'formulas'> {
 
 function Table({ model, rows, comparison, confidence, formulas, isOld, isExplained = false }: TableProps) {
   const { label, otherLabel } = comparison?.baseline ?? {}
-  const hasFormula = rows.some(({ metric }) => hasAnswer(formulas, metric.name))
+  const hasFormula = rows.some(({ metric }) => formulas?.values[metric.name] !== undefined)
   const dimmed = { class: isOld ? 'old' : undefined }
   const hasTheory = !hasFormula && comparison === undefined && rows.some(({ closedForm }) => closedForm !== undefined)
   return (

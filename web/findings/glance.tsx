@@ -18,7 +18,7 @@ export function Glance({
   if (problem !== undefined) return null
   if (study === undefined || metric === undefined) return <section class="glance" />
   const finding = progress && findingOf(study.model, metric, progress.results, comparison?.kept)
-  const byFormula = (formulas?.values[metric.name] ?? formulas?.bounds[metric.name])?.value
+  const byFormula = formulas?.values[metric.name]?.value
   const note = isOld ? 'small quiet old' : 'small quiet'
   return (
     <section class="glance" aria-busy={isOld}>

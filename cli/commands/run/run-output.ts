@@ -72,7 +72,7 @@ export function asTable(study: SingleRunStudy, findings: Findings): string {
   const theory = new Map(theoryValues(model, pointsOf(study)).map(({ metric, value }) => [metric, value]))
   const estimates = Object.entries(responses(findings))
   const formulas = formulasAt(study, study.values)
-  const withFormulas = formulas !== undefined && estimates.some(([metric]) => formulaCells(formulas, metric)[0] !== '')
+  const withFormulas = formulas !== undefined && estimates.some(([metric]) => metric in formulas.values)
   const withTheory = !withFormulas && estimates.some(([metric]) => theory.has(metric))
   const told = (flags: readonly string[]): string => flags.filter((flag) => reasons.test(flag)).join(' ')
   const withReasons = estimates.some(([, { flags }]) => told(flags) !== '')

@@ -28,7 +28,9 @@ export function estimatesTable(study: Study, summary: readonly SummaryRow[]): st
   const solved = new Map(pointsOf(study).map(({ id, parameters }) => [id, formulasAt(study, parameters)]))
   const byFormula = (point: string, name: string): string =>
     answerText(solved.get(point), name, description.metrics[names.indexOf(name)]!.unit)
-  const known = wanted.filter((name) => [...points.keys()].some((point) => byFormula(point, name) !== ''))
+  const known = wanted.filter((name) =>
+    [...points.keys()].some((point) => solved.get(point)?.values[name] !== undefined),
+  )
   const rows = [...points].map(([point, ofPoint]) => [
     ...factors.map(({ name }) => model.parameters[name]!.format(ofPoint[0]!.factors[name]!)),
     ...wanted.flatMap((name) => [
