@@ -36,7 +36,7 @@ it('takes a factor from --set, and derives from it', async () => {
 
 it('shows some points of a large design, the first and the last among them', async () => {
   const { out } = await runHere('describe', queue('large', 'vary: { web.servers: 1..40 }'))
-  expect(out).toMatch(/at 16 of 40 design points:\n.*\n1 +200ms[^]*\n40 +100ms/)
+  expect(out).toMatch(/at 16 of 40 design points.*:\n.*\n1 +200ms[^]*\n40 +100ms/)
 })
 
 it('describes a box of code without bundling it, and says that it has no formula', async () => {

@@ -2,10 +2,12 @@ import { groupBy } from '../../analysis/group-by.ts'
 import { roundedQuantity } from '../../models/contract/quantity.ts'
 import type { Formulas, FormulaValue, PartNote } from '../../models/shared/solver/answer.ts'
 
+/** Significant digits of a value, so that rounding adds little to its error. */
+export const digitsOf = ({ value, low, high }: FormulaValue): number => (high - low < 0.02 * value ? 4 : 3)
+
 /** `200/s` for an exact value, `~41.2ms` for an approximate one. */
-export function valueText({ value, isExact }: FormulaValue, unit: string): string {
-  return isExact ? roundedQuantity(value, unit, 4) : `~${roundedQuantity(value, unit)}`
-}
+export const valueText = (found: FormulaValue, unit: string): string =>
+  (found.isExact ? '' : '~') + roundedQuantity(found.value, unit, digitsOf(found))
 
 /**
  * The stated error: `exact`, `±10%` or `-10%/+25%`. Where it is as large as the value itself, the two ends: `2ms to 9ms`.

@@ -1,5 +1,5 @@
 import type { ShownUnit } from '../../analysis/chart/units.ts'
-import { errorText } from '../../experiments/design/formula-words.ts'
+import { digitsOf, errorText } from '../../experiments/design/formula-words.ts'
 import type { Formulas } from '../../models/shared/solver/answer.ts'
 import { behind } from '../words/amounts.ts'
 import { numberText } from '../words/estimates.ts'
@@ -32,10 +32,9 @@ export function Formula({ formulas, metric, shown: { factor, unit } }: FormulaPr
   return (
     <>
       <span class="amount" title={found.method}>
-        {found.isExact ? written(found.value, 4) : `≈\u00A0${written(found.value, 3)}`}
-        {behind(unit)}
+        {written(found.value, digitsOf(found)) + behind(unit)}
       </span>{' '}
-      <small>{/\d/.test(error) ? `approximate, ${error}` : error}</small>
+      <small>{/\d/.test(error) ? `approx. ${error}` : error}</small>
     </>
   )
 }

@@ -22,7 +22,7 @@ export function withFormulas(facts: ModelFacts, study: PlannedStudy): Described 
   if (answers.length === 0) return facts
   const metrics = facts.metrics.map(([name = '', unit = '', none = '', doc = '']) => {
     const found = answers.flatMap(({ formulas }) => formulas.values[name] ?? [])
-    const kind = found.some(({ isExact }) => !isExact) ? 'approximate' : 'yes'
+    const kind = found.some(({ isExact }) => isExact) ? 'yes' : 'approximate'
     const control = found.some(({ isControl }) => isControl) ? ', control' : ''
     return [name, unit, found.length === 0 ? none : kind + control, doc]
   })

@@ -6,7 +6,7 @@ import type { RunRecord } from '../../../analysis/record.ts'
 import { intervalWords } from '../../../analysis/estimate.ts'
 import type { SummaryMethod } from '../../../analysis/summary.ts'
 import type { SingleRunStudy } from '../../../experiments/study/single-run.ts'
-import { errorText } from '../../../experiments/design/formula-words.ts'
+import { digitsOf, errorText } from '../../../experiments/design/formula-words.ts'
 import { formulasAt } from '../../../experiments/design/formulas.ts'
 import { pointsOf } from '../../../experiments/design/plan.ts'
 import { theoryValues } from '../../../experiments/design/theory.ts'
@@ -102,7 +102,8 @@ function formulaCells({ values, bounds }: Formulas, metric: string, constant?: n
   const [found, bound] = [values[metric], bounds[metric]]
   if (constant !== undefined) return [formatNumber(constant), 'exact']
   if (found === undefined) return bound === undefined ? ['', ''] : [short(bound.value), bound.side]
-  return [found.isExact ? formatNumber(found.value) : `~${short(found.value)}`, errorText(found, short)]
+  const rounded = `~${Number(found.value.toPrecision(digitsOf(found)))}`
+  return [found.isExact ? formatNumber(found.value) : rounded, errorText(found, short)]
 }
 
 /** Warns on standard error of estimates that contradict their formula, unless the study accepts that. */
