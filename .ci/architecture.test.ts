@@ -85,6 +85,7 @@ describe('the dependency rule', () => {
         'sweep',
         'limit',
         'plan',
+        'cheapest',
         'calibrate',
         'explain',
         'revision',

@@ -1,12 +1,15 @@
-/** Reads what stands behind `--set`: `servers=12` and the like. */
-export function assignments(set: readonly string[]): Record<string, string> {
+/** Reads what stands behind `--set`, or another option like it: `servers=12` and the like. */
+export function assignments(set: readonly string[], option = '--set'): Record<string, string> {
   const values = new Map<string, string>()
   for (const text of set) {
     const equals = text.indexOf('=')
     if (equals < 1)
-      throw new Error(`--set ${text}: expected name=value, such as servers=12. (Give the model or study before --set.)`)
+      throw new Error(
+        `${option} ${text}: expected name=value, such as servers=12. (Give the model or study before ${option}.)`,
+      )
     const name = text.slice(0, equals)
-    if (values.has(name)) throw new Error(`--set ${text}: ${name} is already set to ${values.get(name)}; give it once.`)
+    if (values.has(name))
+      throw new Error(`${option} ${text}: ${name} is already set to ${values.get(name)}; give it once.`)
     values.set(name, text.slice(equals + 1))
   }
   return Object.fromEntries(values)

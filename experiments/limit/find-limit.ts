@@ -115,7 +115,8 @@ export async function findLimit(
 /** A part with a lower utilisation and a shorter mean queue keeps up, though some jobs happen to wait for it when the run ends. */
 const keepsUp = { utilisation: 0.5, queueLength: 10 }
 
-function isUnsettled({ responses }: RunRecord, { kind, subject }: RunRemark): boolean {
+/** Whether a remark on a run says that it has no steady state. */
+export function isUnsettled({ responses }: RunRecord, { kind, subject }: RunRemark): boolean {
   if (kind !== 'censored') return kind === 'unstable'
   return !Object.entries(keepsUp).every(([metric, most]) => (responses[`${subject}.${metric}`] ?? Infinity) < most)
 }

@@ -58,14 +58,14 @@ export function judge(
 type Ends = Pick<Figure, 'low' | 'high'>
 
 /** The part of an interval in which the metric can lie, as far as its values tell: from 0 on, and shares up to 1. */
-function possible({ low, high }: Ends, values: readonly number[], unit: string): Ends {
+export function possible({ low, high }: Ends, values: readonly number[], unit: string): Ends {
   const isPositive = values.every((value) => value >= 0)
   const isShare = isPositive && unit === '1' && values.every((value) => value <= 1)
   return { low: isPositive ? Math.max(0, low) : low, high: isShare ? Math.min(1, high) : high }
 }
 
 /** The parts of a system that an objective is about, and all that they call; undefined where it is about all of it. */
-function partsBehind({ system }: Pick<Model, 'system'>, { names }: Expression): ReadonlySet<string> | undefined {
+export function partsBehind({ system }: Pick<Model, 'system'>, { names }: Expression): ReadonlySet<string> | undefined {
   if (system === undefined) return undefined
   const found = new Set(names.map((name) => name.split('.')[0]!))
   // The set grows while it is gone through.

@@ -49,6 +49,7 @@ const products = [
   'series.csv',
   'effects.csv',
   'best.csv',
+  'designs.csv',
   'report.html',
   'manifest.json',
   'charts',

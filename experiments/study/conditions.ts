@@ -14,6 +14,8 @@ export interface PointFilter {
   keeps(row: Assignment): boolean
   /** The parameters that `derive` sets. */
   derived(row: Assignment): Assignment
+  /** All parameters, and the variables of `derive`. */
+  scopeOf(row: Assignment): Assignment
 }
 
 /**
@@ -50,6 +52,7 @@ export function pointFilter(study: Place, content: StudyContent, model: Model, f
     return scope
   }
   return {
+    scopeOf,
     keeps(row) {
       const value = condition === undefined || condition(scopeOf(row), row)
       if (typeof value === 'boolean') return value

@@ -54,7 +54,7 @@ export function makePoints(
     axes = Object.keys(made.rows[0]!).map((name) => [{ name, parameter: model.parameters[name]!, levels: [] }])
   } else {
     const spans = design.kind !== 'full' && design.kind !== 'one-at-a-time'
-    axes = lockstep(study.at('together'), content, readFactors(study.at('vary'), content, model, spans))
+    axes = readAxes(study, content, model, spans)
     made = designRows(study, design, axes, seed)
   }
   const { rows: candidates, coordinates, ...table } = made
@@ -92,6 +92,11 @@ export function makePoints(
 
 type Factors = readonly DesignFactor[]
 type Rows = readonly Assignment[]
+
+/** The factors under `vary`, grouped by `together`. @param spans see `readFactor` */
+export function readAxes(study: Place, content: StudyContent, model: Model, spans: boolean): Axis[] {
+  return lockstep(study.at('together'), content, readFactors(study.at('vary'), content, model, spans))
+}
 
 function readFactors(place: Place, { fix = {}, vary = {} }: StudyContent, model: Model, spans: boolean): Factors {
   return Object.keys(vary).map((name) => {

@@ -33,7 +33,7 @@ export function checkContradictions(
   points: readonly Assignment[],
 ): void {
   const likes = Object.keys(model.parameters).filter((name) => name.endsWith('.like'))
-  if (!likes.some((name) => points[0]![name] !== noPreset)) return
+  if (points.length === 0 || !likes.some((name) => points[0]![name] !== noPreset)) return
   const found = idleSettings(model, points).find(({ contradicts }) => contradicts === true)
   if (found === undefined) return
   const { name, text } = found

@@ -78,9 +78,15 @@ export interface StudyLibrary {
 /**
  * Reads a study.
  * @param name `area/name` for a bundled study, any other word for another
+ * @param pointsOf makes its design points; a search, which cannot list them, gives none
  * @throws {StudyError} for the first problem, with its place
  */
-export async function readStudy(name: string, source: StudySource, library: StudyLibrary): Promise<Study> {
+export async function readStudy(
+  name: string,
+  source: StudySource,
+  library: StudyLibrary,
+  pointsOf: typeof makePoints = makePoints,
+): Promise<Study> {
   const root = new Place(withTitle(source, name))
   const content = checkShape(root)
   const found = await (content.system === undefined
@@ -92,7 +98,7 @@ export async function readStudy(name: string, source: StudySource, library: Stud
   // Only these studies need the solvers to be read.
   const controls = run.control !== undefined && hasFormulas(model) ? await import('./controls.ts') : undefined
   const { design, ...planned } = withFiles(inputReader(library.readText), () => {
-    const { points, factors, design } = makePoints(root, content, model, run.seed, library.readText)
+    const { points, factors, design } = pointsOf(root, content, model, run.seed, library.readText)
     checkContradictions(root, content, model, points)
     const { control: named = [], ...others } = run
     const control = controls?.readControls(root.at('run', 'control'), named, model, points, run.replications) ?? named

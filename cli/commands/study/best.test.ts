@@ -11,6 +11,11 @@ beforeAll(() => {
   const study = (vary: string, run = 'warmUp: 20, horizon: 220, replications: 4'): string =>
     `model: queueing/mmc\ntitle: Servers\nvary: { servers: ${vary} }\nrun: { ${run} }\nmeasure: [meanWait, throughput, utilisation]\n`
   writeFileSync(join(folder, 'servers.yaml'), study('[7, 9, 11, 12]'))
+  writeFileSync(
+    join(folder, 'api.yaml'),
+    'system:\n  clients: { part: open-clients, calls: api }\n  api: { part: station, work: exponential(100ms) }\n' +
+      'vary: { clients.rate: [25/s, 45/s] }\nrun: { warmUp: 2s, horizon: 22s, replications: 4 }\ncharts: []\n',
+  )
   writeFileSync(join(folder, 'one.yaml'), study('[9]'))
 })
 afterAll(() => rmSync(folder, { recursive: true }))
@@ -68,5 +73,41 @@ describe('best', () => {
     ],
   ])('explains what it cannot do: %j', async ([study, ...words], message) => {
     expect((await best(study!, ...words)).err).toContain(message)
+  })
+})
+
+describe('best --minimise', () => {
+  const cheapest = (...words: string[]): Promise<Ended> =>
+    runHere('best', join(folder, 'api.yaml'), '--out', join(folder, 'api'), '--executor', 'serial', ...words)
+  const question = ['--minimise', '3 * api.servers', '--until', 'clients.meanLatency <= 150ms']
+
+  it('gives the fewest servers of Erlang C for each rate, and the same again from the saved runs', async () => {
+    // Mean times in M/M/c: 240 ms and 121 ms with 3 and 4 servers at 25/s; 252 ms and 128 ms with 5 and 6 at 45/s.
+    const { out, code } = await cheapest(...question)
+    expect(out).toMatch(/^25\/s +4 +12 +[\d.]+ms \[/m)
+    expect(out).toMatch(/^45\/s +6 +18 +[\d.]+ms \[/m)
+    expect(out).toMatch(/^25\/s +api\.servers=3 +9 +\S/m)
+    expect(code).toBe(0)
+    const table = readFileSync(join(folder, 'api', 'designs.csv'), 'utf8')
+    expect(table).toMatch(/^point,clients\.rate,api\.servers,cost,standing,replications,clients\.meanLatency,/)
+    expect((await cheapest(...question)).out).toMatch(/^(\d+) runs \(\1 reused\)/m)
+    expect(readFileSync(join(folder, 'api', 'designs.csv'), 'utf8')).toBe(table)
+  })
+
+  it('exits with code 2, and without a run, where every design is overloaded', async () => {
+    const { out, code } = await cheapest(...question, '--set', 'clients.rate=45', '--vary', 'api.servers=1..3')
+    expect(out).toMatch(/^No design meets .*api is overloaded: the load is 150 % of the capacity.*^0 runs/ms)
+    expect(code).toBe(2)
+  })
+
+  it.each([
+    [['--minimize', 'api.servers'], '--minimise needs an objective'],
+    [[...question, '--metric', 'api.meanWait'], 'cannot be used with'],
+    [[...question, '--vary', 'api.servers=0..3'], '--vary api.servers=0..3: api.servers would have the level 0'],
+    [[...question, '--set', 'api.servers=3'], 'The cost leaves nothing to search'],
+    [question.with(1, 'api.utilisation'), '"api.utilisation" is a metric'],
+    [question.with(1, '-api.servers'), 'its range needs an end'],
+  ])('explains what it cannot do: %j', async (words, message) => {
+    expect((await cheapest(...words)).err).toContain(message)
   })
 })

@@ -1,50 +1,106 @@
+import { Option } from 'commander'
 import type { SummaryRow } from '../../../analysis/summary.ts'
 import type { Judgement } from '../../../experiments/precision/until-best.ts'
 import type { Command } from '../../options/command.ts'
-import { addExecutorOptions, type ExecutorChoice } from '../../options/executor-options.ts'
+import { addExecutorOptions } from '../../options/executor-options.ts'
 import { fraction, positiveInteger } from '../../options/options.ts'
 import { exitCodes, note, print, warn } from '../../terminal/terminal.ts'
+import type { CheapestOptions } from './cheapest.ts'
 
-interface BestOptions extends ExecutorChoice {
-  metric: string
-  within: string
+interface BestOptions extends Omit<CheapestOptions, 'minimise' | 'until'> {
+  metric?: string
   smallest?: boolean
   largest?: boolean
-  confidence?: number
-  atMost: number
+  minimise?: string
+  minimize?: string
+  until?: string
 }
+
+/** Options that only the search for the cheapest design has. */
+const ofCheapest = ['minimise', 'minimize', 'until', 'vary', 'set', 'exhaustive', 'seed', 'warmUp', 'horizon', 'json']
 
 export function addBest(program: Command): void {
   const command = addExecutorOptions(program.command('best'))
   // Known only to be refused with the reason.
   command.options.find(({ long }) => long === '--shard')?.hideHelp()
   command
-    .argument('<study>', 'path of a study file, or name of a bundled study')
-    .description("find a study's best design point (parameter combination) with as few runs as possible")
-    .requiredOption('--metric <name>', 'metric to optimise; its mean over the replications is compared')
-    .requiredOption('--within <difference>', 'largest difference that counts as a tie, such as 5% of the best or 2ms')
-    .option('--smallest', 'minimise the metric (default: the direction that the model declares; times are minimised)')
-    .option('--largest', 'maximise the metric')
+    .argument('<study>', 'path of a study file, or name of a bundled study; with --minimise also a model')
+    .description("find a study's best design point, or the cheapest design that meets an objective, with few runs")
+    .addOption(
+      new Option('--metric <name>', 'metric to optimise; its mean over the replications is compared').conflicts(
+        ofCheapest,
+      ),
+    )
+    .option(
+      '--within <difference>',
+      'largest difference that counts as a tie, such as 5% of the best or 2ms; with --until, the tolerance around each threshold (default: 5%)',
+    )
+    .addOption(
+      new Option(
+        '--smallest',
+        'minimise the metric (default: the direction that the model declares; times are minimised)',
+      ).conflicts(ofCheapest),
+    )
+    .addOption(new Option('--largest', 'maximise the metric').conflicts(ofCheapest))
+    .option(
+      '--minimise <cost>',
+      "cost of a design, such as '2 * web.copies + database.servers'; its integer parameters are searched (also --minimize)",
+    )
+    .addOption(new Option('--minimize <cost>').hideHelp().conflicts('minimise'))
+    .option(
+      '--until <condition>',
+      "with --minimise: objective that the design must meet, such as 'clients.p99Latency <= 200ms'",
+    )
+    .option(
+      '--vary <name=levels...>',
+      'with --minimise: levels to search, such as web.copies=1..16 or servers=2,4,8 (default: those under "vary", or from the smallest value up)',
+    )
+    .option(
+      '--exhaustive',
+      'with --minimise: try every design that costs less than the answer, without assuming that more is never worse',
+    )
     .option(
       '--confidence <fraction>',
-      "required probability of selecting the best design point (default: the study's confidence level, 95%)",
+      "required probability of a correct answer (default: the study's confidence level, 95%)",
       fraction,
     )
     .option('--at-most <n>', 'maximum number of replications per design point', positiveInteger, 1000)
-    .takes('out', 'jobs', 'fresh', 'eventList', 'memory')
+    .takes('set', 'seed', 'warmUp', 'horizon', 'json', 'out', 'jobs', 'fresh', 'eventList', 'memory')
     .examples([
       ['meanwhile best threads/thread-pool --metric meanResponse --within 5%', 'the fastest thread count'],
       ['meanwhile best shop.yaml --metric clients.p99Latency --within 10ms', 'best configuration of your own system'],
+      ["meanwhile best queueing/mmc --minimise servers --until 'p99Wait <= 1s'", 'the fewest servers'],
     ])
-    .addHelpText('after', 'Runs saved by a sweep of the study are reused, and an interrupted search resumes.\n')
-    .action(best)
+    .addHelpText(
+      'after',
+      'Give either --metric and --within, or --minimise and --until. --set, --seed, --warm-up, --horizon and --json go with --minimise.\n' +
+        'Runs saved by a sweep of the study are reused, and an interrupted search resumes.\n',
+    )
+    .action(choose)
 }
 
-async function best(name: string, options: BestOptions): Promise<void> {
-  const { smallest = false, largest = false, metric, within, confidence, atMost } = options
-  if (smallest && largest) throw new Error('--smallest and --largest: give one of them.')
+async function choose(name: string, options: BestOptions): Promise<void> {
+  const { metric, within, until, minimise = options.minimize } = options
   if (options.shard !== undefined)
     throw new Error('--shard: each round depends on all earlier runs; use --executor bullmq or slurm instead.')
+  if (minimise !== undefined && until !== undefined)
+    return (await import('./cheapest.ts')).cheapest(name, { ...options, minimise, until })
+  if (minimise !== undefined)
+    throw new Error("--minimise needs an objective: add one such as --until 'clients.p99Latency <= 200ms'.")
+  if (until !== undefined)
+    throw new Error("--until needs a cost: add one such as --minimise '2 * web.copies + database.servers'.")
+  if (metric === undefined)
+    throw new Error(
+      'Give --metric and --within for the best design point, or --minimise and --until for the cheapest design that meets an objective.',
+    )
+  if (within === undefined)
+    throw new Error('--metric needs --within: the largest difference that counts as a tie, such as 5%.')
+  return best(name, { ...options, metric, within })
+}
+
+async function best(name: string, options: BestOptions & { metric: string; within: string }): Promise<void> {
+  const { smallest = false, largest = false, metric, within, confidence, atMost } = options
+  if (smallest && largest) throw new Error('--smallest and --largest: give one of them.')
   const { loadStudy } = await import('../../../experiments/study/files/load-study.ts')
   const { bestSearch } = await import('../../../experiments/precision/best-question.ts')
   const { firstOfBest, untilBest } = await import('../../../experiments/precision/until-best.ts')

@@ -1,8 +1,8 @@
 import { dirname, resolve } from 'node:path'
 import type { Settings } from '../../../analysis/command-line.ts'
 import type { FilesRead } from '../../own-model/compile.ts'
-import { readStudy, type Study } from '../study.ts'
-import { StudyText } from '../text.ts'
+import { readStudy, type Study, type StudyLibrary } from '../study.ts'
+import { type StudySource, StudyText } from '../text.ts'
 import { withSettings } from '../with-settings.ts'
 import { findStudy, type StudyFile } from './bundled.ts'
 import { onDisk, textOf } from './library.ts'
@@ -21,14 +21,23 @@ export async function loadStudy(
   read?: FilesRead,
   libraryIn = onDisk,
 ): Promise<Study> {
+  const { name, source, library } = await openStudy(nameOrFile, read, libraryIn)
+  if (Object.keys(set).length === 0) return readStudy(name, source, library)
+  const study = await readStudy(name, withSettings(source, set), library)
+  return { ...study, description: { ...study.description, set } }
+}
+
+/** A study as it is written, not yet checked, and where it finds what it names. */
+export async function openStudy(
+  nameOrFile: string,
+  read?: FilesRead,
+  libraryIn = onDisk,
+): Promise<{ name: string; source: StudySource; library: StudyLibrary }> {
   const { name, file } = findStudy(nameOrFile)
   const text = textOf(file, 'study ')
   read?.add(resolve(file))
   const library = libraryIn(dirname(file), read)
-  const source = isModule(file) ? await readModule(file, text, read) : new StudyText(file, text)
-  if (Object.keys(set).length === 0) return readStudy(name, source, library)
-  const study = await readStudy(name, withSettings(source, set), library)
-  return { ...study, description: { ...study.description, set } }
+  return { name, source: isModule(file) ? await readModule(file, text, read) : new StudyText(file, text), library }
 }
 
 /**

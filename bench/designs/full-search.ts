@@ -1,0 +1,43 @@
+import { runSteps } from '../../experiments/cheapest/find-cheapest.ts'
+import type { CheapestQuestion } from '../../experiments/cheapest/question.ts'
+import type { Design, Space } from '../../experiments/cheapest/space.ts'
+import { Evidence } from '../../experiments/cheapest/evidence.ts'
+import { isConfirmed, type Steps, type Trial } from '../../experiments/cheapest/trial.ts'
+import type { StudyOptions } from '../../experiments/sweep/run-study.ts'
+
+/** Every design of a space. */
+export const designsOf = ({ counts }: Space): Design[] =>
+  counts.reduce<Design[]>(
+    (all, count) => all.flatMap((design) => Array.from({ length: count }, (_, i) => [...design, i])),
+    [[]],
+  )
+
+/**
+ * Decides every design by the test that the search uses, at the same probability of error, and stops each as soon as it is decided.
+ * Overloaded designs cost as few runs as in the search, and only the answer gets the runs that confirm it.
+ */
+export async function fullSearch(
+  question: CheapestQuestion,
+  space: Space,
+  options: StudyOptions,
+): Promise<{ answer: Trial | undefined; runs: number }> {
+  const evidence = new Evidence(question, space)
+  const trials = designsOf(space).map((design) => evidence.at(design))
+  let answer: Trial | undefined
+  function* decide(trial: Trial): Steps {
+    while (trial.verdict === 'open') yield* trial.advance()
+  }
+  function* confirm(): Steps {
+    const excess = (trial: Trial): number => evidence.excessIn(trial, 0, 3)
+    const meeting = trials.filter(({ verdict }) => verdict === 'meets')
+    for (const trial of meeting.sort((a, b) => a.cost - b.cost || excess(a) - excess(b))) {
+      while (!isConfirmed(trial) && (trial.verdict === 'open' || trial.verdict === 'meets')) yield* trial.advance()
+      if (!isConfirmed(trial)) continue
+      answer = trial
+      return
+    }
+  }
+  await runSteps(question, trials.map(decide), options)
+  await runSteps(question, [confirm()], options)
+  return { answer, runs: trials.reduce((sum, { runs }) => sum + runs.length, 0) }
+}

@@ -1,0 +1,131 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import type { RunRecord } from '../../analysis/record.ts'
+import { findCheapest } from '../../experiments/cheapest/find-cheapest.ts'
+import { OpenDesigns } from '../../experiments/cheapest/open-designs.ts'
+import { readQuestion } from '../../experiments/cheapest/read-question.ts'
+import type { Design, Space } from '../../experiments/cheapest/space.ts'
+import { serialExecutor } from '../../experiments/executor/serial.ts'
+import type { RunStore } from '../../experiments/sweep/run-study.ts'
+import { countOf, matching, runProgram } from '../program.ts'
+import { cases, type DesignCase } from './cases.ts'
+import { fullSearch } from './full-search.ts'
+
+const usage = `Compares the search for the cheapest design with a full search, and with closed forms.
+  npm run bench:designs -- [--filter TEXT] [--seeds 3] [--no-full] [--each]
+--no-full leaves out the full search and the one in order of cost; --each prints every seed.`
+
+const tolerance = 0.05
+
+/** One case with one seed. What was not measured is undefined. */
+interface Outcome {
+  readonly designs: number
+  readonly runs: number
+  readonly full: number | undefined
+  readonly inOrder: number | undefined
+  readonly isSame: boolean | undefined
+  /** Whether the answer is right by the closed form, within the tolerance, and whether it has the true lowest cost. */
+  readonly isRight: boolean | undefined
+  readonly isExact: boolean | undefined
+  readonly answer: string
+}
+
+/** The three searches of a seed share their runs, to save time; each counts all that it asks for. */
+function sharedStore(): RunStore {
+  const records = new Map<string, RunRecord>()
+  const has = (id: string): boolean => records.has(id)
+  return {
+    has,
+    knows: has,
+    read: (id) => records.get(id),
+    append: (record) => void records.set(record.id, record),
+    refresh() {},
+  }
+}
+
+/** The lowest cost at which a closed form, which falls with every level, is at most a limit. */
+function trueCost(space: Space, ratio: (design: Design) => number, limit: number): number {
+  const failures: { design: Design }[] = []
+  const open = new OpenDesigns(space, failures, () => false)
+  for (;;) {
+    let [design] = open.cheapest(1) as [Design]
+    if (ratio(design) <= limit) return space.costOf(design)
+    for (const [i, top] of space.top.entries())
+      while (design[i]! < top && ratio(design.with(i, design[i]! + 1)) > limit) design = design.with(i, design[i]! + 1)
+    failures.push({ design })
+  }
+}
+
+async function measure(file: string, one: DesignCase, seed: number, withFull: boolean): Promise<Outcome> {
+  const words = { minimise: one.minimise, until: one.until, run: { seed: String(seed) } }
+  const options = { executor: serialExecutor({}), store: sharedStore() }
+  const question = await readQuestion(file, words)
+  const { searches, total } = await findCheapest(question, options)
+  const { space, answer } = searches[0]!
+  const isFull = withFull && one.isTooLarge !== true
+  const full = isFull ? await fullSearch(question, space, options) : undefined
+  const inOrder = isFull
+    ? await findCheapest(await readQuestion(file, { ...words, exhaustive: true }), options)
+    : undefined
+  const ratio = (design: Design): number => one.truth!(space.levelsOf(design) as Record<string, number>)
+  const isKnown = one.truth !== undefined && answer !== undefined
+  return {
+    designs: space.size,
+    runs: total,
+    full: full?.runs,
+    inOrder: inOrder?.total,
+    isSame: full && full.answer?.design.join() === answer?.design.join(),
+    isRight:
+      one.truth &&
+      isKnown &&
+      ratio(answer.design) <= 1 + tolerance &&
+      answer.cost <= trueCost(space, ratio, 1 - tolerance),
+    isExact: one.truth && isKnown && answer.cost === trueCost(space, ratio, 1),
+    answer: [answer, full?.answer]
+      .map((trial) => (trial ? Object.values(space.levelsOf(trial.design)).join(',') : '-'))
+      .join(' / '),
+  }
+}
+
+function row(name: string, outcomes: readonly Outcome[]): string {
+  const mean = (key: 'runs' | 'full' | 'inOrder'): number =>
+    outcomes.reduce((sum, one) => sum + (one[key] ?? NaN), 0) / outcomes.length
+  const count = (key: 'isSame' | 'isRight' | 'isExact'): string =>
+    outcomes[0]![key] === undefined ? '' : `${outcomes.filter((one) => one[key]).length} of ${outcomes.length}`
+  const worst = outcomes.reduce((most, { runs, full = NaN }) => Math.max(most, runs / full), 0)
+  const ratios = [mean('runs') / mean('full'), worst, mean('runs') / mean('inOrder')].map((ratio) => ratio.toFixed(3))
+  const cells = [
+    name,
+    outcomes[0]!.designs,
+    mean('runs').toFixed(0),
+    mean('full').toFixed(0),
+    ...ratios,
+    count('isSame'),
+    count('isRight'),
+    count('isExact'),
+  ]
+  return `| ${cells.join(' | ').replaceAll('NaN', '')} |`
+}
+
+await runProgram(usage, { filter: '', seeds: '3', 'no-full': false, each: false }, async (options) => {
+  const folder = mkdtempSync(join(tmpdir(), 'meanwhile-designs-'))
+  const file = join(folder, 'case.yaml')
+  console.log(
+    '| case | designs | runs | full search | ratio | worst seed | ratio to cost order | same design | right by formula | true cost |',
+  )
+  console.log(`|${'---|'.repeat(10)}`)
+  try {
+    for (const one of matching(cases, options.filter)) {
+      writeFileSync(file, one.study)
+      const outcomes: Outcome[] = []
+      for (let seed = 1; seed <= countOf('seeds', options.seeds); seed++) {
+        outcomes.push(await measure(file, one, seed, !options['no-full']))
+        if (options.each) console.log(row(`seed ${seed}: ${outcomes.at(-1)!.answer}`, outcomes.slice(-1)))
+      }
+      console.log(row(one.name, outcomes))
+    }
+  } finally {
+    rmSync(folder, { recursive: true })
+  }
+})

@@ -1,0 +1,60 @@
+import { offeredLoad } from '../../models/contract/laws.ts'
+import { flowsOf } from '../../models/contract/parts/flows-of-model.ts'
+import type { Values as Resolved } from '../../models/contract/parts/load.ts'
+import { resolveParameters } from '../../models/contract/resolve.ts'
+import type { Model } from '../../models/definition.ts'
+import { solveSystem } from '../../models/shared/solver/solve.ts'
+import { partsBehind } from '../plan/objective.ts'
+import type { Assignment } from '../study/design.ts'
+import type { Objective, Values } from './objective.ts'
+
+/** More work arrives than a design can do. */
+export interface Overload {
+  /** Offered load over capacity, at least 1, by part; of a model under the empty name. */
+  readonly loads: Readonly<Record<string, number>>
+  /** Whether a queue must grow without bound. Otherwise jobs may be rejected or cancelled, and only a run can tell. */
+  readonly isCertain: boolean
+}
+
+/** Kinds of parts that neither drop nor divert a job unless their flow says that they are limited. */
+const lossless = new Set(['open-clients', 'station', 'balancer', 'retry', 'bulkhead'])
+
+/** The lasting overload of a design, by the traffic equations of a system or the offered load of a model. */
+export function overloadOf(model: Model, parameters: Assignment, objective: Objective): Overload | undefined {
+  const { resolved } = resolveParameters(model, parameters)
+  if (model.laws?.ends?.(resolved) === true) return undefined
+  if (model.system === undefined) {
+    const load = offeredLoad(model.laws ?? {}, resolved) ?? 0
+    return load >= 1 ? { loads: { '': load }, isCertain: true } : undefined
+  }
+  const concerned = partsBehind(model, objective.expression)!
+  const lasting = model.overloads!(resolved).filter(
+    ({ part, from, until, lasts, isClosed }) =>
+      concerned.has(part) && (from ?? until ?? lasts ?? isClosed) === undefined,
+  )
+  if (lasting.length === 0) return undefined
+  const loads = Object.fromEntries(lasting.map(({ part, comes, does }) => [part, comes / does]))
+  return { loads, isCertain: model.system.faults === undefined && losesNoJob(model, resolved) }
+}
+
+function losesNoJob(model: Model, resolved: Resolved): boolean {
+  return [...flowsOf(model, resolved).values()].every(
+    ({ name, given, flow }) =>
+      lossless.has(given.part) &&
+      flow.isLimited !== true &&
+      (given.part === 'retry' || flow.patience === undefined) &&
+      (flow.passes ?? 1) > 0 &&
+      (resolved[`${name}.cancels`] ?? 'nothing') === 'nothing',
+  )
+}
+
+/** The metrics of an objective by formula; NaN for those that have none. */
+export function byFormula(model: Model, parameters: Assignment, { expression }: Objective): Values {
+  const { resolved } = resolveParameters(model, parameters)
+  const always = model.always?.(resolved) ?? {}
+  const solved = solveSystem(model, resolved, { percentiles: expression.names })?.values
+  const values = expression.names.map(
+    (name) => [name, solved?.[name]?.value ?? model.theory?.[name]?.(resolved) ?? always[name] ?? NaN] as const,
+  )
+  return Object.fromEntries(values)
+}

@@ -1,0 +1,147 @@
+import type { MetricDescription } from '../../analysis/record.ts'
+import { metricNamed } from '../../models/contract/percentiles.ts'
+import { parseQuantity } from '../../models/contract/quantity.ts'
+import { caught, ValueProblem } from '../../models/contract/value-problem.ts'
+import type { Model } from '../../models/definition.ts'
+import { readTree, type Tree } from '../design/expression-tree.ts'
+import { compile, type Expression, namesIn, type Run } from '../design/expression.ts'
+import { readObjective } from '../study/read-objective.ts'
+import { asRange, type Range, rangeOf } from './ranges.ts'
+
+/** Values of metrics by name. */
+export type Values = Readonly<Record<string, number>>
+
+/** One comparison of an objective: `lesser` must not exceed `greater`. */
+interface Constraint {
+  readonly lesser: Tree
+  readonly greater: Tree
+  readonly isStrict: boolean
+  readonly sides: readonly [Run, Run]
+  /** What a relative tolerance refers to. */
+  scale(values: Values): number
+  /** The tolerance in the unit of the sides. */
+  tolerance(values: Values): number
+}
+
+/** Constraints, by their index, joined by `and` or `or`. */
+type Logic = number | { readonly all: boolean; readonly of: readonly Logic[] }
+
+/** What a design must achieve: comparisons of metrics, each with a tolerance. */
+export class Objective {
+  readonly expression: Expression
+  readonly metrics: readonly MetricDescription[]
+  /** The tolerance as it was given. */
+  readonly within: string
+  readonly #constraints: Constraint[] = []
+  readonly #logic: Logic
+
+  /**
+   * @param within a percentage of each threshold, or a difference in the unit of the metrics
+   * @throws when the condition or the tolerance cannot be used
+   */
+  constructor(text: string, within: string, model: Pick<Model, 'metrics'>) {
+    this.expression = readObjective(text, model)
+    const { names } = this.expression
+    this.metrics = names.map((name) => ({ name, ...metricNamed(model.metrics, name)! }))
+    this.within = within
+    this.#logic = this.#read(readTree(text, names), false)
+  }
+
+  /** By how much each constraint is missed, relative to its threshold: at most 0 where it holds, Infinity without a value. */
+  excesses(values: Values): number[] {
+    return this.#constraints.map((constraint) => {
+      const excess = differenceOf(constraint, values)
+      if (excess === 0) return constraint.isStrict ? Number.EPSILON : 0
+      return Number.isNaN(excess) ? Infinity : excess / (constraint.scale(values) || 1)
+    })
+  }
+
+  /** By how much the objective is missed: the excess of the constraint that decides; Infinity without values. */
+  excessOf(values: Values | undefined): number {
+    const excesses = values && this.excesses(values)
+    return excesses === undefined ? Infinity : excesses[this.deciding(excesses)]!
+  }
+
+  /** The index of the constraint that decides: under `and` the one that is missed most, under `or` the one that is missed least. */
+  deciding(excesses: readonly number[], logic: Logic = this.#logic): number {
+    if (typeof logic === 'number') return logic
+    const isAhead = (a: number, b: number): boolean => (logic.all ? a > b : a < b)
+    return logic.of
+      .map((one) => this.deciding(excesses, one))
+      .reduce((a, b) => (isAhead(excesses[b]!, excesses[a]!) ? b : a))
+  }
+
+  /**
+   * Whether the objective holds; undefined while the intervals are too wide to tell. A constraint holds if it does for the estimates, and
+   * within the tolerance for the whole intervals. It fails if it does for the estimates, and the intervals exclude that it holds with the
+   * tolerance to spare.
+   * @source The tolerance level of Andradóttir and Kim, Fully sequential procedures for comparing constrained systems via simulation, Naval
+   *   Research Logistics 57 (2010); for several constraints, Batur and Kim, ACM TOMACS 20(3) (2010)
+   */
+  holds(values: Values, intervals: Readonly<Record<string, Range>>): boolean | undefined {
+    const range = (side: Tree): Range => asRange(rangeOf(side, (name) => intervals[name]!))
+    const misses = this.excesses(values).map((excess, i) => {
+      const constraint = this.#constraints[i]!
+      const [lesser, greater] = [range(constraint.lesser), range(constraint.greater)]
+      const tolerance = constraint.tolerance(values)
+      if (excess <= 0) return lesser.high - greater.low <= tolerance ? -1 : 0
+      return lesser.low - greater.high >= -tolerance ? 1 : 0
+    })
+    const miss = misses[this.deciding(misses)]!
+    return miss === 0 ? undefined : miss < 0
+  }
+
+  #read(tree: Tree, isNegated: boolean): Logic {
+    const { token, operands } = tree
+    const sign = String(token.value)
+    const [left, right] = operands as [Tree, Tree]
+    if (sign === 'not' || sign === '!') return this.#read(left, !isNegated)
+    if (sign === '&&' || sign === '||')
+      return { all: (sign === '&&') !== isNegated, of: operands.map((one) => this.#read(one, isNegated)) }
+    if (/^[=!]==?$/.test(sign)) {
+      const differ = sign.startsWith('!') !== isNegated
+      return { all: !differ, of: [this.#add(left, right, differ), this.#add(right, left, differ)] }
+    }
+    if (!/^[<>]=?$/.test(sign))
+      throw new Error(
+        `The objective cannot be used: expected comparisons joined by and, or and not, in place of "${token.text}".`,
+      )
+    const isStrict = (sign.length === 1) !== isNegated
+    return sign.startsWith('<') === isNegated ? this.#add(right, left, isStrict) : this.#add(left, right, isStrict)
+  }
+
+  #add(lesser: Tree, greater: Tree, isStrict: boolean): number {
+    const { names } = this.expression
+    const sides = [compile(lesser, { names }), compile(greater, { names })] as const
+    const threshold = sides[namesIn(lesser).length === 0 ? 0 : 1]
+    const units = [lesser, greater].flatMap(namesIn).map((name) => this.metrics[names.indexOf(name)]!.unit)
+    const scale = (values: Values): number => {
+      const size = Math.abs(Number(threshold(values)))
+      // Of a success rate of 99.9 % it is the remaining 0.1 % that counts.
+      return units.every((unit) => unit === '1') && size > 0.5 && size <= 1 ? 1 - size : size
+    }
+    const isRelative = /%\s*$/.test(this.within)
+    const amount = readTolerance(this.within, isRelative, isRelative ? ['1'] : units)
+    const tolerance = (values: Values): number => (isRelative ? amount * scale(values) : amount)
+    const constraint = { lesser, greater, isStrict, sides, scale, tolerance }
+    // A comparison with a text fails here, before any run.
+    differenceOf(constraint, Object.fromEntries(names.map((name) => [name, 1])))
+    return this.#constraints.push(constraint) - 1
+  }
+}
+
+function differenceOf({ sides }: Constraint, values: Values): number {
+  const [lesser, greater] = sides.map((side) => side(values))
+  if (typeof lesser === 'number' && typeof greater === 'number') return lesser - greater
+  throw new Error('The objective cannot be used: expected numbers on both sides of each comparison.')
+}
+
+function readTolerance(text: string, isRelative: boolean, units: readonly string[]): number {
+  const amounts = units.map((unit) => caught(ValueProblem, () => parseQuantity(text, unit)))
+  const isSound = (amount: unknown): boolean =>
+    typeof amount === 'number' && amount > 0 && amount < (isRelative ? 1 : Infinity)
+  if (amounts.every(isSound)) return Number(amounts[0] ?? 0)
+  throw new Error(
+    `--within ${text}: expected a tolerance above 0: a percentage of each threshold, such as 5%, or a difference in the unit of all metrics of the objective.`,
+  )
+}

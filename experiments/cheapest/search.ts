@@ -1,0 +1,204 @@
+import { descend, scout } from './descend.ts'
+import { type Context, enlarge, type Reversal } from './enlarge.ts'
+import { Evidence } from './evidence.ts'
+import { growBelow, growWhileItHelps, shrink } from './grow.ts'
+import { OpenDesigns } from './open-designs.ts'
+import { type CheapestQuestion, fewestForAnswer } from './question.ts'
+import type { Space } from './space.ts'
+import { isConfirmed, type Steps, type Trial } from './trial.ts'
+
+/** A search ends early when it has simulated, or examined, so many designs. */
+export const mostTried = { simulated: 3000, examined: 50_000 }
+
+/** Designs of equal cost that are compared for the answer. */
+const mostTies = 20
+
+/**
+ * The search for the cheapest design of one space. It takes the cheapest design that is not ruled out. If that seems to miss the
+ * objective, the test is made on the largest design above it that seems to miss it too, which then rules out all below. The first that
+ * meets the objective is the answer.
+ */
+export class Search implements Context {
+  readonly space: Space
+  readonly evidence: Evidence
+  /** Designs that are shown to fail, and rule out those below them. */
+  readonly failures: Trial[] = []
+  /** Where more turned out to be worse. */
+  readonly reversals: Reversal[] = []
+  /** Undefined if no design is shown to meet the objective. */
+  answer: Trial | undefined
+  /** Present if the search ended at its limit: no design is ruled out from this cost on. */
+  stoppedAt: number | undefined
+  #open: OpenDesigns
+  #hasScouted = false
+  /** Axes on which more turned out to be worse. */
+  readonly #reversed = new Set<number>()
+  readonly #descended = new Set<Trial>()
+
+  constructor(question: CheapestQuestion, space: Space) {
+    this.space = space
+    this.evidence = new Evidence(question, space)
+    this.#open = this.#reopened()
+  }
+
+  get trials(): Trial[] {
+    return [...this.evidence.trials.values()]
+  }
+
+  *run(): Steps {
+    for (;;) {
+      const found = yield* this.#cheapest()
+      const known = this.reversals.length
+      this.answer = yield* this.#audited(found)
+      if (this.stoppedAt !== undefined) return
+      const isReordered = this.reversals.length > known
+      const hasGrown =
+        !isReordered &&
+        (this.answer === undefined ? yield* growWhileItHelps(this) : growBelow(this.space, this.answer, this.#reversed))
+      if (!isReordered && !hasGrown) return
+      this.#open = this.#reopened()
+      this.#hasScouted = false
+    }
+  }
+
+  *isReversed(pair: Reversal): Steps<boolean> {
+    const { larger, smaller } = pair
+    if (!this.space.covers(larger.design, smaller.design)) return true
+    if (!(yield* this.evidence.isWorse(larger, smaller))) return false
+    for (const [i, level] of larger.design.entries()) {
+      if (level === smaller.design[i]) continue
+      this.space.isOrdered[i] = false
+      this.#reversed.add(i)
+      shrink(this.space, i, [smaller, ...this.evidence.hopeful().slice(0, 1)])
+    }
+    this.reversals.push(pair)
+    this.#open = this.#reopened()
+    return true
+  }
+
+  /** The cheaper designs that differ from one by a single step. */
+  neighboursOf({ design, cost }: Trial): Trial[] {
+    const steps = design.flatMap((level, i) =>
+      [level - 1, level + 1].filter((to) => to >= 0 && to < this.space.counts[i]!).map((to) => design.with(i, to)),
+    )
+    return steps.filter((step) => this.space.costOf(step) < cost).map((step) => this.evidence.at(step))
+  }
+
+  /** The failure that rules out a design. */
+  failureAbove({ design }: Trial): Trial | undefined {
+    return this.failures.find((failure) => this.space.covers(failure.design, design))
+  }
+
+  *#cheapest(): Steps<Trial | undefined> {
+    const { evidence } = this
+    for (let steps = 0; ; steps++) {
+      const [design] = this.#open.cheapest(1)
+      if (design === undefined) return undefined
+      const first = evidence.at(design)
+      if (this.#isAtLimit(steps)) {
+        this.stoppedAt = first.cost
+        return undefined
+      }
+      yield* evidence.guess(first)
+      if (!first.fails && first.verdict !== 'open' && first.verdict !== 'meets') continue
+      const ceiling = yield* this.#ceiling(first)
+      const candidate = ceiling?.cost === first.cost ? yield* this.#bestOfTies() : undefined
+      if (candidate === undefined) yield* this.#refute(first, ceiling)
+      else if (isConfirmed(candidate)) return candidate
+      else yield* candidate.advance()
+    }
+  }
+
+  /** Of the cheapest open designs that seem to meet the objective, the one with most to spare in the first look. */
+  *#bestOfTies(): Steps<Trial | undefined> {
+    const { evidence } = this
+    let best: { trial: Trial; excess: number } | undefined
+    for (const trial of this.#open.cheapest(mostTies).map((design) => evidence.at(design))) {
+      if ((yield* evidence.guess(trial)) <= 0 && trial.looked === undefined) yield* trial.advance()
+      if (evidence.excess(trial) > 0 || (trial.verdict !== 'open' && trial.verdict !== 'meets')) continue
+      const excess = evidence.excessIn(trial, 0, 3)
+      if (best === undefined || excess < best.excess) best = { trial, excess }
+    }
+    return best?.trial
+  }
+
+  /** Takes one step towards ruling out a design that seems to miss the objective. */
+  *#refute(first: Trial, ceiling: Trial | undefined): Steps {
+    const { space, evidence } = this
+    const enlarged = yield* enlarge(this, first, ceiling)
+    if (enlarged === undefined) return
+    const { largest, needed } = enlarged
+    if (!largest.fails) yield* largest.advance()
+    // The cheaper design may be much easier to decide.
+    if (needed.verdict === 'open' && largest.runs.length > Math.max(fewestForAnswer, 4 * needed.runs.length))
+      yield* needed.advance()
+    if (!largest.fails) return
+    // Halfway back on each axis: a good level between two bad ones would be ruled out unseen.
+    if (!evidence.seemsOverloaded(largest))
+      for (const [i, level] of largest.design.entries()) {
+        const smaller = evidence.at(largest.design.with(i, Math.floor((first.design[i]! + level) / 2)))
+        if (smaller === largest || !space.isOrdered[i] || evidence.seemsOverloaded(smaller)) continue
+        yield* smaller.run(1)
+        yield* evidence.guess(smaller)
+        yield* this.isReversed({ larger: largest, smaller })
+      }
+    if (space.isOrdered.includes(true) && !this.failures.includes(largest)) this.failures.push(largest)
+  }
+
+  /** The cheapest design that seems to meet the objective, after a local search and a few replications. */
+  *#ceiling(first: Trial): Steps<Trial | undefined> {
+    const { evidence } = this
+    const isOpen = (trial: Trial): boolean => trial.cost >= first.cost && this.failureAbove(trial) === undefined
+    if (evidence.seemsOverloaded(first)) return undefined
+    for (;;) {
+      const best = evidence.hopeful().find(isOpen)
+      if (best === undefined) {
+        if (this.#hasScouted) return undefined
+        this.#hasScouted = true
+        yield* scout(this, first)
+      } else if (best.cost === first.cost) return best
+      else if (!this.#descended.has(best)) {
+        this.#descended.add(best)
+        yield* descend(this, best, isOpen)
+      } else if (best.verdict === 'open' && (best.looked?.count ?? 0) < 6) {
+        yield* best.advance()
+        yield* evidence.guess(best)
+      } else return best
+    }
+  }
+
+  /** Tries the cheaper neighbours of an answer, and decides every cheaper design that seems to meet the objective although it is ruled out. */
+  *#audited(found: Trial | undefined): Steps<Trial | undefined> {
+    const { evidence } = this
+    for (let answer = found; ;) {
+      for (const neighbour of answer === undefined ? [] : this.neighboursOf(answer)) {
+        if (!evidence.seemsOverloaded(neighbour)) yield* neighbour.run(1)
+        yield* evidence.guess(neighbour)
+      }
+      const isRival = ({ cost, runs }: Trial): boolean =>
+        cost < (answer?.cost ?? Infinity) && (runs.length > 0 || this.stoppedAt !== undefined)
+      const rival = evidence.hopeful().find(isRival)
+      if (rival === undefined) return answer
+      while (!isConfirmed(rival) && rival.verdict !== 'undecided' && evidence.excess(rival) <= 0) yield* rival.advance()
+      if (!isConfirmed(rival)) continue
+      answer = rival
+      const larger = this.failureAbove(rival)
+      if (larger !== undefined && (yield* this.isReversed({ larger, smaller: rival }))) return answer
+    }
+  }
+
+  #isAtLimit(steps: number): boolean {
+    if (this.evidence.trials.size > mostTried.examined) return true
+    return steps % 100 === 0 && this.trials.filter(({ runs }) => runs.length > 0).length > mostTried.simulated
+  }
+
+  #reopened(): OpenDesigns {
+    return new OpenDesigns(this.space, this.failures, (design) => {
+      const trial = this.evidence.trials.get(design.join())
+      if (trial === undefined) return false
+      // Without an ordered axis a failure rules out nothing else.
+      if (trial.fails) return !this.space.isOrdered.includes(true)
+      return trial.verdict !== 'open' && trial.verdict !== 'meets'
+    })
+  }
+}
