@@ -14,6 +14,7 @@ import { assignments } from '../../options/assignments.ts'
 import { interruptible } from '../../terminal/interrupt.ts'
 import { ProgressLine } from '../../terminal/progress.ts'
 import { givenCommand } from '../../terminal/shell.ts'
+import { formatPoint } from '../../terminal/table.ts'
 import { exitCodes, note, print, stop } from '../../terminal/terminal.ts'
 import { levelList, reportAnswers, warnOfAnswers } from './rare-report.ts'
 
@@ -43,12 +44,12 @@ export async function rare(name: string, options: RareCommand): Promise<void> {
   const journal = openJournal(folder, model, options.fresh === true)
   try {
     const { answers, isInterrupted } = await attend(subject, request, journal, options)
-    const [problem, ...others] = new Set(answers.map((answer) => answer.problem))
-    if (isInterrupted && answers.every((answer) => answer.problem !== undefined))
-      return stop(
-        `Stopped before the first estimate. What was finished is saved in ${folder}; run the same command to resume.`,
-      )
-    if (problem !== undefined && others.length === 0) throw new Error(problem)
+    if (answers.every(({ problem }) => problem !== undefined)) {
+      if (isInterrupted) return stop(`Stopped before the first estimate. What was finished is saved in ${folder}.`)
+      const [{ problem, factors }] = answers as [RareAnswer]
+      const isSame = answers.every((other) => other.problem === problem)
+      throw new Error(isSame ? problem : `No design point has an estimate. At ${formatPoint(factors)}: ${problem}`)
+    }
     const study = { ...subject, description: { ...description, name: subject.name, seed: request.settings.seed } }
     const charts = await writeAnswers(
       folder,

@@ -1,7 +1,7 @@
-import type { Formula } from '../levels/formula.ts'
 import type { Quantity } from '../levels/quantity.ts'
 import type { Framing } from '../levels/question-of.ts'
 import type { Vocabulary } from '../levels/vocabulary.ts'
+import { checkReachable, whyNoExcursions } from './refusals.ts'
 import { steadyState, type SteadyState } from './steady-state.ts'
 import { survey } from './survey.ts'
 import { whyUnsteady } from './time-scales.ts'
@@ -36,11 +36,11 @@ export function frame(vocabulary: Vocabulary, words: Words, usual: Usual): Frame
   const { level, from, within, before, warmUp } = read
   const { doc = level.text, unit } = level.only ?? {}
   const subject = { doc, ...(unit && { unit }) }
-  checkLimit(read, vocabulary)
+  checkReachable(read, vocabulary)
   const unsteady = from === undefined ? whyUnsteady(vocabulary) : undefined
   const isOpen = within === undefined && before === undefined
   const needsExcursions = from !== undefined || (isOpen && unsteady === undefined)
-  const hasNone = whyNoExcursions(level)
+  const hasNone = whyNoExcursions(level, vocabulary)
   if (needsExcursions && hasNone !== undefined) throw new Error(hasNone)
   const mayUseRate = before === undefined && warmUp !== 0 && (unsteady ?? hasNone) === undefined
   const steady = needsExcursions || mayUseRate ? steadyState(vocabulary, read, usual) : undefined
@@ -72,23 +72,6 @@ function fromStart(
   const duration = within ?? (before === undefined ? horizon - warmUp : Infinity)
   if (duration <= 0) throw new Error(`A run ends at t=${horizon} s, within the warm-up: add --within.`)
   const ends = { ...(duration < Infinity && { within: duration }), ...(before && { before: before.text }) }
-  return { framing: { level: level.text, target, falls: target < start, warmUp, ...ends }, events }
+  return { framing: { level: level.text, target, falls: target < start || (target === 0 && start === 0), warmUp, ...ends }, events }
 }
 
-function checkLimit({ level: { only }, target }: ReadWords, { quantities }: Vocabulary): void {
-  if (only?.limit === undefined || target <= only.limit.value) return
-  const { name, limit } = only
-  const counts = ['failures', 'rejected'].map((word) => name.replace(/(?:inside|waiting)$/, word))
-  const lost = counts.find((count) => quantities.some((one) => one.name === count && one.kind === 'count'))
-  const overflow =
-    lost === undefined ? '' : ` For an overflow, ask for --level '${name} + ${lost}' --to ${limit.value + 1}.`
-  throw new Error(`${name} cannot reach ${target}: ${limit.reason}.${overflow}`)
-}
-
-function whyNoExcursions({ text, quantities }: Formula): string | undefined {
-  const metric = quantities.find(({ kind }) => kind === 'metric')
-  if (metric !== undefined)
-    return `${metric.name} is a metric, a statistic over time, so it has no excursions. Ask for the probability --within a time, or take a current value as the level: see --list.`
-  if (quantities.some(({ kind }) => kind !== 'count')) return undefined
-  return `${text} only counts up, so it has no excursions. Ask for the probability --within a time or --before a condition, or add what leads up to it, as in 'web.inside + web.failures'.`
-}

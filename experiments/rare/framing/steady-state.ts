@@ -20,7 +20,7 @@ export interface SteadyState {
 }
 
 /** A survey ends after so many changes of the level, or events; it goes on to `mostEvents` while it has seen few changes. */
-const size = { changes: 200_000, events: 1_000_000, fewChanges: 10_000, mostEvents: 5_000_000 }
+const size = { changes: 50_000, events: 500_000, fewChanges: 2000, mostEvents: 3_000_000 }
 const fewestExcursions = 50
 const fewestSkipped = 4
 

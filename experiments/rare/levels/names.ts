@@ -62,14 +62,14 @@ const mostListed = 12
 /** Why a word is not the name of one quantity, and what is; without a full stop. */
 export function whyUnknown(word: string, quantities: readonly Quantity[]): string {
   const several = meanings(word, quantities).map(({ name }) => name)
-  if (several.length > 1) return `"${word}" can be ${listed(several, ' or ')}; write which`
+  if (several.length > 1) return `"${word}" is ambiguous: write one of ${listed(several)}`
   const shown = quantities.filter(({ isHidden }) => isHidden !== true)
   const owner = plain(word).split('.')[0]!
   const ofOwner = shown.filter(({ name }) => plain(name).startsWith(`${owner}.`))
   const states = (ofOwner.length > 0 ? ofOwner : shown).filter(({ kind }) => kind === 'state').map(({ name }) => name)
   const names = shown.map(({ name }) => name)
   const isOwner = !word.includes('.') && ofOwner.length > 0
-  const meant = isOwner ? states[0] : (suggest(word, states) ?? suggest(word, names))
+  const meant = isOwner ? states[0] : (abbreviated(word, names) ?? suggest(word, states) ?? suggest(word, names))
   const needsFault = ofOwner.length > 0 && /\.(?:down|up)$/.test(word)
   const advice = needsFault
     ? ` No fault crashes ${word.split('.')[0]}: add one of kind churn.`
@@ -77,10 +77,18 @@ export function whyUnknown(word: string, quantities: readonly Quantity[]): strin
       ? ''
       : ` Did you mean "${meant}"?`
   const choices = states.length > 0 ? states : names
-  return `there is no "${word}".${advice} A level can be ${listed(choices, ', ')}; --list shows all names`
+  return `there is no "${word}".${advice} A level can be ${listed(choices)}; --list shows all names`
 }
 
-function listed(names: readonly string[], separator: string): string {
+/** `database.inside` for `db.inside`: the name whose first word has the letters of the given one, in order. */
+function abbreviated(word: string, names: readonly string[]): string | undefined {
+  const [owner = '', ...rest] = plain(word).split('.')
+  if (owner === '' || rest.length === 0) return undefined
+  const pattern = new RegExp(`^${[...owner].join('[^.]*')}[^.]*[.]${rest.join('[.]')}$`, 'u')
+  return names.find((name) => pattern.test(plain(name)))
+}
+
+function listed(names: readonly string[]): string {
   const more = names.length - mostListed
-  return names.slice(0, mostListed).join(separator) + (more > 0 ? ` and ${more} more` : '')
+  return names.slice(0, mostListed).join(', ') + (more > 0 ? ` and ${more} more` : '')
 }

@@ -24,7 +24,13 @@ export function ofMonitors(built: Built): Quantity[] {
     getOrInsert(groups, pooled, () => ({ monitor, isCopy: false }))
     getOrInsert(groups, monitor.name, () => ({ monitor, isCopy: true }))
   }
+  const neverRejected = new Set<Monitor>(
+    built.sim.inspectable.flatMap((one) =>
+      one instanceof Resource && !one['limits'].present && !one['ownDiscipline'] ? one.rejected : [],
+    ),
+  )
   return [...groups].flatMap(([group, { monitor, isCopy }]) => {
+    if (neverRejected.has(monitor)) return []
     const all = group.endsWith('.queue') && monitor instanceof TimeWeighted ? ofQueue(built, group, groups) : []
     const isPooled = !isCopy && monitor.name !== group
     const own = ofMonitor(group, kindOf(monitor), isPooled)
@@ -35,16 +41,28 @@ export function ofMonitors(built: Built): Quantity[] {
 
 const timeWords = /(?:time|wait|latency|delay|response|time in system|period|firstToken|perToken|tokenGap)$/i
 
+/** What the monitors of resources and parts show, by the last word of their names. */
+const usualMonitors: Readonly<Record<string, string>> = {
+  busy: 'the number of busy servers at',
+  workers: 'the number of servers that do their own work at',
+  waiting: 'the number of jobs waiting at',
+  ejected: 'the number of servers that are ejected by',
+  level: 'the number of items in',
+}
+
 function ofMonitor(group: string, kind: Quantity['kind'], isPooled: boolean): Quantity {
-  const [name, over] = [nameOf(group), isPooled ? ' over all copies' : '']
+  const name = nameOf(group)
   const follow = matching(group, kind)
   if (kind === 'observation') {
-    const doc = `the latest observation of ${name}`
+    const doc = 'the latest observation of that monitor'
     return { name, doc, kind, ...(timeWords.test(group) && { unit: 's' }), bind: (built) => latest(built, follow) }
   }
-  const busy = /^(.+)\.busy$/.exec(name)?.[1]
-  const state = busy === undefined ? `the current value of ${name}` : `the number of busy servers at ${busy}`
-  const doc = (kind === 'count' ? `the count of ${name}` : state) + over
+  const [, owner, last = ''] = /^(.+)\.(\w+)$/.exec(name) ?? []
+  const usual = kind === 'state' && Object.hasOwn(usualMonitors, last) ? usualMonitors[last] : undefined
+  const doc =
+    usual === undefined
+      ? `the ${kind === 'count' ? 'count' : 'current value'} of that monitor${isPooled ? ', summed over all copies' : ''}`
+      : `${usual} ${isPooled ? 'all copies of ' : ''}${owner}`
   return { name, doc, kind, bind: (built) => sum(follow(built)) }
 }
 
@@ -70,7 +88,7 @@ function ofQueue({ sim }: Built, group: string, groups: ReadonlyMap<string, { mo
   if (isPooled)
     found.push({
       name: `${name}.maxWaiting`,
-      doc: `the length of the longest queue among the copies of ${name}`,
+      doc: `the largest number of jobs waiting at one copy of ${name}`,
       kind: 'state',
       unit: 'jobs',
       bind: (built) => largest(queues(built)),
