@@ -3,44 +3,12 @@ import { many, percent } from '../../../analysis/methods/words.ts'
 import type { StudyDescription } from '../../../analysis/record.ts'
 import type { RareAnswer, RareValue } from '../../../experiments/rare/asking/answer.ts'
 import type { Request } from '../../../experiments/rare/asking/ask.ts'
-import type { Quantity } from '../../../experiments/rare/levels/quantity.ts'
+import type { Framed } from '../../../experiments/rare/framing/frame.ts'
+import { sentenceOf } from '../../../experiments/rare/framing/sentence.ts'
+import type { Framing } from '../../../experiments/rare/levels/question-of.ts'
 import { shownDuration, shownLevel, shownNumber } from '../../../experiments/rare/levels/shown.ts'
-import { formatPoint, right, table } from '../../terminal/table.ts'
+import { formatPoint, right, type RightColumn, table } from '../../terminal/table.ts'
 import { warn } from '../../terminal/terminal.ts'
-
-const headings: Readonly<Record<Quantity['kind'], string>> = {
-  state: 'Current values, which make the best levels:',
-  observation: 'Latest observations:',
-  count: 'Counts since the start of a path; add one to a current value, or use --within or --before:',
-  metric: 'Metrics as measured so far, with --within or --before:',
-}
-
-/** What can be a level. */
-export function levelList(quantities: readonly Quantity[], asJson: boolean): string {
-  const shown = quantities.filter(({ isHidden }) => isHidden !== true)
-  if (asJson) return JSON.stringify(shown, ['name', 'kind', 'doc', 'unit'], 2)
-  const sections = Object.entries(headings).flatMap(([kind, heading]) => {
-    const own = shown.filter((one) => one.kind === kind)
-    if (own.length === 0) return []
-    const rows = own.map(({ name, doc }) => ['', name, doc])
-    const body = kind === 'state' ? table(['', '', ''], rows) : `\n${wrapped(own.map(({ name }) => name))}`
-    return [heading + body]
-  })
-  return [...sections, "A level can also be an expression of these names and of parameters, such as 'a + 2 * b'."].join(
-    '\n\n',
-  )
-}
-
-const width = 110
-
-function wrapped(names: readonly string[]): string {
-  const lines = [' ']
-  for (const name of names) {
-    if (lines.at(-1)!.length + name.length > width) lines.push(' ')
-    lines[lines.length - 1] += ` ${name},`
-  }
-  return lines.join('\n').slice(0, -1)
-}
 
 const estimateOf = (value: RareValue | undefined, shown: (value: number) => string): string =>
   value === undefined || value.estimate === 0 ? '-' : shown(value.estimate)
@@ -48,28 +16,29 @@ const estimateOf = (value: RareValue | undefined, shown: (value: number) => stri
 const intervalOf = (value: RareValue | undefined, shown: (value: number) => string): string =>
   value?.low === undefined ? '' : `${shown(value.low)} to ${shown(value.high!)}`
 
-/** The answers and their cost. The question of a single design point has been printed before. */
-export function reportAnswers(answers: readonly RareAnswer[], { settings }: Request, study: StudyDescription): string {
+/**
+ * The answers and their cost. The question of a single design point has been printed before.
+ * @param frames the question at each design point that has one
+ */
+export function reportAnswers(
+  answers: readonly RareAnswer[],
+  frames: readonly (Framed | undefined)[],
+  { settings }: Request,
+  study: StudyDescription,
+): string {
   const interval = `${percent(study.confidence)} interval`
-  const body = answers.length === 1 ? ofPoint(answers[0]!, interval) : ofStudy(answers, study, interval)
-  const total = (of: (answer: RareAnswer) => number | undefined): number =>
-    answers.reduce((sum, answer) => sum + (of(answer) ?? 0), 0)
-  const [events, plain] = [total((one) => one.events), total((one) => one.plainEvents)]
-  const made = `${many(
-    total((one) => one.replications),
-    'replication',
-  )} of ${settings.method} splitting`
-  const gain =
-    plain > events
-      ? `, ${shownNumber(plain / events)} times as many`
-      : ': the event is not rare enough for splitting to pay'
-  const instead =
-    plain === 0 ? '' : ` Plain runs would need ${shownNumber(Math.ceil(plain))} for this precision${gain}.`
-  return `${body}\n\n${made}, ${shownNumber(events)} events.${instead}`
+  const body = answers.length === 1 ? ofPoint(answers[0]!, interval) : ofStudy(answers, frames, study, interval)
+  const total = (key: 'events' | 'plainEvents' | 'replications'): number =>
+    answers.reduce((sum, answer) => sum + (answer[key] ?? 0), 0)
+  const [events, plain] = [total('events'), total('plainEvents')]
+  const made = `${many(total('replications'), 'replication')} of ${settings.method} splitting, ${shownNumber(events)} events.`
+  const gain = plain > events ? `, ${shownNumber(plain / events)} times as many` : ': splitting does not pay here'
+  const instead = plain === 0 ? '' : ` Plain runs would need ${shownNumber(Math.ceil(plain))} for this precision${gain}.`
+  return `${body}\n\n${made}${instead}`
 }
 
 function ofPoint(answer: RareAnswer, interval: string): string {
-  const { probability, perExcursion, meanTimeBetween, excursionRate, framing, unit, levels } = answer
+  const { probability, perExcursion, meanTimeBetween, unit, levels } = answer
   const row = (name: string, value: RareValue | undefined, shown: (value: number) => string): string[][] =>
     value === undefined ? [] : [[name, estimateOf(value, shown), intervalOf(value, shown)]]
   const isPerExcursion = perExcursion === probability
@@ -83,40 +52,64 @@ function ofPoint(answer: RareAnswer, interval: string): string {
     shownNumber(one.conditional),
     shownNumber(one.probability),
   ])
-  const from = shownLevel(framing!.excursion?.from ?? 0, unit)
   return [
     table(['', right('estimate'), interval], rows),
-    ...(excursionRate === undefined
-      ? []
-      : [`In the steady state an excursion from ${from} begins every ${shownDuration(1 / excursionRate)} on average.`]),
+    ...excursionNote(answer),
     table([right('level'), right('from the level before'), right('from the start')], stages),
   ].join('\n\n')
 }
 
-function ofStudy(answers: readonly RareAnswer[], { factors }: StudyDescription, interval: string): string {
-  const asked = answers.filter(({ question }) => question !== undefined)
-  const questions = [...new Set(asked.map(({ question }) => question!))]
-  const hasTimes = answers.some(({ meanTimeBetween }) => meanTimeBetween !== undefined)
-  const isMixed = questions.length > 1
-  const rows = answers.map(({ factors: levels, question, probability, meanTimeBetween }) => [
-    ...factors.map(({ name }) => String(levels[name])),
-    ...(isMixed ? [question === undefined ? '' : `(${questions.indexOf(question) + 1})`] : []),
-    estimateOf(probability, shownNumber),
-    intervalOf(probability, shownNumber),
-    ...(hasTimes ? [estimateOf(meanTimeBetween, shownDuration), intervalOf(meanTimeBetween, shownDuration)] : []),
-  ])
-  const columns = [
-    ...factors.map(({ name }) => right(name)),
-    ...(isMixed ? ['question'] : []),
-    right('probability'),
-    interval,
-    ...(hasTimes ? [right('mean time between'), interval] : []),
+function excursionNote({ framing, excursionRate, unit }: RareAnswer): string[] {
+  const { excursion, warmUp } = framing!
+  if (excursionRate === undefined || excursion === undefined) return []
+  const { from, skipped } = excursion
+  const before = `${warmUp === 0 ? '' : `a warm-up of ${shownDuration(warmUp)} and `}${skipped} to ${2 * skipped - 1} others`
+  return [
+    `An excursion from ${shownLevel(from, unit)} begins every ${shownDuration(1 / excursionRate)} on average. Each path follows one, after ${before}.`,
   ]
-  // What the level is stands behind the question mark, and is said once.
-  const numbered = questions.map((one, i) => `(${i + 1}) ${i === 0 ? one : one.slice(0, one.lastIndexOf('?') + 1)}`)
-  const advice = hasTimes && isMixed ? ['The probabilities answer different questions: compare the mean times.'] : []
-  return [(isMixed ? numbered : questions).join('\n'), table(columns, rows), ...advice].join('\n\n').trimStart()
 }
+
+function ofStudy(
+  answers: readonly RareAnswer[],
+  frames: readonly (Framed | undefined)[],
+  { factors }: StudyDescription,
+  interval: string,
+): string {
+  const shown = (of: (framing: Framing) => number | undefined): string[] =>
+    answers.map(({ framing, unit }) => {
+      const value = framing && of(framing)
+      return value === undefined ? '' : shownLevel(value, unit)
+    })
+  const varies = (cells: readonly string[]): boolean => new Set(cells.filter((cell) => cell !== '')).size > 1
+  const [froms, tos] = [shown(({ excursion }) => excursion?.from), shown(({ target }) => target)]
+  const names = { ...(varies(froms) && { from: 'FROM' }), ...(varies(tos) && { to: 'TO' }) }
+  const sentences = answers.map((_, i) => frames[i] && sentenceOf(frames[i], names))
+  const questions = [...new Set(sentences.filter((one) => one !== undefined))]
+  const numbers = sentences.map((one) => (one === undefined ? '' : `(${questions.indexOf(one) + 1})`))
+  const estimates = (heading: string, of: (answer: RareAnswer) => RareValue | undefined, as: typeof shownNumber): Column[] =>
+    answers.some(of)
+      ? [
+          [right(heading), answers.map((one) => estimateOf(of(one), as))],
+          [interval, answers.map((one) => intervalOf(of(one), as))],
+        ]
+      : []
+  const described: Column[] = [['question', numbers], [right('FROM'), froms], [right('TO'), tos]]
+  const columns: Column[] = [
+    ...factors.map(({ name }): Column => [right(name), answers.map((one) => String(one.factors[name]))]),
+    ...described.filter(([, cells]) => varies(cells)),
+    ...estimates('probability', (one) => one.probability, shownNumber),
+    ...estimates('mean time between events', (one) => one.meanTimeBetween, shownDuration),
+  ]
+  const rows = answers.map((_, i) => columns.map(([, cells]) => cells[i]!))
+  const isPerExcursion = answers.some((one) => one.perExcursion !== undefined && one.perExcursion === one.probability)
+  return [
+    questions.map((one, i) => (questions.length > 1 ? `(${i + 1}) ${one}` : one)).join('\n'),
+    table(columns.map(([heading]) => heading), rows),
+    ...(isPerExcursion && varies(froms) ? ['Excursions begin at different values: compare the mean times.'] : []),
+  ].join('\n\n')
+}
+
+type Column = readonly [heading: string | RightColumn, cells: readonly string[]]
 
 /** Says each warning, and each reason for a missing estimate, once. */
 export function warnOfAnswers(answers: readonly RareAnswer[]): void {

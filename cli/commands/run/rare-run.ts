@@ -7,6 +7,7 @@ import { type RareChoices, requestOf } from '../../../experiments/rare/asking/re
 import { loadSubject, type Subject } from '../../../experiments/rare/asking/subject.ts'
 import { workers } from '../../../experiments/rare/asking/workers.ts'
 import { writeAnswers } from '../../../experiments/rare/asking/write-answers.ts'
+import type { Framed } from '../../../experiments/rare/framing/frame.ts'
 import { sentenceOf } from '../../../experiments/rare/framing/sentence.ts'
 import { readWords } from '../../../experiments/rare/framing/words.ts'
 import { vocabularyOf } from '../../../experiments/rare/levels/vocabulary.ts'
@@ -16,7 +17,8 @@ import { ProgressLine } from '../../terminal/progress.ts'
 import { givenCommand } from '../../terminal/shell.ts'
 import { formatPoint } from '../../terminal/table.ts'
 import { exitCodes, note, print, stop } from '../../terminal/terminal.ts'
-import { levelList, reportAnswers, warnOfAnswers } from './rare-report.ts'
+import { levelList } from './rare-list.ts'
+import { reportAnswers, warnOfAnswers } from './rare-report.ts'
 
 /** What the options of `meanwhile rare` say. */
 export interface RareCommand extends RareChoices {
@@ -43,7 +45,7 @@ export async function rare(name: string, options: RareCommand): Promise<void> {
   const folder = join(options.out ?? join('results', ...subject.name.split('/')), 'rare')
   const journal = openJournal(folder, model, options.fresh === true)
   try {
-    const { answers, isInterrupted } = await attend(subject, request, journal, options)
+    const { answers, frames, isInterrupted } = await attend(subject, request, journal, options)
     if (answers.every(({ problem }) => problem !== undefined)) {
       if (isInterrupted) return stop(`Stopped before the first estimate. What was finished is saved in ${folder}.`)
       const [{ problem, factors }] = answers as [RareAnswer]
@@ -59,7 +61,7 @@ export async function rare(name: string, options: RareCommand): Promise<void> {
     )
     if (options.json === true) print(JSON.stringify({ confidence: description.confidence, answers }, undefined, 2))
     else {
-      print(reportAnswers(answers, request, description))
+      print(reportAnswers(answers, frames, request, description))
       print(`Results: ${folder}/{rare.csv,levels.csv,rare.json}`)
       for (const id of charts) print(`Chart:   ${folder}/${id}.{svg,pdf,png,txt}`)
     }
@@ -75,18 +77,30 @@ export async function rare(name: string, options: RareCommand): Promise<void> {
 /** Milliseconds before the first sign of progress, and between two. */
 const [patience, pace] = [700, 200]
 
+/** Milliseconds without a finished replication after which the user is told why. */
+const longPilot = 30_000
+const slowStart =
+  'No replication is finished yet. Every path is replayed from its start, so long paths are slow, as is a level that says little about how near the target is: see docs/rare-events.md. --budget limits the time.'
+
 /** Asks with a progress bar, until ^C or the end of the budget. */
 async function attend(
   subject: Subject,
   request: Request,
   memory: Memory,
   { jobs, budget, json }: RareCommand,
-): Promise<{ answers: RareAnswer[]; isInterrupted: boolean }> {
+): Promise<{ answers: RareAnswer[]; frames: Framed[]; isInterrupted: boolean }> {
+  const frames: Framed[] = []
   const line = new ProgressLine()
   const began = performance.now()
   let [done, total] = [0, 0]
+  let hasExplained = false
   const timer = setInterval(() => {
     const elapsed = performance.now() - began
+    if (done === 0 && elapsed > longPilot && !hasExplained) {
+      hasExplained = true
+      line.hide()
+      note(slowStart)
+    }
     if (!process.stderr.isTTY || elapsed < patience) return
     const share = Math.max(request.precision === 0 ? 0 : done / total, elapsed / (1000 * (budget ?? Infinity)))
     line.show({ title: 'rare', share: Math.min(1, share), elapsed, done, total, failed: 0, round: 1 })
@@ -106,13 +120,14 @@ async function attend(
         memory,
         signal: AbortSignal.any([interrupt, limit.signal]),
         onProgress: (finished, wanted) => void ([done, total] = [finished, wanted]),
-        onFramed(framed) {
+        onFramed(framed, point) {
+          frames[point] = framed
           if (json === true || subject.points.length > 1) return
           line.hide()
           print(`${sentenceOf(framed)}\n`)
         },
       })
-      return { answers, isInterrupted: interrupt.aborted }
+      return { answers, frames, isInterrupted: interrupt.aborted }
     })
   } finally {
     clearTimeout(alarm)

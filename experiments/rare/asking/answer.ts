@@ -44,6 +44,10 @@ export interface RareAnswer {
   readonly warnings: readonly string[]
 }
 
+/** Above this probability of a path, plain runs do as well. */
+const common = 0.1
+const notRare = 'The event is not rare: more than one path in ten reaches the target. Plain runs, as by meanwhile sweep, see it too.'
+
 /** What is known of a question before it has an estimate. */
 export function openAnswer(framed: Framed | undefined): Omit<RareAnswer, 'factors'> {
   const nothing = { levels: [], replications: 0, events: framed?.events ?? 0, warnings: [] }
@@ -73,7 +77,7 @@ export function answerOf(framed: Framed, found: RareEstimate): Omit<RareAnswer, 
     replications: found.repetitions,
     events: framed.events + found.events,
     ...(plainEvents !== undefined && { plainEvents }),
-    warnings: [...found.warnings, ...doubtsOf(framed, found)],
+    warnings: [...found.warnings, ...(estimate > common ? [notRare] : []), ...doubtsOf(framed, found)],
   }
   if (excursions === undefined || framing.excursion!.skipped === 0 || estimate === 0) return answer
   const rate = rateOf(probability, excursions)

@@ -35,8 +35,8 @@ export interface Surroundings {
   readonly signal?: AbortSignal | undefined
   /** Called with the numbers of replications that are finished and that are wanted so far. */
   readonly onProgress?: (done: number, wanted: number) => void
-  /** Called when the defaults of a design point have been chosen. */
-  readonly onFramed?: (framed: Framed) => void
+  /** Called when the defaults of a design point have been chosen, with its index. */
+  readonly onFramed?: (framed: Framed, point: number) => void
 }
 
 /** At one design point: in all, and in one round. */
@@ -55,9 +55,9 @@ export async function ask(study: PlannedStudy, request: Request, around: Surroun
   const count = (finished: number, added: number): void => onProgress?.((done += finished), (wanted += added))
   try {
     return await Promise.all(
-      pointsOf(study).map(async (point) => ({
+      pointsOf(study).map(async (point, index) => ({
         factors: Object.fromEntries(description.factors.map(({ name }) => [name, point.parameters[name]!])),
-        ...(await askAt(study, point, request, around, count)),
+        ...(await askAt(study, point, request, { ...around, onFramed: (framed) => around.onFramed?.(framed, index) }, count)),
       })),
     )
   } finally {
@@ -70,7 +70,7 @@ async function askAt(
   study: PlannedStudy,
   point: DesignPoint,
   request: Request,
-  around: Surroundings,
+  around: Omit<Surroundings, 'onFramed'> & { readonly onFramed: (framed: Framed) => void },
   count: (finished: number, added: number) => void,
 ): Promise<Omit<RareAnswer, 'factors'>> {
   const { words, settings, replications } = request
@@ -78,13 +78,13 @@ async function askAt(
   const step = stepsAt(study, point, around)
   const fail = (framed: Framed | undefined, outcome: { readonly problem: string } | undefined) => ({
     ...openAnswer(framed),
-    problem: outcome?.problem ?? 'Stopped before the first replication was finished.',
+    problem: outcome?.problem ?? 'Time ran out before the first replication was finished. Run the command again to go on.',
   })
   count(0, replications)
   const usual = { seed: settings.seed, confidence, ...windowOf(study.description, point.id, 0) }
   const framed = await step('frame', { words, usual })
   if (framed === undefined || 'problem' in framed) return (count(0, -replications), fail(undefined, framed))
-  around.onFramed?.(framed.found)
+  around.onFramed(framed.found)
   const { framing } = framed.found
   const planned = await step('pilot', { framing, settings })
   if (planned === undefined || 'problem' in planned) return (count(0, -replications), fail(framed.found, planned))

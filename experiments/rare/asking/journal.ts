@@ -1,5 +1,5 @@
 import { appendFileSync, existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs'
-import { join } from 'node:path'
+import { join, resolve } from 'node:path'
 import { fileError } from '../../../analysis/errors.ts'
 import { shortHash } from '../../../models/contract/hash.ts'
 import type { Model } from '../../../models/definition.ts'
@@ -33,7 +33,7 @@ export function openJournal(folder: string, { name, program }: Model, fresh: boo
   const code = shortHash(runCodeHash(name, program) + codeOf([workerFile], compiledRoot).hash, 16)
   const file = join(folder, 'journal.jsonl')
   try {
-    mkdirSync(folder, { recursive: true })
+    mkdirSync(resolve(folder), { recursive: true })
   } catch (cause) {
     throw fileError(`Cannot create ${folder}`, cause)
   }

@@ -1,16 +1,22 @@
 import { shownDuration, shownLevel } from '../levels/shown.ts'
 import type { Framed } from './frame.ts'
 
-/** The question that a probability answers, in full. */
-export function sentenceOf({ framing, subject, period, unsteady }: Framed): string {
+/**
+ * The question that a probability answers, in full.
+ * @param names words in place of the values, for a question that stands for several
+ */
+export function sentenceOf(
+  { framing, subject, period, unsteady }: Framed,
+  names: { readonly from?: string; readonly to?: string } = {},
+): string {
   const { level, target, falls, warmUp, within, before, excursion } = framing
   const shown = (value: number): string => shownLevel(value, subject.unit)
-  const reach = `${falls ? 'fall to' : 'reach'} ${shown(target)}`
+  const reach = `${falls ? 'fall to' : 'reach'} ${names.to ?? shown(target)}`
   const meaning = subject.doc === level ? '' : ` ${level} is ${subject.doc}.`
   if (period !== undefined)
     return `In the steady state, how likely is ${level} to ${reach} at least once within ${shownDuration(period)}?${meaning}`
   if (excursion !== undefined) {
-    const from = shown(excursion.from)
+    const from = names.from ?? shown(excursion.from)
     const when = excursion.skipped === 0 ? 'The first time that' : 'Each time that'
     return `${when} ${level} ${falls ? 'falls below' : 'rises above'} ${from}, how likely is it to ${reach} before it is back at ${from}?${meaning}`
   }

@@ -3,7 +3,7 @@ import type { Built } from '../levels/quantity.ts'
 import type { Vocabulary } from '../levels/vocabulary.ts'
 import { baseOf, excursionsFrom, memoryOf, type Rate, rateOf, tailOf, typicalValues } from './excursions.ts'
 import { type Course, survey } from './survey.ts'
-import { settlingTime } from './time-scales.ts'
+import { settlingTimes } from './time-scales.ts'
 import type { ReadWords, Usual } from './words.ts'
 
 /** The excursions of a level in the steady state, as a plain run shows them. */
@@ -34,10 +34,11 @@ export function steadyState(
   usual: Usual,
 ): SteadyState | { readonly problem: string; readonly events: number } {
   const { level, target } = words
-  const warmUp = words.warmUp ?? settlingTime(vocabulary, usual.warmUp)
+  const { ofSurvey, ofPath } = settlingTimes(vocabulary, usual.warmUp)
+  const warmUp = words.warmUp ?? ofPath
   const options = { seed: usual.seed, bind: (built: Built) => withoutCounts(level, built) }
   const [rest = 0] = survey(vocabulary, { ...options, warmUp: 0, isEnough: () => true }).values
-  const course = survey(vocabulary, { ...options, warmUp, isEnough })
+  const course = survey(vocabulary, { ...options, warmUp: Math.max(warmUp, ofSurvey), isEnough })
   const { events, values } = course
   const median = values.length === 0 ? rest : typicalValues(values)[10]!
   const sign = target < (words.from ?? (target === rest ? median : rest)) ? -1 : 1
@@ -68,18 +69,19 @@ function problemOf(
   const instead = 'Ask for the probability --within a time.'
   const run = `a plain run of ${short(end)} s (${events} events)`
   if (hasEnded) return `The model ends at t=${short(end)} s, so it has no steady state. ${instead}`
-  if (values.length <= 1)
-    return `${text} stays at ${short(median)} in ${run}. Splitting needs a level that moves often on its way to the target: see --list.`
+  const wider = /^[\w.]+\.waiting$/.test(text) ? text.replace(/waiting$/, 'inside') : undefined
+  const finer = `Splitting needs a level that moves often on its way to the target${wider === undefined ? ': see --list' : `, such as ${wider}, which counts the jobs in service too`}.`
+  if (values.length <= 1) return `${text} stays at ${short(median)} in ${run}. ${finer}`
   const isLate = starts.at(-1)! > (times[0]! + end) / 2
   const hasGrown = sign * (values.at(-1)! - median) > Math.abs(median - values[0]!) / 2
   if (!isLate && hasGrown && given === undefined && values.length >= size.fewChanges)
     return `${text} drifts to ${short(values.at(-1)!)} in ${run} and does not return: is the system overloaded? ${instead}`
   if (starts.length >= fewestExcursions) return undefined
-  if (sign * (median - target) >= 0)
+  if (given === undefined && sign * (median - target) >= 0)
     return `${text} is usually near ${short(median)}, so reaching ${target} is not rare. For a ${sign > 0 ? 'fall' : 'rise'} to ${target}, add --from ${short(median)}.`
   const advice =
     given === undefined
-      ? 'Lower the traffic that does not affect it, or ask for the probability --within a time.'
+      ? wider === undefined ? `Lower the traffic that does not affect it. ${finer}` : finer
       : `Choose a --from that it crosses often, such as ${short(median)}.`
   return `${text} leaves ${short(from)} and returns ${starts.length} times in ${run}; expected at least ${fewestExcursions}. ${advice}`
 }

@@ -1,5 +1,6 @@
 import type { PartFault } from '../../../models/contract/faults/part-faults.ts'
-import { needOf } from '../../../models/contract/sufficient-window.ts'
+import type { SlowTime } from '../../../models/contract/slow-times.ts'
+import { needOf, type Pace } from '../../../models/contract/sufficient-window.ts'
 import type { ArrivalPattern } from '../../../models/definition.ts'
 import type { Vocabulary } from '../levels/vocabulary.ts'
 
@@ -29,11 +30,16 @@ function isOnce(fault: PartFault): boolean {
 }
 
 /**
- * The time that a model needs to forget its initial state, s. Each path is replayed from the start, so this is as short as the model
- * allows.
+ * The times that a model needs to forget its initial state, s. Each path is replayed from the start, so its warm-up leaves out the
+ * relaxation of queues: the excursions that it skips cover that.
  * @param usual the warm-up of its runs, for a model that declares no time scales
  */
-export function settlingTime({ model: { laws = {} }, resolved }: Vocabulary, usual: number): number {
-  if (laws.queues === undefined && laws.slow === undefined) return usual
-  return Number((needOf(laws, resolved)?.settle ?? 0).toPrecision(2))
+export function settlingTimes(
+  { model: { laws = {} }, resolved }: Vocabulary,
+  usual: number,
+): { readonly ofSurvey: number; readonly ofPath: number } {
+  if (laws.queues === undefined && laws.slow === undefined) return { ofSurvey: usual, ofPath: usual }
+  const slow = (): SlowTime[] => laws.slow?.(resolved).filter(({ what }) => !what.startsWith('the queue')) ?? []
+  const settle = (pace: Pace<typeof resolved>): number => Number((needOf(pace, resolved)?.settle ?? 0).toPrecision(2))
+  return { ofSurvey: settle(laws), ofPath: settle({ slow }) }
 }
