@@ -34,4 +34,3 @@ function wrapped(names: readonly string[]): string {
   }
   return lines.join('\n').slice(0, -1)
 }
-

@@ -33,7 +33,8 @@ export function reportAnswers(
   const [events, plain] = [total('events'), total('plainEvents')]
   const made = `${many(total('replications'), 'replication')} of ${settings.method} splitting, ${shownNumber(events)} events.`
   const gain = plain > events ? `, ${shownNumber(plain / events)} times as many` : ': splitting does not pay here'
-  const instead = plain === 0 ? '' : ` Plain runs would need ${shownNumber(Math.ceil(plain))} for this precision${gain}.`
+  const instead =
+    plain === 0 ? '' : ` Plain runs would need ${shownNumber(Math.ceil(plain))} for this precision${gain}.`
   return `${body}\n\n${made}${instead}`
 }
 
@@ -86,14 +87,22 @@ function ofStudy(
   const sentences = answers.map((_, i) => frames[i] && sentenceOf(frames[i], names))
   const questions = [...new Set(sentences.filter((one) => one !== undefined))]
   const numbers = sentences.map((one) => (one === undefined ? '' : `(${questions.indexOf(one) + 1})`))
-  const estimates = (heading: string, of: (answer: RareAnswer) => RareValue | undefined, as: typeof shownNumber): Column[] =>
+  const estimates = (
+    heading: string,
+    of: (answer: RareAnswer) => RareValue | undefined,
+    as: typeof shownNumber,
+  ): Column[] =>
     answers.some(of)
       ? [
           [right(heading), answers.map((one) => estimateOf(of(one), as))],
           [interval, answers.map((one) => intervalOf(of(one), as))],
         ]
       : []
-  const described: Column[] = [['question', numbers], [right('FROM'), froms], [right('TO'), tos]]
+  const described: Column[] = [
+    ['question', numbers],
+    [right('FROM'), froms],
+    [right('TO'), tos],
+  ]
   const columns: Column[] = [
     ...factors.map(({ name }): Column => [right(name), answers.map((one) => String(one.factors[name]))]),
     ...described.filter(([, cells]) => varies(cells)),
@@ -104,7 +113,10 @@ function ofStudy(
   const isPerExcursion = answers.some((one) => one.perExcursion !== undefined && one.perExcursion === one.probability)
   return [
     questions.map((one, i) => (questions.length > 1 ? `(${i + 1}) ${one}` : one)).join('\n'),
-    table(columns.map(([heading]) => heading), rows),
+    table(
+      columns.map(([heading]) => heading),
+      rows,
+    ),
     ...(isPerExcursion && varies(froms) ? ['Excursions begin at different values: compare the mean times.'] : []),
   ].join('\n\n')
 }

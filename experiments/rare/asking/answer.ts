@@ -46,7 +46,8 @@ export interface RareAnswer {
 
 /** Above this probability of a path, plain runs do as well. */
 const common = 0.1
-const notRare = 'The event is not rare: more than one path in ten reaches the target. Plain runs, as by meanwhile sweep, see it too.'
+const notRare =
+  'The event is not rare: more than one path in ten reaches the target. Plain runs, as by meanwhile sweep, see it too.'
 
 /** What is known of a question before it has an estimate. */
 export function openAnswer(framed: Framed | undefined): Omit<RareAnswer, 'factors'> {
@@ -104,9 +105,11 @@ function rateOf(
 ): RareValue {
   const estimate = probability.estimate * perSecond
   if (probability.low === undefined) return { estimate }
-  const own = math.ln(probability.estimate / probability.low)
-  const factor = math.exp(Math.sqrt(own * own + relativeHalfWidth * relativeHalfWidth))
-  return { estimate, low: estimate / factor, high: estimate * factor }
+  const factor = (limit: number): number => {
+    const own = math.ln(limit / probability.estimate)
+    return math.exp(Math.sqrt(own * own + relativeHalfWidth * relativeHalfWidth))
+  }
+  return { estimate, low: estimate / factor(probability.low), high: estimate * factor(probability.high!) }
 }
 
 /** What the plain run says of an estimate. */

@@ -57,7 +57,13 @@ export async function ask(study: PlannedStudy, request: Request, around: Surroun
     return await Promise.all(
       pointsOf(study).map(async (point, index) => ({
         factors: Object.fromEntries(description.factors.map(({ name }) => [name, point.parameters[name]!])),
-        ...(await askAt(study, point, request, { ...around, onFramed: (framed) => around.onFramed?.(framed, index) }, count)),
+        ...(await askAt(
+          study,
+          point,
+          request,
+          { ...around, onFramed: (framed) => around.onFramed?.(framed, index) },
+          count,
+        )),
       })),
     )
   } finally {
@@ -78,7 +84,8 @@ async function askAt(
   const step = stepsAt(study, point, around)
   const fail = (framed: Framed | undefined, outcome: { readonly problem: string } | undefined) => ({
     ...openAnswer(framed),
-    problem: outcome?.problem ?? 'Time ran out before the first replication was finished. Run the command again to go on.',
+    problem:
+      outcome?.problem ?? 'Time ran out before the first replication was finished. Run the command again to go on.',
   })
   count(0, replications)
   const usual = { seed: settings.seed, confidence, ...windowOf(study.description, point.id, 0) }

@@ -72,6 +72,8 @@ function fromStart(
   const duration = within ?? (before === undefined ? horizon - warmUp : Infinity)
   if (duration <= 0) throw new Error(`A run ends at t=${horizon} s, within the warm-up: add --within.`)
   const ends = { ...(duration < Infinity && { within: duration }), ...(before && { before: before.text }) }
-  return { framing: { level: level.text, target, falls: target < start || (target === 0 && start === 0), warmUp, ...ends }, events }
+  return {
+    framing: { level: level.text, target, falls: target < start || (target === 0 && start === 0), warmUp, ...ends },
+    events,
+  }
 }
-

@@ -81,7 +81,9 @@ function problemOf(
     return `${text} is usually near ${short(median)}, so reaching ${target} is not rare. For a ${sign > 0 ? 'fall' : 'rise'} to ${target}, add --from ${short(median)}.`
   const advice =
     given === undefined
-      ? wider === undefined ? `Lower the traffic that does not affect it. ${finer}` : finer
+      ? wider === undefined
+        ? `Lower the traffic that does not affect it. ${finer}`
+        : finer
       : `Choose a --from that it crosses often, such as ${short(median)}.`
   return `${text} leaves ${short(from)} and returns ${starts.length} times in ${run}; expected at least ${fewestExcursions}. ${advice}`
 }

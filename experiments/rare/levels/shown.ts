@@ -2,7 +2,8 @@ import { formatQuantity } from '../../../models/contract/quantity.ts'
 import { year } from './amounts.ts'
 
 /** A value of a level as the user would write it: `30`, `250ms`. */
-export const shownLevel = (value: number, unit = ''): string => formatQuantity(Number.isInteger(value) ? value + 0 : Number(value.toPrecision(5)), unit)
+export const shownLevel = (value: number, unit = ''): string =>
+  formatQuantity(Number.isInteger(value) ? value + 0 : Number(value.toPrecision(5)), unit)
 
 /** Three significant digits: `0.0312`, `9.31e-10`, `4.2e12`. */
 export function shownNumber(value: number): string {
