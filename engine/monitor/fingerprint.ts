@@ -55,6 +55,11 @@ export class Fingerprint {
     this.add(1, text.length)
   }
 
+  /** Internal: 53 of its bits, which cost less to read than `hex`. */
+  get short(): number {
+    return (this.lanes[0]! >>> 11) * 4_294_967_296 + (this.lanes[1]! >>> 0)
+  }
+
   /** The fingerprint so far as 16 hexadecimal digits. */
   hex(): string {
     const [a, b] = this.lanes as unknown as [number, number]

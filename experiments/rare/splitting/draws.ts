@@ -53,8 +53,8 @@ export interface Draw {
 export interface Hidden {
   readonly draw: Draw
   readonly least: number
-  /** Its site and phase, which the pilot may bar. */
-  readonly group: string
+  /** That of the draw at the time. */
+  readonly phase: Phase
 }
 
 /** A value in place of the one that the generator gives. */
@@ -143,7 +143,7 @@ export class Draws {
       .map((draw) => ({
         draw,
         least: Number.isNaN(draw.start) ? -Infinity : (now - draw.start) / draw.scale,
-        group: groupOf(draw.site.name, draw.phase),
+        phase: draw.phase,
       }))
   }
 

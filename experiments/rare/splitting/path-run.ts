@@ -50,8 +50,8 @@ export class PathRun {
   }
 
   /** Equal for two runs that have had the same events, levels and distributions so far. */
-  get signature(): string {
-    return this.sim.fingerprint + this.sim.signature.hex()
+  get signature(): number {
+    return this.sim.signature.short
   }
 
   step(): void {
@@ -67,6 +67,7 @@ export class PathRun {
     } catch (error) {
       throw this.failure(error)
     }
+    sim.signature.add(sim.now, sim.executed)
     if (this.isWarm) this.isOver = stop !== undefined
     else if (stop === undefined) return
     else if (stop === 'horizon') sim.endWarmUp()

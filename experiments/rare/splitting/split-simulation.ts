@@ -43,14 +43,14 @@ export class Sites {
 /** A simulation whose random numbers can be reseeded at any point, and whose variates are followed and can be replaced. */
 export class SplitSimulation extends Simulation {
   readonly generator = new PathGenerator()
-  /** Hash of the past beside its events: see `Draws`. */
+  /** Hash of the past: `Draws` adds its distributions, `PathRun` its instants and levels. */
   readonly signature = new Fingerprint()
   readonly draws: Draws
   private readonly sites: Sites
   private readonly followed = new Map<string, RandomStream>()
 
   constructor(seed: string, sites: Sites, replacements: readonly Replacement[]) {
-    super({ seed, fingerprint: true })
+    super({ seed })
     const { events } = this.scheduler
     const draws = new Draws(events, this.signature, replacements)
     this.draws = draws

@@ -11,7 +11,7 @@ import { Sites } from './split-simulation.ts'
 export interface State {
   readonly path: Path
   readonly steps: number
-  readonly signature: string
+  readonly signature: number
   /** The highest level up to here. */
   readonly level: number
   readonly isOver: boolean
@@ -24,7 +24,8 @@ export interface State {
 }
 
 /** A hidden variate and its sampler. */
-export interface Redraw extends Hidden {
+export interface Redraw {
+  readonly hidden: Hidden
   readonly sample: () => number | undefined
 }
 
@@ -94,17 +95,17 @@ export class Splitter {
   clone(state: State): State {
     if (state.isOver || state.level >= this.question.target) return state
     const redraws = this.redrawsOf(state)
-    const seeds = [...state.path.seeds, { step: state.steps, seed: this.random.uniform01() }]
+    const { name, seeds, replacements } = state.path
+    const reseeded = { name, seeds: [...seeds, { step: state.steps, seed: this.random.uniform01() }], replacements }
     for (let i = 0; i < PROPOSALS && redraws.length > 0; i++) {
-      const { path, missing } = proposal({ ...state.path, seeds }, redraws)
+      const { path, missing } = proposal(reseeded, redraws)
       const run = this.replay(path, state.steps)
       const isAccepted = run.signature === state.signature
       const clone = isAccepted ? this.keep(run, path, share(state, missing)) : undefined
       this.onProposal?.(state, isAccepted)
       if (clone !== undefined) return clone
     }
-    const path = { ...state.path, seeds }
-    return this.keep(this.replayExactly(state, path), path, share(state, redraws))
+    return this.keep(this.replayExactly(state, reseeded), reseeded, share(state, redraws))
   }
 
   /** Whether the past of a state stays the same when some of its hidden variates are redrawn. */
@@ -136,7 +137,7 @@ export class Splitter {
     return (state.redraws ??= (this.live.get(state)?.run ?? this.replayExactly(state, state.path)).sim.draws
       .hidden()
       .filter(({ draw }) => !state.shared.has(draw.index))
-      .map((hidden) => ({ ...hidden, sample: redrawOf(hidden, this.random) })))
+      .map((hidden) => ({ hidden, sample: redrawOf(hidden, this.random) })))
   }
 
   private take(state: State): PathRun {
@@ -201,7 +202,7 @@ function proposal(path: Path, redraws: readonly Redraw[]): { path: Path; missing
   const missing: Redraw[] = []
   let next = 0
   for (const redraw of redraws) {
-    const { index } = redraw.draw
+    const { index } = redraw.hidden.draw
     const value = redraw.sample()
     if (value === undefined) {
       missing.push(redraw)
@@ -212,13 +213,13 @@ function proposal(path: Path, redraws: readonly Redraw[]): { path: Path; missing
     replacements.push({ index, value })
   }
   for (; next < before.length; next++) replacements.push(before[next]!)
-  return { path: { ...path, replacements }, missing }
+  return { path: { name: path.name, seeds: path.seeds, replacements }, missing }
 }
 
 /** Notes that a clone has taken over some variates of a state. @returns `shared` of the clone */
 function share(state: State, taken: readonly Redraw[]): ReadonlySet<number> {
   if (taken.length === 0) return state.shared
-  const indices = taken.map(({ draw }) => draw.index)
+  const indices = taken.map(({ hidden }) => hidden.draw.index)
   state.sharedLater = new Set([...state.sharedLater, ...indices])
   return new Set([...state.shared, ...indices])
 }

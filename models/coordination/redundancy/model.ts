@@ -38,6 +38,8 @@ export default defineModel({
     const unavailable = sim.timeWeighted('unavailable')
     const survives = sim.timeWeighted('survives', 1)
     const losses = sim.counter('losses')
+    // A level for `meanwhile rare`. It goes from 0 to 2 where single failures are skipped.
+    const down = sim.timeWeighted('machines.down')
 
     function watch(up: number): void {
       const [failure, repair] = [up / meanUp, (machines - up) / meanDown]
@@ -55,6 +57,7 @@ export default defineModel({
       sim.schedule(time, () => become(machines - 2))
     }
     function become(up: number): void {
+      down.set(machines - up)
       unavailable.set(up < needed ? 1 : 0)
       if (up === machines) survives.set(1)
       if (up < needed && survives.level === 1) {

@@ -46,7 +46,12 @@ export default defineModel({
     layer.install(p.faults, { intensity: p.intensity })
 
     const quorate = sim.timeWeighted('quorum', 1)
-    const observe = (): void => quorate.set(machines.up.level >= quorum ? 1 : 0)
+    // A level for `meanwhile rare`.
+    const down = sim.timeWeighted('hosts.down')
+    const observe = (): void => {
+      quorate.set(machines.up.level >= quorum ? 1 : 0)
+      down.set(hosts - machines.up.level)
+    }
     machines.onCrash(observe)
     machines.onRestart(observe)
 
