@@ -25,7 +25,7 @@ export function adaptive(
     while (stage < stages.length && lowest >= stages[stage]!.level) reached[stage++] = probability
     if (lowest >= target) break
     while (states.peek()?.level === lowest) {
-      const end = splitter.advance(states.pop()!, lowest, target)
+      const end = splitter.exceed(states.pop()!)
       if (end.level > lowest) states.push(end)
     }
     const survivors = states.length

@@ -1,31 +1,40 @@
 import { getOrInsert } from '../../../models/contract/maps.ts'
 import { groupOf } from './draws.ts'
-import type { Splitter, State } from './splitter.ts'
+import type { Redraw } from './redraw.ts'
+import type { Splitter } from './splitter.ts'
 
 /** A group is barred when it has changed the past this often, and in this share of its proposals. */
 const LEAST_FAULTS = 3
 const MOST_FAULTY = 0.1
 
-/** Finds the groups of variates that seem hidden and are not: redrawing them changes the past, which wastes a replay. */
-export class Barring {
-  /** The groups that were found. */
-  readonly found = new Set<string>()
-  private readonly counts = new Map<string, { proposals: number; faults: number }>()
+/** Ends a pilot that has found groups of variates which seem hidden and are not. */
+export class Barred extends Error {
+  readonly groups: readonly string[]
 
-  constructor(splitter: Splitter) {
-    splitter.onProposal = (state, isAccepted) => this.note(splitter, state, isAccepted)
+  constructor(groups: readonly string[]) {
+    super(`Redrawing changes the past: ${groups.join('; ')}`)
+    this.groups = groups
   }
+}
 
-  private note(splitter: Splitter, state: State, isAccepted: boolean): void {
-    const { redraws = [] } = state
-    if (!isAccepted) splitter.check(state)
-    for (const name of new Set(redraws.map(({ hidden }) => groupOf(hidden.draw.site.name, hidden.phase)))) {
-      const count = getOrInsert(this.counts, name, () => ({ proposals: 0, faults: 0 }))
+/**
+ * Watches the proposals of a pilot. Where one has changed the past, which wastes a replay, it tries each group of variates alone.
+ * @returns a listener that throws `Barred`
+ */
+export function barring(splitter: Splitter): Splitter['onProposal'] {
+  const counts = new Map<string, { proposals: number; faults: number }>()
+  return (state, isAccepted) => {
+    if (!isAccepted) splitter.revive(state)
+    const groups = new Map<string, Redraw[]>()
+    for (const redraw of splitter.redrawsOf(state))
+      getOrInsert(groups, groupOf(redraw.hidden.draw.site.name, redraw.hidden.phase), () => []).push(redraw)
+    const found: string[] = []
+    for (const [name, redraws] of groups) {
+      const count = getOrInsert(counts, name, () => ({ proposals: 0, faults: 0 }))
       count.proposals++
-      if (isAccepted || this.found.has(name)) continue
-      const alone = redraws.filter(({ hidden }) => groupOf(hidden.draw.site.name, hidden.phase) === name)
-      if (splitter.tolerates(state, alone)) continue
-      if (++count.faults >= LEAST_FAULTS && count.faults > MOST_FAULTY * count.proposals) this.found.add(name)
+      if (isAccepted || splitter.tolerates(state, redraws)) continue
+      if (++count.faults >= LEAST_FAULTS && count.faults > MOST_FAULTY * count.proposals) found.push(name)
     }
+    if (found.length > 0) throw new Barred(found)
   }
 }

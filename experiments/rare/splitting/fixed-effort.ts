@@ -1,5 +1,9 @@
 import type { Repetition, Stage } from './question.ts'
-import type { Splitter, State } from './splitter.ts'
+import type { Splitter } from './splitter.ts'
+import { biasedSuccesses, children, entries, relativeVariance, type Weighted, weightOf } from './stage.ts'
+
+/** For this many biased paths, one is followed to find where paths return to a level. */
+const PATHS_PER_SCOUT = 5
 
 /**
  * Fixed-effort splitting: each stage starts a fixed number of paths from the states in which the last stage reached its level, and
@@ -7,51 +11,39 @@ import type { Splitter, State } from './splitter.ts'
  * @source Garvels, The splitting method in rare event simulation, thesis, Twente 2000; L'Ecuyer, Demers and Tuffin, Rare events,
  * splitting, and quasi-Monte Carlo, ACM TOMACS 17(2), 2007: fixed effort with fixed assignment.
  */
-export function fixedEffort(
-  splitter: Splitter,
-  stages: readonly Stage[],
-): Pick<Repetition, 'reached' | 'idealVariance'> {
+export function fixedEffort(splitter: Splitter, stages: readonly Stage[]): Pick<Repetition, 'reached' | 'idealVariance'> {
   const reached = stages.map(() => 0)
-  let [probability, idealVariance] = [1, 0]
-  /** The states at the last level, each with the number of paths that it stands for. */
-  let entered = new Map<State, number>()
-  for (const [k, { level, paths }] of stages.entries()) {
-    const next = new Map<State, number>()
-    const follow = (state: State): void => {
-      const end = splitter.advance(state, Infinity, level)
-      if (end.level >= level) next.set(end, 1)
+  let idealVariance = 0
+  let entered: Weighted[] = []
+  for (const [k, { level, paths, biases }] of stages.entries()) {
+    const jumped = entered.filter(({ state }) => state.level >= level)
+    const below = entered.filter(({ state }) => state.level < level && !state.isOver)
+    let successes: Weighted[]
+    if (biases === undefined) {
+      successes = reaching(splitter, k === 0 ? starts(splitter, paths) : children(splitter, below, paths), level)
+    } else {
+      const span = [stages[k - 1]!.level, level] as const
+      const from = entries(splitter, below, Math.ceil(paths / PATHS_PER_SCOUT), span)
+      successes = biasedSuccesses(splitter, from, paths, span, biases)
     }
-    if (k === 0) for (let i = 0; i < paths; i++) follow(splitter.start())
-    for (const [state, children] of assign(entered, paths, splitter.random.uniform01())) {
-      if (children === 0 || state.isOver) splitter.release(state)
-      if (children === 0) continue
-      if (state.level >= level) next.set(state, children)
-      else if (!state.isOver) {
-        for (let i = 1; i < children; i++) follow(splitter.clone(state))
-        // The last child needs no replay.
-        follow(state)
-      }
-    }
-    entered = next
-    const successes = total(entered)
-    if (successes === 0) break
-    reached[k] = probability *= successes / paths
-    idealVariance += 1 / successes - 1 / paths
+    entered = [...jumped, ...successes]
+    if (entered.length === 0) break
+    reached[k] = weightOf(entered)
+    const share = weightOf(successes) / reached[k]
+    idealVariance += share * share * relativeVariance(successes, paths)
   }
   return { reached, idealVariance }
 }
 
-const total = (states: ReadonlyMap<State, number>): number => [...states.values()].reduce((sum, n) => sum + n, 0)
+function* starts(splitter: Splitter, paths: number): Generator<Weighted> {
+  for (let i = 0; i < paths; i++) yield { state: splitter.start(), weight: 1 / paths }
+}
 
-/** Systematic sampling: each state gets its share of the paths, rounded up or down so that the mean is exact. */
-function* assign(states: ReadonlyMap<State, number>, paths: number, uniform: number): Generator<[State, number]> {
-  const all = total(states)
-  const offset = Math.floor(uniform * all)
-  let [passed, given] = [0, 0]
-  for (const [state, count] of states) {
-    passed += count
-    const upTo = Math.floor((passed * paths + offset) / all)
-    yield [state, upTo - given]
-    given = upTo
+function reaching(splitter: Splitter, paths: Iterable<Weighted>, level: number): Weighted[] {
+  const successes: Weighted[] = []
+  for (const { state: from, weight } of paths) {
+    const state = splitter.advance(from, level)
+    if (state.level >= level) successes.push({ state, weight })
   }
+  return successes
 }

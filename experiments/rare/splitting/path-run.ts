@@ -1,3 +1,4 @@
+import type { EventListKind } from '../../../engine/index.ts'
 import { closeRun } from '../../../models/contract/run-end.ts'
 import { resolveAgain } from '../../../models/contract/same-point.ts'
 import { RunFailed } from '../../../models/simulate.ts'
@@ -19,7 +20,8 @@ export interface Path {
 export class PathRun {
   readonly sim: SplitSimulation
   steps = 0
-  /** The highest level so far. */
+  /** The level now, and the highest so far. */
+  present = -Infinity
   level = -Infinity
   isOver = false
   private readonly question: RareQuestion
@@ -31,8 +33,8 @@ export class PathRun {
   private hasLeft = false
 
   /** @param question with the canonical values of all parameters, which `resolveAgain` need not check again */
-  constructor(question: RareQuestion, sites: Sites, path: Path) {
-    const sim = new SplitSimulation(path.name, sites, path.replacements)
+  constructor(question: RareQuestion, sites: Sites, path: Path, eventList: EventListKind) {
+    const sim = new SplitSimulation(path.name, sites, path.replacements, eventList)
     const { resolved } = resolveAgain(question.model, question.parameters)
     this.sim = sim
     this.question = question
@@ -91,10 +93,11 @@ export class PathRun {
   private read(): void {
     const { gauge } = this
     const level = gauge.level()
+    this.present = Number.isNaN(level) ? -Infinity : level
     if (level > this.level) this.level = level
     if (gauge.stops?.() !== true) this.hasLeft = true
     else if (this.hasLeft) this.isOver = true
-    this.sim.signature.add(this.level, (this.hasLeft ? 1 : 0) + (this.isOver ? 2 : 0))
+    this.sim.signature.add(this.present, (this.hasLeft ? 1 : 0) + (this.isOver ? 2 : 0))
   }
 
   private failure(cause: unknown): RunFailed {

@@ -35,6 +35,8 @@ export interface SplittingSettings {
   readonly effort: number
   /** Ascending levels below the target, for fixed effort. Default: a pilot finds them. */
   readonly levels?: readonly number[] | undefined
+  /** Whether fixed effort may use importance sampling for a step between two levels that is rare in itself. Default true. */
+  readonly biasing?: boolean | undefined
   readonly seed: string
   /** Most events in one path. */
   readonly maxEvents: number
@@ -56,6 +58,19 @@ export interface Stage {
   readonly level: number
   /** Paths that start in it, with fixed effort. */
   readonly paths: number
+  /** Present if it uses importance sampling. */
+  readonly biases?: readonly Bias[]
+}
+
+/** A way to push one hidden variate of a clone into a tail of its distribution. */
+export interface Bias {
+  /** The variates of which one is chosen: stream, sampler and order of magnitude. */
+  readonly family: string
+  readonly tail: 'low' | 'high'
+  /** Multiplies the odds of its quantile, counted from the tail; above 0 and up to 1. */
+  readonly odds: number
+  /** Share of the clones that are drawn this way. */
+  readonly share: number
 }
 
 /** What the pilot has found, as plain data: all that a repetition needs beside the question. */

@@ -1,4 +1,4 @@
-import { Fingerprint, type RandomStream, Simulation } from '../../../engine/index.ts'
+import { type EventListKind, Fingerprint, type RandomStream, Simulation } from '../../../engine/index.ts'
 import { getOrInsert } from '../../../models/contract/maps.ts'
 import { Draws, groupOf, type Phase, type Replacement, type Sampler, samplers, type Site } from './draws.ts'
 import { FedStream, PathGenerator } from './generator.ts'
@@ -49,14 +49,20 @@ export class SplitSimulation extends Simulation {
   private readonly sites: Sites
   private readonly followed = new Map<string, RandomStream>()
 
-  constructor(seed: string, sites: Sites, replacements: readonly Replacement[]) {
-    super({ seed })
+  constructor(seed: string, sites: Sites, replacements: readonly Replacement[], eventList: EventListKind) {
+    super({ seed, eventList })
     const { events } = this.scheduler
     const draws = new Draws(events, this.signature, replacements)
     this.draws = draws
     this.sites = sites
-    // Every later event goes through this method. It is replaced on this one list, so that ordinary runs pay nothing.
-    const { insertKept } = events
+    // The methods are replaced on this one list, so that ordinary runs pay nothing. The ladder's `insert` calls `insertKept`.
+    const { insert, insertKept } = events
+    if (eventList === 'heap') {
+      events.insert = (time, order, action) => {
+        draws.scheduled(time)
+        return insert.call(events, time, order, action)
+      }
+    }
     events.insertKept = (time, order, slot) => {
       draws.scheduled(time)
       insertKept.call(events, time, order, slot)

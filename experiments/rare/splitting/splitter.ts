@@ -1,10 +1,10 @@
 import { RandomStream } from '../../../engine/index.ts'
 import { hasCode } from '../../../models/contract/parts/description.ts'
 import { resolveAgain } from '../../../models/contract/same-point.ts'
-import type { Hidden, Replacement } from './draws.ts'
+import { LiveRuns } from './live-runs.ts'
 import { type Path, PathRun } from './path-run.ts'
 import { type Look, type RareQuestion, SplittingError, type SplittingPlan } from './question.ts'
-import { redrawOf } from './redraw.ts'
+import { propose, type Redraw, redrawer } from './redraw.ts'
 import { Sites } from './split-simulation.ts'
 
 /** A point on a path. */
@@ -19,23 +19,21 @@ export interface State {
   readonly shared: ReadonlySet<number>
   /** The same for what goes on from here: a clone may have had to take over some more. */
   sharedLater: ReadonlySet<number>
-  /** What its clones redraw; found when the first is made. */
-  redraws?: readonly Redraw[]
+  /** See `redrawsOf`. */
+  redraws: readonly Redraw[] | undefined
 }
 
-/** A hidden variate and its sampler. */
-export interface Redraw {
-  readonly hidden: Hidden
-  readonly sample: () => number | undefined
-}
-
-/** Bytes that the simulations which stand at a state may take together; the states beyond it are replayed. */
+/** Bytes that the simulations which stand at states may take together; the other states are replayed. */
 const MEMORY = 256e6
 /** Proposals for one clone, before it takes over the hidden variates as they are. */
 const PROPOSALS = 3
 /** Steps between two looks; building a simulation counts as `BUILD_STEPS`. */
 const LOOK_STEPS = 4096
 const BUILD_STEPS = 256
+/** For simulations of fewer events the heap is the faster event list, since a ladder takes long to make. */
+const FEW_EVENTS = 100
+
+const none: ReadonlySet<number> = new Set()
 
 /** Starts, continues and clones the paths of one pilot or repetition, and counts the cost. */
 export class Splitter {
@@ -48,9 +46,10 @@ export class Splitter {
   private readonly maxEvents: number
   private readonly sites: Sites
   private readonly look: Look | undefined
-  private readonly live = new Map<State, { readonly run: PathRun; readonly bytes: number }>()
-  private free: number
-  /** The run that has been built or continued last, unless it stands at a state. */
+  private readonly live: LiveRuns<State>
+  private readonly redrawOf: ReturnType<typeof redrawer>
+  private readonly uniform = (): number => this.random.uniform01()
+  /** The run that has been built or continued last, unless it is kept. */
   private current: PathRun | undefined = undefined
   private untilLook = LOOK_STEPS
 
@@ -66,117 +65,118 @@ export class Splitter {
     this.maxEvents = settings.maxEvents
     this.sites = new Sites(barred)
     this.look = look
-    this.free = memory
+    this.live = new LiveRuns(memory, hasCode(question.model.system) ? 4e6 : 2e4)
+    this.redrawOf = redrawer(this.random)
   }
 
-  /** The beginning of a new path. */
+  /** The beginning of a new path, after the events at time 0, in which many models draw their first times. */
   start(): State {
-    const seed = this.random.uniform01()
-    const path = {
-      name: `${this.random.path}/${seed * 9_007_199_254_740_992}`,
-      seeds: [{ step: 0, seed }],
-      replacements: [],
-    }
-    return this.keep(this.replay(path, 0), path, new Set())
+    const seed = this.uniform()
+    const name = `${this.random.path}/${seed * 9_007_199_254_740_992}`
+    const path = { name, seeds: [{ step: 0, seed }], replacements: [] }
+    const run = this.replay(path, 0)
+    if (run.sim.nextEventTime === 0) this.step(run)
+    return this.keep(run, path, none)
   }
 
   /**
-   * Continues a path until its level exceeds `level` or equals `target`, or it ends. The result does not depend on whether a
-   * simulation still stands at the state.
+   * Continues a path until it reaches a level or ends. The result does not depend on whether a simulation still stands at the state.
+   * @param floor it also stops when it has fallen below this level and is back
    */
-  advance(state: State, level: number, target: number): State {
-    if (state.isOver || state.level > level || state.level >= target) return state
+  advance(state: State, level: number, floor = -Infinity): State {
+    if (state.isOver || state.level >= level) return state
     const run = this.take(state)
-    while (!run.isOver && run.level <= level && run.level < target) this.step(run)
+    for (let isBelow = run.present < floor; !run.isOver && run.level < level; ) {
+      this.step(run)
+      if (run.present < floor) isBelow = true
+      else if (isBelow) break
+    }
     return this.keep(run, state.path, state.sharedLater)
   }
 
-  /** A state with the same past and an independent future: it has a new seed, and its hidden variates are redrawn. */
-  clone(state: State): State {
+  /** Continues a path until it exceeds its highest level or ends. */
+  exceed(state: State): State {
+    if (state.isOver) return state
+    const run = this.take(state)
+    while (!run.isOver && run.level === state.level) this.step(run)
+    return this.keep(run, state.path, state.sharedLater)
+  }
+
+  /**
+   * A state with the same past and an independent future: it has a new seed, and its hidden variates are redrawn.
+   * @param uniforms for the first proposal, one for each of `redrawsOf(state)`; default: independent ones
+   */
+  clone(state: State, uniforms?: readonly number[]): State {
     if (state.isOver || state.level >= this.question.target) return state
     const redraws = this.redrawsOf(state)
-    const { name, seeds, replacements } = state.path
-    const reseeded = { name, seeds: [...seeds, { step: state.steps, seed: this.random.uniform01() }], replacements }
+    const { name } = state.path
+    const seeds = [...state.path.seeds, { step: state.steps, seed: this.uniform() }]
     for (let i = 0; i < PROPOSALS && redraws.length > 0; i++) {
-      const { path, missing } = proposal(reseeded, redraws)
+      const uniformOf = i === 0 && uniforms !== undefined ? (at: number): number => uniforms[at]! : this.uniform
+      const { replacements, missing } = propose(state.path.replacements, redraws, uniformOf)
+      const path = { name, seeds, replacements }
       const run = this.replay(path, state.steps)
-      const isAccepted = run.signature === state.signature
-      const clone = isAccepted ? this.keep(run, path, share(state, missing)) : undefined
-      this.onProposal?.(state, isAccepted)
+      const clone = run.signature === state.signature ? this.keep(run, path, share(state, missing)) : undefined
+      this.onProposal?.(state, clone !== undefined)
       if (clone !== undefined) return clone
     }
-    return this.keep(this.replayExactly(state, reseeded), reseeded, share(state, redraws))
+    const path = { name, seeds, replacements: state.path.replacements }
+    return this.keep(this.revive(state, path), path, share(state, redraws))
+  }
+
+  /** What the clones of a state redraw. The first call costs a replay unless a simulation stands there. */
+  redrawsOf(state: State): readonly Redraw[] {
+    return (state.redraws ??= (this.live.at(state) ?? this.revive(state)).sim.draws
+      .hidden()
+      .filter(({ draw }) => !state.shared.has(draw.index))
+      .map(this.redrawOf))
   }
 
   /** Whether the past of a state stays the same when some of its hidden variates are redrawn. */
   tolerates(state: State, redraws: readonly Redraw[]): boolean {
-    return this.replay(proposal(state.path, redraws).path, state.steps).signature === state.signature
+    const { replacements } = propose(state.path.replacements, redraws, this.uniform)
+    return this.replay({ ...state.path, replacements }, state.steps).signature === state.signature
   }
 
-  /** @throws SplittingError unless a replay arrives at the state */
-  check(state: State): void {
-    this.replayExactly(state, state.path)
-  }
-
-  /** Ends the simulation that stands at a state. The state can still be used, at the cost of a replay. */
-  release(state: State): void {
-    const held = this.live.get(state)
-    if (held === undefined) return
-    this.live.delete(state)
-    this.free += held.bytes
-    held.run.close()
-  }
-
-  /** Ends all simulations. */
-  close(): void {
-    this.current?.close()
-    for (const state of this.live.keys()) this.release(state)
-  }
-
-  private redrawsOf(state: State): readonly Redraw[] {
-    return (state.redraws ??= (this.live.get(state)?.run ?? this.replayExactly(state, state.path)).sim.draws
-      .hidden()
-      .filter(({ draw }) => !state.shared.has(draw.index))
-      .map((hidden) => ({ hidden, sample: redrawOf(hidden, this.random) })))
-  }
-
-  private take(state: State): PathRun {
-    const held = this.live.get(state)
-    if (held === undefined) return this.replayExactly(state, state.path)
-    this.live.delete(state)
-    this.free += held.bytes
-    this.current?.close()
-    return (this.current = held.run)
-  }
-
-  private keep(run: PathRun, path: Path, shared: ReadonlySet<number>): State {
-    const { steps, signature, level, isOver, sim } = run
-    const state = { path, steps, signature, level, isOver, shared, sharedLater: shared }
-    // A rough size that is the same on every machine, so that the cost in events is too.
-    const things = sim.pending + sim.monitors.length + sim.inspectable.length
-    const bytes = (hasCode(this.question.model.system) ? 4e6 : 2e4) + 1000 * things + Math.min(100 * sim.executed, 4e6)
-    if (isOver || level >= this.question.target || bytes > this.free) return state
-    this.free -= bytes
-    this.live.set(state, { run, bytes })
-    this.current = undefined
-    return state
-  }
-
-  private replay(path: Path, steps: number): PathRun {
-    this.current?.close()
-    this.simulations++
-    this.untilLook -= BUILD_STEPS
-    const run = (this.current = new PathRun(this.question, this.sites, path))
-    while (run.steps < steps && !run.isOver) this.step(run)
-    return run
-  }
-
-  private replayExactly(state: State, path: Path): PathRun {
+  /** Replays a path up to a state. @throws SplittingError unless it arrives there */
+  revive(state: State, path = state.path): PathRun {
     const run = this.replay(path, state.steps)
     if (run.signature === state.signature) return run
     throw new SplittingError(
       `Model "${this.question.model.name}" ran differently when it was replayed with the same seeds, so it cannot be split. Take every random number from sim.stream (not Math.random or the time of day), and keep all state inside build (not in variables of a module).`,
     )
+  }
+
+  /** Ends the simulation that stands at a state. The state can still be used, at the cost of a replay. */
+  release(state: State): void {
+    this.live.take(state)?.close()
+  }
+
+  /** Ends all simulations. */
+  close(): void {
+    this.current?.close()
+    this.live.close()
+  }
+
+  private take(state: State): PathRun {
+    this.current?.close()
+    return (this.current = this.live.take(state) ?? this.revive(state))
+  }
+
+  private keep(run: PathRun, path: Path, shared: ReadonlySet<number>): State {
+    const { steps, signature, level, isOver } = run
+    const state = { path, steps, signature, level, isOver, shared, sharedLater: shared, redraws: undefined }
+    if (!isOver && level < this.question.target && this.live.add(state, run)) this.current = undefined
+    return state
+  }
+
+  private replay(path: Path, steps: number): PathRun {
+    this.current?.close()
+    this.untilLook -= BUILD_STEPS
+    const eventList = this.events <= FEW_EVENTS * this.simulations++ ? 'heap' : 'ladder'
+    const run = (this.current = new PathRun(this.question, this.sites, path, eventList))
+    while (run.steps < steps && !run.isOver) this.step(run)
+    return run
   }
 
   private step(run: PathRun): void {
@@ -193,27 +193,6 @@ export class Splitter {
     this.untilLook = LOOK_STEPS
     this.look?.(this.events)
   }
-}
-
-/** A path with new values for some variates, and those for which none was found. */
-function proposal(path: Path, redraws: readonly Redraw[]): { path: Path; missing: Redraw[] } {
-  const before = path.replacements
-  const replacements: Replacement[] = []
-  const missing: Redraw[] = []
-  let next = 0
-  for (const redraw of redraws) {
-    const { index } = redraw.hidden.draw
-    const value = redraw.sample()
-    if (value === undefined) {
-      missing.push(redraw)
-      continue
-    }
-    for (; next < before.length && before[next]!.index <= index; next++)
-      if (before[next]!.index < index) replacements.push(before[next]!)
-    replacements.push({ index, value })
-  }
-  for (; next < before.length; next++) replacements.push(before[next]!)
-  return { path: { name: path.name, seeds: path.seeds, replacements }, missing }
 }
 
 /** Notes that a clone has taken over some variates of a state. @returns `shared` of the clone */
