@@ -30,6 +30,20 @@ export interface Claim extends Statement {
   /** Largest accepted half-width of the 99.9 % interval relative to the expected value; `defaultPrecision` unless given. */
   readonly precision?: number
   readonly tolerance?: Tolerance
+  /** Present if the claim is about a rare event: it then expects a `probability`, which is estimated by splitting. */
+  readonly rare?: RareEvent
+}
+
+/** An event on a path that begins at time 0, in the words of `meanwhile rare`. It needs `before`, `within` or both. */
+export interface RareEvent {
+  /** An expression, such as `replicas.down`. */
+  readonly level: string
+  /** The event is that the level rises to this value. */
+  readonly to: number
+  /** A path ends when this condition becomes true, after it has been false. */
+  readonly before?: string
+  /** A path ends after this time: seconds, or text with a unit. */
+  readonly within?: number | string
 }
 
 /** Parameters by name, as they are written in a study. */
@@ -77,6 +91,8 @@ export interface ClaimDraft {
   tolerance(tolerance: Tolerance | undefined): ClaimDraft
   /** Completes the claim by the expected mean of each metric. */
   gives(expected: Claim['expected']): Claim
+  /** Completes the claim by the probability of a rare event. A shared run length does not apply. */
+  reaches(event: RareEvent, probability: number): Claim
   /** Completes the claim by how the mean of each metric compares between settings. */
   order(order: OrderClaim['order']): OrderClaim
 }
@@ -128,6 +144,7 @@ function draft(said: Shared & Pick<Statement, 'claim' | 'parameters'>): ClaimDra
     precision: (precision) => add(precision === undefined ? {} : { precision }),
     tolerance: (tolerance) => add(tolerance === undefined ? {} : { tolerance }),
     gives: (expected) => ({ ...said, ...statement(), expected }),
+    reaches: (rare, probability) => ({ ...said, ...statement(), run: undefined, rare, expected: { probability } }),
     order: (order) => ({ ...statement(), order }),
   }
 }

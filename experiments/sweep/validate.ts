@@ -1,7 +1,7 @@
 import type { RunRecord } from '../../analysis/record.ts'
 import type { Claim, OrderClaim, Setting } from '../../models/claim.ts'
 import { defaultWindows } from '../../models/contract/default-window.ts'
-import { checkClaim, settingsOf } from '../../models/contract/order.ts'
+import { checkClaim, isRare, settingsOf } from '../../models/contract/order.ts'
 import { resolveParameters } from '../../models/contract/resolve.ts'
 import type { Model } from '../../models/definition.ts'
 import { makePlan, type RunSpec } from '../design/plan.ts'
@@ -63,7 +63,8 @@ export async function validate(names: readonly string[], options: Options): Prom
     planned = sampleOf(firstRuns, sample.size, sample.salt).map((position) => planned[position]!)
   }
   const records = new Map<string, RunRecord>()
-  let wanted = planned
+  const ofMeans = planned.filter(({ claim }) => !isRare(claim))
+  let wanted = ofMeans
   for (;;) {
     // Claims about one setting share their runs.
     const specs = new Map(wanted.flatMap(specsOf).map((spec) => [spec.id, spec]))
@@ -72,9 +73,22 @@ export async function validate(names: readonly string[], options: Options): Prom
     if (made.length < specs.size) return undefined
     for (const record of made) records.set(record.id, record)
     // The number of runs needed depends on the seed: claims with too wide an interval get more.
-    wanted = planned.filter((one) => extended(one, records))
-    if (wanted.length === 0) return planned.flatMap((one) => judge(one, records)).map(({ result }) => result)
+    wanted = ofMeans.filter((one) => extended(one, records))
+    if (wanted.length === 0) break
   }
+  const results: ClaimResult[] = []
+  for (const one of planned) {
+    const { model, claim } = one
+    if (!isRare(claim)) {
+      for (const { result } of judge(one, records)) results.push(result)
+      continue
+    }
+    const { judgeRareClaim } = await import('./judge-rare-claim.ts')
+    const result = await judgeRareClaim(model, claim, { seed, signal })
+    if (result === undefined) return undefined
+    results.push(result)
+  }
+  return results
 }
 
 function specsOf({ settings, specs, replications }: PlannedClaim): RunSpec[] {

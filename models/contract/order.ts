@@ -1,5 +1,5 @@
 import type { OptionNames } from '../../engine/index.ts'
-import type { Claim, Order, OrderClaim, Setting } from '../claim.ts'
+import type { Claim, Order, OrderClaim, RareEvent, Setting } from '../claim.ts'
 import type { Model } from './model.ts'
 import { keyProblems } from './known-keys.ts'
 import { noSuchMetric } from './percentile-hints.ts'
@@ -17,6 +17,11 @@ export interface Comparison {
 /** Whether a claim compares settings, and not means with numbers. */
 export function isOrder(claim: Claim | OrderClaim): claim is OrderClaim {
   return 'order' in claim
+}
+
+/** Whether a claim is about the probability of a rare event, and not about means. */
+export function isRare(claim: Claim | OrderClaim): claim is Claim & { readonly rare: RareEvent } {
+  return 'rare' in claim && claim.rare !== undefined
 }
 
 /** The pairs of settings that have to be in order for the whole to be: in a series, each one and that before it. */
@@ -67,6 +72,7 @@ const known: OptionNames<Claim | OrderClaim> = {
   order: true,
   precision: true,
   tolerance: true,
+  rare: true,
 }
 
 /** What is wrong with a claim; undefined when it can be judged. */
@@ -80,6 +86,7 @@ export function claimProblem(model: Model, claim: Claim | OrderClaim): string | 
   if (!isOrder(claim) && typeof claim.expected !== 'object')
     return 'it expects nothing; expected means, such as expected: { meanWait: 4 }, or an order of settings'
   if (isOrder(claim) && claim.expected !== undefined) return 'it has "expected" and "order"; make two claims of it'
+  if (isRare(claim)) return rareProblem(claim)
   const metrics = Object.keys(isOrder(claim) ? claim.order : claim.expected)
   const unknown = metrics.find((metric) => metricNamed(model.metrics, metric) === undefined)
   if (unknown !== undefined) return noSuchMetric(model.metrics, unknown)
@@ -89,6 +96,17 @@ export function claimProblem(model: Model, claim: Claim | OrderClaim): string | 
   }
   if (metrics.length === 0) return 'its order names no metric'
   return metrics.map((metric) => orderProblem(metric, claim.order[metric]!)).find((problem) => problem !== undefined)
+}
+
+function rareProblem({ rare, expected, run }: Claim & { readonly rare: RareEvent }): string | undefined {
+  const [other] = keyProblems('a rare event', rare, { level: true, to: true, before: true, within: true })
+  if (other !== undefined) return other.replace(/\.$/, '')
+  if (run !== undefined) return 'a rare event has no run length; end its paths with "before" or "within"'
+  if (typeof rare.level !== 'string' || typeof rare.to !== 'number' || (rare.before ?? rare.within) === undefined)
+    return `rare is ${show(rare)}; expected something like { level: 'inside', to: 30, before: 'inside == 0' }`
+  const { probability = NaN, ...others } = expected ?? {}
+  if (probability > 0 && probability <= 1 && Object.keys(others).length === 0) return undefined
+  return `it expects ${show(expected)}; expected a probability above 0, such as { probability: 1e-9 }`
 }
 
 /** Types keep most of it from happening in TypeScript, and nothing does in JavaScript. */

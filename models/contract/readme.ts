@@ -1,4 +1,4 @@
-import { type Claim, type Claims, type OrderClaim, percent } from '../claim.ts'
+import { type Claim, type Claims, type OrderClaim, percent, type RareEvent } from '../claim.ts'
 import type { Model } from '../definition.ts'
 import { isOrder, orderText, settingText } from './order.ts'
 import type { PartKind } from './parts/part.ts'
@@ -99,14 +99,20 @@ export function expectation(model: Model, claim: Claim | OrderClaim): string {
     return Object.entries(claim.order)
       .map(([metric, order]) => orderText(model, metric, order))
       .join('; ')
-  const { expected, tolerance } = claim
+  const { expected, tolerance, rare } = claim
   const values = Object.entries(expected).map(([metric, value]) => {
+    if (rare !== undefined) return `P(${eventText(rare)}) = ${Number(value.toPrecision(6)).toExponential()}`
     const unit = metricNamed(model.metrics, metric)?.unit ?? '1'
     const written = unit === '1' ? '' : unit === '1/s' ? '/s' : ` ${unit}`
     return `${metric} = ${Number(value.toPrecision(6))}${written}`
   })
   const reading = tolerance === undefined ? '' : ` (within ${percent(tolerance.relative, 6)}: ${tolerance.reason})`
   return values.join(', ') + reading
+}
+
+function eventText({ level, to, before, within }: RareEvent): string {
+  const limit = within === undefined ? '' : ` within ${typeof within === 'number' ? `${within} s` : within}`
+  return `${level} reaches ${to}${before === undefined ? '' : ` before ${before}`}${limit}`
 }
 
 /** Columns are padded as the formatter of this project does it, so that formatting never makes a table stale. */

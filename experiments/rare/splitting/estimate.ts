@@ -17,6 +17,8 @@ export interface RareEstimate {
   readonly repetitions: number
   /** Events of the pilot and the repetitions, those of replays included. */
   readonly events: number
+  /** Mean number of events in one plain run. */
+  readonly eventsPerRun: number
   /** Events that plain runs would need for the same relative error; undefined where that is. */
   readonly plainEvents: number | undefined
   /** Each stage with the probability of reaching its level. */
@@ -48,6 +50,7 @@ export function estimateOf(plan: SplittingPlan, repetitions: readonly Repetition
     relativeError,
     repetitions: count,
     events: repetitions.reduce((sum, { events }) => sum + events, plan.events),
+    eventsPerRun: plan.eventsPerRun,
     plainEvents: relativeError
       ? (plan.eventsPerRun * (1 - probability)) / (probability * relativeError * relativeError)
       : undefined,

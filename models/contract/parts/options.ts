@@ -23,10 +23,10 @@ export function readOptions<P extends Parameters>(
 ): Resolved<P> {
   refuseMisspelt(name, parameters, given)
   const values: Record<string, unknown> = {}
-  for (const [key, parameter] of Object.entries(parameters)) {
+  for (const key in parameters) {
     const value: unknown = given[key] ?? defaultOf(parameters, key, given)
     // An object is a law that a program has made, or one that its model was given.
-    values[key] = typeof value === 'object' ? value : resolved(`${name}.${key}`, parameter, value)
+    values[key] = typeof value === 'object' ? value : resolved(name, key, parameters[key]!, value)
   }
   const problem = presetProblem(parameters, values) ?? check?.(values as Resolved<P>)
   if (problem !== undefined) throw new RangeError(`${name}.${problem}`)
@@ -35,12 +35,12 @@ export function readOptions<P extends Parameters>(
 }
 
 /** A model hands all of its own parameters to a part, so that only names are refused which stand for one that is missing. */
-function refuseMisspelt(part: string, parameters: Parameters, given: object): void {
-  const names = Object.keys(parameters)
-  const missing = names.filter((name) => !Object.hasOwn(given, name))
-  if (missing.length === 0) return
-  for (const [option, value] of Object.entries(given)) {
-    if (value === undefined || names.includes(option) || words.includes(option)) continue
+function refuseMisspelt(part: string, parameters: Parameters, given: Readonly<Record<string, unknown>>): void {
+  for (const option of Object.keys(given)) {
+    if (Object.hasOwn(parameters, option) || words.includes(option) || given[option] === undefined) continue
+    const names = Object.keys(parameters)
+    const missing = names.filter((name) => !Object.hasOwn(given, name))
+    if (missing.length === 0) return
     const hint = didYouMean(option, missing)
     if (hint !== '') throw new RangeError(`${part} has no "${option}".${hint} It has: ${names.join(', ')}.`)
   }
@@ -62,8 +62,15 @@ const words = [
   'origin',
 ]
 
-function resolved(name: string, parameter: Parameter, value: unknown): unknown {
+/** What each parameter was last given, where the result cannot be changed and depends on no file: short runs would mostly parse. */
+const latest = new WeakMap<Parameter, { readonly value: unknown; readonly read: unknown }>()
+
+function resolved(part: string, key: string, parameter: Parameter, value: unknown): unknown {
+  const last = latest.get(parameter)
+  if (last !== undefined && Object.is(last.value, value)) return last.read
   const read = caught(ValueProblem, () => parameter.resolve(parameter.parse(value)))
-  if (read instanceof ValueProblem) throw new RangeError(`${name} is ${read.message}.`, { cause: read })
+  if (read instanceof ValueProblem) throw new RangeError(`${part}.${key} is ${read.message}.`, { cause: read })
+  if (Object.isFrozen(read) && (typeof value !== 'string' || value === parameter.default))
+    latest.set(parameter, { value, read })
   return read
 }

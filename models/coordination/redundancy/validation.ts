@@ -1,10 +1,12 @@
 import { claim, type Claim } from '../../claim.ts'
+import { machinesDown, reachesWithin } from '../../shared/formulas/first-passage.ts'
 
 const binomial = 'Binomial distribution of the machines that are up: Feller, vol. 1 (1968), VI.2'
 const passage =
   'First passage of a birth and death process: Barlow and Proschan, Mathematical Theory of Reliability (1965), ch. 5'
 
 const hour = 3600
+const year = 8760 * hour
 
 /** @param failing fraction of time that a machine is down @param hours run length, enough for a few thousand outages in total */
 const available = (machines: number, needed: number, failing: number, unavailable: number, hours: number): Claim =>
@@ -39,4 +41,8 @@ export default [
     .run({ warmUp: 0, horizon: 1e10 * hour, replications: 20 })
     .precision(0.02)
     .gives({ mttf: 2_098_333 * hour, survived: 1e10 * hour, losses: 1e10 / 2_098_333 }),
+  claim('Four machines that fail once a year and are repaired in half an hour are all down in about one of a trillion years.')
+    .from(`${passage}; by the exponential of its generator`)
+    .with({ machines: 4, needed: 1, meanUp: '365d', meanDown: '30min' })
+    .reaches({ level: 'machines.down', to: 4, within: '365d' }, reachesWithin(4, year, machinesDown(4, year, hour / 2))),
 ]

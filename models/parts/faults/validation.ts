@@ -1,6 +1,7 @@
 import { claimsWith } from '../../claim.ts'
 import { birthDeath } from '../../shared/formulas/birth-death.ts'
 import { equilibrium } from '../../shared/formulas/markov-chain.ts'
+import { machinesDown, reachesWithin } from '../../shared/formulas/first-passage.ts'
 
 const renewal = 'Alternating renewal process: Barlow and Proschan, Mathematical Theory of Reliability (1965), ch. 3'
 const long = { warmUp: 100, horizon: 10_100, replications: 20 }
@@ -42,6 +43,8 @@ function refusedInBursts(): number {
 const recovery = (80 * 10 - 4) / 20
 
 const claim = claimsWith({ run: long })
+
+const year = 365 * 86_400
 
 export default [
   claim('Servers that are up for 90 s and down for 10 s on average serve 90 % of the calls.')
@@ -111,4 +114,8 @@ export default [
     .with({ 'clients.rate': 80 })
     .run({ warmUp: 30, horizon: 230, replications: 100 })
     .gives({ 'web.recovery': recovery, 'balancer.recovery': recovery, 'clients.recovery': recovery }),
+  claim('Three copies that fail once a year and are back in 10 minutes are all down in about one of a billion years.')
+    .from('First passage of a birth and death process, by the exponential of its generator')
+    .with({ 'clients.rate': 1e-7, 'web.copies': 3, faults: '[{kind: churn, part: web, up: exponential(365d), down: exponential(10min)}]' })
+    .reaches({ level: 'web.down', to: 3, within: '365d' }, reachesWithin(3, year, machinesDown(3, year, 600))),
 ]

@@ -1,4 +1,5 @@
 import { claim, rows } from '../../claim.ts'
+import { customersOf, reachesBeforeReturn } from '../../shared/formulas/first-passage.ts'
 
 const kleinrock = 'Kleinrock, Queueing Systems vol. 1 (1975)'
 const sevastyanov = 'Erlang B and its insensitivity: Sevastyanov, Theory of Probability and its Applications 2 (1957)'
@@ -43,6 +44,8 @@ const loss = rows(
     .gives({ blocking, utilisation: (arrivalRate * (1 - blocking)) / servers }),
 )
 
+const ruin = 'Gambler\'s ruin of a birth and death process: Karlin and Taylor, A First Course in Stochastic Processes (1975), ch. 4'
+
 export default [
   ...oneServer,
   claim('Four servers with 16 waiting places at 90 % load reject 1.7 %; time in system is 2.2 service times.')
@@ -51,4 +54,12 @@ export default [
     .run({ warmUp: 500, horizon: 52_500, replications: 30 })
     .gives({ blocking: 0.016805, meanCustomers: 7.7692, meanTimeInSystem: 2.195 }),
   ...loss,
+  claim('At half load an M/M/1 queue reaches 30 customers in one of a billion busy periods.')
+    .from(ruin)
+    .with({ arrivalRate: 0.5, service: 'exponential(1s)', servers: 1, queueLimit: 'unlimited' })
+    .reaches({ level: 'inside', to: 30, before: 'inside == 0' }, reachesBeforeReturn(30, customersOf(0.5, 1, 1))),
+  claim('At 15 % load an M/M/2/15 queue rejects a customer in about one of a trillion busy periods.')
+    .from(ruin)
+    .with({ arrivalRate: 0.3, service: 'exponential(1s)', servers: 2, queueLimit: 13 })
+    .reaches({ level: 'inside + refused', to: 16, before: 'inside == 0' }, reachesBeforeReturn(16, customersOf(0.3, 1, 2))),
 ]

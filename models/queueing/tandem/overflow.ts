@@ -1,0 +1,27 @@
+/**
+ * Probability that three single servers in series hold a number of customers in all before they are empty again, after an arrival
+ * to the empty network. The first-step equations of the Markov chain are solved by Gauss-Seidel iteration from 0, which subtracts nothing.
+ * @param rates of service, per second
+ * @source Parekh and Walrand, IEEE Transactions on Automatic Control 34(1), 1989, section III, which solves them for two queues.
+ */
+export function overflowProbability(target: number, arrivalRate: number, rates: readonly [number, number, number]): number {
+  const [first, second, third] = rates
+  const [across, along] = [(target + 1) * (target + 1), target + 1]
+  /** By the numbers at the three stations. */
+  const chances = new Float64Array(across * (target + 1))
+  for (let before = -1; chances[across]! > before * (1 + 1e-10); ) {
+    before = chances[across]!
+    for (let all = target - 1; all > 0; all--) {
+      for (let a = 0; a <= all; a++) {
+        for (let b = 0; a + b <= all; b++) {
+          const at = a * across + b * along + (all - a - b)
+          const [one, two, three] = [a > 0 ? first : 0, b > 0 ? second : 0, a + b < all ? third : 0]
+          const moved = (one && one * chances[at - across + along]!) + (two && two * chances[at - along + 1]!)
+          const arrived = arrivalRate * (all + 1 === target ? 1 : chances[at + across]!)
+          chances[at] = (arrived + moved + three * chances[at - 1]!) / (arrivalRate + one + two + three)
+        }
+      }
+    }
+  }
+  return chances[across]!
+}
