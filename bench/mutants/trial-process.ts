@@ -67,7 +67,7 @@ async function measure(text: string): Promise<Answer> {
       tests.push(costs)
     }
     const claims = []
-    for (const claim of await loaded.loadClaims()) {
+    for (const claim of await claimsOfMeans(loaded)) {
       const { value, cost } = await timed(() => firstGlimpse(loaded.model, claim))
       claims.push({ ...value, cost: cost / value.share })
     }
@@ -98,7 +98,7 @@ async function lookAt(text: string, unchanged: Unchanged, expect: (cost: number)
     return { noticed: 'test' }
   }
   try {
-    const claims = await loaded.loadClaims()
+    const claims = await claimsOfMeans(loaded)
     for (const at of byCost(unchanged.claims.map(({ cost }) => cost))) {
       const before = unchanged.claims[at]!
       if (disagrees(loaded.model, claims[at]!, before, () => expect(before.cost))) return { noticed: 'claim' }

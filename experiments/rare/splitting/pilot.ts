@@ -81,34 +81,33 @@ class Climb {
     const before = splitter.events
     while (trials.count < SUCCESSES / SHARE) trials.add()
     if (isFirst) this.eventsPerRun = (splitter.events - before) / trials.count
-    if (trials.risen.length <= FEW && biasing && method === 'fixed-effort') {
-      // The steep part begins at the floor, where the variates that matter have been drawn.
-      if (given === undefined && trials.floor > last) return this.rise(trials.floor, 1, trials.atFloor.slice(0, SUCCESSES))
-      if (!isFirst && this.riseSteeply(given)) return
-    }
+    if (trials.risen.length <= FEW && biasing && method === 'fixed-effort' && this.riseSteeply(trials, given)) return
     const { risen } = trials
     while (risen.length < SUCCESSES && trials.count < MOST_TRIALS * (1 + risen.length) && splitter.events < before + MOST_EVENTS)
       trials.add()
     if (risen.length === 0) throw new SplittingError(stuck(trials, this.probability, target, given))
     const level = given ?? trials.levelOf(SHARE)
     const successes = risen.filter(({ highest }) => highest >= level)
-    this.rise(level, successes.length / trials.count, successes)
+    const share = successes.length / trials.count
+    this.add({ level, paths: this.pathsFor(Math.max(1, SHARE / share)) }, share, this.statesAt(level, successes))
   }
 
-  private rise(level: number, share: number, successes: readonly Trial[]): void {
-    const entered = successes.map(({ from }) => ({ state: this.splitter.advance(from, level), weight: 1 }))
-    // A stage that all pass only has to give the next one some states.
-    const paths = share === 1 && level < this.target ? this.pathsFor(SHARE) : this.pathsFor(Math.max(1, SHARE / share))
-    this.add({ level, paths }, share, entered)
-  }
-
-  private riseSteeply(given: number | undefined): boolean {
-    const steep = steepStage(this.splitter, this.entered, this.level, given)
+  /** Adds a stage with importance sampling, if that pays. */
+  private riseSteeply({ floor, atFloor }: Trials, given: number | undefined): boolean {
+    // The steep part begins at the level that all paths reach, where the variates that matter have been drawn.
+    const beginsHigher = given === undefined && floor > this.level
+    const from = beginsHigher ? this.statesAt(floor, atFloor.slice(0, SUCCESSES)) : this.entered
+    const steep = steepStage(this.splitter, from, beginsHigher ? floor : this.level, given)
     if (steep === undefined || LEAST_GAIN * steep.variance * steep.share > 1) return false
+    if (beginsHigher) this.add({ level: floor, paths: this.pathsFor(SHARE) }, 1, from)
     const { level, biases, share, variance, successes } = steep
     const paths = this.pathsFor(Math.max(1, SHARE * variance))
     this.add({ level: Math.min(level, this.target), paths, biases }, share, successes)
     return true
+  }
+
+  private statesAt(level: number, trials: readonly Trial[]): Weighted[] {
+    return trials.map(({ from }) => ({ state: this.splitter.advance(from, level), weight: 1 }))
   }
 
   private pathsFor(efforts: number): number {

@@ -38,19 +38,19 @@ export default defineModel({
     const unavailable = sim.timeWeighted('unavailable')
     const survives = sim.timeWeighted('survives', 1)
     const losses = sim.counter('losses')
-    // A level for `meanwhile rare`. It goes from 0 to 2 where single failures are skipped.
+    // A level for `meanwhile rare`.
     const down = sim.timeWeighted('machines.down')
 
     function watch(up: number): void {
       const [failure, repair] = [up / meanUp, (machines - up) / meanDown]
-      if (up < machines || needed === machines) {
+      if (up < machines || needed === machines || sim.isSplit) {
         const change = lives.exponential(1 / (failure + repair))
         const isFailure = lives.bernoulli(failure / (failure + repair))
         sim.schedule(change, () => become(isFailure ? up - 1 : up + 1))
         return
       }
       // A single failure is harmless, so one event covers all of them until a second machine fails during a repair. This makes runs of
-      // centuries affordable.
+      // centuries affordable. Splitting needs each failure as a step.
       const [another, mended] = [(machines - 1) / meanUp, 1 / meanDown]
       const failures = lives.geometric(another / (another + mended))
       const time = lives.gamma(failures, meanUp / machines) + lives.gamma(failures, 1 / (another + mended))
