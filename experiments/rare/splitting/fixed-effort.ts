@@ -11,7 +11,10 @@ const PATHS_PER_SCOUT = 5
  * @source Garvels, The splitting method in rare event simulation, thesis, Twente 2000; L'Ecuyer, Demers and Tuffin, Rare events,
  * splitting, and quasi-Monte Carlo, ACM TOMACS 17(2), 2007: fixed effort with fixed assignment.
  */
-export function fixedEffort(splitter: Splitter, stages: readonly Stage[]): Pick<Repetition, 'reached' | 'idealVariance'> {
+export function fixedEffort(
+  splitter: Splitter,
+  stages: readonly Stage[],
+): Pick<Repetition, 'reached' | 'idealVariance'> {
   const reached = stages.map(() => 0)
   let idealVariance = 0
   let entered: Weighted[] = []

@@ -16,7 +16,8 @@ export class LiveRuns<State> {
   add(state: State, run: PathRun): boolean {
     const { pending, monitors, inspectable, executed } = run.sim
     // A rough size, but the same on every machine, so that the cost in events is too.
-    const bytes = this.emptyBytes + 1000 * (pending + monitors.length + inspectable.length) + Math.min(100 * executed, 4e6)
+    const bytes =
+      this.emptyBytes + 1000 * (pending + monitors.length + inspectable.length) + Math.min(100 * executed, 4e6)
     if (bytes > this.free) return false
     this.free -= bytes
     this.held.set(state, { run, bytes })

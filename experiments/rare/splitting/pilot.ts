@@ -83,7 +83,11 @@ class Climb {
     if (isFirst) this.eventsPerRun = (splitter.events - before) / trials.count
     if (trials.risen.length <= FEW && biasing && method === 'fixed-effort' && this.riseSteeply(trials, given)) return
     const { risen } = trials
-    while (risen.length < SUCCESSES && trials.count < MOST_TRIALS * (1 + risen.length) && splitter.events < before + MOST_EVENTS)
+    while (
+      risen.length < SUCCESSES &&
+      trials.count < MOST_TRIALS * (1 + risen.length) &&
+      splitter.events < before + MOST_EVENTS
+    )
       trials.add()
     if (risen.length === 0) throw new SplittingError(stuck(trials, this.probability, target, given))
     const level = given ?? trials.levelOf(SHARE)

@@ -86,7 +86,7 @@ export class Splitter {
   advance(state: State, level: number, floor = -Infinity): State {
     if (state.isOver || state.level >= level) return state
     const run = this.take(state)
-    for (let isBelow = run.present < floor; !run.isOver && run.level < level; ) {
+    for (let isBelow = run.present < floor; !run.isOver && run.level < level;) {
       this.step(run)
       if (run.present < floor) isBelow = true
       else if (isBelow) break

@@ -50,7 +50,10 @@ export function steepStage(
   if (all.length < FIRST_SUCCESSES) return undefined
   let [successes, rounds]: [Weighted[], number] = [[], 0]
   do successes = [...successes, ...round(fit())]
-  while (++rounds < MOST_FITTED_ROUNDS && (successes.length < 2 || relativeVariance(successes, rounds * ROUND) > PRECISE))
+  while (
+    ++rounds < MOST_FITTED_ROUNDS &&
+    (successes.length < 2 || relativeVariance(successes, rounds * ROUND) > PRECISE)
+  )
   for (const { state } of all) splitter.release(state)
   if (successes.length < 2) return undefined
   return {
