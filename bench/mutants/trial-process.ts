@@ -2,6 +2,7 @@
 import { join } from 'node:path'
 import { Worker } from 'node:worker_threads'
 import type { Claims } from '../../models/claim.ts'
+import { isRare } from '../../models/contract/order.ts'
 import type { Model } from '../../models/definition.ts'
 import { disagrees, firstGlimpse } from './claim-looks.ts'
 import { collectedTests } from './collected-tests.ts'
@@ -13,6 +14,10 @@ interface Loaded {
   readonly loadTests: () => Promise<void>
   readonly loadTheory: () => Promise<void>
 }
+
+/** A claim about a rare event has no runs to compare, and would take long for each mutant. */
+const claimsOfMeans = async ({ loadClaims }: Loaded): Promise<Claims> =>
+  (await loadClaims()).filter((claim) => !isRare(claim))
 
 /** Something that takes so many times as long as unchanged counts as endless. */
 const patience = 10

@@ -9,7 +9,7 @@ import { repetition } from '../rare/splitting/repetition.ts'
 import type { ClaimResult } from './judge-claim.ts'
 
 /** Relative half-width up to which the interval of a rare event counts as narrow when its claim does not say. */
-const defaultPrecision = 0.5
+const defaultPrecision = 1
 /** Repetitions between two looks at the verdict, and at most. */
 const [round, most] = [30, 180]
 

@@ -1,9 +1,9 @@
 import { fewestForInterval } from '../../../analysis/statistics/mean-interval.ts'
 import { average } from '../../../analysis/statistics/moments.ts'
-import type { Repetition, SplittingPlan } from './question.ts'
+import type { Repetition, SplittingPlan, Stage } from './question.ts'
 
 /** Levels with the probability of reaching them. */
-type Reached = readonly { readonly level: number; readonly probability: number }[]
+type Reached = readonly (Stage & { readonly probability: number })[]
 
 /** A variance this many times the ideal one is no accident, with ten repetitions or more. */
 const POOR = 4
@@ -33,9 +33,9 @@ export function diagnose(
   } else if (relativeError > ROUGH) {
     warnings.push(`A few repetitions make up most of the estimate, so the interval is not reliable. ${moreEffort}`)
   }
-  for (const [k, { level, probability }] of stages.entries()) {
+  for (const [k, { level, probability, biases }] of stages.entries()) {
     const share = probability / (stages[k - 1]?.probability ?? 1)
-    if (share >= STEEP) continue
+    if (share >= STEEP || biases !== undefined) continue
     const from = k === 0 ? 'the start' : `level ${stages[k - 1]!.level}`
     const odds = Number((1 / share).toPrecision(1))
     warnings.push(`Only 1 path in ${odds} gets from ${from} to level ${level}. A level in between would cost less.`)

@@ -28,11 +28,12 @@ export interface RareEstimate {
 }
 
 /**
- * Combines independent repetitions. Their estimates are skewed to the right: a low mean comes with a low variance, so the usual interval
- * would often lie below the truth. The relative error hardly depends on the mean, so the interval is Student's for the logarithm of the mean.
+ * Combines independent repetitions. Their estimates are products, and so skewed to the right: a low mean comes with a low variance, and
+ * the usual interval would often lie below the truth. So it is Student's interval for the logarithm of the mean, and its upper limit is
+ * raised by the Cornish-Fisher term for lognormal estimates. The lower limit stays: that term would narrow it most where the sample is worst.
  * @param repetitions at least one
  * @param confidence above 0 and below 1
- * @source Asmussen and Glynn, Stochastic Simulation (2007), section III.3: the delta method.
+ * @source Hall, The Bootstrap and Edgeworth Expansion (1992), ch. 2: expansions for a studentised smooth function of a mean.
  */
 export function estimateOf(plan: SplittingPlan, repetitions: readonly Repetition[], confidence: number): RareEstimate {
   requireConfidence(confidence)
@@ -76,6 +77,9 @@ function intervalOf(
   const tail = (1 - confidence) / 2
   // All paths reached the target: the limit of Clopper and Pearson.
   if (relativeError === 0) return [math.pow(tail, 1 / (count * settings.effort)), 1]
-  const factor = math.exp(studentQuantile(1 - tail, count - 1) * relativeError)
-  return [probability / factor, Math.min(1, probability * factor)]
+  const t = studentQuantile(1 - tail, count - 1)
+  const square = relativeError * relativeError
+  // The skewness of a lognormal distribution with a coefficient of variation c is c (3 + c^2), where c^2 = count * square.
+  const skew = square * (((2 * t * t + 1) * (3 + count * square)) / 6 - (t * t) / 2)
+  return [probability * math.exp(-t * relativeError), Math.min(1, probability * math.exp(t * relativeError + skew))]
 }

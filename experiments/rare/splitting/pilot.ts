@@ -105,7 +105,8 @@ class Climb {
     if (steep === undefined || LEAST_GAIN * steep.variance * steep.share > 1) return false
     if (beginsHigher) this.add({ level: floor, paths: this.pathsFor(SHARE) }, 1, from)
     const { level, biases, share, variance, successes } = steep
-    const paths = this.pathsFor(Math.max(1, SHARE * variance))
+    // Each such stage covers several orders of magnitude, so there are few, and each can have a larger error.
+    const paths = this.pathsFor(Math.max(0.5, (SHARE * variance) / 3))
     this.add({ level: Math.min(level, this.target), paths, biases }, share, successes)
     return true
   }

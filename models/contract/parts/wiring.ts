@@ -49,15 +49,15 @@ export function wire(
       typeof given.calls === 'string' ? find(given.calls) : given.calls && branches([given.calls].flat(), find)
     const others = Object.keys(kind.refersTo ?? {}).map((word) => [word, made.get(String(given[word]))!] as const)
     const queues = queuesOf(name)
-    const options = {
-      ...ownValues(part, p),
+    const options = Object.assign(ownValues(part, p), {
+      name,
       calls,
       together: given.together,
       others: Object.fromEntries(others),
       ...(queues.length > 0 && { queues: queues.flatMap((queue) => instancesOf(made.get(queue.name)!)) }),
       ...(part.classes.length > 0 && { classes: part.classes, byClass: valuesByClass(part, p) }),
-    }
-    if (given.copies === undefined) return kind.make(sim, { ...options, name })
+    })
+    if (given.copies === undefined) return kind.make(sim, options)
     return copies(name, copiesOf(name, p), (copy) => {
       const only = given.only?.[Number(copy.slice(name.length + 1))]
       return kind.make(sim, { ...options, ...only, name: copy }) as PartInstance & Service
