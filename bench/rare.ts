@@ -50,7 +50,18 @@ function measure(model: Model, { rare, parameters, expected }: Claim & { readonl
 }
 
 const print = (cells: readonly string[]): void => console.log(`| ${cells.join(' | ')} |`)
-const header = ['claim', 'truth', 'covered', 'too low, too high', 'mean / truth', 'relative error', 'warned', 'events', 'of plain runs', 'CPU']
+const header = [
+  'claim',
+  'truth',
+  'covered',
+  'too low, too high',
+  'mean / truth',
+  'relative error',
+  'warned',
+  'events',
+  'of plain runs',
+  'CPU',
+]
 print(header)
 print(header.map(() => '---'))
 for (const name of positionals.length > 0 ? positionals : (await listModels()).map((model) => model.name))

@@ -18,34 +18,39 @@ export function diagnose(
   repetitions: readonly Repetition[],
   stages: Reached,
   relativeError: number | undefined,
+  shown: (level: number) => string,
 ): string[] {
   const count = repetitions.length
   const alive = repetitions.filter(({ reached }) => reached.at(-1)! > 0)
-  const moreEffort = settings.method === 'adaptive' ? 'Raise the effort, or use fixed effort.' : 'Raise the effort.'
-  if (alive.length === 0) return [`${extinction(stages)} ${moreEffort}`]
-  if (relativeError === undefined) return [`An interval needs at least ${fewestForInterval} repetitions.`]
+  const moreEffort =
+    settings.method === 'adaptive' ? 'Raise --effort, or use --method fixed-effort.' : 'Raise --effort.'
+  if (alive.length === 0) return [`${extinction(stages, shown)} ${moreEffort}`]
+  if (relativeError === undefined) return [`An interval needs at least ${fewestForInterval} replications.`]
   const warnings: string[] = []
   const excess = (relativeError * relativeError * count) / average(alive.map(({ idealVariance }) => idealVariance))
   if (excess > POOR) warnings.push(poorLevel(excess, barred))
   if (alive.length <= 0.8 * count) {
-    const ended = `In ${count - alive.length} of ${count} repetitions all paths ended below the target`
+    const ended = `In ${count - alive.length} of ${count} replications all paths ended below the target`
     warnings.push(`${ended}, so the interval is not reliable. ${moreEffort}`)
   } else if (relativeError > ROUGH) {
-    warnings.push(`A few repetitions make up most of the estimate, so the interval is not reliable. ${moreEffort}`)
+    warnings.push(`A few replications make up most of the estimate, so the interval is not reliable. ${moreEffort}`)
   }
   for (const [k, { level, probability, biases }] of stages.entries()) {
     const share = probability / (stages[k - 1]?.probability ?? 1)
     if (share >= STEEP || biases !== undefined) continue
-    const from = k === 0 ? 'the start' : `level ${stages[k - 1]!.level}`
+    const from = k === 0 ? 'the start' : `level ${shown(stages[k - 1]!.level)}`
     const odds = Number((1 / share).toPrecision(1))
-    warnings.push(`Only 1 path in ${odds} gets from ${from} to level ${level}. A level in between would cost less.`)
+    warnings.push(
+      `Only 1 path in ${odds} gets from ${from} to level ${shown(level)}. A level in between would cost less.`,
+    )
   }
   return warnings
 }
 
-function extinction(stages: Reached): string {
+function extinction(stages: Reached, shown: (level: number) => string): string {
   const last = stages.findLast(({ probability }) => probability > 0)
-  const found = last && ` It is less than that of level ${last.level}, about ${last.probability.toExponential(0)}.`
+  const found =
+    last && ` It is less than that of level ${shown(last.level)}, about ${last.probability.toExponential(0)}.`
   return `No path reached the target, so there is no estimate: the probability need not be 0.${found ?? ''}`
 }
 

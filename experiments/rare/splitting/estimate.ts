@@ -4,7 +4,7 @@ import { requireConfidence } from '../../../analysis/statistics/require.ts'
 import { studentQuantile } from '../../../analysis/statistics/student-quantile.ts'
 import { math } from '../../../engine/index.ts'
 import { diagnose } from './diagnosis.ts'
-import type { Repetition, SplittingPlan, Stage } from './question.ts'
+import { type Repetition, shownLevel, type SplittingPlan, type Stage } from './question.ts'
 
 /** A probability estimated by splitting. */
 export interface RareEstimate {
@@ -33,9 +33,15 @@ export interface RareEstimate {
  * raised by the Cornish-Fisher term for lognormal estimates. The lower limit stays: that term would narrow it most where the sample is worst.
  * @param repetitions at least one
  * @param confidence above 0 and below 1
+ * @param shown writes the levels in warnings
  * @source Hall, The Bootstrap and Edgeworth Expansion (1992), ch. 2: expansions for a studentised smooth function of a mean.
  */
-export function estimateOf(plan: SplittingPlan, repetitions: readonly Repetition[], confidence: number): RareEstimate {
+export function estimateOf(
+  plan: SplittingPlan,
+  repetitions: readonly Repetition[],
+  confidence: number,
+  shown = shownLevel,
+): RareEstimate {
   requireConfidence(confidence)
   const stages = plan.stages.map((stage, k) => ({
     ...stage,
@@ -56,7 +62,7 @@ export function estimateOf(plan: SplittingPlan, repetitions: readonly Repetition
       ? (plan.eventsPerRun * (1 - probability)) / (probability * relativeError * relativeError)
       : undefined,
     stages,
-    warnings: diagnose(plan, repetitions, stages, relativeError),
+    warnings: diagnose(plan, repetitions, stages, relativeError, shown),
   }
 }
 

@@ -3,6 +3,7 @@ import { checkSettings, MOST_PATHS } from './check-settings.ts'
 import {
   type Look,
   type RareQuestion,
+  shownLevel,
   SplittingError,
   type SplittingPlan,
   type SplittingSettings,
@@ -21,9 +22,9 @@ const SUCCESSES = 8
 const FEW = 2
 /** Importance sampling is used where it divides the variance by this much. */
 const LEAST_GAIN = 3
-/** The pilot gives up a level after this many paths without a success, or events. */
+/** The pilot gives up a level after this many paths or events for each success, and one more. */
 const MOST_TRIALS = 20_000
-const MOST_EVENTS = 100_000_000
+const MOST_EVENTS = 5_000_000
 const LEAST_PROBABILITY = 1e-100
 
 /**
@@ -40,7 +41,7 @@ export function pilot(question: RareQuestion, settings: SplittingSettings, look?
     const splitter = new Splitter(question, { settings, barred }, 'pilot', { look: look && ((n) => look(events + n)) })
     splitter.onProposal = barring(splitter)
     try {
-      const { stages, eventsPerRun } = new Climb(splitter, question.target, settings)
+      const { stages, eventsPerRun } = new Climb(splitter, question, settings)
       return { settings, stages, barred, eventsPerRun, events: events + splitter.events }
     } catch (error) {
       if (!(error instanceof Barred)) throw error
@@ -59,15 +60,17 @@ class Climb {
   eventsPerRun = NaN
   private readonly splitter: Splitter
   private readonly target: number
+  private readonly shown: (level: number) => string
   private readonly settings: SplittingSettings
   /** The last level, some states at it, and the probability of reaching it. */
   private level = -Infinity
   private entered: readonly Weighted[] = []
   private probability = 1
 
-  constructor(splitter: Splitter, target: number, settings: SplittingSettings) {
+  constructor(splitter: Splitter, { target, shown = shownLevel }: RareQuestion, settings: SplittingSettings) {
     this.splitter = splitter
     this.target = target
+    this.shown = shown
     this.settings = settings
     while (this.level < target) this.next()
   }
@@ -83,13 +86,9 @@ class Climb {
     if (isFirst) this.eventsPerRun = (splitter.events - before) / trials.count
     if (trials.risen.length <= FEW && biasing && method === 'fixed-effort' && this.riseSteeply(trials, given)) return
     const { risen } = trials
-    while (
-      risen.length < SUCCESSES &&
-      trials.count < MOST_TRIALS * (1 + risen.length) &&
-      splitter.events < before + MOST_EVENTS
-    )
-      trials.add()
-    if (risen.length === 0) throw new SplittingError(stuck(trials, this.probability, target, given))
+    const spent = (): number => Math.max(trials.count / MOST_TRIALS, (splitter.events - before) / MOST_EVENTS)
+    while (risen.length < SUCCESSES && spent() < 1 + risen.length) trials.add()
+    if (risen.length === 0) throw new SplittingError(stuck(trials, this.probability, target, given, this.shown))
     const level = given ?? trials.levelOf(SHARE)
     const successes = risen.filter(({ highest }) => highest >= level)
     const share = successes.length / trials.count
@@ -127,17 +126,23 @@ class Climb {
     this.probability *= share
     if (this.probability >= LEAST_PROBABILITY || this.level >= this.target) return
     throw new SplittingError(
-      `The probability of reaching level ${this.level} is already below ${LEAST_PROBABILITY}, and the target is ${this.target}. Choose a lower target.`,
+      `The probability of reaching level ${this.shown(this.level)} is already below ${LEAST_PROBABILITY}, and the target is ${this.shown(this.target)}. Choose a nearer target.`,
     )
   }
 }
 
-function stuck({ count, floor }: Trials, probability: number, target: number, given: number | undefined): string {
+function stuck(
+  { count, floor }: Trials,
+  probability: number,
+  target: number,
+  given: number | undefined,
+  shown: (level: number) => string,
+): string {
   if (floor === -Infinity && given === undefined)
     return `The level had no value in any of ${count} paths. Choose one that has a value while the model runs.`
-  const found = given === undefined ? `rose above level ${floor}` : `reached level ${given}`
-  const advice = given === undefined ? 'choose a level that rises in smaller steps' : 'give more levels, or none'
+  const found = given === undefined ? `got beyond level ${shown(floor)}` : `reached level ${shown(given)}`
+  const advice = given === undefined ? 'choose a level that changes in smaller steps' : 'give more levels, or none'
   // The rule of three: no success in n trials bounds the probability by 3 / n at 95 %.
   const bound = Math.min(1, (3 * probability) / count).toExponential(0)
-  return `None of ${count} paths ${found}, so the probability of reaching ${target} is below about ${bound}, and may be 0. If the model can get there, ${advice}.`
+  return `None of ${count} paths ${found}, so the probability of reaching ${shown(target)} is below about ${bound}, and may be 0. If the model can get there, ${advice}.`
 }

@@ -21,11 +21,17 @@ export interface RareQuestion {
   readonly horizon: number
   /** The rare event is `level() >= target`. */
   readonly target: number
+  /** A level as messages write it. Default: `shownLevel`. */
+  readonly shown?: ((level: number) => string) | undefined
   /** Receives each simulation before the model is built into it. */
   begins?(sim: Simulation): void
   /** Makes the gauge of a simulation, once the model is built. @param read what `build` has returned */
   observe(sim: Simulation, read: ReturnType<Model['build']>): Gauge
 }
+
+/** A level with up to four digits. */
+export const shownLevel = (level: number): string =>
+  String(Number.isInteger(level) ? level : Number(level.toPrecision(4)))
 
 /** How a probability is estimated. */
 export interface SplittingSettings {

@@ -15,5 +15,5 @@ export function split(question: RareQuestion, options: SplitOptions = {}): RareE
   const { repetitions, confidence, ...settings } = { ...splittingDefaults, ...options }
   const plan = pilot(question, settings)
   const all = Array.from({ length: repetitions }, (_, index) => repetition(question, plan, index))
-  return estimateOf(plan, all, confidence)
+  return estimateOf(plan, all, confidence, question.shown)
 }

@@ -41,8 +41,13 @@ export default [
     .run({ warmUp: 0, horizon: 1e10 * hour, replications: 20 })
     .precision(0.02)
     .gives({ mttf: 2_098_333 * hour, survived: 1e10 * hour, losses: 1e10 / 2_098_333 }),
-  claim('Four machines that fail once a year and are repaired in half an hour are all down in about one of a trillion years.')
+  claim(
+    'Four machines that fail once a year and are repaired in half an hour are all down in about one of a trillion years.',
+  )
     .from(`${passage}; by the exponential of its generator`)
     .with({ machines: 4, needed: 1, meanUp: '365d', meanDown: '30min' })
-    .reaches({ level: 'machines.down', to: 4, within: '365d' }, reachesWithin(4, year, machinesDown(4, year, hour / 2))),
+    .reaches(
+      { level: 'machines.down', to: 4, within: '365d' },
+      reachesWithin(4, year, machinesDown(4, year, hour / 2)),
+    ),
 ]

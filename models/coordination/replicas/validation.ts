@@ -63,8 +63,15 @@ export default [
     .from('Arithmetic')
     .with({ ...calm, directory: 0.8 })
     .gives({ success: 0.8 }),
-  claim('If repairs take a thousandth of the time to failure, one failure in a billion leads to the loss of all four replicas.')
-    .from('Gambler\'s ruin of a birth and death process: Karlin and Taylor, A First Course in Stochastic Processes (1975), ch. 4')
-    .with({ replicas: 4, meanUp: '1000h', meanDown: '1h', rate: 1e-6 })
-    .reaches({ level: 'replicas.down', to: 4, before: 'replicas.down == 0' }, reachesBeforeReturn(4, machinesDown(4, 1000, 1))),
+  claim(
+    'If repairs take a thousandth of the time to failure, one failure in a billion leads to the loss of all four replicas.',
+  )
+    .from(
+      "Gambler's ruin of a birth and death process: Karlin and Taylor, A First Course in Stochastic Processes (1975), ch. 4",
+    )
+    .with({ replicas: 4, meanUp: '1000h', meanDown: '1h', rate: 1e-9 })
+    .reaches(
+      { level: 'replicas.down', to: 4, before: 'replicas.down == 0' },
+      reachesBeforeReturn(4, machinesDown(4, 1000, 1)),
+    ),
 ]

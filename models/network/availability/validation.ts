@@ -55,8 +55,20 @@ export default [
     .with({ ...pair, messageRate: 50, faults: '[{kind: link, links: 0, at: 5min, for: 5min}]' })
     .run(fixed)
     .gives({ linkDown: 0.125, meanDelay: 0.021 }),
-  claim('If repairs take a ten-thousandth of the time to failure, one crash in a trillion leads to all four hosts being down.')
-    .from('Gambler\'s ruin of a birth and death process: Karlin and Taylor, A First Course in Stochastic Processes (1975), ch. 4')
-    .with({ hosts: 4, quorum: 1, messageRate: 1e-7, faults: '[{kind: churn, hosts: all, up: exponential(10000h), down: exponential(1h)}]' })
-    .reaches({ level: 'hosts.down', to: 4, before: 'hosts.down == 0' }, reachesBeforeReturn(4, machinesDown(4, 10_000, 1))),
+  claim(
+    'If repairs take a ten-thousandth of the time to failure, one crash in a trillion leads to all four hosts being down.',
+  )
+    .from(
+      "Gambler's ruin of a birth and death process: Karlin and Taylor, A First Course in Stochastic Processes (1975), ch. 4",
+    )
+    .with({
+      hosts: 4,
+      quorum: 1,
+      messageRate: 1e-9,
+      faults: '[{kind: churn, hosts: all, up: exponential(10000h), down: exponential(1h)}]',
+    })
+    .reaches(
+      { level: 'hosts.down', to: 4, before: 'hosts.down == 0' },
+      reachesBeforeReturn(4, machinesDown(4, 10_000, 1)),
+    ),
 ]

@@ -116,6 +116,10 @@ export default [
     .gives({ 'web.recovery': recovery, 'balancer.recovery': recovery, 'clients.recovery': recovery }),
   claim('Three copies that fail once a year and are back in 10 minutes are all down in about one of a billion years.')
     .from('First passage of a birth and death process, by the exponential of its generator')
-    .with({ 'clients.rate': 1e-7, 'web.copies': 3, faults: '[{kind: churn, part: web, up: exponential(365d), down: exponential(10min)}]' })
+    .with({
+      'clients.rate': 1e-9,
+      'web.copies': 3,
+      faults: '[{kind: churn, part: web, up: exponential(365d), down: exponential(10min)}]',
+    })
     .reaches({ level: 'web.down', to: 3, within: '365d' }, reachesWithin(3, year, machinesDown(3, year, 600))),
 ]

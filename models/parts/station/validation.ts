@@ -168,8 +168,13 @@ export default [
     .with({ 'station.like': 'libuv', 'station.work': 'exponential(100ms)', 'station.room': 100 })
     .run({ warmUp: 10, horizon: 210, replications: 20 })
     .gives({ 'clients.throughput': 40 }),
-  claim('At 20 % load a station holds 14 jobs in fewer than one of a billion busy periods.')
-    .from('Gambler\'s ruin of a birth and death process: Karlin and Taylor, A First Course in Stochastic Processes (1975), ch. 4')
-    .with({ 'clients.rate': 20, 'station.work': 'exponential(10ms)' })
-    .reaches({ level: 'station.inside', to: 14, before: 'station.inside == 0' }, reachesBeforeReturn(14, customersOf(20, 0.01, 1))),
+  claim('At 1 % load a station holds 6 jobs in one of ten billion busy periods.')
+    .from(
+      "Gambler's ruin of a birth and death process: Karlin and Taylor, A First Course in Stochastic Processes (1975), ch. 4",
+    )
+    .with({ 'clients.rate': 1, 'station.work': 'exponential(10ms)' })
+    .reaches(
+      { level: 'station.inside', to: 6, before: 'station.inside == 0' },
+      reachesBeforeReturn(6, customersOf(1, 0.01, 1)),
+    ),
 ]

@@ -44,7 +44,8 @@ const loss = rows(
     .gives({ blocking, utilisation: (arrivalRate * (1 - blocking)) / servers }),
 )
 
-const ruin = 'Gambler\'s ruin of a birth and death process: Karlin and Taylor, A First Course in Stochastic Processes (1975), ch. 4'
+const ruin =
+  "Gambler's ruin of a birth and death process: Karlin and Taylor, A First Course in Stochastic Processes (1975), ch. 4"
 
 export default [
   ...oneServer,
@@ -61,5 +62,8 @@ export default [
   claim('At 15 % load an M/M/2/15 queue rejects a customer in about one of a trillion busy periods.')
     .from(ruin)
     .with({ arrivalRate: 0.3, service: 'exponential(1s)', servers: 2, queueLimit: 13 })
-    .reaches({ level: 'inside + refused', to: 16, before: 'inside == 0' }, reachesBeforeReturn(16, customersOf(0.3, 1, 2))),
+    .reaches(
+      { level: 'inside + refused', to: 16, before: 'inside == 0' },
+      reachesBeforeReturn(16, customersOf(0.3, 1, 2)),
+    ),
 ]

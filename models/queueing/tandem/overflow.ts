@@ -4,12 +4,16 @@
  * @param rates of service, per second
  * @source Parekh and Walrand, IEEE Transactions on Automatic Control 34(1), 1989, section III, which solves them for two queues.
  */
-export function overflowProbability(target: number, arrivalRate: number, rates: readonly [number, number, number]): number {
+export function overflowProbability(
+  target: number,
+  arrivalRate: number,
+  rates: readonly [number, number, number],
+): number {
   const [first, second, third] = rates
   const [across, along] = [(target + 1) * (target + 1), target + 1]
   /** By the numbers at the three stations. */
   const chances = new Float64Array(across * (target + 1))
-  for (let before = -1; chances[across]! > before * (1 + 1e-10); ) {
+  for (let before = -1; chances[across]! > before * (1 + 1e-10);) {
     before = chances[across]!
     for (let all = target - 1; all > 0; all--) {
       for (let a = 0; a <= all; a++) {

@@ -48,6 +48,14 @@ export default [
   // The total is a good level because the slowest station is the last: Glasserman and Kou, ACM TOMACS 5(1), 1995, on other orders.
   claim('At 5, 10 and 20 % load three stations in series hold 14 customers in about two of a billion busy periods.')
     .from('The first-step equations of the Markov chain, solved in overflow.ts')
-    .with({ arrivalRate: 1, firstService: 'exponential(50ms)', secondService: 'exponential(100ms)', thirdService: 'exponential(200ms)' })
-    .reaches({ level: 'atFirstStation + atSecondStation + atThirdStation', to: 14, before: 'empty == 1' }, overflowProbability(14, 1, [20, 10, 5])),
+    .with({
+      arrivalRate: 1,
+      firstService: 'exponential(50ms)',
+      secondService: 'exponential(100ms)',
+      thirdService: 'exponential(200ms)',
+    })
+    .reaches(
+      { level: 'atFirstStation + atSecondStation + atThirdStation', to: 14, before: 'empty == 1' },
+      overflowProbability(14, 1, [20, 10, 5]),
+    ),
 ]
