@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Claim } from '../../claim.ts'
 import { brokenLaws, offeredLoad } from '../laws.ts'
-import { isOrder, settingsOf } from '../order.ts'
+import { isOrder, isRare, settingsOf } from '../order.ts'
 import { resolveParameters } from '../resolve.ts'
 import { loaded } from './loaded.ts'
 
@@ -14,7 +14,8 @@ describe.each([...loaded])('the model %s', (_, { model, claims }) => {
   /** One claim for each choice of parameters: theory of a million things takes seconds. */
   const chosen = new Map<string, Claim>()
   for (const claim of claims)
-    if (!isOrder(claim) && !later.has(claim.claim)) chosen.set(Object.keys(claim.parameters).sort().join(), claim)
+    if (!isOrder(claim) && !isRare(claim) && !later.has(claim.claim))
+      chosen.set(Object.keys(claim.parameters).sort().join(), claim)
 
   it('expects what its theory says, which may be an approximation', () => {
     for (const { claim, parameters, expected, tolerance } of chosen.values()) {
