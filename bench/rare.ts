@@ -13,6 +13,7 @@ const { values, positionals } = parseArgs({
   options: {
     estimates: { type: 'string', default: '200' },
     first: { type: 'string', default: '1' },
+    only: { type: 'string', default: '' },
     method: { type: 'string' },
     effort: { type: 'string' },
   },
@@ -65,4 +66,5 @@ const header = [
 print(header)
 print(header.map(() => '---'))
 for (const name of positionals.length > 0 ? positionals : (await listModels()).map((model) => model.name))
-  for (const claim of await loadClaims(name)) if (isRare(claim)) print(measure(await loadModel(name), claim))
+  for (const claim of await loadClaims(name))
+    if (isRare(claim) && claim.claim.includes(values.only)) print(measure(await loadModel(name), claim))

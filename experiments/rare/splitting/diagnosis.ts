@@ -12,6 +12,9 @@ const ROUGH = 0.5
 /** A stage that fewer paths pass costs almost what plain runs do. */
 const STEEP = 0.001
 
+/** The successes of clones that could not be biased are too rare to be seen. */
+const MOST_REJECTED = 0.02
+
 /** What speaks against an estimate, and what to do about it. */
 export function diagnose(
   { settings, barred }: SplittingPlan,
@@ -34,6 +37,13 @@ export function diagnose(
     warnings.push(`${ended}, so the interval is not reliable. ${moreEffort}`)
   } else if (relativeError > ROUGH) {
     warnings.push(`A few replications make up most of the estimate, so the interval is not reliable. ${moreEffort}`)
+  }
+  const rejected = average(repetitions.map((one) => one.rejected))
+  if (rejected > MOST_REJECTED && stages.some(({ biases }) => biases !== undefined)) {
+    const share = `${Math.round(100 * rejected)} %`
+    warnings.push(
+      `Importance sampling could not be applied to ${share} of the paths, so the estimate may be too low. Compare it with --no-biasing.`,
+    )
   }
   for (const [k, { level, probability, biases }] of stages.entries()) {
     const share = probability / (stages[k - 1]?.probability ?? 1)

@@ -109,10 +109,12 @@ export class Draws {
     const { fresh, waiting } = this
     const { now, taken } = this.clock
     if (due === now) return
+    // The engine rounds sums of times that look like whole nanoseconds, as all times of some weeks do.
+    const slack = 2 * Number.EPSILON * due
     for (let i = fresh.length - 1; i >= 0 && i >= fresh.length - MOST_WAITING; i--)
-      if (now + fresh[i]!.value === due) return this.start(remove(fresh, i), 'running', due, 1)
+      if (Math.abs(now + fresh[i]!.value - due) <= slack) return this.start(remove(fresh, i), 'running', due, 1)
     for (let i = 0; i < waiting.length; i++)
-      if (now + waiting[i]!.value === due) return this.start(remove(waiting, i), 'running', due, 1)
+      if (Math.abs(now + waiting[i]!.value - due) <= slack) return this.start(remove(waiting, i), 'running', due, 1)
     const last = fresh.at(-1)
     // Rounded, so that the same factor is found for another value.
     if (last?.event === taken && last.site.scaled && last.value > 0)

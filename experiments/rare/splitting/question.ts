@@ -97,6 +97,8 @@ export interface Repetition {
   readonly reached: readonly number[]
   /** Variance of the logarithm of the estimate, if all states at a level had the same chance to reach the next. */
   readonly idealVariance: number
+  /** Share of the clones whose redrawn variates changed the past, and had to be given up. */
+  readonly rejected: number
   /** Events, those of replays included. */
   readonly events: number
   /** Simulations that were built. */

@@ -13,7 +13,8 @@ export function repetition(question: RareQuestion, plan: SplittingPlan, index: n
   const splitter = new Splitter(question, plan, `repetition ${index}`, { look })
   try {
     const found = method === 'adaptive' ? adaptive(splitter, plan.stages, effort) : fixedEffort(splitter, plan.stages)
-    return { ...found, events: splitter.events, simulations: splitter.simulations }
+    const { clones, rejected, events, simulations } = splitter
+    return { ...found, rejected: rejected / Math.max(clones, 1), events, simulations }
   } finally {
     splitter.close()
   }

@@ -84,6 +84,7 @@ describe('an estimate', () => {
     const one = (p: number): Repetition => ({
       reached: [Math.max(p, 0.01), p],
       idealVariance,
+      rejected: 0,
       events: 10,
       simulations: 1,
     })

@@ -40,6 +40,9 @@ export class Splitter {
   readonly random: RandomStream
   events = 0
   simulations = 0
+  /** Clones, and those whose first proposal changed the past. */
+  clones = 0
+  rejected = 0
   /** Is told of each proposal, and whether it left the past as it was. */
   onProposal: ((state: State, isAccepted: boolean) => void) | undefined = undefined
   private readonly question: RareQuestion
@@ -110,6 +113,7 @@ export class Splitter {
     if (state.isOver || state.level >= this.question.target) return state
     const redraws = this.redrawsOf(state)
     const { name } = state.path
+    this.clones++
     const seeds = [...state.path.seeds, { step: state.steps, seed: this.uniform() }]
     for (let i = 0; i < PROPOSALS && redraws.length > 0; i++) {
       const uniformOf = i === 0 && uniforms !== undefined ? (at: number): number => uniforms[at]! : this.uniform
@@ -119,6 +123,7 @@ export class Splitter {
       const clone = run.signature === state.signature ? this.keep(run, path, share(state, missing)) : undefined
       this.onProposal?.(state, clone !== undefined)
       if (clone !== undefined) return clone
+      if (i === 0) this.rejected++
     }
     const path = { name, seeds, replacements: state.path.replacements }
     return this.keep(this.revive(state, path), path, share(state, redraws))

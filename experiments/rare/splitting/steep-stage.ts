@@ -17,11 +17,11 @@ export interface SteepStage {
 /** Paths in one round, and paths that are followed to find the returns to the floor. */
 const ROUND = 40
 const SCOUTS = 8
-/** Rounds with blind biases, until this many paths have succeeded. */
+/** Rounds with blind biases, until this many paths have succeeded: enough that some are near the odds that matter. */
 const MOST_BLIND_ROUNDS = 50
-const FIRST_SUCCESSES = 4
-/** Rounds with fitted biases, until the probability is known with this relative variance. */
-const MOST_FITTED_ROUNDS = 6
+const FIRST_SUCCESSES = 12
+/** Rounds with fitted biases, until these have settled and the probability is known with this relative variance. */
+const MOST_FITTED_ROUNDS = 8
 const PRECISE = 0.1
 
 /**
@@ -47,20 +47,34 @@ export function steepStage(
   }
   const fit = (): Bias[] => fitBiases(all.map(({ biased }) => biased))
   for (let i = 0; i < MOST_BLIND_ROUNDS && all.length < FIRST_SUCCESSES; i++) round([])
-  if (all.length < FIRST_SUCCESSES) return undefined
-  let [successes, rounds]: [Weighted[], number] = [[], 0]
-  do successes = [...successes, ...round(fit())]
-  while (
-    ++rounds < MOST_FITTED_ROUNDS &&
-    (successes.length < 2 || relativeVariance(successes, rounds * ROUND) > PRECISE)
-  )
+  if (all.length < 2) return undefined
+  let biases = fit()
+  let successes: Weighted[] = []
+  let rounds = 0
+  for (let i = 0; i < MOST_FITTED_ROUNDS; i++) {
+    // Rounds with biases that were still far off say little of the variance.
+    if (rounds === 0) successes = []
+    for (const success of round(biases)) successes.push(success)
+    rounds++
+    const before = biases
+    biases = fit()
+    if (i + 1 < MOST_FITTED_ROUNDS && !isSettled(before, biases)) rounds = 0
+    else if (successes.length >= 2 && relativeVariance(successes, rounds * ROUND) <= PRECISE) break
+  }
   for (const { state } of all) splitter.release(state)
   if (successes.length < 2) return undefined
   return {
     level: given ?? successes.reduce((lowest, { state }) => Math.min(lowest, state.level), Infinity),
-    biases: fit(),
+    biases,
     share: weightOf(successes) / rounds / weightOf(entered),
     variance: relativeVariance(successes, rounds * ROUND) * rounds * ROUND,
     successes,
   }
+}
+
+/** Whether the main biases have changed by less than a factor of 2. */
+function isSettled(before: readonly Bias[], after: readonly Bias[]): boolean {
+  const isNear = (a: Bias, b: Bias): boolean =>
+    a.family === b.family && a.tail === b.tail && a.odds < 2 * b.odds && b.odds < 2 * a.odds
+  return after.every((bias) => bias.share < 0.2 || before.some((earlier) => isNear(earlier, bias)))
 }
