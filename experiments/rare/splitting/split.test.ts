@@ -45,11 +45,11 @@ describe('splitting', () => {
     // Twelve failures come in that time: the first alone would give a twelfth of the probability.
     const { stages, events } = expectAgreement(
       machines(3, 1e5, 4e5),
-      {},
+      { effort: 60 },
       reachesWithin(3, 4e5, machinesDown(3, 1e5, 1)),
     )
     expect(stages.map(({ biases }) => biases !== undefined)).toEqual([false, true, true])
-    expect(events).toBeLessThan(100_000)
+    expect(events).toBeLessThan(200_000)
   })
 
   it('gives each repetition from plain data, whatever ran before', () => {

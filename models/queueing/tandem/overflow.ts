@@ -2,7 +2,7 @@
  * Probability that three single servers in series hold a number of customers in all before they are empty again, after an arrival
  * to the empty network. The first-step equations of the Markov chain are solved by Gauss-Seidel iteration from 0, which subtracts nothing.
  * @param rates of service, per second
- * @source Parekh and Walrand, IEEE Transactions on Automatic Control 34(1), 1989, section III, which solves them for two queues.
+ * @source Parekh and Walrand, IEEE Transactions on Automatic Control 34(1), 1989: overflow of the total in a network of queues.
  */
 export function overflowProbability(
   target: number,

@@ -6,7 +6,7 @@ export interface Steps {
 
 /**
  * Probability that a chain which has just left 0 reaches a state before it is back: the gambler's ruin.
- * @source Karlin and Taylor, A First Course in Stochastic Processes (1975), ch. 4, theorem 7.1.
+ * @source Karlin and Taylor, A First Course in Stochastic Processes (1975), ch. 4.
  */
 export function reachesBeforeReturn(target: number, { birth, death }: Steps): number {
   let [product, sum] = [1, 1]
@@ -18,7 +18,7 @@ export function reachesBeforeReturn(target: number, { birth, death }: Steps): nu
  * Probability that a chain which starts at 0 reaches a state within a time: an entry of exp(Q t), with that state absorbing.
  * No term is negative, so that the smallest probabilities keep their digits.
  * @param time seconds
- * @source Jensen's uniformisation for a short time, then squaring: Moler and Van Loan, SIAM Review 45(1), 2003, method 3.
+ * @source Jensen's uniformisation for a short time, then squaring: Moler and Van Loan, SIAM Review 45(1), 2003.
  */
 export function reachesWithin(target: number, time: number, { birth, death }: Steps): number {
   const matrix = (entry: (from: number, to: number) => number): number[][] =>
