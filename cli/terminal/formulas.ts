@@ -15,8 +15,9 @@ import { right, table } from './table.ts'
 
 const most = { points: 16, columns: 4, rows: 24, notes: 6 }
 
-/** The metrics of parts that a first answer shows, most telling first. */
-const usual = ['meanLatency', 'p99Latency', 'throughput', 'utilisation', 'meanWait', 'queueLength']
+// The metrics that a first answer shows, most telling first.
+const ofClients = ['meanLatency', 'p99Latency', 'throughput']
+const ofServers = ['utilisation', 'meanWait']
 
 /** A design point and what formulas say of it. */
 export interface Answer {
@@ -73,10 +74,13 @@ export function noteLines(all: readonly Formulas[]): string[] {
 function shownMetrics({ model, description }: PlannedStudy, all: readonly Formulas[]): string[] {
   const measured = description.metrics.map(({ name }) => name)
   const size = (name: string): number => all.reduce((sum, { values }) => sum + (values[name]?.value ?? 0), 0)
-  const ofParts = usual.flatMap((key) => {
-    const names = Object.keys(model.metrics).filter((name) => name.endsWith(`.${key}`))
-    return key === 'utilisation' ? names.toSorted((a, b) => size(b) - size(a)) : names
-  })
+  const parts = Object.keys(model.system!.parts)
+  const ofParts = [
+    ...ofClients.flatMap((key) => parts.map((part) => `${part}.${key}`)),
+    ...ofServers.flatMap((key) => parts.map((part) => `${part}.${key}`).sort((a, b) => size(b) - size(a))),
+    // Those of each class of requests.
+    ...Object.keys(model.metrics).filter((name) => name.endsWith('.meanLatency')),
+  ]
   const chosen = measured.length < Object.keys(model.metrics).length ? measured : []
   const percentiles = measured.filter((name) => !Object.hasOwn(model.metrics, name))
   const wanted = new Set([...description.charts.flatMap(chartMetrics), ...chosen, ...percentiles, ...ofParts])
