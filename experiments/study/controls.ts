@@ -1,3 +1,4 @@
+import type { ReplicationRule } from '../../analysis/record.ts'
 import { didYouMean } from '../../models/contract/suggest.ts'
 import type { Model } from '../../models/definition.ts'
 import type { Formulas } from '../../models/shared/solver/answer.ts'
@@ -9,6 +10,13 @@ import { mostControls } from './run.ts'
 
 /** Design points of a large design that are looked at. */
 const mostPoints = 40
+
+/** An arrival rate says nothing of the work that arrives. With fewer replications it saves less than its degree of freedom costs. */
+const fewestForRate = 10
+
+type Planned = Pick<ReplicationRule, 'min' | 'max'>
+
+const isRate = (metric: string): boolean => /\.(throughput|calls)$/.test(metric)
 
 const answersAt = (asked: Asked, points: readonly Assignment[]): Formulas[] =>
   spread(points, mostPoints).flatMap((point) => formulasAt(asked, point) ?? [])
@@ -23,7 +31,7 @@ const controlsIn = (answers: readonly Formulas[]): string[] => [
  * rate. They are chosen before any run, because a choice by the results would make the intervals too narrow.
  * @returns none where no metric has an exact mean
  */
-export function chosenControls(asked: Asked, points: readonly Assignment[], replications: number): string[] {
+export function chosenControls(asked: Asked, points: readonly Assignment[], replications: Planned): string[] {
   const answers = answersAt(asked, points)
   const known = controlsIn(answers)
   const load = (part: string): number =>
@@ -36,8 +44,8 @@ export function chosenControls(asked: Asked, points: readonly Assignment[], repl
     .sort((a, b) => b.load - a.load)
   // Hardly anybody waits at a station with half the load of the busiest.
   const busy = stations.filter((one) => 2 * one.load >= stations[0]!.load).map(({ control }) => control)
-  const rates = known.filter((name) => /\.(throughput|calls)$/.test(name))
-  return busy.length > 0 ? busy.slice(0, mostControls(replications)) : rates.slice(0, 1)
+  const rates = replications.max < fewestForRate ? [] : known.filter(isRate)
+  return busy.length > 0 ? busy.slice(0, mostControls(replications.min)) : rates.slice(0, 1)
 }
 
 /** Why a system has no control variate, as a clause. */
@@ -45,6 +53,8 @@ export function whyNoControl(asked: Asked, points: readonly Assignment[]): strin
   const answers = answersAt(asked, points)
   const [without] = noteTexts(answers.flatMap(unsolved))
   const overloads = answers.map(overloadText)
+  const rate = controlsIn(answers).find(isRate)
+  if (rate !== undefined) return `${rate} alone saves runs only from ${fewestForRate} replications on`
   if (without !== undefined) return `there is no formula for ${without}`
   if (!overloads.includes(undefined)) return overloads[0]!
   return 'no utilisation or rate of this system follows exactly from its arrivals'
@@ -59,7 +69,7 @@ export function readControls(
   names: readonly string[],
   model: Model,
   points: readonly Assignment[],
-  replications: number,
+  replications: Planned,
 ): readonly string[] {
   const asked = { model, description: { metrics: [] } }
   if (place.value === 'auto') return chosenControls(asked, points, replications)

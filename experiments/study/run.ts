@@ -107,8 +107,8 @@ function readTarget(place: Place, unit: string): PrecisionTarget {
   throw place.wrong('expected { relative: 2% }, { absolute: 0.1 } or both', null)
 }
 
-/** How many control variates `auto` takes: each costs a degree of freedom, so there is one for eight replications, up to three. */
-export const mostControls = (replications: number): number => Math.min(3, Math.max(1, Math.floor(replications / 8)))
+/** How many control variates `auto` takes: each costs a degree of freedom, so there is one for 16 replications, up to three. */
+export const mostControls = (replications: number): number => Math.min(3, Math.max(1, Math.floor(replications / 16)))
 
 /** Reads the variance reduction: antithetic pairs, or control variates that the model declares. */
 function readReduction(

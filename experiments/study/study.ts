@@ -101,7 +101,8 @@ export async function readStudy(
     const { points, factors, design } = pointsOf(root, content, model, run.seed, library.readText)
     checkContradictions(root, content, model, points)
     const { control: named = [], ...others } = run
-    const control = controls?.readControls(root.at('run', 'control'), named, model, points, run.replications) ?? named
+    const counts = run.replicationRule ?? { min: run.replications, max: run.replications }
+    const control = controls?.readControls(root.at('run', 'control'), named, model, points, counts) ?? named
     const windows = pointsWithLongerWindows(content, model, points)
     const study = plannedStudy(found, {
       name,

@@ -21,7 +21,7 @@ const narrow = 0.02
  * a mean latency, which has no exact formula.
  */
 export function controlHint(study: PlannedStudy, { description, runs }: Findings): string | undefined {
-  const { control, pairs, real, metrics, charts, replications, replicationRule, confidence } = description
+  const { control, pairs, real, metrics, charts, replicationRule, confidence } = description
   if (!hasFormulas(study.model) || (control ?? pairs ?? real) !== undefined) return undefined
   const ofPoint = groupBy(
     runs.filter(({ stop }) => stop !== 'error'),
@@ -29,7 +29,7 @@ export function controlHint(study: PlannedStudy, { description, runs }: Findings
   )
   const points = spread(pointsOf(study), 20).filter(({ id }) => (ofPoint.get(id)?.length ?? 0) >= least.runs)
   if (points.length === 0) return undefined
-  const names = chosenControls(study, study.points, replications)
+  const names = chosenControls(study, study.points, study.rules.replications)
   const gainOf = (metric: MetricDescription): number => {
     const gains = points.flatMap(({ id, parameters }) => {
       const { values } = formulasAt(study, parameters)!
