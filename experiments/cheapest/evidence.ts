@@ -25,7 +25,7 @@ export class Evidence {
   readonly #formulas = new Map<Trial, Values | undefined>()
   /** Designs that have once seemed to meet the objective. */
   readonly #hopeful = new Set<Trial>()
-  /** False once runs have contradicted the formulas, or the traffic equations. */
+  /** False once runs have contradicted the formulas, or have shown no backlog where the traffic equations find an overload. */
   #trustsFormulas = true
   #trustsLoads = true
 
@@ -51,7 +51,8 @@ export class Evidence {
       yield* trial.run(1)
     const excess = this.excess(trial)
     if (excess <= 0) this.#hopeful.add(trial)
-    if (trial.runs.length > 0 && excess <= 0 && trial.overload !== undefined) this.#trustsLoads = false
+    if (trial.runs.length > 0 && trial.overload !== undefined && trial.verdict !== 'overloaded')
+      this.#trustsLoads = false
     const expected = trial.looked && this.#formulas.get(trial)
     if (expected !== undefined) {
       const byTheory = this.#question.objective.excessOf(expected)
@@ -91,6 +92,7 @@ export class Evidence {
     const { objective } = this.#question
     const gap = (a: Values | undefined, b: Values | undefined): number => {
       if (a === undefined) return compressed(Infinity) - compressed(objective.excessOf(b))
+      if (Object.values(a).some(Number.isNaN)) return 0
       const excesses = objective.excesses(a)
       const missed = objective.deciding(excesses)
       return compressed(excesses[missed]!) - compressed(b === undefined ? Infinity : objective.excesses(b)[missed]!)

@@ -43,7 +43,7 @@ export function* growWhileItHelps({ space, evidence }: Context): Steps<boolean> 
     // Where neither has a steady state, a run cannot tell how far they are from one.
     const helps = evidence.seemsOverloaded(after)
       ? loadOf(after) < 0.99 * loadOf(before)
-      : after.canRun && (is <= 0 || is === Infinity || 1 + is < 0.98 * (1 + was))
+      : after.canRun && (is <= 0 || after.means(0, 1) === undefined || 1 + is < 0.98 * (1 + was))
     if (!helps) break
     for (const i of counts.keys()) counts[i] = doubled(space, i)
     if (is <= 0) break

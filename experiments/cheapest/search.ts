@@ -129,6 +129,7 @@ export class Search implements Context {
     if (enlarged === undefined) return
     const { largest, needed } = enlarged
     if (!largest.fails) yield* largest.advance()
+    if (largest.overload !== undefined) yield* evidence.guess(largest)
     // The cheaper design may be much easier to decide.
     if (needed.verdict === 'open' && largest.runs.length > Math.max(fewestForAnswer, 4 * needed.runs.length))
       yield* needed.advance()

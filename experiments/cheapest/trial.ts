@@ -18,7 +18,7 @@ export type Steps<T = void> = Generator<readonly RunSpec[], T, readonly RunRecor
 
 /**
  * `open`: not decided yet; `overloaded`: it has no steady state; `refused`: the model or the study does not allow it; `error`: a run failed;
- * `undecided`: the allowed replications were not enough.
+ * `undecided`: the allowed replications were not enough, or no run has a value of a metric.
  */
 export type Verdict = 'open' | 'meets' | 'misses' | 'overloaded' | 'refused' | 'error' | 'undecided'
 
@@ -42,7 +42,7 @@ export class Trial {
   /** In the order of their replications. */
   readonly runs: RunRecord[] = []
   verdict: Verdict = 'open'
-  /** Why it is refused or overloaded, or the error of its run. */
+  /** Why it is refused, overloaded or undecided, or the error of its run. */
   reason: string | undefined
   /** Replications at the latest look, and the estimates then. */
   looked: { readonly count: number; readonly values: Values } | undefined
@@ -117,7 +117,7 @@ export class Trial {
     const missing = objective.expression.names.find(isMissing)
     if (holds === false) this.#decide('misses')
     else if (holds === true && !isMostlyUnsettled && !this.#missesEvents(figures)) this.#decide('meets')
-    else if (missing !== undefined) this.#decide('misses', `No run has a value of ${missing}.`)
+    else if (missing !== undefined) this.#decide('undecided', `no run has a value of ${missing}`)
     else this.#decide(count < atMost ? 'open' : 'undecided')
   }
 

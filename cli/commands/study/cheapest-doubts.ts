@@ -42,7 +42,10 @@ function stopped(_: CheapestQuestion, { stoppedAt }: Search): string[] {
 }
 
 function undecided({ study: { model } }: CheapestQuestion, search: Search): string[] {
-  const advice = { undecided: ' Allow more runs with --at-most, or a larger --within.', error: '' }
+  const advice = {
+    undecided: ' Allow more runs (--at-most), longer ones (--horizon), or a larger --within.',
+    error: '',
+  }
   return Object.entries(advice).flatMap(([verdict, text]) => {
     const all = leftOpen(search).filter((trial) => trial.verdict === verdict)
     const [first] = all

@@ -41,8 +41,8 @@ export function whyNot(model: Model, search: Search, trial: Trial): string {
     return `${part === '' ? '' : `${part} is `}overloaded: the load is ${percent(load, 3)} of the capacity`
   }
   if (verdict === 'overloaded') return `no steady state in ${many(runs.length, 'run')}: ${sentence}`
-  if (verdict === 'misses') return sentence || figuresText(trial)
-  if (verdict !== 'open') return `${verdict}: ${figuresText(trial)}`
+  if (verdict === 'misses') return figuresText(trial)
+  if (verdict !== 'open') return `${verdict}: ${reason || figuresText(trial)}`
   const above = search.failureAbove(trial)
   return above === undefined
     ? 'not decided'
