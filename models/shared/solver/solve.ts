@@ -4,6 +4,7 @@ import { flowsOf } from '../../contract/parts/flows-of-model.ts'
 import type { Values } from '../../contract/parts/load.ts'
 import type { FormulaOptions, Formulas, PartNote } from './answer.ts'
 import { type Reading, readParts } from './parts/read-parts.ts'
+import { isPassive } from './parts/role.ts'
 import { boundsOf } from './results/bounds.ts'
 import type { Solved } from './results/errors.ts'
 import { type Sight, valuesOf } from './results/values.ts'
@@ -70,8 +71,13 @@ interface Outcome {
 function solveWhatHasFormulas(reading: Reading): Outcome {
   const reasons = new Map(reading.reasons)
   const loads = new Map<string, number>()
+  const passive = new Set<string>()
   for (;;) {
-    const unknown = unknownFrom(reading, reasons.keys())
+    const unknown = unknownFrom(
+      reading,
+      [...reasons.keys()].filter((part) => !passive.has(part)),
+      passive,
+    )
     try {
       const solved = solveNetwork(reading, unknown)
       const acting = [...solved.checks].filter(([, { isNegligible }]) => !isNegligible)
@@ -80,10 +86,14 @@ function solveWhatHasFormulas(reading: Reading): Outcome {
       for (const queue of solved.network.queues)
         if (queue.isOverloaded && !spared.some(({ inflow }) => inflow?.queue === queue))
           loads.set(queue.name, queue.load)
-      for (const [{ part }, { text }] of acting) reasons.set(part.name, text)
+      for (const [{ part }, { text }] of acting) {
+        reasons.set(part.name, text)
+        if ([...reading.roles.get(part.name)!.values()].every(({ guard }) => isPassive(guard!))) passive.add(part.name)
+      }
       if (acting.length === 0) return { solved, unknown, reasons, loads }
     } catch (error) {
-      if (!(error instanceof NoFormula) || reasons.has(error.part)) throw error
+      if (!(error instanceof NoFormula) || unknown.load.has(error.part)) throw error
+      passive.delete(error.part)
       reasons.set(error.part, error.message)
       if (error.load !== undefined) loads.set(error.part, error.load)
     }

@@ -19,7 +19,12 @@ export function cacheRole(given: Given): Role | string {
   const hits = hitsByKeys(given)
   if (hits === undefined)
     return 'its hit ratio is known only if hitRatio is set, or for reads of Zipf keys under lru, fifo or random without a time to live'
-  return { passes: 1 - hits, passesError: (0.005 + 0.5 / size) * (1 - hits), guard }
+  return {
+    passes: 1 - hits,
+    passesError: (0.005 + 0.5 / size) * (1 - hits),
+    startsCold: given.own['starts'] === 'empty',
+    guard,
+  }
 }
 
 /** Only where all requests draw their keys alike and independently: not behind another cache, which takes the popular keys out. */

@@ -41,8 +41,8 @@ export const knownParameters: Readonly<Record<string, Known | string>> = {
     fixed: 'backups slowStart maxConnections',
   },
   cache: {
-    read: 'size policy timeToLive hitRatio writes staleIfError',
-    idle: 'like renews starts lfuCounters lfuDecay backgroundUpdate lockAge lockTimeout lockPoll locksExpired deletesOnError whenDown persists',
+    read: 'size policy timeToLive hitRatio writes staleIfError starts',
+    idle: 'like renews lfuCounters lfuDecay backgroundUpdate lockAge lockTimeout lockPoll locksExpired deletesOnError whenDown persists',
     fixed: 'sharesFetch leases timeToIdle minUses staleWhileRevalidate',
   },
   remote: { read: 'latency loss brokenAfter', idle: 'replySize', fixed: 'bandwidth' },

@@ -72,6 +72,8 @@ export interface Role {
   /** The fraction of jobs that make its calls, and the error of that fraction. */
   readonly passes?: number
   readonly passesError?: number
+  /** Whether all jobs make its calls at the start of a run. */
+  readonly startsCold?: boolean
   /** The probability that a message is lost in each direction, and the time after which the call then fails, s. */
   readonly loss?: { readonly probability: number; readonly noticedAfter: number }
   /** It makes one of its calls: the fraction of jobs for each, and how it picks. */
@@ -95,3 +97,7 @@ export interface Given {
   /** The parts that call it, directly or through others. */
   readonly callers: readonly FlowNode[]
 }
+
+/** Whether a guard only stops waiting: the calls that it makes are the same whether it acts or not. */
+export const isPassive = ({ attempts, sheds, trips }: Guard): boolean =>
+  attempts === 1 && sheds !== true && trips !== true

@@ -33,21 +33,30 @@ export interface Sender {
   readonly arrivals: (jobs: number) => number
   /** The mean time of its jobs in the queue, relative to that of all jobs. */
   readonly weight: number
+  /** Present if its new speed is to go only half of the way from this one. */
+  readonly speedBefore?: ((jobs: number) => number) | undefined
+}
+
+/** What the jobs of one sender meet. */
+export interface Met {
+  /** The fraction of them that find no room, and of the others that wait. */
+  readonly lost: number
+  readonly waitProbability: number
+  /** Mean, s. */
+  readonly wait: number
+  /** The squared coefficient of variation of the waits of those that wait. */
+  readonly waitScv: number
+  /** Their departure rate over `departures`, by their number. */
+  readonly speed: (jobs: number) => number
 }
 
 export interface SharedSolution {
-  /** The fraction of the arrivals that find no room, and of the others that wait. */
-  readonly lost: number
-  readonly waitProbability: number
-  /** The squared coefficient of variation of the waits of those. */
-  readonly waitScv: number
   readonly fewest: number
   /** The probability that a server is free. */
   readonly hasFree: number
   /** The rate at which servers are taken, by the number that are free. */
   readonly taken: Rates
-  /** For each sender: its mean wait, s, and its departure rate over `departures`, by the number of its jobs. */
-  readonly senders: readonly { readonly wait: number; readonly speed: (jobs: number) => number }[]
+  readonly senders: readonly Met[]
 }
 
 /**
@@ -71,23 +80,11 @@ export function solveShared(queue: SharedQueue, senders: readonly Sender[], effo
       : conditionalRates(first, (n) => (n < last ? arrivals(n) / departures.at(servers) : 0), scv)
   const leaves = lazily((n) => departures.at(n) * (n < first ? 1 : relative(n)))
   const jobs = statesOf(0, last, (n) => arrivals(n) / leaves(n + 1), effort)
-
-  const offered = expected(jobs, arrivals)
-  const admitted = expected(jobs, (n) => (n < last ? arrivals(n) : 0))
-  /** Over the arrivals that wait, by the departures that they wait for. */
-  const ofWaiting = (value: (ahead: number) => number): number =>
-    expected(jobs, (n) => (n >= servers && n < last ? arrivals(n) * value(n - servers + 1) : 0))
-  const [waiting, ahead, squares] = [ofWaiting(() => 1), ofWaiting((k) => k), ofWaiting((k) => k * k)]
   const full = expected(jobs, (n) => Number(n >= servers))
   const atServers = probabilityOf(jobs, servers)
   const refills = atServers > 0 ? ((full / atServers) * departures.at(servers)) / leaves(servers) : 1 + 1e12 * full
-  const lost = last === departures.last ? (probabilityOf(jobs, last) * arrivals(last)) / offered : 0
-
   const others = allButEach(alls, undefined, effort)
   return {
-    lost,
-    waitProbability: Math.min(1, waiting / admitted),
-    waitScv: waiting > 0 ? Math.max(0, (waiting * (squares + scv * ahead)) / (ahead * ahead) - 1) : 1,
     fewest: jobs.first,
     hasFree: 1 - full,
     taken: {
@@ -97,40 +94,81 @@ export function solveShared(queue: SharedQueue, senders: readonly Sender[], effo
     },
     senders: senders.map((sender, i) => {
       const rest = combineAll([repeated(ones[i]!, sender.count - 1, effort), others[i]], effort)
-      const view = viewOf(rest, { ...queue, departures: { last: departures.last, at: leaves } }, effort)
-      const { weight } = sender
-      const most = Math.min(sender.last, departures.last)
-      const own =
-        rest === undefined ? jobs : statesOf(0, most, (j) => (weight * sender.arrivals(j)) / view(j + 1).leaves, effort)
-      const throughput = expected(own, (j) => (j > 0 ? view(j).leaves : 0))
-      const accepted = rest === undefined || lost === 0 ? throughput : throughput * (1 - lost)
-      return {
-        wait: accepted > 0 ? expected(own, (j) => (j > 0 ? view(j).waiting : 0)) / accepted : 0,
-        speed: frozen(own, (j) => view(j).leaves / weight / departures.at(j)),
-      }
+      const views = new Map<number, View>()
+      const view = (j: number): View => getOrInsert(views, j, () => viewOf(j, rest, queue, leaves, effort))
+      // A job is turned away when the others fill the queue, too.
+      const grows = (j: number): number => (sender.weight * sender.arrivals(j)) / view(j + 1).leaves
+      const own = rest === undefined ? jobs : statesOf(0, Math.min(sender.last, departures.last), grows, effort)
+      return metBy(sender, own, view, queue)
     }),
   }
 }
 
-/** For a sender with j >= 1 jobs in a queue: the rate at which they leave, and the mean number of them that wait. */
+/** A queue as a sender sees it that has a given number of jobs in it. */
+interface View {
+  /** The rate at which these leave or are rejected, and the mean number of them that wait. */
+  leaves: number
+  waiting: number
+  /** For another job of it: the probability of no room and of a wait, and the first two moments of the departures that it waits for. */
+  full: number
+  waits: number
+  ahead: number
+  squares: number
+}
+
 function viewOf(
+  j: number,
   others: Rates | undefined,
   { servers, departures }: SharedQueue,
+  leaves: (n: number) => number,
   effort: Effort,
-): (j: number) => { leaves: number; waiting: number } {
-  if (others === undefined) return (j) => ({ leaves: departures.at(j), waiting: Math.max(0, j - servers) })
-  const known = new Map<number, { leaves: number; waiting: number }>()
-  return (j) =>
-    getOrInsert(known, j, () => {
-      const last = Math.min(others.last, departures.last - j)
-      const rest = statesOf(0, last, (m) => (j + m + 1) / (others.at(m + 1) * departures.at(j + m + 1)), effort)
-      // Jobs that find the queue full leave at once.
-      const rejected = last < others.last && last < Infinity ? (probabilityOf(rest, last) * j) / others.at(last + 1) : 0
-      return {
-        leaves: rejected + expected(rest, (m) => (departures.at(j + m) * j) / (j + m)),
-        waiting: expected(rest, (m) => (Math.max(0, j + m - servers) * j) / (j + m)),
-      }
-    })
+): View {
+  const last = Math.min(others?.last ?? 0, departures.last - j)
+  const rest = statesOf(0, last, (m) => (j + m + 1) / (others!.at(m + 1) * leaves(j + m + 1)), effort)
+  const view = { leaves: 0, waiting: 0, full: 0, waits: 0, ahead: 0, squares: 0 }
+  for (let i = 0; i < rest.probabilities.length; i++) {
+    const n = j + rest.first + i
+    const probability = rest.probabilities[i]!
+    if (j > 0) view.leaves += (probability * leaves(n) * j) / n
+    if (n < servers) continue
+    view.waiting += (probability * (n - servers) * j) / n
+    if (n === departures.last) view.full = probability
+    else {
+      view.waits += probability
+      view.ahead += probability * (n - servers + 1)
+      view.squares += probability * (n - servers + 1) * (n - servers + 1)
+    }
+  }
+  if (others !== undefined && last < others.last && view.full > 0) view.leaves += (view.full * j) / others.at(last + 1)
+  return view
+}
+
+/** @param own the distribution of the number of its jobs */
+function metBy(
+  { last, arrivals, weight, speedBefore }: Sender,
+  own: States,
+  view: (j: number) => View,
+  { departures, scv }: SharedQueue,
+): Met {
+  const arriving = (value: (seen: View) => number): number =>
+    expected(own, (j) => (j < last ? arrivals(j) * value(view(j)) : 0))
+  const [offered, rejected] = [arriving(() => 1), arriving(({ full }) => full)]
+  const [waits, ahead, squares] = [
+    arriving((seen) => seen.waits),
+    arriving((seen) => seen.ahead),
+    arriving((seen) => seen.squares),
+  ]
+  const admitted = Math.max(offered - rejected, 1e-300)
+  return {
+    lost: offered > 0 ? rejected / offered : 0,
+    waitProbability: Math.min(1, waits / admitted),
+    wait: expected(own, (j) => view(j).waiting) / weight / admitted,
+    waitScv: waits > 0 ? Math.max(0, (waits * (squares + scv * ahead)) / (ahead * ahead) - 1) : 1,
+    speed: frozen(own, (j) => {
+      const speed = view(j).leaves / weight / departures.at(j)
+      return speedBefore === undefined ? speed : Math.sqrt(speed * speedBefore(j))
+    }),
+  }
 }
 
 /** The values of a function at the likely states from 1 on, as a table that keeps its first and last value outside them. */

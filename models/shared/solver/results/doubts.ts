@@ -1,5 +1,5 @@
 import { math } from '../../../../engine/index.ts'
-import { type Inflow, type Queue, rateOf, total, visitsOf } from '../system/network.ts'
+import { type Inflow, rateOf, total, visitsOf } from '../system/network.ts'
 import { serviceOf } from '../system/waits.ts'
 import { scvOf } from '../times/time.ts'
 
@@ -58,11 +58,11 @@ export const weights: Record<string, number> = {
 /** The relative error of the mean wait of an inflow that no theorem covers. */
 export function doubtOf(inflow: Inflow, isSmooth: boolean): number {
   const doubt = total(Object.entries(featuresOf(inflow, isSmooth)), ([name, value]) => weights[name]! * value)
-  return doubt * rarityOf(inflow.queue) * dampingOf(inflow)
+  return doubt * rarityOf(inflow) * dampingOf(inflow)
 }
 
 /** The approximations are relatively worse for waits that are rare. */
-export const rarityOf = ({ waitProbability }: Queue): number =>
+export const rarityOf = ({ waitProbability }: Inflow): number =>
   1 + 0.25 * Math.min(12, -math.ln(Math.max(waitProbability, 1e-9)))
 
 /** At a saturated queue the wait of closed-loop clients follows from their number. */

@@ -49,7 +49,9 @@ export function errorsOf(solved: Solved): ReadonlyMap<Visit, Errors> {
   const callers = callersOf(network)
   const ofClients = new Map<string, number>()
   const rates = (): void =>
-    settle(network, network.visits, (visit) => setRateError(visit, errors, callers.get(visit)!, ofClients))
+    settle(network, network.visits, (visit) =>
+      setRateError(visit, errors, callers.get(visit)!, ofClients, solved.smooth.has(visit)),
+    )
   // Twice, since losses make rates uncertain, and rates make waits and losses uncertain.
   for (let pass = 0; pass < 2; pass++) {
     rates()
@@ -71,6 +73,7 @@ function setRateError(
   errors: ReadonlyMap<Visit, Errors>,
   callers: readonly (readonly [Visit, number])[],
   ofClients: ReadonlyMap<string, number>,
+  isSmooth: boolean,
 ): number {
   const absolute = total(callers, ([caller, place]) => {
     const { calls, role, inflow } = caller
@@ -79,8 +82,8 @@ function setRateError(
     const earlier = role.choice === undefined ? calls.slice(0, times > 1 ? place + 1 : place) : []
     const ended = total(earlier, (call) => call.share * call.times * errors.get(call.to)!.failure)
     const passes = role.passesError === undefined ? 0 : role.passesError / role.passes!
-    const admitted = 1 - (inflow?.queue.lost ?? 0)
-    return caller.rate * count * (admitted * (rate + guard + ended + passes) + lost)
+    const admitted = 1 - (inflow?.lost ?? 0)
+    return caller.rate * count * (admitted * (rate + (isSmooth ? 0 : guard) + ended + passes) + lost)
   })
   return (errors.get(visit)!.rate = ofClients.get(visit.part.name) ?? (absolute > 0 ? absolute / visit.rate : 0))
 }
@@ -121,7 +124,7 @@ function errorOfFork({ calls, called }: Visit, each: readonly number[]): number 
 }
 
 function setQueueErrors(visit: Visit, errors: ReadonlyMap<Visit, Errors>, { smooth, theorems, change }: Solved): void {
-  const { queue, limit } = visit.inflow!
+  const { queue, limit, lost } = visit.inflow!
   const own = errors.get(visit)!
   const visits = visitsOf(queue)
   const work = total(visits, (one) => one.rate * heldBy(one).mean)
@@ -133,7 +136,7 @@ function setQueueErrors(visit: Visit, errors: ReadonlyMap<Visit, Errors>, { smoo
       (one) => one.rate * (errors.get(one)!.rate * heldBy(one).mean + (queue.holds ? errors.get(one)!.served : 0)),
     ) / work
   if (queue.isOverloaded) {
-    own.lost = (1 - queue.lost) * (0.002 + (queue.limit === undefined ? ofLoad : 0.05))
+    own.lost = (1 - lost) * (0.002 + (queue.limit === undefined ? ofLoad : 0.05))
     return
   }
   const doubt = theorems.has(queue)
@@ -153,7 +156,7 @@ function setQueueErrors(visit: Visit, errors: ReadonlyMap<Visit, Errors>, { smoo
   own.lost =
     queue.room === Infinity || relative === 0
       ? 0
-      : relative * queue.lost * (1 - queue.lost) * (1 - math.ln(queue.lost + 1e-9) / 2) + relative * 1e-3
+      : relative * lost * (1 - lost) * (1 - math.ln(lost + 1e-9) / 2) + relative * 1e-3
   if (
     limit === undefined &&
     queue.room === Infinity &&

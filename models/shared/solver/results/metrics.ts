@@ -80,7 +80,7 @@ export const metricsByKind: Readonly<Record<string, Metrics>> = {
     calls,
     refused: (t) =>
       t.mean(
-        ({ inflow }) => inflow?.queue.lost ?? 0,
+        ({ inflow }) => inflow?.lost ?? 0,
         ({ lost, guard }) => lost + guard,
         t.methodOfWait,
         1,

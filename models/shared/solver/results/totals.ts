@@ -36,7 +36,7 @@ export class Totals {
   private get isOffered(): boolean {
     const { visits, limits } = this.solved.network
     const isClosed = this.visits.some(({ request }) => limits.some(({ name }) => name === request.clients))
-    return !isClosed && visits.every(({ inflow }) => (inflow?.queue.lost ?? 0) === 0)
+    return !isClosed && visits.every(({ inflow }) => (inflow?.lost ?? 0) === 0)
   }
 
   private get methodOfRate(): string {
@@ -115,7 +115,7 @@ export class Totals {
   }
 
   get methodOfLosses(): string {
-    const lossy = this.visits.flatMap((visit) => [...behind(visit)]).find(({ inflow }) => (inflow?.queue.lost ?? 0) > 0)
+    const lossy = this.visits.flatMap((visit) => [...behind(visit)]).find(({ inflow }) => (inflow?.lost ?? 0) > 0)
     return lossy === undefined ? 'traffic equations' : methodOfQueue(lossy.inflow!.queue, this.solved)
   }
 

@@ -73,7 +73,7 @@ export function buildNetwork(reading: Reading, unknown: Unknown): Network {
 }
 
 function newVisit(part: FlowNode, request: Request, role: Role, inflow: Inflow | undefined): Visit {
-  const rates = { rate: 0, serialRate: 0, excess: 0, excessAfter: 0 }
+  const rates = { rate: 0, serialRate: 0, excess: 0, excessAfter: 0, repeats: 0 }
   const times = { called: atOnce, response: atOnce, served: noTime, wait: noTime, idle: noTime, idleOk: noTime }
   return { part, request, role, calls: [], inflow, ...rates, ...times }
 }
@@ -85,7 +85,7 @@ function newLimit(name: string, queue: Queue | undefined, population: number, th
 function inflowOf(queue: Queue, limit: Limit | undefined): Inflow {
   const before = queue.inflows.find((inflow) => inflow.limit === limit)
   if (before !== undefined) return before
-  const inflow: Inflow = { queue, limit, visits: [], wait: noTime, speed: () => 1 }
+  const inflow: Inflow = { queue, limit, visits: [], lost: 0, waitProbability: 0, wait: noTime, speed: () => 1 }
   queue.inflows.push(inflow)
   limit?.inflows.push(inflow)
   return inflow
@@ -114,9 +114,7 @@ function queuesOf(reading: Reading, unknown: Unknown): Map<string, Queue> {
     if ((most.get(name) ?? Infinity) <= servers) continue
     const state = {
       load: 0,
-      lost: 0,
       isOverloaded: false,
-      waitProbability: 0,
       variability: 1,
       shapes: new Map(),
       fewest: 0,

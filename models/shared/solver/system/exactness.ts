@@ -1,3 +1,4 @@
+import { isPassive } from '../parts/role.ts'
 import { isParallel, type Network, type Queue, type Visit, visitsOf } from './network.ts'
 import { isMemoryless, reorders } from './waits.ts'
 
@@ -56,8 +57,10 @@ export function smoothVisits({ visits }: Network): Set<Visit> {
         for (const other of visits) if (other.part === visit.part) arriving.delete(other)
       if (!arriving.has(visit) && inflow !== undefined)
         for (const other of visitsOf(inflow.queue)) arriving.delete(other)
-      let isSmooth = arriving.has(visit) && reversible.has(visit)
-      let areAllSmooth = isSmooth
+      // A time-out that only stops waiting changes the departures, but not the calls.
+      const isBlind = role.guard !== undefined && isPassive(role.guard) && role.choice === undefined
+      let isSmooth = arriving.has(visit) && (reversible.has(visit) || isBlind)
+      let areAllSmooth = isSmooth && reversible.has(visit)
       for (const { to, times } of calls) {
         if (!isSmooth || (times > 1 && !leaving.has(to))) arriving.delete(to)
         areAllSmooth &&= leaving.has(to)

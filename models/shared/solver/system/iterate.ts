@@ -5,7 +5,9 @@ import { timeOfAll } from './responses.ts'
 import { Round } from './round.ts'
 import { shareWaits } from './waits.ts'
 
-const mostRounds = 60
+const mostRounds = 40
+/** Later rounds go half of the way, which ends oscillations. */
+const undamped = 5
 /** The terms that all rounds together may sum. */
 export const mostTerms = 8_000_000
 
@@ -35,13 +37,13 @@ export function iterate(network: Network, toleranceOf: () => number): number {
   let change = 0
   for (let count = 0; count < mostRounds && queues.length > 0; count++) {
     const before = stateOf(network)
-    const round = new Round(effort)
+    const round = new Round(effort, count >= undamped)
     const solutions = queues.map((queue) => withinEffort(queue.name, () => round.solve(queue)))
     const throughputs = clients.map((limit) => withinEffort(limit.name, () => round.throughputOf(limit)))
     for (const [i, limit] of clients.entries()) limit.throughput = throughputs[i]!
     for (const [i, queue] of queues.entries()) {
-      const { inflows, load, lost, isOverloaded, waitProbability, variability, fewest } = solutions[i]!
-      Object.assign(queue, { load, lost, isOverloaded, waitProbability, variability, fewest })
+      const { inflows, load, isOverloaded, variability, fewest } = solutions[i]!
+      Object.assign(queue, { load, isOverloaded, variability, fewest })
       for (const [k, inflow] of queue.inflows.entries()) Object.assign(inflow, inflows[k])
       shareWaits(queue)
     }

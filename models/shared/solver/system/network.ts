@@ -25,6 +25,8 @@ export interface Visit {
   /** The squared coefficient of variation of the times between its arrivals, less 1; and the same when they come back from it. */
   excess: number
   excessAfter: number
+  /** The mean number of other calls that the job of a call makes to this part shortly before or after it. */
+  repeats: number
   /** Of its calls alone, and of all that the caller waits for. */
   called: Response
   response: Response
@@ -59,11 +61,7 @@ export interface Queue extends Pool {
   limit: Limit | undefined
   /** Arrival rate over capacity. */
   load: number
-  /** The fraction of the arrivals that it rejects, or under overload never serves. */
-  lost: number
   isOverloaded: boolean
-  /** That an admitted job has to wait. */
-  waitProbability: number
   /** The mean wait over that of M/M/c at the same load. */
   variability: number
   /** Measures of the service time that do not change with the load, by the number of servers: see `OpenQueue.shape`. */
@@ -78,6 +76,10 @@ export interface Inflow {
   /** Undefined where their number has no limit. */
   readonly limit: Limit | undefined
   readonly visits: Visit[]
+  /** The fraction of its jobs that are rejected, or under overload never served. */
+  lost: number
+  /** That an admitted job has to wait. */
+  waitProbability: number
   wait: Time
   /** By the number of its jobs: how fast they leave, relative to exponential service without other jobs. */
   speed: (jobs: number) => number
@@ -132,7 +134,7 @@ export const visitsOf = ({ inflows }: Queue): Visit[] => inflows.flatMap(({ visi
 export const rateOf = (visits: readonly Visit[]): number => total(visits, ({ rate }) => rate)
 
 /** The jobs per second that get a server. */
-export const admittedOf = ({ rate, inflow }: Visit): number => rate * (1 - (inflow?.queue.lost ?? 0))
+export const admittedOf = ({ rate, inflow }: Visit): number => rate * (1 - (inflow?.lost ?? 0))
 
 /** The time for which a job keeps its server. */
 export const heldBy = ({ role, served }: Visit): Time => (role.pool?.holds === false ? role.work! : served)

@@ -157,7 +157,5 @@ export function respond(visit: Visit, copiesOf: (part: string) => number): void 
   visit.served = timeOfAll(served)
   const rejected = { ...atOnce, success: 0 }
   visit.response =
-    role.isAsynchronous === true
-      ? atOnce
-      : sometimes(1 - (inflow?.queue.lost ?? 0), around(visit.wait, served), rejected)
+    role.isAsynchronous === true ? atOnce : sometimes(1 - (inflow?.lost ?? 0), around(visit.wait, served), rejected)
 }

@@ -1,32 +1,10 @@
-import { math } from '../../../../engine/index.ts'
 import { getOrInsert } from '../../../contract/maps.ts'
 import { allButEach, combine, combineAll, type Effort, lazily, type Rates, repeated } from '../queues/aggregation.ts'
-import { openWaiting, singleQueue } from '../queues/open-queue.ts'
-import { leastScv } from '../queues/marie.ts'
-import { type Sender, type SharedSolution, solveShared } from '../queues/shared-queue.ts'
-import { gammaTime } from '../times/of-law.ts'
-import { noTime, type Time } from '../times/time.ts'
-import {
-  admittedOf,
-  heldBy,
-  type Inflow,
-  type Limit,
-  NoFormula,
-  type Queue,
-  rateOf,
-  total,
-  visitsOf,
-} from './network.ts'
-import { asOpenQueue, isMemoryless, openWaits, serviceOf, waitOf } from './waits.ts'
-
-/**
- * The copies of a queue count as groups that get their jobs at random, each with one queue for its servers: every copy is a group,
- * unless the balancer compares most of them.
- */
-export const groupsOf = ({ copies, spread }: Queue): number =>
-  typeof spread === 'number' && spread > 1 && 2 * spread >= copies ? 1 : copies
-
-const slotsOf = (queue: Queue): number => (queue.servers * queue.copies) / groupsOf(queue)
+import type { Sender } from '../queues/shared-queue.ts'
+import type { Time } from '../times/time.ts'
+import { admittedOf, heldBy, type Inflow, type Limit, type Queue, rateOf, total, visitsOf } from './network.ts'
+import { groupsOf, slotsOf, type Solution, solveQueue } from './solve-queue.ts'
+import { serviceOf } from './waits.ts'
 
 const populationOf = ({ queue, population }: Limit): number => (queue === undefined ? population : slotsOf(queue))
 
@@ -39,15 +17,6 @@ interface Subnetwork {
   readonly whole: Rates
 }
 
-/** What a round finds for a queue. */
-type Solution = Pick<Queue, 'load' | 'lost' | 'isOverloaded' | 'waitProbability' | 'variability' | 'fewest'> & {
-  readonly inflows: readonly Pick<Inflow, 'wait' | 'speed'>[]
-  /** For its own limit: the rate at which a group's servers are taken, by the number that are free; undefined if at once. */
-  readonly taken?: Rates | undefined
-  /** The probability that not all servers of a group are busy. */
-  readonly hasFree: number
-}
-
 /**
  * One round of the iteration. The subnetwork within each limit is a closed network, which stands for the servers above it as a
  * flow-equivalent server; each queue is solved for the arrivals that the rest of these networks sends it.
@@ -56,12 +25,14 @@ type Solution = Pick<Queue, 'load' | 'lost' | 'isOverloaded' | 'waitProbability'
  */
 export class Round {
   private readonly effort: Effort
+  private readonly isDamped: boolean
   private readonly subnetworks = new Map<Limit, Subnetwork>()
   private readonly others = new Map<Limit, (Rates | undefined)[]>()
   private readonly solutions = new Map<Queue, Solution>()
 
-  constructor(effort: Effort) {
+  constructor(effort: Effort, isDamped: boolean) {
     this.effort = effort
+    this.isDamped = isDamped
   }
 
   /** Of closed-loop clients, 1/s. */
@@ -70,7 +41,14 @@ export class Round {
   }
 
   solve(queue: Queue): Solution {
-    return getOrInsert(this.solutions, queue, () => this.solveAnew(queue))
+    return getOrInsert(this.solutions, queue, () =>
+      solveQueue(queue, {
+        departures: this.departures(queue),
+        openness: this.opennessAt(queue),
+        senders: (service) => queue.inflows.map((inflow) => this.sender(inflow, service)),
+        effort: this.effort,
+      }),
+    )
   }
 
   /** The rate at which jobs would leave one group of copies if their service were exponential. */
@@ -112,13 +90,14 @@ export class Round {
     const rate = rateOf(visits) / groupsOf(queue)
     if (limit === undefined) return { count: 1, last: Infinity, weight, arrivals: () => rate }
     const { effort } = this
+    const speedBefore = this.isDamped ? inflow.speed : undefined
     const [count, last] = [limit.queue === undefined ? 1 : groupsOf(limit.queue), populationOf(limit)]
     const { delay, inflows } = this.subnetwork(limit)
     const place = limit.inflows.indexOf(inflow)
     const { calls, groups, one } = inflows[place]!
     if (groups === 0) {
       const away = Math.max(last - (rate / count) * (wait.mean + own), 1e-3)
-      return { count, last, weight, arrivals: (jobs) => ((rate / count) * (last - jobs)) / away }
+      return { count, last, weight, speedBefore, arrivals: (jobs) => ((rate / count) * (last - jobs)) / away }
     }
     const others = getOrInsert(this.others, limit, () => {
       const taken = limit.queue && this.solve(limit.queue).taken
@@ -130,7 +109,7 @@ export class Round {
       )
     })
     const rest = combineAll([repeated(one, groups - 1, effort), others[place]], effort)!
-    return { count, last, weight, arrivals: (jobs) => calls * rest.at(last - jobs) }
+    return { count, last, weight, speedBefore, arrivals: (jobs) => calls * rest.at(last - jobs) }
   }
 
   /** How far the jobs of a limit arrive regardless of the queues within it, from 0 to 1. */
@@ -145,77 +124,4 @@ export class Round {
       total(queue.inflows, ({ limit, visits }) => rateOf(visits) * this.opennessOf(limit)) / rateOf(visitsOf(queue))
     )
   }
-
-  private solveAnew(queue: Queue): Solution {
-    const visits = visitsOf(queue)
-    const service = serviceOf(visits)
-    const departures = this.departures(queue)
-    const [groups, slots] = [groupsOf(queue), slotsOf(queue)]
-    const ofSlots = (rateOf(visits) * service.mean) / (groups * slots)
-    // Servers far beyond those in use are not worth the rates of a subnetwork that full.
-    const isRoomy = queue.limit === undefined || slots > 1000
-    const capacity = isRoomy ? slots / service.mean : departures.at(slots)
-    const load = rateOf(visits) / groups / capacity
-    const unlimited = total(queue.inflows, ({ limit, visits: own }) =>
-      limit === undefined ? rateOf(own) * serviceOf(own).mean : 0,
-    )
-    const isOpen = queue.inflows.every(({ limit }) => limit === undefined)
-    const same = (wait: Time): Solution['inflows'] => queue.inflows.map(() => ({ wait, speed: () => 1 }))
-    const none = { load, lost: 0, isOverloaded: false, waitProbability: 0, variability: 1, fewest: 0, hasFree: 1 }
-    if (service.mean === 0) return { ...none, load: 0, inflows: same(noTime) }
-    if (queue.room === Infinity && unlimited / service.mean / groups / capacity > 1 - 1e-9) {
-      if (!isOpen) throw new NoFormula(queue.name, 'its open arrivals alone overload it', load)
-      return {
-        ...none,
-        lost: Math.max(0, 1 - 1 / load),
-        isOverloaded: true,
-        waitProbability: 1,
-        hasFree: 0,
-        inflows: same(noTime),
-      }
-    }
-    const openness = this.opennessAt(queue)
-    const open = asOpenQueue(
-      queue,
-      service,
-      Math.min(ofSlots, isOpen && queue.room === Infinity ? 1 - 1e-9 : 0.995),
-      openness,
-    )
-    const waiting = openWaiting(open)
-    const ofMarkov = singleQueue(slots, 1, { ...open, serviceScv: 1, shape: () => 1 })
-    const isPlain = isMemoryless(queue) && open.spread === 1 && Math.abs(open.arrivalScv - 1) < 1e-9
-    let variability = isPlain || !(ofMarkov.mean > 1e-30) ? 1 : waiting.mean / ofMarkov.mean
-    if (isOpen && queue.limit === undefined && queue.room === Infinity) {
-      const [mean, { probability }] = [waiting.mean * service.mean, waiting]
-      const wait = probability > 0 ? waitOf(mean, probability, openWaits(queue, service, mean / probability)) : noTime
-      return { ...none, waitProbability: probability, variability, inflows: same(wait) }
-    }
-    if (!isRoomy && slots > 1) {
-      // Where another server would add little throughput, a bottleneck within sets the pace.
-      const gain = Math.min(1, Math.max(0, slots * (1 - departures.at(slots - 1) / capacity)))
-      const inner = queue.limit!.inflows.map((inflow) => inflow.queue).reduce((a, b) => (b.load > a.load ? b : a))
-      variability = gain * variability + (1 - gain) * inner.variability
-    }
-    const scv = Math.min(19, Math.max(leastScv, 2 * variability - 1))
-    const senders = queue.inflows.map((inflow) => this.sender(inflow, service))
-    const shared = solveShared({ servers: slots, departures, scv, fewest: queue.fewest }, senders, this.effort)
-    // What the phases cannot express, such as smooth arrivals, corrects the wait afterwards, as far as it does not act on the arrivals.
-    const rest = (2 * variability) / (1 + scv)
-    const factor = rest === 1 || rest === 0 ? 1 : math.pow(rest, openness * Math.max(0, 1 - 100 * shared.lost))
-    const inflows = shared.senders.map(({ wait, speed }) => {
-      const mean = wait * factor
-      const isLikeOpen = openness > 0.9 && queue.room === Infinity && shared.waitProbability > 0
-      const shape = isLikeOpen ? openWaits(queue, service, mean / shared.waitProbability) : gammaTime(1, shared.waitScv)
-      return { wait: waitOf(mean, shared.waitProbability, shape), speed }
-    })
-    return { ...none, ...pick(shared), variability, inflows }
-  }
 }
-
-const pick = ({ lost, waitProbability, fewest, taken, hasFree }: SharedSolution) => ({
-  lost,
-  waitProbability,
-  fewest,
-  taken,
-  hasFree,
-})

@@ -1,8 +1,9 @@
 import type { Reading } from '../parts/read-parts.ts'
+import { isPassive } from '../parts/role.ts'
 import type { Solved } from '../results/errors.ts'
 import { buildNetwork } from './build.ts'
 import { solveClosedExactly } from './exact-closed.ts'
-import { smoothVisits, theoremOf } from './exactness.ts'
+import { isGuarded, smoothVisits, theoremOf } from './exactness.ts'
 import { behind, type Check, checkGuard, seldom } from './guards.ts'
 import { iterate } from './iterate.ts'
 import { isParallel, type Network, NoFormula, type Queue, type Visit } from './network.ts'
@@ -43,7 +44,10 @@ export function solveNetwork(reading: Reading, unknown: Unknown): Solved {
   refuseAfterwards(network, change)
   const checks = new Map<Visit, Check>()
   for (const visit of network.visits) {
-    const check = checkGuard(visit, network)
+    const check =
+      unknown.response.has(visit.part.name) && isPassive(visit.role.guard ?? {})
+        ? undefined
+        : checkGuard(visit, network)
     if (check !== undefined) checks.set(visit, check)
   }
   return { network, smooth, theorems, checks, change }
@@ -70,11 +74,11 @@ function refuseBeforehand({ visits, limits }: Network): void {
 }
 
 function refuseAfterwards({ visits, queues }: Network, change: number): void {
-  for (const { name, load, limit, room, lost, isOverloaded, inflows, spread = 1 } of queues) {
+  for (const { name, load, limit, room, isOverloaded, inflows, spread = 1 } of queues) {
     const isOpen = inflows.every((inflow) => inflow.limit === undefined)
     if (limit !== undefined && isOpen && room === Infinity && Math.abs(load - 1) < 0.03)
       throw new NoFormula(name, 'its load is within 3 % of a capacity that is only approximate')
-    if (!isOverloaded && lost > seldom && spread !== 1)
+    if (!isOverloaded && inflows.some(({ lost }) => lost > seldom) && spread !== 1)
       throw new NoFormula(name, 'full copies are covered only behind a balancer that picks at random')
     if (change > 0.05 && !isOpen) throw new NoFormula(name, 'the approximation does not converge')
   }
@@ -82,10 +86,22 @@ function refuseAfterwards({ visits, queues }: Network, change: number): void {
     const { part, role, calls, called } = visit
     if (isParallel(visit) && !hasShape(called.ok))
       throw new NoFormula(part.name, 'the distribution of the times of its calls is not known')
+    if (role.startsCold === true) refuseColdStart(visit)
     const goesOn = role.source?.requests !== undefined || isParallel(visit) || calls.some(({ optional }) => optional)
     const full = goesOn ? overloadBehind(visit) : undefined
     if (full !== undefined) throw new NoFormula(full.name, 'it is overloaded', full.load)
   }
+}
+
+/** A cache fills only with answers that come in time, so that an overload by its first misses can last for ever. */
+function refuseColdStart(cache: Visit): void {
+  const visits = [...behind(cache)]
+  const flooded = visits.find(({ inflow }) => inflow !== undefined && inflow.queue.load >= cache.role.passes!)
+  if (flooded !== undefined && visits.some(isGuarded))
+    throw new NoFormula(
+      cache.part.name,
+      `it starts empty, and its misses overload ${flooded.part.name}, which may never recover`,
+    )
 }
 
 /** An overloaded queue that the jobs of a visit wait for, its own included. */

@@ -1,4 +1,5 @@
 import type { Reading } from '../parts/read-parts.ts'
+import { isPassive } from '../parts/role.ts'
 
 /** What cannot be known of the other parts because some have no formula. */
 export interface Unknown {
@@ -8,10 +9,13 @@ export interface Unknown {
   readonly response: ReadonlySet<string>
 }
 
-/** Follows the parts without a formula to their callers, and to the parts that they call. */
-export function unknownFrom({ graph, roles }: Reading, without: Iterable<string>): Unknown {
+/**
+ * Follows the parts without a formula to their callers, and to the parts that they call.
+ * @param passive parts without a formula that make their calls all the same
+ */
+export function unknownFrom({ graph, roles }: Reading, without: Iterable<string>, passive: Iterable<string>): Unknown {
   const load = new Set(without)
-  const response = new Set<string>()
+  const response = new Set(passive)
   for (let size = -1; size < load.size + response.size;) {
     size = load.size + response.size
     for (const { name, calls, kind } of graph.values()) {
@@ -22,8 +26,9 @@ export function unknownFrom({ graph, roles }: Reading, without: Iterable<string>
       const reacts =
         source?.think !== undefined ||
         (pool?.holds === true && pool.servers < Infinity) ||
-        guard?.onFailure === true ||
-        (guard?.timeout ?? Infinity) < Infinity
+        (guard !== undefined &&
+          !isPassive(guard) &&
+          (guard.onFailure === true || (guard.timeout ?? Infinity) < Infinity))
       if (first >= 0 && reacts) load.add(name)
       if (first >= 0 || load.has(name)) response.add(name)
       // A call that fails ends the job, so later calls are not made.

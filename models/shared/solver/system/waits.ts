@@ -26,11 +26,14 @@ function firstFree(service: Time, servers: number): Time {
   return kthSmallest([[timeOf(meanOf(histogram), 0, [], () => histogram), servers]], 1)
 }
 
-/** J of Boxma, Cohen and Huffels; from the moments alone where the distribution is not known or not resolved. */
+/**
+ * J of Boxma, Cohen and Huffels. Two moments tell it for a service time that varies less than an exponential one; of others the shape matters.
+ * @source Tijms, A First Course in Stochastic Models (2003), section 9.6.2.
+ */
 function shapeOf(service: Time, servers: number): number {
   const scv = scvOf(service)
+  if (scv <= 1 || !hasShape(service)) return (scv * (servers + 1)) / (servers + scv)
   const few = Math.min(servers, 50)
-  if (!hasShape(service) || scv === 0) return scv
   const first = firstFree(service, few).mean / service.mean
   return Math.max(0, ((few + 1) / (few - 1)) * ((1 + scv) / ((few + 1) * first) - 1))
 }

@@ -79,8 +79,11 @@ export class Bins {
 
 export const pointAt = (time: number): Histogram => ({ points: [time], masses: [1] })
 
-export const meanOf = ({ points, masses }: Histogram): number =>
-  points.reduce((sum, point, i) => sum + point * masses[i]!, 0)
+export function meanOf({ points, masses }: Histogram): number {
+  let mean = 0
+  for (let i = 0; i < points.length; i++) mean += points[i]! * masses[i]!
+  return mean
+}
 
 export function varianceOf(histogram: Histogram): number {
   const mean = meanOf(histogram)
@@ -109,15 +112,22 @@ function thinned({ points, masses }: Histogram, width: number): Histogram {
   return joined
 }
 
+/** The design points of a study share most of their service times. */
+const sums = new WeakMap<Histogram, WeakMap<Histogram, Histogram>>()
+
 /** The distribution of the sum of two independent times. Short times are resolved only as finely as their sum needs. */
 export function convolve(a: Histogram, b: Histogram): Histogram {
+  const known = sums.get(a) ?? new WeakMap<Histogram, Histogram>()
+  if (known.has(b)) return known.get(b)!
   const width = (binRatio - 1) * (meanOf(a) + meanOf(b))
   const [short, long] = a.points.length < b.points.length ? [a, b] : [b, a]
   const outer = thinned(short, width)
   const inner = outer.points.length === 1 ? long : thinned(long, width / 2)
   const bins = new Bins()
   for (let i = 0; i < outer.points.length; i++) bins.addAll(inner, outer.masses[i]!, outer.points[i]!)
-  return bins.histogram()
+  const sum = bins.histogram()
+  sums.set(a, known.set(b, sum))
+  return sum
 }
 
 /**

@@ -3,15 +3,15 @@ import { getOrInsert } from '../../../contract/maps.ts'
 import { Bins, binRatio, type Histogram, meanOf, pointAt, stretched } from './histogram.ts'
 import { constant, shapeless, type Time, timeOf } from './time.ts'
 
-/** The logarithm of a density up to a constant, and the times outside which it has no mass that matters. */
-type Density = readonly [from: number, to: number, logarithm: (time: number) => number]
+/** The times outside which a density has no mass that matters, and its logarithm up to a constant, from a time and its logarithm. */
+type Density = readonly [from: number, to: number, logarithm: (time: number, lnTime: number) => number]
 
 const { exp, ln } = math
 
 const gamma = (shape: number, scale: number): Density => [
   scale * Math.max(shape - 8 * Math.sqrt(shape), Math.min(shape, 1) * exp(-Math.min(30, 7 / shape))),
   scale * (shape + 8 * Math.sqrt(shape) + 24),
-  (t) => (shape - 1) * ln(t / (shape * scale)) - t / scale + shape,
+  (t, lnT) => (shape - 1) * lnT - t / scale,
 ]
 
 /** By the name of a family, from its arguments. */
@@ -27,16 +27,17 @@ const densities: Readonly<Record<string, (a: number, b: number, c: number, d: nu
   ],
   normal: (mean, sd) => [mean - 6 * sd, mean + 7 * sd, (t) => (-(t - mean) * (t - mean)) / (2 * sd * sd)],
   beta: (a, b, low, high) => [low, high, (t) => (a - 1) * ln(t - low) + (b - 1) * ln(high - t)],
-  pareto: (shape, least) => [least, least * exp(28 / shape), (t) => -(shape + 1) * ln(t / least)],
+  pareto: (shape, least) => [least, least * exp(28 / shape), (_, lnT) => -(shape + 1) * lnT],
   weibull: (shape, scale) => [
     scale * exp(-9 / shape),
     scale * exp(3.5 / shape),
-    (t) => (shape - 1) * ln(t / scale) - math.pow(t / scale, shape),
+    (t, lnT) => (shape - 1) * lnT - math.pow(t / scale, shape),
   ],
   lognormal(mean, cv) {
     const sigma = Math.sqrt(math.log1p(cv * cv))
     const median = mean * exp((-sigma * sigma) / 2)
-    const logarithm = (t: number): number => -ln(t / median) * (1 + ln(t / median) / (2 * sigma * sigma))
+    const mu = ln(median)
+    const logarithm = (_: number, lnT: number): number => -lnT - ((lnT - mu) * (lnT - mu)) / (2 * sigma * sigma)
     return [median * exp(-4.5 * sigma), median * exp(7.5 * sigma), logarithm]
   },
   hyperexponential(mean, cv) {
@@ -49,15 +50,20 @@ const densities: Readonly<Record<string, (a: number, b: number, c: number, d: nu
 
 function ofDensity([lowest, to, logarithm]: Density): Histogram {
   const from = lowest > 0 ? lowest : to / 2000
-  // Several points in each bin, so that a narrow density is not missed.
-  const steps = Math.max(64, Math.ceil((2 * ln(to / from)) / ln(binRatio)))
-  const ratio = exp(ln(to / from) / steps)
-  const times = [from * Math.sqrt(ratio)]
-  while (times.length < steps) times.push(times.at(-1)! * ratio)
-  const logarithms = times.map(logarithm)
-  const peak = logarithms.reduce((most, one) => Math.max(most, one))
+  const [lnFrom, width] = [ln(from), ln(to / from)]
+  // At least one point in each bin, and enough for a narrow density.
+  const steps = Math.max(64, Math.ceil(width / ln(binRatio)))
+  const ratio = exp(width / steps)
+  const times: number[] = []
+  const logarithms: number[] = []
+  let peak = -Infinity
+  for (let i = 0, time = from * Math.sqrt(ratio); i < steps; i++, time *= ratio) {
+    times.push(time)
+    logarithms.push(logarithm(time, lnFrom + ((i + 0.5) * width) / steps))
+    peak = Math.max(peak, logarithms[i]!)
+  }
   const bins = new Bins()
-  for (const [i, time] of times.entries()) bins.add(time, time * exp(logarithms[i]! - peak))
+  for (let i = 0; i < steps; i++) bins.add(times[i]!, times[i]! * exp(logarithms[i]! - peak))
   return bins.histogram()
 }
 
@@ -100,9 +106,11 @@ export function timeOfLaw(law: Law): Time {
   return isKnown ? timeOf(mean, variance, [], () => remembered(law)) : shapeless(mean, variance)
 }
 
-/** The gamma distribution with a mean and a squared coefficient of variation; its shape is rounded to two digits. */
+/** The gamma distribution with a mean and a squared coefficient of variation. Its shape is rounded, so that few have to be computed. */
 export function gammaTime(mean: number, scv: number): Time {
-  const make = (): Histogram =>
-    scv < 1e-6 ? pointAt(mean) : withMean(remembered(laws.gamma(Number((1 / scv).toPrecision(2)), 1)), mean)
+  const make = (): Histogram => {
+    const shape = Number((1 / scv).toPrecision(2))
+    return scv < 1e-6 ? pointAt(mean) : stretched(remembered(laws.gamma(shape, 1)), mean / shape)
+  }
   return timeOf(mean, mean * mean * scv, [], make)
 }

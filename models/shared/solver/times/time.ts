@@ -44,7 +44,10 @@ export const scvOf = ({ mean, variance }: Time): number => (mean > 0 ? variance 
 /** The sum of two independent times. */
 export function sum(a: Time, b: Time): Time {
   if (a.mean === 0 || b.mean === 0) return a.mean === 0 ? b : a
-  return timeOf(a.mean + b.mean, a.variance + b.variance, [a, b], () => convolve(a.histogram(), b.histogram()))
+  const [small, large] = a.mean < b.mean ? [a, b] : [b, a]
+  const isTiny = small.mean < 1e-3 * large.mean && small.variance < 1e-5 * large.variance
+  const make = (): Histogram => (isTiny ? large.histogram() : convolve(a.histogram(), b.histogram()))
+  return timeOf(a.mean + b.mean, a.variance + b.variance, [a, b], make)
 }
 
 export function scaled(time: Time, factor: number): Time {

@@ -1,0 +1,67 @@
+import { sampleQuantile } from '../../analysis/statistics/sample-quantile.ts'
+import { studentQuantile } from '../../analysis/statistics/student-quantile.ts'
+import type { FormulaValue } from '../../models/shared/solver/answer.ts'
+
+/** The value of a metric by formula beside its estimate by simulation. */
+export interface Pair {
+  /** The system, and the design point in it. */
+  readonly system: string
+  readonly point: string
+  readonly metric: string
+  readonly formula: FormulaValue
+  readonly estimate: number
+  readonly standardError: number
+  readonly replications: number
+}
+
+/** Of the simulation's interval. Among thousands of values, one of 95 % would miss hundreds that are exact. */
+export const confidence = 0.999
+
+/** Whether the stated error and the interval of the simulation overlap. */
+export function agrees(
+  { formula: { low, high }, estimate, standardError, replications }: Pair,
+  level = confidence,
+): boolean {
+  const halfWidth = standardError * studentQuantile((1 + level) / 2, replications - 1) + 1e-9 * Math.abs(estimate)
+  // What happens once in a thousand jobs may not happen in any run, and then has no interval.
+  const unseen = standardError === 0 && (estimate === 0 || estimate === 1) ? 1e-3 : 0
+  return low <= estimate + halfWidth + unseen && high >= estimate - halfWidth - unseen
+}
+
+/** Whether the simulation knows a value to 2 %, so that what differs is the error of the formula. */
+export const isPrecise = ({ estimate, standardError }: Pair): boolean => standardError < 0.02 * estimate
+
+const percent = (fraction: number): string => `${(100 * fraction).toFixed(1)} %`
+
+export const header = [
+  '| values | number | agree | agree at 95 % | precise | error: median, 90 %, worst | stated error: median, 90 % |',
+  '|---|---|---|---|---|---|---|',
+].join('\n')
+
+/** One row of the table; none without pairs. */
+export function row(title: string, pairs: readonly Pair[]): string[] {
+  if (pairs.length === 0) return []
+  const precise = pairs.filter(isPrecise)
+  const quantiles = (of: (pair: Pair) => number, levels: readonly number[]): string =>
+    precise.length === 0 ? '' : levels.map((level) => percent(sampleQuantile(precise.map(of), level))).join(', ')
+  const agreeing = (level: number): string => percent(pairs.filter((pair) => agrees(pair, level)).length / pairs.length)
+  const isApproximate = precise.length > 0 && pairs.every(({ formula }) => !formula.isExact)
+  const cells = [
+    title,
+    pairs.length,
+    agreeing(confidence),
+    agreeing(0.95),
+    precise.length,
+    quantiles(({ formula, estimate }) => Math.abs(formula.value / estimate - 1), [0.5, 0.9, 1]),
+    isApproximate ? quantiles(({ formula, estimate }) => (formula.high - formula.low) / 2 / estimate, [0.5, 0.9]) : '',
+  ]
+  return [`| ${cells.join(' | ')} |`]
+}
+
+/** A pair as a line. */
+export function lineOf({ system, point, metric, formula, estimate, standardError }: Pair): string {
+  const [value, low, high, mean, error] = [formula.value, formula.low, formula.high, estimate, standardError].map(
+    (one) => Number(one.toPrecision(3)),
+  )
+  return `${system} ${point} ${metric}: ${value} (${low} to ${high}, ${formula.method}), simulated ${mean} with a standard error of ${error}`
+}

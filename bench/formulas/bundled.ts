@@ -1,0 +1,58 @@
+import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { join, relative } from 'node:path'
+import { parseSummary } from '../../analysis/csv/summary-text.ts'
+import { studentQuantile } from '../../analysis/statistics/student-quantile.ts'
+import { pointsOf } from '../../experiments/design/plan.ts'
+import { packageRoot } from '../../experiments/package-root.ts'
+import { bundledStudies } from '../../experiments/study/files/bundled.ts'
+import { loadStudy } from '../../experiments/study/files/load-study.ts'
+import type { SummaryRow } from '../../analysis/summary.ts'
+import { resolveParameters } from '../../models/contract/resolve.ts'
+import type { Formulas } from '../../models/shared/solver/answer.ts'
+import { solveSystem } from '../../models/shared/solver/solve.ts'
+import type { Pair } from './agreement.ts'
+import { simulatedPairs } from './simulated.ts'
+
+/** The studies of systems that come with the package, then the examples, which include those of the README. */
+export function bundledSystems(): string[] {
+  const inFolder = (folder: string): string[] =>
+    readdirSync(join(packageRoot, folder)).flatMap((file) =>
+      file.endsWith('.yaml') ? join(packageRoot, folder, file) : [],
+    )
+  const studies = bundledStudies().filter(({ file }) => /^(system:|model: parts\/)/m.test(readFileSync(file, 'utf8')))
+  const others = [...inFolder('examples'), ...inFolder('bench/measured/studies')]
+  return [...studies.map(({ name }) => name), ...others.filter((file) => /^system:/m.test(readFileSync(file, 'utf8')))]
+}
+
+/** How far the formulas apply to a study, and their values beside its published estimates or, without these, new ones. */
+export async function compareStudy(name: string): Promise<{ points: number; answered: number; pairs: Pair[] }> {
+  const study = await loadStudy(name)
+  const { model, description } = study
+  const percentiles = description.metrics.map((metric) => metric.name)
+  const solved = pointsOf(study).flatMap((point) => {
+    const formulas = solveSystem(model, resolveParameters(model, point.parameters).resolved, { percentiles })
+    return formulas === undefined ? [] : { ...point, formulas }
+  })
+  const answered = solved.filter(({ formulas }) => Object.keys(formulas.values).length > 0)
+  const file = join(packageRoot, 'results/published', name, 'summary.csv')
+  const published = existsSync(file) ? parseSummary(readFileSync(file, 'utf8'), file) : undefined
+  const pairs = answered.flatMap(({ id, parameters, formulas }) => {
+    const point = description.factors.map((factor) => `${factor.name}=${parameters[factor.name]}`).join(' ')
+    if (published !== undefined)
+      return publishedPairs(
+        published.filter((row) => row.point === id),
+        formulas,
+      ).map((pair) => ({ ...pair, point }))
+    const { warmUp, horizon } = description
+    return simulatedPairs({ system: relative(packageRoot, name), point, model, parameters, warmUp, horizon }, formulas)
+  })
+  return { points: solved.length, answered: answered.length, pairs }
+}
+
+function publishedPairs(rows: readonly SummaryRow[], { values }: Formulas): Omit<Pair, 'point'>[] {
+  return rows.flatMap(({ study, metric, method, estimate, low, high, confidence, replications }) => {
+    if (!Object.hasOwn(values, metric) || method === 'theory' || Number.isNaN(estimate)) return []
+    const standardError = high > low ? (high - low) / 2 / studentQuantile((1 + confidence) / 2, replications - 1) : 0
+    return { system: study, metric, formula: values[metric]!, estimate, standardError, replications }
+  })
+}

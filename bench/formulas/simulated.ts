@@ -1,0 +1,26 @@
+import type { Model } from '../../models/definition.ts'
+import type { Formulas } from '../../models/shared/solver/answer.ts'
+import { type Run, simulate } from '../../models/simulate.ts'
+import type { Pair } from './agreement.ts'
+
+/** A design point of a system, and the length of its runs. */
+export interface Setting extends Pick<Pair, 'system' | 'point'>, Pick<Run, 'parameters' | 'warmUp' | 'horizon'> {
+  readonly model: Model
+}
+
+const replications = 8
+
+/** Simulates a setting, and pairs each value by formula with the mean of the replications. */
+export function simulatedPairs({ system, point, model, ...run }: Setting, { values }: Formulas): Pair[] {
+  const runs = Array.from(
+    { length: replications },
+    (_, replication) => simulate(model, { ...run, seed: 'formulas', replication, fingerprint: [] }).responses,
+  )
+  return Object.entries(values).flatMap(([metric, formula]) => {
+    const sample = runs.map((responses) => responses[metric] ?? NaN)
+    const estimate = sample.reduce((sum, one) => sum + one) / replications
+    const squares = sample.reduce((sum, one) => sum + (one - estimate) * (one - estimate), 0)
+    const standardError = Math.sqrt(squares / (replications - 1) / replications)
+    return Number.isNaN(estimate) ? [] : { system, point, metric, formula, estimate, standardError, replications }
+  })
+}
