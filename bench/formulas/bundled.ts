@@ -38,13 +38,13 @@ export async function compareStudy(name: string): Promise<{ points: number; answ
   const published = existsSync(file) ? parseSummary(readFileSync(file, 'utf8'), file) : undefined
   const pairs = answered.flatMap(({ id, parameters, formulas }) => {
     const point = description.factors.map((factor) => `${factor.name}=${parameters[factor.name]}`).join(' ')
-    if (published !== undefined)
-      return publishedPairs(
-        published.filter((row) => row.point === id),
-        formulas,
-      ).map((pair) => ({ ...pair, point }))
-    const { warmUp, horizon } = description
-    return simulatedPairs({ system: relative(packageRoot, name), point, model, parameters, warmUp, horizon }, formulas)
+    const rows = published?.filter((row) => row.point === id)
+    // Runs that are flagged as too short for their load do not estimate the long run: they are made again, ten times as long.
+    const longer = rows?.some(({ flags }) => flags.includes('SHORT')) === true ? 10 : 1
+    if (rows !== undefined && longer === 1) return publishedPairs(rows, formulas).map((pair) => ({ ...pair, point }))
+    const window = { warmUp: longer * description.warmUp, horizon: longer * description.horizon }
+    const system = published === undefined ? relative(packageRoot, name) : name
+    return simulatedPairs({ system, point, model, parameters, ...window }, formulas)
   })
   return { points: solved.length, answered: answered.length, pairs }
 }

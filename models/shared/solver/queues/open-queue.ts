@@ -52,7 +52,7 @@ export function serviceFactor(servers: number, { load, serviceScv, shape }: Open
 
 /**
  * One G/G/c queue: Allen and Cunneen's factor for the variability of the arrivals, and the probability of a wait of an M/M/c queue that is
- * larger by the inverse of their peakedness.
+ * larger by the inverse of their peakedness. The exponent is fitted to simulations of round robin.
  * @source Allen, Probability, Statistics, and Queueing Theory, 2nd ed. (1990), section 5.5; Whitt, Production and Operations Management 2(2), 1993.
  */
 export function singleQueue(servers: number, arrivalScv: number, queue: OpenQueue): Waiting {
@@ -61,25 +61,32 @@ export function singleQueue(servers: number, arrivalScv: number, queue: OpenQueu
   const peakedness = Math.max(0.02, 1 + (Math.min(1, arrivalScv) - 1) / (1 + serviceScv))
   const isPlain = peakedness === 1 || ofPoisson === 0
   const fewer = isPlain ? 1 : waitProbability(servers / peakedness, load) / ofPoisson
-  const probability = ofPoisson * (isPlain ? 1 : math.pow(fewer, 1 + 0.6 / Math.sqrt(servers)))
+  const probability =
+    ofPoisson * (isPlain ? 1 : math.pow(fewer, 1 + 0.6 * Math.sqrt(Math.min(1, serviceScv) / servers)))
   const variability = (serviceFactor(servers, queue) * (arrivalScv + serviceScv)) / (1 + serviceScv)
   return { probability, mean: (probability * variability) / (servers * (1 - load)) }
 }
 
 /**
  * Join the shortest queue. A job waits only if all servers are busy, as in one queue for all of them, but then for the servers of one copy.
+ * Fewer jobs wait than there, since a server can be free beside a queue: the factor for that is fitted to simulations of 2 to 60 copies.
  * @source Nelson and Philips, An approximation to the response time for shortest queue routing, SIGMETRICS 1989.
  */
 function shortestQueue(queue: OpenQueue): Waiting {
-  const { copies, servers, arrivalScv } = queue
+  const { copies, servers, load, arrivalScv, serviceScv } = queue
   const pooled = singleQueue(copies * servers, arrivalScv, queue)
   if (pooled.probability === 0) return pooled
   const first = serviceFactor(servers, { ...queue, load: 1e-9 }) / servers
   const queued = (pooled.mean / pooled.probability) * copies * servers
-  const deeper = queued > 1 ? math.pow(1 - 1 / queued, copies) : 0
-  const rounds = first + deeper / (servers * (1 - deeper))
-  return { probability: pooled.probability, mean: Math.max(pooled.mean, pooled.probability * rounds) }
+  const deeper = queued > 1 ? wholePower(1 - 1 / queued, copies) : 0
+  const rounds = (first + deeper / (servers * (1 - deeper))) / avoided(serviceScv, (0.2 * (1 - deeper)) / servers)
+  const spare = (1 - load) * Math.sqrt(copies * servers) - 0.25 * Math.max(0, 1 - serviceScv)
+  const probability = pooled.probability / (1 + 0.26 * (Math.sqrt(copies) - 1) * Math.min(1.3, Math.max(0, spare)))
+  return { probability, mean: Math.max(pooled.mean, probability * rounds) }
 }
+
+/** A balancer that sees the queues sends fewer jobs after a very long one: the factor by which that shortens the wait. */
+const avoided = (serviceScv: number, exponent: number): number => (serviceScv > 1 ? math.pow(serviceScv, exponent) : 1)
 
 /**
  * The least loaded of d among infinitely many M/M/c queues.
@@ -101,16 +108,17 @@ function meanField(servers: number, load: number, d: number): Waiting {
   return { probability: power(full), mean: waiting / (load * servers) }
 }
 
+/** Between the shortest queue and the mean field. Rare waits are more frequent among few copies: that factor is fitted to simulations. */
 function bestOf(d: number, queue: OpenQueue): Waiting {
-  const { copies, servers, load } = queue
+  const { copies, servers, load, serviceScv } = queue
   const best = shortestQueue(queue)
   if (waitProbability(servers, load) < 1e-6) return best
   const many = meanField(servers, load, d)
-  const weight = 1 - d / copies
-  const variability = serviceFactor(servers, queue)
+  const rarity = Math.min(10, -math.ln(many.probability + 1e-30))
+  const weight = (1 - d / copies) * (1 + (0.1 * rarity * rarity) / Math.sqrt(copies))
   return {
     probability: Math.min(1, best.probability + weight * many.probability * (1 - best.probability)),
-    mean: best.mean + weight * many.mean * variability,
+    mean: best.mean + (weight * many.mean * serviceFactor(servers, queue)) / avoided(serviceScv, 0.25),
   }
 }
 

@@ -44,8 +44,9 @@ export interface Met {
   readonly waitProbability: number
   /** Mean, s. */
   readonly wait: number
-  /** The squared coefficient of variation of the waits of those that wait. */
-  readonly waitScv: number
+  /** Of those that wait, the mean number of departures that they wait for, and its squared coefficient of variation. */
+  readonly ahead: number
+  readonly aheadScv: number
   /** Their departure rate over `departures`, by their number. */
   readonly speed: (jobs: number) => number
 }
@@ -148,7 +149,7 @@ function metBy(
   { last, arrivals, weight, speedBefore }: Sender,
   own: States,
   view: (j: number) => View,
-  { departures, scv }: SharedQueue,
+  { departures }: SharedQueue,
 ): Met {
   const arriving = (value: (seen: View) => number): number =>
     expected(own, (j) => (j < last ? arrivals(j) * value(view(j)) : 0))
@@ -163,7 +164,8 @@ function metBy(
     lost: offered > 0 ? rejected / offered : 0,
     waitProbability: Math.min(1, waits / admitted),
     wait: expected(own, (j) => view(j).waiting) / weight / admitted,
-    waitScv: waits > 0 ? Math.max(0, (waits * (squares + scv * ahead)) / (ahead * ahead) - 1) : 1,
+    ahead: waits > 0 ? ahead / waits : 1,
+    aheadScv: waits > 0 ? Math.max(0, (waits * squares) / (ahead * ahead) - 1) : 0,
     speed: frozen(own, (j) => {
       const speed = view(j).leaves / weight / departures.at(j)
       return speedBefore === undefined ? speed : Math.sqrt(speed * speedBefore(j))

@@ -6,6 +6,7 @@ import { heldBy, isParallel, type Network, type Queue, rateOf, total, type Visit
 import { callersOf, settle } from '../system/rates.ts'
 import { timeOfAll, waitingShare } from '../system/responses.ts'
 import { doubtOf } from './doubts.ts'
+import { weights } from './weights.ts'
 
 /** A network that is solved, and what is known of how well. */
 export interface Solved {
@@ -120,11 +121,16 @@ function errorOfFork({ calls, called }: Visit, each: readonly number[]): number 
   const slowest = means.reduce((most, one) => Math.max(most, one), 0)
   if (slowest === 0) return 0
   const largest = each.reduce((most, one) => Math.max(most, one), 0)
-  return 0.005 * mean + 0.35 * ofWaits * Math.abs(mean - slowest) + (largest * mean) / slowest
+  // Short times are resolved less finely than long ones.
+  return (
+    (mean < slowest ? 0.04 : 0.005) * mean +
+    weights.fork * ofWaits * Math.abs(mean - slowest) +
+    (largest * mean) / slowest
+  )
 }
 
 function setQueueErrors(visit: Visit, errors: ReadonlyMap<Visit, Errors>, { smooth, theorems, change }: Solved): void {
-  const { queue, limit, lost } = visit.inflow!
+  const { queue, limit, lost, waitProbability } = visit.inflow!
   const own = errors.get(visit)!
   const visits = visitsOf(queue)
   const work = total(visits, (one) => one.rate * heldBy(one).mean)
@@ -150,9 +156,10 @@ function setQueueErrors(visit: Visit, errors: ReadonlyMap<Visit, Errors>, { smoo
   const isBounded = limit !== undefined || queue.room < Infinity
   const steepness =
     (Math.sqrt(queue.servers) + 1 / Math.max(1 - queue.load, isBounded ? 0.2 : 1e-3)) *
-    (queue.limit === undefined ? 1 : 0.4)
+    (queue.limit === undefined ? 1 : weights.held)
+  const floor = weights.floor * service * Math.sqrt(Math.sqrt(waitProbability + 1e-12) / queue.servers)
   const relative = doubt + ofLoad * steepness
-  own.wait = relative * visit.wait.mean + Math.min(relative, 1) * 0.01 * service * Math.min(1, 3 * queue.load)
+  own.wait = relative * visit.wait.mean + Math.min(relative, 1) * floor
   own.lost =
     queue.room === Infinity || relative === 0
       ? 0

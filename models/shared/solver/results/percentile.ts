@@ -3,6 +3,7 @@ import { total, type Visit } from '../system/network.ts'
 import { quantileOf } from '../times/histogram.ts'
 import { hasShape, mixture } from '../times/time.ts'
 import type { Errors, Solved } from './errors.ts'
+import { weights } from './weights.ts'
 
 /** Percentiles nearer to 0 or 1 are not resolved. */
 const outermost = 1e-4
@@ -30,14 +31,17 @@ export function percentileOf(
   const waited = time.mean - idle.mean
   const queued = all.filter(({ inflow, wait }) => inflow !== undefined && wait.mean > 0.01 * waited)
   const queues = new Set(queued.map(({ inflow }) => inflow!.queue))
-  const repeats = solved.network.hasCycles || all.some(({ calls }) => calls.some(({ times }) => times > 1))
+  const repeats = solved.network.hasCycles || queued.some((visit) => visit.repeats > 0)
   const isSingle =
     queues.size === 1 && ['M/M/c', 'Pollaczek-Khinchine'].includes(solved.theorems.get([...queues][0]!) ?? '')
-  const ofShape = (isSingle ? 0.01 : 0.12) + (repeats ? 0.2 : 0)
+  const ofShape = (isSingle ? 0.01 : weights.tail) + (repeats ? weights.repeatedTail : 0)
   const fromWaits = waited > 0 ? Math.max(value - quantileOf(idle.histogram(), q), waited) : 0
   // Where the distribution has a gap, a slightly different fraction of slow requests moves the percentile across it.
   const slip = Math.min(q, 1 - q) * (0.02 + guarded / (1 - q) + Math.min(0.3, ofMean / time.mean || 0))
   const gap = Math.max(quantileOf(histogram, q + slip) - value, value - quantileOf(histogram, q - slip))
-  const error = 0.01 * value + fromWaits * (ofShape + Math.min(1.5, waited > 0 ? ofMean / waited : 0)) + ofMean
+  const error =
+    (value < time.mean / 2 ? 0.06 : 0.01) * value +
+    fromWaits * (ofShape + weights.meanInTail * Math.min(1.5, waited > 0 ? ofMean / waited : 0)) +
+    ofMean
   return { value, error: Math.max(error, gap) }
 }

@@ -146,7 +146,8 @@ function mostJobs({ graph, p, roles }: Reading, unknown: Unknown): Map<string, n
   const most = new Map<string, number>()
   for (const name of callersFirst(graph)) {
     const { calls, given } = graph.get(name)!
-    const [{ source, pool, fork, isAsynchronous } = {}] = roles.get(name)?.values() ?? []
+    const all = [...(roles.get(name)?.values() ?? [])]
+    const [{ source, pool, fork, isAsynchronous } = {}] = all
     let own = from.get(name) ?? new Map<string, number>()
     if (source !== undefined) own = new Map([[name, (source.population ?? Infinity) * copiesOf(name, p)]])
     if (unknown.load.has(name) || isAsynchronous === true) own = new Map([[name, Infinity]])
@@ -155,14 +156,10 @@ function mostJobs({ graph, p, roles }: Reading, unknown: Unknown): Map<string, n
     const slots = pool?.holds === true ? Math.min(pool.servers, pool.room) * copiesOf(name, p) : Infinity
     if (slots < jobs && !unknown.load.has(name)) own = new Map([[name, slots]])
     // Calls that are not waited for pile up without a limit.
-    const parallel =
-      fork === undefined
-        ? given.together === true
-          ? calls.length
-          : 1
-        : fork.needs < fork.width
-          ? Infinity
-          : fork.width
+    const leaves =
+      all.some(({ guard }) => (guard?.timeout ?? Infinity) < Infinity) ||
+      (fork !== undefined && fork.needs < fork.width)
+    const parallel = leaves ? Infinity : (fork?.width ?? (given.together === true ? calls.length : 1))
     for (const { to } of calls) {
       const there = getOrInsert(from, to, () => new Map<string, number>())
       for (const [limit, each] of own)

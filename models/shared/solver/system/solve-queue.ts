@@ -4,7 +4,7 @@ import { leastScv } from '../queues/marie.ts'
 import { type OpenQueue, openWaiting, singleQueue, type Waiting } from '../queues/open-queue.ts'
 import { type Sender, solveShared } from '../queues/shared-queue.ts'
 import { gammaTime } from '../times/of-law.ts'
-import { noTime, type Time } from '../times/time.ts'
+import { noTime, scvOf, type Time } from '../times/time.ts'
 import { type Inflow, NoFormula, type Queue, rateOf, total, visitsOf } from './network.ts'
 import { asOpenQueue, isMemoryless, openWaits, serviceOf, waitOf } from './waits.ts'
 
@@ -70,22 +70,30 @@ export function solveQueue(queue: Queue, around: Surroundings): Solution {
   }
   const isClosedForm = isOpen && room === Infinity && limit === undefined
   const busy = Math.min((rateOf(visits) * service.mean) / (groups * slots), isClosedForm ? 1 : 0.995)
-  const { waiting, variability } = asIfOpen(queue, asOpenQueue(queue, service, busy, around.openness))
-  if (!isClosedForm) return { load, isOverloaded: false, ...byStates(queue, service, variability, around) }
+  const ifOpen = asIfOpen(queue, asOpenQueue(queue, service, busy, around.openness))
+  if (!isClosedForm) return { load, isOverloaded: false, ...byStates(queue, service, ifOpen, around) }
+  const { waiting, variability } = ifOpen
   const [mean, { probability }] = [waiting.mean * service.mean, waiting]
   const wait = mean > 0 ? waitOf(mean, probability, openWaits(queue, service, mean / probability)) : noTime
   return alike({ wait, waitProbability: probability }, { variability })
 }
 
+/** The wait if the arrivals did not depend on the queue. */
+interface IfOpen {
+  readonly waiting: Waiting
+  /** Its mean and its probability over those in one group of copies as M/M/c. */
+  readonly variability: number
+  readonly frequency: number
+}
+
 /**
- * The wait if the arrivals did not depend on the queue, and its ratio to that in one group as M/M/c. A job that comes several times in a
- * row brings a sum of service times: the variability of each, and the order in which copies get them, matter that much less.
+ * A job that comes several times in a row brings a sum of service times: the variability of each, and the order in which copies get them, matter that much less.
  */
-function asIfOpen(queue: Queue, open: OpenQueue): { waiting: Waiting; variability: number } {
+function asIfOpen(queue: Queue, open: OpenQueue): IfOpen {
   const plain = { ...open, arrivalScv: 1, serviceScv: 1, shape: () => 1 }
   let waiting = openWaiting(open)
   if (isMemoryless(queue) && open.spread === 1 && Math.abs(open.arrivalScv - 1) < 1e-9)
-    return { waiting, variability: 1 }
+    return { waiting, variability: 1, frequency: 1 }
   const visits = visitsOf(queue)
   const repeats = total(visits, (visit) => visit.rate * visit.repeats) / rateOf(visits) / groupsOf(queue)
   if (repeats > 0) {
@@ -93,15 +101,16 @@ function asIfOpen(queue: Queue, open: OpenQueue): { waiting: Waiting; variabilit
     const between = (of: keyof Waiting): number => markov[of] + (waiting[of] - markov[of]) / (1 + repeats / 2)
     waiting = { mean: between('mean'), probability: between('probability') }
   }
-  const { mean } = singleQueue(slotsOf(queue), 1, plain)
-  return { waiting, variability: mean > 1e-30 ? waiting.mean / mean : 1 }
+  const { mean, probability } = singleQueue(slotsOf(queue), 1, plain)
+  if (!(mean > 1e-30)) return { waiting, variability: 1, frequency: 1 }
+  return { waiting, variability: waiting.mean / mean, frequency: waiting.probability / probability }
 }
 
 /** Solves a queue whose arrivals or departures depend on the number of its jobs. */
 function byStates(
   queue: Queue,
   service: Time,
-  ofSlots: number,
+  { variability: ofSlots, frequency }: IfOpen,
   around: Surroundings,
 ): Omit<Solution, 'load' | 'isOverloaded'> {
   const { departures, openness, effort } = around
@@ -121,10 +130,18 @@ function byStates(
   )
   // What the phases cannot express, such as smooth arrivals, corrects the wait afterwards, as far as it does not act on the arrivals.
   const rest = Math.max(1e-3, (2 * variability) / (1 + scv))
-  const inflows = senders.map(({ lost, waitProbability, wait, waitScv, speed }) => {
+  // Several servers finish at random instants, whatever their service times.
+  const gapScv = 1 + (scvOf(service) - 1) / Math.sqrt(servers)
+  const inflows = senders.map(({ lost, wait, ahead, aheadScv, speed, ...met }) => {
     const mean = rest === 1 ? wait : wait * math.pow(rest, openness * Math.max(0, 1 - 100 * lost))
-    const isLikeOpen = openness > 0.9 && queue.room === Infinity && mean > 0 && waitProbability > 0
-    const shape = isLikeOpen ? openWaits(queue, service, mean / waitProbability) : gammaTime(1, waitScv)
+    const waitProbability = Math.min(
+      1,
+      met.waitProbability * (1 + (Math.min(frequency, 100) - 1) * (1 - met.waitProbability)),
+    )
+    const isLikeOpen = openness > 0.6 && queue.room === Infinity && mean > 0 && waitProbability > 0
+    const shape = isLikeOpen
+      ? openWaits(queue, service, mean / waitProbability)
+      : gammaTime(1, aheadScv + gapScv / ahead)
     return { lost, waitProbability, wait: waitOf(mean, waitProbability, shape), speed }
   })
   return { ...shared, variability, inflows }
