@@ -30,8 +30,8 @@ export function publish(results: string, published: string): Published {
     ...(same ? [] : filesIn(folder, inputsFolder, /./)),
   ])
   const written = !same ? tables : studyIn(results) === studyIn(published) ? [] : ['manifest.json']
-  // Time series can change while every estimate stays.
-  const names = [...written, 'series.csv', ...new Set(kept)]
+  // Time series, and the exact values of a system, can change while every estimate stays.
+  const names = [...new Set([...written, 'theory.csv', 'series.csv', ...kept])]
   return { comparison, files: names.filter((name) => bring(join(results, name), join(published, name))) }
 }
 
