@@ -95,8 +95,8 @@ export function fitBiases(successes: readonly Pick<Biased, 'weight' | 'extreme'>
   return [...sums.values()].map(({ family, tail, weight, beyond }) => ({
     family,
     tail,
-    // Where success fades exponentially with the variate, the variance is least at the square root of 2 times the mean.
-    odds: Math.max(Math.SQRT2 * (beyond / weight), 1e-14),
+    // The variance is least near 1.4 times the mean. Twice that adds a sixth, whereas odds that are too low give a few huge weights.
+    odds: Math.min(1, Math.max(3 * (beyond / weight), 1e-14)),
     share: weight / total,
   }))
 }

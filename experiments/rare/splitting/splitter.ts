@@ -40,7 +40,7 @@ export class Splitter {
   readonly random: RandomStream
   events = 0
   simulations = 0
-  /** Clones, and those whose first proposal changed the past. */
+  /** Clones, and those whose first two proposals changed the past: a blind bias alone can, by a time too short for the clock. */
   clones = 0
   rejected = 0
   /** Is told of each proposal, and whether it left the past as it was. */
@@ -123,7 +123,7 @@ export class Splitter {
       const clone = run.signature === state.signature ? this.keep(run, path, share(state, missing)) : undefined
       this.onProposal?.(state, clone !== undefined)
       if (clone !== undefined) return clone
-      if (i === 0) this.rejected++
+      if (i === 1) this.rejected++
     }
     const path = { name, seeds, replacements: state.path.replacements }
     return this.keep(this.revive(state, path), path, share(state, redraws))
