@@ -40,8 +40,6 @@ export interface Draw {
   readonly first: number
   readonly second: number
   readonly value: number
-  /** Number of the event that drew it. */
-  readonly event: number
   phase: Phase
   /** Of its event: when it was scheduled and is due, s, and the ratio of its delay to the variate. */
   start: number
@@ -69,9 +67,12 @@ export const groupOf = (site: string, phase: Phase): string => `${site}, ${phase
 /** Waiting variates that are followed; beyond it the oldest is forgotten, as each new event is compared with all. */
 const MOST_WAITING = 512
 
+/** The relative precision of `Math.fround`. */
+const SINGLE_EPSILON = 1.2e-7
+
 /** Follows the variates of one simulation. A variate that it has once forgotten is never redrawn. */
 export class Draws {
-  private readonly clock: { readonly now: number; readonly taken: number }
+  private readonly clock: { readonly now: number }
   private readonly signature: Fingerprint
   private readonly replacements: readonly Replacement[]
   private replaced = 0
@@ -79,6 +80,8 @@ export class Draws {
   private readonly fresh: Draw[] = []
   private readonly waiting: Draw[] = []
   private running: Draw[] = []
+  /** By the id of a site. */
+  private readonly scales: number[] = []
   private sweepAt = 32
 
   /**
@@ -99,15 +102,14 @@ export class Draws {
     const value = isReplaced ? replacements[this.replaced++]!.value : drawn
     signature.add(first, site.id)
     if (second !== 0) signature.add(second, 0)
-    const event = this.clock.taken
-    this.fresh.push({ index, site, first, second, value, event, phase: 'fresh', start: NaN, due: NaN, scale: NaN })
+    this.fresh.push({ index, site, first, second, value, phase: 'fresh', start: NaN, due: NaN, scale: NaN })
     return value
   }
 
   /** Looks for the variate that is the delay of a new event. */
   scheduled(due: number): void {
     const { fresh, waiting } = this
-    const { now, taken } = this.clock
+    const { now } = this.clock
     if (due === now) return
     // The engine rounds sums of times that look like whole nanoseconds, as all times of some weeks do.
     const slack = 2 * Number.EPSILON * due
@@ -115,10 +117,21 @@ export class Draws {
       if (Math.abs(now + fresh[i]!.value - due) <= slack) return this.start(remove(fresh, i), 'running', due, 1)
     for (let i = 0; i < waiting.length; i++)
       if (Math.abs(now + waiting[i]!.value - due) <= slack) return this.start(remove(waiting, i), 'running', due, 1)
+    this.scaled(due - now, due, slack)
+  }
+
+  /** Looks for a variate of which a delay is a multiple: a waiting one by the last factor of its site, or else the latest. */
+  private scaled(delay: number, due: number, slack: number): void {
+    const { fresh, waiting, scales } = this
+    for (let i = 0; i < waiting.length && scales.length > 0; i++) {
+      const scale = scales[waiting[i]!.site.id] ?? NaN
+      if (Math.abs(waiting[i]!.value * scale - delay) <= slack + SINGLE_EPSILON * delay)
+        return this.start(remove(waiting, i), 'scaled', due, scale)
+    }
     const last = fresh.at(-1)
+    if (last === undefined || !last.site.scaled || !(last.value > 0)) return
     // Rounded, so that the same factor is found for another value.
-    if (last?.event === taken && last.site.scaled && last.value > 0)
-      this.start(fresh.pop()!, 'scaled', due, Math.fround((due - now) / last.value))
+    this.start(fresh.pop()!, 'scaled', due, (scales[last.site.id] = Math.fround(delay / last.value)))
   }
 
   /** The next instant begins. */

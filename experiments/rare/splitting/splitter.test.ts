@@ -63,6 +63,18 @@ describe('a clone', () => {
     expect(new Set(endsOfClones(drawnEarly(false), 20)).size).toBe(20)
   })
 
+  it('redraws queued work whose time is a multiple of it', () => {
+    const question = questionAbout(Infinity, (sim) => {
+      const sizes = Array.from({ length: 3 }, () => sim.stream('sizes').uniform(1000, 2000))
+      let level = -1
+      const serve = (): void => void sim.schedule(sizes.pop()! / 1000, done)
+      const done = (): void => (++level < 2 ? serve() : void (level = sim.now))
+      serve()
+      return { level: () => level }
+    })
+    expect(new Set(endsOfClones(question, 20)).size).toBe(20)
+  })
+
   it('keeps what its past depends on', () => {
     expect(new Set(endsOfClones(drawnEarly(true), 20)).size).toBe(1)
   })
