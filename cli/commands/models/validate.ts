@@ -28,7 +28,8 @@ export function addValidate(program: Command): void {
       'after',
       'A claim agrees if its 99.9 % confidence interval is narrow enough and contains the expected value (or is within 1 %).\n' +
         'A claim that a metric is lower or higher with one setting than with another agrees if the interval of the paired\n' +
-        'difference, using common random numbers, lies on that side of 0.\n',
+        'difference, using common random numbers, lies on that side of 0.\n' +
+        'The probability of a rare event is estimated by splitting, in one thread.\n',
     )
     .action(validateModels)
 }

@@ -23,6 +23,8 @@ const FIRST_SUCCESSES = 12
 /** Rounds with fitted biases, until these have settled and the probability is known with this relative variance. */
 const MOST_FITTED_ROUNDS = 8
 const PRECISE = 0.1
+/** If fewer of the biased paths succeed, no single variate causes the step, and their weights mislead. */
+const LEAST_SUCCESSFUL = 0.05
 
 /**
  * Looks for hidden variates that take paths above the floor when they lie far in a tail.
@@ -62,7 +64,7 @@ export function steepStage(
     else if (successes.length >= 2 && relativeVariance(successes, rounds * ROUND) <= PRECISE) break
   }
   for (const { state } of all) splitter.release(state)
-  if (successes.length < 2) return undefined
+  if (successes.length < LEAST_SUCCESSFUL * rounds * ROUND) return undefined
   return {
     level: given ?? successes.reduce((lowest, { state }) => Math.min(lowest, state.level), Infinity),
     biases,
