@@ -3,7 +3,7 @@ import type { PlainValue } from '../../../models/definition.ts'
 import type { Framed } from '../framing/frame.ts'
 import { sentenceOf } from '../framing/sentence.ts'
 import type { Framing } from '../levels/question-of.ts'
-import { shownLevel, shownNumber } from '../levels/shown.ts'
+import { shownNumber, shownStage } from '../levels/shown.ts'
 import type { RareEstimate } from '../splitting/estimate.ts'
 
 /** An estimate and its confidence interval, whose ends are absent where there is none. */
@@ -122,7 +122,7 @@ function doubtsOf({ framing, subject, excursions, period }: Framed, { stages, re
     const [, seen] = tail.findLast(([level]) => level >= stage.level)!
     // Four standard errors, and the resolution of the tail.
     const tolerance = 4 * Math.sqrt((1 + memory) / seen + relativeError * relativeError) + 0.1
-    const level = shownLevel(framing.falls ? -stage.level : stage.level, subject.unit)
+    const level = shownStage(framing.falls, subject.unit)(stage.level)
     if (Math.abs(math.ln((stage.probability * count) / seen)) > tolerance)
       doubts.push(
         `Splitting finds that ${shownNumber(stage.probability)} of the excursions reach ${level}, a long plain run ${shownNumber(seen / count)}: the paths do not begin in the steady state. Give a longer --warm-up.`,

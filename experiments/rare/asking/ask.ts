@@ -5,8 +5,9 @@ import { type DesignPoint, planSettings, pointsOf, specOf } from '../../design/p
 import type { PlannedStudy } from '../../study/planned.ts'
 import type { Framed } from '../framing/frame.ts'
 import type { Words } from '../framing/words.ts'
+import { shownStage } from '../levels/shown.ts'
 import { estimateOf, type RareEstimate } from '../splitting/estimate.ts'
-import type { Repetition, SplittingPlan } from '../splitting/question.ts'
+import type { Repetition } from '../splitting/question.ts'
 import { answerOf, openAnswer, type RareAnswer } from './answer.ts'
 import type { GivenSettings, Outcome, Steps, Task } from './task.ts'
 import type { Performer } from './workers.ts'
@@ -95,8 +96,10 @@ async function askAt(
   const { framing } = framed.found
   const planned = await step('pilot', { framing, settings })
   if (planned === undefined || 'problem' in planned) return (count(0, -replications), fail(framed.found, planned))
-  const plan: SplittingPlan = planned.found
+  const plan = planned.found
   const repetitions: Repetition[] = []
+  const shown = shownStage(framing.falls, framed.found.subject.unit)
+  const estimate = (): RareEstimate => estimateOf(plan, repetitions, confidence, shown)
   for (let more = replications; more > 0; count(0, more)) {
     const outcomes = await Promise.all(
       Array.from({ length: Math.min(more, largestRound) }, (_, i) =>
@@ -107,13 +110,13 @@ async function askAt(
     for (const outcome of outcomes) {
       if (outcome !== undefined && 'problem' in outcome) return fail(framed.found, outcome)
       if (outcome === undefined && repetitions.length === 0) return fail(framed.found, undefined)
-      if (outcome === undefined) return answerOf(framed.found, estimateOf(plan, repetitions, confidence))
+      if (outcome === undefined) return answerOf(framed.found, estimate())
       repetitions.push(outcome.found)
     }
     count(0, outcomes.length - more)
-    more = Math.max(replications - repetitions.length, stillNeeded(estimateOf(plan, repetitions, confidence), request))
+    more = Math.max(replications - repetitions.length, stillNeeded(estimate(), request))
   }
-  return answerOf(framed.found, estimateOf(plan, repetitions, confidence))
+  return answerOf(framed.found, estimate())
 }
 
 /** Replications to add for a precision, by the interval so far. */

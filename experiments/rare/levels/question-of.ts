@@ -4,6 +4,7 @@ import type { Gauge, RareQuestion } from '../splitting/question.ts'
 import { readAmount, readDuration } from './amounts.ts'
 import { type Formula, readFormula } from './formula.ts'
 import type { Built } from './quantity.ts'
+import { shownStage } from './shown.ts'
 import { type Vocabulary, vocabularyOf, watchParts } from './vocabulary.ts'
 
 /** Where the paths of a question begin and end, with nothing left to a default. Plain data. */
@@ -42,6 +43,7 @@ export function framedQuestion(vocabulary: Vocabulary, framing: Framing): RareQu
     warmUp,
     horizon: warmUp + within,
     target: sign * target,
+    shown: shownStage(falls, level.only?.unit),
     begins: (sim) => void watched.set(sim, watchParts(model, sim)),
     observe(sim, read) {
       const built = watched.get(sim)!(read)

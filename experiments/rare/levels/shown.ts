@@ -5,6 +5,12 @@ import { year } from './amounts.ts'
 export const shownLevel = (value: number, unit = ''): string =>
   formatQuantity(Number.isInteger(value) ? value + 0 : Number(value.toPrecision(5)), unit)
 
+/** Writes the levels of the splitting algorithms, to which a falling level is given negated. */
+export const shownStage =
+  (falls: boolean, unit: string | undefined) =>
+  (level: number): string =>
+    shownLevel(falls ? -level : level, unit)
+
 /** Three significant digits: `0.0312`, `9.31e-10`, `4.2e12`. */
 export function shownNumber(value: number): string {
   const rounded = Number(value.toPrecision(3))
