@@ -22,6 +22,7 @@ const names: OptionNames<RareOptions> = {
   warmUp: true,
   method: true,
   levels: true,
+  biasing: true,
   effort: true,
   replications: true,
   precision: true,

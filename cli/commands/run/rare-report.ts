@@ -52,11 +52,12 @@ function ofPoint(answer: RareAnswer, interval: string): string {
     shownLevel(one.level, unit),
     shownNumber(one.conditional),
     shownNumber(one.probability),
+    one.isBiased ? 'with importance sampling' : '',
   ])
   return [
     table(['', right('estimate'), interval], rows),
     ...excursionNote(answer),
-    table([right('level'), right('from the level before'), right('from the start')], stages),
+    table([right('level'), right('from the level before'), right('from the start'), ''], stages),
   ].join('\n\n')
 }
 

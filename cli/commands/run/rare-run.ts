@@ -10,6 +10,7 @@ import { writeAnswers } from '../../../experiments/rare/asking/write-answers.ts'
 import type { Framed } from '../../../experiments/rare/framing/frame.ts'
 import { sentenceOf } from '../../../experiments/rare/framing/sentence.ts'
 import { readWords } from '../../../experiments/rare/framing/words.ts'
+import { shownNumber } from '../../../experiments/rare/levels/shown.ts'
 import { vocabularyOf } from '../../../experiments/rare/levels/vocabulary.ts'
 import { assignments } from '../../options/assignments.ts'
 import { interruptible } from '../../terminal/interrupt.ts'
@@ -125,6 +126,7 @@ async function attend(
           if (json === true || subject.points.length > 1) return
           line.hide()
           print(`${sentenceOf(framed)}\n`)
+          noteLongPaths(framed)
         },
       })
       return { answers, frames, isInterrupted: interrupt.aborted }
@@ -133,6 +135,18 @@ async function attend(
     clearTimeout(alarm)
     hide()
   }
+}
+
+/** Events before an excursion from which an estimate takes minutes. */
+const longPath = 3000
+
+function noteLongPaths({ framing: { excursion, warmUp }, excursions, events }: Framed): void {
+  if (excursions === undefined) return
+  const length = (events / excursions.count) * (1.5 * excursion!.skipped + warmUp * excursions.perSecond)
+  if (length < longPath) return
+  note(
+    `Each path takes about ${shownNumber(Number(length.toPrecision(1)))} events before its excursion, so this is slow. Lower any traffic that does not affect the level.`,
+  )
 }
 
 /** Sets the exit code where a design point has no estimate, or not the one that was asked for. */

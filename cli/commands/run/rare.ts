@@ -27,6 +27,7 @@ export function addRare(program: Command): void {
       'intermediate levels for fixed effort, such as 5,10,20 (default: a pilot chooses them)',
       (text) => text.split(','),
     )
+    .option('--no-biasing', 'do not use importance sampling for a step between two levels that is rare in itself')
     .option('--effort <n>', 'number of paths at each level of one replication', positiveInteger)
     .option(
       '--replications <n>',
@@ -43,7 +44,7 @@ export function addRare(program: Command): void {
     .option('--study', 'take the bundled study, where a model has the same name')
     .takes('set', 'seed', 'json', 'out', 'fresh', 'jobs')
     .examples([
-      ["meanwhile rare queueing/mmc --level 'queue.length' --to 100", 'how often 100 customers wait'],
+      ['meanwhile rare queueing/mmc --set servers=16 --level queue.length --to 20', 'how often 20 customers wait'],
       ['meanwhile rare queueing/machine-repair --list', 'what can be a level'],
       ['meanwhile rare shop.yaml --level database.inside --to 200 --within 1y', 'the risk in a year'],
     ])

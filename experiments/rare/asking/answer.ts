@@ -35,7 +35,13 @@ export interface RareAnswer {
   /** The inverse of `rate`, s. */
   readonly meanTimeBetween?: RareValue
   /** Each level with the probability that a path reaches it: from the level before, and from its start. */
-  readonly levels: readonly { readonly level: number; readonly conditional: number; readonly probability: number }[]
+  readonly levels: readonly {
+    readonly level: number
+    readonly conditional: number
+    readonly probability: number
+    /** Whether the step to it used importance sampling. */
+    readonly isBiased: boolean
+  }[]
   readonly replications: number
   /** All that were simulated, replays included. */
   readonly events: number
@@ -74,6 +80,7 @@ export function answerOf(framed: Framed, found: RareEstimate): Omit<RareAnswer, 
       level: (framing.falls ? -stage.level : stage.level) + 0,
       conditional: stage.probability === 0 ? 0 : stage.probability / (stages[k - 1]?.probability ?? 1),
       probability: stage.probability,
+      isBiased: stage.biases !== undefined,
     })),
     replications: found.repetitions,
     events: framed.events + found.events,

@@ -11,6 +11,8 @@ export interface RareChoices extends Words {
   readonly method?: 'fixed-effort' | 'adaptive' | undefined
   /** The intermediate levels of fixed effort, in order towards the target; default: a pilot chooses them. */
   readonly levels?: readonly (string | number)[] | undefined
+  /** Whether fixed effort may use importance sampling for a step that is rare in itself; default: true. */
+  readonly biasing?: boolean | undefined
   /** Paths at each level of one replication. */
   readonly effort?: number | undefined
   /** Independent replications; with a precision, the least number. */
@@ -28,7 +30,7 @@ export interface RareChoices extends Words {
  * @throws when a choice is out of range, or two contradict each other
  */
 export function requestOf({ description }: PlannedStudy, choices: RareChoices): Request {
-  const { level, to, from, within, before, warmUp, levels, precision } = choices
+  const { level, to, from, within, before, warmUp, levels, precision, biasing = true } = choices
   const { method = levels === undefined ? splittingDefaults.method : 'fixed-effort' } = choices
   const { effort = splittingDefaults.effort, maxEvents = splittingDefaults.maxEvents } = choices
   const { replications = splittingDefaults.repetitions } = choices
@@ -48,7 +50,7 @@ export function requestOf({ description }: PlannedStudy, choices: RareChoices): 
     throw new Error(`--precision ${precision}: expected a fraction above 0 and below 1.`)
   return {
     words: { level, to, from, within, before, warmUp },
-    settings: { method, effort, levels, seed, maxEvents },
+    settings: { method, effort, levels, biasing, seed, maxEvents },
     replications,
     precision,
   }

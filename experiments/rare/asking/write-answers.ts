@@ -30,6 +30,7 @@ const levelColumns: Columns<RareAnswer['levels'][number]> = {
   level_value: ({ level }) => level,
   from_previous: ({ conditional }) => conditional,
   estimate: ({ probability }) => probability,
+  importance_sampling: ({ isBiased }) => isBiased,
 }
 
 /** How answers were made, beside the request. */

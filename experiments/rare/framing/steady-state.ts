@@ -3,7 +3,7 @@ import type { Built } from '../levels/quantity.ts'
 import type { Vocabulary } from '../levels/vocabulary.ts'
 import { baseOf, excursionsFrom, memoryOf, type Rate, rateOf, tailOf, typicalValues } from './excursions.ts'
 import { type Course, survey } from './survey.ts'
-import { settlingTimes } from './time-scales.ts'
+import { fillTime, settlingTimes } from './time-scales.ts'
 import type { ReadWords, Usual } from './words.ts'
 
 /** The excursions of a level in the steady state, as a plain run shows them. */
@@ -35,7 +35,7 @@ export function steadyState(
 ): SteadyState | { readonly problem: string; readonly events: number } {
   const { level, target } = words
   const { ofSurvey, ofPath } = settlingTimes(vocabulary, usual.warmUp)
-  const warmUp = words.warmUp ?? ofPath
+  const warmUp = words.warmUp ?? Math.max(ofPath, Number((2 * fillTime(vocabulary, usual.seed)).toPrecision(2)))
   const options = { seed: usual.seed, bind: (built: Built) => withoutCounts(level, built) }
   const [rest = 0] = survey(vocabulary, { ...options, warmUp: 0, isEnough: () => true }).values
   const course = survey(vocabulary, { ...options, warmUp: Math.max(warmUp, ofSurvey), isEnough })

@@ -1,7 +1,6 @@
-import { Simulation } from '../../../engine/index.ts'
 import { closeRun } from '../../../models/contract/run-end.ts'
 import type { Built } from '../levels/quantity.ts'
-import { type Vocabulary, watchParts } from '../levels/vocabulary.ts'
+import { UnsplitSimulation, type Vocabulary, watchParts } from '../levels/vocabulary.ts'
 
 /** The course of a level in one plain run: its value at the start, and after each change. */
 export interface Course {
@@ -26,7 +25,7 @@ export interface SurveyOptions {
 
 /** Makes a plain run, and notes the course of a level after its warm-up. */
 export function survey({ model, resolved }: Vocabulary, { seed, warmUp, bind, isEnough }: SurveyOptions): Course {
-  const sim = new Simulation({ seed: `${seed}/survey` })
+  const sim = new UnsplitSimulation({ seed: `${seed}/survey` })
   try {
     const builtOf = watchParts(model, sim)
     const level = bind(builtOf(model.build(sim, resolved)))

@@ -2,7 +2,9 @@ import type { PartFault } from '../../../models/contract/faults/part-faults.ts'
 import type { SlowTime } from '../../../models/contract/slow-times.ts'
 import { needOf, type Pace } from '../../../models/contract/sufficient-window.ts'
 import type { ArrivalPattern } from '../../../models/definition.ts'
+import type { Built } from '../levels/quantity.ts'
 import type { Vocabulary } from '../levels/vocabulary.ts'
+import { survey } from './survey.ts'
 
 /** Why a model has no steady state at its parameters, as a clause; undefined if it may have one. */
 export function whyUnsteady({ model, resolved }: Vocabulary): string | undefined {
@@ -42,4 +44,26 @@ export function settlingTimes(
   const slow = (): SlowTime[] => laws.slow?.(resolved).filter(({ what }) => !what.startsWith('the queue')) ?? []
   const settle = (pace: Pace<typeof resolved>): number => Number((needOf(pace, resolved)?.settle ?? 0).toPrecision(2))
   return { ofSurvey: settle(laws), ofPath: settle({ slow }) }
+}
+
+/** Events of the first run that looks for the fill time, and of the last. */
+const fill = { least: 10_000, most: 1_000_000 }
+
+/**
+ * The time until as much is going on in a model as in its steady state, s: until the number of pending events first reaches its usual
+ * value. A slow stage holds back the load of the stages behind it for that long, which no excursion of the steady state shows.
+ */
+export function fillTime(vocabulary: Vocabulary, seed: string): number {
+  const bind =
+    ({ sim }: Built) =>
+    (): number =>
+      sim.pending
+  for (let events = fill.least; ; events *= 4) {
+    const { times, values, end } = survey(vocabulary, { seed, warmUp: 0, bind, isEnough: (done) => done >= events })
+    const usual = Float64Array.from(values.slice(values.length >> 1)).sort()[values.length >> 2]!
+    // One or two more are a matter of a single job.
+    if (usual <= values[0]! + 2) return 0
+    const time = times[values.findIndex((pending) => pending >= usual)]!
+    if (time < end / 4 || 4 * events > fill.most) return time
+  }
 }

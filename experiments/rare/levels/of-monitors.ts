@@ -59,8 +59,10 @@ function ofMonitor(group: string, kind: Quantity['kind'], isPooled: boolean): Qu
   }
   const [, owner, last = ''] = /^(.+)\.(\w+)$/.exec(name) ?? []
   const usual = kind === 'state' && Object.hasOwn(usualMonitors, last) ? usualMonitors[last] : undefined
-  const doc =
-    usual === undefined
+  const isAvailability = kind === 'state' && (last === 'down' || last === 'up') && owner !== 'faults'
+  const doc = isAvailability
+    ? `the number of ${owner} that are ${last}`
+    : usual === undefined
       ? `the ${kind === 'count' ? 'count' : 'current value'} of that monitor${isPooled ? ', summed over all copies' : ''}`
       : `${usual} ${isPooled ? 'all copies of ' : ''}${owner}`
   return { name, doc, kind, bind: (built) => sum(follow(built)) }

@@ -17,13 +17,20 @@ export interface Vocabulary {
   readonly quantities: readonly Quantity[]
 }
 
+/** A plain run in which a model behaves as in a path of splitting, where it may show steps that it otherwise skips. */
+export class UnsplitSimulation extends Simulation {
+  override get isSplit(): boolean {
+    return true
+  }
+}
+
 /** Events after which a model is taken to have made its monitors: some are made by a process, not by `build`. */
 const firstEvents = 500
 
 /** Finds what can be a level. Where two have one name, a part comes before a monitor, and that before a metric. */
 export function vocabularyOf(model: Model, parameters: Readonly<Record<string, PlainValue>>): Vocabulary {
   const { values, resolved } = resolveParameters(model, parameters)
-  const sim = new Simulation({ seed: 'names' })
+  const sim = new UnsplitSimulation({ seed: 'names' })
   try {
     const builtOf = watchParts(model, sim)
     const built = builtOf(model.build(sim, resolved))
