@@ -1,8 +1,12 @@
+import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
+import { readSummary } from '../../analysis/csv/files/read-tables.ts'
+import { readManifest } from '../../analysis/manifest.ts'
 import { sweep } from '../programs/index.ts'
+import { bundledStudies } from '../study/files/bundled.ts'
 import { loadStudy } from '../study/files/load-study.ts'
 import { lintSummary } from './lint.ts'
-import { missedTheory } from './missed-theory.ts'
+import { missedFormulas, missedTheory } from './missed-theory.ts'
 import type { SummaryRow } from '../../analysis/summary.ts'
 
 /** A queue at a load of 0.95, which takes hours to settle. */
@@ -32,4 +36,16 @@ describe('an estimate beside a closed form', () => {
   it('meets it after long runs', async () => {
     expect(missedTheory(await summaryAfter(100_000))).toEqual([])
   })
+})
+
+it('published estimates of systems meet their formulas, or their study says why not', async () => {
+  const missed: string[] = []
+  for (const { name } of bundledStudies().filter((one) => /^(parts|systems)\//.test(one.name))) {
+    const study = await loadStudy(name)
+    const folder = join(import.meta.dirname, '../../results/published', name)
+    const { study: made } = readManifest(folder)
+    const text = missedFormulas(study, readSummary(join(folder, 'summary.csv'), { study: made }), made)
+    if (text !== undefined && study.content.accept?.['missed-theory'] === undefined) missed.push(`${name}: ${text}`)
+  }
+  expect(missed).toEqual([])
 })
