@@ -140,13 +140,15 @@ async function attend(
 /** Events before an excursion from which an estimate takes minutes. */
 const longPath = 3000
 
-function noteLongPaths({ framing: { excursion, warmUp }, excursions, events }: Framed): void {
+function noteLongPaths({ framing: { level, excursion, warmUp }, excursions, events }: Framed): void {
   if (excursions === undefined) return
   const length = (events / excursions.count) * (1.5 * excursion!.skipped + warmUp * excursions.perSecond)
   if (length < longPath) return
-  note(
-    `Each path takes about ${shownNumber(Number(length.toPrecision(1)))} events before its excursion, so this is slow. Lower any traffic that does not affect the level.`,
-  )
+  const advice = /^[\w.]+\.waiting$/.test(level)
+    ? `${level.replace(/waiting$/, 'inside')} changes more often: take that, and add the number of servers to --to.`
+    : 'Lower any traffic that does not affect the level.'
+  const about = shownNumber(Number(length.toPrecision(1)))
+  note(`Each path takes about ${about} events before its excursion, so this is slow. ${advice}`)
 }
 
 /** Sets the exit code where a design point has no estimate, or not the one that was asked for. */

@@ -44,7 +44,7 @@ export function addRare(program: Command): void {
     .option('--study', 'take the bundled study, where a model has the same name')
     .takes('set', 'seed', 'json', 'out', 'fresh', 'jobs')
     .examples([
-      ['meanwhile rare queueing/mmc --set servers=16 --level queue.length --to 20', 'how often 20 customers wait'],
+      ['meanwhile rare queueing/mmc --level servers.inside --to 40', 'how often 40 customers are there'],
       ['meanwhile rare queueing/machine-repair --list', 'what can be a level'],
       ['meanwhile rare shop.yaml --level database.inside --to 200 --within 1y', 'the risk in a year'],
     ])

@@ -9,7 +9,7 @@ import { perform, type Task } from './task.ts'
 import type { Performer } from './workers.ts'
 
 const study = await loadSubject('queueing/mmc', { servers: '1', arrivalRate: '0.5' })
-const words = { level: 'servers.inside', to: 4, before: 'servers.inside == 0' }
+const words = { level: 'servers.inside', to: 3, before: 'servers.inside == 0' }
 
 /** Does tasks in this thread, and notes them. */
 function here(onTask: (task: Task) => void = () => {}): Performer {
@@ -24,7 +24,7 @@ describe('a question', () => {
     const { estimate, low, high } = whole!.probability!
     expect((high! - low!) / (2 * estimate)).toBeLessThanOrEqual(0.5)
     // The gambler's ruin; a factor of 2 is more than three standard errors.
-    expect(Math.abs(Math.log(estimate * 15))).toBeLessThan(Math.log(2))
+    expect(Math.abs(Math.log(estimate * 7))).toBeLessThan(Math.log(2))
 
     const [memory, controller] = [new Map<string, unknown>(), new AbortController()]
     let tasks = 0

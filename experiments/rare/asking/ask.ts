@@ -85,8 +85,7 @@ async function askAt(
   const step = stepsAt(study, point, around)
   const fail = (framed: Framed | undefined, outcome: { readonly problem: string } | undefined) => ({
     ...openAnswer(framed),
-    problem:
-      outcome?.problem ?? 'Time ran out before the first replication was finished. Run the command again to go on.',
+    problem: outcome?.problem ?? 'Time ran out before the first replication was finished. Give a larger --budget.',
   })
   count(0, replications)
   const usual = { seed: settings.seed, confidence, ...windowOf(study.description, point.id, 0) }
