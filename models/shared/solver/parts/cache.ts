@@ -22,6 +22,7 @@ export function cacheRole(given: Given): Role | string {
   return {
     passes: 1 - hits,
     passesError: (0.005 + 0.5 / size) * (1 - hits),
+    size,
     startsCold: given.own['starts'] === 'empty',
     guard,
   }

@@ -22,6 +22,7 @@ export interface Source {
   readonly population?: number
   /** Mean think time, s. */
   readonly think?: number
+
   /** Mean requests of a session. */
   readonly requests?: number
 }
@@ -72,6 +73,8 @@ export interface Role {
   /** The fraction of jobs that make its calls, and the error of that fraction. */
   readonly passes?: number
   readonly passesError?: number
+  /** Of a cache whose hits depend on the keys. */
+  readonly size?: number
   /** Whether all jobs make its calls at the start of a run. */
   readonly startsCold?: boolean
   /** The probability that a message is lost in each direction, and the time after which the call then fails, s. */

@@ -29,10 +29,14 @@ export interface Waiting {
   readonly probability: number
 }
 
+/** Erlang's recursion takes a step for each server. More are scaled to this many by the square-root law of Halfin and Whitt. */
+export const mostServers = 100_000
+
 /** Erlang's C for any number of servers >= 1, interpolated between whole numbers. */
 export function waitProbability(servers: number, load: number): number {
-  // So many servers never have a queue; the recursion takes a step for each.
+  // So many servers never have a queue.
   if ((1 - load) * (1 - load) * servers > 200) return 0
+  if (servers > mostServers) return waitProbability(mostServers, 1 - (1 - load) * Math.sqrt(servers / mostServers))
   const [whole, part] = [Math.floor(servers), servers % 1]
   const below = erlangC(whole, load * whole)!
   return part === 0 || below === 0 ? below : below * math.pow(erlangC(whole + 1, load * (whole + 1))! / below, part)
@@ -112,7 +116,7 @@ function meanField(servers: number, load: number, d: number): Waiting {
 function bestOf(d: number, queue: OpenQueue): Waiting {
   const { copies, servers, load, serviceScv } = queue
   const best = shortestQueue(queue)
-  if (waitProbability(servers, load) < 1e-6) return best
+  if (servers > mostServers || waitProbability(servers, load) < 1e-6) return best
   const many = meanField(servers, load, d)
   const rarity = Math.min(10, -math.ln(many.probability + 1e-30))
   const weight = (1 - d / copies) * (1 + (0.1 * rarity * rarity) / Math.sqrt(copies))

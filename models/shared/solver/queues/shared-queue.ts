@@ -151,19 +151,23 @@ function metBy(
   view: (j: number) => View,
   { departures }: SharedQueue,
 ): Met {
-  const arriving = (value: (seen: View) => number): number =>
-    expected(own, (j) => (j < last ? arrivals(j) * value(view(j)) : 0))
-  const [offered, rejected] = [arriving(() => 1), arriving(({ full }) => full)]
-  const [waits, ahead, squares] = [
-    arriving((seen) => seen.waits),
-    arriving((seen) => seen.ahead),
-    arriving((seen) => seen.squares),
-  ]
+  let [offered, rejected, waits, ahead, squares, waiting] = [0, 0, 0, 0, 0, 0]
+  for (let i = 0; i < own.probabilities.length; i++) {
+    const j = own.first + i
+    const seen = view(j)
+    const rate = j < last ? own.probabilities[i]! * arrivals(j) : 0
+    offered += rate
+    rejected += rate * seen.full
+    waits += rate * seen.waits
+    ahead += rate * seen.ahead
+    squares += rate * seen.squares
+    waiting += own.probabilities[i]! * seen.waiting
+  }
   const admitted = Math.max(offered - rejected, 1e-300)
   return {
     lost: offered > 0 ? rejected / offered : 0,
     waitProbability: Math.min(1, waits / admitted),
-    wait: expected(own, (j) => view(j).waiting) / weight / admitted,
+    wait: waiting / weight / admitted,
     ahead: waits > 0 ? ahead / waits : 1,
     aheadScv: waits > 0 ? Math.max(0, (waits * squares) / (ahead * ahead) - 1) : 0,
     speed: frozen(own, (j) => {

@@ -1,4 +1,4 @@
-import { math } from '../../../../engine/index.ts'
+import { type Law, math } from '../../../../engine/index.ts'
 import { heldBy, type Inflow, rateOf, total, type Visit, visitsOf } from '../system/network.ts'
 import { serviceOf } from '../system/waits.ts'
 import { scvOf } from '../times/time.ts'
@@ -39,6 +39,7 @@ export function doubtOf(inflow: Inflow, isSmooth: boolean): number {
       weights.limited * unlike + when(inflows.length > 1, weights.shared) + weights.mixed * Math.min(2, mixed),
     ) +
     when(limit !== undefined, weights.parallel * (1 - total(visits, ({ serialRate }) => serialRate) / rateOf(visits))) +
+    weights.inStep * unlike * memoryOf(inflow, service.mean) +
     weights.repeated *
       Math.min(
         3,
@@ -49,4 +50,19 @@ export function doubtOf(inflow: Inflow, isSmooth: boolean): number {
   // At a saturated queue the wait of closed-loop clients follows from their number.
   const saturation = limit !== undefined && limit.queue === undefined ? math.pow(Math.min(1, queue.load), 16) : 0
   return doubt * rarity * (1 - (1 - weights.saturated) * saturation)
+}
+
+/** How far the clients come back in the order in which they left, from 0 to 1: their think time is long, and varies less than their stay. */
+function memoryOf({ visits, wait }: Inflow, service: number): number {
+  const stay = wait.mean + service
+  return (
+    total(visits, ({ rate, request: { values } }) => {
+      const think = values['number'] === undefined ? undefined : (values['think'] as Law)
+      if (think === undefined || think.mean === 0) return 0
+      const deviation = Math.sqrt(think.variance)
+      return (
+        (rate * Math.max(0, 1 - deviation / think.mean) * stay * think.mean) / (stay + deviation) / (stay + think.mean)
+      )
+    }) / rateOf(visits)
+  )
 }

@@ -1,5 +1,5 @@
 import { math } from '../../../../engine/index.ts'
-import type { Theorem } from '../system/exactness.ts'
+import { isGuarded } from '../system/exactness.ts'
 import type { Check } from '../system/guards.ts'
 import { cycleOf } from '../system/iterate.ts'
 import { heldBy, isParallel, type Network, type Queue, rateOf, total, type Visit, visitsOf } from '../system/network.ts'
@@ -11,9 +11,11 @@ import { weights } from './weights.ts'
 /** A network that is solved, and what is known of how well. */
 export interface Solved {
   readonly network: Network
+  /** The visits with the arrivals of a product-form network if no guard acts, and whatever the guards do. */
   readonly smooth: ReadonlySet<Visit>
-  /** For the queues whose waits are exact if their rates and service times are. */
-  readonly theorems: ReadonlyMap<Queue, Theorem | string>
+  readonly certain: ReadonlySet<Visit>
+  /** For the queues whose waits are exact if their rates and service times are, and no guard acts. */
+  readonly theorems: ReadonlyMap<Queue, string>
   readonly checks: ReadonlyMap<Visit, Check>
   /** The relative change in the last round of the iteration. */
   readonly change: number
@@ -51,7 +53,7 @@ export function errorsOf(solved: Solved): ReadonlyMap<Visit, Errors> {
   const ofClients = new Map<string, number>()
   const rates = (): void =>
     settle(network, network.visits, (visit) =>
-      setRateError(visit, errors, callers.get(visit)!, ofClients, solved.smooth.has(visit)),
+      setRateError(visit, errors, callers.get(visit)!, ofClients, solved.certain.has(visit)),
     )
   // Twice, since losses make rates uncertain, and rates make waits and losses uncertain.
   for (let pass = 0; pass < 2; pass++) {
@@ -69,6 +71,17 @@ export function errorsOf(solved: Solved): ReadonlyMap<Visit, Errors> {
   return errors
 }
 
+/** The error of the fraction of jobs that miss a cache. Its formula leaves out the reads that come while their key is fetched. */
+export function errorOfPasses({
+  role: { passes = 1, passesError, size = Infinity },
+  rate,
+  request,
+  called,
+}: Visit): number {
+  const fetching = (rate / request.share) * passes * called.ok.mean
+  return passesError === undefined ? 0 : passesError + ((1 - passes) * fetching) / size
+}
+
 function setRateError(
   visit: Visit,
   errors: ReadonlyMap<Visit, Errors>,
@@ -82,7 +95,7 @@ function setRateError(
     const { count, times } = calls[place]!
     const earlier = role.choice === undefined ? calls.slice(0, times > 1 ? place + 1 : place) : []
     const ended = total(earlier, (call) => call.share * call.times * errors.get(call.to)!.failure)
-    const passes = role.passesError === undefined ? 0 : role.passesError / role.passes!
+    const passes = role.passesError === undefined ? 0 : errorOfPasses(caller) / role.passes!
     const admitted = 1 - (inflow?.lost ?? 0)
     return caller.rate * count * (admitted * (rate + (isSmooth ? 0 : guard) + ended + passes) + lost)
   })
@@ -94,7 +107,7 @@ function setTimeErrors(visit: Visit, errors: ReadonlyMap<Visit, Errors>, solved:
   const own = errors.get(visit)!
   const each = calls.map(({ to, count, copies }) => (count / copies) * errors.get(to)!.response)
   own.served = isParallel(visit) ? errorOfFork(visit, each) : total(each, (error) => error)
-  own.served += (role.passesError ?? 0) * timeOfAll(called).mean
+  own.served += errorOfPasses(visit) * timeOfAll(called).mean
   // A job that fails earlier or later than expected takes another time.
   const failure = total(calls, ({ to, count, optional }) => (optional ? 0 : count * errors.get(to)!.failure))
   own.served += total(calls, ({ to, count }) => count * errors.get(to)!.failure) * called.ok.mean
@@ -129,7 +142,11 @@ function errorOfFork({ calls, called }: Visit, each: readonly number[]): number 
   )
 }
 
-function setQueueErrors(visit: Visit, errors: ReadonlyMap<Visit, Errors>, { smooth, theorems, change }: Solved): void {
+function setQueueErrors(
+  visit: Visit,
+  errors: ReadonlyMap<Visit, Errors>,
+  { smooth, certain, theorems, change }: Solved,
+): void {
   const { queue, limit, lost, waitProbability } = visit.inflow!
   const own = errors.get(visit)!
   const visits = visitsOf(queue)
@@ -146,7 +163,9 @@ function setQueueErrors(visit: Visit, errors: ReadonlyMap<Visit, Errors>, { smoo
     return
   }
   const doubt = theorems.has(queue)
-    ? 0
+    ? visits.every((one) => certain.has(one) && !isGuarded(one))
+      ? 0
+      : 0.001
     : doubtOf(
         visit.inflow!,
         visits.every((one) => smooth.has(one)),
@@ -158,7 +177,9 @@ function setQueueErrors(visit: Visit, errors: ReadonlyMap<Visit, Errors>, { smoo
     (Math.sqrt(queue.servers) + 1 / Math.max(1 - queue.load, isBounded ? 0.2 : 1e-3)) *
     (queue.limit === undefined ? 1 : weights.held)
   const floor = weights.floor * service * Math.sqrt(Math.sqrt(waitProbability + 1e-12) / queue.servers)
-  const relative = doubt + ofLoad * steepness
+  // The waits of closed-loop clients change no more than their whole cycle does.
+  const most = limit !== undefined && limit.queue === undefined ? cycleOf(limit) / visit.wait.mean : Infinity
+  const relative = doubt + ofLoad * Math.min(steepness, most)
   own.wait = relative * visit.wait.mean + Math.min(relative, 1) * floor
   own.lost =
     queue.room === Infinity || relative === 0

@@ -1,5 +1,4 @@
-import { behind } from '../system/guards.ts'
-import { isParallel, type Queue, type Visit } from '../system/network.ts'
+import { behind, isParallel, type Queue, type Visit } from '../system/network.ts'
 import { reorders } from '../system/waits.ts'
 import type { Errors, Solved } from './errors.ts'
 

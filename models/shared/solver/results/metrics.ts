@@ -1,5 +1,6 @@
 import type { FormulaValue } from '../answer.ts'
 import { heldBy } from '../system/network.ts'
+import { errorOfPasses } from './errors.ts'
 import { stated, type Totals } from './totals.ts'
 
 type Metrics = Readonly<Record<string, (totals: Totals) => FormulaValue | undefined>>
@@ -95,7 +96,7 @@ export const metricsByKind: Readonly<Record<string, Metrics>> = {
         ? undefined
         : t.mean(
             (visit) => (writesOf(visit) === 1 ? 0 : (1 - visit.role.passes!) / (1 - writesOf(visit))),
-            (_, { role }) => role.passesError ?? 0,
+            (_, visit) => errorOfPasses(visit),
             t.visits[0]!.role.passesError === undefined ? 'traffic equations' : 'characteristic time',
             1,
             (visit) => visit.rate * (1 - writesOf(visit)),
@@ -103,7 +104,7 @@ export const metricsByKind: Readonly<Record<string, Metrics>> = {
     fetches: (t) =>
       t.perSecond(
         (visit) => visit.role.passes! - writesOf(visit),
-        (_, { role }) => role.passesError ?? 0,
+        (_, visit) => errorOfPasses(visit),
       ),
     writesOn: (t) => t.perSecond(writesOf),
   },

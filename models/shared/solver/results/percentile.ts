@@ -1,5 +1,4 @@
-import { behind } from '../system/guards.ts'
-import { total, type Visit } from '../system/network.ts'
+import { behind, total, type Visit } from '../system/network.ts'
 import { quantileOf } from '../times/histogram.ts'
 import { hasShape, mixture } from '../times/time.ts'
 import type { Errors, Solved } from './errors.ts'

@@ -1,6 +1,5 @@
 import type { FormulaValue } from '../answer.ts'
-import { behind } from '../system/guards.ts'
-import { admittedOf, heldBy, total, type Visit } from '../system/network.ts'
+import { behind, admittedOf, heldBy, total, type Visit } from '../system/network.ts'
 import type { Errors, Solved } from './errors.ts'
 import { methodOfQueue, methodOfTime } from './methods.ts'
 

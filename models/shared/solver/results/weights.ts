@@ -18,6 +18,7 @@ export const weights = {
   shared: 0.17,
   mixed: 0.39,
   parallel: 0.5,
+  inStep: 0.45,
   repeated: 0.035,
   rarity: 0.2,
   saturated: 0.12,

@@ -103,6 +103,8 @@ function queuesOf(reading: Reading, unknown: Unknown): Map<string, Queue> {
   const { graph, p, roles, callers } = reading
   const most = mostJobs(reading, unknown)
   const queues = new Map<string, Queue>()
+  const isAsynchronous = (name: string): boolean =>
+    [...(roles.get(name)?.values() ?? [])].some((role) => role.isAsynchronous === true)
   for (const [name, byRequest] of roles) {
     const all = [...byRequest.values()]
     const pool = all[0]?.pool
@@ -131,7 +133,11 @@ function queuesOf(reading: Reading, unknown: Unknown): Map<string, Queue> {
     })
   }
   for (const queue of queues.values()) {
-    if (![...queues.keys()].some((other) => callers.get(other)!.has(queue.name))) continue
+    const waitedFor = new Set([queue.name])
+    for (const name of waitedFor)
+      for (const { to } of graph.get(name)!.calls) if (!isAsynchronous(to)) waitedFor.add(to)
+    const isInCycle = callers.get(queue.name)!.has(queue.name)
+    if (!isInCycle && ![...waitedFor].some((other) => other !== queue.name && queues.has(other))) continue
     if (queue.holds) queue.limit = newLimit(queue.name, queue, 0, 0)
     else if (queue.room < Infinity)
       throw new NoFormula(queue.name, 'its room also counts jobs that have left their server')

@@ -1,4 +1,5 @@
 import { isPassive } from '../parts/role.ts'
+import { mostServers } from '../queues/open-queue.ts'
 import { isParallel, type Network, type Queue, type Visit, visitsOf } from './network.ts'
 import { isMemoryless, reorders } from './waits.ts'
 
@@ -22,14 +23,7 @@ function isQuasiReversible(visit: Visit): boolean {
   const { role, inflow, calls } = visit
   const queue = inflow?.queue
   const isInOrder = role.choice?.spread === 'round-robin' && calls.length > 1
-  if (
-    isGuarded(visit) ||
-    isParallel(visit) ||
-    isInOrder ||
-    role.passesError !== undefined ||
-    role.isAsynchronous === true
-  )
-    return false
+  if (isParallel(visit) || isInOrder || role.passesError !== undefined || role.isAsynchronous === true) return false
   if (queue === undefined) return true
   return (
     queue.room === Infinity &&
@@ -44,10 +38,11 @@ function isQuasiReversible(visit: Visit): boolean {
 /**
  * The visits whose arrivals are those of a product-form network: all that their jobs, and the jobs in their queue, have passed before
  * is quasi-reversible. For jobs that come back, such as those of closed-loop clients, this includes the visit itself.
+ * @param acts whether the guard of a visit counts
  */
-export function smoothVisits({ visits }: Network): Set<Visit> {
+export function smoothVisits({ visits }: Network, acts: (visit: Visit) => boolean): Set<Visit> {
   const arriving = new Set(visits)
-  const reversible = new Set(visits.filter(isQuasiReversible))
+  const reversible = new Set(visits.filter((visit) => !acts(visit) && isQuasiReversible(visit)))
   const leaving = new Set(reversible)
   for (let size = Infinity; arriving.size + leaving.size < size;) {
     size = arriving.size + leaving.size
@@ -75,8 +70,9 @@ export function smoothVisits({ visits }: Network): Set<Visit> {
 /** Given that its service times have exact moments. @param smooth by `smoothVisits` */
 export function theoremOf(queue: Queue, smooth: ReadonlySet<Visit>): Theorem | undefined {
   const visits = visitsOf(queue)
-  if (queue.limit !== undefined || !isRandom(queue) || queue.isOverloaded) return undefined
-  if (!visits.every((visit) => smooth.has(visit) && !isGuarded(visit))) return undefined
+  if (queue.limit !== undefined || !isRandom(queue) || queue.isOverloaded || queue.servers > mostServers)
+    return undefined
+  if (!visits.every((visit) => smooth.has(visit))) return undefined
   if (queue.inflows.some(({ limit }) => limit !== undefined)) return 'product form'
   if (queue.room === queue.servers) return 'Erlang B'
   if (isMemoryless(queue)) return queue.room < Infinity ? 'M/M/c/K' : 'M/M/c'

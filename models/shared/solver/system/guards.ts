@@ -4,7 +4,7 @@ import { bisect } from '../../formulas/bisection.ts'
 import { tailOf } from '../times/histogram.ts'
 import { hasShape, type Time } from '../times/time.ts'
 import { isGuarded } from './exactness.ts'
-import { type Network, rateOf, type Visit } from './network.ts'
+import { behind, type Network, rateOf, type Visit } from './network.ts'
 import { timeOfAll } from './responses.ts'
 
 /** How often a time-out, a retry, a breaker or a limiter would act, and whether that is seldom enough to be left out. */
@@ -18,13 +18,6 @@ export interface Check {
 /** The fraction of jobs on which a guard may act; and the same if it can start a retry storm or open a breaker. */
 export const seldom = 1e-3
 export const verySeldom = 1e-6
-
-/** The visits behind one, itself included. */
-export function behind(visit: Visit): Set<Visit> {
-  const reached = new Set([visit])
-  for (const { calls } of reached) for (const { to } of calls) reached.add(to)
-  return reached
-}
 
 /**
  * An upper bound on the fraction of Poisson arrivals that find a token bucket empty.

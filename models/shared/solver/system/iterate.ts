@@ -1,5 +1,5 @@
 import { TooLarge } from '../queues/aggregation.ts'
-import { type Limit, type Network, NoFormula, total } from './network.ts'
+import { type Limit, type Network, NoFormula, type Queue, total } from './network.ts'
 import { setRates, setResponses } from './rates.ts'
 import { timeOfAll } from './responses.ts'
 import { Round } from './round.ts'
@@ -9,7 +9,7 @@ const mostRounds = 40
 /** Later rounds go half of the way, which ends oscillations. */
 const undamped = 5
 /** The terms that all rounds together may sum. */
-export const mostTerms = 8_000_000
+export const mostTerms = 3_000_000
 
 /** The mean time from one request of a closed-loop client to its next, s. */
 export const cycleOf = ({ think, visits }: Limit): number =>
@@ -17,11 +17,11 @@ export const cycleOf = ({ think, visits }: Limit): number =>
 
 /**
  * Solves a network: sets its rates, waits and times.
- * @param toleranceOf the relative change of a round at which it ends, asked once the rates are known
+ * @param exactOnes the queues that a theorem covers, asked once the rates are known
  * @returns the change of the last round
  * @throws NoFormula
  */
-export function iterate(network: Network, toleranceOf: () => number): number {
+export function iterate(network: Network, exactOnes: () => ReadonlyMap<Queue, unknown>): number {
   const { visits, queues } = network
   const clients = network.limits.filter(({ queue }) => queue === undefined)
 
@@ -32,7 +32,10 @@ export function iterate(network: Network, toleranceOf: () => number): number {
     limit.throughput = limit.population / cycleOf(limit)
   }
   setRates(network)
-  const tolerance = toleranceOf()
+  const exact = exactOnes()
+  const isExact = queues.every((queue) => exact.has(queue))
+  const hasOnlyExactLimits = network.limits.every(({ inflows }) => inflows.every(({ queue }) => exact.has(queue)))
+  const tolerance = exact.size > 0 && hasOnlyExactLimits ? 1e-11 : 5e-4
   const effort = { left: mostTerms, unlikely: Math.min(1e-8, tolerance / 1e4) }
   let change = 0
   for (let count = 0; count < mostRounds && queues.length > 0; count++) {
@@ -53,11 +56,21 @@ export function iterate(network: Network, toleranceOf: () => number): number {
       (most, value, i) => Math.max(most, Math.abs(value - before[i]!) / (value + before[i]!) || 0),
       0,
     )
+    if (isDirect(network, isExact)) return 0
     if (change <= tolerance) break
     // The rest of the effort would not pay for another round.
     if (count > 2 && effort.left < (2 * (mostTerms - effort.left)) / count) break
   }
   return change
+}
+
+/** Whether a second round would find the same: no queue depends on the solution of another, or on its own. */
+function isDirect({ queues, limits, visits }: Network, isExact: boolean): boolean {
+  if (queues.some(({ inflows, isOverloaded }) => inflows.length > 1 || isOverloaded)) return false
+  if (isExact) return true
+  return (
+    queues.length === 1 && limits.length === 0 && visits.every(({ repeats, inflow }) => repeats === 0 && !inflow?.lost)
+  )
 }
 
 const stateOf = ({ visits }: Network): number[] =>

@@ -142,3 +142,10 @@ export const heldBy = ({ role, served }: Visit): Time => (role.pool?.holds === f
 /** Whether a part makes its calls at the same time. */
 export const isParallel = ({ part, role }: Visit): boolean =>
   role.fork !== undefined || (part.given.together === true && role.choice === undefined)
+
+/** The visits behind one, itself included. */
+export function behind(visit: Visit): Set<Visit> {
+  const reached = new Set([visit])
+  for (const { calls } of reached) for (const { to } of calls) reached.add(to)
+  return reached
+}

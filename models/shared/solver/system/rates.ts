@@ -1,6 +1,18 @@
-import { noTime, scvOf, type Time } from '../times/time.ts'
-import { admittedOf, heldBy, isParallel, type Network, NoFormula, rateOf, type Visit, visitsOf } from './network.ts'
+import { mixture, noTime, scvOf, type Time } from '../times/time.ts'
+import {
+  admittedOf,
+  behind,
+  heldBy,
+  isParallel,
+  type Network,
+  NoFormula,
+  rateOf,
+  type Visit,
+  visitsOf,
+} from './network.ts'
+import { type Callers, setRepeats } from './repeats.ts'
 import { respond } from './responses.ts'
+import { serviceOf } from './waits.ts'
 
 /** A cycle that has not died away after so many rounds does not end. */
 const mostRounds = 4000
@@ -12,15 +24,16 @@ const mostRounds = 4000
 export function settle(network: Network, visits: readonly Visit[], pass: (visit: Visit) => number): void {
   const before = visits.map(() => NaN)
   for (let round = 0; ; round++) {
-    let changed: Visit | undefined
+    const changed: Visit[] = []
     for (const [i, visit] of visits.entries()) {
       const value = pass(visit)
-      if (!(Math.abs(value - before[i]!) <= 1e-13 * value && value < Infinity)) changed = visit
+      if (!(Math.abs(value - before[i]!) <= 1e-13 * value && value < Infinity)) changed.push(visit)
       before[i] = value
     }
-    if (changed === undefined || !network.hasCycles) return
-    if (round > Math.min(mostRounds, 200_000 / visits.length))
-      throw new NoFormula(changed.part.name, 'its calls go round a cycle too often')
+    if (changed.length === 0 || !network.hasCycles) return
+    if (round < Math.min(mostRounds, 200_000 / visits.length)) continue
+    const inCycle = changed.find((visit) => visit.calls.some(({ to }) => behind(to).has(visit))) ?? changed[0]!
+    throw new NoFormula(inCycle.part.name, 'its calls go round a cycle too often')
   }
 }
 
@@ -36,8 +49,7 @@ export function setResponses(network: Network): void {
   })
 }
 
-/** For each visit, the calls that lead to it, with their place among those of the caller. */
-export function callersOf({ visits }: Network): Map<Visit, (readonly [caller: Visit, place: number])[]> {
+export function callersOf({ visits }: Network): Callers {
   const callers = new Map(visits.map((visit) => [visit, [] as (readonly [Visit, number])[]]))
   for (const visit of visits) for (const [place, { to }] of visit.calls.entries()) callers.get(to)!.push([visit, place])
   return callers
@@ -52,56 +64,51 @@ export function setRates(network: Network): void {
   const closed = new Map(network.limits.map(({ name, throughput }) => [name, throughput]))
   settle(network, network.visits, (visit) => {
     const { part, role, request } = visit
-    let [rate, serialRate, excess, repeats] = [0, 0, 0, 0]
+    let [rate, serialRate, excess] = [0, 0, 0]
     if (role.source !== undefined)
       rate = serialRate = request.share * (closed.get(part.name) ?? role.source.rate! * network.copiesOf(part.name))
     for (const [caller, place] of callers.get(visit)!) {
-      const { count, serialCount, times, copies } = caller.calls[place]!
+      const { count, serialCount } = caller.calls[place]!
       const admitted = admittedOf(caller)
       // Within a limit of its own, every job of the caller is on its critical path.
       const isOwn = caller.inflow?.queue.limit !== undefined || caller.rate === 0
       rate += admitted * count
       serialRate += admitted * serialCount * (isOwn ? 1 : caller.serialRate / caller.rate)
       excess += admitted * count * excessOfCall(caller, place)
-      repeats += admitted * count * (times - 1 + (caller.repeats * count) / copies)
     }
     visit.rate = rate
     visit.serialRate = serialRate
     visit.excess = rate > 0 ? excess / rate : 0
-    visit.repeats =
-      role.source === undefined ? (rate > 0 && !network.hasCycles ? repeats / rate : 0) : repeatsOfSession(visit)
     return rate
   })
+  setRepeats(network, callers)
   for (const visit of network.visits.toReversed()) {
     const last = visit.calls.at(-1)
     visit.excessAfter =
-      last?.count === 1 && !isParallel(visit) ? last.to.excessAfter : excessOfDepartures(visit, heldBy(visit))
+      last?.count === 1 && !isParallel(visit) ? last.to.excessAfter : excessOfDepartures(visit, heldBy)
   }
-}
-
-/** The requests of a session count as far as they follow each other faster than a queue forgets. */
-function repeatsOfSession({ role, served }: Visit): number {
-  const { requests = 1, think = 0 } = role.source!
-  return requests === 1 || served.mean === 0 ? 0 : (2 * (requests - 1) * served.mean) / (served.mean + think / 2)
 }
 
 function excessOfCall(caller: Visit, place: number): number {
   const { calls, role } = caller
   const { share, count } = calls[place]!
   const before = role.choice === undefined && !isParallel(caller) ? calls[place - 1] : undefined
-  const stream = before?.count === 1 ? before.to.excessAfter : excessOfDepartures(caller, role.work ?? noTime)
+  const stream =
+    before?.count === 1 ? before.to.excessAfter : excessOfDepartures(caller, (visit) => visit.role.work ?? noTime)
   if (role.choice?.spread === 'round-robin' && share < 1) return share * (1 + stream) - 1
   return stream * Math.min(1, count)
 }
 
 /** The jobs of a visit are a random part of all that leave its queue. @param after the time from the start of their service */
-function excessOfDepartures(visit: Visit, after: Time): number {
+function excessOfDepartures(visit: Visit, after: (visit: Visit) => Time): number {
   const queue = visit.inflow?.queue
   if (queue === undefined || visit.rate === 0) return visit.excess
+  const all = visitsOf(queue)
+  const time = mixture(all.map((one) => [one.rate, after(one)]))
   const square = Math.min(1, queue.load) * Math.min(1, queue.load)
-  const ofService =
-    ((Math.min(10, scvOf(after)) - 1) * after.mean) /
-    (heldBy(visit).mean || 1) /
-    Math.sqrt(queue.servers * queue.copies)
-  return (1 - square) * visit.excess + (square * ofService * visit.rate) / rateOf(visitsOf(queue))
+  const ofService = ((Math.min(10, scvOf(time)) - 1) * time.mean) / (serviceOf(all).mean || 1)
+  return (
+    (1 - square) * visit.excess +
+    (square * ofService * visit.rate) / rateOf(all) / Math.sqrt(queue.servers * queue.copies)
+  )
 }

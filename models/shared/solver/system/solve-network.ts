@@ -4,9 +4,9 @@ import type { Solved } from '../results/errors.ts'
 import { buildNetwork } from './build.ts'
 import { solveClosedExactly } from './exact-closed.ts'
 import { isGuarded, smoothVisits, theoremOf } from './exactness.ts'
-import { behind, type Check, checkGuard, seldom } from './guards.ts'
+import { type Check, checkGuard, seldom } from './guards.ts'
 import { iterate } from './iterate.ts'
-import { isParallel, type Network, NoFormula, type Queue, type Visit } from './network.ts'
+import { behind, isParallel, type Network, NoFormula, type Queue, type Visit } from './network.ts'
 import type { Unknown } from './unknown.ts'
 import { hasShape } from '../times/time.ts'
 
@@ -17,23 +17,17 @@ import { hasShape } from '../times/time.ts'
 export function solveNetwork(reading: Reading, unknown: Unknown): Solved {
   const network = buildNetwork(reading, unknown)
   refuseBeforehand(network)
-  const theorems = new Map<Queue, string>()
-  let smooth = new Set<Visit>()
-  const classify = (): void => {
-    smooth = smoothVisits(network)
-    theorems.clear()
-    for (const queue of network.queues) {
-      const theorem = theoremOf(queue, smooth)
-      if (theorem !== undefined) theorems.set(queue, theorem)
+  const classify = (): { smooth: Set<Visit>; theorems: Map<Queue, string> } => {
+    const smooth = smoothVisits(network, () => false)
+    const found = network.queues.map((queue) => [queue, theoremOf(queue, smooth)] as const)
+    return {
+      smooth,
+      theorems: new Map(found.flatMap(([queue, theorem]) => (theorem === undefined ? [] : [[queue, theorem]]))),
     }
   }
-  const change = iterate(network, () => {
-    classify()
-    return theorems.size > 0 && network.limits.every(({ inflows }) => inflows.every(({ queue }) => theorems.has(queue)))
-      ? 1e-11
-      : 5e-4
-  })
-  classify()
+  const change = iterate(network, () => classify().theorems)
+  // Only the solution shows which queues are overloaded.
+  const { smooth, theorems } = classify()
   const closed = [...theorems].flatMap(([queue, theorem]) => (theorem === 'product form' ? queue : []))
   const methods = solveClosedExactly(network, closed)
   for (const queue of closed) {
@@ -50,7 +44,8 @@ export function solveNetwork(reading: Reading, unknown: Unknown): Solved {
         : checkGuard(visit, network)
     if (check !== undefined) checks.set(visit, check)
   }
-  return { network, smooth, theorems, checks, change }
+  const certain = smoothVisits(network, isGuarded)
+  return { network, smooth, certain, theorems, checks, change }
 }
 
 function refuseBeforehand({ visits, limits }: Network): void {

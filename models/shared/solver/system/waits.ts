@@ -38,14 +38,22 @@ function shapeOf(service: Time, servers: number): number {
   return Math.max(0, ((few + 1) / (few - 1)) * ((1 + scv) / ((few + 1) * first) - 1))
 }
 
-/** A queue in the terms of the formulas for open queues. @param openness see `opennessOf` */
+/** A queue in the terms of the formulas for open queues. @param openness see `Surroundings`; a limit to the jobs only weakens their bursts */
 export function asOpenQueue(queue: Queue, service: Time, load: number, openness: number): OpenQueue {
   const { copies, servers, spread = 1, shapes } = queue
   const visits = visitsOf(queue)
   const excess = total(visits, (visit) => visit.rate * visit.excess) / rateOf(visits)
   const shape = (count: number): number =>
     getOrInsert(shapes, count, () => (isMemoryless(queue) ? 1 : shapeOf(service, count)))
-  return { copies, servers, load, spread, arrivalScv: 1 + openness * excess, serviceScv: scvOf(service), shape }
+  return {
+    copies,
+    servers,
+    load,
+    spread,
+    arrivalScv: 1 + Math.max(openness, 0.6) * excess,
+    serviceScv: scvOf(service),
+    shape,
+  }
 }
 
 /** A wait from its mean, the probability that there is one, and the distribution of those that there are, in any unit. */

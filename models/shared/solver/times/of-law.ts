@@ -109,7 +109,7 @@ export function timeOfLaw(law: Law): Time {
 /** The gamma distribution with a mean and a squared coefficient of variation. Its shape is rounded, so that few have to be computed. */
 export function gammaTime(mean: number, scv: number): Time {
   const make = (): Histogram => {
-    const shape = Number((1 / scv).toPrecision(2))
+    const shape = scv < 1.1 && scv > 0.2 ? Math.round(5 / scv) / 5 : Number((1 / scv).toPrecision(2))
     return scv < 1e-6 ? pointAt(mean) : stretched(remembered(laws.gamma(shape, 1)), mean / shape)
   }
   return timeOf(mean, mean * mean * scv, [], make)
