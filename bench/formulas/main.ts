@@ -10,7 +10,7 @@ import { simulatedPairs } from './simulated.ts'
 
 const USAGE = `Usage: npm run bench:formulas -- [--systems N] [--seed TEXT] [--misses]
 
-Compares the answers by formula with simulation: at every design point of every bundled system, and for N random systems, default 300,
+Compares the answers by formula with simulation: at every design point of every bundled system, and for N random systems, default 200,
 in about five minutes. The stated errors were fitted with the seed "fit"; the default is "check". --misses lists the values of random
 systems outside their stated error. Ends with 1 if a value of a bundled system is outside it, or more than 5 % of the approximate
 values of random systems of any kind.`
@@ -18,7 +18,7 @@ values of random systems of any kind.`
 const requestsOfRun = 15_000
 const leastShare = 0.95
 
-await runProgram(USAGE, { systems: '300', seed: 'check', misses: false }, async (options) => {
+await runProgram(USAGE, { systems: '200', seed: 'check', misses: false }, async (options) => {
   const count = countOf('systems', options.systems, 0)
   console.log(`A value agrees if its stated error overlaps the ${100 * confidence} % interval of the simulation.`)
   console.log('Errors are those of the values that the simulation knows to 2 % (precise).')

@@ -15,10 +15,10 @@ it('decides for every parameter of these whether a formula reads it, may ignore 
   for (const [name, known] of Object.entries(knownParameters)) {
     if (typeof known === 'string') continue
     const { parameters, metrics } = partKinds.get(name)!
-    expect([known.read, known.idle, known.fixed].flatMap(namesIn).toSorted(), name).toEqual(
+    expect([known.read, known.idle, known.fixed].flatMap(namesIn).toSorted()).toEqual(
       Object.keys(parameters).toSorted(),
     )
-    expect(Object.keys(metrics), name).toEqual(expect.arrayContaining(Object.keys(metricsByKind[name]!)))
+    expect(Object.keys(metrics)).toEqual(expect.arrayContaining(Object.keys(metricsByKind[name]!)))
   }
 })
 

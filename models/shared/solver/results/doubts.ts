@@ -27,7 +27,10 @@ export function doubtOf(inflow: Inflow, isSmooth: boolean): number {
   const doubt =
     weights.always +
     when(queue.servers > 1 || queue.room < Infinity, weights.service * unlike) +
-    when(!isSmooth, weights.arrivals + weights.irregular * Math.min(2, Math.abs(excess) / (1.1 + excess + scv))) +
+    when(
+      !isSmooth,
+      weights.arrivals + weights.irregular * (isLimited ? 2 : 1) * Math.min(2, Math.abs(excess) / (1.1 + excess + scv)),
+    ) +
     when(!isSmooth || spread !== 1, weights.constant * Math.max(0, 1 - 2 * scv)) +
     when(copies > 1 && spread === 'round-robin', weights.inTurn) +
     when(isCompared, weights.compared) +

@@ -133,14 +133,14 @@ function queuesOf(reading: Reading, unknown: Unknown): Map<string, Queue> {
     })
   }
   for (const queue of queues.values()) {
+    if (!queue.holds && queue.room < Infinity && graph.get(queue.name)!.calls.length > 0)
+      throw new NoFormula(queue.name, 'its room also counts jobs that have left their server')
     const waitedFor = new Set([queue.name])
     for (const name of waitedFor)
       for (const { to } of graph.get(name)!.calls) if (!isAsynchronous(to)) waitedFor.add(to)
     const isInCycle = callers.get(queue.name)!.has(queue.name)
     if (!isInCycle && ![...waitedFor].some((other) => other !== queue.name && queues.has(other))) continue
     if (queue.holds) queue.limit = newLimit(queue.name, queue, 0, 0)
-    else if (queue.room < Infinity)
-      throw new NoFormula(queue.name, 'its room also counts jobs that have left their server')
   }
   return queues
 }

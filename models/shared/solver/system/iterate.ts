@@ -1,7 +1,7 @@
 import { TooLarge } from '../queues/aggregation.ts'
 import { type Limit, type Network, NoFormula, type Queue, total } from './network.ts'
 import { setRates, setResponses } from './rates.ts'
-import { timeOfAll } from './responses.ts'
+
 import { Round } from './round.ts'
 import { shareWaits } from './waits.ts'
 
@@ -22,11 +22,10 @@ export const cycleOf = ({ think, visits }: Limit): number =>
  * @throws NoFormula
  */
 export function iterate(network: Network, exactOnes: () => ReadonlyMap<Queue, unknown>): number {
-  const { visits, queues } = network
+  const { queues } = network
   const clients = network.limits.filter(({ queue }) => queue === undefined)
 
-  setResponses(network)
-  for (const visit of visits) [visit.idle, visit.idleOk] = [timeOfAll(visit.response), visit.response.ok]
+  setResponses(network, true)
   for (const limit of clients) {
     if (cycleOf(limit) === 0) throw new NoFormula(limit.name, 'its requests take no time')
     limit.throughput = limit.population / cycleOf(limit)

@@ -11,7 +11,7 @@ import {
   visitsOf,
 } from './network.ts'
 import { type Callers, setRepeats } from './repeats.ts'
-import { respond } from './responses.ts'
+import { respond, timeOfAll } from './responses.ts'
 import { serviceOf } from './waits.ts'
 
 /** A cycle that has not died away after so many rounds does not end. */
@@ -37,14 +37,15 @@ export function settle(network: Network, visits: readonly Visit[], pass: (visit:
   }
 }
 
-/** Sets the times of all visits from their waits. */
-export function setResponses(network: Network): void {
+/** Sets the times of all visits from their waits. @param isIdle whether nothing waits yet */
+export function setResponses(network: Network, isIdle = false): void {
   const calleesFirst = network.visits.toReversed()
   // Distributions begin anew, or their depth would grow with every solution.
   if (network.hasCycles)
     for (const visit of calleesFirst) visit.response = { ...visit.response, ok: noTime, failed: noTime }
   settle(network, calleesFirst, (visit) => {
     respond(visit, network.copiesOf)
+    if (isIdle) [visit.idle, visit.idleOk] = [timeOfAll(visit.response), visit.response.ok]
     return visit.response.ok.mean + visit.response.success
   })
 }
