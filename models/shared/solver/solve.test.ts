@@ -323,6 +323,16 @@ describe('parts without a formula', () => {
 })
 
 describe('an overload', () => {
+  it('is bounded by the bottleneck where a retry has no formula', () => {
+    const { overloaded, bounds } = solve({
+      clients: open(20, 'retry'),
+      retry: { part: 'retry', timeout: 1, calls: { to: 'web', times: 2 } },
+      web: station(0.1),
+    })
+    expect(overloaded).toEqual([{ part: 'web', load: 4 }])
+    expect(bounds).toEqual({ 'clients.throughput': { side: 'at most', value: 5, method: 'bottleneck' } })
+  })
+
   it('gives the throughput and the load behind it, and no latency', () => {
     const { overloaded, values } = solve({
       clients: open(20, 'web'),

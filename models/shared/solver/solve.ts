@@ -13,7 +13,7 @@ import { overloadBehind, solveNetwork } from './system/solve-network.ts'
 import { type Unknown, unknownFrom } from './system/unknown.ts'
 
 /** Larger systems take too long. */
-export const mostParts = 300
+const mostParts = 300
 
 const nothing: Formulas = { values: {}, bounds: {}, assumptions: [], withoutFormula: [], overloaded: [] }
 

@@ -33,7 +33,7 @@ export interface Waiting {
 export const mostServers = 100_000
 
 /** Erlang's C for any number of servers >= 1, interpolated between whole numbers. */
-export function waitProbability(servers: number, load: number): number {
+function waitProbability(servers: number, load: number): number {
   // So many servers never have a queue.
   if ((1 - load) * (1 - load) * servers > 200) return 0
   if (servers > mostServers) return waitProbability(mostServers, 1 - (1 - load) * Math.sqrt(servers / mostServers))
@@ -46,7 +46,7 @@ export function waitProbability(servers: number, load: number): number {
  * The mean wait of M/G/c over that of M/M/c: exact for one server, for exponential service, and in light and in heavy traffic.
  * @source Boxma, Cohen and Huffels, Operations Research 27(6), 1979, with M/D/c by Cosmetatos, INFOR 13(3), 1975.
  */
-export function serviceFactor(servers: number, { load, serviceScv, shape }: OpenQueue): number {
+function serviceFactor(servers: number, { load, serviceScv, shape }: OpenQueue): number {
   if (servers === 1) return (1 + serviceScv) / 2
   const correction = ((1 - load) * (servers - 1) * (Math.sqrt(4 + 5 * servers) - 2)) / (16 * load * servers)
   const ofConstant = Math.min(servers / (servers + 1), (1 + correction) / 2)

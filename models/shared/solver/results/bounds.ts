@@ -5,7 +5,8 @@ import { copiesOf } from '../../../contract/parts/system-parts.ts'
 import type { FormulaBound } from '../answer.ts'
 
 /** The throughput that the clients offer, or that they would reach if responses took no time, 1/s. */
-function offeredBy({ name, kind, flow }: FlowNode, p: Values): number {
+function offeredBy({ name, kind, flow, given }: FlowNode, p: Values): number {
+  if (given.only !== undefined) return Infinity
   if (kind.name === 'open-clients' && flow.pattern?.isPoisson === true) return flow.begins! * copiesOf(name, p)
   if (kind.name !== 'closed-clients' || typeof p[`${name}.number`] !== 'number') return Infinity
   return ((p[`${name}.number`] as number) * copiesOf(name, p)) / (p[`${name}.think`] as Law).mean

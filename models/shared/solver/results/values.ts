@@ -56,7 +56,8 @@ export function valuesOf(
       ...further.filter(({ of }) => of === declared),
     ]) {
       const found = percentileOf(visits, quantile, solved, errors)
-      if (found !== undefined) values[full] = stated(found.value, found.error, totals.methodOfTime)
+      if (found !== undefined && Number.isFinite(found.value + found.error))
+        values[full] = stated(found.value, found.error, totals.methodOfTime)
     }
   }
   return values

@@ -9,13 +9,13 @@ import { atOnce } from './responses.ts'
 import type { Unknown } from './unknown.ts'
 
 /** Larger networks take too long. */
-export const mostVisits = 2000
+const mostVisits = 2000
 
 /** The network of the parts whose load is known. A call to any other part takes no time in it. */
 export function buildNetwork(reading: Reading, unknown: Unknown): Network {
   const { graph, p, roles } = reading
   const queues = queuesOf(reading, unknown)
-  const limits: Limit[] = [...queues.values()].flatMap(({ limit }) => limit ?? [])
+
   const known = new Map<string, Visit>()
   const done = new Set<Visit>()
   let hasCycles = false
@@ -63,6 +63,9 @@ export function buildNetwork(reading: Reading, unknown: Unknown): Network {
     const first = visit(graph.get(name)!, request, limit)
     limit?.visits.push(first)
   }
+  // Calls with a share of 0 reach no queue.
+  for (const queue of queues.values()) if (queue.limit?.inflows.length === 0) queue.limit = undefined
+  const limits = [...queues.values()].flatMap(({ limit }) => limit ?? [])
   return {
     visits: [...done].reverse(),
     queues: [...queues.values()].filter(({ inflows }) => inflows.length > 0),

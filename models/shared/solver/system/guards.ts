@@ -17,7 +17,7 @@ export interface Check {
 
 /** The fraction of jobs on which a guard may act; and the same if it can start a retry storm or open a breaker. */
 export const seldom = 1e-3
-export const verySeldom = 1e-6
+const verySeldom = 1e-6
 
 /**
  * An upper bound on the fraction of Poisson arrivals that find a token bucket empty.

@@ -9,7 +9,7 @@ const mostRounds = 40
 /** Later rounds go half of the way, which ends oscillations. */
 const undamped = 5
 /** The terms that all rounds together may sum. */
-export const mostTerms = 3_000_000
+const mostTerms = 3_000_000
 
 /** The mean time from one request of a closed-loop client to its next, s. */
 export const cycleOf = ({ think, visits }: Limit): number =>
