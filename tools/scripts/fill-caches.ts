@@ -27,6 +27,7 @@ system:
   balancer: { part: balancer, policy: least-loaded, calls: web }
   web: { part: station, copies: 2, servers: 2, work: exponential(5ms), calls: database }
   database: { part: station, servers: 2, work: "erlang(4, 5ms)" }
+vary: { clients.rate: [50/s, 300/s], database.servers: [2, 8] }
 `
 const withCode = `
 system:
