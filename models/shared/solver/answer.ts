@@ -33,7 +33,7 @@ export interface PartNote {
 /** A part at which more work arrives than it can do, so that its queue has no steady state. */
 export interface OverloadedPart {
   readonly part: string
-  /** Arrival rate over capacity, >= 1. */
+  /** The arrival rate if nothing before it held jobs back, over its capacity; >= 1. */
   readonly load: number
 }
 

@@ -329,7 +329,7 @@ describe('an overload', () => {
       retry: { part: 'retry', timeout: 1, calls: { to: 'web', times: 2 } },
       web: station(0.1),
     })
-    expect(overloaded).toEqual([{ part: 'web', load: 4 }])
+    expect(overloaded).toEqual([{ part: 'web', load: expect.closeTo(4, 9) }])
     expect(bounds).toEqual({ 'clients.throughput': { side: 'at most', value: 5, method: 'bottleneck' } })
   })
 

@@ -8,7 +8,7 @@ import { isPassive } from './parts/role.ts'
 import { boundsOf } from './results/bounds.ts'
 import type { Solved } from './results/errors.ts'
 import { type Sight, valuesOf } from './results/values.ts'
-import { behind, NoFormula } from './system/network.ts'
+import { behind, NoFormula, offeredLoadOf } from './system/network.ts'
 import { overloadBehind, solveNetwork } from './system/solve-network.ts'
 import { type Unknown, unknownFrom } from './system/unknown.ts'
 
@@ -84,7 +84,7 @@ function solveWhatHasFormulas(reading: Reading): Outcome {
       const spared = acting.flatMap(([visit]) => (visit.role.guard!.sheds === true ? [...behind(visit)] : []))
       for (const queue of solved.network.queues)
         if (queue.isOverloaded && !spared.some(({ inflow }) => inflow?.queue === queue))
-          loads.set(queue.name, queue.load)
+          loads.set(queue.name, offeredLoadOf(queue))
       for (const [{ part }, { text }] of acting) {
         reasons.set(part.name, text)
         if ([...reading.roles.get(part.name)!.values()].every(({ guard }) => isPassive(guard!))) passive.add(part.name)

@@ -162,15 +162,9 @@ function setQueueErrors(
     own.lost = (1 - lost) * (0.002 + (queue.limit === undefined ? ofLoad : 0.05))
     return
   }
-  const doubt = theorems.has(queue)
-    ? visits.every((one) => certain.has(one) && !isGuarded(one))
-      ? 0
-      : 0.001
-    : doubtOf(
-        visit.inflow!,
-        visits.every((one) => smooth.has(one)),
-      ) +
-      4 * change
+  const isSmooth = visits.every((one) => smooth.has(one))
+  const ofTheorem = visits.every((one) => certain.has(one) && !isGuarded(one)) ? 0 : 0.001
+  const doubt = theorems.has(queue) ? ofTheorem : doubtOf(visit.inflow!, isSmooth) + 4 * change
   // How much faster than the load the wait grows. The waits within a limit are part of its rates already.
   const isBounded = limit !== undefined || queue.room < Infinity
   const steepness =
@@ -181,15 +175,9 @@ function setQueueErrors(
   const most = limit !== undefined && limit.queue === undefined ? cycleOf(limit) / visit.wait.mean : Infinity
   const relative = doubt + ofLoad * Math.min(steepness, most)
   own.wait = relative * visit.wait.mean + Math.min(relative, 1) * floor
-  own.lost =
-    queue.room === Infinity || relative === 0
-      ? 0
-      : relative * lost * (1 - lost) * (1 - math.ln(lost + 1e-9) / 2) + relative * 1e-3
-  if (
-    limit === undefined &&
-    queue.room === Infinity &&
-    relative > 0 &&
-    queue.load * (1 + (queue.limit === undefined ? 2 * ofLoad : 0.15)) >= 1
-  )
-    own.stall += 0.01
+  if (relative === 0) return
+  // Rare losses are known less well than frequent ones.
+  if (queue.room < Infinity) own.lost = relative * (lost * (1 - lost) * (1 - math.ln(lost + 1e-9) / 2) + 1e-3)
+  const mayBeOverloaded = queue.load * (1 + (queue.limit === undefined ? 2 * ofLoad : 0.15)) >= 1
+  if (!isBounded && mayBeOverloaded) own.stall += 0.01
 }

@@ -120,6 +120,7 @@ function queuesOf(reading: Reading, unknown: Unknown): Map<string, Queue> {
     const state = {
       load: 0,
       isOverloaded: false,
+      offered: 0,
       variability: 1,
       shapes: new Map(),
       fewest: 0,

@@ -1,7 +1,6 @@
 import { TooLarge } from '../queues/aggregation.ts'
-import { type Limit, type Network, NoFormula, type Queue, total } from './network.ts'
+import { type Limit, type Network, NoFormula, type Queue, rateOf, total, visitsOf } from './network.ts'
 import { setRates, setResponses } from './rates.ts'
-
 import { Round } from './round.ts'
 import { shareWaits } from './waits.ts'
 
@@ -24,13 +23,13 @@ export const cycleOf = ({ think, visits }: Limit): number =>
 export function iterate(network: Network, exactOnes: () => ReadonlyMap<Queue, unknown>): number {
   const { queues } = network
   const clients = network.limits.filter(({ queue }) => queue === undefined)
-
   setResponses(network, true)
   for (const limit of clients) {
     if (cycleOf(limit) === 0) throw new NoFormula(limit.name, 'its requests take no time')
     limit.throughput = limit.population / cycleOf(limit)
   }
   setRates(network)
+  for (const queue of queues) queue.offered = rateOf(visitsOf(queue))
   const exact = exactOnes()
   const isExact = queues.every((queue) => exact.has(queue))
   const hasOnlyExactLimits = network.limits.every(({ inflows }) => inflows.every(({ queue }) => exact.has(queue)))

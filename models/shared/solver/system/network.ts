@@ -62,6 +62,8 @@ export interface Queue extends Pool {
   /** Arrival rate over capacity. */
   load: number
   isOverloaded: boolean
+  /** Its arrival rate if no queue held back or rejected any job, 1/s. */
+  offered: number
   /** The mean wait over that of M/M/c at the same load. */
   variability: number
   /** Measures of the service time that do not change with the load, by the number of servers: see `OpenQueue.shape`. */
@@ -149,3 +151,6 @@ export function behind(visit: Visit): Set<Visit> {
   for (const { calls } of reached) for (const { to } of calls) reached.add(to)
   return reached
 }
+
+/** The load of a queue if no queue held back or rejected any job. */
+export const offeredLoadOf = (queue: Queue): number => (queue.load * queue.offered) / rateOf(visitsOf(queue))

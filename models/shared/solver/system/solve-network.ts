@@ -6,7 +6,7 @@ import { solveClosedExactly } from './exact-closed.ts'
 import { isGuarded, smoothVisits, theoremOf } from './exactness.ts'
 import { type Check, checkGuard, seldom } from './guards.ts'
 import { iterate } from './iterate.ts'
-import { behind, isParallel, type Network, NoFormula, type Queue, type Visit } from './network.ts'
+import { behind, isParallel, type Network, NoFormula, offeredLoadOf, type Queue, type Visit } from './network.ts'
 import type { Unknown } from './unknown.ts'
 import { hasShape } from '../times/time.ts'
 
@@ -84,7 +84,7 @@ function refuseAfterwards({ visits, queues }: Network, change: number): void {
     if (role.startsCold === true) refuseColdStart(visit)
     const goesOn = role.source?.requests !== undefined || isParallel(visit) || calls.some(({ optional }) => optional)
     const full = goesOn ? overloadBehind(visit) : undefined
-    if (full !== undefined) throw new NoFormula(full.name, 'it is overloaded', full.load)
+    if (full !== undefined) throw new NoFormula(full.name, 'it is overloaded', offeredLoadOf(full))
   }
 }
 
