@@ -23,6 +23,8 @@ export function doubtOf(inflow: Inflow, isSmooth: boolean): number {
   const mixed =
     meanOf((visit) => Math.abs(heldBy(visit).mean / service.mean - 1)) +
     Math.abs(serviceOf(visits).mean / service.mean - 1)
+  // Copies that hold their servers count as independent, though closed-loop clients cannot fill all at once.
+  const isFromCopies = (limit?.queue?.copies ?? 1) > 1
   const when = (holds: boolean, value: number): number => (holds ? value : 0)
   const doubt =
     weights.always +
@@ -34,8 +36,8 @@ export function doubtOf(inflow: Inflow, isSmooth: boolean): number {
     when(!isSmooth || spread !== 1, weights.constant * Math.max(0, 1 - 2 * scv)) +
     when(copies > 1 && spread === 'round-robin', weights.inTurn) +
     when(isCompared, weights.compared) +
-    // The balancer also counts the jobs that have left their server for another part.
-    when(isCompared && !queue.holds && all.some(({ calls }) => calls.length > 0), weights.misled) +
+    when(queue.isMisled, weights.misled) +
+    when(isFromCopies && all.some(({ request }) => request.values['number'] !== undefined), weights.closedCopies) +
     when(queue.limit !== undefined, weights.holding + when(copies > 1, weights.heldCopies)) +
     when(
       isLimited,

@@ -1,6 +1,7 @@
 /**
  * The rule for the stated errors: the relative error that each cause adds. The numbers minimise an interval score over the first 450
  * random systems of `bench/formulas` with the seed `fit`; those that the fit made small are raised, since few systems bear on them.
+ * `inStep` and `closedCopies` are set from single systems.
  */
 export const weights = {
   // Of a mean wait: see `doubtOf`.
@@ -14,6 +15,7 @@ export const weights = {
   misled: 0.5,
   holding: 0.26,
   heldCopies: 0.05,
+  closedCopies: 0.3,
   limited: 0.06,
   shared: 0.17,
   mixed: 0.39,

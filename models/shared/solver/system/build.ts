@@ -1,5 +1,5 @@
 import { getOrInsert } from '../../../contract/maps.ts'
-import { callersFirst, type FlowNode } from '../../../contract/parts/flow.ts'
+import { callersFirst, type FlowGraph, type FlowNode, timesBehind } from '../../../contract/parts/flow.ts'
 import { copiesOf } from '../../../contract/parts/system-parts.ts'
 import type { Reading } from '../parts/read-parts.ts'
 import type { Request, Role } from '../parts/role.ts'
@@ -63,6 +63,7 @@ export function buildNetwork(reading: Reading, unknown: Unknown): Network {
     const first = visit(graph.get(name)!, request, limit)
     limit?.visits.push(first)
   }
+  for (const queue of queues.values()) noteMisled(queue, graph)
   // Calls with a share of 0 reach no queue.
   for (const queue of queues.values()) if (queue.limit?.inflows.length === 0) queue.limit = undefined
   const limits = [...queues.values()].flatMap(({ limit }) => limit ?? [])
@@ -101,6 +102,14 @@ function spreadOver(queue: Queue | undefined, caller: FlowNode, { choice }: Role
     throw new NoFormula(queue.name, 'its callers choose among its copies in different ways')
 }
 
+/** Where most of the jobs that a balancer counts are in other parts, it spreads them no better than in turn. */
+function noteMisled(queue: Queue, graph: FlowGraph): void {
+  const { name, holds, spread = 1 } = queue
+  const { calls, flow } = graph.get(name)!
+  queue.isMisled = typeof spread === 'number' && spread > 1 && !holds && calls.length > 0
+  if (queue.isMisled && timesBehind(graph).get(name)! >= 2 * flow.work!) queue.spread = 'round-robin'
+}
+
 /** The parts at which jobs can wait or be rejected, by name. */
 function queuesOf(reading: Reading, unknown: Unknown): Map<string, Queue> {
   const { graph, p, roles, callers } = reading
@@ -131,6 +140,7 @@ function queuesOf(reading: Reading, unknown: Unknown): Map<string, Queue> {
       name,
       copies: copiesOf(name, p),
       spread: undefined,
+      isMisled: false,
       inflows: [],
       limit: undefined,
       ...state,

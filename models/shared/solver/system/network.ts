@@ -56,6 +56,8 @@ export interface Queue extends Pool {
   readonly name: string
   readonly copies: number
   spread: Spread | undefined
+  /** Whether its balancer compares loads that count jobs which have left their server for another part. */
+  isMisled: boolean
   readonly inflows: Inflow[]
   /** Present if its jobs hold their servers while they wait in other queues. */
   limit: Limit | undefined

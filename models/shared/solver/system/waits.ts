@@ -20,6 +20,9 @@ export function isMemoryless(queue: Queue): boolean {
   )
 }
 
+/** The squared coefficient of variation up to which a service time is taken to have no long tail. */
+const regular = 0.7
+
 /** The time until the first of some busy servers is free, from a random instant. */
 function firstFree(service: Time, servers: number): Time {
   const histogram = residualOf(service.histogram())
@@ -27,12 +30,12 @@ function firstFree(service: Time, servers: number): Time {
 }
 
 /**
- * J of Boxma, Cohen and Huffels. Two moments tell it for a service time that varies less than an exponential one; of others the shape matters.
+ * J of Boxma, Cohen and Huffels. Two moments tell it for a regular service time; of others the shape matters.
  * @source Tijms, A First Course in Stochastic Models (2003), section 9.6.2.
  */
 function shapeOf(service: Time, servers: number): number {
   const scv = scvOf(service)
-  if (scv <= 1 || !hasShape(service)) return (scv * (servers + 1)) / (servers + scv)
+  if (scv <= regular || !hasShape(service)) return (scv * (servers + 1)) / (servers + scv)
   const few = Math.min(servers, 50)
   const first = firstFree(service, few).mean / service.mean
   return Math.max(0, ((few + 1) / (few - 1)) * ((1 + scv) / ((few + 1) * first) - 1))
@@ -80,7 +83,7 @@ export function openWaits(queue: Queue, service: Time, mean: number): Time {
   const residualScv = (4 * (1 + 2 * scv)) / (3 * (1 + scv)) - 1
   const variance = mean * mean * (more(ofResidual) + (1 - more(ofResidual)) * residualScv)
   // Two moments tell the tail, unless single residuals are long, or few and bounded.
-  if (scv <= 1 && (queue.servers * queue.copies > 1 || mean > 8 * ofResidual))
+  if (scv <= regular && (queue.servers > 1 || (queue.spread ?? 1) !== 1 || mean > 8 * ofResidual))
     return gammaTime(mean, variance / (mean * mean))
   return timeOf(mean, variance, [service], () => {
     const first = firstFree(service, Math.min(queue.servers, 50))
