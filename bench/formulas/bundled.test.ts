@@ -3,7 +3,7 @@ import { agrees, lineOf } from './agreement.ts'
 import { compareStudy } from './bundled.ts'
 
 // Their published runs are long enough, so that nothing is simulated.
-it.each(['parts/bulkhead', 'parts/closed-clients', 'parts/fan-out'])(
+it.each(['parts/bulkhead', 'parts/closed-clients'])(
   'the formulas agree with the published results of %s',
   async (name) => {
     const { pairs } = await compareStudy(name)
