@@ -8,7 +8,6 @@ import { pointId } from '../design/run-id.ts'
 import type { Executor } from '../executor/executor.ts'
 import { measuringPercentiles } from '../study/planned.ts'
 import type { SingleRunStudy } from '../study/single-run.ts'
-import { runStudy } from '../sweep/run-study.ts'
 import { changesNothing, otherLimits } from './other-limits.ts'
 import { search } from './search.ts'
 
@@ -102,6 +101,8 @@ export async function findLimit(
       return specOf(settings, { id: pointId(parameters, settings.added), parameters }, replication)
     })
   }
+  // A page has this module before its first picture, which needs neither estimates nor formulas.
+  const { runStudy } = await import('../sweep/run-study.ts')
   const { total: runs } = await runStudy(study, { executor, signal, sampler: { more } })
   signal?.throwIfAborted()
   const each = steps.map(({ value }) => (typeof value === 'number' ? value : undefined))
