@@ -63,6 +63,8 @@ export const pageEntries = [
   'experiments/topology/index.js',
   // Loaded with the first chart.
   'analysis/chart/draw-chart.js',
+  // Loaded with the first study that has control variates.
+  'experiments/study/controls.js',
 ]
 
 /**
