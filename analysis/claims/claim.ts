@@ -11,7 +11,10 @@ export const claimSchema = z.strictObject({
   at: z.string({ error: 'a condition on the factors, such as load >= 0.9' }).optional(),
   within: z
     .union(
-      [z.number().gt(0, { error: nearness }), z.string().regex(/^\d*\.?\d+\s*[%a-zµμ/]+$/i, { error: nearness })],
+      [
+        z.number().gt(0, { error: nearness }),
+        z.string().regex(/^\d*\.?\d+\s*[%a-z\u00b5\u03bc/]+$/i, { error: nearness }),
+      ],
       {
         error: nearness,
       },

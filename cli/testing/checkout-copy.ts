@@ -15,6 +15,7 @@ export function checkoutCopy(): string {
     'tsconfig.build.json',
     'vitest.config.ts',
     '.ci/test-model.js',
+    '.ci/compile-on-import.js',
     'docs/products.md',
     'docs/systems.md',
   ]
