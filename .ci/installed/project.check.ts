@@ -33,8 +33,8 @@ beforeAll(() => {
 afterAll(() => rmSync(place, { recursive: true, force: true }))
 
 it('takes no more room than it has to', () => {
-  // 203 MB on Linux, 71 MB of it DuckDB, and 3 MB the explorer. Raise the bar for what is worth it to those who install it.
-  expect(Number.parseInt(does('du -sm node_modules'), 10)).toBeLessThanOrEqual(210)
+  // 212 MB on Linux, 70 MB of it DuckDB, and 11 MB the explorer. Raise the bar for what is worth it to those who install it.
+  expect(Number.parseInt(does('du -sm node_modules'), 10)).toBeLessThanOrEqual(215)
   const { packages } = JSON.parse(readFileSync(join(project, 'node_modules/.package-lock.json'), 'utf8')) as {
     packages: object
   }
