@@ -8,10 +8,12 @@ const hookTimeout = testTimeout
  */
 const forCi = [
   'analysis/fit/fit-laws',
+  'analysis/report/report',
   'bench/{coverage/coverage,formulas/bundled,mutants/trial}',
   'cli/commands/study/{code-executors,input-files,interruption,kill,measured,real-sweep,redis,redis-trouble,slurm,watch}',
   'cli/commands/evidence/{again,repeatable}',
-  'cli/commands/fit/calibrate',
+  'cli/commands/explore/find-shown',
+  'cli/commands/fit/{calibrate,study-lines}',
   'cli/commands/results/results-commands',
   'cli/commands/models/{new-model,own-models}',
   'cli/{dotted-names,in-a-browser,own-code}',
