@@ -9,11 +9,12 @@ import { measuringPercentiles } from '../study/planned.ts'
 import { readAxes, type StudyPoints } from '../study/points.ts'
 import { readStudy, type Study } from '../study/study.ts'
 import { readValues } from '../study/values.ts'
+import { type Overrides, withOverrides } from '../study/with-overrides.ts'
 import { defaultAxis, givenAxis } from './axis.ts'
 import { Cost } from './cost.ts'
 import { Objective } from './objective.ts'
 import { type CheapestQuestion, fewestForAnswer } from './question.ts'
-import { type Opened, type Overrides, searchedStudy, withOverrides } from './searched-study.ts'
+import { type Opened, searchedStudy } from './searched-study.ts'
 import { Space } from './space.ts'
 
 /** What somebody asks for, in the words of the command line. */

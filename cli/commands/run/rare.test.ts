@@ -23,6 +23,13 @@ describe('meanwhile rare', () => {
     expect((await runHere('rare', study, '--list')).out).toMatch(/web\.waiting +the number of jobs waiting at web/)
   })
 
+  it('takes --set for a factor that varies together with another', async () => {
+    const file = join(folder, 'together.yaml')
+    const factors = 'vary: { web.room: [3, 5], web.servers: [1, 2] }\ntogether: [[web.room, web.servers]]'
+    writeFileSync(file, readFileSync(study, 'utf8').replace(/^vary: .*/m, factors))
+    expect(await runHere('rare', file, '--list', '--set', 'web.room=4')).toMatchObject({ code: 0, err: '' })
+  })
+
   it('refuses an unknown level before it writes anything', async () => {
     const { code, err } = await runHere('rare', study, '--level', 'web.insde', '--to', '5', '--out', join(folder, 'no'))
     expect([code, existsSync(join(folder, 'no'))]).toEqual([1, false])

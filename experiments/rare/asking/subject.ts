@@ -8,7 +8,7 @@ import { loadStudy } from '../../study/files/load-study.ts'
 import { singleRun } from '../../study/files/named-model.ts'
 import type { PlannedStudy } from '../../study/planned.ts'
 import { readStudy, type Study } from '../../study/study.ts'
-import { withSettings } from '../../study/with-settings.ts'
+import { withOverrides } from '../../study/with-overrides.ts'
 
 /** The design points that a question is asked of. */
 export interface Subject extends PlannedStudy {
@@ -39,16 +39,5 @@ export async function loadSubject(given: string, set: Settings, isStudy = false)
 async function pinned(study: Study, set: Settings): Promise<Study> {
   if (Object.keys(set).length === 0) return study
   const { name, file, source } = study
-  // These may name the factors that go.
-  const {
-    vary,
-    charts: _charts,
-    claims: _claims,
-    lesson: _lesson,
-    ...others
-  } = source.content as Record<string, object>
-  const varied = Object.entries(vary ?? {}).filter(([factor]) => !Object.hasOwn(set, factor))
-  const content = { ...others, ...(varied.length > 0 && { vary: Object.fromEntries(varied) }) }
-  const without = { file, content, error: source.error.bind(source), place: source.place.bind(source) }
-  return await readStudy(name, withSettings(without, set), onDisk(dirname(file)))
+  return await readStudy(name, withOverrides(source, { set, vary: {}, run: {} }), onDisk(dirname(file)))
 }
