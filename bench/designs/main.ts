@@ -1,13 +1,12 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import type { RunRecord } from '../../analysis/record.ts'
 import { findCheapest } from '../../experiments/cheapest/find-cheapest.ts'
 import { OpenDesigns } from '../../experiments/cheapest/open-designs.ts'
 import { readQuestion } from '../../experiments/cheapest/read-question.ts'
 import type { Design, Space } from '../../experiments/cheapest/space.ts'
 import { serialExecutor } from '../../experiments/executor/serial.ts'
-import type { RunStore } from '../../experiments/sweep/run-study.ts'
+import { memoryStore } from '../../experiments/sweep/run-study.ts'
 import { countOf, matching, runProgram } from '../program.ts'
 import { cases, type DesignCase } from './cases.ts'
 import { fullSearch } from './full-search.ts'
@@ -31,19 +30,6 @@ interface Outcome {
   readonly answer: string
 }
 
-/** The three searches of a seed share their runs, to save time; each counts all that it asks for. */
-function sharedStore(): RunStore {
-  const records = new Map<string, RunRecord>()
-  const has = (id: string): boolean => records.has(id)
-  return {
-    has,
-    knows: has,
-    read: (id) => records.get(id),
-    append: (record) => void records.set(record.id, record),
-    refresh() {},
-  }
-}
-
 /** The lowest cost at which a closed form, which falls with every level, is at most a limit. */
 function trueCost(space: Space, ratio: (design: Design) => number, limit: number): number {
   const failures: { design: Design }[] = []
@@ -59,7 +45,8 @@ function trueCost(space: Space, ratio: (design: Design) => number, limit: number
 
 async function measure(file: string, one: DesignCase, seed: number, withFull: boolean): Promise<Outcome> {
   const words = { minimise: one.minimise, until: one.until, run: { seed: String(seed) } }
-  const options = { executor: serialExecutor({}), store: sharedStore() }
+  // The three searches of a seed share their runs, to save time; each counts all that it asks for.
+  const options = { executor: serialExecutor({}), store: memoryStore() }
   const question = await readQuestion(file, words)
   const { searches, total } = await findCheapest(question, options)
   const { space, answer } = searches[0]!

@@ -32,20 +32,20 @@ class Drawing {
 
   constructor(stream: RandomStream) {
     this.stream = stream
-    this.isExponential = this.chance(0.25)
-    this.hasClasses = this.chance(0.25)
+    this.isExponential = this.stream.bernoulli(0.25)
+    this.hasClasses = this.stream.bernoulli(0.25)
   }
 
   system(): DrawnSystem {
-    const { to, time } = this.service(rate, this.pick([1, 1, 2, 2, 3, 3, 4, 5]))
-    const sources = this.chance(0.2) ? [0.7, 0.3] : [1]
+    const { to, time } = this.service(rate, this.stream.pick([1, 1, 2, 2, 3, 3, 4, 5]))
+    const sources = this.stream.bernoulli(0.2) ? [0.7, 0.3] : [1]
     let longest = 0
     for (const [i, share] of sources.entries()) {
       const classes = this.hasClasses && {
         class: sources.length === 1 ? 'small 70%, large 30%' : ['small', 'large'][i],
       }
-      const kind = this.pick(['open', 'open', 'open', 'open', 'closed', 'closed', 'closed', 'sessions'])
-      const think = time * this.pick([0.3, 1, 3, 10, 30])
+      const kind = this.stream.pick(['open', 'open', 'open', 'open', 'closed', 'closed', 'closed', 'sessions'])
+      const think = time * this.stream.pick([0.3, 1, 3, 10, 30])
       const number = Math.max(1, Math.round(share * rate * (think + time) * this.stream.uniform(0.7, 1.8)))
       const own =
         kind === 'open'
@@ -59,14 +59,6 @@ class Drawing {
     return { parts: this.parts, gap: 1 / rate, think: longest + time }
   }
 
-  private chance(probability: number): boolean {
-    return this.stream.uniform01() < probability
-  }
-
-  private pick<T>(values: readonly T[]): T {
-    return values[this.stream.integer(0, values.length - 1)]!
-  }
-
   private add(name: string, part: PartOf, time: number): Drawn {
     const to = `${name}${Object.keys(this.parts).length}`
     this.parts[to] = part
@@ -75,14 +67,14 @@ class Drawing {
 
   private law(exactMean: number, mayBeConstant = true): string {
     const mean = Number(exactMean.toPrecision(3))
-    if (this.isExponential || this.chance(0.3)) return `exponential(${mean})`
-    return this.pick([
+    if (this.isExponential || this.stream.bernoulli(0.3)) return `exponential(${mean})`
+    return this.stream.pick([
       mayBeConstant ? `deterministic(${mean})` : `uniform(0, ${2 * mean})`,
-      `erlang(${this.pick([2, 4, 8])}, ${mean})`,
+      `erlang(${this.stream.pick([2, 4, 8])}, ${mean})`,
       `uniform(${mean / 2}, ${1.5 * mean})`,
-      `lognormal(${mean}, ${this.pick([0.3, 0.5, 1, 1.5])})`,
-      `lognormal(${mean}, ${this.pick([0.5, 1, 2])})`,
-      `hyperexponential(${mean}, ${this.pick([1.5, 2, 3])})`,
+      `lognormal(${mean}, ${this.stream.pick([0.3, 0.5, 1, 1.5])})`,
+      `lognormal(${mean}, ${this.stream.pick([0.5, 1, 2])})`,
+      `hyperexponential(${mean}, ${this.stream.pick([1.5, 2, 3])})`,
     ])
   }
 
@@ -94,20 +86,25 @@ class Drawing {
       return this.add('network', { part: 'remote', latency: this.law(time / 6), calls: to }, (4 * time) / 3)
     }
     if (front < 0.15) {
-      const hitRatio = this.pick([0.3, 0.6, 0.9])
+      const hitRatio = this.stream.pick([0.3, 0.6, 0.9])
       const { to, time } = this.service(arrivals * (1 - hitRatio), size)
       return this.add('cache', { part: 'cache', hitRatio, calls: to }, time * (1 - hitRatio))
     }
     if (front < 0.19) {
       const { to, time } = this.service(arrivals, size)
-      return this.add('retry', { part: 'retry', timeout: time * this.pick([20, 50, 200]), calls: to }, time)
+      return this.add('retry', { part: 'retry', timeout: time * this.stream.pick([20, 50, 200]), calls: to }, time)
     }
     if (front < 0.29 && size > 1) {
       const { to, time } = this.service(arrivals, size - 1)
       const slots = Math.ceil((arrivals * time) / this.stream.uniform(0.15, 0.7))
       return this.add(
         'pool',
-        { part: 'bulkhead', size: slots, ...(this.chance(0.2) && { queueLimit: this.pick([0, 5]) }), calls: to },
+        {
+          part: 'bulkhead',
+          size: slots,
+          ...(this.stream.bernoulli(0.2) && { queueLimit: this.stream.pick([0, 5]) }),
+          calls: to,
+        },
         time,
       )
     }
@@ -118,16 +115,16 @@ class Drawing {
   }
 
   private stations(arrivals: number, size: number): Drawn {
-    const copies = this.chance(0.35) ? this.pick([2, 3, 4, 8, 16]) : 1
-    const isFanOut = copies > 1 && size === 1 && copies < 16 && this.chance(0.25)
+    const copies = this.stream.bernoulli(0.35) ? this.stream.pick([2, 3, 4, 8, 16]) : 1
+    const isFanOut = copies > 1 && size === 1 && copies < 16 && this.stream.bernoulli(0.25)
     const all = isFanOut ? arrivals * copies : arrivals
     const { calls, time: behind } = this.calls(all, size - 1)
-    const holds = size > 1 && this.chance(0.65)
-    const load = this.pick([0.2, 0.4, 0.5, 0.6, 0.7, 0.8, 0.85, 0.92]) * (holds ? 0.85 : 1)
-    const forCalls = holds ? Math.ceil((all * behind * this.pick([1.2, 2, 3])) / copies / load) : 0
-    const servers = Math.max(forCalls, this.pick(copies > 1 ? [1, 1, 2, 4, 8] : [1, 1, 1, 2, 3, 4, 8, 16, 40]))
+    const holds = size > 1 && this.stream.bernoulli(0.65)
+    const load = this.stream.pick([0.2, 0.4, 0.5, 0.6, 0.7, 0.8, 0.85, 0.92]) * (holds ? 0.85 : 1)
+    const forCalls = holds ? Math.ceil((all * behind * this.stream.pick([1.2, 2, 3])) / copies / load) : 0
+    const servers = Math.max(forCalls, this.stream.pick(copies > 1 ? [1, 1, 2, 4, 8] : [1, 1, 1, 2, 3, 4, 8, 16, 40]))
     const work = (load * servers * copies) / all - (holds ? behind : 0)
-    const byClass = this.hasClasses && this.chance(0.6)
+    const byClass = this.hasClasses && this.stream.bernoulli(0.6)
     const part = {
       part: 'station',
       servers,
@@ -135,11 +132,11 @@ class Drawing {
       ...(byClass && { byClass: { large: { work: this.law((4 * work) / 1.9) } } }),
       ...(copies > 1 && { copies }),
       ...(size > 1 && { holds }),
-      ...(size === 1 && this.chance(0.12) && { queueLimit: this.pick([0, 2, 10]) }),
+      ...(size === 1 && this.stream.bernoulli(0.12) && { queueLimit: this.stream.pick([0, 2, 10]) }),
       ...calls,
     }
     const station = this.add('station', part, work + behind)
-    const policy = this.pick(['random', 'round-robin', 'least-loaded', 'least-loaded', 'best-of-2'])
+    const policy = this.stream.pick(['random', 'round-robin', 'least-loaded', 'least-loaded', 'best-of-2'])
     const front =
       copies === 1
         ? station
@@ -152,11 +149,11 @@ class Drawing {
 
   private calls(arrivals: number, size: number): { calls: Partial<PartOf>; time: number } {
     if (size === 0) return { calls: {}, time: 0 }
-    const first = size > 1 && this.chance(0.5) ? this.stream.integer(1, size - 1) : size
-    const together = first < size && this.chance(0.3)
+    const first = size > 1 && this.stream.bernoulli(0.5) ? this.stream.integer(1, size - 1) : size
+    const together = first < size && this.stream.bernoulli(0.3)
     let time = 0
     const calls = [first, size - first].filter(Boolean).map((each): CallOf => {
-      const [times, share] = [this.pick([1, 1, 1, 1, 2, 4]), this.pick([1, 1, 1, 0.3, 0.7])]
+      const [times, share] = [this.stream.pick([1, 1, 1, 1, 2, 4]), this.stream.pick([1, 1, 1, 0.3, 0.7])]
       const called = this.service(arrivals * times * share, each)
       time += times * share * called.time * (together ? 0.75 : 1)
       return { to: called.to, times, share }

@@ -1,3 +1,4 @@
+import { moments } from '../../analysis/statistics/moments.ts'
 import type { Model } from '../../models/definition.ts'
 import type { Formulas } from '../../models/shared/solver/answer.ts'
 import { type Run, simulate } from '../../models/simulate.ts'
@@ -18,9 +19,8 @@ export function simulatedPairs({ system, point, model, ...run }: Setting, { valu
   )
   return Object.entries(values).flatMap(([metric, formula]) => {
     const sample = runs.map((responses) => responses[metric] ?? NaN)
-    const estimate = sample.reduce((sum, one) => sum + one) / replications
-    const squares = sample.reduce((sum, one) => sum + (one - estimate) * (one - estimate), 0)
-    const standardError = Math.sqrt(squares / (replications - 1) / replications)
+    const { mean: estimate, variance } = moments(sample)
+    const standardError = Math.sqrt(variance / replications)
     return Number.isNaN(estimate) ? [] : { system, point, metric, formula, estimate, standardError, replications }
   })
 }

@@ -10,7 +10,7 @@ import { samplerOf } from '../precision/study-sampler.ts'
 import { inThisThread } from '../programs/experiment.ts'
 import { holding, studyOfObject } from '../study/study-object.ts'
 import { judgeClaim } from './judge-claim.ts'
-import { runStudy, type RunStore } from './run-study.ts'
+import { runStudy, memoryStore } from './run-study.ts'
 
 const executor = inThisThread((spec) => runSpec(model, spec))
 const fix = { servers: 1, serviceRate: 1, arrivalRate: 0.25 }
@@ -18,18 +18,6 @@ const short = { warmUp: 0, horizon: 400, replications: 3 }
 const usual = { model, fix, run: short }
 const studyWith = (keys: object): ReturnType<typeof studyOfObject> =>
   studyOfObject({ ...usual, ...keys }, holding(model))
-
-function newStore(): RunStore {
-  const records = new Map<string, RunRecord>()
-  const has = (id: string): boolean => records.has(id)
-  return {
-    has,
-    knows: has,
-    read: (id) => records.get(id),
-    append: (run) => void records.set(run.id, run),
-    refresh() {},
-  }
-}
 
 describe('further percentiles', () => {
   it('agree with the exponential response time of M/M/1', async () => {
@@ -62,7 +50,7 @@ describe('further percentiles', () => {
 
   it('are read from saved runs, with the results of fresh ones; only time series are repeated', async () => {
     const run = { ...short, series: { intervals: 2, replications: 1 } }
-    const store = newStore()
+    const store = memoryStore()
     await runStudy(await studyWith({ run }), { executor, store })
     const study = await studyWith({ run, measure: ['p50TimeInSystem', 'p99.9TimeInSystem'] })
     const { total, reused, findings } = await runStudy(study, { executor, store })

@@ -83,7 +83,7 @@ export async function runStudy(study: Parameters<typeof samplerOf>[0], options: 
   return { ...found, findings: { ...findings, series: seriesRows(description, rounds.records(series)) } }
 }
 
-function memory(): RunStore {
+export function memoryStore(): RunStore {
   const records = new Map<string, RunRecord>()
   const has = (id: string): boolean => records.has(id)
   const append = (record: RunRecord): void => void records.set(record.id, record)
@@ -104,7 +104,7 @@ class Rounds {
   #own: readonly RunSpec[] = []
 
   constructor(options: StudyOptions) {
-    this.#store = options.store ?? memory()
+    this.#store = options.store ?? memoryStore()
     this.#options = options
   }
 
