@@ -1,6 +1,6 @@
 import { closeRun } from '../../../models/contract/run-end.ts'
 import type { Built } from '../levels/quantity.ts'
-import { UnsplitSimulation, type Vocabulary, watchParts } from '../levels/vocabulary.ts'
+import { SurveySimulation, type Vocabulary, watchParts } from '../levels/vocabulary.ts'
 
 /** The course of a level in one plain run: its value at the start, and after each change. */
 export interface Course {
@@ -25,7 +25,7 @@ export interface SurveyOptions {
 
 /** Makes a plain run, and notes the course of a level after its warm-up. */
 export function survey({ model, resolved }: Vocabulary, { seed, warmUp, bind, isEnough }: SurveyOptions): Course {
-  const sim = new UnsplitSimulation({ seed: `${seed}/survey` })
+  const sim = new SurveySimulation({ seed: `${seed}/survey` })
   try {
     const builtOf = watchParts(model, sim)
     const level = bind(builtOf(model.build(sim, resolved)))

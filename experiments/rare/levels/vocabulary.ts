@@ -18,7 +18,7 @@ export interface Vocabulary {
 }
 
 /** A plain run in which a model behaves as in a path of splitting, where it may show steps that it otherwise skips. */
-export class UnsplitSimulation extends Simulation {
+export class SurveySimulation extends Simulation {
   override get isSplit(): boolean {
     return true
   }
@@ -30,7 +30,7 @@ const firstEvents = 500
 /** Finds what can be a level. Where two have one name, a part comes before a monitor, and that before a metric. */
 export function vocabularyOf(model: Model, parameters: Readonly<Record<string, PlainValue>>): Vocabulary {
   const { values, resolved } = resolveParameters(model, parameters)
-  const sim = new UnsplitSimulation({ seed: 'names' })
+  const sim = new SurveySimulation({ seed: 'names' })
   try {
     const builtOf = watchParts(model, sim)
     const built = builtOf(model.build(sim, resolved))

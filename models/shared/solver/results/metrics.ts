@@ -13,7 +13,7 @@ const unlessGuard = (t: Totals): FormulaValue =>
   t.mean(
     () => 0,
     ({ guard }) => guard,
-    'no trouble',
+    'no failures or time-outs',
     1,
   )
 const plusOne = ({ value, low, high, ...rest }: FormulaValue): FormulaValue => ({
