@@ -4,7 +4,7 @@ import { defineConfig } from 'vitest/config'
 export default defineConfig({
   test: {
     root: import.meta.dirname,
-    include: ['**/*.test.ts'],
+    include: ['**/*.browser.test.ts'],
     // The files that a worker runs share its browser, its server and the models that it has loaded.
     isolate: false,
     testTimeout: 120_000,

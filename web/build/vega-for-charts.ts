@@ -14,7 +14,7 @@ export { resetSVGDefIds, textMetrics } from 'vega-scenegraph'
 export { hasOwnProperty, isObject, isString, stringValue } from 'vega-util'
 `
 
-/** Gives the page no more of Vega than draws its charts; `web/sweep/sweep.test.ts` holds each kind of them to that of the command line. */
+/** Gives the page no more of Vega than draws its charts; `web/sweep/sweep.browser.test.ts` holds each kind of them to that of the command line. */
 export function vegaForCharts(): Plugin {
   return {
     name: 'vega for charts',
