@@ -1,10 +1,13 @@
 import { AnalysisError } from '../errors.ts'
 import { groupBy } from '../group-by.ts'
 import type { RunRecord, StudyDescription } from '../record.ts'
+import { type Evidence, judge, type Range } from '../judge.ts'
+import { meanInterval } from '../statistics/mean-interval.ts'
 import { average } from '../statistics/moments.ts'
+import { summarise, type SummaryRow } from '../summary.ts'
 import type { StudyClaim } from './claim.ts'
-import { both, judge, type Judgement } from './judge.ts'
-import type { ClaimReader, Levels, ReadClaim, Relation, Side } from './relation.ts'
+import { both, judge as comparePairs, type Judgement, type PairedOptions } from './judge.ts'
+import type { ClaimReader, Levels, ReadClaim, Relation, Side, Term } from './relation.ts'
 
 /** A relation of a claim at one combination of the factors that it leaves open. */
 export interface CheckedPlace extends Judgement {
@@ -27,6 +30,8 @@ export interface CheckedClaim extends Judgement {
 interface Point {
   readonly levels: Levels
   readonly runs: ReadonlyMap<string, RunRecord>
+  /** Its rows of the summary. */
+  readonly rows: readonly SummaryRow[]
 }
 
 /**
@@ -35,6 +40,7 @@ interface Point {
  * replication by replication: points of a study share their random numbers.
  * @param where File of the claims, for messages.
  * @param read Reads their expressions.
+ * @param summary Of these runs. Its flags and percentiles hold what `runs.csv` does not.
  * @throws AnalysisError for a claim that cannot be read, or that no design point is about.
  */
 export function checkClaims(
@@ -43,8 +49,9 @@ export function checkClaims(
   claims: readonly StudyClaim[],
   where: string,
   read: ClaimReader,
+  summary: readonly SummaryRow[] = summarise(study, runs),
 ): CheckedClaim[] {
-  const points = designPoints(study, runs)
+  const points = designPoints(study, runs, summary)
   return claims.map((claim, index) => {
     try {
       return checkClaim(study, points, claim, read(claim, study))
@@ -55,10 +62,12 @@ export function checkClaims(
   })
 }
 
-function designPoints({ factors }: StudyDescription, runs: readonly RunRecord[]): Point[] {
+function designPoints({ factors }: StudyDescription, runs: readonly RunRecord[], summary: readonly SummaryRow[]): Point[] {
+  const rows = groupBy(summary, ({ point }) => point)
   return Array.from(groupBy(runs, ({ point }) => point).values(), (ofPoint) => ({
     levels: Object.fromEntries(factors.map(({ name }) => [name, ofPoint[0]!.parameters[name]!])),
     runs: new Map(ofPoint.map((run) => [`${run.seed}/${run.replication}`, run])),
+    rows: rows.get(ofPoint[0]!.point) ?? [],
   }))
 }
 
@@ -116,9 +125,10 @@ function nobody(points: readonly Point[], terms: Side['terms'], { at }: StudyCla
 function checkPlace(
   { factors, points }: Group,
   { left, operator, right }: Relation,
-  options: { confidence: number; places: number; near: ReadClaim['near'] },
+  options: PairedOptions,
 ): CheckedPlace {
-  const meant = [...left.terms, ...right.terms].map((term) => {
+  const terms = [...left.terms, ...right.terms]
+  const meant = terms.map((term) => {
     const found = points.filter(({ levels }) => term.isMeant(levels))
     if (found.length === 1) return found[0]!
     const where = Object.entries(factors).map(([name, level]) => `${name}=${level}`)
@@ -126,24 +136,67 @@ function checkPlace(
       `${term.text} matches ${found.length} design points${where.length > 0 ? ` at ${where.join(', ')}` : ''}; expected one. Name its factors in the brackets`,
     )
   })
-  const pointsLeft = meant.slice(0, left.terms.length)
-  const pointsRight = meant.slice(left.terms.length)
   const all = [...meant[0]!.runs.keys()]
   const failed = meant.flatMap(({ runs }) => [...runs.values()]).filter(({ stop }) => stop === 'error').length
-  const values = all
-    .map((key) => [valueOf(left, factors, pointsLeft, key), valueOf(right, factors, pointsRight, key)] as const)
+  const whole = all
+    .map((key) => terms.map(({ metric }, i) => meant[i]!.runs.get(key)?.responses[metric] ?? NaN))
+    .filter((values) => values.every(Number.isFinite))
+  const known = terms.map((term, i) => knownOf(term, meant[i]!, whole.map((values) => values[i]!), options.confidence))
+  const sidesAt = (values: readonly number[]): [number, number] => [
+    left.valueAt(factors, values.slice(0, left.terms.length)),
+    right.valueAt(factors, values.slice(left.terms.length)),
+  ]
+  const pairs = whole
+    .map((values) => sidesAt(values.map((value, i) => value + known[i]!.shift)))
     .filter((pair) => pair.every(Number.isFinite))
-  const lefts = values.map(([value]) => value)
-  const rights = values.map(([, value]) => value)
-  const means = { factors, left: average(lefts), right: average(rights), replications: values.length }
+  const [lefts, rights] = [pairs.map(([value]) => value), pairs.map(([, value]) => value)]
+  const means = { factors, left: average(lefts), right: average(rights), replications: pairs.length }
   if (failed > 0) return { ...means, verdict: 'UNDECIDED', reason: `${failed} runs failed` }
-  const missing = all.length - values.length
-  const reason = missing > 0 ? `${missing} replications without a finite value` : ''
-  return { ...means, ...judge(lefts, rights, operator, options), reason }
+  const missing = all.length - pairs.length
+  const lacks = missing > 0 ? [`${missing} replications without a finite value`] : []
+  const plain = comparePairs(lefts, rights, operator, options)
+  if (plain.verdict === 'UNDECIDED') return { ...means, ...plain, reason: lacks.join() }
+  // Both sides are linear in their terms.
+  const gapAt = (values: readonly number[]): number => sidesAt(values).reduce((a, b) => a - b)
+  const zeros = terms.map(() => 0)
+  const weights = terms.map((_, i) => gapAt(zeros.with(i, 1)) - gapAt(zeros))
+  const holds = (_: unknown, ranges: Readonly<Record<string, Range>>): boolean | undefined => {
+    const slack = { low: 0, high: 0 }
+    for (const [i, { evidence, shown }] of known.entries()) {
+      const { low, high } = ranges[evidence.metric]!
+      const ends = [Math.min(0, low - shown.low), Math.max(0, high - shown.high)].map((end) => end * weights[i]! || 0)
+      slack.low += Math.min(ends[0]!, ends[1]!)
+      slack.high += Math.max(ends[0]!, ends[1]!)
+    }
+    const { verdict } = comparePairs(lefts, rights, operator, { ...options, slack })
+    return verdict === 'UNDECIDED' ? undefined : verdict === 'PASS'
+  }
+  const { verdict, reason, wants, needed } = judge({ holds }, known.map(({ evidence }) => evidence))
+  const reasons = [...lacks, ...(reason === '' ? [] : [reason]), ...(wants === 'longer runs' ? ['needs longer runs'] : [])]
+  return { ...means, verdict: verdicts[verdict], ...(needed !== undefined && { needed }), reason: reasons.join('; ') }
 }
 
-/** A side in one replication; NaN where a run or a value is missing. */
-function valueOf({ terms, valueAt }: Side, levels: Levels, points: readonly Point[], key: string): number {
-  const values = terms.map(({ metric }, i) => points[i]!.runs.get(key)?.responses[metric] ?? NaN)
-  return valueAt(levels, values)
+const verdicts = { holds: 'PASS', fails: 'FAIL', undecided: 'UNDECIDED' } as const
+
+/** What is known of a term beside its values in the replications. */
+interface Known {
+  readonly evidence: Evidence
+  /** From the mean of those values to the estimate: a percentile of all runs together is not the mean of theirs. */
+  readonly shift: number
+  /** The interval that their spread accounts for. */
+  readonly shown: Range
+}
+
+function knownOf({ metric, text }: Term, { rows }: Point, values: readonly number[], confidence: number): Known {
+  const [row, theory] = rows.filter((one) => one.metric === metric)
+  const { mean, halfWidth } = meanInterval(values, confidence)
+  // Without a steady state, or with too few observations, a summary has flags but no estimate.
+  const given = row !== undefined && Number.isFinite(row.low) ? row : undefined
+  const isPooled = given?.method === 'pooled+jackknife-t' || given?.method === 'ratio-of-totals'
+  const estimate = isPooled ? given.estimate : mean
+  const shown = { low: estimate - halfWidth, high: estimate + halfWidth }
+  const { low, high } = isPooled || given?.method === 'wilson' ? given : shown
+  const { unit = '', flags = [] } = row ?? {}
+  const evidence = { metric: text, unit, estimate, low, high, confidence, replications: values.length, flags }
+  return { evidence: { ...evidence, closedForm: theory?.estimate }, shift: estimate - mean, shown }
 }

@@ -1,12 +1,20 @@
-import type { RunRecord } from '../../analysis/record.ts'
+import type { RunLimits, RunRecord } from '../../analysis/record.ts'
 import type { RunSpec } from '../../experiments/design/plan.ts'
-import type { Executor } from '../../experiments/executor/executor.ts'
+import type { Executor, Limits } from '../../experiments/executor/executor.ts'
 import type { ThreadOptions } from './options.ts'
 
 /** Options for the executor of a command. */
 export interface ExecutorOptions extends ThreadOptions {
   /** Suppresses overload warnings, for commands that search for overload. */
   readonly expectsOverload?: boolean
+  /** Those of the study; `memory` takes the place of its own. */
+  readonly limits?: RunLimits
+}
+
+/** The limits of a run: those of the options, else those of the study. */
+export function limitsOf(options: { timeLimit?: number | undefined; memory?: number | undefined }, study: RunLimits): Limits {
+  const mebibytes = study.memory === undefined ? undefined : Math.max(1, Math.round(study.memory / 1_048_576))
+  return { time: options.timeLimit ?? study.time, memory: options.memory ?? mebibytes }
 }
 
 /**
@@ -15,11 +23,11 @@ export interface ExecutorOptions extends ThreadOptions {
  */
 export async function chosenExecutor(
   runs: number,
-  { jobs, eventList, memory, expectsOverload = false }: ExecutorOptions,
+  { jobs, eventList, memory, limits = {}, expectsOverload = false }: ExecutorOptions,
 ): Promise<Executor> {
   const { threadExecutor } = await import('../../experiments/executor/threads.ts')
   const { attended } = await import('../terminal/attended.ts')
-  const executor = threadExecutor({ jobs: Math.min(jobs, runs), eventList, memory, keep: true })
+  const executor = threadExecutor({ jobs: Math.min(jobs, runs), eventList, ...limitsOf({ memory }, limits), keep: true })
   return attended(executor, process.argv[2] ?? 'runs', { expectsOverload })
 }
 

@@ -1,9 +1,10 @@
 import { join } from 'node:path'
 import { InvalidArgumentError, Option } from 'commander'
 import type { RunLimits } from '../../analysis/record.ts'
-import type { Executor, Limits } from '../../experiments/executor/executor.ts'
+import type { Executor } from '../../experiments/executor/executor.ts'
 import type { Shard } from '../../experiments/store/shard.ts'
 import { parseQuantity } from '../../models/contract/quantity.ts'
+import { limitsOf } from './chosen-executor.ts'
 import type { Command } from './command.ts'
 import { positiveInteger, type ThreadOptions } from './options.ts'
 import { note } from '../terminal/terminal.ts'
@@ -80,10 +81,7 @@ export async function makeExecutor(choice: ExecutorChoice, out: string, limits: 
   const { executor = 'threads', redis, jobs, eventList } = choice
   const problem = contradiction(choice)
   if (problem !== undefined) throw new Error(problem)
-  const time = choice.timeLimit ?? limits.time
-  const memory =
-    choice.memory ?? (limits.memory === undefined ? undefined : Math.max(1, Math.round(limits.memory / 1_048_576)))
-  const each: Limits = { time, memory }
+  const each = limitsOf(choice, limits)
   switch (executor) {
     case 'serial':
       return (await import('../../experiments/executor/serial.ts')).serialExecutor({ eventList })

@@ -2,8 +2,10 @@ import { InvalidArgumentError, Option } from 'commander'
 import type { EventListKind } from '../../engine/index.ts'
 import { threadsOfMachine } from '../../experiments/executor/machine.ts'
 import { parseShard, type Shard } from '../../experiments/store/shard.ts'
+import type { NamedSetting } from '../../experiments/study/files/named-model.ts'
 import { parseHeap } from '../../experiments/study/run-settings.ts'
-import type { SingleRunOptions, SingleRunStudy } from '../../experiments/study/single-run.ts'
+import type { SingleRunOptions } from '../../experiments/study/single-run.ts'
+import { note } from '../terminal/terminal.ts'
 import { assignments } from './assignments.ts'
 
 const eventLists: readonly EventListKind[] = ['heap', 'ladder']
@@ -52,6 +54,8 @@ export const sharedOptions = {
 /** What the options say of one setting of a model. */
 export interface SettingOptions extends Omit<SingleRunOptions, 'parameters'> {
   readonly set: readonly string[]
+  /** A parameter that the command varies itself. */
+  readonly vary?: string
 }
 
 /** What the options say of the threads that make runs. */
@@ -63,10 +67,14 @@ export interface ThreadOptions {
 }
 
 /** The setting of a model that the options ask for. @throws when the model, a parameter or the run length cannot be used */
-export async function settingOf(model: string, options: SettingOptions): Promise<SingleRunStudy> {
+export async function settingOf(model: string, options: SettingOptions): Promise<NamedSetting> {
   const { singleRun } = await import('../../experiments/study/files/named-model.ts')
   const { set, seed, replications, warmUp, horizon, measure } = options
-  return await singleRun(model, { parameters: assignments(set), seed, replications, warmUp, horizon, measure })
+  const study = await singleRun(model, { parameters: assignments(set), seed, replications, warmUp, horizon, measure })
+  const open = (study.openFactors ?? []).filter((name) => name !== options.vary)
+  const levels = open.map((name) => `${name}=${study.model.parameters[name]!.format(study.values[name]!)}`)
+  if (open.length > 0) note(`Factors of the study are held at ${levels.join(' ')}; --set chooses other values.`)
+  return study
 }
 
 function mebibytes(text: string): number {

@@ -88,11 +88,11 @@ export class Space {
 
   /** Every parameter of the model at a design, or a sentence that says why it cannot be run. */
   parametersOf(design: Design): Assignment | string {
-    const { model, fixed, filter, skipped } = this.#rules
+    const { model, filter, skipped } = this.#rules
     const row = { ...this.scenario, ...this.levelsOf(design) }
     try {
       if (!filter.keeps(row)) return 'The condition under "where" excludes it.'
-      const { values } = resolveParameters(model, { ...fixed, ...row, ...filter.derived(row) })
+      const { values } = resolveParameters(model, filter.given(row))
       const isSkipped = skipped.some((pattern) =>
         Object.entries(pattern).every(([name, level]) => values[name] === level),
       )

@@ -12,8 +12,8 @@ import { explaining } from './study-error.ts'
 export interface PointFilter {
   /** Whether the row meets `where`. */
   keeps(row: Assignment): boolean
-  /** The parameters that `derive` sets. */
-  derived(row: Assignment): Assignment
+  /** The parameters that `fix`, the row and `derive` set. One that is in the row is not derived. */
+  given(row: Assignment): Assignment
   /** All parameters, and the variables of `derive`. */
   scopeOf(row: Assignment): Assignment
 }
@@ -43,6 +43,7 @@ export function pointFilter(study: Place, content: StudyContent, model: Model, f
   const scopeOf = (row: Assignment): Assignment => {
     const scope = withDefaults(model.parameters, { ...fixed, ...row })
     for (const { name, place, compute } of steps) {
+      if (Object.hasOwn(row, name)) continue
       const value = compute(scope, row)
       scope[name] = explaining(
         () => (set.includes(name) ? model.parameters[name]!.parse(value) : value),
@@ -58,10 +59,9 @@ export function pointFilter(study: Place, content: StudyContent, model: Model, f
       if (typeof value === 'boolean') return value
       throw study.at('where').error(`where is ${show(value)}${at(row)}; expected true or false, such as load < 1`)
     },
-    derived(row) {
-      if (set.length === 0) return {}
-      const scope = scopeOf(row)
-      return Object.fromEntries(set.map((name) => [name, scope[name]!]))
+    given(row) {
+      const scope = set.length === 0 ? {} : scopeOf(row)
+      return { ...fixed, ...row, ...Object.fromEntries(set.map((name) => [name, scope[name]!])) }
     },
   }
 }

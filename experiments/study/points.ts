@@ -74,7 +74,7 @@ export function makePoints(
   const extra = readAlso(study.at('also'), content, rows, factors)
   const all = [...rows, ...extra]
   return {
-    points: all.map((row) => resolved(study, content, model, { ...fixed, ...row, ...filter.derived(row) }, row)),
+    points: all.map((row) => resolved(study, content, model, filter.given(row), row)),
     factors: axes.flatMap((axis) => axis.map((factor) => described(factor, axis[0]!.name, all))),
     design: {
       kind: design.kind,

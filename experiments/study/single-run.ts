@@ -1,5 +1,5 @@
-import type { RunWindow } from '../../analysis/record.ts'
-import type { PlainValue } from '../../models/definition.ts'
+import type { RunWindow, StudyDescription } from '../../analysis/record.ts'
+import type { Model, PlainValue } from '../../models/definition.ts'
 import { declaredAdded } from '../../models/contract/added.ts'
 import { defaultWindows } from '../../models/contract/default-window.ts'
 import { noSuchMetric } from '../../models/contract/percentile-hints.ts'
@@ -27,6 +27,15 @@ export interface SingleRunOptions {
   readonly measure?: readonly string[] | undefined
 }
 
+type Values = Readonly<Record<string, PlainValue>>
+
+/** What a study says of each of its settings: see `setting.ts`. */
+interface Written {
+  readonly description: StudyDescription
+  readonly statesWindow: boolean
+  valuesAt(changes: Values): Values
+}
+
 /** One setting of a model, ready to be run. */
 export interface SingleRunStudy extends PlannedStudy {
   /** What finds the model: its name, or the path of its file. */
@@ -36,49 +45,96 @@ export interface SingleRunStudy extends PlannedStudy {
   /** The metrics that were asked for; absent where none were. */
   readonly measure?: readonly string[]
   /** Every parameter. */
-  readonly values: Readonly<Record<string, PlainValue>>
+  readonly values: Values
+  /** Whether the warm-up or the horizon was given. If not, both follow the slowest time in the model. */
+  readonly statesWindow: boolean
+  /** Factors of its study for which no level was chosen. */
+  readonly openFactors?: readonly string[]
   /** Rules of `lint` whose findings its study accepts. */
   readonly accepted?: readonly string[]
+  /**
+   * The same with other values of some parameters. What is derived from them follows, and so does a default run length.
+   * @throws when the model or the study does not allow them
+   */
+  at(changes: Values): SingleRunStudy
 }
 
 /**
  * Prepares the replications of one setting of a model.
  * @throws when a parameter or the run length cannot be used
  */
-export function studyOfRun(found: FoundModel, options: SingleRunOptions): SingleRunStudy {
+export function studyOfRun(
+  found: FoundModel,
+  options: SingleRunOptions,
+  written?: Written,
+): SingleRunStudy {
   const { model } = found
-  const { values } = resolveParameters(model, options.parameters)
   const { measure } = options
   const unknown = measure?.find((name) => metricNamed(model.metrics, name) === undefined)
   if (unknown !== undefined) throw new Error(`--measure: ${noSuchMetric(model.metrics, unknown)}.`)
-  const isGiven = options.warmUp !== undefined || options.horizon !== undefined
-  const [usual = model.run]: readonly Partial<RunWindow>[] = isGiven ? [] : defaultWindows(model, [values])
-  const warmUp = time('warm-up', options.warmUp) ?? usual.warmUp ?? 0
-  const horizon = time('horizon', options.horizon) ?? usual.horizon ?? model.run.horizon
-  const problem = windowProblem(warmUp, horizon)
+  const run = runOf(model, options, written?.description)
+  const statesWindow = (options.warmUp ?? options.horizon) !== undefined || written?.statesWindow === true
+  const named = measure ?? [...Object.keys(model.metrics), ...(written?.description.metrics ?? []).map(nameOf)]
+  const metrics = [...withRatioParts(model, named), ...(run.control ?? [])]
+  // Files are read now, and known by their content from then on.
+  const first = written?.valuesAt({}) ?? resolveParameters(model, options.parameters).values
+  const set = Object.fromEntries(Object.keys(options.parameters).map((name) => [name, first[name]!]))
+  const at = (changes: Values, known?: Values): SingleRunStudy => {
+    const values = known ?? written?.valuesAt(changes) ?? resolveParameters(model, { ...set, ...changes }).values
+    const [usual]: readonly RunWindow[] = statesWindow ? [] : defaultWindows(model, [values])
+    const study = plannedStudy(found, {
+      name: 'run',
+      title: model.title,
+      factors: [],
+      metrics,
+      points: [values],
+      ...run,
+      ...(usual && { warmUp: usual.warmUp, horizon: usual.horizon }),
+      ...(usual?.turn !== undefined && { windows: { [pointId(values, declaredAdded(model))]: usual } }),
+      charts: [],
+    })
+    return {
+      ...study,
+      called: model.name,
+      given: options.parameters,
+      values,
+      statesWindow,
+      ...(measure && { measure }),
+      at: (more) => at({ ...changes, ...more }),
+    }
+  }
+  return at({}, first)
+}
+
+const nameOf = ({ name }: { readonly name: string }): string => name
+
+/** How the runs are made: as the options say, else as the study does, else as the model does. */
+function runOf(model: Model, options: SingleRunOptions, study: Partial<StudyDescription> = {}): RunKeys {
+  const warmUp = time('warm-up', options.warmUp) ?? study.warmUp ?? model.run.warmUp ?? 0
+  const horizon = time('horizon', options.horizon) ?? study.horizon ?? model.run.horizon
+  const { pairs, control, limits } = study
+  const { warmUpRule } = options.warmUp === undefined ? study : ({} as typeof study)
+  const { replicationRule, budget } = options.replications === undefined ? study : ({} as typeof study)
+  // A warm-up that is still to be found cannot be longer than the horizon.
+  const problem = windowProblem(warmUpRule === undefined ? warmUp : 0, horizon)
   if (problem !== undefined) {
     const advice = options.warmUp === undefined ? " The warm-up is the model's default; --warm-up changes it." : ''
     throw new Error(problem + advice)
   }
-  const seed = seedText(options.seed ?? model.run.seed ?? defaultSeed)
+  const seed = seedText(options.seed ?? study.seed ?? model.run.seed ?? defaultSeed)
   if (seed === '') throw new Error('The seed is empty: expected some text.')
-  const point = pointId(values, declaredAdded(model))
-  const study = plannedStudy(found, {
-    name: 'run',
-    title: model.title,
-    factors: [],
-    metrics: withRatioParts(model, measure ?? Object.keys(model.metrics)),
-    points: [values],
-    confidence: model.run.confidence ?? defaultConfidence,
-    replications: options.replications ?? model.run.replications,
+  const stated = Object.entries({ pairs, control, limits, warmUpRule, replicationRule, budget })
+  return {
+    confidence: study.confidence ?? model.run.confidence ?? defaultConfidence,
+    replications: options.replications ?? study.replications ?? model.run.replications,
     seed,
     warmUp,
     horizon,
-    ...('turn' in usual && { windows: { [point]: { warmUp, horizon, turn: usual.turn } } }),
-    charts: [],
-  })
-  return { ...study, called: model.name, given: options.parameters, values, ...(measure && { measure }) }
+    ...Object.fromEntries(stated.filter(([, value]) => value !== undefined)),
+  }
 }
+
+type RunKeys = Pick<StudyDescription, 'confidence' | 'replications' | 'seed' | 'warmUp' | 'horizon' | 'control'>
 
 function time(option: string, given: string | undefined): number | undefined {
   const explain = (cause: Error): Error => new Error(`--${option} ${cause.message}.`, { cause })

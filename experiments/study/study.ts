@@ -13,7 +13,7 @@ import { checkShape } from './check-shape.ts'
 import { type BoxOfStudy, isCodeBox, readCodeBox } from './code-box.ts'
 import { defaultCharts, wantsDefaultCharts, withTitle } from './defaults.ts'
 import { pointsWithLongerWindows } from './default-windows.ts'
-import type { StudyDesign } from './design.ts'
+import type { Assignment, StudyDesign } from './design.ts'
 import { drawnParts } from './drawn-parts.ts'
 import { inputReader } from './input-reader.ts'
 import { checkLesson } from './lesson.ts'
@@ -44,6 +44,10 @@ export interface Study extends PlannedStudy {
   /** The study as it was written, and where each key stands. */
   readonly content: StudyContent
   readonly source: StudySource
+  /** The values under `fix`. */
+  readonly fixed: Assignment
+  /** Finds the files that its values name. */
+  readonly readText: StudyLibrary['readText']
 }
 
 /** The kinds of parts that there are, and how a system of them becomes a model. */
@@ -104,6 +108,7 @@ export async function readStudy(
     const counts = run.replicationRule ?? { min: run.replications, max: run.replications }
     const control = controls?.readControls(root.at('run', 'control'), named, model, points, counts) ?? named
     const windows = pointsWithLongerWindows(content, model, points)
+    const fixed = readValues(root.at('fix'), content.fix, model)
     const study = plannedStudy(found, {
       name,
       title: content.title,
@@ -120,8 +125,9 @@ export async function readStudy(
       ...(content.claims !== undefined && { claims: content.claims }),
     })
     checkCharts(root.at('charts'), study.description, model)
-    if (!wantsDefaultCharts(source)) return { ...study, design }
-    return { ...study, description: { ...study.description, charts: defaultCharts(study.description) }, design }
+    if (!wantsDefaultCharts(source)) return { ...study, design, fixed }
+    const description = { ...study.description, charts: defaultCharts(study.description) }
+    return { ...study, description, design, fixed }
   })
   for (const [index, claim] of (content.claims ?? []).entries()) {
     try {
@@ -135,7 +141,7 @@ export async function readStudy(
   readValues(root.at('opening'), content.opening, model)
   if (content.lesson !== undefined) checkLesson(root.at('lesson'), content.lesson, model)
   const question = content.question ?? content.description
-  return { ...planned, name, file: source.file, question, design, content, source }
+  return { ...planned, name, file: source.file, question, design, content, source, readText: library.readText }
 }
 
 async function findSystem(

@@ -1,6 +1,6 @@
 import { inputReader } from '../../../experiments/study/input-reader.ts'
 import { onDisk } from '../../../experiments/study/files/library.ts'
-import { pinned } from '../../../experiments/study/pinned.ts'
+import { pinned } from '../../../experiments/study/setting.ts'
 import type { PlannedStudy } from '../../../experiments/study/planned.ts'
 import type { Study } from '../../../experiments/study/study.ts'
 import type { ModelFacts } from '../../../models/contract/facts.ts'

@@ -2,7 +2,7 @@ import { existsSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { checkClaims, type CheckedClaim } from '../../../analysis/claims/check-claims.ts'
 import { readClaims, type StudyClaim } from '../../../analysis/claims/claim.ts'
-import { readSomeRecords } from '../../../analysis/csv/files/read-tables.ts'
+import { readSomeRecords, readSummary } from '../../../analysis/csv/files/read-tables.ts'
 import { toJson } from '../../../analysis/json.ts'
 import { hasManifest, type Results } from '../../../analysis/manifest.ts'
 import { savedTables } from '../../../experiments/store/tables-of-study.ts'
@@ -25,7 +25,9 @@ export async function checkAndReport(target: string, options: CheckOptions): Pro
   const { results, claims, where } = await whatToCheck(target, options)
   const { study } = results.manifest
   const runs = readSomeRecords(join(results.folder, 'runs.csv'), study)
-  const checked = checkClaims(study, runs, claims, where, readClaim)
+  const file = join(results.folder, 'summary.csv')
+  const summary = existsSync(file) ? readSummary(file, study) : undefined
+  const checked = checkClaims(study, runs, claims, where, readClaim, summary)
   print(options.json === true ? toJson(checked) : `${claimTable(checked)}\n\n${countLine(checked)}`)
   const verdicts = checked.map(({ verdict }) => verdict)
   if (verdicts.includes('FAIL')) process.exitCode = exitCodes.disagrees
@@ -73,7 +75,7 @@ export function claimTable(checked: readonly CheckedClaim[]): string {
       formatNumber(place.left),
       formatNumber(place.right),
       place.verdict === 'PASS' && places.length > 1
-        ? `PASS at all ${places.length}`
+        ? placeText({ ...place, reason: places.find(({ reason }) => reason !== '')?.reason ?? '' }, undefined).replace('PASS', `PASS at all ${places.length}`)
         : placeText(place, index === 0 && verdict === 'UNDECIDED' ? needed : place.needed),
     ])
   })

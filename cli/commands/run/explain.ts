@@ -33,12 +33,14 @@ async function explain(name: string, options: ExplainOptions): Promise<void> {
   const { faultsOf } = await import('../../../experiments/explain/faults.ts')
   const { seriesOfWholeRun } = await import('../../../experiments/explain/whole-run.ts')
   const { overloadsInRun } = await import('../../../experiments/lint/system-rules.ts')
-  const study = await settingOf(name, { ...options, warmUp: '0s', replications: 1 })
+  // The whole run is shown, so a horizon within the usual warm-up is no mistake.
+  const study = await settingOf(name, { ...options, ...(options.horizon && { warmUp: '0s' }), replications: 1 })
   const { model, description } = study
   if (model.signs === undefined || Object.keys(model.signs).length === 0)
     throw new Error(`${model.name} does not support explain; systems of parts do. Use meanwhile run --trace instead.`)
-  const spec = { ...planOf(study).specs[0]!, intervals: options.intervals }
-  const run = await seriesOfWholeRun(description.horizon, (horizon) => makeRun({ ...spec, horizon }, options))
+  const spec = { ...planOf(study).specs[0]!, warmUp: 0, intervals: options.intervals }
+  const limited = { ...options, limits: study.rules.limits }
+  const run = await seriesOfWholeRun(description.horizon, (horizon) => makeRun({ ...spec, horizon }, limited))
   const faults = faultsOf(model, study.values)
   const disturbed = smallest(faults.map(({ time }) => time))
   const observed = { ...run, ...(faults.length > 0 && { disturbed }) }

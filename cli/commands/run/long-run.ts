@@ -36,7 +36,7 @@ async function longRun(name: string, options: LongRunOptions): Promise<void> {
   const { observeLongRun } = await import('../../../experiments/precision/observe-warm-up.ts')
   const { precision, doublings } = options
   const study = await settingOf(name, { ...options, replications: 1 })
-  const executor = await chosenExecutor(1, { ...options, jobs: 1 })
+  const executor = await chosenExecutor(1, { ...options, jobs: 1, limits: study.rules.limits })
   const result = await observeLongRun(study, executor, { relative: precision, doublings })
   const rows = result.estimates.map(({ metric, unit, run, horizon: end }) => {
     if (run === undefined) return [metric, '-', '', unit, '', 'a quantile, or some batches are empty: use replications']

@@ -160,7 +160,9 @@ const fileHash = /@[0-9a-f]{16}\b/
 /** The command that gives the same results and, for the user's code, the one that shows their first run. */
 function commands({ model, called, given, measure, values, description }: SingleRunStudy): string {
   const changed = Object.entries(values)
-    .filter(([name, value]) => value !== defaultOf(model.parameters, name, values))
+    // In a study, even the default of the model may be a change.
+    .filter(([name]) => Object.hasOwn(given, name))
+    .filter(([name, value]) => called !== model.name || value !== defaultOf(model.parameters, name, values))
     // The content of a file is not at hand when it is called again: its path is.
     .map(
       ([name, value]) =>

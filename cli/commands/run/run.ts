@@ -25,7 +25,7 @@ interface RunOptions extends SettingOptions, ThreadOptions {
 export function addRun(program: Command): void {
   program
     .command('run')
-    .argument('<model>', 'model name, such as queueing/mmc, or path of your own model or system')
+    .argument('<model>', 'model name, such as queueing/mmc, or path of your own model or study')
     .argument('[name=value...]', 'parameter values, as with --set', [])
     .description('simulate a model with one set of parameter values and print its metrics')
     .option('--set <name=value...>', 'set model parameters; values may have units (10ms, 1Gbps, 64KiB)', [])
@@ -114,8 +114,9 @@ async function makeRuns(study: SingleRunStudy, options: RunOptions): Promise<Run
   // To follow the requests that wait there takes several times the memory of the run.
   const isFollowed = isAsked && !isOverloaded(study)
   if (isAsked && !isFollowed) note('No latency breakdown: the system is overloaded.')
+  const { replications, limits } = study.rules
   const chosen =
-    options.real === true ? await executorForReal(study) : await chosenExecutor(study.description.replications, options)
+    options.real === true ? await executorForReal(study) : await chosenExecutor(replications.max, { ...options, limits })
   const executor = isFollowed ? followingTheFirst(chosen) : chosen
   const made: RunRecord[] = []
   try {
@@ -141,8 +142,11 @@ function followingTheFirst(executor: Executor): Pick<Executor, 'execute'> {
   return { execute: (specs, ...others) => executor.execute(Array.from(specs, followed), ...others) }
 }
 
-async function show(study: SingleRunStudy, findings: Findings, { json, csv }: RunOptions): Promise<void> {
+async function show(asked: SingleRunStudy, findings: Findings, { json, csv }: RunOptions): Promise<void> {
   const output = await import('./run-output.ts')
+  // The rules of a study may have chosen the warm-up and the number of replications.
+  const replications = Math.max(asked.description.replications, findings.runs.length)
+  const study = { ...asked, description: { ...findings.description, replications } }
   if (json === true) print(output.asJson(study, findings))
   else if (csv === true) process.stdout.write(output.asCsv(findings))
   else {

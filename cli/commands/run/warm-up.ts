@@ -34,7 +34,7 @@ async function warmUp(name: string, options: WarmUpOptions): Promise<void> {
   const { observeStart, welchRows, welchWindows } = await import('../../../experiments/precision/observe-warm-up.ts')
   const { replications, atMost, csv, ...setting } = options
   const study = await settingOf(name, { ...setting, warmUp: '0' })
-  const executor = await chosenExecutor(replications, options)
+  const executor = await chosenExecutor(replications, { ...options, limits: study.rules.limits })
   const starts = await observeStart(study, executor, { replications, intervals: 500, atMost })
   const end = study.description.horizon
   const rows = starts.map(({ metric, cut, flag, mean }) => {

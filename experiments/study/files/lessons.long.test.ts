@@ -27,7 +27,7 @@ function runOf(study: Study, given: Values): Run {
   const values = Object.fromEntries(
     Object.entries(given).map(([name, one]) => [name, model.parameters[name]!.parse(one)]),
   )
-  const parameters = { ...values, ...pointFilter(new Place(source), content, model, {}).derived(values) }
+  const parameters = { ...values, ...pointFilter(new Place(source), content, model, {}).given(values) }
   const run = { parameters, seed: '1', replication: 0, warmUp: description.warmUp, horizon: description.horizon }
   const runnable = system(model.system!)
   let responses: Record<string, number | null> | undefined

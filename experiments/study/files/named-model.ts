@@ -3,7 +3,6 @@ import { isBundled } from '../../../models/contract/registry.ts'
 import type { Model } from '../../../models/definition.ts'
 import { registerModel, projectModels } from '../../own-model/register-model.ts'
 import { inputReader } from '../input-reader.ts'
-import { measuringPercentiles } from '../planned.ts'
 import { type SingleRunOptions, type SingleRunStudy, studyOfRun } from '../single-run.ts'
 import type { Study } from '../study.ts'
 import { bundledStudies } from './bundled.ts'
@@ -40,31 +39,25 @@ async function loadSystem(file: string, libraryIn: typeof onDisk): Promise<Study
   throw new Error(`${file} is a study of ${study.model.name} and has no system of its own: name the model.`)
 }
 
+/** One setting, and the study that it is of, if any. */
+export interface NamedSetting extends SingleRunStudy {
+  readonly from?: Study
+}
+
 /**
- * Prepares the replications of one setting of a model.
- * @param given the model, or a study with a system: then a run is as long as the study says, and measures the percentiles that it names
+ * Prepares the replications of one setting of a model or a study.
  * @throws when the model, a parameter or the run length cannot be used
  */
-export async function singleRun(given: string, options: SingleRunOptions): Promise<SingleRunStudy> {
-  const system = await studyWithSystem(given)
-  const model = system ?? (await findModel(given))
-  const asked = { ...(system && lengthOf(system)), ...definedOf(options) }
-  const study = withFiles(inputReader(onDisk('.').readText), () => studyOfRun(model, asked))
-  const { name } = study.model
+export async function singleRun(given: string, options: SingleRunOptions): Promise<NamedSetting> {
+  // Files in the options are those of the current folder.
+  const reader = inputReader(onDisk('.').readText)
+  if (isStudy(given)) {
+    const [{ loadStudy }, { settingOfStudy }] = [await import('./load-study.ts'), await import('../setting.ts')]
+    const from = await loadStudy(given)
+    return { ...withFiles(reader, () => settingOfStudy(from, options)), from, called: given }
+  }
+  const found = await findModel(given)
+  const { name } = found.model
   const isPath = !(isBundled(name) || projectModels().has(name))
-  const accepted = Object.keys(system?.content.accept ?? {})
-  const named = options.measure === undefined ? (system?.description.metrics ?? []).map((one) => one.name) : []
-  return { ...measuringPercentiles(study, named), accepted, ...(isPath && { called: given }) }
-}
-
-function lengthOf({ content, description }: Study): Partial<SingleRunOptions> {
-  const { warmUp, horizon, replications, seed } = description
-  return content.run === undefined ? {} : { warmUp: `${warmUp}s`, horizon: `${horizon}s`, replications, seed }
-}
-
-/** The options without those that were not given. */
-function definedOf(options: SingleRunOptions): SingleRunOptions {
-  return Object.fromEntries(
-    Object.entries(options).filter(([, value]) => value !== undefined),
-  ) as unknown as SingleRunOptions
+  return { ...withFiles(reader, () => studyOfRun(found, options)), ...(isPath && { called: given }) }
 }

@@ -1,0 +1,166 @@
+/**
+ * The judge: whether a condition on metrics holds, fails, or is undecided on the evidence. Every command that gives a verdict asks it.
+ *
+ * The evidence for a metric is a row of a summary. Its flags say what its confidence interval does not cover, and each of them widens the
+ * range in which the true value may lie. A condition holds, or fails, only if it does in all of these ranges. Otherwise the judge says
+ * why not, and whether more runs would decide or only longer ones.
+ *
+ * It makes no runs, and knows nothing of designs, searches or the syntax of conditions.
+ */
+import { normalQuantile } from './statistics/normal-quantile.ts'
+import { studentQuantile } from './statistics/student-quantile.ts'
+import type { SummaryRow } from './summary.ts'
+
+/** The numbers from `low` to `high`. */
+export interface Range {
+  readonly low: number
+  readonly high: number
+}
+
+/** What is known of one metric. */
+export interface Evidence
+  extends Pick<SummaryRow, 'metric' | 'unit' | 'estimate' | 'low' | 'high' | 'confidence' | 'replications' | 'flags'> {
+  /** Its exact value by theory, if there is one. */
+  readonly closedForm?: number | undefined
+}
+
+/** A statement about metrics. */
+export interface Condition {
+  /** Undefined if that depends on where in their ranges the true values lie. Both are by the name of the metric. */
+  holds(estimates: Readonly<Record<string, number>>, ranges: Readonly<Record<string, Range>>): boolean | undefined
+}
+
+export type Verdict = 'holds' | 'fails' | 'undecided'
+
+export interface Judgement {
+  readonly verdict: Verdict
+  /** Why it is undecided, or else what limits the verdict; empty if nothing does. No full stop. */
+  readonly reason: string
+  /** What would decide it, if it is undecided and anything would. */
+  readonly wants?: 'more runs' | 'longer runs'
+  /** With `more runs`: about how many replications, if the estimates stay as they are; absent for more than a billion. */
+  readonly needed?: number
+}
+
+/** A range that a flag adds to the interval. */
+interface Doubt extends Range {
+  readonly reason: string
+  /** `bound`: no run has seen an event; `noise`: more runs shrink it like an interval; `bias`: they do not. */
+  readonly kind: 'bound' | 'noise' | 'bias'
+}
+
+/** @param evidence for each metric of the condition */
+export function judge(condition: Condition, evidence: readonly Evidence[]): Judgement {
+  const failed = evidence.map(({ flags }) => numberIn(flags, 'FAILED')).find((count) => count !== undefined)
+  if (failed !== undefined) return { verdict: 'undecided', reason: `${failed} runs failed` }
+  const estimates = Object.fromEntries(evidence.map(({ metric, estimate }) => [metric, estimate]))
+  const doubts = evidence.map(doubtsOf)
+  const holdsIn = (ranges: readonly Range[]): boolean | undefined =>
+    condition.holds(estimates, Object.fromEntries(evidence.map(({ metric }, i) => [metric, ranges[i]!])))
+  const caveats = evidence.flatMap((one, i) => {
+    if (!isAtEdge(one, doubts[i]!, (range) => holdsIn(evidence.map(exactly).with(i, range)))) return []
+    const [bound] = doubts[i]!.splice(0, 1)
+    return `${bound!.reason}, and no number of runs can show that it is exactly ${one.estimate}`
+  })
+  const holdsWith = (kinds: readonly Doubt['kind'][], times = 1): boolean | undefined =>
+    holdsIn(evidence.map((one, i) => rangeOf(one, doubts[i]!.filter(({ kind }) => kinds.includes(kind)), times)))
+  const holds = holdsWith(['bound', 'noise', 'bias'])
+  if (holds !== undefined) {
+    const short = evidence.find(({ flags }) => flags.includes('SHORT'))
+    const reasons = [...(holds ? caveats : []), ...(short === undefined ? [] : [tooShort(short.metric)])]
+    return { verdict: holds ? 'holds' : 'fails', reason: reasons.join('; ') }
+  }
+  const reasonsOf = (isBias: boolean): string[] =>
+    doubts.flat().flatMap(({ kind, reason }) => ((kind === 'bias') === isBias ? reason : []))
+  if (holdsWith(['bound', 'noise']) !== undefined)
+    return { verdict: 'undecided', reason: reasonsOf(true)[0]!, wants: 'longer runs' }
+  const [flagged] = holdsWith([]) === undefined && !evidence.some(hasNoInterval) ? [] : reasonsOf(false)
+  const open = { verdict: 'undecided', reason: flagged ?? 'the threshold is within the confidence interval' } as const
+  const replications = evidence.reduce((most, one) => Math.max(most, one.replications), 1)
+  for (let times = 1.25; times * replications < 1e9; times *= 1.25)
+    if (holdsWith(['bound', 'noise'], times) !== undefined)
+      return { ...open, wants: 'more runs', needed: Math.ceil(times * replications) }
+  return { ...open, wants: 'more runs' }
+}
+
+const exactly = ({ estimate }: Evidence): Range => ({ low: estimate, high: estimate })
+const hasNoInterval = ({ low }: Evidence): boolean => Number.isNaN(low)
+const tooShort = (metric: string): string => `the runs are too short for ${metric} to settle`
+
+/** Whether the condition asks that something never happens, as `success >= 100%` does. It then holds until a run shows otherwise. */
+function isAtEdge({ estimate }: Evidence, [doubt]: readonly Doubt[], holds: (range: Range) => boolean | undefined): boolean {
+  if (doubt?.kind !== 'bound') return false
+  const next = Math.abs(estimate - 1e-15)
+  const touching = { low: Math.min(estimate, next), high: Math.max(estimate, next) }
+  return holds({ low: estimate, high: estimate }) === true && holds(touching) === undefined
+}
+
+/** Where the true value may lie. @param times as many replications as there are */
+function rangeOf(evidence: Evidence, doubts: readonly Doubt[], times: number): Range {
+  const { estimate, low, high } = evidence
+  if (hasNoInterval(evidence)) return { low: -Infinity, high: Infinity }
+  const ends = [{ low, high, kind: 'noise' }, ...doubts].flatMap((range) => {
+    const shrink = range.kind === 'bound' ? times : Math.sqrt(times)
+    return [range.low, range.high].map((end) => (shrink === 1 || end === estimate ? end : estimate + (end - estimate) / shrink))
+  })
+  return { low: ends.reduce((a, b) => Math.min(a, b)), high: ends.reduce((a, b) => Math.max(a, b)) }
+}
+
+/** The value of a flag such as `CENSORED=3`. */
+function numberIn(flags: readonly string[], name: string): number | undefined {
+  const flag = flags.find((one) => one.startsWith(`${name}=`))
+  return flag === undefined ? undefined : Number(flag.slice(name.length + 1))
+}
+
+/** Some jobs wait at the end of any run near capacity. It biases the estimate once more than this share of the runs leave out many. */
+const mostCensored = 0.1
+
+/** What the flags add to the interval; a bound comes first. */
+function doubtsOf(evidence: Evidence): Doubt[] {
+  const { metric, unit, estimate, low, high, replications, flags, closedForm = estimate } = evidence
+  const isShare = unit === '1' && estimate >= 0 && estimate <= 1
+  const doubts: Doubt[] = []
+  const add = (kind: Doubt['kind'], range: Partial<Range>, reason: string): void =>
+    void doubts.push({ kind, low: estimate, high: estimate, ...range, reason })
+  const [atLeast, atMost] = [numberIn(flags, 'AT-LEAST'), numberIn(flags, 'AT-MOST')]
+  const unseen = `${metric} is ${estimate} in all runs, which shows only that it is`
+  if (isShare && atLeast !== undefined) add('bound', { low: atLeast }, `${unseen} at least ${atLeast}`)
+  if (isShare && atMost !== undefined) add('bound', { high: atMost }, `${unseen} at most ${atMost}`)
+  if (Number.isNaN(estimate)) add('noise', {}, `the runs have too few observations of ${metric}`)
+  else if (hasNoInterval(evidence)) add('noise', {}, `${replications} replications give no interval`)
+  if (flags.includes('FEW-EVENTS')) {
+    const range = low === high ? { low: closedForm, high: closedForm } : ofFewEvents(evidence, isShare)
+    add('noise', range, `${metric} rests on too few events`)
+  }
+  if (numberIn(flags, 'FEWTAIL') !== undefined)
+    add('noise', { high: Infinity }, `the runs have too few observations in the tail for ${metric}`)
+  // A run begins empty, so one that has not settled looks too good. Rates and utilisations settle long before queues do.
+  const isFlow = unit === '1/s' || /utilisation(\[|$)/i.test(metric)
+  const worse = isShare && estimate > 0.5 ? { low: 0 } : { high: isShare ? 1 : Infinity }
+  if (!isShare && !isFlow && flags.some((flag) => flag === 'UNSTABLE' || flag === 'INFINITE'))
+    add('bias', worse, `${metric} has no finite mean in steady state`)
+  if ((numberIn(flags, 'CENSORED') ?? 0) > mostCensored * replications || (!isShare && atLeast !== undefined))
+    add('bias', worse, `${metric} leaves out what was unfinished at the end of the runs`)
+  if (!isFlow && flags.includes('SHORT')) add('bias', worse, tooShort(metric))
+  return doubts
+}
+
+/** `FEW-EVENTS` is flagged below this number. */
+const fewestEvents = 20
+
+/**
+ * The Poisson interval of a mean that a few events make up, or of the small side of a share. Their number is taken to be that at which
+ * a Poisson count varies as much as the runs do, so that a burst of failures counts as one.
+ * @source Byar's approximation: Breslow and Day, Statistical Methods in Cancer Research, vol. 2 (1987), section 2.3
+ */
+function ofFewEvents({ estimate, low, high, confidence, replications }: Evidence, isShare: boolean): Range {
+  const isMirrored = isShare && estimate > 0.5
+  const small = isMirrored ? 1 - estimate : estimate
+  const level = (1 + confidence) / 2
+  const error = Math.max(high - estimate, estimate - low) / studentQuantile(level, Math.max(1, replications - 1))
+  const events = Math.min(fewestEvents, Math.max(1, (small / error) ** 2))
+  const limit = (count: number, z: number): number =>
+    (small * count * Math.max(0, 1 - 1 / (9 * count) + z / (3 * Math.sqrt(count))) ** 3) / events
+  const [least, most] = [limit(events, -normalQuantile(level)), limit(events + 1, normalQuantile(level))]
+  return isMirrored ? { low: 1 - most, high: 1 - least } : { low: least, high: most }
+}

@@ -1,0 +1,348 @@
+/**
+ * Whether one setting meets an objective. It makes replications until the judge decides, or the budget is used up. Every search tests its
+ * settings here, so that `best`, `limit`, `plan` and the explorer agree on what "meets" means.
+ *
+ * A setting without a steady state meets nothing. Only the parts that the objective names, and those that they call, count for that.
+ * A default run is made longer where it is too short to decide; a stated one never is.
+ */
+import { type Evidence, judge, type Judgement, type Range } from '../../analysis/judge.ts'
+import type { RunRecord, RunRemark, RunWindow, TheoryValue } from '../../analysis/record.ts'
+import { average } from '../../analysis/statistics/moments.ts'
+import { type PointNote, summarise, type SummaryRow } from '../../analysis/summary.ts'
+import { defaultWindows } from '../../models/contract/default-window.ts'
+import { resolveParameters } from '../../models/contract/resolve.ts'
+import { type Need, needOf, sufficientWindow } from '../../models/contract/sufficient-window.ts'
+import { withExactValues } from '../design/formulas.ts'
+import { type DesignPoint, planSettings, type PlanSettings, type RunSpec, specOf } from '../design/plan.ts'
+import { pointId } from '../design/run-id.ts'
+import { theoryValues } from '../design/theory.ts'
+import { chooseWarmUp } from '../precision/choose-warm-up.ts'
+import { pilotSpecs } from '../precision/pilot-runs.ts'
+import type { PlannedStudy } from '../study/planned.ts'
+import { type Overload, overloadOf } from './forecast.ts'
+import { backlogOf, type Objective, type Values } from './objective.ts'
+
+/** A computation that asks for runs, and receives their records in the same order. */
+export type Steps<T = void> = Generator<readonly RunSpec[], T, readonly RunRecord[]>
+
+/** What is asked of every setting of a search. */
+export interface Criterion {
+  /** How settings are run; its own design points do not count. */
+  readonly study: PlannedStudy
+  /** Whether the warm-up or the horizon was given. */
+  readonly statesWindow: boolean
+  readonly objective: Objective
+  /** Probability that all decisions of the search are right. */
+  readonly confidence: number
+  /** Replications of one setting after which it is left undecided. */
+  readonly atMost: number
+}
+
+/** Estimate of a metric in the objective, with its confidence interval. */
+export interface Figure {
+  readonly metric: string
+  readonly unit: string
+  /** NaN where no run has a value. */
+  readonly estimate: number
+  readonly low: number
+  readonly high: number
+}
+
+/**
+ * `open`: not decided yet; `overloaded`: it has no steady state; `refused`: the model or the study does not allow it; `error`: a run failed;
+ * `undecided`: the allowed replications, or the length of the runs, are not enough.
+ */
+export type Standing = 'open' | 'meets' | 'misses' | 'overloaded' | 'refused' | 'error' | 'undecided'
+
+/** Replications of a design before it is given as the answer: with fewer, a rare bad run is too easily missed. */
+export const fewestForAnswer = 10
+export const defaultAtMost = 1000
+
+/** Replications at the first looks; each later look has 30 % more. */
+const firstLooks = [3, 4, 6, 8, fewestForAnswer]
+
+/** The share of a look, counted from 0, in the probability of error of a setting. The shares add up to 1. */
+const shareOfLook = (look: number): number => 5 / ((look + 5) * (look + 6))
+
+/**
+ * The start biases a run once it takes more than this share of the measured time to fade. It fades in three time constants, and takes
+ * about half of one from a mean, so the bias is then 4 %: less than the usual tolerance.
+ */
+const mostUnsettled = 0.25
+/** The runs that a `Need` is meant for. Shorter runs make up for their length by their number. */
+const runsOfNeed = 10
+/** A default run is lengthened to so many events at most: a few seconds. */
+const longestRun = 1e7
+
+export class SequentialTest {
+  /** Undefined if it is refused. */
+  readonly point: DesignPoint | undefined
+  readonly overload: Overload | undefined
+  /** In the order of their replications. */
+  readonly runs: RunRecord[] = []
+  verdict: Standing = 'open'
+  /** Why it is refused, overloaded or not decided, the error of its run, or what limits its verdict. */
+  reason: string | undefined
+  /** Replications at the latest look, the estimates then, and what the judge said. */
+  looked: { readonly count: number; readonly values: Values; readonly judgement: Judgement } | undefined
+  #looks = 0
+  #settings: PlanSettings | undefined
+  #notes: readonly PointNote[] = []
+  #theory: readonly TheoryValue[] | undefined
+  readonly #criterion: Criterion
+  readonly #error: number
+
+  /**
+   * @param parameters every parameter of the model, or a sentence that says why the setting cannot be run
+   * @param share of this setting in the probability of error of the search
+   */
+  constructor(criterion: Criterion, parameters: DesignPoint['parameters'] | string, share = 1) {
+    const { study, objective, confidence } = criterion
+    this.#criterion = criterion
+    this.#error = ((1 - confidence) * share) / objective.metrics.length
+    if (typeof parameters === 'string') {
+      this.#decide('refused', parameters)
+      return
+    }
+    this.point = { id: pointId(parameters, study.description.added), parameters }
+    this.overload = overloadOf(study.model, parameters, objective)
+    if (this.overload?.isCertain === true) this.verdict = 'overloaded'
+  }
+
+  /** Whether it is shown not to meet the objective. */
+  get fails(): boolean {
+    return this.verdict === 'misses' || this.verdict === 'overloaded'
+  }
+
+  /** Whether it meets the objective, and has the runs to be an answer. */
+  get isConfirmed(): boolean {
+    const fewest = Math.max(fewestForAnswer, this.#criterion.study.description.replications)
+    return this.verdict === 'meets' && this.looked!.count >= Math.min(fewest, this.#criterion.atMost)
+  }
+
+  /** Whether it has runs, or can get some. */
+  get canRun(): boolean {
+    return this.verdict !== 'refused' && this.verdict !== 'error' && this.overload?.isCertain !== true
+  }
+
+  /** When its runs are measured. */
+  get window(): RunWindow {
+    const { study, statesWindow } = this.#criterion
+    const isDefault = this.#settings === undefined && !statesWindow && this.point !== undefined
+    const { warmUp, horizon, turn }: RunWindow = isDefault
+      ? defaultWindows(study.model, [this.point!.parameters])[0]!
+      : (this.#settings ?? study.description)
+    return { warmUp, horizon, ...(turn !== undefined && { turn }) }
+  }
+
+  /** Makes sure that it has at least so many runs. */
+  *run(count: number): Steps {
+    const made = this.runs.length
+    if (made >= count || !this.canRun) return
+    const settings = (this.#settings ??= yield* this.#firstSettings())
+    const records = yield Array.from({ length: count - made }, (_, i) => specOf(settings, this.point!, made + i))
+    for (const record of records) this.runs.push(record)
+    if (made === 0 && this.overload !== undefined && this.#backlog(records[0]!) !== undefined)
+      this.verdict = 'overloaded'
+    const failed = records.find((record) => record.stop === 'error')
+    // A run that was ended early with partial results has filled the memory with waiting jobs.
+    if (failed !== undefined && this.verdict !== 'overloaded')
+      this.#decide(failed.soFar === undefined ? 'error' : 'overloaded', failed.error)
+  }
+
+  /** Takes the next look, with more runs. */
+  *advance(): Steps {
+    const count = firstLooks[this.#looks] ?? Math.round(1.3 * this.looked!.count)
+    // Once it meets the objective, only the replications of the study are missing.
+    const isMet = this.verdict === 'meets' && count > fewestForAnswer
+    yield* this.look(isMet ? this.#criterion.study.description.replications : count, shareOfLook(this.#looks++))
+  }
+
+  /** Takes looks until it is decided, or cannot be. */
+  *decide(): Steps {
+    while (this.verdict === 'open' || (this.verdict === 'meets' && !this.isConfirmed)) yield* this.advance()
+  }
+
+  /** Judges so many replications. @param share of this look in the probability of error of the setting */
+  *look(replications: number, share: number): Steps {
+    const { study, atMost } = this.#criterion
+    const wanted = Math.min(atMost, replications)
+    const count = study.description.pairs === undefined ? wanted : wanted + (wanted % 2)
+    // Where the analysis expects an overload, one run can confirm it.
+    if (this.overload !== undefined) yield* this.run(1)
+    if (!this.fails) yield* this.run(count)
+    if (this.fails || !this.canRun) return
+    const runs = this.runs.slice(0, count)
+    const evidence = this.#evidence(runs, 1 - Math.max(1e-15, this.#error * share))
+    const judgement = this.#judge(evidence, count)
+    const { verdict, reason, wants, needed = Infinity } = judgement
+    const values = Object.fromEntries(evidence.map(({ metric, estimate }) => [metric, estimate]))
+    this.looked = { count, values, judgement }
+    const backlogs = runs.flatMap((run) => this.#backlog(run) ?? [])
+    const isMostlyUnsettled = 2 * backlogs.length > count
+    const isEnough = count >= fewestForAnswer
+    if (backlogs.length === count || (isMostlyUnsettled && isEnough)) return this.#decide('overloaded', backlogs[0])
+    if (verdict === 'fails') return this.#decide('misses', reason)
+    if (verdict === 'holds' && !isMostlyUnsettled) return this.#decide('meets', reason)
+    if (wants === 'longer runs' && this.#lengthen()) return yield* this.look(replications, share)
+    const missing = evidence.find(({ estimate }) => Number.isNaN(estimate))
+    if (missing !== undefined && isEnough) return this.#decide('undecided', `no run has a value of ${missing.metric}`)
+    // The bound on what no run has seen shrinks at a known rate, so it is known early that the budget is too small.
+    const isUnseen = evidence.some(({ flags }) => flags.some((flag) => flag.startsWith('AT-')))
+    const isInVain = wants === 'longer runs' || (isUnseen && reason.includes('in all runs') && needed > atMost)
+    this.#decide(count >= atMost || (isInVain && isEnough) ? 'undecided' : 'open', reason)
+  }
+
+  /** Plain means over some of its runs; undefined if most of these end with a backlog. */
+  means(from = 0, to = this.runs.length): Values | undefined {
+    const runs = this.runs.slice(from, to)
+    if (2 * runs.filter((run) => this.#backlog(run) !== undefined).length > runs.length) return undefined
+    return Object.fromEntries(this.#criterion.objective.expression.names.map((name) => [name, meanOf(name, runs)]))
+  }
+
+  /** The estimates from all its runs, with ordinary confidence intervals, or the bound of what no run has seen. */
+  figures(): Figure[] {
+    const seen = this.runs.flatMap((run): RunRecord[] => {
+      const responses = run.stop === 'error' ? run.soFar?.responses : run.responses
+      return responses === undefined ? [] : [{ ...run, responses, stop: 'horizon' }]
+    })
+    return this.#evidence(seen, this.#criterion.confidence).map(({ metric, unit, estimate, low, high, flags }) => {
+      const bound = (name: string): number => Number(flags.find((flag) => flag.startsWith(name))?.slice(name.length))
+      return { metric, unit, estimate, low: bound('AT-LEAST=') || low, high: bound('AT-MOST=') || high }
+    })
+  }
+
+  /** What would decide it, as a sentence; empty unless it is left undecided. */
+  get remedy(): string {
+    const { wants, needed } = this.looked?.judgement ?? {}
+    if (this.verdict !== 'undecided' && this.verdict !== 'open') return ''
+    const need = this.#need()
+    if (wants === 'longer runs' && need !== undefined && this.#isBiased(need)) {
+      const { warmUp, horizon } = sufficientWindow(need)
+      return `Longer runs would decide it: --warm-up ${warmUp}s --horizon ${horizon}s.`
+    }
+    if (wants !== 'more runs' || needed === undefined) return 'Longer runs (--horizon) may decide it.'
+    const others = needed > 1e5 ? 'longer runs (--horizon), or meanwhile rare' : 'longer runs (--horizon)'
+    return `About ${Number(needed.toPrecision(2))} replications would decide it (--at-most), or ${others}.`
+  }
+
+  /** A warning if its runs are short for the parts that count, whatever the verdict. */
+  get shortness(): string | undefined {
+    const need = this.#need()
+    const { warmUp, horizon } = this.window
+    const isShort = need !== undefined && (need.settle > warmUp || this.runs.length < this.#fewestFor(need))
+    return isShort && horizon < Infinity ? this.runs[0]?.remarks?.find(({ kind }) => kind === 'short')?.text : undefined
+  }
+
+  #decide(verdict: Standing, reason?: string): void {
+    this.verdict = verdict
+    this.reason = reason === '' ? undefined : reason
+  }
+
+  #judge(evidence: readonly Evidence[], count: number): Judgement {
+    const need = this.#need()
+    const isBiased = need !== undefined && this.#isBiased(need)
+    const flagged = evidence.map((one) => (isBiased ? { ...one, flags: [...one.flags, 'SHORT'] } : one))
+    const judgement = judge(this.#criterion.objective, flagged)
+    const needed = need === undefined || isBiased ? 0 : this.#fewestFor(need)
+    if (judgement.verdict !== 'holds' || count >= needed) return judgement
+    return { verdict: 'undecided', reason: 'the runs are short, and too few for that', wants: 'more runs', needed }
+  }
+
+  /** The summary of some runs. Remarks on other parts, and on the length of the runs, are left out: `#need` tells of that. */
+  #evidence(runs: readonly RunRecord[], confidence: number): Evidence[] {
+    const { study, objective } = this.#criterion
+    const { metrics } = objective
+    const { simultaneous: _, ...description } = study.description
+    const counts = (run: RunRecord, remark: RunRemark): boolean =>
+      remark.kind === 'censored' && backlogOf({ ...run, remarks: [remark] }, objective) !== undefined
+    const own = runs.map((run) => ({ ...run, remarks: run.remarks?.filter((remark) => counts(run, remark)) ?? [] }))
+    const theory = (this.#theory ??= this.#exactValues())
+    const rows = summarise({ ...description, metrics, confidence }, own, theory, this.#notes)
+    return metrics.map(({ name, unit }) => {
+      const row: SummaryRow | undefined = rows.find(({ metric }) => metric === name)
+      const { estimate = NaN, low = NaN, high = NaN, replications = 0, flags = [] } = row ?? {}
+      const mean = meanOf(name, runs)
+      const ends = Math.abs(mean) === Infinity ? { low: mean, high: mean } : possible({ low, high }, name, unit, runs)
+      const closedForm = theory.find(({ metric }) => metric === name)?.value
+      const known = { metric: name, unit, confidence, replications, flags, closedForm }
+      return { ...known, estimate: Number.isNaN(estimate) ? mean : estimate, ...ends }
+    })
+  }
+
+  #exactValues(): TheoryValue[] {
+    const { study, objective } = this.#criterion
+    if (this.point === undefined) return []
+    const { model, description } = study
+    const { control = [] } = description
+    const ofObjective = theoryValues(withExactValues(model, objective.expression.names), [this.point])
+    const ofControls = control.length === 0 ? [] : theoryValues(model, [this.point], control)
+    return [...ofObjective, ...ofControls]
+  }
+
+  /** As a sweep has them at this point, so that they share their runs. */
+  *#firstSettings(): Steps<PlanSettings> {
+    const { study, objective } = this.#criterion
+    const { windows: _, ...ofStudy } = planSettings(study)
+    const settings = { ...ofStudy, ...this.window }
+    if (study.rules.warmUp.rule === 'fixed') return settings
+    const { percentiles: _further, ...declared } = settings
+    const pilots = yield pilotSpecs(declared, [this.point!])
+    const { warmUp, notes } = chooseWarmUp({ metrics: objective.metrics, warmUp: study.rules.warmUp, settings }, pilots)
+    this.#notes = notes
+    return { ...settings, warmUp }
+  }
+
+  /** How long its runs have to be; undefined if nothing is slow, or no length is enough. */
+  #need(): Need | undefined {
+    const { study, objective } = this.#criterion
+    const { laws = {} } = study.model
+    if (this.point === undefined) return undefined
+    const { resolved } = resolveParameters(study.model, this.point.parameters)
+    const slow = laws.slow?.(resolved).filter(({ part }) => part === undefined || objective.concerns(part)) ?? []
+    const need = needOf({ ...laws, slow: () => slow }, resolved)
+    return need === undefined || need.settle === Infinity ? undefined : need
+  }
+
+  #isBiased({ settle }: Need): boolean {
+    const { warmUp, horizon } = this.window
+    return settle - warmUp > mostUnsettled * (horizon - warmUp)
+  }
+
+  #fewestFor({ measure }: Need): number {
+    const { warmUp, horizon } = this.window
+    return measure <= horizon - warmUp ? 0 : Math.ceil((runsOfNeed * measure) / (horizon - warmUp))
+  }
+
+  /** Starts again with runs that are long enough, if their length was not given and they can be afforded. */
+  #lengthen(): boolean {
+    const need = this.#need()
+    if (this.#criterion.statesWindow || need === undefined) return false
+    const { horizon } = this.window
+    const longer = sufficientWindow(need, (horizon * longestRun) / Math.max(1, this.runs[0]!.events))
+    if (longer.horizon < 2 * horizon) return false
+    this.#settings = { ...this.#settings!, ...longer }
+    this.runs.length = 0
+    return true
+  }
+
+  #backlog(run: RunRecord): string | undefined {
+    return backlogOf(run, this.#criterion.objective)
+  }
+}
+
+const valuesOf = (name: string, runs: readonly RunRecord[]): number[] =>
+  runs.map(({ responses }) => responses[name] ?? NaN).filter((value) => !Number.isNaN(value))
+
+function meanOf(name: string, runs: readonly RunRecord[]): number {
+  const values = valuesOf(name, runs)
+  return values.find((value) => !Number.isFinite(value)) ?? (values.length === 0 ? NaN : average(values))
+}
+
+/** The part of an interval in which the metric can lie, as far as its values tell: from 0 on, and shares up to 1. */
+function possible({ low, high }: Range, name: string, unit: string, runs: readonly RunRecord[]): Range {
+  const values = valuesOf(name, runs)
+  const isPositive = values.every((value) => value >= 0)
+  const isShare = isPositive && unit === '1' && values.every((value) => value <= 1)
+  return { low: isPositive ? Math.max(0, low) : low, high: isShare ? Math.min(1, high) : high }
+}

@@ -1,0 +1,80 @@
+/**
+ * From a study to one setting: the values of all parameters, and how they are run. Every command that does not sweep comes here, so that
+ * it runs what a sweep would run at the same values. `fix` and `derive` apply, and every key under `run`. Keys that choose the design
+ * points of a sweep, or show and judge them, say nothing of a single setting.
+ */
+import { withFiles } from '../../models/contract/input-texts.ts'
+import { resolveParameters } from '../../models/contract/resolve.ts'
+import { pointFilter } from './conditions.ts'
+import type { Assignment } from './design.ts'
+import { inputReader } from './input-reader.ts'
+import { Place } from './place.ts'
+import { type SingleRunOptions, type SingleRunStudy, studyOfRun } from './single-run.ts'
+import type { Study } from './study.ts'
+
+/**
+ * Every parameter of a study's model: the overrides, then what the study fixes or derives from them, then the defaults.
+ * @throws {ParameterError} for a value that the model refuses
+ * @throws {StudyError} if `derive` cannot be computed
+ */
+export function valuesAt({ source, content, model, fixed, readText }: Study, overrides: Assignment): Assignment {
+  const filter = pointFilter(new Place(source), content, model, fixed)
+  const row = parsed(model, overrides)
+  return withFiles(inputReader(readText), () => resolveParameters(model, filter.given(row)).values)
+}
+
+/** Expressions need numbers, and an override may be a text such as `10ms`. */
+function parsed(model: Study['model'], overrides: Assignment): Assignment {
+  const entries = Object.entries(overrides).map(([name, value]) => {
+    try {
+      return [name, model.parameters[name]!.parse(value)] as const
+    } catch (problem) {
+      // This names the parameter, and what it takes.
+      resolveParameters(model, { [name]: value })
+      throw problem
+    }
+  })
+  return Object.fromEntries(entries)
+}
+
+/**
+ * One setting of a study. A factor that the options do not set has its only level, or the level that goes `together` with one that
+ * they set, or else the value that it has without `vary`.
+ * @throws when a parameter or the run length cannot be used
+ */
+export function settingOfStudy(study: Study, options: SingleRunOptions): SingleRunStudy {
+  const { description, content, points, model } = study
+  const set = parsed(model, options.parameters)
+  const groupOf = (name: string): string => description.factors.find((one) => one.name === name)?.follows ?? name
+  const implied = description.factors.flatMap(({ name }) => {
+    const partners = Object.keys(set).filter((other) => groupOf(other) === groupOf(name))
+    const matching = points.filter((point) => partners.every((other) => point[other] === set[other]))
+    const levels = new Set(matching.map((point) => point[name]!))
+    return levels.size === 1 ? [[name, [...levels][0]!] as const] : []
+  })
+  const held = { ...Object.fromEntries(implied), ...set }
+  return {
+    ...studyOfRun({ model, ...(description.data && { data: description.data }) }, options, {
+      description,
+      statesWindow: (content.run?.warmUp ?? content.run?.horizon) !== undefined,
+      valuesAt: (changes) => valuesAt(study, { ...held, ...changes }),
+    }),
+    accepted: Object.keys(content.accept ?? {}),
+    openFactors: description.factors.map(({ name }) => name).filter((name) => !Object.hasOwn(held, name)),
+  }
+}
+
+/**
+ * A study with some parameters at one value each, be they fixed, varied or derived in it. Design points that become equal are one.
+ * Only its factors and points are changed, so it can be described, but not swept.
+ * @throws {ParameterError} for an unknown parameter, or a value that it does not take
+ */
+export function pinned(study: Study, settings: Assignment): Study {
+  if (Object.keys(settings).length === 0) return study
+  const set = parsed(study.model, settings)
+  const factors = study.description.factors.filter(({ name }) => !Object.hasOwn(set, name))
+  const rows = study.points.map((point) => Object.fromEntries(factors.map(({ name }) => [name, point[name]!])))
+  const distinct = new Map(rows.map((row) => [JSON.stringify(row), row]))
+  const points = [...distinct.values()].map((row) => valuesAt(study, { ...row, ...set }))
+  return { ...study, description: { ...study.description, factors }, points }
+}
