@@ -1,9 +1,9 @@
 import type { Model } from './model.ts'
-import type { OpenQueue } from './open-queue.ts'
+import { customers } from './open-queue.ts'
 import type { PlainValue } from './parameter.ts'
 import { ParameterError, resolveParameters } from './resolve.ts'
 import { steadyRun, untilDone } from './run-length.ts'
-import { isShort, needOf, sufficientWindow, type Window } from './sufficient-window.ts'
+import { isShort, needOf, needOfRun, sufficientWindow, type Window } from './sufficient-window.ts'
 import { caught } from './value-problem.ts'
 
 /**
@@ -11,6 +11,8 @@ import { caught } from './value-problem.ts'
  * where the model has no open queue.
  */
 const mostTimes = 10
+/** A system whose jobs are few may run for longer than that, until this many have started. */
+const mostJobs = 100_000
 
 /**
  * The default measurement window of each design point: as the model
@@ -30,21 +32,23 @@ export function defaultWindows(model: Model, points: readonly Readonly<Record<st
     const ends = laws.ends?.(resolved) === true
     if (ends && declared.warmUp > 0) return { warmUp: untilDone.warmUp, horizon: untilDone.horizon }
     if (!ends && run === untilDone) return { warmUp: steadyRun.warmUp, horizon: steadyRun.horizon }
-    const need = needOf(laws, resolved)
+    const rate = laws.steadyRate?.(resolved)
+    // A longer warm-up could hide the fault or the peak that a script is about.
+    let need = rate === undefined ? needOf(laws, resolved) : needOfRun(laws, resolved)
     if (need === undefined || !isShort(need, declared)) return declared
     const now = customers(laws.queues?.(resolved) ?? [])
-    const most = (mostTimes * run.horizon) / (usual > 0 && now > 0 ? now / usual : 1)
-    // A run that would still be far too short is no better for being longer.
-    if (need.measure > mostTimes * most && need.slow !== undefined) return declared
+    const scaled = (mostTimes * run.horizon) / (usual > 0 && now > 0 ? now / usual : 1)
+    const most = Math.max(scaled, rate ? mostJobs / rate : 0)
+    // A run that would still be far too short is no better for being longer: it covers only its jobs.
+    if (need.measure > mostTimes * most && need.slow !== undefined) {
+      const ofJobs = rate === undefined ? [] : (laws.jobTimes?.(resolved) ?? [])
+      need = needOf({ slow: () => ofJobs.filter(({ measure }) => measure <= most) }, resolved)
+      if (need === undefined || !isShort(need, declared)) return declared
+    }
     const { warmUp, horizon, ...turn } = sufficientWindow(need, Math.max(most, run.horizon))
     // Never less than declared, neither of the warm-up nor of what comes after.
     const start = Math.max(declared.warmUp, warmUp)
     const end = Math.max(declared.horizon - declared.warmUp + start, horizon - warmUp + start)
     return { warmUp: start, horizon: end, ...turn }
   })
-}
-
-/** Customers that arrive per second at all queues together. */
-function customers(queues: readonly OpenQueue[]): number {
-  return queues.reduce((sum, { rate, copies = 1 }) => sum + copies * rate, 0)
 }

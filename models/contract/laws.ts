@@ -1,7 +1,8 @@
 import type { Metrics } from './metric.ts'
 import type { Remark } from './remarks.ts'
 import { largest } from './extremes.ts'
-import { isShort, needOf, type Pace, sufficientWindow, type Window } from './sufficient-window.ts'
+import { customers } from './open-queue.ts'
+import { isShort, needOfRun, type Pace, sufficientWindow, type Window } from './sufficient-window.ts'
 
 /**
  * Relations between the responses of a run that hold whatever its arrivals and services look like, as long as what
@@ -99,13 +100,23 @@ export function brokenLaws<P>(laws: Laws<P, string>, p: P, responses: Values, wi
   return remarks.filter((remark) => remark !== undefined)
 }
 
+/** No run of more jobs than this is advised. */
+const mostAdvisedJobs = 1e9
+
 /** A warning about a run that is too short for the relaxation time of its model. */
 export function shortRun<P>(laws: Laws<P, string>, p: P, window: Window): Remark[] {
-  const need = needOf(laws, p)
+  const need = needOfRun(laws, p)
   if (need === undefined || !isShort(need, window)) return []
-  const { settle, slow } = need
-  const { warmUp, horizon } = sufficientWindow(need)
-  const enough = `so confidence intervals may miss the true value. Use a warm-up of ${warmUp} s and a horizon of ${horizon} s.`
+  const { settle } = need
+  const measured = window.horizon - window.warmUp
+  const slow = measured < need.measure ? need.slow : need.lastToSettle
+  const { warmUp, horizon } = sufficientWindow({ ...need, measure: Math.max(need.measure, measured) })
+  const rate = laws.steadyRate?.(p) ?? customers(laws.queues?.(p) ?? [])
+  const advice =
+    rate < Infinity && rate * horizon > mostAdvisedJobs
+      ? 'No run of a practical length is long enough.'
+      : `Use a warm-up of ${warmUp} s and a horizon of ${horizon} s.`
+  const enough = `so confidence intervals may miss the true value. ${advice}`
   const text =
     settle === Infinity
       ? 'The service time has no finite variance: however long the run, confidence intervals may miss the true value.'

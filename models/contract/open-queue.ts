@@ -53,3 +53,8 @@ export function relaxationWithin(states: number, arrivals: number, services: num
   const slowest = arrivals + services - 2 * Math.sqrt(arrivals * services) * math.cos(Math.PI / states)
   return states > 1 && arrivals > 0 ? 1 / slowest : 0
 }
+
+/** Customers that arrive per second at all queues together. */
+export function customers(queues: readonly OpenQueue[]): number {
+  return queues.reduce((sum, { rate, copies = 1 }) => sum + copies * rate, 0)
+}

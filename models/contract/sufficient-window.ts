@@ -18,6 +18,10 @@ export interface Pace<P> {
   queues?(p: P): readonly OpenQueue[]
   /** Other slow time scales, such as failures and times to live. */
   slow?(p: P): readonly SlowTime[]
+  /** Times that a run must also cover, although they may set no relaxation time: service times, think times and the like. */
+  jobTimes?(p: P): readonly SlowTime[]
+  /** Jobs that start per second in the steady state, which sets the cost of a run; undefined if the model follows a script. */
+  steadyRate?(p: P): number | undefined
 }
 
 /** How long a run has to be for its intervals to be trusted, in simulated seconds. */
@@ -28,6 +32,8 @@ export interface Need {
   readonly measure: number
   /** The slow time scale behind it; undefined for a queue. */
   readonly slow?: SlowTime
+  /** The one behind `settle`; undefined for a queue. */
+  readonly lastToSettle?: SlowTime | undefined
   /** See `Window`. */
   readonly turn?: number
 }
@@ -54,7 +60,13 @@ export function needOf<P>({ queues, slow }: Pace<P>, p: P): Need | undefined {
   if (needs.length === 0) return undefined
   const longest = needs.reduce((a, b) => (b.measure > a.measure ? b : a))
   const turn = largest(others.map((one) => one.turn ?? 0))
-  return { ...longest, settle: largest(needs.map(({ settle }) => settle)), ...(turn > 0 && { turn }) }
+  const { settle, slow: lastToSettle } = needs.reduce((a, b) => (b.settle > a.settle ? b : a))
+  return { ...longest, settle, lastToSettle, ...(turn > 0 && { turn }) }
+}
+
+/** What a run needs: the same, and the times of its jobs. */
+export function needOfRun<P>(pace: Pace<P>, p: P): Need | undefined {
+  return needOf({ ...pace, slow: () => [...(pace.slow?.(p) ?? []), ...(pace.jobTimes?.(p) ?? [])] }, p)
 }
 
 function needOfQueue(relaxation: number, copies = 1): Need {

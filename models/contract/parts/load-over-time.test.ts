@@ -53,9 +53,9 @@ describe('the highest load in a run', () => {
   it('is higher while work takes longer', () => {
     const slow = { kind: 'slow', part: 'web', by: 4, at: '10s', for: '30s' } as const
     expect(overloadBy('50/s', [slow])).toEqual([[2, 10, 40, undefined]])
-    // One after the other, and at the same time.
+    // One after the other, where a load of exactly 1 prolongs the overload, and at the same time.
     const double = { kind: 'load', part: 'clients', by: 2, at: '40s', for: '10s' } as const
-    expect(overloadBy('50/s', [slow, double])).toEqual([[2, 10, 40, undefined]])
+    expect(overloadBy('50/s', [slow, double])).toEqual([[2, 10, 50, undefined]])
     expect(overloadBy('50/s', [slow, { ...double, at: '30s' }])).toEqual([[4, 10, 40, undefined]])
   })
 })

@@ -10,6 +10,8 @@ export interface Flow {
   readonly begins?: number
   /** Closed-loop clients: the longer the response time, the fewer jobs start here. */
   readonly clients?: ClosedClientsOf
+  /** For clients who arrive, stay and leave: their mean number of requests, and the mean think time between two, s. */
+  readonly session?: { readonly requests: number; readonly think: number }
   /** For clients: what a job sends to the part at a place in their `calls`, from 0. Default: one call without tokens. */
   readonly sends?: (place: number) => Sent
   /** The arrival pattern; default: a constant rate. */

@@ -16,7 +16,7 @@ function told(parts: System['parts'], faults?: System['faults']): { before: unkn
   const { remarks = [] } = simulate(model, run)
   return {
     before: before.map(({ part, comes, does, needs }) => [part, comes, does, Number(needs.toPrecision(3))]),
-    after: remarks.map(({ text }) => text),
+    after: remarks.flatMap(({ kind, text }) => (kind === 'short' ? [] : text)),
   }
 }
 

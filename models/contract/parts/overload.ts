@@ -5,7 +5,7 @@ import { type FlowGraph, sharesJobs, sparesOf, timesBehind } from './flow.ts'
 import type { Flow, Overload, Values } from './load.ts'
 import { type LoadOverTime, loadOverTime, type Stretch } from './load-over-time.ts'
 import { isSizedByCopies } from './system-parts.ts'
-import { type Demand, slowed, traffic } from './traffic.ts'
+import { type Demand, reaches, slowed, traffic } from './traffic.ts'
 
 /** The load of one part during a period of constant conditions. */
 interface Moment {
@@ -50,7 +50,9 @@ export function overloads(graph: FlowGraph, p: Values, horizon = Infinity): Over
     const { worst: _, ...when } = known ?? most
     // Clients whose number changes count with their peak in the mean.
     const isAlways = load.repeats && !load.hasCrowds && isTooMuch(mean)
-    const isFull = highest.get(part)!.some(({ demand }) => demand.rate > demand.capacity)
+    const isFull = highest
+      .get(part)!
+      .some(({ demand }) => demand.rate > demand.capacity || (demand.rate === demand.wanted && isTooMuch(demand)))
     const required = (wanted * held) / copies
     const asCopies = copies / mean.places
     return [
@@ -113,7 +115,7 @@ function momentsIn(graph: FlowGraph, p: Values, load: LoadOverTime, drawn: boole
  */
 function isTooMuch(demand: Demand): boolean {
   const { wanted, capacity, closed, awaited } = demand
-  if (wanted <= capacity || !isClosed(demand)) return wanted > capacity
+  if (wanted <= capacity || !isClosed(demand)) return closed === 0 ? reaches(wanted, capacity) : wanted > capacity
   return closed / (capacity - (wanted - closed)) - 1 > longestWait * (awaited / closed)
 }
 
@@ -135,7 +137,9 @@ function worstSpan(moments: readonly Moment[], { repeats }: LoadOverTime, lasts 
       0,
     )
     const [{ demand, stretch }] = span
-    if (leftOver <= demand.copies * demand.places) return []
+    // An overload that lasts all the time counts however slowly its backlog grows.
+    const isLasting = span.length === moments.length && lasts === Infinity
+    if (!isLasting && leftOver <= demand.copies * demand.places) return []
     const last = span.at(-1)!
     const ends = last !== moments.at(-1) || (repeats && span.length < moments.length)
     const worst = busiest(span)
@@ -168,7 +172,7 @@ function enoughOf(graph: FlowGraph, moments: ReadonlyMap<string, Moment[]>): Map
     const time = held + (holds ? behind - withoutWaits.get(part)! : 0)
     const rate = wanted / copies
     const spare = Math.min(waits, spares.get(part) ?? Infinity) / time
-    const enough = Math.max(places, wanted > capacity ? enoughFor(rate * time, spare) : 0)
+    const enough = Math.max(places, reaches(wanted, capacity) ? enoughFor(rate * time, spare) : 0)
     found.set(part, enough)
     return erlangWait(rate, time, enough) ?? 0
   })

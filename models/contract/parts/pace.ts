@@ -1,12 +1,14 @@
 import { withoutEffect } from '../dependencies.ts'
 import { meanTime } from '../durations.ts'
+import { largest } from '../extremes.ts'
+import { relaxationTime, relaxationWithin } from '../open-queue.ts'
 import type { PlainValue } from '../parameter.ts'
-import { failures, queueing, type SlowTime } from '../slow-times.ts'
+import { fading, failures, goneAfter, queueing, type SlowTime } from '../slow-times.ts'
 import { activeFaults } from './faults-of-system.ts'
-import { type FlowNode, flowGraph, withFlows } from './flow.ts'
+import { type FlowGraph, type FlowNode, flowGraph, sparesOf, timesBehind, withFlows } from './flow.ts'
 import type { Flow, Values } from './load.ts'
 import { copiesOf, ownValues, type SystemPart, valuesByClass } from './system-parts.ts'
-import { traffic } from './traffic.ts'
+import { type Demand, reaches, traffic } from './traffic.ts'
 
 /**
  * A lower bound on the flow: a part that rejects has no unbounded queue, the parts behind it may get nothing, and closed-loop
@@ -22,7 +24,7 @@ const atLeast = ({ flow: { clients: _, ...flow } }: FlowNode): Flow =>
 export function slowTimes(parts: readonly SystemPart[], p: Values): SlowTime[] {
   const demands = traffic(withFlows(flowGraph(parts, p), atLeast), p)
   const queues = demands().flatMap(({ part, rate, capacity, held, copies, places }) => {
-    if (rate === 0 || capacity === Infinity) return []
+    if (rate === 0 || capacity === Infinity || reaches(rate, capacity)) return []
     const service = { mean: held, variance: held * held }
     return queueing(`the queue of ${part}`, { rate: rate / copies, service, servers: places, copies })
   })
@@ -35,6 +37,82 @@ export function slowTimes(parts: readonly SystemPart[], p: Values): SlowTime[] {
     return failures(`failures of ${fault.parts.join(', ')}`, times)
   })
   return [...queues, ...ofParts, ...ofChurn]
+}
+
+/**
+ * The times that jobs take, whatever is known of the load: service times, rounds of closed-loop clients, sessions, time-outs that lost
+ * messages run into, bounded queues, and the time between two arrivals.
+ */
+export function jobTimes(graph: FlowGraph, p: Values): SlowTime[] {
+  const behind = timesBehind(graph)
+  const spares = sparesOf(graph)
+  const losesMessages = [...graph.keys()].some((name) => Number(p[`${name}.loss`]) > 0)
+  const ofParts = [...graph.values()].flatMap(({ name, flow: { work = 0, patience = Infinity, clients, session } }) => {
+    const times = [fading(`the service time of ${name}`, work, work / copiesOf(name, p))]
+    const response = behind.get(name)!
+    if (clients !== undefined) {
+      // Where all clients start at once, that first burst is what a run is about.
+      const think = p[`${name}.starts`] === 'calling' ? 0 : clients.think
+      const round = Math.max(think + response, clients.number * bottleneckDemand(graph, p, name))
+      // Each round has a request of every client, so a few rounds are enough for many clients.
+      const measure = round * Math.max(4, 20 / Math.max(1, clients.number))
+      times.push({ what: `the cycle time of ${name}`, lasts: round, settle: 2 * round, measure })
+    }
+    if (session !== undefined)
+      times.push(fading(`the sessions of ${name}`, (session.requests - 1) * (session.think + response)))
+    if (losesMessages) times.push(goneAfter(`the time-out of ${name}`, patience))
+    return times
+  })
+  const ofQueues = traffic(graph, p)().flatMap((demand) => boundedQueue(demand, graph, spares.get(demand.part)))
+  return [...ofParts, ...ofQueues, fading('the time between arrivals', 0, 1 / startRate(graph, p))]
+}
+
+/** The longest time that one job of each copy of some clients takes from a part as a whole, s. */
+function bottleneckDemand(graph: FlowGraph, p: Values, clients: string): number {
+  const alone = withFlows(graph, (node) => ({ ...atLeast(node), begins: Number(node.name === clients) }))
+  return largest(traffic(alone, p)().map(({ wanted, capacity }) => (wanted > 0 ? wanted / capacity : 0)))
+}
+
+/**
+ * The time scale of a queue of open-loop jobs that its room or a time-out bounds: it fills up if it is overloaded, and otherwise settles
+ * no slower than an unbounded one.
+ * @param spare the longest wait that callers tolerate, s
+ */
+function boundedQueue(demand: Demand, graph: FlowGraph, spare = Infinity): SlowTime[] {
+  const { part, rate, capacity, closed, held, copies, places } = demand
+  const { room = Infinity, queueLimit = Infinity, waits = Infinity } = graph.get(part)!.flow
+  const [arrivals, services] = [rate / copies, capacity / copies]
+  const longest = Math.min(room - places, queueLimit, services * Math.min(waits, spare))
+  if (closed > 0 || !(rate > 0 && capacity < Infinity && longest < Infinity)) return []
+  const open = relaxationTime([{ rate: arrivals, service: { mean: held, variance: held * held }, servers: places }])
+  const relaxation = Math.min(open ?? Infinity, relaxationWithin(longest + 1, arrivals, services))
+  const toFill = arrivals > services ? Math.min(longest / (arrivals - services), (longest * longest) / services) : 0
+  return [
+    fading(`the queue of ${part}`, relaxation, (2 * relaxation) / copies),
+    goneAfter(`the queue of ${part}`, toFill),
+  ]
+}
+
+/** Jobs that start per second, those of closed-loop clients without queueing; Infinity if some clients do not say. */
+function startRate(graph: FlowGraph, p: Values): number {
+  const behind = timesBehind(graph)
+  return [...graph.values()].reduce((sum, { name, kind, calls, flow: { begins, clients } }) => {
+    if (kind.isCalled !== false || calls.length === 0) return sum
+    const rate = clients === undefined ? (begins ?? Infinity) : clients.number / (clients.think + behind.get(name)!)
+    return sum + rate * copiesOf(name, p)
+  }, 0)
+}
+
+/** The same rate; undefined if the system follows a script: a fault that comes and goes once, or a load that does not repeat. */
+export function steadyRate(graph: FlowGraph, p: Values): number | undefined {
+  const hasEpisode = activeFaults(p).faults.some(
+    (fault) => fault.for !== undefined && (fault.kind === 'churn' || fault.every === undefined),
+  )
+  const hasStages = [...graph.values()].some(({ flow: { pattern, clients } }) => {
+    const load = clients?.numbers ?? pattern?.rates
+    return load !== undefined && load.changes.length > 1 && load.period === Infinity
+  })
+  return hasEpisode || hasStages ? undefined : startRate(graph, p)
 }
 
 /**

@@ -18,7 +18,7 @@ import { partsFullAtTimes } from './full-at-times.ts'
 import { idleInSystem } from './idle-in-system.ts'
 import type { Values } from './load.ts'
 import { overloads } from './overload.ts'
-import { slowTimes, timelessParameters } from './pace.ts'
+import { jobTimes, slowTimes, steadyRate, timelessParameters } from './pace.ts'
 import type { PartInstance, PartKind } from './part.ts'
 import { addedTo, presetProblem } from './presets.ts'
 import { isPulled } from './pulled-queues.ts'
@@ -66,7 +66,12 @@ export function modelOfSystem(system: System, kinds: ReadonlyMap<string, PartKin
     metrics: Object.assign(metrics, ofFaults?.metrics),
     run: run ?? defaultRun(parts, parameters),
     check: (p) => problemOfParts(system, parts, p) ?? ofFaults?.check(p),
-    laws: { ends, slow: oncePerPoint((p: Values) => (ends(p) ? [] : slowTimes(parts, p))) },
+    laws: {
+      ends,
+      slow: oncePerPoint((p: Values) => (ends(p) ? [] : slowTimes(parts, p))),
+      jobTimes: oncePerPoint((p: Values) => (ends(p) ? [] : jobTimes(flowGraph(parts, p), p))),
+      steadyRate: oncePerPoint((p: Values) => steadyRate(flowGraph(parts, p), p)),
+    },
     overloads: (p, horizon) => overloads(flowGraph(parts, p), p, horizon),
     always: (p) => alwaysInSystem(parts, p, faults !== undefined),
     idle: (values) => idleInSystem(parts, values),

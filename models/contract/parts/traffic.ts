@@ -28,6 +28,9 @@ export interface Demand extends ArrivalRates {
   readonly places: number
 }
 
+/** Whether a rate is as high as a capacity, rounding errors apart: a queue at a load of 1 has no steady state. */
+export const reaches = (rate: number, capacity: number): boolean => rate * (1 + 1e-9) > capacity
+
 /** A job whose mean time is a third of the time-out rarely times out: 5 % of exponential times are longer. */
 const seldomGivenUp = 3
 
@@ -72,7 +75,8 @@ function beginning(
   time?: number,
 ): ArrivalRates {
   const { begins = 0, clients } = flow
-  if (clients === undefined || !isTimeKnown(name, graph)) {
+  // Clients without think time are meant to saturate a system, so they overload nothing.
+  if (clients === undefined || clients.think === 0 || !isTimeKnown(name, graph)) {
     const rate = begins === 0 ? 0 : begins * pace
     return { ...none, rate, wanted: rate }
   }

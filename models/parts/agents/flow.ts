@@ -15,11 +15,14 @@ export function flow(p: Settings): Flow {
   const goOn = (turns - 1) / turns
   const toModel = { calls: meanOf(p.parallelCalls, 1), tokens: meanTokens(p) }
   const common: Flow = { sends: (place) => (place === 0 ? toModel : { calls: goOn * toolCalls }) }
-  if (p.rate !== undefined) return { ...common, begins: p.pace * p.rate.rate * turns, pattern: p.rate.times(p.pace) }
+  if (p.rate !== undefined) {
+    const session = { requests: turns, think: Math.min(1, toolCalls) * p.toolTime.mean }
+    return { ...common, begins: p.pace * p.rate.rate * turns, pattern: p.rate.times(p.pace), session }
+  }
   // A fixed amount of work has no steady state, and overloads nothing for long.
   if (stops(p)) return common
   const think = goOn * Math.min(1, toolCalls) * p.toolTime.mean + p.think.mean / turns
-  return think === 0 ? common : { ...common, clients: { number: p.agents, think, multiply: true } }
+  return { ...common, clients: { number: p.agents, think, multiply: true } }
 }
 
 /**

@@ -61,7 +61,6 @@ export default definePart({
   // Clients without think time are meant to saturate the system.
   flow(p) {
     const { number, think } = p
-    if (think.mean === 0) return tokensSent(p)
     const changing = typeof number === 'number' ? {} : { numbers: number.clients }
     return { clients: { number: mostClients(number), think: think.mean, ...changing }, ...tokensSent(p) }
   },

@@ -102,6 +102,7 @@ export default definePart({
   looksAt: (p) => keyOfPrefix(p),
   flow: (p) => ({
     begins: p.pace * p.rate.rate * Math.max(1, p.requests.mean),
+    session: { requests: Math.max(1, p.requests.mean), think: p.think.mean },
     pattern: p.rate.times(p.pace),
     ...tokensSent(p),
   }),
