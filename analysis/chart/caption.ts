@@ -18,6 +18,7 @@ export function chartCaption(study: StudyDescription, chart: ChartSpec, data: Ch
   const title = chart.caption ?? chart.title ?? defaultTitle(chart)
   return [
     sentence(title),
+    ...(study.doubts ?? []),
     ...whereSentence(study, chart),
     replicationSentence(study, chart, data),
     ...cutSentence(chart, data),

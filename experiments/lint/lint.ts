@@ -6,6 +6,7 @@ import { readManifest } from '../../analysis/manifest.ts'
 import type { SummaryRow } from '../../analysis/summary.ts'
 import { didYouMean } from '../../models/contract/suggest.ts'
 import type { Study } from '../study/study.ts'
+import { beyondCalibration } from './beyond-calibration.ts'
 import { chartRules } from './chart-rules.ts'
 import { designRules } from './design-rules.ts'
 import { hiddenEffect } from './hidden-effect.ts'
@@ -33,6 +34,7 @@ export const lintRules: readonly LintRule[] = [
   unusedControl,
   hiddenEffect,
   uncachedPrompts,
+  beyondCalibration,
   ...designRules,
   ...chartRules,
   ...resultRules,

@@ -5,6 +5,7 @@ import { scalar, text } from '../../analysis/schema-parts.ts'
 import type { PlainValue } from '../../models/contract/parameter.ts'
 import type { Model } from '../../models/definition.ts'
 import type { PartKind } from '../../models/contract/parts/part.ts'
+import { calibratedSchema } from './calibrated-schema.ts'
 import { keysOfLesson, lessonSchema } from './lesson-schema.ts'
 import { measuredEntry, measuredSchema } from './measured-schema.ts'
 import { schemaOfFaults } from './schema-of-faults.ts'
@@ -137,6 +138,10 @@ export const studySchema = keys('a map of keys', {
     'Measurements of a real system to show in the charts: load tests, access logs, tables or results folders.',
     measuredSchema,
   ),
+  calibrated: optional(
+    'Written by `meanwhile calibrate`: the measured range of load, and how well the model fits. Answers beyond it say so.',
+    calibratedSchema,
+  ),
   claims: optional('Expected results, as conditions on metrics; `meanwhile check` tests them.', claimsSchema),
   opening: optional(
     'Values of factors with which `meanwhile explore` opens the study; sweeps ignore them.',
@@ -166,6 +171,7 @@ export function keysAt([key, inner, below]: readonly (string | number)[]): reado
   if (key === undefined) return Object.keys(studySchema.shape)
   if (key === 'charts') return chartKeys
   if (key === 'measured') return Object.keys(measuredEntry.shape)
+  if (key === 'calibrated') return Object.keys(calibratedSchema.shape)
   if (key === 'claims') return claimKeys
   if (key === 'design') return [...new Set(designSchema.options.flatMap(({ shape }) => Object.keys(shape)))]
   if (key === 'lesson') return keysOfLesson(inner)

@@ -140,6 +140,8 @@ export async function readStudy(
   }
   readValues(root.at('opening'), content.opening, model)
   if (content.lesson !== undefined) checkLesson(root.at('lesson'), content.lesson, model)
+  if (content.calibrated !== undefined)
+    (await import('./calibrated.ts')).checkCalibrated(root.at('calibrated'), content.calibrated, model)
   const question = content.question ?? content.description
   return { ...planned, name, file: source.file, question, design, content, source, readText: library.readText }
 }

@@ -25,6 +25,7 @@ import { saveInputs } from '../store/input-files.ts'
 import { Journal } from '../store/journal.ts'
 import type { Shard } from '../store/shard.ts'
 import { withStoredIds } from '../store/stored-ids.ts'
+import { studyDoubts } from '../study/calibrated.ts'
 import { controlHint } from './control-hint.ts'
 import type { Findings } from './findings.ts'
 import { measuredOfSweep } from './measured-of-sweep.ts'
@@ -80,7 +81,7 @@ const chartDelay = 200
  */
 export async function sweep(asked: AllocatedStudy, options: SweepOptions): Promise<SweepResult> {
   const { out, fresh = false, shard, reuse = [], merging = false } = options
-  const study = withStoredIds(asked, fresh ? undefined : out, reuse)
+  const study = withStoredIds(withDoubts(asked), fresh ? undefined : out, reuse)
   const { description } = study
   const points = pointsOf(study)
   // Before the folder is touched: a closed form with a mistake should show at once.
@@ -122,6 +123,12 @@ export async function sweep(asked: AllocatedStudy, options: SweepOptions): Promi
     clearTimeout(loading)
     journal.close()
   }
+}
+
+/** In its description, the doubts about a calibrated study reach the manifest and the captions of the charts. */
+function withDoubts(study: AllocatedStudy): AllocatedStudy {
+  const doubts = studyDoubts(study)
+  return doubts.length === 0 ? study : { ...study, description: { ...study.description, doubts } }
 }
 
 /** Loads what draws the charts while the workers are busy; afterwards all cores but one would be idle. */

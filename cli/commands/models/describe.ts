@@ -5,7 +5,7 @@ import { assignments } from '../../options/assignments.ts'
 import type { Command } from '../../options/command.ts'
 import type { Described } from './describe-formulas.ts'
 import { table } from '../../terminal/table.ts'
-import { print } from '../../terminal/terminal.ts'
+import { print, warn } from '../../terminal/terminal.ts'
 
 export function addDescribe(program: Command): void {
   program
@@ -52,7 +52,10 @@ async function describe(given: string, options: { set: string[] }): Promise<void
   const study = await studyWithSystem(given, describing)
   if (study !== undefined) {
     const { withFormulas, withSet } = await import('./describe-formulas.ts')
-    const described = withFormulas(factsOf(study.model, [], study.description), withSet(study, set))
+    const asked = withSet(study, set)
+    if (study.content.calibrated !== undefined)
+      (await import('../../../experiments/study/calibrated.ts')).studyDoubts(asked).forEach(warn)
+    const described = withFormulas(factsOf(study.model, [], study.description), asked)
     return tell(given, study.model.name, described, study.content.claims ?? [])
   }
   let known: KnownModel

@@ -38,6 +38,7 @@ export async function runSweep(
 
 /** Reports the outcome of a sweep, writes the effects that its design was made for, and sets the exit code. */
 export function reportSweep(result: SweepResult, asked: Study): void {
+  result.description.doubts?.forEach(warn)
   tellResult(result)
   if (!result.complete) return
   // The ids of its points may be those of earlier results.

@@ -1,0 +1,25 @@
+import { oneOf, text } from '../../analysis/schema-parts.ts'
+import * as z from '../../analysis/zod.ts'
+import { keys, listOf, mapOf, optional, quantity } from './schema-forms.ts'
+
+const pair = (expected: string) => listOf(expected, quantity(expected)).min(2, expected).max(2, expected)
+
+/** The key `calibrated` of a study. */
+export const calibratedSchema = keys('a map as `meanwhile calibrate` writes it', {
+  load: text('the name of a parameter, such as clients.rate').describe('The parameter that the measured load set.'),
+  range: pair('two loads, such as [35/s, 140/s]').describe('The lowest and the highest measured load.'),
+  think: optional('Mean think time of closed-loop clients during the measurement.', quantity('a duration')),
+  latency: optional('Measured latency at the lowest and the highest load.', pair('two times, such as [44ms, 47ms]')),
+  fit: oneOf(['fits', 'does not fit', 'undecided']).describe('Whether the model reproduces the measurements.'),
+  error: optional('Mean relative error at loads that were left out of the fit.', quantity('a percentage')),
+  showsCapacity: z
+    .boolean({ error: 'true or false' })
+    .describe('Whether latency at least doubled, or the system was overloaded, at the highest load.'),
+  utilisation: optional(
+    'Where the capacity is not shown: utilisation of each part at the highest load, by the traffic equations.',
+    mapOf('a map from parts to percentages, such as { web: 40% }', quantity('a percentage')),
+  ),
+})
+
+/** What the measurements behind a calibrated study cover, and how well it fits them. */
+export type Calibrated = z.infer<typeof calibratedSchema>

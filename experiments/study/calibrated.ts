@@ -1,0 +1,136 @@
+/*
+ * A calibrated study is evidence only where its measurements reach. Its key `calibrated` records how far that is, and every answer
+ * about a setting beyond it carries the sentences that are made here.
+ */
+import { largest } from '../../analysis/extremes.ts'
+import { groupBy } from '../../analysis/group-by.ts'
+import { list, percent } from '../../analysis/methods/words.ts'
+import type { Law } from '../../engine/index.ts'
+import type { ArrivalPattern } from '../../models/contract/arrival-kinds.ts'
+import { activeFaults } from '../../models/contract/parts/faults-of-system.ts'
+import { withFlows } from '../../models/contract/parts/flow.ts'
+import { flowsOf } from '../../models/contract/parts/flows-of-model.ts'
+import type { Values } from '../../models/contract/parts/load.ts'
+import { mostOffered } from '../../models/contract/parts/overload.ts'
+import { poolOf } from '../../models/contract/parts/seen.ts'
+import { traffic } from '../../models/contract/parts/traffic.ts'
+import { isChanging, mostClients } from '../../models/contract/population.ts'
+import { parseQuantity } from '../../models/contract/quantity.ts'
+import { resolveParameters } from '../../models/contract/resolve.ts'
+import type { Model } from '../../models/definition.ts'
+import type { Calibrated } from './calibrated-schema.ts'
+import type { Assignment } from './design.ts'
+import type { Place } from './place.ts'
+import type { Study } from './study.ts'
+import { noParameter } from './values.ts'
+
+/** A setting within this factor of the measurements counts as measured: their rates are noisy, and the key rounds them. */
+const margin = 1.02
+
+const numberOf = (written: string | number, unit: string): number => parseQuantity(String(written), unit)
+
+/** @throws {StudyError} if the key names no parameter of the model, or has a quantity that cannot be read */
+export function checkCalibrated(place: Place, calibrated: Calibrated, model: Model): void {
+  const { load, utilisation = {} } = calibrated
+  if (!Object.hasOwn(model.parameters, load)) throw place.at('load').error(noParameter(load, model))
+  const check = (at: Place, unit: string): unknown =>
+    at.value !== undefined && at.checked(() => numberOf(at.value as string | number, unit))
+  for (const end of [0, 1]) {
+    check(place.at('range', end), model.parameters[load]!.unit)
+    check(place.at('latency', end), 's')
+  }
+  check(place.at('think'), 's')
+  check(place.at('error'), '1')
+  for (const part of Object.keys(utilisation)) check(place.at('utilisation', part), '1')
+}
+
+/**
+ * Why the calibration of a study does not support an answer about a setting, each reason with what to measure.
+ * @param values every parameter
+ * @returns nothing for a study that is not calibrated, and for a setting that the measurements of a good fit cover
+ */
+export function calibrationDoubts({ content: { calibrated }, model }: Study, values: Assignment): string[] {
+  if (calibrated === undefined) return []
+  const { load, range, fit, showsCapacity, utilisation = {} } = calibrated
+  const { resolved } = resolveParameters(model, values)
+  const [lowest, highest] = range.map((end) => numberOf(end, model.parameters[load]!.unit)) as [number, number]
+  const level = peakLoad(calibrated, resolved)
+  const side = level > highest * margin ? 'above' : level < lowest / margin ? 'below' : undefined
+  const busier = Object.entries(showsCapacity ? {} : utilisationsAt(model, resolved)).flatMap(([part, now]) =>
+    now > margin * numberOf(utilisation[part] ?? Infinity, '1') ? part : [],
+  )
+  const beyond =
+    side === 'above' ? 'at a higher load' : busier.length > 0 && `at a higher utilisation of ${list(busier)}`
+  return [
+    side !== undefined &&
+      `The load is ${side} the range that was measured for the calibration (${rangeText(calibrated)}), so the result is an extrapolation. Measure at this load, and calibrate again.`,
+    fit !== 'fits' && fitText(calibrated),
+    !showsCapacity && beyond !== false && noCapacityText(calibrated, `how the system behaves ${beyond}`),
+  ].filter((text) => text !== false)
+}
+
+/** The doubts at all design points of a study, each once. */
+export function studyDoubts(study: Study): string[] {
+  const { points } = study
+  const all = points.flatMap((point) => calibrationDoubts(study, point))
+  return [...groupBy(all, (text) => text)].map(([text, { length }]) =>
+    length === points.length ? text : `${text} (At ${length} of ${points.length} design points.)`,
+  )
+}
+
+function rangeText({ load, range: [lowest, highest], think }: Calibrated): string {
+  const loads = lowest === highest ? `only ${lowest}` : `from ${lowest} to ${highest}`
+  return `${load} ${loads}${think === undefined ? '' : `, with a think time of ${think}`}`
+}
+
+function fitText({ fit, error }: Calibrated): string {
+  const off = error === undefined ? '' : ` (mean error ${percent(numberOf(error, '1'))})`
+  return fit === 'undecided'
+    ? `It is undecided whether the calibrated model fits its measurements${off}. Calibrate again with longer runs.`
+    : `The calibrated model does not fit its measurements${off}, so its results do not describe the measured system. Measure each part, such as its utilisation, to find what the model lacks, and calibrate again.`
+}
+
+/** Says that latency never rose enough, and what to measure. @param unknown what the measurements therefore leave open */
+export function noCapacityText({ latency, range }: Calibrated, unknown: string): string {
+  const isRange = latency !== undefined && range[0] !== range[1]
+  const seen = isRange ? `Latency only went from ${latency[0]} to ${latency[1]}` : 'Latency was not seen to rise'
+  return `${seen} in the measurements, so they show no capacity, and say nothing of ${unknown}. Measure up to a load at which latency has at least doubled.`
+}
+
+/** The parameter of the same clients as the load: `clients.think` for `clients.number`. */
+export const besideLoad = (load: string, key: string): string => load.replace(/[^.]*$/, key)
+
+/** The highest load of a setting, in the terms of the measurement: clients that think for less time count as more clients. */
+function peakLoad({ load, think, latency }: Calibrated, p: Values): number {
+  const given = p[load]
+  const level =
+    typeof given === 'number' || isChanging(given) ? mostClients(given) : (given as ArrivalPattern).peak().rate
+  const factor = (key: string): number => Number(p[besideLoad(load, key)] ?? 1)
+  const isStruck = (part: string): boolean => load.startsWith(`${poolOf(part)}.`)
+  const spikes = activeFaults(p).faults.map((one) => (one.kind === 'load' && one.parts.some(isStruck) ? one.by : 1))
+  const pace = factor('pace') * largest([1, ...spikes])
+  const thinking = p[besideLoad(load, 'think')] as Law | undefined
+  if (think === undefined || thinking === undefined) return level * factor('copies') * pace
+  const response = numberOf(latency?.[0] ?? 0, 's')
+  const faster = (numberOf(think, 's') + response) / (thinking.mean / pace + response)
+  return level * factor('copies') * (Number.isNaN(faster) ? 1 : faster)
+}
+
+/**
+ * The peak utilisation of each part by the traffic equations; of a model that is no system, that of its busiest queue. Where the
+ * share that a part forwards is unknown, as of a cache, every job counts. Parts without a limit or a known load are left out.
+ */
+export function utilisationsAt(model: Model, p: Values): Record<string, number> {
+  const isKnown = ([, utilisation]: readonly [string, number]): boolean => utilisation > 0 && utilisation < Infinity
+  if (model.system === undefined) {
+    const queues = model.laws?.queues?.(p) ?? []
+    const busiest = largest(queues.map(({ rate, service, servers }) => (rate * service.mean) / servers))
+    return Object.fromEntries([['servers', busiest] as const].filter(isKnown))
+  }
+  const graph = withFlows(flowsOf(model, p), ({ flow }) => ({ ...flow, passes: flow.passes || 1 }))
+  const demands = traffic(graph, p)()
+  const all = demands.map(
+    ({ part, copies, places }) => [part, mostOffered(graph, p, part) / (copies * places)] as const,
+  )
+  return Object.fromEntries(all.filter(isKnown))
+}
