@@ -38,7 +38,7 @@ export function fewEventsOf(
   // These have intervals that are sound without any event.
   if (infinite > 0 || method === 'wilson' || method === 'pooled+jackknife-t') return { flags: [], unseen: 0 }
   const seen = runs.filter(({ responses }) => Number.isFinite(responses[name] ?? NaN))
-  const observations = seen.reduce((sum, { looks = 1 }) => sum + looks, 0)
+  const observations = seen.reduce((sum, { looks = 1, looksBy }) => sum + (looksBy?.[name] ?? looks), 0)
   const responses = seen.map((run) => run.responses[name]!)
   return fewEvents(responses, { isShare: unit === '1', observations, confidence, closedForm })
 }

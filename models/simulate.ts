@@ -11,7 +11,7 @@ import { checkRun, type Run, type RunOfStudy } from './contract/run.ts'
 import { resolveAgain } from './contract/same-point.ts'
 import { type Drowning, GrowingQueues } from './contract/growing-queues.ts'
 import { closeRun, remarksOfParts } from './contract/run-end.ts'
-import { isNone, looksOf } from './contract/looks.ts'
+import { fewerLooks, isNone, looksOf } from './contract/looks.ts'
 
 export type { Run, RunOfStudy } from './contract/run.ts'
 
@@ -44,6 +44,8 @@ export interface RunResult {
   readonly remarks?: readonly Remark[]
   /** Independent observations in the run: see `looksOf`. Present where a share is 0 or 1. */
   readonly looks?: number
+  /** The same for each share that rests on fewer jobs; absent if none does. */
+  readonly looksBy?: Readonly<Record<string, number>>
   /** Observations of each metric that has a `quantile`, as `sketchText` writes them; absent when none has. */
   readonly sketches?: Readonly<Record<string, string>>
   /** Only of a run that was asked for a series, which has null for every response: each metric in each interval. */
@@ -157,14 +159,17 @@ export function* simulateInStretches(
       ...brokenLaws(laws, resolved, responses, sim.now - warmUp),
       ...shortRun(laws, resolved, { warmUp, horizon: sim.now }),
     ]
-    const hasSeenNone = Object.entries(responses).some(([name, value]) => isNone(model.metrics[name]!, value))
+    const unseen = Object.keys(responses).filter((name) => isNone(model.metrics[name]!, responses[name]!))
+    const looks = unseen.length === 0 ? undefined : looksOf(model, resolved, { warmUp, horizon }, model.timeless?.(values))
+    const looksBy = looks === undefined || model.system === undefined ? {} : fewerLooks(sim, unseen, looks)
     return {
       responses,
       events: sim.executed,
       stop,
       fingerprint: sim.fingerprint,
       ...(remarks.length > 0 && { remarks }),
-      ...(hasSeenNone && { looks: looksOf(model, resolved, { warmUp, horizon }, model.timeless?.(values)) }),
+      ...(looks !== undefined && { looks }),
+      ...(Object.keys(looksBy).length > 0 && { looksBy }),
       ...(Object.keys(sketches).length > 0 && { sketches }),
     }
   } catch (error) {

@@ -1,8 +1,9 @@
 import { runSteps } from '../../experiments/cheapest/find-cheapest.ts'
-import type { CheapestQuestion } from '../../experiments/cheapest/question.ts'
+import type { CheapestQuestion } from '../../experiments/cheapest/read-question.ts'
 import type { Design, Space } from '../../experiments/cheapest/space.ts'
 import { Evidence } from '../../experiments/cheapest/evidence.ts'
-import { isConfirmed, type Steps, type Trial } from '../../experiments/cheapest/trial.ts'
+import type { Steps } from '../../experiments/cheapest/sequential-test.ts'
+import type { Trial } from '../../experiments/cheapest/trial.ts'
 import type { StudyOptions } from '../../experiments/sweep/run-study.ts'
 
 /** Every design of a space. */
@@ -31,8 +32,8 @@ export async function fullSearch(
     const excess = (trial: Trial): number => evidence.excessIn(trial, 0, 3)
     const meeting = trials.filter(({ verdict }) => verdict === 'meets')
     for (const trial of meeting.sort((a, b) => a.cost - b.cost || excess(a) - excess(b))) {
-      while (!isConfirmed(trial) && (trial.verdict === 'open' || trial.verdict === 'meets')) yield* trial.advance()
-      if (!isConfirmed(trial)) continue
+      yield* trial.decide()
+      if (!trial.isConfirmed) continue
       answer = trial
       return
     }

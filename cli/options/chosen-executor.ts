@@ -1,6 +1,6 @@
 import type { RunLimits, RunRecord } from '../../analysis/record.ts'
 import type { RunSpec } from '../../experiments/design/plan.ts'
-import type { Executor, Limits } from '../../experiments/executor/executor.ts'
+import { type Executor, limitsOf, recordsOf } from '../../experiments/executor/executor.ts'
 import type { ThreadOptions } from './options.ts'
 
 /** Options for the executor of a command. */
@@ -9,12 +9,6 @@ export interface ExecutorOptions extends ThreadOptions {
   readonly expectsOverload?: boolean
   /** Those of the study; `memory` takes the place of its own. */
   readonly limits?: RunLimits
-}
-
-/** The limits of a run: those of the options, else those of the study. */
-export function limitsOf(options: { timeLimit?: number | undefined; memory?: number | undefined }, study: RunLimits): Limits {
-  const mebibytes = study.memory === undefined ? undefined : Math.max(1, Math.round(study.memory / 1_048_576))
-  return { time: options.timeLimit ?? study.time, memory: options.memory ?? mebibytes }
 }
 
 /**
@@ -34,6 +28,5 @@ export async function chosenExecutor(
 /** Makes a single run in the same way. A run that fails gives a record that says so. */
 export async function makeRun(spec: RunSpec, options: Omit<ExecutorOptions, 'jobs'> = {}): Promise<RunRecord> {
   const executor = await chosenExecutor(1, { ...options, jobs: 1 })
-  const { recordsOf } = await import('../../experiments/executor/executor.ts')
   return (await recordsOf(executor, [spec]))[0]!
 }

@@ -71,10 +71,20 @@ export async function settingOf(model: string, options: SettingOptions): Promise
   const { singleRun } = await import('../../experiments/study/files/named-model.ts')
   const { set, seed, replications, warmUp, horizon, measure } = options
   const study = await singleRun(model, { parameters: assignments(set), seed, replications, warmUp, horizon, measure })
-  const open = (study.openFactors ?? []).filter((name) => name !== options.vary)
-  const levels = open.map((name) => `${name}=${study.model.parameters[name]!.format(study.values[name]!)}`)
-  if (open.length > 0) note(`Factors of the study are held at ${levels.join(' ')}; --set chooses other values.`)
+  noteOpenFactors(study, options.vary)
   return study
+}
+
+/** Why the measurements behind a calibrated study do not support an answer at some values; nothing for any other study. */
+export async function beyondCalibration({ from, values }: NamedSetting, at = values): Promise<string[]> {
+  if (from?.content.calibrated === undefined) return []
+  return (await import('../../experiments/study/calibrated.ts')).calibrationDoubts(from, at)
+}
+
+/** Says which values the factors of a study have where nobody chose one. @param varied by the command itself */
+export function noteOpenFactors({ openFactors = [], model, values }: NamedSetting, varied?: string): void {
+  const levels = openFactors.flatMap((name) => (name === varied ? [] : `${name}=${model.parameters[name]!.format(values[name]!)}`))
+  if (levels.length > 0) note(`Factors of the study are held at ${levels.join(' ')}; --set chooses other values.`)
 }
 
 function mebibytes(text: string): number {

@@ -19,7 +19,7 @@ export class Cost {
   readonly #derived: ReadonlyMap<string, Tree | undefined>
 
   /** @throws when the text is no numeric expression over these names */
-  constructor(text: string, model: Model, { derive = {}, vary = {} }: StudyContent) {
+  constructor(text: string, model: Model, { derive = {}, vary = {} }: Pick<StudyContent, 'derive' | 'vary'>) {
     const names = [...Object.keys(model.parameters), ...Object.keys(derive)]
     this.text = text
     this.#expression = readCost(text, names, model)

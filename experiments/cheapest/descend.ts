@@ -1,6 +1,7 @@
 import type { Context } from './enlarge.ts'
 import type { Design } from './space.ts'
-import type { Steps, Trial } from './trial.ts'
+import type { Steps } from './sequential-test.ts'
+import type { Trial } from './trial.ts'
 
 /** Looks for any design that seems to meet the objective, by raising all ordered axes together in growing steps. */
 export function* scout({ space, evidence }: Context, { design }: Trial): Steps {

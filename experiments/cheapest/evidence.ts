@@ -3,9 +3,10 @@ import { moments } from '../../analysis/statistics/moments.ts'
 import { math } from '../../engine/index.ts'
 import { byFormula } from './forecast.ts'
 import type { Values } from './objective.ts'
-import { type CheapestQuestion, fewestForAnswer } from './question.ts'
+import type { Question } from './question.ts'
+import { fewestForAnswer, type Steps } from './sequential-test.ts'
 import type { Design, Space } from './space.ts'
-import { type Steps, Trial } from './trial.ts'
+import { Trial } from './trial.ts'
 
 /** A relative excess that is too small to doubt a formula, or the order of an axis, for it. */
 export const slight = 0.05
@@ -20,7 +21,7 @@ const compressed = (excess: number): number => Math.sign(excess) * math.ln(1 + M
 export class Evidence {
   /** By design, in the order in which they were first examined. */
   readonly trials = new Map<string, Trial>()
-  readonly #question: CheapestQuestion
+  readonly #question: Question
   readonly #space: Space
   readonly #formulas = new Map<Trial, Values | undefined>()
   /** Designs that have once seemed to meet the objective. */
@@ -29,7 +30,7 @@ export class Evidence {
   #trustsFormulas = true
   #trustsLoads = true
 
-  constructor(question: CheapestQuestion, space: Space) {
+  constructor(question: Question, space: Space) {
     this.#question = question
     this.#space = space
   }

@@ -4,7 +4,7 @@ import type { Values as Resolved } from '../../models/contract/parts/load.ts'
 import { resolveParameters } from '../../models/contract/resolve.ts'
 import type { Model } from '../../models/definition.ts'
 import { solveSystem } from '../../models/shared/solver/solve.ts'
-import { partsBehind } from '../plan/objective.ts'
+import { activeFaults } from '../../models/contract/parts/faults-of-system.ts'
 import type { Assignment } from '../study/design.ts'
 import type { Objective, Values } from './objective.ts'
 
@@ -17,7 +17,7 @@ export interface Overload {
 }
 
 /** Kinds of parts that neither drop nor divert a job unless their flow says that they are limited. */
-const lossless = new Set(['open-clients', 'station', 'balancer', 'retry', 'bulkhead'])
+const lossless = new Set(['open-clients', 'station', 'balancer', 'retry', 'bulkhead', 'queue'])
 
 /** The lasting overload of a design, by the traffic equations of a system or the offered load of a model. */
 export function overloadOf(model: Model, parameters: Assignment, objective: Objective): Overload | undefined {
@@ -27,14 +27,14 @@ export function overloadOf(model: Model, parameters: Assignment, objective: Obje
     const load = offeredLoad(model.laws ?? {}, resolved) ?? 0
     return load >= 1 ? { loads: { '': load }, isCertain: true } : undefined
   }
-  const concerned = partsBehind(model, objective.expression)!
   const lasting = model.overloads!(resolved).filter(
     ({ part, from, until, lasts, isClosed }) =>
-      concerned.has(part) && (from ?? until ?? lasts ?? isClosed) === undefined,
+      objective.concerns(part) && (from ?? until ?? lasts ?? isClosed) === undefined,
   )
-  if (lasting.length === 0) return undefined
+  // A bottleneck that the objective does not depend on may shield those that it does.
+  if (lasting.every(({ isHidden }) => isHidden === true)) return undefined
   const loads = Object.fromEntries(lasting.map(({ part, comes, does }) => [part, comes / does]))
-  return { loads, isCertain: model.system.faults === undefined && losesNoJob(model, resolved) }
+  return { loads, isCertain: activeFaults(resolved).faults.length === 0 && losesNoJob(model, resolved) }
 }
 
 function losesNoJob(model: Model, resolved: Resolved): boolean {
@@ -42,7 +42,7 @@ function losesNoJob(model: Model, resolved: Resolved): boolean {
     ({ name, given, flow }) =>
       lossless.has(given.part) &&
       flow.isLimited !== true &&
-      (given.part === 'retry' || flow.patience === undefined) &&
+      (given.part === 'retry' || given.part === 'queue' || flow.patience === undefined) &&
       (flow.passes ?? 1) > 0 &&
       (resolved[`${name}.cancels`] ?? 'nothing') === 'nothing',
   )

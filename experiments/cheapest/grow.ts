@@ -1,6 +1,7 @@
 import type { Context } from './enlarge.ts'
 import type { Space } from './space.ts'
-import type { Steps, Trial } from './trial.ts'
+import type { Steps } from './sequential-test.ts'
+import type { Trial } from './trial.ts'
 
 const doubled = ({ axes, counts }: Space, i: number): number => Math.min(axes[i]!.most, 2 * counts[i]!)
 

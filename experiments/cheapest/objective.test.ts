@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import type { RunRecord } from '../../analysis/record.ts'
 import { readTree } from '../design/expression-tree.ts'
 import { Objective } from './objective.ts'
 import { rangeOf } from './ranges.ts'
@@ -34,7 +35,25 @@ describe('an objective', () => {
     expect(holds('time <= 1 or success == 1', open)).toBe(true)
     expect(holds('not (time > 2 or success != 1)', open)).toBe(true)
     expect(holds('time < 1', [1, 1, 1])).toBe(false)
+    expect(holds('success < 1 ? time < 1 : time < 2', open)).toBe(true)
   })
+})
+
+it('counts jobs that still wait against an objective, unless their part keeps up', () => {
+  const remarks = [{ kind: 'censored', subject: 'pool', text: 'waits' }]
+  const backlogWith = (utilisation: number, queueLength: number): string | undefined => {
+    const responses = { success: 1, 'pool.utilisation': utilisation, 'pool.queueLength': queueLength }
+    return new Objective('success > 99%', '5%', { metrics }).backlogOf({ remarks, responses } as unknown as RunRecord)
+  }
+  expect([backlogWith(0.05, 1), backlogWith(1, 1), backlogWith(0.05, 500)]).toEqual([undefined, 'waits', 'waits'])
+})
+
+it.each([
+  ['success > 1 and tiem < 1s', 'character 17: there is no "tiem". Did you mean "time"?'],
+  ['max(time, success)', 'character 1: it is a number'],
+  ['2 < 3', 'it names no metric'],
+])('%s is no objective', (text, message) => {
+  expect(() => new Objective(text, '5%', { metrics })).toThrow(message)
 })
 
 describe('the range of an expression', () => {

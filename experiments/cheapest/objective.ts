@@ -1,4 +1,6 @@
-import type { MetricDescription } from '../../analysis/record.ts'
+import type { Condition, Range } from '../../analysis/judge.ts'
+import type { MetricDescription, RunRecord } from '../../analysis/record.ts'
+import { callsOf } from '../../models/contract/parts/description.ts'
 import { metricNamed } from '../../models/contract/percentiles.ts'
 import { parseQuantity } from '../../models/contract/quantity.ts'
 import { caught, ValueProblem } from '../../models/contract/value-problem.ts'
@@ -6,7 +8,7 @@ import type { Model } from '../../models/definition.ts'
 import { readTree, type Tree } from '../design/expression-tree.ts'
 import { compile, type Expression, namesIn, type Run } from '../design/expression.ts'
 import { readObjective } from '../study/read-objective.ts'
-import { asRange, type Range, rangeOf } from './ranges.ts'
+import { asRange, rangeOf } from './ranges.ts'
 
 /** Values of metrics by name. */
 export type Values = Readonly<Record<string, number>>
@@ -26,25 +28,50 @@ interface Constraint {
 /** Constraints, by their index, joined by `and` or `or`. */
 type Logic = number | { readonly all: boolean; readonly of: readonly Logic[] }
 
+/** A part with a lower utilisation and a shorter mean queue keeps up, though some jobs happen to wait for it when the run ends. */
+const keepingUp = { utilisation: 0.5, queueLength: 10 }
+
 /** What a design must achieve: comparisons of metrics, each with a tolerance. */
-export class Objective {
+export class Objective implements Condition {
   readonly expression: Expression
   readonly metrics: readonly MetricDescription[]
   /** The tolerance as it was given. */
   readonly within: string
   readonly #constraints: Constraint[] = []
   readonly #logic: Logic
+  /** The parts of a system that it neither names nor calls. */
+  readonly #others: ReadonlySet<string>
 
   /**
-   * @param within a percentage of each threshold, or a difference in the unit of the metrics
+   * @param within a percentage of each threshold, a difference in the unit of the metrics, or `none`
    * @throws when the condition or the tolerance cannot be used
    */
-  constructor(text: string, within: string, model: Pick<Model, 'metrics'>) {
+  constructor(text: string, within: string, model: Pick<Model, 'metrics' | 'system'>) {
     this.expression = readObjective(text, model)
     const { names } = this.expression
     this.metrics = names.map((name) => ({ name, ...metricNamed(model.metrics, name)! }))
     this.within = within
     this.#logic = this.#read(readTree(text, names), false)
+    const { parts = {} } = model.system ?? {}
+    const behind = new Set(names.map((name) => name.split('.')[0]!))
+    // The set grows while it is gone through.
+    for (const part of behind) for (const { to } of Object.hasOwn(parts, part) ? callsOf(parts[part]!) : []) behind.add(to)
+    this.#others = new Set(Object.keys(parts).filter((part) => !behind.has(part)))
+  }
+
+  /** Whether it depends on a part, or on something else with a name: it does on all but the parts that it neither names nor calls. */
+  concerns(name: string): boolean {
+    return !this.#others.has(name.split('.')[0]!)
+  }
+
+  /** What a run says of a queue that does not settle, among the parts that it depends on. */
+  backlogOf({ soFar, error, remarks = [], responses }: RunRecord): string | undefined {
+    if (soFar !== undefined) return error
+    const keepsUp = (part: string): boolean =>
+      Object.entries(keepingUp).every(([metric, most]) => (responses[`${part}.${metric}`] ?? Infinity) < most)
+    return remarks.find(
+      ({ kind, subject }) => this.concerns(subject) && (kind === 'unstable' || (kind === 'censored' && !keepsUp(subject))),
+    )?.text
   }
 
   /** By how much each constraint is missed, relative to its threshold: at most 0 where it holds, Infinity without a value. */
@@ -96,6 +123,10 @@ export class Objective {
     const sign = String(token.value)
     const [left, right] = operands as [Tree, Tree]
     if (sign === 'not' || sign === '!') return this.#read(left, !isNegated)
+    if (sign === '?') {
+      const branch = (isElse: boolean, result: Tree): Logic => ({ all: true, of: [this.#read(left, isElse), this.#read(result, isNegated)] })
+      return { all: false, of: [branch(false, right), branch(true, operands[2]!)] }
+    }
     if (sign === '&&' || sign === '||')
       return { all: (sign === '&&') !== isNegated, of: operands.map((one) => this.#read(one, isNegated)) }
     if (/^[=!]==?$/.test(sign)) {
@@ -121,7 +152,7 @@ export class Objective {
       return units.every((unit) => unit === '1') && size > 0.5 && size <= 1 ? 1 - size : size
     }
     const isRelative = /%\s*$/.test(this.within)
-    const amount = readTolerance(this.within, isRelative, isRelative ? ['1'] : units)
+    const amount = this.within === 'none' ? 0 : readTolerance(this.within, isRelative, isRelative ? ['1'] : units)
     const tolerance = (values: Values): number => (isRelative ? amount * scale(values) : amount)
     const constraint = { lesser, greater, isStrict, sides, scale, tolerance }
     // A comparison with a text fails here, before any run.

@@ -1,14 +1,9 @@
+import type { Range } from '../../analysis/judge.ts'
 import { math } from '../../engine/index.ts'
 import type { PlainValue } from '../../models/contract/parameter.ts'
 import { functions, numberOf } from '../design/expression-functions.ts'
 import type { Tree } from '../design/expression-tree.ts'
 import { compile, namesIn } from '../design/expression.ts'
-
-/** The numbers from `low` to `high`. */
-export interface Range {
-  readonly low: number
-  readonly high: number
-}
 
 /** What is known of a name: its value, or a range that holds it. */
 export type Known = PlainValue | Range

@@ -1,32 +1,32 @@
 import type { Settings } from '../../analysis/command-line.ts'
 import { withDefaults } from '../../models/contract/defaults.ts'
 import { withFiles } from '../../models/contract/input-texts.ts'
+import { resolveParameters } from '../../models/contract/resolve.ts'
 import { pointFilter } from '../study/conditions.ts'
 import { type Assignment, readDesign } from '../study/design.ts'
 import { inputReader } from '../study/input-reader.ts'
 import { Place } from '../study/place.ts'
-import { measuringPercentiles } from '../study/planned.ts'
+import { statesWindow } from '../study/default-windows.ts'
 import { readAxes, type StudyPoints } from '../study/points.ts'
 import { readStudy, type Study } from '../study/study.ts'
 import { readValues } from '../study/values.ts'
 import { type Overrides, withOverrides } from '../study/with-overrides.ts'
 import { defaultAxis, givenAxis } from './axis.ts'
 import { Cost } from './cost.ts'
-import { Objective } from './objective.ts'
-import { type CheapestQuestion, fewestForAnswer } from './question.ts'
+import { allowed, criterionOf, type CriterionWords, type Question } from './question.ts'
 import { type Opened, searchedStudy } from './searched-study.ts'
-import { Space } from './space.ts'
+import { type Rules, Space } from './space.ts'
+
+/** The question of `best --minimise`. */
+export interface CheapestQuestion extends Question {
+  /** It has no design points. */
+  readonly study: Study
+  readonly set: Settings
+}
 
 /** What somebody asks for, in the words of the command line. */
-export interface CheapestWords extends Partial<Overrides> {
+export interface CheapestWords extends CriterionWords, Partial<Overrides> {
   readonly minimise: string
-  readonly until: string
-  /** Tolerance at the boundary of the objective; default 5%. */
-  readonly within?: string | undefined
-  /** Default: that of the study. */
-  readonly confidence?: number | undefined
-  /** Replications of one design after which it is left undecided; default 1000. */
-  readonly atMost?: number | undefined
   /** Whether to assume nothing, and try every design that costs less than the answer. */
   readonly exhaustive?: boolean | undefined
 }
@@ -54,13 +54,11 @@ export async function questionOf(
   { name, source: written, library }: Opened,
   words: CheapestWords,
 ): Promise<CheapestQuestion> {
-  const { set = {}, vary = {}, run = {}, within = '5%', atMost = 1000 } = words
+  const { set = {}, vary = {}, run = {} } = words
   const source = withOverrides(written, { set, vary, run })
   const read = await readStudy(name, source, library, () => noPoints)
-  const objective = new Objective(words.until, within, read.model)
-  const study = measuringPercentiles(read, objective.expression.names)
-  if (atMost < fewestForAnswer)
-    throw new Error(`--at-most ${atMost}: expected at least ${fewestForAnswer}, to estimate the variance.`)
+  const criterion = criterionOf(read, statesWindow(read), words)
+  const { study } = criterion
   const { cost, spaces } = withFiles(inputReader(library.readText), () => readSpaces(study, words.minimise, set))
   if (words.exhaustive === true) for (const space of spaces) space.isOrdered.fill(false)
   const size = spaces.length * spaces[0]!.size
@@ -68,11 +66,11 @@ export async function questionOf(
     throw new Error(
       `There are ${size.toPrecision(2)} designs; expected at most ${mostDesigns.toExponential()}. Narrow the ranges with --vary, or give them a step.`,
     )
-  return { study, set, cost, objective, spaces, confidence: words.confidence ?? study.description.confidence, atMost }
+  return { ...criterion, set, cost, spaces }
 }
 
 function readSpaces(
-  { source, content, model }: Study,
+  { source, content, model, fixed }: Study,
   minimise: string,
   set: Settings,
 ): Pick<CheapestQuestion, 'cost' | 'spaces'> {
@@ -83,7 +81,6 @@ function readSpaces(
     throw root
       .at('also')
       .keyError('--minimise searches all combinations of the levels under "vary"; move the levels of "also" there')
-  const fixed = readValues(root.at('fix'), content.fix, model)
   const varied = readAxes(root, content, model, false)
   const filter = pointFilter(root, content, model, fixed)
   const skipped = (content.skip ?? []).map((pattern, i) => readValues(root.at('skip', i), pattern, model))
@@ -118,8 +115,17 @@ function readSpaces(
       ),
     [{}],
   )
-  return {
+  const rules: Rules = {
     cost,
-    spaces: scenarios.map((scenario) => new Space({ model, cost, fixed, filter, skipped }, scenario, axes)),
+    constantsOf: (row) => withDefaults(model.parameters, { ...fixed, ...row }),
+    scopeOf: (row) => filter.scopeOf(row),
+    parametersOf: (row) =>
+      allowed(() => {
+        if (!filter.keeps(row)) return 'The condition under "where" excludes it.'
+        const { values } = resolveParameters(model, filter.given(row))
+        const isSkipped = skipped.some((pattern) => Object.entries(pattern).every(([name, level]) => values[name] === level))
+        return isSkipped ? 'It is listed under "skip".' : values
+      }),
   }
+  return { cost, spaces: scenarios.map((scenario) => new Space(rules, scenario, axes)) }
 }

@@ -7,12 +7,13 @@ import { idRuleOf } from '../store/id-rule.ts'
 import { Journal, otherResults } from '../store/journal.ts'
 import { withStoredIds } from '../store/stored-ids.ts'
 import type { Assignment } from '../study/design.ts'
+import type { PlannedStudy } from '../study/planned.ts'
 import { lookForOtherCode } from '../sweep/runs-of-other-code.ts'
 import type { SweepOptions } from '../sweep/sweep.ts'
-import type { Figure } from '../plan/plan-answer.ts'
 import { type Cheapest, findCheapest } from './find-cheapest.ts'
-import type { CheapestQuestion } from './question.ts'
+import type { CheapestQuestion } from './read-question.ts'
 import type { Search } from './search.ts'
+import type { Figure } from './sequential-test.ts'
 import type { Trial } from './trial.ts'
 
 /** File in a results folder with the designs that a search has tried. */
@@ -46,6 +47,17 @@ export async function savedSearch(asked: CheapestQuestion, options: Options): Pr
   } finally {
     journal.close()
   }
+}
+
+/**
+ * The journal of `limit` and `plan`. It holds the runs of one model, whatever study and options they are for.
+ * @throws when the folder cannot be used
+ */
+export function openSearchJournal(study: PlannedStudy, folder: string, fresh: boolean): Journal {
+  const identity = { study: 'search', model: study.model.name }
+  const other = otherResults(folder, identity)
+  if (other !== undefined) throw new Error(`${folder} holds other results; name another folder with --results.`)
+  return Journal.open(folder, identity, { fresh, code: runCode(planSettings(study)) })
 }
 
 /** What the search has found out about a design: its verdict, or for one without, whether it is ruled out. */

@@ -3,12 +3,13 @@ import { type Context, enlarge, type Reversal } from './enlarge.ts'
 import { Evidence } from './evidence.ts'
 import { growBelow, growWhileItHelps, shrink } from './grow.ts'
 import { OpenDesigns } from './open-designs.ts'
-import { type CheapestQuestion, fewestForAnswer } from './question.ts'
+import type { Question } from './question.ts'
+import { fewestForAnswer, type Steps } from './sequential-test.ts'
 import type { Space } from './space.ts'
-import { isConfirmed, type Steps, type Trial } from './trial.ts'
+import type { Trial } from './trial.ts'
 
-/** A search ends early when it has simulated, or examined, so many designs. */
-export const mostTried = { simulated: 3000, examined: 50_000 }
+/** A search ends early when it has simulated, examined, or left undecided so many designs. */
+export const mostTried = { simulated: 3000, examined: 50_000, undecided: 4 }
 
 /** Designs of equal cost that are compared for the answer. */
 const mostTies = 20
@@ -35,7 +36,7 @@ export class Search implements Context {
   readonly #reversed = new Set<number>()
   readonly #descended = new Set<Trial>()
 
-  constructor(question: CheapestQuestion, space: Space) {
+  constructor(question: Question, space: Space) {
     this.space = space
     this.evidence = new Evidence(question, space)
     this.#open = this.#reopened()
@@ -43,6 +44,18 @@ export class Search implements Context {
 
   get trials(): Trial[] {
     return [...this.evidence.trials.values()]
+  }
+
+  /** Designs that cost less than the answer, and of which nothing is known. */
+  get leftOpen(): Trial[] {
+    const isOpen = ({ verdict, cost }: Trial): boolean =>
+      (verdict === 'undecided' || verdict === 'error') && cost < (this.answer?.cost ?? Infinity)
+    return this.trials.filter((trial) => isOpen(trial) && this.failureAbove(trial) === undefined)
+  }
+
+  /** Whether it has an answer, and has ruled out everything cheaper. */
+  get isSettled(): boolean {
+    return this.answer !== undefined && this.stoppedAt === undefined && this.leftOpen.length === 0
   }
 
   *run(): Steps {
@@ -104,7 +117,7 @@ export class Search implements Context {
       const ceiling = yield* this.#ceiling(first)
       const candidate = ceiling?.cost === first.cost ? yield* this.#bestOfTies() : undefined
       if (candidate === undefined) yield* this.#refute(first, ceiling)
-      else if (isConfirmed(candidate)) return candidate
+      else if (candidate.isConfirmed) return candidate
       else yield* candidate.advance()
     }
   }
@@ -180,8 +193,8 @@ export class Search implements Context {
         cost < (answer?.cost ?? Infinity) && (runs.length > 0 || this.stoppedAt !== undefined)
       const rival = evidence.hopeful().find(isRival)
       if (rival === undefined) return answer
-      while (!isConfirmed(rival) && rival.verdict !== 'undecided' && evidence.excess(rival) <= 0) yield* rival.advance()
-      if (!isConfirmed(rival)) continue
+      while (!rival.isConfirmed && rival.verdict !== 'undecided' && evidence.excess(rival) <= 0) yield* rival.advance()
+      if (!rival.isConfirmed) continue
       answer = rival
       const larger = this.failureAbove(rival)
       if (larger !== undefined && (yield* this.isReversed({ larger, smaller: rival }))) return answer
@@ -190,6 +203,8 @@ export class Search implements Context {
 
   #isAtLimit(steps: number): boolean {
     if (this.evidence.trials.size > mostTried.examined) return true
+    // If the runs cannot show that these meet the objective, they will hardly show it of the next.
+    if (this.leftOpen.filter((trial) => this.evidence.excess(trial) <= 0).length >= mostTried.undecided) return true
     return steps % 100 === 0 && this.trials.filter(({ runs }) => runs.length > 0).length > mostTried.simulated
   }
 

@@ -11,7 +11,8 @@ import { average } from '../../analysis/statistics/moments.ts'
 import { type PointNote, summarise, type SummaryRow } from '../../analysis/summary.ts'
 import { defaultWindows } from '../../models/contract/default-window.ts'
 import { resolveParameters } from '../../models/contract/resolve.ts'
-import { type Need, needOf, sufficientWindow } from '../../models/contract/sufficient-window.ts'
+import type { SlowTime } from '../../models/contract/slow-times.ts'
+import { isShort as isShortFor, type Need, needOfRun, sufficientWindow } from '../../models/contract/sufficient-window.ts'
 import { withExactValues } from '../design/formulas.ts'
 import { type DesignPoint, planSettings, type PlanSettings, type RunSpec, specOf } from '../design/plan.ts'
 import { pointId } from '../design/run-id.ts'
@@ -20,7 +21,7 @@ import { chooseWarmUp } from '../precision/choose-warm-up.ts'
 import { pilotSpecs } from '../precision/pilot-runs.ts'
 import type { PlannedStudy } from '../study/planned.ts'
 import { type Overload, overloadOf } from './forecast.ts'
-import { backlogOf, type Objective, type Values } from './objective.ts'
+import type { Objective, Values } from './objective.ts'
 
 /** A computation that asks for runs, and receives their records in the same order. */
 export type Steps<T = void> = Generator<readonly RunSpec[], T, readonly RunRecord[]>
@@ -137,8 +138,13 @@ export class SequentialTest {
 
   /** Makes sure that it has at least so many runs. */
   *run(count: number): Steps {
+    if (this.canRun) yield* this.sample(count)
+  }
+
+  /** The same even if it is known to be overloaded, for its figures. */
+  *sample(count: number): Steps {
     const made = this.runs.length
-    if (made >= count || !this.canRun) return
+    if (made >= count || this.point === undefined) return
     const settings = (this.#settings ??= yield* this.#firstSettings())
     const records = yield Array.from({ length: count - made }, (_, i) => specOf(settings, this.point!, made + i))
     for (const record of records) this.runs.push(record)
@@ -154,8 +160,8 @@ export class SequentialTest {
   *advance(): Steps {
     const count = firstLooks[this.#looks] ?? Math.round(1.3 * this.looked!.count)
     // Once it meets the objective, only the replications of the study are missing.
-    const isMet = this.verdict === 'meets' && count > fewestForAnswer
-    yield* this.look(isMet ? this.#criterion.study.description.replications : count, shareOfLook(this.#looks++))
+    const fewest = this.verdict === 'meets' && count > fewestForAnswer ? this.#criterion.study.description.replications : 0
+    yield* this.look(Math.max(count, fewest), shareOfLook(this.#looks++))
   }
 
   /** Takes looks until it is decided, or cannot be. */
@@ -226,12 +232,15 @@ export class SequentialTest {
     return `About ${Number(needed.toPrecision(2))} replications would decide it (--at-most), or ${others}.`
   }
 
-  /** A warning if its runs are short for the parts that count, whatever the verdict. */
-  get shortness(): string | undefined {
+  /** What limits its verdict, a sentence each. */
+  get caveats(): string[] {
     const need = this.#need()
     const { warmUp, horizon } = this.window
-    const isShort = need !== undefined && (need.settle > warmUp || this.runs.length < this.#fewestFor(need))
-    return isShort && horizon < Infinity ? this.runs[0]?.remarks?.find(({ kind }) => kind === 'short')?.text : undefined
+    const remark = this.runs[0]?.remarks?.find(({ kind }) => kind === 'short')?.text
+    const isShort = need === undefined ? remark?.includes('variance') : isShortFor({ ...need, measure: 0 }, { warmUp, horizon })
+    const short = isShort === true && remark !== undefined ? remark.split('\n') : []
+    const reasons = (this.verdict === 'meets' ? (this.reason?.split('; ') ?? []) : []).filter((one) => !one.includes('too short'))
+    return [...reasons.map((one) => `At the answer, ${one}.`), ...short]
   }
 
   #decide(verdict: Standing, reason?: string): void {
@@ -255,7 +264,7 @@ export class SequentialTest {
     const { metrics } = objective
     const { simultaneous: _, ...description } = study.description
     const counts = (run: RunRecord, remark: RunRemark): boolean =>
-      remark.kind === 'censored' && backlogOf({ ...run, remarks: [remark] }, objective) !== undefined
+      remark.kind === 'censored' && objective.backlogOf({ ...run, remarks: [remark] }) !== undefined
     const own = runs.map((run) => ({ ...run, remarks: run.remarks?.filter((remark) => counts(run, remark)) ?? [] }))
     const theory = (this.#theory ??= this.#exactValues())
     const rows = summarise({ ...description, metrics, confidence }, own, theory, this.#notes)
@@ -299,8 +308,11 @@ export class SequentialTest {
     const { laws = {} } = study.model
     if (this.point === undefined) return undefined
     const { resolved } = resolveParameters(study.model, this.point.parameters)
-    const slow = laws.slow?.(resolved).filter(({ part }) => part === undefined || objective.concerns(part)) ?? []
-    const need = needOf({ ...laws, slow: () => slow }, resolved)
+    // A time of a part is called `the queue of web`.
+    const concerning = (times: readonly SlowTime[] = []) => (): SlowTime[] =>
+      times.filter(({ what }) => objective.concerns(what.split(' of ').at(-1)!))
+    const [slow, jobTimes] = [concerning(laws.slow?.(resolved)), concerning(laws.jobTimes?.(resolved))]
+    const need = needOfRun({ ...laws, slow, jobTimes }, resolved)
     return need === undefined || need.settle === Infinity ? undefined : need
   }
 
@@ -327,7 +339,7 @@ export class SequentialTest {
   }
 
   #backlog(run: RunRecord): string | undefined {
-    return backlogOf(run, this.#criterion.objective)
+    return this.#criterion.objective.backlogOf(run)
   }
 }
 

@@ -1,8 +1,4 @@
-import { withDefaults } from '../../models/contract/defaults.ts'
-import { ParameterError, resolveParameters } from '../../models/contract/resolve.ts'
 import { caught } from '../../models/contract/value-problem.ts'
-import type { Model } from '../../models/definition.ts'
-import type { PointFilter } from '../study/conditions.ts'
 import type { Assignment } from '../study/design.ts'
 import { StudyError } from '../study/study-error.ts'
 import { type Axis, reversed, shareOf } from './axis.ts'
@@ -14,12 +10,13 @@ export type Design = readonly number[]
 
 /** What the study says of every design. */
 export interface Rules {
-  readonly model: Model
   readonly cost: Cost
-  readonly fixed: Assignment
-  readonly filter: PointFilter
-  /** The patterns under `skip`. */
-  readonly skipped: readonly Assignment[]
+  /** The parameters at some levels, before anything is derived. */
+  constantsOf(row: Assignment): Assignment
+  /** The same with what is derived, variables included. @throws {StudyError} if that fails */
+  scopeOf(row: Assignment): Assignment
+  /** Every parameter of the model, or a sentence that says why these levels cannot be run. */
+  parametersOf(row: Assignment): Assignment | string
 }
 
 /** The designs of one search. A higher level of an ordered axis costs more, and is assumed to be no worse. */
@@ -38,7 +35,7 @@ export class Space {
   constructor(rules: Rules, scenario: Assignment, axes: readonly Axis[]) {
     this.#rules = rules
     this.scenario = scenario
-    this.#constants = withDefaults(rules.model.parameters, { ...rules.fixed, ...scenario })
+    this.#constants = rules.constantsOf(scenario)
     this.axes = axes
     this.counts = axes.map(({ count }) => count)
     const slopes = axes.map((_, i) => this.#slope(i))
@@ -70,11 +67,11 @@ export class Space {
 
   /** Infinity where `derive` fails, so that the design cannot be run. */
   costOf(design: Design): number {
-    const { cost, filter } = this.#rules
+    const { cost } = this.#rules
     const levels = this.levelsOf(design)
     if (!cost.isDerived)
       return cost.at(Object.fromEntries(cost.parameters.map((name) => [name, levels[name] ?? this.#constants[name]!])))
-    const scope = caught(StudyError, () => filter.scopeOf({ ...this.scenario, ...levels }))
+    const scope = caught(StudyError, () => this.#rules.scopeOf({ ...this.scenario, ...levels }))
     return scope instanceof StudyError ? Infinity : cost.at(scope)
   }
 
@@ -88,20 +85,7 @@ export class Space {
 
   /** Every parameter of the model at a design, or a sentence that says why it cannot be run. */
   parametersOf(design: Design): Assignment | string {
-    const { model, filter, skipped } = this.#rules
-    const row = { ...this.scenario, ...this.levelsOf(design) }
-    try {
-      if (!filter.keeps(row)) return 'The condition under "where" excludes it.'
-      const { values } = resolveParameters(model, filter.given(row))
-      const isSkipped = skipped.some((pattern) =>
-        Object.entries(pattern).every(([name, level]) => values[name] === level),
-      )
-      return isSkipped ? 'It is listed under "skip".' : values
-    } catch (problem) {
-      if (problem instanceof ParameterError) return problem.message.replace(/^Model "[^"]*"[:,] | Given: .*$/gs, '')
-      if (problem instanceof StudyError) return problem.message.split('\n')[0]!
-      throw problem
-    }
+    return this.#rules.parametersOf({ ...this.scenario, ...this.levelsOf(design) })
   }
 
   /** The share of a design in the probability of error; all shares add up to at most 1. */

@@ -1,4 +1,4 @@
-import type { CheapestQuestion } from './question.ts'
+import type { Question } from './question.ts'
 import { SequentialTest } from './sequential-test.ts'
 import type { Design, Space } from './space.ts'
 
@@ -10,7 +10,7 @@ export class Trial extends SequentialTest {
   readonly design: Design
   readonly cost: number
 
-  constructor(question: CheapestQuestion, space: Space, design: Design) {
+  constructor(question: Question, space: Space, design: Design) {
     super(question, space.parametersOf(design), space.shareOf(design) / question.spaces.length)
     this.design = design
     this.cost = space.costOf(design)

@@ -1,5 +1,5 @@
 import { withPercentiles } from '../../analysis/percentiles.ts'
-import type { RunRecord } from '../../analysis/record.ts'
+import type { RunLimits, RunRecord } from '../../analysis/record.ts'
 import type { RunSpec } from '../design/plan.ts'
 
 /** Turns run specs into run records, here or elsewhere. */
@@ -64,3 +64,10 @@ export interface Limits {
   /** What it may keep in memory, in MiB, an integer >= 1; default: its share of the machine. */
   readonly memory?: number | undefined
 }
+
+/** The limits of a run: those of the options, else those of the study. */
+export function limitsOf(options: { timeLimit?: number | undefined; memory?: number | undefined }, study: RunLimits): Limits {
+  const mebibytes = study.memory === undefined ? undefined : Math.max(1, Math.round(study.memory / 1_048_576))
+  return { time: options.timeLimit ?? study.time, memory: options.memory ?? mebibytes }
+}
+

@@ -1,21 +1,18 @@
 import { describe, expect, it } from 'vitest'
-import type { RunRecord } from '../../analysis/record.ts'
 import { meanWait } from '../../models/queueing/mmc/theory.ts'
 import type { Model } from '../../models/definition.ts'
 import { system } from '../../models/parts/index.ts'
 import { simulate } from '../../models/simulate.ts'
-import { parseExpression } from '../design/expression.ts'
 import type { Executor } from '../executor/executor.ts'
 import { runOf } from '../executor/run-spec.ts'
 import { serialExecutor } from '../executor/serial.ts'
 import { singleRun } from '../study/files/named-model.ts'
 import { type SingleRunStudy, studyOfRun } from '../study/single-run.ts'
-import { findLimit, holds, type Limit } from './find-limit.ts'
+import { findLimit, type Limit } from './find-limit.ts'
 
 async function limitOf(vary: string, until: string, smallest: boolean, set: Record<string, string>): Promise<Limit> {
   const study = await singleRun('queueing/mmc', { parameters: set, replications: 6, warmUp: '100', horizon: '2100' })
-  const objective = parseExpression(until, Object.keys(study.model.metrics))
-  return findLimit(study, { vary, until: objective, smallest, precision: 0.01 }, serialExecutor({}))
+  return findLimit(study, { vary, until, smallest, precision: 0.01 }, { executor: serialExecutor({}) })
 }
 
 /** A database behind some servers, of which no number helps it. */
@@ -39,8 +36,8 @@ const executorOf = (model: Model): Executor => ({
 })
 
 async function serversOf(study: SingleRunStudy): Promise<Limit> {
-  const until = parseExpression('clients.p99Latency <= 600ms', Object.keys(study.model.metrics))
-  return findLimit(study, { vary: 'app.servers', until, smallest: true, precision: 0.01 }, executorOf(study.model))
+  const until = 'clients.p99Latency <= 600ms'
+  return findLimit(study, { vary: 'app.servers', until, smallest: true, precision: 0.01 }, { executor: executorOf(study.model) })
 }
 
 describe('the limit of an objective', () => {
@@ -66,10 +63,10 @@ describe('the limit of an objective', () => {
     expect(Math.abs(0.8 * mean - plain.mean)).toBeLessThan(plain.halfWidth)
   })
 
-  it('is a whole number in each replication where servers are counted', async () => {
-    const { each } = await limitOf('servers', 'meanWait < 10ms', true, { arrivalRate: '2/s', servers: '3' })
+  it('is a whole number where servers are counted', async () => {
+    const { mean } = await limitOf('servers', 'meanWait < 10ms', true, { arrivalRate: '2/s', servers: '3' })
     const enough = [3, 4, 5, 6].find((servers) => meanWait({ arrivalRate: 2, serviceRate: 1, servers })! < 0.01)!
-    for (const servers of each) expect([enough - 1, enough, enough + 1]).toContain(servers)
+    expect(mean).toBe(enough)
   })
 
   it('is nowhere when the objective always holds, or never', async () => {
@@ -94,12 +91,3 @@ describe('the limit of an objective', () => {
   })
 })
 
-it('counts jobs that still wait against an objective, unless their part keeps up', () => {
-  const until = parseExpression('clients.success > 99%', ['clients.success'])
-  const remarks = [{ kind: 'censored', subject: 'pool', text: '' }]
-  const holdsWith = (utilisation: number, queueLength: number): boolean => {
-    const responses = { 'clients.success': 1, 'pool.utilisation': utilisation, 'pool.queueLength': queueLength }
-    return holds({ remarks, responses } as unknown as RunRecord, until)
-  }
-  expect([holdsWith(0.05, 1), holdsWith(1, 1), holdsWith(0.05, 500)]).toEqual([true, false, false])
-})

@@ -1,137 +1,195 @@
-import { meanInterval } from '../../analysis/statistics/mean-interval.ts'
-import type { RunRecord, RunRemark } from '../../analysis/record.ts'
-import type { PlainValue } from '../../models/contract/parameter.ts'
+/**
+ * How far one parameter can go while an objective holds. The smallest whole number, such as the fewest servers, is the cheapest design
+ * with that number as its cost, and is found as `best --minimise` finds it. Any other limit is a boundary.
+ */
 import { timesPattern } from '../../models/contract/arrival-pattern.ts'
-import type { Expression } from '../design/expression.ts'
-import { planSettings, type RunSpec, specOf } from '../design/plan.ts'
-import { pointId } from '../design/run-id.ts'
-import type { Executor } from '../executor/executor.ts'
-import { measuringPercentiles } from '../study/planned.ts'
+import { defaultAxis } from '../cheapest/axis.ts'
+import { type BoundaryQuestion, findBoundary, type Probe, widths } from '../cheapest/boundary.ts'
+import { runSteps } from '../cheapest/find-cheapest.ts'
+import { allowed, criterionOf, type CriterionWords, questionAbout } from '../cheapest/question.ts'
+import { Search } from '../cheapest/search.ts'
+import type { Criterion, Steps } from '../cheapest/sequential-test.ts'
+import type { Assignment } from '../study/design.ts'
 import type { SingleRunStudy } from '../study/single-run.ts'
+import type { StudyOptions } from '../sweep/run-study.ts'
 import { changesNothing, otherLimits } from './other-limits.ts'
-import { search } from './search.ts'
 
-/** What is asked: how far a parameter can go while an objective holds. */
-export interface LimitQuestion {
+export interface LimitQuestion extends CriterionWords {
   /** Name of the parameter: a real, an integer, or a pattern of arrivals, of which a factor is searched. */
   readonly vary: string
-  /** A condition on the metrics of a run. */
-  readonly until: Expression
   /** Whether the objective holds above the limit and not below it, as for a number of servers. */
   readonly smallest: boolean
-  /** How closely each replication is searched, relative to the limit. */
+  /** Smallest step of the bisection, relative to the limit. */
   readonly precision: number
 }
 
 /** Where the objective ends to hold: a value of the parameter, or a factor of its pattern of arrivals. */
 export interface Limit {
-  /** Mean over the replications, each of which has a limit of its own. */
+  /** `none`: the objective is shown to hold, or to fail, wherever it was tried. */
+  readonly verdict: 'found' | 'undecided' | 'none'
+  /** The estimate; NaN without one. */
   readonly mean: number
+  /** Its distance to the farther of `holdsAt` and `failsAt`; of a whole number, to the farthest that is undecided. */
   readonly halfWidth: number
-  /** Of each replication; undefined where the objective holds, or fails, wherever it was looked. */
+  /** The values next to the limit that are shown to meet the objective, and to miss it. */
+  readonly holdsAt?: number
+  readonly failsAt?: number
+  /** For each of the first replications, the farthest value tried at which its own run meets the objective. */
   readonly each: readonly (number | undefined)[]
+  /** Of the value that is shown to hold, or else of the one with most. */
+  readonly replications: number
   readonly runs: number
-  /** Present if the parameter had no effect on a failing objective: the known bottlenecks, one sentence each. */
+  /** Why it is undecided and what would decide it, and whatever else limits the answer; a sentence each. */
+  readonly doubts: readonly string[]
+  /** Present if no value meets the objective: the known bottlenecks, one sentence each. */
   readonly limitedBy?: readonly string[]
+  /** The values that count, from the side that holds to the side that fails. */
+  readonly probes: readonly Probe[]
 }
 
-/** One run of a search. */
-export interface Trial {
-  /** Of the parameter, or the factor of its pattern of arrivals. */
-  readonly value: number
-  readonly holds: boolean
-  readonly record: RunRecord
-}
+/** How a search is run, followed and bounded. */
+export interface LimitOptions
+  extends Omit<StudyOptions, 'sampler'>,
+    Partial<Pick<BoundaryQuestion, 'onProbe' | 'isLast' | 'events'>> {}
 
-/** How a search is followed and bounded. A limit that is found does not depend on it. */
-export interface LimitOptions {
-  readonly signal?: AbortSignal | undefined
-  /** Called with the runs of each round of the search. */
-  readonly onRound?: (trials: readonly Trial[]) => void
-  /** Whether to double, or halve, no further than this run. Default: never. */
-  readonly isLast?: (trial: Trial) => boolean
+/** Events of a round of the bisection, unless `atMost` is given: a few minutes. */
+export const eventsOfRound = 1e9
+/** Events of a run beyond which a load that holds is not doubled again. */
+export const eventsOfRun = 2e7
+/** Steps without effect on a failing objective after which the search gives up. */
+const mostInVain = 3
+
+/** @throws when the objective cannot be used, a run fails, or the signal has stopped the search */
+export async function findLimit(study: SingleRunStudy, question: LimitQuestion, options: LimitOptions): Promise<Limit> {
+  const isWhole = study.model.parameters[question.vary]!.kind === 'integer'
+  // The interval of a real limit is that of the threshold itself.
+  const within = question.within ?? (isWhole ? undefined : 'none')
+  const criterion = criterionOf(study, study.statesWindow, { ...question, within })
+  const steps = isWhole && question.smallest ? fewest(study, criterion, question) : bisected(study, criterion, question, options)
+  const { results, total: runs } = await runSteps(criterion, [steps], options)
+  options.signal?.throwIfAborted()
+  const { isDecided, mean, good, bad, probes } = results[0]!
+  const open = probes.filter(({ test }) => test.verdict === 'open' || test.verdict === 'undecided')
+  const isNowhere = Number.isNaN(mean) && (good ?? bad) !== undefined && !open.some(({ holds }) => holds !== (good !== undefined))
+  const ends = isWhole ? [good, ...open] : [good, bad]
+  const { objective } = criterion
+  const meetsIn = ({ test }: Probe, i: number): boolean => i < test.runs.length && objective.excessOf(test.means(i, i + 1)) <= 0
+  const doubts = [
+    ...(isDecided || isNowhere ? [] : whyUndecided(open, good !== undefined, bad !== undefined)),
+    ...(good?.test.caveats ?? []),
+  ]
+  return {
+    verdict: isDecided ? 'found' : isNowhere ? 'none' : 'undecided',
+    mean,
+    halfWidth: ends.reduce((most, end) => Math.max(most, Math.abs((end?.value ?? NaN) - mean)), 0),
+    ...(good && { holdsAt: good.value }),
+    ...(bad && { failsAt: bad.value }),
+    each: Array.from({ length: study.description.replications }, (_, i) =>
+      Number.isNaN(mean) ? undefined : probes.findLast((probe) => meetsIn(probe, i))?.value,
+    ),
+    replications: good?.test.runs.length ?? probes.reduce((most, { test }) => Math.max(most, test.runs.length), 0),
+    runs,
+    doubts,
+    ...(isNowhere && good === undefined && { limitedBy: otherLimits(study.model, probes[0]!.test, objective) }),
+    probes,
+  }
 }
 
 /**
- * Finds the largest (or smallest) parameter value that meets an objective, by bisection in each replication with common
- * random numbers; the replications' limits are independent and give an interval. A run without a steady state, or with
- * many unfinished waits, meets no objective.
- * @throws when the objective cannot be computed, or the signal has stopped the search
+ * The first of some changes with which a setting meets an objective, given that the later ones then do too.
+ * @returns its index, and whether that is shown or only estimated; undefined if none seems to
+ * @throws when the objective cannot be used, or the signal has stopped the search
  */
-export async function findLimit(
+export async function findFirst(
   study: SingleRunStudy,
-  question: LimitQuestion,
-  executor: Executor,
-  { signal, onRound, isLast }: LimitOptions = {},
-): Promise<Limit> {
-  const parameter = study.model.parameters[question.vary]!
-  const given = study.values[question.vary]!
-  const valueAt = (factor: number): PlainValue => (typeof given === 'string' ? timesPattern(factor, given) : factor)
-  const settings = planSettings(measuringPercentiles(study, question.until.names))
-  const searches = Array.from({ length: settings.replications }, () =>
-    search(parameter, typeof given === 'string' ? 1 : Number(given), question, valueAt),
-  )
-  // By replication: the value that is tried or how the search has ended, and the latest run.
-  const steps = searches.map((one) => one.next())
-  const last: RunRecord[] = []
-  let read = 0
-  const more = (records: readonly RunRecord[]): RunSpec[] => {
-    const trials = records.slice(read).map((record) => ({
-      value: steps[record.replication]!.value as number,
-      holds: holds(record, question.until),
-      record,
-    }))
-    if (trials.length > 0) onRound?.(trials)
-    for (const trial of trials) {
-      const { record } = trial
-      const { replication } = record
-      const before = last[replication]
-      last[replication] = record
-      const isInVain = before !== undefined && changesNothing(study.model, question.until.names, before, record)
-      steps[replication] = searches[replication]!.next({
-        holds: trial.holds,
-        isInVain,
-        isLast: isLast?.(trial) ?? false,
-      })
-    }
-    read = records.length
-    return steps.flatMap((step, replication) => {
-      if (step.done === true) return []
-      const parameters = { ...study.values, [question.vary]: valueAt(step.value) }
-      return specOf(settings, { id: pointId(parameters, settings.added), parameters }, replication)
-    })
-  }
-  // A page has this module before its first picture, which needs neither estimates nor formulas.
-  const { runStudy } = await import('../sweep/run-study.ts')
-  const { total: runs } = await runStudy(study, { executor, signal, sampler: { more } })
-  signal?.throwIfAborted()
-  const each = steps.map(({ value }) => (typeof value === 'number' ? value : undefined))
-  const found = each.filter((limit) => limit !== undefined)
-  const { mean, halfWidth } = meanInterval(found.length < each.length ? [] : found, study.description.confidence)
-  const inVain = last[steps.findIndex(({ value }) => value === 'no effect')]
-  const limitedBy = inVain && { limitedBy: otherLimits(study, inVain) }
-  return { mean, halfWidth, each, runs, ...limitedBy }
+  changes: readonly Assignment[],
+  words: CriterionWords,
+  options: LimitOptions & { readonly events: number },
+): Promise<{ index: number; isShown: boolean } | undefined> {
+  const criterion = criterionOf(study, study.statesWindow, words)
+  const all = changes.map((change) => allowed(() => study.at(change).values))
+  const start = all.findLastIndex((values) => typeof values === 'object') + 1
+  if (start === 0) return undefined
+  const steps = findBoundary({
+    ...criterion,
+    start,
+    holdsAbove: true,
+    isWhole: true,
+    parametersAt: (number) => all[number - 1] ?? 'There is no such change.',
+    precision: 0,
+    replications: study.description.replications,
+    events: options.events,
+    isLast: ({ value, holds }) => value === start && !holds,
+  })
+  const { results } = await runSteps(criterion, [steps], options)
+  options.signal?.throwIfAborted()
+  const { good, probes } = results[0]!
+  const first = good ?? probes.findLast((_, i) => probes.slice(0, i + 1).every(({ holds }) => holds))
+  return first && { index: first.value - 1, isShown: good !== undefined }
 }
 
-/** A part with a lower utilisation and a shorter mean queue keeps up, though some jobs happen to wait for it when the run ends. */
-const keepsUp = { utilisation: 0.5, queueLength: 10 }
-
-/** Whether a remark on a run says that it has no steady state. */
-export function isUnsettled({ responses }: RunRecord, { kind, subject }: RunRemark): boolean {
-  if (kind !== 'censored') return kind === 'unstable'
-  return !Object.entries(keepsUp).every(([metric, most]) => (responses[`${subject}.${metric}`] ?? Infinity) < most)
+function whyUndecided(open: readonly Probe[], hasGood: boolean, hasBad: boolean): string[] {
+  const side = hasGood && hasBad ? open : open.filter(({ holds }) => holds !== hasGood)
+  const needs = ({ test }: Probe): number => test.looked?.judgement.needed ?? Number.MAX_VALUE
+  const [easiest] = (side.length > 0 ? side : open).toSorted((a, b) => needs(a) - needs(b))
+  const what =
+    hasGood && hasBad
+      ? `Values within more than ${100 * widths.widest} % of the limit are undecided`
+      : `No value is shown to ${hasGood ? 'miss' : 'meet'} the objective`
+  return [easiest === undefined ? `${what}.` : `${what}: ${easiest.test.reason}. ${easiest.test.remedy}`]
 }
 
-/** Whether a run meets the objective; a metric without observations meets nothing, and a run that was ended since too many waited. */
-export function holds(record: RunRecord, objective: Expression): boolean {
-  if (record.soFar !== undefined) return false
-  if (record.stop === 'error') throw new Error(record.error)
-  if (record.remarks?.some((remark) => isUnsettled(record, remark)) === true) return false
-  const scope: Record<string, PlainValue> = {}
-  for (const name of objective.names) {
-    const value = record.responses[name]
-    if (value === null || value === undefined || Number.isNaN(value)) return false
-    scope[name] = value
-  }
-  return objective.evaluate(scope) === true
+interface Found {
+  readonly isDecided: boolean
+  readonly mean: number
+  readonly good: Probe | undefined
+  readonly bad: Probe | undefined
+  readonly probes: readonly Probe[]
+}
+
+function* fewest(study: SingleRunStudy, criterion: Criterion, { vary }: LimitQuestion): Steps<Found> {
+  const axis = defaultAxis(vary, study.model.parameters[vary]!, study.values[vary]!)
+  const question = questionAbout(study, criterion, vary, [axis])
+  const search = new Search(question, question.spaces[0]!)
+  yield* search.run()
+  const { answer, evidence, leftOpen } = search
+  const failed = leftOpen.find(({ verdict }) => verdict === 'error')
+  if (failed !== undefined) throw new Error(failed.reason)
+  const probes = search.trials
+    .filter((trial) => trial === answer || trial.fails || leftOpen.includes(trial))
+    .map((test) => ({ value: test.cost, test, holds: test === answer || evidence.excess(test) <= 0 }))
+    .sort((a, b) => b.value - a.value)
+  const good = probes.find(({ test }) => test === answer)
+  const bad = probes.find(({ test, value }) => test.fails && value < (answer?.cost ?? Infinity))
+  return { isDecided: search.isSettled, mean: answer?.cost ?? NaN, good, bad, probes }
+}
+
+function* bisected(
+  study: SingleRunStudy,
+  criterion: Criterion,
+  { vary, smallest, precision, atMost }: LimitQuestion,
+  { onProbe, isLast, events = atMost === undefined ? eventsOfRound : Infinity }: LimitOptions,
+): Steps<Found> {
+  const { model, description } = study
+  const given = study.values[vary]!
+  const changeAt = (value: number): Assignment => ({ [vary]: typeof given === 'string' ? timesPattern(value, given) : value })
+  const isInVain = (probes: readonly Probe[]): boolean =>
+    probes.length > mostInVain &&
+    probes.every(({ holds, test }, i) => !holds && (i === 0 || changesNothing(model, probes[i - 1]!.test, test, criterion.objective)))
+  const { estimate: mean, ...found } = yield* findBoundary({
+    ...criterion,
+    start: typeof given === 'string' ? 1 : Number(given),
+    holdsAbove: smallest,
+    isWhole: model.parameters[vary]!.kind === 'integer',
+    parametersAt: (value) => allowed(() => study.at(changeAt(value)).values),
+    precision,
+    replications: description.replications,
+    events,
+    onProbe,
+    isLast: (probe, before) =>
+      isLast?.(probe, before) === true ||
+      (probe.holds && (probe.test.runs[0]?.events ?? 0) > eventsOfRun && probe.test.verdict === 'meets') ||
+      isInVain([...before, probe].slice(-mostInVain - 1)),
+  })
+  return { ...found, mean }
 }

@@ -1,8 +1,9 @@
-import type { RunRecord } from '../../analysis/record.ts'
 import type { Model } from '../../models/contract/model.ts'
+import type { Overload } from '../../models/contract/parts/load.ts'
 import { tellOverload } from '../../models/contract/parts/tell-overload.ts'
 import { resolveParameters } from '../../models/contract/resolve.ts'
-import type { SingleRunStudy } from '../study/single-run.ts'
+import type { Objective } from '../cheapest/objective.ts'
+import type { SequentialTest } from '../cheapest/sequential-test.ts'
 
 /** Relative change of a metric that may be chance. */
 const chance = 0.05
@@ -11,36 +12,39 @@ const chance = 0.05
  * Whether a parameter changed neither the metrics nor the predicted load of any part. The metrics alone do not tell:
  * they barely change while capacity is far too low.
  */
-export function changesNothing(model: Model, metrics: readonly string[], before: RunRecord, after: RunRecord): boolean {
-  const isSame = metrics.every((name) => {
-    const [a, b] = [before.responses[name] ?? NaN, after.responses[name] ?? NaN]
+export function changesNothing(
+  model: Model,
+  before: SequentialTest,
+  after: SequentialTest,
+  objective: Objective,
+): boolean {
+  const loads = (test: SequentialTest): string =>
+    JSON.stringify([test.overload?.loads, overloadsOf(model, test, objective).map(({ part, comes, does }) => [part, comes / does])])
+  const isSame = objective.expression.names.every((name) => {
+    const [a = NaN, b = NaN] = [before, after].map(({ runs }) => runs[0]?.responses[name] ?? NaN)
     return Object.is(a, b) || Math.abs(a - b) <= chance * Math.max(Math.abs(a), Math.abs(b))
   })
-  if (!isSame) return false
-  if (model.overloads === undefined)
-    return !(after.remarks ?? []).some(({ kind }) => kind === 'unstable' || kind === 'censored')
-  return loads(model, before) === loads(model, after)
+  const isUnexplained = model.system === undefined && after.verdict === 'overloaded' && after.overload === undefined
+  return isSame && !isUnexplained && loads(before) === loads(after)
 }
 
-function loads(model: Model, { parameters }: RunRecord): string {
-  const overloads = model.overloads!(resolveParameters(model, parameters).resolved)
-  return JSON.stringify(overloads.map(({ part, comes, does }) => [part, comes / does]))
+function overloadsOf(model: Model, { point, window }: SequentialTest, objective: Objective): Overload[] {
+  const all = model.overloads?.(resolveParameters(model, point!.parameters).resolved, window.horizon) ?? []
+  return all.filter(({ part }) => objective.concerns(part))
 }
 
 /** Fraction of rejected calls above which a part is reported. */
 const many = 0.01
 
-/** The bottlenecks of a run, a sentence each: parts predicted or seen to be overloaded, else those that reject. */
-export function otherLimits(
-  { model, description }: SingleRunStudy,
-  { parameters, responses, remarks = [] }: RunRecord,
-): string[] {
-  const known = model.overloads?.(resolveParameters(model, parameters).resolved, description.horizon) ?? []
-  if (known.length > 0) return known.map((one) => tellOverload(one, parameters))
-  const seen = remarks.filter(({ kind }) => kind === 'censored' || kind === 'overloaded').map(({ text }) => text)
-  if (seen.length > 0) return seen
+/** The bottlenecks of a setting, a sentence each: parts predicted or seen to be overloaded, else those that reject. */
+export function otherLimits(model: Model, test: SequentialTest, objective: Objective): string[] {
+  const known = overloadsOf(model, test, objective)
+  if (known.length > 0) return known.map((one) => tellOverload(one, test.point!.parameters))
+  const { responses = {}, remarks = [] } = test.runs[0] ?? {}
+  const seen = remarks.filter(({ kind, subject }) => (kind === 'censored' || kind === 'overloaded') && objective.concerns(subject))
+  if (seen.length > 0) return seen.map(({ text }) => text)
   return Object.keys(model.system?.parts ?? {}).flatMap((part) => {
     const refused = responses[`${part}.refused`] ?? 0
-    return refused > many ? [`${part} rejects ${Math.round(100 * refused)} % of its calls.`] : []
+    return refused > many && objective.concerns(part) ? [`${part} rejects ${Math.round(100 * refused)} % of its calls.`] : []
   })
 }

@@ -1,14 +1,16 @@
-import type { Tried } from './enough.ts'
 import type { PlanAnswer, SizesAnswer } from './plan-answer.ts'
 import type { Plan } from './plan.ts'
+import type { Tried } from './sizing.ts'
 
 /** A plan for programs and files: JSON keeps all of it. */
 export function answerOf(plan: Plan): PlanAnswer {
-  const { scenario, objective, limits, full, now, ample, tooFew, enough, margin, retries, runs } = plan
-  const { load } = scenario
+  const { verdict, doubts, scenario, objective, limits, full, now, ample, tooFew, enough, margin, retries, runs } = plan
+  const { load, scaled } = scenario
   return {
-    until: objective.text,
-    load: { by: load.by, from: load.at, until: load.until },
+    verdict,
+    doubts,
+    until: objective.expression.text,
+    load: { by: load.by, from: load.at, until: load.until, scaled },
     limits,
     full,
     now: triedAnswer(now),
@@ -25,7 +27,9 @@ export function answerOf(plan: Plan): PlanAnswer {
   }
 }
 
-function triedAnswer({ sizes, cost, verdict, window }: Tried): SizesAnswer {
-  const metrics = Object.fromEntries(verdict.figures.map(({ metric, ...figure }) => [metric, figure]))
-  return { sizes, cost, holds: verdict.holds, metrics, measured: window }
+function triedAnswer({ sizes, cost, test }: Tried): SizesAnswer {
+  const metrics = Object.fromEntries(test.figures().map(({ metric, ...figure }) => [metric, figure]))
+  const verdict = test.verdict === 'meets' ? 'holds' : test.fails ? 'fails' : 'undecided'
+  const { warmUp, horizon } = test.window
+  return { sizes, cost, holds: verdict === 'holds', verdict, metrics, measured: { warmUp, horizon } }
 }

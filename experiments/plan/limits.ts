@@ -1,18 +1,18 @@
 import { resolveParameters } from '../../models/contract/resolve.ts'
 import { timesPattern } from '../../models/contract/arrival-pattern.ts'
 import { isSizedByCopies } from '../../models/contract/parts/system-parts.ts'
-import type { Scenario, Values } from './scenario.ts'
-import type { PartLimit } from './plan-answer.ts'
+import type { Scenario } from './scenario.ts'
+import type { PartLimit, Sizes } from './plan-answer.ts'
 
 /** Highest multiple of the planned load at which a saturating part is reported. */
 const most = 100
 
 /**
- * The parts in the order in which a growing load fills them, if those before them could do all that comes, as far as the traffic equations
- * tell.
- * @param values the sizes that they have
+ * The parts in the order in which a growing load saturates them, assuming unlimited capacity upstream, by the traffic equations.
+ * @param sizes those that differ from the present ones
  */
-export function limitsOf({ study: { model }, kinds, clients, load }: Scenario, values: Values): PartLimit[] {
+export function limitsOf({ usual, kinds, clients, load }: Scenario, sizes: Sizes = {}): PartLimit[] {
+  const { model, values } = usual.at(sizes)
   const times = most * Math.max(1, load.by)
   const rates = clients.flatMap((name) => {
     const rate = values[`${name}.rate`]
@@ -20,7 +20,7 @@ export function limitsOf({ study: { model }, kinds, clients, load }: Scenario, v
     return hasRate ? [[`${name}.rate`, timesPattern(times, rate)]] : []
   })
   if (rates.length === 0) return []
-  const { resolved } = resolveParameters(model, { ...values, faults: 'none', ...Object.fromEntries(rates) })
+  const { resolved } = resolveParameters(model, { ...values, ...('faults' in values && { faults: 'none' }), ...Object.fromEntries(rates) })
   return model.overloads!(resolved)
     .map(({ part, comes, does, needs, places }) => {
       const kind = kinds.get(model.system!.parts[part]!.part)!

@@ -12,6 +12,8 @@ export interface Load {
   readonly by: number
   /** Whether it is over some time, and all is as usual again. */
   readonly ends: boolean
+  /** Whether it is there all the time. It is then no fault, and not among `faults`. */
+  readonly isPermanent: boolean
 }
 
 /** What the load is made of. */
@@ -36,24 +38,23 @@ export function loadOfFaults(faults: readonly PartFault[], given: Given): Load {
   const others = faults.filter(({ kind }) => kind !== 'load')
   if (load === undefined) {
     if (lasts === undefined)
-      return { faults, ...timeOf(there, window), by: peakOf(there), ends: there.length > 0 && there.every(endsOnce) }
+      return { faults, ...timeOf(there, window), by: peakOf(there), ends: there.length > 0 && there.every(endsOnce), isPermanent: there.length === 0 }
     if (there.length !== 1)
       throw new Error(`--for sets the duration of one load, but the study has ${there.length}: give --load too.`)
     const [one] = there as [PartFault]
     const at = one.at ?? 0
     const lasting = [...others, { ...one, for: lasts } as PartFault]
-    return { faults: lasting, at, until: at + lasts, by: peakOf(there), ends: true }
+    return { faults: lasting, at, until: at + lasts, by: peakOf(there), ends: true, isPermanent: false }
   }
   if ('rate' in load && usualRate === undefined)
     throw new Error('--load: closed-loop clients have no fixed rate: give a factor, such as 3x.')
   const by = 'by' in load ? load.by : load.rate / usualRate!
   const before = there.length === 0 ? undefined : timeOf(there, window)
-  // A load without an end has begun before anything is measured.
   const time = lasts ?? (before === undefined ? undefined : before.until - before.at)
-  const at = time === undefined ? 0 : (before?.at ?? window.warmUp)
-  const asked: PartFault = { kind: 'load', parts: clients, by, at, ...(time !== undefined && { for: time }) }
-  const span = time === undefined ? { at: window.warmUp, until: window.horizon } : { at, until: at + time }
-  return { faults: [...others, asked], ...span, by, ends: time !== undefined }
+  if (time === undefined) return { faults, at: window.warmUp, until: window.horizon, by, ends: false, isPermanent: true }
+  const at = before?.at ?? window.warmUp
+  const asked: PartFault = { kind: 'load', parts: clients, by, at, for: time }
+  return { faults: [...others, asked], at, until: at + time, by, ends: true, isPermanent: false }
 }
 
 /** From the first to the last moment of some loads; the whole measurement, where these are drawn, come again or never end. */

@@ -1,8 +1,12 @@
+import { groupBy } from '../../analysis/group-by.ts'
 import { flowGraph, sharesJobs } from '../../models/contract/parts/flow.ts'
 import { isPulled } from '../../models/contract/parts/pulled-queues.ts'
 import { isSizedByCopies, partsOf } from '../../models/contract/parts/system-parts.ts'
 import { resolveParameters } from '../../models/contract/resolve.ts'
-import type { Scenario, Values } from './scenario.ts'
+import { allowed } from '../cheapest/question.ts'
+import { parseExpression } from '../design/expression.ts'
+import type { Assignment as Values } from '../study/design.ts'
+import type { Scenario } from './scenario.ts'
 import type { Sizes } from './plan-answer.ts'
 
 /** A number that says how much a part can do at a time: its servers, connections or copies. */
@@ -12,6 +16,10 @@ export interface Size {
   readonly parameter: string
   /** What one more costs. */
   readonly price: number
+  /** Whether that price was given. */
+  readonly isPriced: boolean
+  /** Whether the study derives it from another size, so that it is not searched. */
+  readonly isDerived: boolean
   /** Present where another part adds and removes copies: the parameter for how many at most, which has to be as large. */
   readonly atMost?: string
   /** Other parameters that have to be as large, with their present values: the partitions of a queue for its consumers. */
@@ -23,10 +31,11 @@ export interface Size {
  * @param prices of one more, by parameter; one without a price costs as much as it adds places
  * @throws for a price of something else
  */
-export function sizesOf({ study, kinds, values }: Scenario, prices: Sizes = {}): Size[] {
+export function sizesOf({ study, kinds, setting }: Scenario, prices: Sizes = {}): Size[] {
+  const { values } = setting
   const { resolved } = resolveParameters(study.model, values)
   const graph = flowGraph(partsOf(study.model.system!, kinds), resolved)
-  const sizes = [...graph].flatMap(([part, node]): Size[] => {
+  const sizes = [...graph].flatMap(([part, node]): Omit<Size, 'isPriced' | 'isDerived'>[] => {
     const { given, kind, scaling, flow } = node
     const { places } = kind
     if (places === undefined || isPulled(node, resolved)) return []
@@ -52,7 +61,13 @@ export function sizesOf({ study, kinds, values }: Scenario, prices: Sizes = {}):
     throw new Error(
       `--price ${unknown}: expected one of the sizes of the system: ${names.join(', ') || 'it has none'}.`,
     )
-  return sizes
+  const grown = (study.content.derive === undefined ? [] : names).map((name) => ({
+    name,
+    doubled: allowed(() => setting.at({ [name]: 2 * Number(values[name]) }).values),
+  }))
+  const follows = (size: string): boolean =>
+    grown.some(({ name, doubled }) => name !== size && typeof doubled === 'object' && doubled[size] !== values[size])
+  return sizes.map((size) => ({ ...size, isPriced: size.parameter in prices, isDerived: follows(size.parameter) }))
 }
 
 /** Sizes with as many copies at most as there have to be at least, and with their bounds raised as far as they need. */
@@ -70,12 +85,19 @@ export function withMost(sizes: readonly Size[], base: Values, chosen: Sizes): S
   return all
 }
 
-/** What sizes cost beyond those that there are. */
+/** What sizes cost beyond those that there are, as an expression. A part without a price costs the slots that it gains over all its copies. */
+export function costText(sizes: readonly Size[], base: Values): string {
+  const ofParts = [...groupBy(sizes, ({ part }) => part)].flatMap(([part, own]) =>
+    own.length > 1 && !own.some(({ isPriced }) => isPriced)
+      ? `(${own.map(({ parameter }) => parameter).join(' * ')} - ${placesOf(sizes, base, part)})`
+      : own.map(({ parameter, price }) => `${price} * (${parameter} - ${base[parameter]})`),
+  )
+  return ofParts.join(' + ')
+}
+
 export function costOf(sizes: readonly Size[], base: Values, chosen: Sizes): number {
-  return sizes.reduce((sum, { parameter, price }) => {
-    const more = (chosen[parameter] ?? Number(base[parameter])) - Number(base[parameter])
-    return sum + more * price
-  }, 0)
+  const names = sizes.map(({ parameter }) => parameter)
+  return sizes.length === 0 ? 0 : Number(parseExpression(costText(sizes, base), names).evaluate({ ...base, ...chosen }))
 }
 
 /** Places of a part, over all its copies. */

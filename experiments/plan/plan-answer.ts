@@ -1,4 +1,5 @@
 import type { PlainValue } from '../../models/contract/parameter.ts'
+import type { Figure } from '../cheapest/sequential-test.ts'
 
 /** Values of size parameters (servers, connections, copies), by name. */
 export type Sizes = Readonly<Record<string, number>>
@@ -16,16 +17,6 @@ export interface PartLimit {
   readonly places: number
 }
 
-/** Estimate of a metric in the objective, with its confidence interval. */
-export interface Figure {
-  readonly metric: string
-  readonly unit: string
-  /** NaN where no run has a value. */
-  readonly estimate: number
-  readonly low: number
-  readonly high: number
-}
-
 /** The measurement window of a run, s. */
 export interface Window {
   readonly warmUp: number
@@ -38,7 +29,10 @@ export interface SizesAnswer {
   readonly sizes: Sizes
   /** Additional cost: by price, or as added capacity. */
   readonly cost: number
+  /** Whether they are shown to meet the objective. */
   readonly holds: boolean
+  /** The same, which tells `fails` from `undecided`. */
+  readonly verdict: 'holds' | 'fails' | 'undecided'
   /** Estimates with confidence intervals, by metric. */
   readonly metrics: Readonly<Record<string, Omit<Figure, 'metric'>>>
   /** When the metrics were measured, s. */
@@ -47,10 +41,17 @@ export interface SizesAnswer {
 
 /** A plan as plain data. */
 export interface PlanAnswer {
+  /**
+   * `enough`: the first of `enough` meets the objective, and nothing cheaper does; `none`: no size does; `undecided`: the runs, or the
+   * measurements behind a calibrated study, do not show either, and `doubts` says why.
+   */
+  readonly verdict: 'enough' | 'none' | 'undecided'
+  /** What limits the answer, and what would decide it. */
+  readonly doubts: readonly string[]
   /** The objective. */
   readonly until: string
-  /** The load as a multiple of the usual one, with its start and end, s. */
-  readonly load: { readonly by: number; readonly from: number; readonly until: number }
+  /** The load as a multiple of the usual one, with its start and end, s, and what it changes in each client part. */
+  readonly load: { readonly by: number; readonly from: number; readonly until: number; readonly scaled: readonly string[] }
   /** The parts in the order in which a growing load saturates them, according to the traffic equations. */
   readonly limits: readonly PartLimit[]
   /** Bottlenecks that keep the current system from meeting the objective. */

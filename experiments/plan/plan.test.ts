@@ -7,6 +7,7 @@ import { meanWait } from '../../models/queueing/mmc/theory.ts'
 import { compiledRoot } from '../package-root.ts'
 import type * as serial from '../executor/serial.ts'
 import type * as planning from './plan.ts'
+import type * as scenarios from './scenario.ts'
 
 // A system is a program itself, which gets the compiled engine: so has to be who runs it.
 const compiled = async <T>(path: string): Promise<T> =>
@@ -16,14 +17,15 @@ let folder: string
 beforeAll(() => void (folder = mkdtempSync(join(tmpdir(), 'plan-'))))
 afterAll(() => rmSync(folder, { recursive: true }))
 
-async function planOf(system: string, options: Omit<planning.PlanOptions, 'executor'>): Promise<planning.Plan> {
+async function planOf(system: string, options: Omit<planning.PlanOptions, 'executor'> & scenarios.ScenarioOptions): Promise<planning.Plan> {
   const file = join(folder, 'study.yaml')
   writeFileSync(file, `title: A test\nrun: { warmUp: 10s, horizon: 310s }\nsystem:\n${system}`)
-  const [{ plan }, { serialExecutor }] = await Promise.all([
+  const [{ plan }, { scenarioOf }, { serialExecutor }] = await Promise.all([
     compiled<typeof planning>('plan/plan.js'),
+    compiled<typeof scenarios>('plan/scenario.js'),
     compiled<typeof serial>('executor/serial.js'),
   ])
-  return plan(file, { ...options, executor: serialExecutor() })
+  return plan(await scenarioOf(file, options), { ...options, executor: serialExecutor() })
 }
 
 const counter = (servers: number): string => `
@@ -49,7 +51,7 @@ describe('a plan', () => {
   it('says that no size is enough where the work alone takes too long', async () => {
     const { ample, enough } = await planOf(counter(2), { until: 'clients.meanLatency <= 50ms' })
     expect(enough).toEqual([])
-    expect(ample!.verdict.figures[0]!.estimate).toBeCloseTo(0.1, 2)
+    expect(ample!.test.figures()[0]!.estimate).toBeCloseTo(0.1, 2)
   })
 
   it.each(['partitions: 2, consumers: 2', 'partitions: 2, consumers: 3'])(

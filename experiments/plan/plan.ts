@@ -1,21 +1,27 @@
-import type { Expression } from '../design/expression.ts'
-import { measuringPercentiles } from '../study/planned.ts'
-import { ampleSizes, findEnough, fullParts, type Question, type Tried, tryOut } from './enough.ts'
+/**
+ * A capacity plan: which part saturates first under a load, the cheapest sizes that meet an objective (`sizing.ts`), the load up to which
+ * they do, and how the present system recovers after a peak (`retries.ts`). `scenario.ts` puts the study under that load.
+ */
+import { list } from '../../analysis/methods/words.ts'
+import { formatQuantity } from '../../models/contract/quantity.ts'
+import { findBoundary } from '../cheapest/boundary.ts'
+import { runSteps } from '../cheapest/find-cheapest.ts'
+import type { Objective } from '../cheapest/objective.ts'
+import { allowed, criterionOf, type CriterionWords } from '../cheapest/question.ts'
+import type { Steps } from '../cheapest/sequential-test.ts'
+import { calibrationDoubts } from '../study/calibrated.ts'
+import type { StudyOptions } from '../sweep/run-study.ts'
 import { limitsOf } from './limits.ts'
-import { type Margin, marginOf } from './margin.ts'
-import { readObjective } from '../study/read-objective.ts'
-import { costOf, placesOf, type Size, sizesOf, waysTo } from './places.ts'
-import type { PlanAnswer, Sizes, Window } from './plan-answer.ts'
-import { compareRetries, type RetryOutcome } from './retries.ts'
-import { rateOf, type Scenario, scenarioOf, type ScenarioOptions } from './scenario.ts'
-import { drawStory } from './story.ts'
-import { meansOf, NoSeries, type TrialOptions, Trials } from './trials.ts'
+import { sizesOf } from './places.ts'
+import type { PlanAnswer, Sizes } from './plan-answer.ts'
+import { compareRetries, NoSeries, type RetryOutcome } from './retries.ts'
+import { type Scenario, underLoad } from './scenario.ts'
+import { findSizes, type Sizing, type SizingQuestion, type Tried } from './sizing.ts'
+import { drawStory, storySeries } from './story.ts'
 
-/** What a plan is asked for. */
-export interface PlanOptions extends TrialOptions, ScenarioOptions {
-  /** A condition on the metrics of the system, which is to hold over the time of the load. */
-  readonly until: string
-  /** What one more of a size costs, by parameter; default: the places that it adds. */
+/** What a plan is asked for. The objective is to hold over the time of the load. */
+export interface PlanOptions extends CriterionWords, Omit<StudyOptions, 'sampler'> {
+  /** What one more of a size costs, by parameter; default: the slots that it adds. */
   readonly prices?: Sizes
   /** Whether the chart of success over time is drawn. */
   readonly draws?: boolean
@@ -23,24 +29,21 @@ export interface PlanOptions extends TrialOptions, ScenarioOptions {
   readonly onStep?: ((step: string) => void) | undefined
 }
 
+/** The load at which sizes are no longer enough, in times of the usual one. */
+export interface Margin {
+  /** The highest load that is shown to be met, and the lowest that is not; Infinity where none was too much. */
+  readonly holdsAt: number
+  readonly failsAt: number
+}
+
 /** What breaks first, and what would be enough. */
-export interface Plan extends Pick<PlanAnswer, 'limits' | 'full' | 'runs'> {
+export interface Plan extends Sizing, Pick<PlanAnswer, 'verdict' | 'doubts' | 'limits' | 'runs'> {
   readonly scenario: Scenario
-  readonly objective: Expression
-  readonly sizes: readonly Size[]
-  /** The system as it is. */
-  readonly now: Tried
-  /** If the current system misses the objective: the result with enough capacity to avoid all queueing. */
-  readonly ample?: Tried
-  /** Share of its calls that each part still refuses then, by its name. */
-  readonly refuses?: Readonly<Record<string, number>>
-  /** Whether such sizes are enough without the faults of the study that are no load. */
-  readonly failsByFaults?: boolean
-  /** The most expensive sizes tried that are larger than the current ones and still not enough. */
-  readonly tooFew?: Tried | undefined
-  /** Sizes that are enough, the cheapest first; empty where none are. */
-  readonly enough: readonly Tried[]
-  /** Of the cheapest. */
+  readonly objective: Objective
+  readonly confidence: number
+  /** Why the measurements behind a calibrated study do not support it; these are the first of its doubts. */
+  readonly unsupported: readonly string[]
+  /** Of the cheapest sizes; absent where the measurements do not reach that far. */
   readonly margin?: Margin
   /** What comes after the load with the sizes that there are; empty where it does not end. */
   readonly retries: readonly RetryOutcome[]
@@ -52,112 +55,101 @@ export interface Plan extends Pick<PlanAnswer, 'limits' | 'full' | 'runs'> {
   readonly noChart?: string
 }
 
-/** Requests per comparison run, from the start of the load: 100 of them lie above the 99.9th percentile. */
-const requestsToCompare = 100_000
+/** Requests of a run that compares retry settings, from the start of the load. */
 const requestsToRetry = 60_000
 
 /**
  * Says what of a system is full first under a load, and which sizes and retries are enough for it.
- * @param file path of a study with a system, or name of a bundled one
- * @throws when the study, the load or the objective cannot be used
+ * @throws when the objective or a price cannot be used, a run fails, or the signal has stopped it
  */
-export async function plan(file: string, options: PlanOptions): Promise<Plan> {
-  const scenario = await scenarioOf(file, options)
-  const { study, load, kinds, values } = scenario
-  const objective = readObjective(options.until, study.model)
-  const sizes = sizesOf(scenario, options.prices)
-  const trials = new Trials(measuringPercentiles(study, objective.names), options)
-  const rate = rateOf(study, kinds, values)
-  const lasts = load.until - load.at
-  const inTimeOf = (requests: number): number =>
-    rate === undefined ? lasts : Math.min(lasts, requests / (rate * load.by))
-  const whole: Window = { warmUp: load.at, horizon: load.until }
-  const short: Window = { warmUp: load.at, horizon: load.at + inTimeOf(requestsToCompare) }
-  const question: Question = { scenario, sizes, objective, trials, short, whole, tried: [] }
-  const limits = limitsOf(scenario, values)
-  const answer = await answerTo(question, options)
-  const retriesUnder = inTimeOf(requestsToRetry)
-  const isAfter = load.ends && !answer.now.verdict.holds
-  if (isAfter) options.onStep?.('Simulating recovery after the load')
-  const retries = isAfter ? await compareRetries(scenario, trials, retriesUnder) : []
-  const found = { scenario, objective, sizes, limits, ...answer, retries, retriesUnder }
-  if (options.draws !== true) return { ...found, runs: trials.runs }
-  options.onStep?.('Simulating the time series for the chart')
-  try {
-    const chart = await drawStory(found, trials)
-    return { ...found, chart, runs: trials.runs }
-  } catch (problem) {
-    // An overloaded system may run out of memory before the load ends: the answer is valid without a chart.
-    if (!(problem instanceof NoSeries)) throw problem
-    return { ...found, noChart: problem.message, runs: trials.runs }
-  }
-}
-
-type Answer = Pick<Plan, 'now' | 'full' | 'ample' | 'refuses' | 'failsByFaults' | 'tooFew' | 'enough' | 'margin'>
-
-/** Which sizes are enough, and for how much load. */
-async function answerTo(question: Question, { onStep = () => {} }: PlanOptions): Promise<Answer> {
-  const { short, whole } = question
-  onStep('Simulating the current sizes')
-  let now = await tryOut(question, {}, short)
-  if (now.verdict.holds) now = await tryOut(question, {}, whole)
-  if (now.verdict.holds) {
-    onStep('Finding the highest sustainable load')
-    return { now, full: [], enough: [now], margin: await marginOf(question, now) }
-  }
-  const full = await fullParts(question, {}, now.window)
-  onStep('Checking whether any size is enough')
-  const ample = await tryOut(question, ampleSizes(question), short)
-  if (!ample.verdict.holds) {
-    const refuses = await refusals(question, ample)
-    return { now, full, ample, refuses, failsByFaults: await holdsWithoutFaults(question, ample), enough: [] }
-  }
-  onStep('Searching for sufficient sizes')
-  const cheapest = await findEnough(question)
-  if (cheapest === undefined) return { now, full, ample, enough: [] }
-  const enough = [cheapest, ...(await otherWays(question, cheapest))]
-  onStep('Measuring their headroom')
-  const margin = await marginOf(question, cheapest)
-  const tooFew = question.tried
-    .filter(({ cost, verdict }) => !verdict.holds && cost > 0 && cost < cheapest.cost)
-    .toSorted((a, b) => b.cost - a.cost)[0]
-  return { now, full, ample, tooFew, enough, margin }
-}
-
-/** What parts refuse whatever their sizes are: what a rate limiter does not let pass, for one. */
-async function refusals({ scenario, trials }: Question, { sizes, window }: Tried): Promise<Record<string, number>> {
-  const means = meansOf(await trials.run({ ...scenario.values, ...sizes }, window))
-  return Object.fromEntries(
-    Object.entries(means).flatMap(([metric, share]) =>
-      metric.endsWith('.refused') && share > 0 ? [[metric.replace(/\.refused$/, ''), share]] : [],
-    ),
-  )
-}
-
-/** Whether sizes are enough under the load alone, where the study has other faults too. */
-async function holdsWithoutFaults(question: Question, { sizes, window }: Tried): Promise<boolean> {
-  const { scenario, trials, objective } = question
-  const loads = scenario.load.faults.filter(({ kind }) => kind === 'load')
-  if (loads.length === scenario.load.faults.length) return false
-  const faults = scenario.study.model.parameters['faults']!.parse(loads.length === 0 ? 'none' : loads)
-  return (await trials.judge(objective, { ...scenario.values, ...sizes, faults }, window)).holds
-}
-
-/** The same places by other sizes, such as copies in place of servers in each. */
-async function otherWays(question: Question, { sizes: chosen }: Tried): Promise<Tried[]> {
-  const { scenario, sizes, whole } = question
-  const { values } = scenario
-  const found: Tried[] = []
-  for (const parameter of Object.keys(chosen)) {
-    const part = sizes.find((size) => size.parameter === parameter)?.part
-    if (part === undefined) continue
-    const { [parameter]: _, ...others } = chosen
-    const places = placesOf(sizes, { ...values, ...chosen }, part)
-    for (const way of waysTo(sizes, values, part, places)) {
-      if (Object.hasOwn(way, parameter)) continue
-      const tried = await tryOut(question, { ...others, ...way }, whole)
-      if (tried.verdict.holds) found.push(tried)
+export async function plan(scenario: Scenario, options: PlanOptions): Promise<Plan> {
+  const { setting, load, usualRate, study } = scenario
+  const { onStep = () => {} } = options
+  const criterion = criterionOf(setting, setting.statesWindow, options)
+  const { objective, confidence } = criterion
+  const sizes = sizesOf(scenario, options.prices).filter(({ part }) => objective.concerns(part))
+  const limits = limitsOf(scenario).filter(({ part }) => objective.concerns(part))
+  const question: SizingQuestion = { scenario, criterion, sizes, limits }
+  const retriesUnder = Math.min(load.until - load.at, requestsToRetry / ((usualRate ?? 0) * load.by))
+  function* steps() {
+    const sizing = yield* findSizes(question, onStep)
+    const [cheapest] = sizing.enough
+    const unsupported = calibrationDoubts(study, (cheapest ?? sizing.now).test.point!.parameters)
+    if (cheapest !== undefined && unsupported.length === 0) onStep('Finding the highest sustainable load')
+    const margin = cheapest !== undefined && unsupported.length === 0 ? yield* marginOf(question, cheapest) : undefined
+    const isAfter = load.ends && sizing.now.test.fails
+    if (isAfter) onStep('Simulating recovery after the load')
+    const retries = isAfter ? yield* compareRetries(scenario, retriesUnder) : []
+    const found = { scenario, objective, confidence, limits, ...sizing, unsupported, ...(margin && { margin }), retries, retriesUnder }
+    if (options.draws !== true) return { found }
+    onStep('Simulating the time series for the chart')
+    try {
+      return { found, series: yield* storySeries(found) }
+    } catch (problem) {
+      // An overloaded system may run out of memory before the load ends: the answer is valid without a chart.
+      if (!(problem instanceof NoSeries)) throw problem
+      return { found: { ...found, noChart: problem.message } }
     }
   }
-  return found.toSorted((a, b) => costOf(sizes, values, a.sizes) - costOf(sizes, values, b.sizes))
+  const { results, total: runs } = await runSteps(criterion, [steps()], options)
+  options.signal?.throwIfAborted()
+  const { found, series } = results[0]!
+  const isOpen = found.unsupported.length > 0 || found.undecided.length > 0 || found.stoppedAt !== undefined
+  return {
+    ...found,
+    verdict: isOpen ? 'undecided' : found.enough.length > 0 ? 'enough' : 'none',
+    doubts: [...found.unsupported, ...doubtsOf(found, found)],
+    ...(series && { chart: await drawStory(found, series) }),
+    runs,
+  }
+}
+
+/** `web.servers=8 db.copies=3`; empty for the sizes that there are. */
+export const sizesText = ({ sizes }: Tried): string =>
+  Object.entries(sizes)
+    .map(([name, value]) => `${name}=${value}`)
+    .join(' ')
+
+function doubtsOf(sizing: Sizing, { scenario, margin }: { scenario: Scenario; margin?: Margin }): string[] {
+  const { study, setting, load, leftOut } = scenario
+  const { enough, undecided, stoppedAt } = sizing
+  const [[cheapest], [open]] = [enough, undecided]
+  const time = (seconds: number): string => formatQuantity(seconds, 's')
+  const atMargin = margin && setting.at({ ...cheapest!.sizes, ...underLoad(scenario, margin.holdsAt) })
+  return [
+    ...leftOut.map(
+      ({ kind, parts, at = 0 }) =>
+        `The ${kind} fault of ${list(parts)} at ${time(at)} is left out: the plan covers only the load, from ${time(load.at)} to ${time(load.until)}. Move the fault into that time, or omit --for.`,
+    ),
+    ...(open === undefined ? [] : [`It is undecided whether ${sizesText(open) || 'the current sizes'} would do: ${open.test.reason}. ${open.test.remedy}`]),
+    ...(stoppedAt === undefined || open !== undefined
+      ? []
+      : [`The search reached its limit, and sizes that cost ${stoppedAt} or more are not ruled out. Enlarge some parts with --set first.`]),
+    ...(cheapest?.test.caveats ?? []),
+    ...(atMargin && calibrationDoubts(study, atMargin.values).length > 0
+      ? ['The headroom lies beyond what was measured for the calibration, and holds for the model alone.']
+      : []),
+  ]
+}
+
+/** How closely the headroom is searched, the highest multiple of the planned load that is tried, and the events of a round. */
+const headroom = { precision: 0.03, highest: 16, events: 2e8 }
+
+function* marginOf({ scenario, criterion }: SizingQuestion, { sizes, test }: Tried): Steps<Margin> {
+  const { setting, load } = scenario
+  // Beyond what fills a part nothing settles, and runs are slow.
+  const [first] = limitsOf(scenario, sizes).filter(({ part }) => criterion.objective.concerns(part))
+  const { good, bad, probes } = yield* findBoundary({
+    ...criterion,
+    ...headroom,
+    start: load.by,
+    stride: Math.min(2, Math.max(1.1, (first?.fullAt ?? Infinity) / load.by)),
+    holdsAbove: false,
+    isWhole: false,
+    parametersAt: (by) => allowed(() => setting.at({ ...sizes, ...underLoad(scenario, by) }).values),
+    replications: Math.ceil(test.runs.length / 2),
+    isLast: ({ value }) => value >= headroom.highest * load.by,
+    known: { value: load.by, test, holds: true },
+  })
+  return { holdsAt: good?.value ?? load.by, failsAt: (bad ?? probes.find(({ holds }) => !holds))?.value ?? Infinity }
 }

@@ -2,8 +2,11 @@ import { smallest } from '../../analysis/extremes.ts'
 import { average } from '../../analysis/statistics/moments.ts'
 import type { PlainValue } from '../../models/contract/parameter.ts'
 import type { RunRecord } from '../../analysis/record.ts'
-import type { Scenario, Values } from './scenario.ts'
-import type { Trials } from './trials.ts'
+import type { Steps } from '../cheapest/sequential-test.ts'
+import { planSettings, pointsOf } from '../design/plan.ts'
+import { pilotSpecs } from '../precision/pilot-runs.ts'
+import type { Assignment } from '../study/design.ts'
+import type { Scenario } from './scenario.ts'
 
 /** How the system does after the load with some retry settings. */
 export interface RetryOutcome {
@@ -27,7 +30,7 @@ const changes: readonly { readonly set: Readonly<Record<string, PlainValue>>; re
 ]
 
 /** The settings of retries that are compared: as they are, if there are any, and what would be a change of them. */
-export function retrySettings({ study, values }: Scenario): Readonly<Record<string, PlainValue>>[] {
+export function retrySettings({ study, setting: { values } }: Scenario): Readonly<Record<string, PlainValue>>[] {
   const retries = Object.entries(study.model.system!.parts).flatMap(([name, { part }]) =>
     part === 'retry' ? name : [],
   )
@@ -45,25 +48,39 @@ export function retrySettings({ study, values }: Scenario): Readonly<Record<stri
 }
 
 /** Equal intervals in which the runs are observed. */
-const intervals = 60
+export const intervals = 60
+
+/** Each metric of a run in those intervals. */
+export type Series = NonNullable<RunRecord['series']>
+
+/** A time-series run failed or was aborted. */
+export class NoSeries extends Error {
+  override readonly name = 'NoSeries'
+}
+
+/** One run with each of some changes, as a time series from 0 to `until`. */
+export function* overTime({ setting }: Scenario, changes: readonly Assignment[], until: number): Steps<Series[]> {
+  const { windows: _, ...settings } = planSettings(setting)
+  const points = changes.flatMap((change) => pointsOf(setting.at(change)))
+  const records = yield pilotSpecs({ ...settings, warmUp: 0, horizon: until }, points, { replications: 1, intervals })
+  const failed = records.find(({ stop }) => stop === 'error')
+  if (failed !== undefined) throw new NoSeries(failed.error)
+  return records.map(({ series }) => series!)
+}
 
 /**
  * Runs the system as it is through the load and a while after it, with each of some settings of its retries.
  * @param lasts how long the load lasts in these runs, s
  */
-export async function compareRetries(scenario: Scenario, trials: Trials, lasts: number): Promise<RetryOutcome[]> {
-  const { study, load, values, clients } = scenario
+export function* compareRetries(scenario: Scenario, lasts: number): Steps<RetryOutcome[]> {
+  const { study, load, clients } = scenario
   const settings = retrySettings(scenario)
   const after = Math.max(lasts, 20)
   const faults = study.model.parameters['faults']!.parse(
     load.faults.map((fault) => (fault.kind === 'load' ? { ...fault, for: Math.min(lasts, Number(fault.for)) } : fault)),
   )
   const end = load.at + lasts
-  const runs = await trials.overTime(
-    settings.map((set): Values => ({ ...values, ...set, faults })),
-    end + after,
-    intervals,
-  )
+  const runs = yield* overTime(scenario, settings.map((set) => ({ ...set, faults })), end + after)
   const observed = { from: load.at, end, horizon: end + after, lasts: load.until - load.at, clients }
   return settings.map((set, i) => ({ set, ...recoveryOf(runs[i]!, observed) }))
 }
@@ -83,7 +100,7 @@ const asBefore = { success: 0.02, latency: 3 }
 
 /** Reads from the course of a run when it was as before the load again. */
 export function recoveryOf(
-  series: NonNullable<RunRecord['series']>,
+  series: Series,
   { from, end, horizon, lasts, clients }: Observed,
 ): Omit<RetryOutcome, 'set'> {
   const count = Object.values(series)[0]!.length

@@ -1,82 +1,127 @@
 import { dirname } from 'node:path'
 import type { Settings } from '../../analysis/command-line.ts'
-import type { PlainValue } from '../../models/contract/parameter.ts'
+import type { PartFault } from '../../models/contract/faults/part-faults.ts'
+import { withFiles } from '../../models/contract/input-texts.ts'
 import type { PartKind } from '../../models/contract/parts/part.ts'
 import { resolveParameters } from '../../models/contract/resolve.ts'
-import type { PartFault } from '../../models/contract/faults/part-faults.ts'
 import { isCodeBox } from '../study/code-box.ts'
-import { loadStudy } from '../study/files/load-study.ts'
+import type { Assignment } from '../study/design.ts'
 import { onDisk } from '../study/files/library.ts'
+import { loadStudy } from '../study/files/load-study.ts'
+import { inputReader } from '../study/input-reader.ts'
 import { Place } from '../study/place.ts'
+import { settingOfStudy } from '../study/setting.ts'
+import type { SingleRunOptions, SingleRunStudy } from '../study/single-run.ts'
 import { readStudy, type Study, systemsFor } from '../study/study.ts'
 import type { StudySource } from '../study/text.ts'
-import { withSettings } from '../study/with-settings.ts'
 import type { AskedLoad } from './load-option.ts'
 import { type Load, loadOfFaults } from './load-time.ts'
 
-/** Every parameter of a model. */
-export type Values = Readonly<Record<string, PlainValue>>
-
 /** What a system is planned for. */
 export interface Scenario {
-  /** The system with its faults, without factors. */
   readonly study: Study
   readonly kinds: ReadonlyMap<string, PartKind>
   /** Parts that a load can be of. */
   readonly clients: readonly string[]
-  /** The system as it is, under the load that is planned for. */
-  readonly values: Values
+  /** The system as it is, under its usual load. */
+  readonly usual: SingleRunStudy
+  /** Total request rate of all clients then, at the peak of each; undefined if some are closed-loop. */
+  readonly usualRate: number | undefined
+  /** The same under the load that is planned for, measured while that lasts. */
+  readonly setting: SingleRunStudy
   readonly load: Load
+  /** What the load changes, in words. */
+  readonly scaled: readonly string[]
+  /** Faults of the study that do not happen while the load lasts. */
+  readonly leftOut: readonly PartFault[]
   /** Paths of all files that the study reads, its own among them. */
   readonly files: readonly string[]
 }
 
-/** What may be said of the load, and of parameters. */
-export interface ScenarioOptions {
+/** What may be said of the load, of parameters and of the runs. */
+export interface ScenarioOptions extends Omit<SingleRunOptions, 'parameters' | 'measure'> {
   readonly load?: AskedLoad | undefined
   /** How long it lasts, s. */
   readonly lasts?: number | undefined
   readonly set?: Settings
-  readonly seed?: string | undefined
-  readonly replications?: number | undefined
 }
 
 /**
- * Reads a study with a system and puts it under the load that is planned for, in place of that in its file.
+ * Reads a study with a system and puts it under the load that is planned for, in place of that in its file. A permanent load multiplies
+ * the rate of open-loop clients and the number of closed-loop ones. One that comes and goes is a fault of the kind `load`.
  * @throws when it has no system, or nobody whose load can change
  */
 export async function scenarioOf(file: string, options: ScenarioOptions): Promise<Scenario> {
-  const { set = {}, seed, replications } = options
+  const { set = {}, seed, replications, warmUp, horizon } = options
   const read = new Set<string>()
-  const given = await loadStudy(file, {}, read)
-  const { content } = given
+  let study = await loadStudy(file, {}, read)
+  const { content, name } = study
   if (content.system === undefined)
     throw new Error(
-      `A plan needs a system of parts, but ${file} uses the model ${given.model.name}. To find a model's highest load: meanwhile limit ${given.model.name} --vary PARAMETER --until CONDITION`,
+      `A plan needs a system of parts, but ${file} uses the model ${study.model.name}. To find a model's highest load: meanwhile limit ${study.model.name} --vary PARAMETER --until CONDITION`,
     )
-  const library = onDisk(dirname(given.file), read)
-  const { kinds } = await systemsFor(new Place(given.source, ['system']), library)
-  const { parts } = given.model.system!
-  const clients = Object.keys(parts).filter((name) => kinds.get(parts[name]!.part)!.suffers?.includes('load'))
+  const library = onDisk(dirname(study.file), read)
+  const { kinds } = await systemsFor(new Place(study.source, ['system']), library)
+  const { parts } = study.model.system!
+  const clients = Object.keys(parts).filter((part) => kinds.get(parts[part]!.part)!.suffers?.includes('load'))
   if (clients.length === 0) throw new Error(`${file}: the system has no client part whose load could change.`)
-  const { horizon, seed: usualSeed, confidence } = content.run ?? {}
-  const run = Object.fromEntries(
-    Object.entries({ horizon, seed: seed ?? usualSeed, confidence }).filter(([, value]) => value !== undefined),
-  )
-  const plain = {
-    title: content.title,
-    system: withCopies(content.system),
-    faults: content.faults ?? 'none',
-    ...(content.fix && { fix: content.fix }),
-    run: { ...run, warmUp: given.description.warmUp, replications: replications ?? 5 },
+  const reader = inputReader((path, mayBeLog) => library.readText(path, mayBeLog) ?? onDisk('.').readText(path, mayBeLog))
+  const settingWith = (window: Pick<SingleRunOptions, 'warmUp' | 'horizon'>): SingleRunStudy =>
+    withFiles(reader, () => settingOfStudy(study, { parameters: set, seed, replications, ...window }))
+  const readWith = async (more: object): Promise<void> => {
+    study = await readStudy(name, changed(study.source, { ...(study.source.content as object), ...more }), library)
   }
-  const study = await readStudy(given.name, withSettings(changed(given.source, plain), set), library)
-  const usual = study.points[0]!
-  const faults = resolveParameters(study.model, usual).resolved['faults'] as readonly PartFault[]
-  const usualRate = rateOf(study, kinds, usual)
-  const load = loadOfFaults(faults, { ...options, clients, window: study.description, usualRate })
-  const values = { ...usual, faults: study.model.parameters['faults']!.parse(load.faults) }
-  return { study, kinds, clients, load, values, files: [...read].sort() }
+  if (Object.values(content.system).some(isCodeBox)) await readWith({ system: withCopies(content.system) })
+  let usual = settingWith({ warmUp, horizon })
+  const needsFault = options.lasts !== undefined || clients.some((part) => scaleOf(usual, part) === undefined)
+  if (needsFault && content.faults === undefined) {
+    await readWith({ faults: 'none' })
+    usual = settingWith({ warmUp, horizon })
+  }
+  const { faults = [] } = resolveParameters(study.model, usual.values).resolved as { faults?: readonly PartFault[] }
+  const usualRate = rateOf(usual, kinds)
+  const asked = loadOfFaults(faults, { ...options, clients, window: usual.description, usualRate })
+  const known = { study, kinds, clients, usual, usualRate, load: asked, files: [...read].sort() }
+  const measured = asked.isPermanent ? usual : settingWith({ warmUp: `${asked.at}s`, horizon: `${asked.until}s` })
+  const setting = measured.at(underLoad(known, asked.by))
+  const load = { ...asked, at: setting.description.warmUp, until: setting.description.horizon }
+  const isOutside = ({ at = 0, ...fault }: PartFault, from: number, to: number): boolean =>
+    at >= to || (typeof fault.for === 'number' && !('every' in fault) && at + fault.for <= from)
+  const leftOut = faults.filter(
+    (one) => one.kind !== 'load' && isOutside(one, load.at, load.until) && !isOutside(one, usual.description.warmUp, usual.description.horizon),
+  )
+  return { ...known, setting, load, leftOut, scaled: load.by === 1 ? [] : clients.map((part) => scaledText(known, setting, part)) }
+}
+
+/** The parameter of some clients that a permanent load multiplies; undefined if only a fault can change their load. */
+function scaleOf({ values }: SingleRunStudy, part: string): string | undefined {
+  const keys = values[`${part}.rate`] === 'none' ? ['agents'] : ['pace', 'number']
+  return keys.map((key) => `${part}.${key}`).find((name) => typeof values[name] === 'number')
+}
+
+type Loaded = Pick<Scenario, 'usual' | 'load' | 'clients'>
+
+/** The parameters that change under a multiple of the usual load, for as long as the planned load lasts. */
+export function underLoad({ usual, load, clients }: Loaded, by: number): Assignment {
+  const { model, values } = usual
+  const scales = clients.flatMap((part) => (load.isPermanent && by !== 1 ? (scaleOf(usual, part) ?? []) : []))
+  const times = (name: string): number =>
+    name.endsWith('.pace') ? by * Number(values[name]) : Math.ceil(by * Number(values[name]) - 1e-9)
+  const scaled = Object.fromEntries(scales.map((name) => [name, times(name)]))
+  const parts = clients.filter((part) => !load.isPermanent || scaleOf(usual, part) === undefined)
+  if (parts.length === 0) return scaled
+  const more = load.isPermanent ? { by, at: 0 } : { by: by / load.by, at: load.at, for: load.until - load.at }
+  const faults = [...load.faults, ...(more.by === 1 ? [] : [{ kind: 'load', parts, ...more }])]
+  return { ...scaled, faults: model.parameters['faults']!.parse(faults.length === 0 ? 'none' : faults) }
+}
+
+function scaledText({ usual, load }: Loaded, { values }: SingleRunStudy, part: string): string {
+  const scale = scaleOf(usual, part)
+  const by = Number(load.by.toPrecision(3))
+  if (scale?.endsWith('.pace') === true) return `the arrival rate of ${part} is multiplied by ${by}`
+  if (load.isPermanent && scale !== undefined) return `${scale} is ${values[scale]} in place of ${usual.values[scale]}`
+  if (`${part}.number` in values) return `the think time of ${part} is divided by ${by}, and their number stays`
+  return `the load of ${part} is multiplied by ${by}`
 }
 
 /** The size of a box of code is the number of its copies, also where the study gives none. */
@@ -95,25 +140,17 @@ function changed(source: StudySource, content: unknown): StudySource {
   }
 }
 
-/** Total request rate of all clients; undefined if some are closed-loop. */
-export function rateOf({ model }: Study, kinds: ReadonlyMap<string, PartKind>, values: Values): number | undefined {
+function rateOf({ model, values, description }: SingleRunStudy, kinds: ReadonlyMap<string, PartKind>): number | undefined {
   const { resolved } = resolveParameters(model, values)
-  const { parts } = model.system!
   let sum = 0
-  for (const [name, { part }] of Object.entries(parts)) {
+  for (const [name, { part }] of Object.entries(model.system!.parts)) {
     const { suffers, flow, parameters } = kinds.get(part)!
     if (suffers?.includes('load') !== true) continue
     const own = Object.keys(parameters).map((key) => [key, resolved[`${name}.${key}`]] as const)
-    const { begins } = flow?.(Object.fromEntries(own)) ?? {}
+    const { begins, pattern } = flow?.(Object.fromEntries(own)) ?? {}
     if (begins === undefined) return undefined
-    sum += begins * Number(values[`${name}.copies`] ?? 1)
+    const toPeak = pattern === undefined ? 1 : pattern.peak(description.horizon).rate / pattern.rate
+    sum += begins * toPeak * Number(values[`${name}.copies`] ?? 1)
   }
   return sum
-}
-
-/** The same system with the load multiplied by a factor while it lasts. */
-export function underLoad({ study, load, clients }: Scenario, values: Values, times: number): Values {
-  if (times === 1) return values
-  const more = { kind: 'load', parts: clients, by: times, at: load.at, for: load.until - load.at }
-  return { ...values, faults: study.model.parameters['faults']!.parse([...load.faults, more]) }
 }

@@ -1,27 +1,28 @@
 import { drawChart } from '../../analysis/chart/draw-chart.ts'
 import type { ChartSpec } from '../../analysis/record.ts'
 import { type FlowValue, readFlow } from '../../models/contract/faults/flow-text.ts'
-import type { Expression } from '../design/expression.ts'
-import type { Tried } from './enough.ts'
-import type { Scenario } from './scenario.ts'
-import type { Trials } from './trials.ts'
+import type { Objective } from '../cheapest/objective.ts'
+import type { Steps } from '../cheapest/sequential-test.ts'
+import { intervals, overTime, type Series } from './retries.ts'
+import type { Sizes } from './plan-answer.ts'
+import { type Scenario, underLoad } from './scenario.ts'
+import type { Tried } from './sizing.ts'
 
-/** Equal intervals in which a run is observed. */
-const intervals = 60
 /** How much longer than the load a story goes on, as a share of it. */
 const after = 0.3
 
 /** What is shown of a plan. */
 interface Shown {
   readonly scenario: Scenario
-  readonly objective: Expression
+  readonly objective: Objective
   /** Sizes that are enough, the cheapest first. */
   readonly enough: readonly Tried[]
+  readonly unsupported: readonly string[]
 }
 
 /** The sizes whose change a plan shows, each as it is and as it would be enough. */
 function changesOf({ scenario, enough }: Shown): [parameter: string, now: number, then: number][] {
-  return Object.entries(enough[0]?.sizes ?? {}).map(([name, then]) => [name, Number(scenario.values[name]), then])
+  return Object.entries(enough[0]?.sizes ?? {}).map(([name, then]) => [name, Number(scenario.setting.values[name]), then])
 }
 
 function successChart(plan: Shown): ChartSpec {
@@ -32,25 +33,25 @@ function successChart(plan: Shown): ChartSpec {
   return { id: 'success', kind: 'timeseries', x: 'time', y, ...by, yLabel: 'Requests that succeed' }
 }
 
+/** The sizes that there are, and those that are enough if they are others. */
+function settingsOf(plan: Shown): Sizes[] {
+  const changes = changesOf(plan)
+  const sides = changes.length === 0 ? [0] : [0, 1]
+  return sides.map((i) => Object.fromEntries(changes.map(([name, ...both]) => [name, both[i]!])))
+}
+
+const endOf = ({ scenario: { load } }: Shown): number => load.until + (load.ends ? after * (load.until - load.at) : 0)
+
+/** Their runs through the load and a while after it. */
+export const storySeries = (plan: Shown): Steps<Series[]> => overTime(plan.scenario, settingsOf(plan), endOf(plan))
+
 /**
- * Success over time, through the load and a while after it, with the sizes that there are and with those that are enough.
+ * Success over time in those runs.
  * @returns text of SVG
  */
-export async function drawStory(plan: Shown, trials: Trials): Promise<string> {
-  const { scenario } = plan
-  const { study, load, values } = scenario
-  const changes = changesOf(plan)
-  const { model, description } = study
-  const settings =
-    changes.length === 0
-      ? [{}]
-      : [0, 1].map((i) => Object.fromEntries(changes.map(([name, ...both]) => [name, both[i]!])))
-  const end = load.until + (load.ends ? after * (load.until - load.at) : 0)
-  const runs = await trials.overTime(
-    settings.map((sizes) => ({ ...values, ...sizes })),
-    end,
-    intervals,
-  )
+export async function drawStory(plan: Shown, runs: readonly Series[]): Promise<string> {
+  const { model, description } = plan.scenario.study
+  const [changes, settings, end] = [changesOf(plan), settingsOf(plan), endOf(plan)]
   const chart = successChart(plan)
   const rows = runs.flatMap((series, run) =>
     [chart.y!].flat().flatMap((name) =>
@@ -71,31 +72,43 @@ export async function drawStory(plan: Shown, trials: Trials): Promise<string> {
     levels,
     ...(i > 0 && { follows: changes[0]![0] }),
   }))
-  const drawn = { ...description, factors, horizon: end, warmUp: 0, replications: 1 }
+  const drawn = { ...description, factors, horizon: end, warmUp: 0, replications: 1, doubts: plan.unsupported }
   return (await drawChart(drawn, chart, [], { series: () => rows })).svg
 }
 
 /** A study that shows what a plan has found: the sizes that there are beside those that are enough, under the load. */
 export function studyOfPlan(plan: Shown): Record<string, unknown> {
   const { scenario, objective } = plan
-  const { study, load, values, clients } = scenario
-  const { title, system, fix } = study.content
+  const { study, load, setting, clients } = scenario
+  const { values, given, model } = setting
+  const { title, system, calibrated } = study.content
   const changes = changesOf(plan)
-  const faults = study.model.parameters['faults']!.format(values['faults']!)
+  const written = (name: string): string => model.parameters[name]!.format(values[name]!)
+  const faults = 'faults' in values ? written('faults') : 'none'
+  const held = [...study.description.factors.map(({ name }) => name), ...Object.keys(underLoad(scenario, load.by))]
+  const without = (map: object | undefined, names: readonly string[]): object =>
+    Object.fromEntries(Object.entries(map ?? {}).filter(([name]) => name !== 'faults' && !names.includes(name)))
+  const varied = changes.map(([name]) => name)
+  const set = { ...given, ...Object.fromEntries(held.filter((name) => !(name in given) || values[name] !== scenario.usual.values[name]).map((name) => [name, withNumbers(written(name))])) }
+  const fix = without({ ...study.content.fix, ...set }, varied)
+  const derive = without(study.content.derive, [...varied, ...Object.keys(set)])
   const time = (seconds: number): string => `${seconds}s`
-  const { replications, seed, confidence } = study.description
-  const measured = new Set([...objective.names, ...clients.map((name) => `${name}.success`)])
+  const { replications, seed, confidence } = setting.description
+  const { warmUp, horizon } = plan.enough[0]?.test.window ?? setting.description
+  const measured = new Set([...objective.expression.names, ...clients.map((name) => `${name}.success`)])
   return {
     title,
-    question: `What is enough for ${objective.text}?`,
+    question: `What is enough for ${objective.expression.text}?`,
     system,
     ...(faults !== 'none' && { faults: withNumbers(readFlow(faults)) }),
-    ...(fix && Object.keys(fix).length > 0 && { fix }),
+    ...(calibrated && { calibrated }),
+    ...(Object.keys(fix).length > 0 && { fix }),
+    ...(Object.keys(derive).length > 0 && { derive }),
     ...(changes.length > 0 && { vary: Object.fromEntries(changes.map(([name, ...levels]) => [name, levels])) }),
     ...(changes.length > 1 && { together: [changes.map(([name]) => name)] }),
     run: {
-      warmUp: time(load.at),
-      horizon: time(load.until),
+      warmUp: time(warmUp),
+      horizon: time(horizon),
       replications,
       seed,
       confidence,

@@ -1,9 +1,11 @@
 import type { Settings } from '../../analysis/command-line.ts'
 import { checkOptions, type OptionNames } from '../../engine/index.ts'
+import { limitsOf } from '../executor/executor.ts'
 import { answerOf } from '../plan/answer.ts'
 import type { PlanAnswer, Sizes } from '../plan/plan-answer.ts'
 import { readLasting, readLoad } from '../plan/load-option.ts'
 import { plan as makePlan } from '../plan/plan.ts'
+import { scenarioOf } from '../plan/scenario.ts'
 
 /** Options of `plan`: see docs/planning.md. */
 export interface PlanQuestion {
@@ -18,8 +20,12 @@ export interface PlanQuestion {
   /** Parameter values that override those in the study. */
   readonly set?: Settings
   readonly seed?: string
-  /** Number of replications of each configuration; default: 5. */
+  /** Fewest replications of the answer, which gets at least 10; default: those of the study. */
   readonly replications?: number
+  /** Tolerance around each threshold, such as `2%` or `5ms`; default: 5 %. */
+  readonly within?: string
+  /** Replications after which sizes are left undecided; default: 1000. */
+  readonly atMost?: number
   /** Worker threads; default: 1. */
   readonly jobs?: number
   /** Aborts planning, which then rejects with the signal's reason. */
@@ -34,6 +40,8 @@ const names: OptionNames<PlanQuestion> = {
   set: true,
   seed: true,
   replications: true,
+  within: true,
+  atMost: true,
   jobs: true,
   signal: true,
 }
@@ -49,16 +57,15 @@ const names: OptionNames<PlanQuestion> = {
 export async function plan(study: string, options: PlanQuestion): Promise<PlanAnswer> {
   checkOptions('plan', options, names)
   const { load, for: lasts, jobs = 1, ...others } = options
+  const scenario = await scenarioOf(study, {
+    ...others,
+    load: load === undefined ? undefined : readLoad(load),
+    lasts: lasts === undefined ? undefined : readLasting(lasts),
+  })
   const { threadExecutor } = await import('../executor/threads.ts')
-  const executor = threadExecutor({ jobs, keep: true })
+  const executor = threadExecutor({ jobs, ...limitsOf({}, scenario.setting.rules.limits), keep: true })
   try {
-    const found = await makePlan(study, {
-      ...others,
-      load: load === undefined ? undefined : readLoad(load),
-      lasts: lasts === undefined ? undefined : readLasting(lasts),
-      executor,
-    })
-    return answerOf(found)
+    return answerOf(await makePlan(scenario, { ...others, executor }))
   } finally {
     await executor.close()
   }

@@ -5,15 +5,19 @@ import type { Model, PlainValue } from '../../models/definition.ts'
 import { pointId } from '../design/run-id.ts'
 import type { StudyContent } from './schema.ts'
 
+/** Whether a study gives the warm-up or the horizon. If not, both follow the slowest time at each design point. */
+export const statesWindow = ({ content: { run = {} } }: { readonly content: StudyContent }): boolean =>
+  (run.warmUp ?? run.horizon) !== undefined
+
 /**
  * Measurement windows of points that settle slower than the model's default; undefined if none, or set by the study.
  */
 export function pointsWithLongerWindows(
-  { run = {} }: StudyContent,
+  content: StudyContent,
   model: Model,
   points: readonly Readonly<Record<string, PlainValue>>[],
 ): StudyDescription['windows'] {
-  if (run.warmUp !== undefined || run.horizon !== undefined) return undefined
+  if (statesWindow({ content })) return undefined
   const added = declaredAdded(model)
   const slower = defaultWindows(model, points).flatMap((window, i) =>
     window.horizon === model.run.horizon ? [] : [[pointId(points[i]!, added), window] as const],

@@ -6,6 +6,7 @@
 import { withFiles } from '../../models/contract/input-texts.ts'
 import { resolveParameters } from '../../models/contract/resolve.ts'
 import { pointFilter } from './conditions.ts'
+import { statesWindow } from './default-windows.ts'
 import type { Assignment } from './design.ts'
 import { inputReader } from './input-reader.ts'
 import { Place } from './place.ts'
@@ -56,7 +57,7 @@ export function settingOfStudy(study: Study, options: SingleRunOptions): SingleR
   return {
     ...studyOfRun({ model, ...(description.data && { data: description.data }) }, options, {
       description,
-      statesWindow: (content.run?.warmUp ?? content.run?.horizon) !== undefined,
+      statesWindow: statesWindow(study),
       valuesAt: (changes) => valuesAt(study, { ...held, ...changes }),
     }),
     accepted: Object.keys(content.accept ?? {}),

@@ -38,6 +38,7 @@ export function withOverrides(source: StudySource, { set, vary, run }: Overrides
   change('fix', set)
   change('vary', Object.fromEntries(Object.entries(vary).map(([name, text]) => [name, levelsIn(text)])))
   change('derive', {})
+  // The control variates of a system are chosen by its design points, and a search has none.
   change('run', ofRun, (key) => key !== 'control')
   const { together } = content
   if (Array.isArray(together) && together.every(Array.isArray)) {

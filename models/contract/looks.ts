@@ -1,3 +1,4 @@
+import { Counter, type Simulation, Tally } from '../../engine/index.ts'
 import { largest } from './extremes.ts'
 import type { Metric } from './metric.ts'
 import type { Model } from './model.ts'
@@ -32,6 +33,22 @@ export function looksOf(
     ...inUnit('1/s').map((rate) => 1 / rate),
   ].filter((time) => time > 0 && time < Infinity)
   return times.length === 0 ? 1 : Math.max(1, (horizon - warmUp) / largest(times))
+}
+
+/**
+ * The shares of a system that rest on fewer jobs than the run has independent observations, each with that number: those of a rare
+ * class, or of a part that is seldom called. The jobs of `clients.pay.success` are the most that a statistic `clients.pay.*` has counted.
+ */
+export function fewerLooks({ monitors }: Simulation, shares: readonly string[], looks: number): Record<string, number> {
+  const ownerOf = (name: string): string => name.slice(0, name.lastIndexOf('.'))
+  const jobs = new Map<string, number>()
+  for (const monitor of monitors) {
+    if (!(monitor instanceof Counter || monitor instanceof Tally)) continue
+    const owner = ownerOf(monitor.name)
+    jobs.set(owner, Math.max(jobs.get(owner) ?? 1, monitor.count))
+  }
+  const counted = shares.map((name) => [name, jobs.get(ownerOf(name)) ?? Infinity] as const)
+  return Object.fromEntries(counted.filter(([, count]) => count < looks))
 }
 
 /** Of a number, a distribution or an arrival pattern; NaN of anything else. */

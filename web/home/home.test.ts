@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest'
-import { parseExpression } from '../../experiments/design/expression.ts'
 import { recordOf } from '../../experiments/executor/execute-run.ts'
 import { findLimit } from '../../experiments/limit/find-limit.ts'
 import { experiment, inThisThread } from '../../experiments/programs/experiment.ts'
@@ -16,12 +15,12 @@ describe('the example of the home page', async () => {
   const executor = inThisThread((spec) => recordOf(async () => model, spec))
 
   it('is drawn just below the load at which it breaks, which its caption gives', async () => {
-    const until = parseExpression(`clients.p99Latency <= ${breaking.latency}`, Object.keys(model.metrics))
+    const until = `clients.p99Latency <= ${breaking.latency}`
     const question = { vary: 'clients.rate', until, smallest: false, precision: 0.005 }
     const { mean, halfWidth } = await findLimit(
       studyOfRun({ model }, { parameters: {}, ...example.run }),
       question,
-      executor,
+      { executor },
     )
     expect([mean, halfWidth].map(Math.round)).toEqual([breaking.mean, breaking.halfWidth])
     expect(example.system.clients.rate).toBe(`${Math.floor(mean)}/s`)

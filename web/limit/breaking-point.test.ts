@@ -52,7 +52,7 @@ describe('where a system breaks', () => {
   it('has no answer once it is stopped', async () => {
     const question = await questionOf(storm(3))
     const stop = new AbortController()
-    const following = { signal: stop.signal, onTrials: () => stop.abort() }
+    const following = { signal: stop.signal, onProbes: () => stop.abort() }
     await expect(findBreakingPoint(question, executorOf(question.setting.study.model), following)).rejects.toThrow(
       /abort/,
     )

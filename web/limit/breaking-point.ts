@@ -1,8 +1,9 @@
 import type { Executor } from '../../experiments/executor/executor.ts'
-import { findLimit, type Limit, type Trial } from '../../experiments/limit/find-limit.ts'
+import type { Probe } from '../../experiments/cheapest/boundary.ts'
+import type { Limit } from '../../experiments/limit/find-limit.ts'
+import { settingOfStudy } from '../../experiments/study/setting.ts'
 import type { SingleRunStudy } from '../../experiments/study/single-run.ts'
 import type { Study } from '../../experiments/study/study.ts'
-import { getOrInsert } from '../../models/contract/maps.ts'
 import type { Setting } from '../setting/setting.ts'
 import { type Load, loadsOf } from './load.ts'
 import type { Objective } from './objective.ts'
@@ -15,10 +16,9 @@ export interface Question {
   readonly objective: Objective
 }
 
-/** What a search has found, with all its runs. */
+/** What a search has found. */
 export interface Answer extends Question {
   readonly limit: Limit
-  readonly trials: readonly Trial[]
   /** Whether higher loads were left out because their runs are long. */
   readonly isCutShort: boolean
 }
@@ -32,32 +32,24 @@ export function usualQuestion(setting: Setting): Question | undefined {
 
 /** That of `meanwhile limit`. */
 const precision = 0.005
-/** More of them narrow the interval, but take more than a few seconds. */
-const mostReplications = 5
+/** Replications of each load at first. */
+const firstReplications = 5
+/** What a page can afford: replications of one setting, and events of one round of a search, which take some seconds. */
+export const budget = { replications: 100, events: 3e7 }
 /** Events of a run beyond which its load is not doubled again: about a second's work. */
 const affordable = 1_000_000
 /** The load is lowered by this factor at most: runs with hardly any request meet an objective by chance. */
 const lowest = 32
 
-/** The runs of a search: those of the setting, with the same window at every load. */
-export function studyOfSearch(study: Study): SingleRunStudy {
-  const { windows = {}, ...description } = study.description
-  const { warmUp, horizon } = Object.values(windows)[0] ?? description
-  const replications = Math.min(mostReplications, description.replications)
-  return {
-    ...study,
-    description: { ...description, warmUp, horizon, replications },
-    called: study.model.name,
-    given: {},
-    values: study.points[0]!,
-  }
-}
+/** The runs of a search: those of the setting. */
+export const studyOfSearch = (study: Study): SingleRunStudy =>
+  settingOfStudy(study, { parameters: {}, replications: Math.min(firstReplications, study.description.replications) })
 
 /** How a search is followed. */
 export interface Following {
   readonly signal?: AbortSignal
-  /** Receives all runs so far. */
-  readonly onTrials?: (trials: readonly Trial[]) => void
+  /** Receives all loads that were tried so far. */
+  readonly onProbes?: (probes: readonly Probe[]) => void
   /** Factor on the size of the runs that it may make. Default 1. */
   readonly effort?: number
 }
@@ -69,43 +61,51 @@ export interface Following {
 export async function findBreakingPoint(
   question: Question,
   executor: Executor,
-  { signal, onTrials, effort = 1 }: Following = {},
+  { signal, onProbes, effort = 1 }: Following = {},
 ): Promise<Answer> {
   const { setting, load, objective } = question
-  const trials: Trial[] = []
-  // The first run at a load decides for all replications, so that they search the same range.
-  const tooLong = new Map<number, boolean>()
-  const asked = { vary: load.parameter, until: objective.until, smallest: false, precision }
-  const limit = await findLimit(studyOfSearch(setting.study), asked, executor, {
+  // The first picture of a page needs neither estimates nor formulas.
+  const { findLimit } = await import('../../experiments/limit/find-limit.ts')
+  const probes: Probe[] = []
+  let isCutShort = false
+  const asked = { vary: load.parameter, until: objective.until.text, smallest: false, precision, atMost: budget.replications }
+  const limit = await findLimit(studyOfSearch(setting.study), asked, {
+    executor,
     signal,
-    onRound(round) {
-      for (const trial of round) trials.push(trial)
-      onTrials?.([...trials])
+    events: effort * budget.events,
+    onProbe(probe) {
+      probes.push(probe)
+      onProbes?.([...probes])
     },
-    isLast: ({ value, holds, record }) =>
-      holds
-        ? getOrInsert(tooLong, value, () => value > load.now && record.events > effort * affordable)
-        : value <= load.now / lowest,
+    isLast({ value, holds, test }) {
+      if (value <= load.now) return value <= load.now / lowest
+      isCutShort = holds && test.runs[0]!.events > effort * affordable
+      return isCutShort
+    },
   })
-  return { ...question, limit, trials, isCutShort: [...tooLong.values()].includes(true) }
+  return { ...question, limit, isCutShort }
 }
+
+/** The name of the model, if that and the options say everything about a setting. */
+export const modelAlone = ({ study: { content } }: Setting): string | undefined =>
+  content.derive === undefined ? content.model : undefined
 
 const quoted = (word: string): string => (/^[\w./=%-]+$/.test(word) ? word : `'${word.replaceAll("'", `'\\''`)}'`)
 
-/** The command that gives the same numbers; a system is read from the study file that the page saves. */
+/** The command that makes the same search, with a larger budget; a system is read from the study file that the page saves. */
 export function commandOf({ setting, load, objective }: Question): string {
-  const { model, values, description } = studyOfSearch(setting.study)
+  const { model, values, description, statesWindow } = studyOfSearch(setting.study)
   const { warmUp, horizon, replications, seed } = description
-  const set = Object.keys(setting.content.fix ?? {}).map(
+  const set = Object.keys(setting.study.content.fix ?? {}).map(
     (name) => `${name}=${model.parameters[name]!.format(values[name]!)}`,
   )
   const options = [
     ['--vary', load.parameter, '--until', objective.until.text],
     set.flatMap((one) => ['--set', one]),
-    ['--warm-up', `${warmUp}s`, ...(horizon < Infinity ? ['--horizon', `${horizon}s`] : [])],
+    statesWindow ? ['--warm-up', `${warmUp}s`, ...(horizon < Infinity ? ['--horizon', `${horizon}s`] : [])] : [],
     ['--replications', String(replications), '--seed', seed],
   ]
-  return ['meanwhile', 'limit', setting.content.model ?? 'study.yaml', ...options.flat()].map(quoted).join(' ')
+  return ['meanwhile', 'limit', modelAlone(setting) ?? 'study.yaml', ...options.flat()].map(quoted).join(' ')
 }
 
 /** Equal for questions with the same answer: the present load does not matter, unless the answer is a factor of it. */

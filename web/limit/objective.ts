@@ -1,6 +1,6 @@
 import { list } from '../../analysis/methods/words.ts'
+import { Objective as Test } from '../../experiments/cheapest/objective.ts'
 import type { Expression } from '../../experiments/design/expression.ts'
-import { readObjective } from '../../experiments/study/read-objective.ts'
 import { metricNamed } from '../../models/contract/percentiles.ts'
 import { formatQuantity, parseQuantity } from '../../models/contract/quantity.ts'
 import type { Model } from '../../models/definition.ts'
@@ -20,6 +20,8 @@ export interface Condition {
 /** What has to hold in a run. */
 export interface Objective {
   readonly until: Expression
+  /** The same for the judge. */
+  readonly test: Test
   /** The same as bounds that all have to hold; empty where it is more than that. */
   readonly conditions: readonly Condition[]
 }
@@ -27,9 +29,9 @@ export interface Objective {
 /** Reads the text of an objective; undefined if the model cannot have it. */
 export function objectiveOf(model: Model, text: string): Objective | undefined {
   try {
-    const until = readObjective(text, model)
+    const test = new Test(text, 'none', model)
     const conditions = text.split(/ and |&&/).map((one) => conditionOf(model, one))
-    return { until, conditions: conditions.every((one) => one !== undefined) ? conditions : [] }
+    return { until: test.expression, test, conditions: conditions.every((one) => one !== undefined) ? conditions : [] }
   } catch {
     return undefined
   }

@@ -1,6 +1,5 @@
 import { list } from '../../analysis/methods/words.ts'
 import type { RunRecord } from '../../analysis/record.ts'
-import { holds } from '../../experiments/limit/find-limit.ts'
 import type { Model } from '../../models/definition.ts'
 import { perCent } from '../words/amounts.ts'
 import { clientsOf } from './load.ts'
@@ -24,7 +23,10 @@ export interface Diagnosis extends Reason {
  * @param runs of one setting, at least one; none has failed with an error
  */
 export function diagnose(model: Model, runs: readonly RunRecord[], objective: Objective): Diagnosis {
-  const missed = runs.filter((run) => !holds(run, objective.until))
+  const { test } = objective
+  const valuesOf = ({ responses }: RunRecord): Record<string, number> =>
+    Object.fromEntries(test.expression.names.map((name) => [name, responses[name] ?? NaN]))
+  const missed = runs.filter((run) => test.backlogOf(run) !== undefined || test.excessOf(valuesOf(run)) > 0)
   const seen = new Measured(model, missed.length > 0 ? missed : runs)
   const parts = partsConcerned(seen, objective)
   if (missed.length === 0) return { ...withFailures(seen, parts, whyItHolds(seen, parts)), missed, seen }

@@ -1,5 +1,7 @@
 import { largest, smallest } from '../../analysis/extremes.ts'
 import { list } from '../../analysis/methods/words.ts'
+import type { Limit } from '../../experiments/limit/find-limit.ts'
+import { calibrationDoubts } from '../../experiments/study/calibrated.ts'
 import { activeFaults } from '../../models/contract/parts/faults-of-system.ts'
 import { resolveParameters } from '../../models/contract/resolve.ts'
 import { valueInWords } from '../words.ts'
@@ -18,56 +20,39 @@ export interface Told {
   readonly before: string
   readonly number: string
   readonly after: string
-  /** The limit, if every run has one. */
+  /** The limit, if it is decided. */
   readonly value?: number
 }
 
 /** What a search has found, as far as its runs show it. */
 export function tellLimit(answer: Answer): Told {
-  const { load, limit, trials } = answer
-  const found = limit.each.filter((one) => one !== undefined).toSorted((a, b) => a - b)
-  const holds = verbOf(answer)
-  const it = subjectOf(answer)
-  if (found.length === limit.each.length) {
-    const isWhole = load.kind === 'count'
-    // Of whole numbers the median and the range, as on the command line.
-    const value = isWhole ? found[Math.floor(found.length / 2)]! : limit.mean
-    const range = isWhole && found[0] !== found.at(-1) ? ` (from ${found[0]} to ${found.at(-1)} in single runs)` : ''
-    const number = isWhole ? inFull(value) : withInterval(value, limit.halfWidth)
-    return {
-      before: `${it} ${holds} up to `,
-      number,
-      after: ` ${wordsBehind(load, value)}${range}.${givesWay(answer)}`,
-      value,
-    }
-  }
-  const values = trials.map(({ value }) => value)
-  const told = (before: string, value: number, after: string): Told => ({
-    before,
-    number: figure(value),
-    after: ` ${wordsBehind(load, value)}.${after}`,
+  const { load, limit, setting } = answer
+  const { verdict, mean, halfWidth, probes, holdsAt } = limit
+  const [it, holds] = [subjectOf(answer), verbOf(answer)]
+  const values = probes.map(({ value }) => value)
+  const { point } = (probes.find(({ value }) => value === holdsAt) ?? probes[0]!).test
+  const unsupported = calibrationDoubts(setting.study, point!.parameters)
+  const first = unsupported.length === 0 ? '' : `Undecided. ${unsupported.join(' ')} In the model alone: `
+  const doubt = verdict === 'undecided' ? ` ${whyUndecided(limit)}` : ''
+  const told = (before: string, value: number, after: string, number = figure(value)): Told => ({
+    before: first + before,
+    number,
+    after: ` ${wordsBehind(load, value)}.${after}${doubt}`,
   })
-  if (trials.every((trial) => trial.holds))
-    return told(`${it} ${holds} at every load tried, up to `, largest(values), '')
-  if (found.length === 0 && trials.every((trial) => !trial.holds))
-    return told(`${it} misses the objective at every load tried, down to `, smallest(values), atLowest(answer))
-  const open = limit.each.flatMap((one, replication) =>
-    one === undefined ? trials.find(({ record }) => record.replication === replication)! : [],
-  )
-  const always = open.filter((trial) => trial.holds).length
-  const runs = (some: number, what: string): string[] => (some === 0 ? [] : [`in ${some} ${what}`])
-  const span = found[0] === found.at(-1) ? figure(found[0] ?? 0) : `${figure(found[0]!)} to ${figure(found.at(-1)!)}`
-  const outcomes = [
-    ...runs(found.length, `it ${holds} up to ${span} ${load.words}`),
-    ...runs(always, `it ${holds} at every load tried`),
-    ...runs(open.length - always, 'it misses the objective at every load tried'),
-  ]
-  return {
-    before: '',
-    number: 'Chance decides.',
-    after: ` Of ${limit.each.length} runs, ${list(outcomes)}.`,
+  if (verdict === 'found') {
+    const number = load.kind === 'count' ? inFull(mean) : withInterval(mean, halfWidth)
+    return { ...told(`${it} ${holds} up to `, mean, givesWay(answer), number), value: mean }
   }
+  const seems = verdict === 'none' ? '' : 'Undecided. In these runs '
+  const subject = verdict === 'none' ? it : withSmall(it)
+  if (!Number.isNaN(mean)) return told(`${seems}${subject} ${holds} up to about `, mean, givesWay(answer))
+  if (probes[0]!.holds) return told(`${seems}${subject} ${holds} at every load tried, up to `, largest(values), '')
+  return told(`${seems}${subject} misses the objective at every load tried, down to `, smallest(values), atLowest(answer))
 }
+
+/** The first doubt, without the options of the command line. */
+const whyUndecided = ({ doubts: [doubt = ''] }: Limit): string =>
+  `${doubt.replace(/\. (About|Longer) .*$/s, '.')} More or longer runs may decide it: the command below makes more.`
 
 /** `With 3 attempts, it`: the factors that differ from the study as it was written, if they are few. */
 function subjectOf({ setting: { content, study }, load }: Question): string {
@@ -102,11 +87,11 @@ function recovers({ setting: { study } }: Question): boolean {
   return ends.length > 0 && ends.every((end) => end <= study.description.warmUp)
 }
 
-/** By the runs just beyond the limit, one of each replication. */
-function givesWay({ setting: { study }, objective, trials, limit }: Answer): string {
+/** By the runs just beyond the limit. */
+function givesWay({ setting: { study }, objective, limit }: Answer): string {
   if (study.model.system === undefined) return ''
-  const failing = trials.filter(({ holds }) => !holds).toSorted((a, b) => a.value - b.value)
-  const beyond = limit.each.flatMap((_, i) => failing.find(({ record }) => record.replication === i)?.record ?? [])
+  const beyond = limit.probes.find(({ holds, test }) => !holds && test.runs.length > 0)?.test.runs
+  if (beyond === undefined) return overloaded(limit)
   const { part, isFull, seen, headline } = diagnose(study.model, beyond, objective)
   if (part !== undefined && isFull === true)
     return ` ${isHot(seen, part) ? `The busiest copy of ${thePart(part)}` : capitalPart(part)} gives way first.`
@@ -116,13 +101,20 @@ function givesWay({ setting: { study }, objective, trials, limit }: Answer): str
   return headline === nothingFull ? ' No part is full there.' : ` No part is full there, but ${inSentence(headline)}`
 }
 
+/** A load that the traffic equations rule out has no runs. */
+function overloaded({ probes }: Limit): string {
+  const loads = Object.entries(probes.find(({ holds }) => !holds)?.test.overload?.loads ?? {})
+  const [first] = loads.toSorted((a, b) => b[1] - a[1])
+  return first === undefined ? '' : ` ${capitalPart(first[0])} gives way first.`
+}
+
 const inSentence = (headline: string): string => headline.replace(/^(The|Calls) /, withSmall)
 
 /** Why the lowest load fails too. */
-function atLowest({ setting: { study }, objective, trials }: Answer): string {
+function atLowest({ setting: { study }, objective, limit }: Answer): string {
   if (study.model.system === undefined) return ''
-  const lowest = smallest(trials.map(({ value }) => value))
-  const runs = trials.filter(({ value }) => value === lowest).map(({ record }) => record)
+  const { runs } = limit.probes[0]!.test
+  if (runs.length === 0) return overloaded(limit)
   const { headline, isFull } = diagnose(study.model, runs, objective)
   if (isFull === true) return ` Even there, ${inSentence(headline)}`
   return ` ${clientsOf(study).length > 1 ? 'This load' : 'Load'} alone is not the cause: no part is full there.`

@@ -1,5 +1,5 @@
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
-import type { Trial } from '../../experiments/limit/find-limit.ts'
+import type { Probe } from '../../experiments/cheapest/boundary.ts'
 import { webWorkers } from '../runs/web-workers.ts'
 import type { Setting } from '../setting/setting.ts'
 import { type Answer, findBreakingPoint, keyOf, type Question, usualQuestion } from './breaking-point.ts'
@@ -17,7 +17,7 @@ export interface Choice {
 
 /** How far a search has come. */
 export type SearchState =
-  | { readonly is: 'searching'; readonly asked: Question; readonly trials: readonly Trial[] }
+  | { readonly is: 'searching'; readonly asked: Question; readonly probes: readonly Probe[] }
   | { readonly is: 'done'; readonly answer: Answer; readonly told: Told; readonly effort: number }
   | { readonly is: 'stopped' }
   | { readonly is: 'failed'; readonly problem: string }
@@ -64,10 +64,10 @@ export function useLimit(setting: Setting | undefined): LimitSearch {
     running.current?.abort()
     const { signal } = (running.current = new AbortController())
     const show = (state: SearchState): void => void (signal.aborted || setLatest({ key, state }))
-    const onTrials = (trials: readonly Trial[]): void => show({ is: 'searching', asked: question, trials })
-    onTrials([])
+    const onProbes = (probes: readonly Probe[]): void => show({ is: 'searching', asked: question, probes })
+    onProbes([])
     const workers = webWorkers(JSON.stringify(question.setting.study.content), 'limit')
-    findBreakingPoint(question, workers, { signal, onTrials, effort })
+    findBreakingPoint(question, workers, { signal, onProbes, effort })
       .then((answer) => show({ is: 'done', answer, told: tellLimit(answer), effort }))
       .catch((error: Error) => show({ is: 'failed', problem: error.message }))
   }

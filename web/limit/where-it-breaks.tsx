@@ -1,5 +1,5 @@
 import type { Setting } from '../setting/setting.ts'
-import { commandOf } from './breaking-point.ts'
+import { commandOf, modelAlone } from './breaking-point.ts'
 import './limit.css'
 import { objectiveInWords } from './objective.ts'
 import { QuestionFields } from './question-fields.tsx'
@@ -28,8 +28,8 @@ export function WhereItBreaks({ setting, search }: { readonly setting: Setting; 
       </button>
       {isSearching && (
         <>
-          <progress aria-label="Search" value={shareDone(state.trials)} />
-          <p class="quiet">{tellProgress(state.asked.load, state.trials)}</p>
+          <progress aria-label="Search" value={shareDone(state.probes)} />
+          <p class="quiet">{tellProgress(state.asked.load, state.probes)}</p>
         </>
       )}
       <p role="status">
@@ -52,8 +52,8 @@ export function WhereItBreaks({ setting, search }: { readonly setting: Setting; 
         <summary>Objective: {objectiveInWords(model, question.objective)}</summary>
         <QuestionFields {...{ question, search }} />
         <p class="quiet">
-          A queue that keeps growing also misses the objective. ± is the confidence interval over independent runs. The
-          same search on the command line{setting.content.model === undefined && ', with the saved study file'}:
+          A queue that keeps growing also misses the objective. ± reaches to the loads that are shown to meet and to miss it. The
+          same search on the command line{modelAlone(setting) === undefined && ', with the saved study file'}:
         </p>
         <code>{commandOf(state?.is === 'done' ? state.answer : question)}</code>
       </details>

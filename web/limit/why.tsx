@@ -1,6 +1,8 @@
 import { useMemo, useRef } from 'preact/hooks'
 import { largest } from '../../analysis/extremes.ts'
+import { judge } from '../../analysis/judge.ts'
 import type { Results } from '../../experiments/programs/results.ts'
+import { calibrationDoubts } from '../../experiments/study/calibrated.ts'
 import type { PlainValue } from '../../models/contract/parameter.ts'
 import type { Setting } from '../setting/setting.ts'
 import { metricLabel } from '../words.ts'
@@ -21,15 +23,28 @@ interface WhyProps {
   readonly onSet: (name: string, value: PlainValue) => void
 }
 
+interface Examined extends Shortfall {
+  /** Why the runs, or the measurements behind a calibrated study, do not show that the objective holds; a sentence each. */
+  readonly doubts: readonly string[]
+}
+
 /** Undefined unless the results are of this setting of a system, and can be held against the objective. */
-function examine(setting: Setting, results?: Results, objective?: Objective): Shortfall | undefined {
+function examine(setting: Setting, results?: Results, objective?: Objective): Examined | undefined {
   const { model } = setting.study
   if (results === undefined || objective === undefined || model.system === undefined) return undefined
-  const { runs, description } = results
+  const { runs, description, summary } = results
   const isMeasured = objective.until.names.every((name) => description.metrics.some((one) => one.name === name))
   const hasFailed = runs.some(({ stop, soFar }) => stop === 'error' && soFar === undefined)
   if (runs.length === 0 || hasFailed || !isMeasured) return undefined
-  return { setting, objective, diagnosis: diagnose(model, runs, objective) }
+  const diagnosis = diagnose(model, runs, objective)
+  const evidence = objective.until.names.map((name) => summary.find(({ metric }) => metric === name)!)
+  const { verdict, reason } = judge(objective.test, evidence)
+  const isOpen = diagnosis.missed.length === 0 && verdict === 'undecided'
+  const doubts = [
+    ...calibrationDoubts(setting.study, setting.study.points[0]!),
+    ...(isOpen ? [`These runs do not decide it: ${reason}.`] : []),
+  ]
+  return { setting, objective, diagnosis, doubts }
 }
 
 /** The part that is full, and what would be enough; of a system that holds, the busiest part. */
@@ -39,7 +54,7 @@ export function Why({ setting, results, search, onSet }: WhyProps) {
   const remedies = useEnough(present?.diagnosis.missed.length ? present : undefined, search.state?.is === 'searching')
   const heading = useRef<HTMLHeadingElement>(null)
   // While the next runs are under way the panel keeps its place, dimmed.
-  const last = useRef<readonly [Shortfall, Remedies] | undefined>(undefined)
+  const last = useRef<readonly [Examined, Remedies] | undefined>(undefined)
   if (results !== undefined) last.current = present && [present, remedies]
   if (last.current === undefined) return null
   const [shown, tried] = last.current
@@ -58,7 +73,7 @@ export function Why({ setting, results, search, onSet }: WhyProps) {
           Why
         </h2>
         <p class="reason">
-          <strong>{headline}</strong> {sentences.filter(Boolean).join(' ')}
+          <strong>{shown.doubts.length === 0 ? headline : headline.replace(/^It holds/, 'It holds in these runs')}</strong> {sentences.filter(Boolean).join(' ')}
         </p>
         <Bars bars={bars} />
         <p class="quiet small">{footnote(shown)}</p>
@@ -69,12 +84,12 @@ export function Why({ setting, results, search, onSet }: WhyProps) {
 }
 
 /** Which runs the reason is about, and the overloads that it leaves out. */
-function footnote({ setting: { study }, diagnosis }: Shortfall): string {
+function footnote({ setting: { study }, diagnosis, doubts }: Examined): string {
   const { missed } = diagnosis
   const all = study.description.replications
   const some = missed.length > 0 && missed.length < all
   const chance = `Chance decides: this is true of the ${missed.length} of ${all} runs that miss the objective.`
-  return [...(some ? [chance] : []), ...overloadsInWords(study, diagnosis)].join(' ')
+  return [...doubts, ...(some ? [chance] : []), ...overloadsInWords(study, diagnosis)].join(' ')
 }
 
 function Bars({ bars }: { readonly bars: readonly Bar[] }) {
@@ -106,11 +121,12 @@ function EnoughList({ shown, tried: { found, isDone, problem }, isOld, onSet }: 
       <h2>{found.length > 1 ? 'Any of these is enough' : 'What would be enough'}</h2>
       {found.length > 0 && (
         <ul>
-          {found.map(({ parameter, value, words }) => (
+          {found.map(({ parameter, value, words, isShown }) => (
             <li key={parameter}>
               <button type="button" class="remedy" disabled={isOld} onClick={() => onSet(parameter, value)}>
                 {words}
               </button>
+              {!isShown && <small class="quiet"> probably</small>}
             </li>
           ))}
         </ul>
@@ -121,8 +137,8 @@ function EnoughList({ shown, tried: { found, isDone, problem }, isOld, onSet }: 
         {isDone &&
           problem === undefined &&
           (found.length > 0
-            ? `Every run then meets the objective: ${objective}.`
-            : `None of the single changes that were tried meets the objective in every run: ${objective}.`)}
+            ? `The objective then holds: ${objective}.${found.every(({ isShown }) => isShown) ? '' : ' “Probably”: the estimates meet it, but the runs were too few to decide.'}`
+            : `None of the single changes that were tried meets the objective: ${objective}.`)}
       </p>
     </div>
   )

@@ -2,20 +2,22 @@ import type { PlainValue } from '../../models/contract/parameter.ts'
 import type { Content } from '../catalogue.ts'
 
 /** Keys that say what is simulated; all others say what is done with it. */
-const subject = ['title', 'question', 'description', 'model', 'system', 'faults', 'fix'] as const
+const subject = ['title', 'question', 'description', 'model', 'system', 'faults', 'fix', 'calibrated'] as const
 
 const subjectOf = (content: Content): Content =>
   Object.fromEntries(subject.filter((key) => content[key] !== undefined).map((key) => [key, content[key]])) as Content
 
 /** Replications and window, without what is for sweeps alone. */
 function runOf({ run = {} }: Content): Content['run'] {
-  const kept = ['warmUp', 'horizon', 'replications', 'seed'].filter((key) => run[key] !== undefined)
+  const kept = ['warmUp', 'horizon', 'replications', 'seed', 'confidence', 'pairs'].filter((key) => run[key] !== undefined)
   return Object.fromEntries(kept.map((key) => [key, run[key]]))
 }
 
-/** The study of one setting: no factor, no chart. @param measure its metrics, where they are not those of the model */
+/** The study of one setting: no factor, no chart. What is not set is still derived. @param measure its metrics, where they are not those of the model */
 export function oneSetting(content: Content, measure?: readonly string[]): Content {
-  return { ...subjectOf(content), run: runOf(content)!, ...(measure && { measure }) }
+  const open = Object.entries(content['derive'] ?? {}).filter(([name]) => !Object.hasOwn(content.fix ?? {}, name))
+  const derive = open.length > 0 && { derive: Object.fromEntries(open) }
+  return { ...subjectOf(content), ...derive, run: runOf(content)!, ...(measure && { measure }) }
 }
 
 /** The same with another value of a parameter; one that was varied is fixed from then on. */

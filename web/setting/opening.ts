@@ -20,10 +20,10 @@ export async function openingOf(content: Content): Promise<Content> {
  * @throws {StudyError} if one cannot be computed, or the setting cannot be run
  */
 export async function derivedOf(content: Content): Promise<Values> {
-  const open = Object.entries(content['derive'] ?? {}).filter(([name]) => !Object.hasOwn(content.fix ?? {}, name))
-  if (open.length === 0) return {}
-  const { model, points } = await studyOf({ ...oneSetting(content), derive: Object.fromEntries(open) })
-  const names = open.map(([name]) => name).filter((name) => Object.hasOwn(model.parameters, name))
+  const one = oneSetting(content)
+  if (one['derive'] === undefined) return {}
+  const { model, points } = await studyOf(one)
+  const names = Object.keys(one['derive'] as object).filter((name) => Object.hasOwn(model.parameters, name))
   return written(model, Object.fromEntries(names.map((name) => [name, points[0]![name]!])))
 }
 

@@ -45,7 +45,7 @@ export async function settingOf(given: Content, replication?: number): Promise<S
   const { measure, levels } = await wholeOf(given)
   const derived = await derivedOf(given)
   const content = withChanges(given, derived)
-  const one = oneSetting(content, measure)
+  const one = oneSetting(given, measure)
   const study = await studyOf(one)
   return {
     content,

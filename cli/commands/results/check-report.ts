@@ -26,7 +26,7 @@ export async function checkAndReport(target: string, options: CheckOptions): Pro
   const { study } = results.manifest
   const runs = readSomeRecords(join(results.folder, 'runs.csv'), study)
   const file = join(results.folder, 'summary.csv')
-  const summary = existsSync(file) ? readSummary(file, study) : undefined
+  const summary = existsSync(file) ? readSummary(file, { study }) : undefined
   const checked = checkClaims(study, runs, claims, where, readClaim, summary)
   print(options.json === true ? toJson(checked) : `${claimTable(checked)}\n\n${countLine(checked)}`)
   const verdicts = checked.map(({ verdict }) => verdict)

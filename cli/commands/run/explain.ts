@@ -2,8 +2,8 @@ import { planOf } from '../../../experiments/design/plan.ts'
 import { roundedQuantity } from '../../../models/contract/quantity.ts'
 import type { Command } from '../../options/command.ts'
 import { makeRun } from '../../options/chosen-executor.ts'
-import { positiveInteger, settingOf, type SettingOptions, type ThreadOptions } from '../../options/options.ts'
-import { print } from '../../terminal/terminal.ts'
+import { beyondCalibration, positiveInteger, settingOf, type SettingOptions, type ThreadOptions } from '../../options/options.ts'
+import { print, warn } from '../../terminal/terminal.ts'
 import { largest, smallest } from '../../../analysis/extremes.ts'
 
 interface ExplainOptions extends SettingOptions, Pick<ThreadOptions, 'memory'> {
@@ -36,6 +36,7 @@ async function explain(name: string, options: ExplainOptions): Promise<void> {
   // The whole run is shown, so a horizon within the usual warm-up is no mistake.
   const study = await settingOf(name, { ...options, ...(options.horizon && { warmUp: '0s' }), replications: 1 })
   const { model, description } = study
+  for (const doubt of await beyondCalibration(study)) warn(doubt)
   if (model.signs === undefined || Object.keys(model.signs).length === 0)
     throw new Error(`${model.name} does not support explain; systems of parts do. Use meanwhile run --trace instead.`)
   const spec = { ...planOf(study).specs[0]!, warmUp: 0, intervals: options.intervals }

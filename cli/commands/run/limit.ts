@@ -1,13 +1,13 @@
-import { percent } from '../../../analysis/methods/words.ts'
+import { list, many, percent } from '../../../analysis/methods/words.ts'
 import type { Limit, LimitQuestion } from '../../../experiments/limit/find-limit.ts'
 import type { SingleRunStudy } from '../../../experiments/study/single-run.ts'
 import type { ArrivalPattern } from '../../../models/definition.ts'
 import type { Command } from '../../options/command.ts'
-import { chosenExecutor } from '../../options/chosen-executor.ts'
-import { fraction, positiveInteger, settingOf, type SettingOptions, type ThreadOptions } from '../../options/options.ts'
+import { fraction, positiveInteger, beyondCalibration, settingOf, type SettingOptions } from '../../options/options.ts'
+import { addSearchOptions, searching, type SearchOptions } from '../../options/search-options.ts'
 import { exitCodes, note, print, warn } from '../../terminal/terminal.ts'
 
-interface LimitOptions extends SettingOptions, ThreadOptions {
+interface LimitOptions extends SettingOptions, SearchOptions {
   vary: string
   until: string
   smallest?: boolean
@@ -16,9 +16,9 @@ interface LimitOptions extends SettingOptions, ThreadOptions {
 }
 
 export function addLimit(program: Command): void {
-  program
+  const command = program
     .command('limit')
-    .argument('<model>', 'model name, or path of a study file with a system')
+    .argument('<model>', 'model name, or path of a study file')
     .description('find the highest load that a system sustains, or the fewest servers that it needs')
     .requiredOption(
       '--vary <parameter>',
@@ -26,13 +26,14 @@ export function addLimit(program: Command): void {
     )
     .requiredOption('--until <condition>', "objective that must hold: a condition on metrics, such as 'p99Wait < 1s'")
     .option('--smallest', 'find the smallest value that meets the objective, such as a number of servers')
-    .option('--precision <fraction>', 'relative tolerance of the bisection search in each replication', fraction, 0.005)
+    .option('--precision <fraction>', 'smallest step of the bisection, relative to the limit', fraction, 0.005)
     .takes('set', 'seed')
     .option(
       '--replications <n>',
-      'number of independent replications; each gives one estimate of the limit',
+      'replications of each value at first; more are made where they decide',
       positiveInteger,
     )
+  addSearchOptions(command)
     .takes('warmUp', 'horizon', 'json', 'jobs', 'memory')
     .examples([
       ["meanwhile limit queueing/mmc --vary arrivalRate --until 'meanWait <= 100ms'", 'highest load for ten servers'],
@@ -47,27 +48,24 @@ export function addLimit(program: Command): void {
 }
 
 async function limit(name: string, options: LimitOptions): Promise<void> {
-  const { readObjective } = await import('../../../experiments/study/read-objective.ts')
   const { findLimit } = await import('../../../experiments/limit/find-limit.ts')
-  const { vary, precision, smallest = false } = options
+  const { vary, until, precision, within, atMost, smallest = false } = options
   const study = await settingOf(name, options)
   checkVaried(study, vary)
-  const until = readObjective(options.until, study.model)
-  const executor = await chosenExecutor(study.description.replications, { ...options, expectsOverload: true })
-  try {
-    const question = { vary, until, smallest, precision }
-    const found = await findLimit(study, question, executor)
-    if (options.json === true) print(JSON.stringify(asJson(study, question, found), undefined, 2))
-    else print(inWords(study, question, found))
-    const end = (patternOf(study, vary)?.end ?? Infinity) / found.mean
-    if (end < study.description.horizon)
-      warn(`At this load the log ends at t=${Number(end.toPrecision(3))} s and arrivals stop: use a shorter --horizon.`)
-    if (!found.each.includes(undefined)) return
-    note(nowhere(study, question, found))
-    process.exitCode = exitCodes.incomplete
-  } finally {
-    await executor.close?.()
-  }
+  const question = { vary, until, smallest, precision, within, atMost }
+  const made = await searching(study, options, (running) => findLimit(study, question, running))
+  if (made === undefined) return
+  const { test } = made.probes.find(({ value }) => value === made.holdsAt) ?? made.probes[0] ?? {}
+  const unsupported = await beyondCalibration(study, test?.point?.parameters)
+  const end = (patternOf(study, vary)?.end ?? Infinity) / made.mean
+  const ends = `At this load the log ends at t=${Number(end.toPrecision(3))} s and arrivals stop: use a shorter --horizon.`
+  const doubts = [...made.doubts, ...(end < study.description.horizon ? [ends] : [])]
+  const found: Limit = { ...made, ...(unsupported.length > 0 && { verdict: 'undecided' }), doubts: [...unsupported, ...doubts] }
+  if (options.json === true) print(JSON.stringify(asJson(study, question, found), undefined, 2))
+  else print(`${unsupported.length > 0 ? `Undecided. ${unsupported.join('\n')}\n\n` : ''}${inWords(study, question, found)}`)
+  doubts.forEach(warn)
+  if (made.verdict === 'none') note(nowhere(study, question, made))
+  if (found.verdict !== 'found') process.exitCode = exitCodes.incomplete
 }
 
 /** @throws unless the parameter is a number that can be made larger */
@@ -91,39 +89,37 @@ function patternOf(
 }
 
 /** What is varied has the unit of its parameter; a factor has none, and says of which arrivals it is one. */
-function asJson(study: SingleRunStudy, { vary, until }: LimitQuestion, found: Limit): object {
+function asJson(study: SingleRunStudy, { vary, until }: LimitQuestion, { probes: _, ...found }: Limit): object {
   const { unit, format } = study.model.parameters[vary]!
   const isFactor = patternOf(study, vary) !== undefined
   const varied = isFactor ? { vary, factorOf: format(study.values[vary]!), unit: '1' } : { vary, unit }
-  return { ...varied, until: until.text, ...found }
+  return { ...varied, until, ...found }
 }
 
-function inWords(study: SingleRunStudy, { vary, until, smallest }: LimitQuestion, found: Limit): string {
+function inWords(study: SingleRunStudy, { vary, until, smallest, within = '5%' }: LimitQuestion, found: Limit): string {
   const { model, description, values } = study
   const { format, kind } = model.parameters[vary]!
   const pattern = patternOf(study, vary)
   const rounded = (value: number): number => Number(value.toPrecision(4))
   const written = (value: number): string => (pattern === undefined ? format(rounded(value)) : `${rounded(value)}`)
   const what = pattern === undefined ? vary : `factor of ${vary} = ${format(values[vary]!)}`
-  const which = `${smallest ? 'Smallest' : 'Largest'} ${what} with ${until.text}`
-  const made = `${description.replications} replications, each with its own limit; ${found.runs} runs.`
-  if (Number.isNaN(found.mean)) return `${which}: not found\n\n${made}`
-  if (kind === 'integer') {
-    // A part of a server is of no use: what was enough in half of the replications, and in all.
-    const each = (found.each as number[]).toSorted((a, b) => a - b)
-    const range = each[0] === each.at(-1) ? '' : ` (from ${each[0]} to ${each.at(-1)})`
-    return `${which}: ${each[Math.floor(each.length / 2)]}${range}\n\n${made} Shown are the median and the range.`
-  }
-  const interval = Number.isNaN(found.halfWidth) ? '' : ` ± ${written(found.halfWidth)}`
-  const mean = pattern === undefined ? '' : `, which is ${format(rounded(found.mean * pattern.rate))} on average`
-  return `${which}: ${written(found.mean)}${interval}${mean}\n\n${made} ± is the ${percent(description.confidence)} interval (Student t).`
+  const which = `${smallest ? 'Smallest' : 'Largest'} ${what} with ${until}`
+  const { verdict, mean, halfWidth, holdsAt, failsAt, replications, runs } = found
+  const shown = [
+    ...(holdsAt === undefined ? [] : [`holds at ${written(holdsAt)}`]),
+    ...(failsAt === undefined ? [] : [`fails at ${written(failsAt)}`]),
+  ]
+  const tolerance = kind === 'integer' ? ` and a tolerance of ${within.replace(/\s*%/, ' %')}` : ''
+  const sure = `The objective ${list(shown)}, with a probability of ${percent(description.confidence)}${tolerance}. `
+  const made = `${shown.length === 0 ? '' : sure}${many(runs, 'run')}, ${replications} of them at the limit.`
+  if (Number.isNaN(mean)) return `${which}: ${verdict === 'none' ? 'not found' : 'undecided'}\n\n${made}`
+  const interval = kind === 'integer' || Number.isNaN(halfWidth) ? '' : ` ± ${written(Number(halfWidth.toPrecision(2)))}`
+  const average = pattern === undefined ? '' : `, which is ${format(rounded(mean * pattern.rate))} on average`
+  return `${which}: ${verdict === 'found' ? '' : 'undecided; the estimate is '}${written(mean)}${interval}${average}\n\n${made}`
 }
 
-function nowhere({ model, description }: SingleRunStudy, { vary }: LimitQuestion, { each, limitedBy }: Limit): string {
-  if (limitedBy !== undefined) {
-    const what = model.parameters[vary]!.kind === 'integer' ? 'number' : 'value'
-    return [`No ${what} of ${vary} meets the objective: the parameter has no effect on it.`, ...limitedBy].join(' ')
-  }
-  const missing = each.filter((limit) => limit === undefined).length
-  return `In ${missing} of ${description.replications} replications the objective holds, or fails, at every ${vary} that was tried: start from another value with --set ${vary}=..., or change the objective.`
+function nowhere({ model }: SingleRunStudy, { vary }: LimitQuestion, { limitedBy }: Limit): string {
+  const what = model.parameters[vary]!.kind === 'integer' ? 'number' : 'value'
+  if (limitedBy !== undefined) return [`No ${what} of ${vary} that was tried meets the objective.`, ...limitedBy].join(' ')
+  return `The objective holds at every ${vary} that was tried: start from another value with --set ${vary}=..., or change the objective.`
 }

@@ -1,7 +1,8 @@
-import type { Tried } from '../../../experiments/plan/enough.ts'
+import { list } from '../../../analysis/methods/words.ts'
+import type { Figure } from '../../../experiments/cheapest/sequential-test.ts'
 import { timeToFill } from '../../../experiments/plan/limits.ts'
-import type { Figure } from '../../../experiments/plan/plan-answer.ts'
-import type { Plan } from '../../../experiments/plan/plan.ts'
+import { type Plan, sizesText } from '../../../experiments/plan/plan.ts'
+import type { Tried } from '../../../experiments/plan/sizing.ts'
 import type { RetryOutcome } from '../../../experiments/plan/retries.ts'
 import { formatQuantity } from '../../../models/contract/quantity.ts'
 import { right, table } from '../../terminal/table.ts'
@@ -9,24 +10,33 @@ import { right, table } from '../../terminal/table.ts'
 const short = (value: number, digits = 2): number => Number(value.toPrecision(digits))
 const time = (seconds: number): string => formatQuantity(seconds < 600 ? short(seconds) : 60 * short(seconds / 60), 's')
 const times = (factor: number): string => `${short(factor, 3)}x`
-const percent = (share: number): string => `${short(100 * share, 4)} %`
+/** Near 100 %, with two digits of the remainder. */
+const percent = (share: number): string =>
+  `${short(100 * share, share > 0.99 && share < 1 ? 2 + Math.ceil(-Math.log10(1 - share)) : 4)} %`
 
 /** The answer as a page: what breaks, what is enough, how sure that is, and what comes afterwards. */
 export function planText(plan: Plan, isPriced = false): string {
-  return [...answer(plan), comparison(plan, isPriced), margins(plan), afterwards(plan), method(plan)]
+  const { unsupported, doubts } = plan
+  const first = unsupported.length === 0 ? [] : [`Undecided. ${unsupported.join('\n')}`, 'What follows holds for the model alone.']
+  const answers = [...first, ...answer(plan), doubts.slice(unsupported.length).join('\n')]
+  return [...answers, comparison(plan, isPriced), margins(plan), afterwards(plan), method(plan)]
     .filter((text) => text !== '')
     .join('\n\n')
 }
 
 function answer(plan: Plan): string[] {
-  const { enough, now, objective, ample, refuses = {}, failsByFaults = false } = plan
+  const { enough, now, objective, ample, refuses = {}, failsByFaults = false, undecided, unsupported } = plan
+  const { text } = objective.expression
   const [best] = enough
-  if (now.verdict.holds)
-    return [`Nothing breaks under ${loadText(plan)}: ${objective.text} holds with the current sizes.`]
-  if (best !== undefined) return [`${whatBreaks(plan)}\nEnough: ${sizes(best, plan)}.`]
-  const nowhere = `No size is enough for ${objective.text} under ${loadText(plan)}.`
-  if (ample!.verdict.holds) return [nowhere, `${whatBreaks(plan)} It has no size parameter to increase.`]
-  const figures = ample!.verdict.figures.map((one) => `${one.metric} is ${figure(one)}`).join(', ')
+  const lines = (...all: string[]): string[] => [all.filter((line) => line !== '').join('\n')]
+  if (now.test.verdict === 'meets')
+    return [`${unsupported.length === 0 ? 'Nothing breaks' : 'The model needs no change'} under ${loadText(plan)}: ${text} holds with the current sizes.`]
+  if (best !== undefined) return lines(whatBreaks(plan), `Enough: ${sizes(best, plan)}.`)
+  if (undecided.length > 0 || plan.stoppedAt !== undefined)
+    return lines(whatBreaks(plan), `Undecided: no size is shown to meet ${text} under ${loadText(plan)}.`)
+  const nowhere = `No size is enough for ${text} under ${loadText(plan)}.`
+  if (!ample!.test.fails) return [nowhere, `${whatBreaks(plan)} No size that was tried helps.`.trim()]
+  const figures = ample!.test.figures().map((one) => `${one.metric} is ${figure(one)}`).join(', ')
   const refusing = Object.entries(refuses).map(([part, share]) => `${part} rejects ${percent(share)} of its calls`)
   const itself = failsByFaults ? 'the objective holds without the faults' : 'that is the service time alone'
   const why = refusing.length === 0 || failsByFaults ? itself : refusing.join(', ')
@@ -46,22 +56,23 @@ const loadText = ({ scenario: { load } }: Plan): string =>
   `${load.by === 1 ? 'the usual load' : `${times(load.by)} the usual load`}${load.ends ? ` for ${time(load.until - load.at)}` : ''}`
 
 /** What there is beside what is enough. */
-function comparison({ enough, now, tooFew, scenario }: Plan, isPriced: boolean): string {
-  const others = [...(tooFew === undefined ? [] : [tooFew]), ...enough].filter((tried) => tried !== now)
+function comparison({ enough, now, tooFew, undecided, scenario }: Plan, isPriced: boolean): string {
+  const others = [...(tooFew === undefined ? [] : [tooFew]), ...undecided.slice(0, 1), ...enough].filter(({ test }) => test !== now.test)
   const rows = [now, ...others].map((tried) => [
-    sizes(tried) || 'current',
-    ...tried.verdict.figures.map(figure),
+    sizesText(tried) || 'current',
+    ...tried.test.figures().map(figure),
     String(short(tried.cost, 4)),
     standing(tried),
   ])
-  const { load } = scenario
+  const { warmUp, horizon } = (enough[0] ?? now).test.window
+  const under = scenario.scaled.length === 0 ? '' : ` Under the load, ${list(scenario.scaled)}.`
   const columns = [
     '',
-    ...now.verdict.figures.map(({ metric }) => right(metric)),
+    ...now.test.figures().map(({ metric }) => right(metric)),
     right(isPriced ? 'Price' : 'Capacity added'),
     '',
   ]
-  return `${table(columns, rows)}\n\nMeasured during the load, from ${time(load.at)} to ${time(load.until)}.`
+  return `${table(columns, rows)}\n\nMeasured during the load, from ${time(warmUp)} to ${time(horizon)}.${under}`
 }
 
 function margins({ margin, limits, enough, scenario: { load } }: Plan): string {
@@ -88,8 +99,8 @@ function afterwards({ retries, retriesUnder, scenario: { load, study } }: Plan):
   return `${table(['With the current sizes', 'After the load'], rows)}${basis}`
 }
 
-const standing = ({ verdict }: Tried): string =>
-  verdict.holds ? 'enough' : verdict.drowning === undefined ? 'not enough' : 'not enough: its queues grow'
+const standing = ({ test: { verdict } }: Tried): string =>
+  ({ meets: 'enough', misses: 'not enough', overloaded: 'not enough: its queues grow' })[verdict as string] ?? 'undecided'
 
 const settings = ({ set }: RetryOutcome, { parameters }: Plan['scenario']['study']['model']): string =>
   Object.entries(set)
@@ -102,22 +113,19 @@ function recovery({ recovers, isWorkedOut }: RetryOutcome): string {
   return `recovers in ${isWorkedOut ? 'about ' : ''}${time(recovers)}`
 }
 
-/** @param plan given if the current sizes are shown too */
-function sizes(tried: Tried, plan?: Plan): string {
-  return Object.entries(tried.sizes)
-    .map(
-      ([name, value]) => `${name}=${value}${plan === undefined ? '' : ` (now ${String(plan.scenario.values[name])})`}`,
-    )
-    .join(plan === undefined ? ' ' : ', ')
-}
+const sizes = (tried: Tried, { scenario }: Plan): string =>
+  Object.entries(tried.sizes)
+    .map(([name, value]) => `${name}=${value} (now ${String(scenario.setting.values[name])})`)
+    .join(', ')
 
 function figure({ estimate, low, high, unit }: Figure): string {
   const written = (value: number): string => (unit === '1' ? percent(value) : formatQuantity(short(value, 3), unit))
   if (!Number.isFinite(estimate)) return '-'
-  return low === high ? written(estimate) : `${written(estimate)} [${written(low)}, ${written(high)}]`
+  return low < high ? `${written(estimate)} [${written(low)}, ${written(high)}]` : written(estimate)
 }
 
-function method({ scenario: { study }, runs }: Plan): string {
-  const { replications, confidence } = study.description
-  return `${runs} runs, ${replications} replications of each setting; [] are ${percent(confidence)} intervals.`
+function method({ runs, confidence, objective, searched }: Plan): string {
+  const among = searched === undefined ? '' : `Searched: ${list(searched)}.\n`
+  const tolerance = objective.within.replace(/\s*%/, ' %')
+  return `${among}${runs} runs. The verdicts hold with a probability of ${percent(confidence)} and a tolerance of ${tolerance}; [] are confidence intervals.`
 }

@@ -2,13 +2,13 @@ import { mkdirSync, writeFileSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import type { Plan } from '../../../experiments/plan/plan.ts'
 import type { Sizes } from '../../../experiments/plan/plan-answer.ts'
-import { chosenExecutor } from '../../options/chosen-executor.ts'
 import type { Command } from '../../options/command.ts'
 import { assignments } from '../../options/assignments.ts'
-import { positiveInteger, type SettingOptions, type ThreadOptions } from '../../options/options.ts'
+import { noteOpenFactors, positiveInteger, type SettingOptions } from '../../options/options.ts'
+import { addSearchOptions, searching, type SearchOptions } from '../../options/search-options.ts'
 import { exitCodes, note, print, warn } from '../../terminal/terminal.ts'
 
-interface PlanOptions extends SettingOptions, ThreadOptions {
+interface PlanOptions extends SettingOptions, SearchOptions {
   until: string
   load?: string
   for?: string
@@ -18,7 +18,7 @@ interface PlanOptions extends SettingOptions, ThreadOptions {
 }
 
 export function addPlan(program: Command): void {
-  program
+  const command = program
     .command('plan')
     .argument('<study>', 'study file with a system, or name of a bundled study')
     .description('capacity planning: find which part saturates first under a load, and the size each part needs')
@@ -34,16 +34,17 @@ export function addPlan(program: Command): void {
       [],
     )
     .option('--set <name=value...>', 'override parameters of the study', [])
-    .takes('seed')
+    .takes('seed', 'warmUp', 'horizon')
     .option(
       '--replications <n>',
-      'number of independent replications of each configuration (default: 5)',
+      "fewest replications of the answer, which gets at least 10 (default: the study's)",
       positiveInteger,
     )
     .option(
       '--out <file>',
       'write a study file that compares the current and the recommended sizes under the peak load, and chart the fraction of successful requests over time',
     )
+  addSearchOptions(command)
     .takes('json', 'jobs', 'memory')
     .examples([
       [
@@ -57,23 +58,26 @@ export function addPlan(program: Command): void {
 async function plan(name: string, options: PlanOptions): Promise<void> {
   const { plan: makePlan } = await import('../../../experiments/plan/plan.ts')
   const { readLoad, readLasting } = await import('../../../experiments/plan/load-option.ts')
-  const { until, set, seed, replications, json = false } = options
+  const { scenarioOf } = await import('../../../experiments/plan/scenario.ts')
+  const { until, within, atMost, json = false } = options
+  if (options.for !== undefined && options.horizon !== undefined)
+    throw new Error('--for and --horizon: a run ends with the load, so give one of them.')
   const out = options.out === undefined ? undefined : outFile(options.out, name)
   const load = options.load === undefined ? undefined : read('--load', () => readLoad(options.load!))
   const lasts = options.for === undefined ? undefined : read('--for', () => readLasting(options.for!))
   const prices = pricesOf(options.price)
-  const executor = await chosenExecutor(Infinity, { ...options, expectsOverload: true })
-  try {
-    const question = { until, load, lasts, prices, set: assignments(set), seed, replications, draws: out !== undefined }
-    const found = await makePlan(name, { ...question, executor, onStep: (step) => note(`${step} ...`) })
-    const { planText } = await import('./plan-report.ts')
-    const { answerOf } = await import('../../../experiments/plan/answer.ts')
-    print(json ? JSON.stringify(answerOf(found), undefined, 2) : planText(found, options.price.length > 0))
-    if (out !== undefined) await write(found, out)
-    if (found.enough.length === 0) process.exitCode = exitCodes.incomplete
-  } finally {
-    await executor.close?.()
-  }
+  const scenario = await scenarioOf(name, { ...options, load, lasts, set: assignments(options.set) })
+  noteOpenFactors(scenario.usual)
+  const question = { until, within, atMost, prices, draws: out !== undefined }
+  const found = await searching(scenario.setting, options, (running) =>
+    makePlan(scenario, { ...question, ...running, onStep: (step) => note(`${step} ...`) }),
+  )
+  if (found === undefined) return
+  const { planText } = await import('./plan-report.ts')
+  const { answerOf } = await import('../../../experiments/plan/answer.ts')
+  print(json ? JSON.stringify(answerOf(found), undefined, 2) : planText(found, options.price.length > 0))
+  if (out !== undefined) await write(found, out)
+  if (found.verdict !== 'enough') process.exitCode = exitCodes.incomplete
 }
 
 /** The study file that `--out` names, which may be a folder. @throws when that is the study which is planned for */

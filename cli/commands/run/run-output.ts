@@ -39,13 +39,14 @@ interface Response {
 
 /** The JSON of `run --json`. An infinite horizon is the text "Infinity". */
 export function asJson(study: SingleRunStudy, findings: Findings): string {
-  const { model, seed, replications, warmUp, horizon, real } = study.description
+  const { model, seed, replications, warmUp, horizon, real, doubts } = study.description
   const failures = findings.runs
     .filter(({ stop }) => stop === 'error')
     .map(({ replication, error, soFar }) => ({ replication, error, ...(soFar && { soFar }) }))
   const formulas = formulasAt(study, study.values)
   return toJson({
     model,
+    ...(doubts && { doubts }),
     ...(real && { real }),
     parameters: study.values,
     seed,

@@ -9,9 +9,9 @@ import { hasCode } from '../../../models/contract/parts/description.ts'
 import { resolveParameters } from '../../../models/contract/resolve.ts'
 import type { Command } from '../../options/command.ts'
 import { chosenExecutor } from '../../options/chosen-executor.ts'
-import { positiveInteger, settingOf, type SettingOptions, type ThreadOptions } from '../../options/options.ts'
+import { beyondCalibration, positiveInteger, settingOf, type SettingOptions, type ThreadOptions } from '../../options/options.ts'
 import { Interrupted } from '../../terminal/interrupt.ts'
-import { exitCodes, note, print, stop } from '../../terminal/terminal.ts'
+import { exitCodes, note, print, stop, warn } from '../../terminal/terminal.ts'
 
 interface RunOptions extends SettingOptions, ThreadOptions {
   json?: boolean
@@ -72,11 +72,14 @@ async function run(name: string, settings: readonly string[], options: RunOption
   const asked = await settingOf(name, { ...options, set: [...settings, ...options.set], replications })
   const study =
     options.real === true ? (await import('../../../experiments/real/real-executor.ts')).forReal(asked) : asked
+  const doubts = await beyondCalibration(asked)
+  doubts.forEach(warn)
   if (watches(options)) return watch(study, options)
   const { tellIdle, tellOverloads, tellRemarks } = await import('./remarks.ts')
   // Long runs are worth a warning before they begin, and it is out of sight behind their results.
   tellOverloads(study)
-  const { findings, interrupted } = await makeRuns(study, options)
+  const described = doubts.length === 0 ? study : { ...study, description: { ...study.description, doubts } }
+  const { findings, interrupted } = await makeRuns(described, options)
   const { runs: records } = findings
   const failures = records.filter(({ stop }) => stop === 'error')
   const isData = options.json === true || options.csv === true

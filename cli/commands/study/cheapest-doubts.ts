@@ -1,28 +1,13 @@
-import { estimateMetric } from '../../../analysis/estimate.ts'
-import { boundIn, fewEventsOf } from '../../../analysis/few-events.ts'
 import { list, many } from '../../../analysis/methods/words.ts'
-import { byFormula } from '../../../experiments/cheapest/forecast.ts'
-import type { CheapestQuestion } from '../../../experiments/cheapest/question.ts'
+import type { CheapestQuestion } from '../../../experiments/cheapest/read-question.ts'
 import { mostTried, type Search } from '../../../experiments/cheapest/search.ts'
 import type { Trial } from '../../../experiments/cheapest/trial.ts'
+import { calibrationDoubts } from '../../../experiments/study/calibrated.ts'
 import { designText, figuresText, settingsText, whyNot } from './cheapest-words.ts'
-
-/** Designs that cost less than the answer, and of which nothing is known. */
-const leftOpen = (search: Search): Trial[] =>
-  search.trials.filter(
-    (trial) =>
-      (trial.verdict === 'undecided' || trial.verdict === 'error') &&
-      trial.cost < (search.answer?.cost ?? Infinity) &&
-      search.failureAbove(trial) === undefined,
-  )
-
-/** Whether a search has an answer, and has ruled out everything cheaper. */
-export const isSettled = (search: Search): boolean =>
-  search.answer !== undefined && search.stoppedAt === undefined && leftOpen(search).length === 0
 
 /** What the reader of the answers should know. Of several searches, only the first with each kind of doubt is described. */
 export function doubtsOf(question: CheapestQuestion, searches: readonly Search[]): string[] {
-  return [stopped, undecided, reversed, atLowestLevel, withoutEvents, shortRuns].flatMap((doubt) => {
+  return [stopped, undecided, reversed, atLowestLevel, caveats].flatMap((doubt) => {
     const found = searches
       .map((search) => ({ search, texts: doubt(question, search) }))
       .filter(({ texts }) => texts.length > 0)
@@ -33,8 +18,8 @@ export function doubtsOf(question: CheapestQuestion, searches: readonly Search[]
   })
 }
 
-function stopped(_: CheapestQuestion, { stoppedAt }: Search): string[] {
-  if (stoppedAt === undefined) return []
+function stopped(_: CheapestQuestion, { stoppedAt, leftOpen }: Search): string[] {
+  if (stoppedAt === undefined || leftOpen.length >= mostTried.undecided) return []
   const limit = `${mostTried.simulated} designs simulated, or ${mostTried.examined} examined`
   return [
     `The search reached its limit (${limit}). Designs that cost ${stoppedAt} or more are not ruled out: narrow the ranges with --vary.`,
@@ -42,16 +27,12 @@ function stopped(_: CheapestQuestion, { stoppedAt }: Search): string[] {
 }
 
 function undecided({ study: { model } }: CheapestQuestion, search: Search): string[] {
-  const advice = {
-    undecided: ' Allow more runs (--at-most), longer ones (--horizon), or a larger --within.',
-    error: '',
-  }
-  return Object.entries(advice).flatMap(([verdict, text]) => {
-    const all = leftOpen(search).filter((trial) => trial.verdict === verdict)
+  return ['undecided', 'error'].flatMap((verdict) => {
+    const all = search.leftOpen.filter((trial) => trial.verdict === verdict)
     const [first] = all
     if (first === undefined) return []
     const more = all.length === 1 ? '' : `, like ${many(all.length - 1, 'other design')}`
-    return `${designText(model, search, first)} is not ruled out${more} (${whyNot(model, search, first)}).${text}`
+    return `${designText(model, search, first)} is not ruled out${more} (${whyNot(model, search, first)}). ${first.remedy}`.trim()
   })
 }
 
@@ -79,27 +60,13 @@ function atLowestLevel({ study: { model } }: CheapestQuestion, { space, answer }
   })
 }
 
-/** A share that is 0 or 1 in every run has an interval of no width, which shows less than it seems to. */
-function withoutEvents({ study, objective, confidence }: CheapestQuestion, { answer }: Search): string[] {
-  if (answer === undefined) return []
-  const { runs, looked, point } = answer
-  const expected = byFormula(study.model, point!.parameters, objective)
-  return objective.metrics.flatMap((metric) => {
-    const found = estimateMetric(metric, runs, confidence)
-    const { flags, unseen } = fewEventsOf(metric, runs, found, { confidence, closedForm: undefined })
-    const bound = boundIn(flags)
-    if (
-      bound === undefined ||
-      objective.excessOf({ ...looked!.values, [metric.name]: Math.abs(found.estimate - unseen) }) <= 0
-    )
-      return []
-    const value = expected[metric.name]!
-    const formula =
-      value === found.estimate || Number.isNaN(value) ? '' : ` By formula it is ${Number(value.toPrecision(6))}.`
-    return `${metric.name} is ${found.estimate} in all ${runs.length} runs of the answer, which shows only that it is ${bound}.${formula} Longer runs (--horizon) show more, and meanwhile rare estimates very small probabilities.`
-  })
+function caveats(_: CheapestQuestion, { answer }: Search): string[] {
+  return answer?.caveats ?? []
 }
 
-function shortRuns(_: CheapestQuestion, { answer }: Search): string[] {
-  return answer?.runs[0]!.remarks?.find(({ kind }) => kind === 'short')?.text.split('\n') ?? []
+/** Why the measurements behind a calibrated study do not support the answer of a search. */
+export function beyondCalibration({ study }: CheapestQuestion, search: Search): string[] {
+  const { point } = search.answer ?? search.trials.findLast((trial) => trial.point !== undefined) ?? {}
+  return point === undefined ? [] : calibrationDoubts(study, point.parameters)
 }
+

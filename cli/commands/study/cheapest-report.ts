@@ -1,11 +1,11 @@
 import { list, percent } from '../../../analysis/methods/words.ts'
 import type { Cheapest } from '../../../experiments/cheapest/find-cheapest.ts'
-import type { CheapestQuestion } from '../../../experiments/cheapest/question.ts'
+import type { CheapestQuestion } from '../../../experiments/cheapest/read-question.ts'
 import type { Search } from '../../../experiments/cheapest/search.ts'
 import type { Trial } from '../../../experiments/cheapest/trial.ts'
 import { largest } from '../../../analysis/extremes.ts'
 import { right, table } from '../../terminal/table.ts'
-import { doubtsOf, isSettled } from './cheapest-doubts.ts'
+import { beyondCalibration, doubtsOf } from './cheapest-doubts.ts'
 import { designText, figuresText, figureText, settingsText, whyNot } from './cheapest-words.ts'
 
 const costText = (cost: number): string => String(Number(cost.toPrecision(8)))
@@ -24,7 +24,7 @@ function oneAnswer({ study: { model }, objective }: CheapestQuestion, search: Se
     return `No design ${isDecided(search) ? 'meets' : 'is shown to meet'} ${objective.expression.text}${at}.`
   const ties = trials.filter((trial) => trial !== answer && trial.cost === answer.cost && trial.verdict === 'meets')
   return [
-    `${isSettled(search) ? 'Cheapest' : 'Cheapest found'}${at}: ${designText(model, search, answer)}, at a cost of ${costText(answer.cost)}. There ${figuresText(answer)}.`,
+    `${search.isSettled ? 'Cheapest' : 'Cheapest found'}${at}: ${designText(model, search, answer)}, at a cost of ${costText(answer.cost)}. There ${figuresText(answer)}.`,
     ...ties.map((tie) => `At the same cost: ${designText(model, search, tie)}, where ${figuresText(tie)}.`),
   ].join('\n')
 }
@@ -120,7 +120,7 @@ export function asJson(question: CheapestQuestion, { searches, total, reused }: 
     return {
       at: space.scenario,
       cheapest: answer === undefined ? null : described(answer),
-      settled: isSettled(search),
+      settled: search.isSettled && beyondCalibration(question, search).length === 0,
       rejected: nextTo(search).map(described),
       assumesMonotone: space.axes.flatMap(({ names }, i) => (space.isOrdered[i] ? names : [])),
       designs: space.size,
@@ -128,5 +128,7 @@ export function asJson(question: CheapestQuestion, { searches, total, reused }: 
     }
   })
   const asked = { minimise: cost.text, until: objective.expression.text, within: objective.within, confidence }
-  return { study: study.name, ...asked, results, runs: total, reused, warnings: doubtsOf(question, searches) }
+  const unsupported = new Set(searches.flatMap((search) => beyondCalibration(question, search)))
+  const warnings = [...unsupported, ...doubtsOf(question, searches)]
+  return { study: study.name, ...asked, results, runs: total, reused, warnings }
 }

@@ -1,7 +1,7 @@
 import { many, percent } from '../../../analysis/methods/words.ts'
 import type { Search } from '../../../experiments/cheapest/search.ts'
 import type { Trial } from '../../../experiments/cheapest/trial.ts'
-import type { Figure } from '../../../experiments/plan/plan-answer.ts'
+import type { Figure } from '../../../experiments/cheapest/sequential-test.ts'
 import type { Assignment } from '../../../experiments/study/design.ts'
 import { roundedQuantity } from '../../../models/contract/quantity.ts'
 import type { Model } from '../../../models/definition.ts'
@@ -42,7 +42,7 @@ export function whyNot(model: Model, search: Search, trial: Trial): string {
   }
   if (verdict === 'overloaded') return `no steady state in ${many(runs.length, 'run')}: ${sentence}`
   if (verdict === 'misses') return figuresText(trial)
-  if (verdict !== 'open') return `${verdict}: ${reason || figuresText(trial)}`
+  if (verdict !== 'open') return `${verdict}: ${[figuresText(trial), reason].filter((text) => text !== '').join('; ')}`
   const above = search.failureAbove(trial)
   return above === undefined
     ? 'not decided'

@@ -3,10 +3,10 @@ import { readQuestion } from '../../../experiments/cheapest/read-question.ts'
 import { designsFile, savedSearch } from '../../../experiments/cheapest/saved-search.ts'
 import { assignments } from '../../options/assignments.ts'
 import { type ExecutorChoice, makeExecutor } from '../../options/executor-options.ts'
+import { withinBudget } from '../../options/search-options.ts'
 import { attended } from '../../terminal/attended.ts'
-import { interruptible } from '../../terminal/interrupt.ts'
-import { exitCodes, note, print, stop, warn } from '../../terminal/terminal.ts'
-import { doubtsOf, isSettled } from './cheapest-doubts.ts'
+import { exitCodes, note, print, warn } from '../../terminal/terminal.ts'
+import { beyondCalibration, doubtsOf } from './cheapest-doubts.ts'
 import { asJson, inWords } from './cheapest-report.ts'
 import { ownFolder } from './own-folder.ts'
 
@@ -31,30 +31,29 @@ export async function cheapest(name: string, options: CheapestOptions): Promise<
   const [set, vary] = [assignments(options.set), assignments(options.vary ?? [], '--vary')]
   const question = await readQuestion(name, { ...options, set, vary, run: { seed, warmUp, horizon } })
   const { study } = question
-  if (study.rules.warmUp.rule !== 'fixed')
-    note(`The search uses a fixed warm-up of ${study.description.warmUp} s in place of MSER-5; --warm-up sets another.`)
   const out = options.out ?? ownFolder(study)
   const executor = attended(await makeExecutor(options, out, study.description.limits), study.name, {
     expectsOverload: true,
   })
-  const found = await interruptible((signal) =>
-    savedSearch(question, { out, executor, signal, fresh, reuse, sameCode, notice: note }),
-  ).finally(() => executor.close?.())
-  const { total, missing, reused, searches } = found
-  if (missing > 0)
-    return stop(
-      `${many(total - missing - found.failures.length, 'run')} saved in ${out}; run the same command to resume.`,
-    )
+  const found = await withinBudget(study.rules.budget, out, async (signal) => {
+    const saved = await savedSearch(question, { out, executor, signal, fresh, reuse, sameCode, notice: note })
+    if (saved.missing > 0) signal.throwIfAborted()
+    return saved
+  }).finally(() => executor.close?.())
+  if (found === undefined) return
+  const { total, reused, searches } = found
+  const unsupported = [...new Set(searches.flatMap((search) => beyondCalibration(question, search)))]
   if (options.json === true) print(JSON.stringify(asJson(question, found), undefined, 2))
   else {
     const simulated = searches.flatMap(({ trials }) => trials.filter(({ runs }) => runs.length > 0)).length
     const designs = searches.reduce((sum, { space }) => sum + space.size, 0)
     const earlier = reused === 0 ? '' : ` (${reused} reused)`
+    if (unsupported.length > 0) print(`Undecided. ${unsupported.join('\n')}\n\nWhat follows holds for the model alone.\n`)
     print(inWords(question, searches))
     print(
       `${many(total, 'run')}${earlier} at ${simulated} of ${many(Math.max(simulated, designs), 'design')}. Results: ${out}/${designsFile}`,
     )
   }
   doubtsOf(question, searches).forEach(warn)
-  if (!searches.every(isSettled)) process.exitCode = exitCodes.incomplete
+  if (unsupported.length > 0 || !searches.every(({ isSettled }) => isSettled)) process.exitCode = exitCodes.incomplete
 }
