@@ -61,7 +61,7 @@ const farthest = 40
 /** Doublings, or halvings, that may leave the objective undecided before more replications are tried. */
 const mostUndecided = 2
 /** Each end of the interval is located to this share of its width. */
-const ofWidth = 1 / 6
+const ofWidth = 1 / 5
 /** About so many values are tried in a round. */
 const probesOfRound = 6
 
@@ -81,7 +81,9 @@ export function* findBoundary(question: BoundaryQuestion): Steps<Boundary> {
     const needed = good === undefined || bad === undefined ? needs.reduce((a, b) => Math.min(a, b)) : 0
     // The need is itself an estimate.
     if (needed > 4 * atMost) return found
-    count = Math.min(atMost, Math.max(4 * count, Math.ceil(1.5 * needed)))
+    // An interval narrows with the square root of the replications.
+    const times = question.isWhole || needed > 0 ? 3 : Math.min(8, Math.max(2, 1.5 * (widthOf(found) / widths.wanted) ** 2))
+    count = Math.min(atMost, Math.ceil(Math.max(times * count, 1.5 * needed)))
     const cost = probesOfRound * count * open.at(-1)!.test.runs[0]!.events
     if (cost > (isDecided ? events / 5 : events)) return found
     decided = probes.filter(({ test }) => test.verdict === 'meets' || test.fails)

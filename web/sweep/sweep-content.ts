@@ -29,8 +29,11 @@ function ownContent(setting: Setting, { x, by, metric }: OwnSweep): Content {
     )
   const hasCategories = levels[0]?.some((level) => !Number.isFinite(level))
   const kind = x === undefined ? 'timeseries' : hasCategories ? 'scatter' : 'line'
-  const { fix, run, ...subject } = oneSetting(setting.content)
   const vary = Object.fromEntries(varied.map((one) => [one.name, writtenLevels(one.levels)]))
+  // What the study derives follows the factors, unless it is one of them.
+  const chosen = without(setting.content.fix, Object.keys(setting.derived ?? {}))
+  const derive = without(setting.content['derive'] as Content['fix'], Object.keys(vary))
+  const { fix, run, ...subject } = oneSetting({ ...setting.content, fix: chosen, derive })
   return {
     ...subject,
     fix: without(fix, Object.keys(vary)),
