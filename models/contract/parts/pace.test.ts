@@ -104,7 +104,7 @@ describe('the default run of a system', () => {
 
   it('covers the jobs of a queue that no run can settle, and advises no absurd length', () => {
     const { horizon, remark } = defaultRun({ clients: { ...few, rate: '4.7999/min' }, web: slow })
-    expect(horizon).toBe(6900)
+    expect(horizon).toBe(3900)
     expect(remark()).toContain('No run of a practical length is long enough.')
   })
 

@@ -48,7 +48,7 @@ export function jobTimes(graph: FlowGraph, p: Values): SlowTime[] {
   const spares = sparesOf(graph)
   const losesMessages = [...graph.keys()].some((name) => Number(p[`${name}.loss`]) > 0)
   const ofParts = [...graph.values()].flatMap(({ name, flow: { work = 0, patience = Infinity, clients, session } }) => {
-    const times = [fading(`the service time of ${name}`, work, work / copiesOf(name, p))]
+    const times = [{ ...fading(`the service time of ${name}`, work), measure: (10 * work) / copiesOf(name, p) }]
     const response = behind.get(name)!
     if (clients !== undefined) {
       // Where all clients start at once, that first burst is what a run is about.
