@@ -1,6 +1,7 @@
+import { smallest } from '../extremes.ts'
 import { type FlowGraph, timesBehind } from './flow.ts'
 import type { Overload, Shown } from './load.ts'
-import { overloads } from './overload.ts'
+import { mostOffered, overloads } from './overload.ts'
 import { copiesOf, isSizedByCopies, placesOfCopy } from './system-parts.ts'
 
 /** What a run of a system has shown, beside what was known before it. */
@@ -14,6 +15,8 @@ export interface Findings extends Shown {
 
 /** Utilisation from which a part counts as always full. */
 const always = 0.98
+/** Success rate from which clients count as getting their answers. */
+const seldomFails = 0.95
 
 /**
  * Finds the bottlenecks of a part: the parts saturated by their own work, not those whose slots are held by jobs waiting
@@ -60,6 +63,23 @@ export function bottlenecks(
     if (full.some((one) => one !== name || overloaded.has(one))) return full
     return [[...allFrom(name)].reduce((most, one) => (ownLoad(one) > ownLoad(most) ? one : most), name)]
   }
+}
+
+/**
+ * Whether clients without think time keep a part saturated, as they are meant to. Its queue is then bounded by their number, unless
+ * other clients overload it, or these leave jobs behind: in a message queue, or after a time-out.
+ */
+export function isSaturatedOnPurpose(part: string, { graph, p, known, responses }: Findings): boolean {
+  const upstream = new Set([graph.get(part)!])
+  // The set grows while it is gone through.
+  for (const { name } of upstream)
+    for (const node of graph.values()) if (node.to.some(({ to }) => to === name)) upstream.add(node)
+  const sources = [...upstream].filter(({ kind }) => kind.isCalled === false)
+  if (!sources.some(({ flow }) => flow.clients?.think === 0) || known.some((one) => one.part === part)) return false
+  const patience = smallest([...upstream].map(({ flow }) => flow.patience ?? Infinity))
+  const givesUp = patience < Infinity && sources.some(({ name }) => (responses[`${name}.success`] ?? 0) < seldomFails)
+  if (patience === 0 || givesUp) return false
+  return sources.every(({ flow }) => flow.clients !== undefined) || mostOffered(graph, p, part) > 0
 }
 
 /** `web is overloaded, because database is`. @param causes its bottlenecks */

@@ -1,4 +1,5 @@
 import type { Findings } from './bottleneck.ts'
+import { copiesLost } from './copies-down.ts'
 import { sharesJobs } from './flow.ts'
 import type { Overload } from './load.ts'
 import { enoughCopies, enoughFor, mostOffered, mostTaken, withRoom } from './overload.ts'
@@ -7,7 +8,7 @@ import { copiesOf, isSizedByCopies } from './system-parts.ts'
 import { waves } from './waves.ts'
 
 /** A sufficient size of a part. */
-export type EnoughOf = Pick<Overload, 'places' | 'enough' | 'room' | 'others' | 'tightest' | 'isForAll'>
+export type EnoughOf = Pick<Overload, 'places' | 'enough' | 'room' | 'others' | 'tightest' | 'down' | 'isForAll'>
 
 /**
  * A sufficient size for a part whose load only a run reveals; none if it has no slots.
@@ -17,21 +18,26 @@ export function enoughSeen(part: string, findings: Findings, served: number): En
   const { graph, p, responses } = findings
   const { scaling } = graph.get(part)!
   const { places, present, flow } = sizeSeen(part, findings)
-  const measured = (present * (responses[`${part}.utilisation`] ?? NaN)) / served
+  const lost = scaling === undefined ? copiesLost(part, p) : 0
+  const down = lost < copiesOf(part, p) ? lost : 0
+  // Copies that are down count as idle in the utilisation.
+  const utilisation = (down > 0 ? responses[`${part}.busiest`] : undefined) ?? responses[`${part}.utilisation`]
+  const measured = (present * (utilisation ?? NaN)) / served
   if (!Number.isFinite(measured)) return []
   // A blocked or hot partition is not cured by more slots.
   if (flow.isPartitioned === true && responses[`${part}.utilisation`]! < mostTaken) return []
   if (scaling === undefined) {
-    const copies = copiesOf(part, p)
+    const copies = copiesOf(part, p) - down
     // What a run shows says nothing of how far the limit of one copy could be raised.
     const tightest = flow.tightest && { parameter: `${part}.${flow.tightest.parameter}`, enough: undefined }
     if (isSizedByCopies(graph.get(part)!))
-      return [{ places, enough: enoughCopies(measured * copies, copies), ...(tightest && { tightest }) }]
+      return [{ places, enough: enoughCopies(measured * copies, copies) + down, ...(tightest && { tightest }) }]
     // Where the load alone nearly fills a part, what was measured beyond that are retries, which end once there are enough places.
     const ofLoad = mostOffered(graph, p, part) / copies
     const offered = ofLoad > mostTaken * present ? Math.min(ofLoad, measured) : measured
     const enough = Math.max(Math.floor(present) + 1, enoughFor(offered), waves(part, findings)?.enough ?? 0)
-    return [{ places, ...withRoom(offered, enough, flow), ...(!sharesJobs(graph, p, part) && { isForAll: true }) }]
+    const size = { places, ...withRoom(offered, enough, flow), ...(down > 0 && { down }) }
+    return [{ ...size, ...(!sharesJobs(graph, p, part) && { isForAll: true }) }]
   }
   // Where copies are added too late, or too few, as many as the highest load needs have to be there from the beginning.
   const { least, most, mean } = scaling

@@ -1,6 +1,8 @@
 import type { Schedule } from '../../../engine/index.ts'
 import { meanTime } from '../durations.ts'
 import { largest, smallest } from '../extremes.ts'
+import type { PartFault } from '../faults/part-faults.ts'
+import { avoidedOutages, type Outage } from './copies-down.ts'
 import { activeFaults } from './faults-of-system.ts'
 import type { FlowGraph } from './flow.ts'
 import type { Values } from './load.ts'
@@ -31,7 +33,7 @@ const most = 10_000
 export type LoadOverTime = ReturnType<typeof loadOverTime>
 
 /**
- * How request rates and service times change during a run, through arrival patterns and faults.
+ * How request rates, service times and the parts in service change during a run, through arrival patterns and faults.
  * @param horizon end of the run, s; Infinity where that is not known
  */
 export function loadOverTime(graph: FlowGraph, p: Values, horizon: number) {
@@ -45,7 +47,10 @@ export function loadOverTime(graph: FlowGraph, p: Values, horizon: number) {
     if (slowdowns.length > 0) onWork.set(name, slowdowns)
   }
   const crowds = [...graph.values()].flatMap(({ flow }) => flow.clients?.numbers ?? [])
-  const all = [...onClients.values(), ...onWork.values(), crowds.map(ofCrowd)].flat()
+  const { intensity } = activeFaults(p)
+  // An outage lasts while its factor is not 1.
+  const outages = avoidedOutages(graph, p).map((outage) => ({ outage, when: ofFault(outage, 2, intensity) }))
+  const all = [...onClients.values(), ...onWork.values(), crowds.map(ofCrowd), outages.map(({ when }) => when)].flat()
   const end = Math.min(horizon, roundOf(all))
   const times = all.flatMap((one) => changesBefore(one, end))
   const from = [...new Set([0, ...times])].toSorted((a, b) => a - b).slice(0, most)
@@ -60,6 +65,8 @@ export function loadOverTime(graph: FlowGraph, p: Values, horizon: number) {
     lasts: smallest(all.map(({ lasts = Infinity }) => lasts)),
     /** The request rate at a time, relative to its mean. @param drawn whether random influences are at their peak or their mean */
     paceOf: (part: string, time: number, drawn: boolean): number => product(onClients.get(part), time, drawn),
+    outagesAt: (time: number, drawn: boolean): Outage[] =>
+      outages.flatMap(({ outage, when }) => (product([when], time, drawn) === 1 ? [] : outage)),
     /** How many times as long as without faults work takes at a time, of the parts where that is another time. */
     slownessAt(time: number, drawn: boolean): ReadonlyMap<string, number> {
       const each = [...onWork].map(([part, influences]) => [part, product(influences, time, drawn)] as const)
@@ -107,16 +114,21 @@ function ofFaults(kind: 'load' | 'slow', name: string, p: Values): Influence[] {
     const struck = fault.parts.filter((part) => poolOf(part) === name)
     if (struck.length === 0 || fault.pick !== undefined) return []
     const by = struck.includes(name) ? fault.by : 1 + ((fault.by - 1) * struck.length) / copiesOf(name, p)
-    const { at = 0, for: length = Infinity, every } = fault
-    if (every === undefined) {
-      const end = at + meanTime(length) * intensity
-      return [{ changes: [at, end], period: Infinity, at: (time) => (at <= time && time < end ? by : 1) }]
-    }
-    const [pause, lasts] = [meanTime(every) / intensity, meanTime(length)]
-    if (typeof every !== 'number') return [{ changes: [], period: Infinity, at: () => Math.max(1, by), lasts }]
-    const isOn = (time: number): boolean => time >= at && (time - at) % (pause + lasts) >= pause
-    return [{ changes: [at, at + pause], period: pause + lasts, at: (time) => (isOn(time) ? by : 1) }]
+    return [ofFault(fault, by, intensity)]
   })
+}
+
+/** A factor that applies while a fault lasts. */
+function ofFault(fault: Exclude<PartFault, { kind: 'churn' }>, by: number, intensity: number): Influence {
+  const { at = 0, for: length = Infinity, every } = fault
+  if (every === undefined) {
+    const end = at + meanTime(length) * intensity
+    return { changes: [at, end], period: Infinity, at: (time) => (at <= time && time < end ? by : 1) }
+  }
+  const [pause, lasts] = [meanTime(every) / intensity, meanTime(length)]
+  if (typeof every !== 'number') return { changes: [], period: Infinity, at: () => Math.max(1, by), lasts }
+  const isOn = (time: number): boolean => time >= at && (time - at) % (pause + lasts) >= pause
+  return { changes: [at, at + pause], period: pause + lasts, at: (time) => (isOn(time) ? by : 1) }
 }
 
 function changesBefore({ changes, period }: Influence, end: number): number[] {

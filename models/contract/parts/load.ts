@@ -50,6 +50,8 @@ export interface Flow {
   readonly isLimited?: boolean
   /** For a part that chooses among this many services, where a job goes; undefined if unknown. */
   readonly chooses?: (services: number) => Choice | undefined
+  /** For such a part: whether it sends the jobs for a service that is down to the others. Default false. */
+  readonly failsOver?: boolean
   /** Maximum time that a caller waits for it, s; default: until all its calls have returned. */
   readonly patience?: number
 }
@@ -109,6 +111,8 @@ export interface Overload {
   readonly others?: Readonly<Record<string, number>>
   /** Present if another parameter limits each copy: its full name, and a value that is enough without more copies, if there is one. */
   readonly tightest?: { readonly parameter: string; readonly enough: number | undefined }
+  /** Present if copies are down at that time, so that `does` is the capacity of the others: how many are down. */
+  readonly down?: number
   /** When the overload begins, s; absent if from the start. */
   readonly from?: number
   /** When the overload ends, s; absent if never. Of recurring overloads, the one with the highest load. */

@@ -1,6 +1,7 @@
 import { math } from '../../../engine/index.ts'
 import { erlangB, erlangC, erlangWait } from '../formulas/erlang.ts'
 import { getOrInsert } from '../maps.ts'
+import { withoutDown } from './copies-down.ts'
 import { type FlowGraph, sharesJobs, sparesOf, timesBehind } from './flow.ts'
 import type { Flow, Overload, Values } from './load.ts'
 import { type LoadOverTime, loadOverTime, type Stretch } from './load-over-time.ts'
@@ -40,13 +41,14 @@ export function overloads(graph: FlowGraph, p: Values, horizon = Infinity): Over
   const enough = enoughOf(graph, highest)
   const demands = traffic(graph, p)
   return demands().flatMap((mean): Overload[] => {
-    const { part, copies } = mean
+    const { part } = mean
     const { kind, scaling, flow } = graph.get(part)!
     if (kind.places === undefined) return []
     const known = worstSpan(usual.get(part)!, load)
     const most = worstSpan(highest.get(part)!, load, load.lasts) ?? known
     if (most === undefined) return []
-    const { wanted, capacity, held } = most.worst
+    const { wanted, capacity, held, copies } = most.worst
+    const down = mean.copies - copies
     const { worst: _, ...when } = known ?? most
     // Clients whose number changes count with their peak in the mean.
     const isAlways = load.repeats && !load.hasCrowds && isTooMuch(mean)
@@ -60,11 +62,12 @@ export function overloads(graph: FlowGraph, p: Values, horizon = Infinity): Over
         part,
         comes: wanted,
         does: capacity,
+        ...(down > 0 && { down }),
         ...(isSizedByCopies({ kind })
           ? {
               places: scaling?.most ?? `${part}.copies`,
-              needs: (wanted * held) / mean.places,
-              enough: enoughCopies((wanted * held) / mean.places, copies),
+              needs: (wanted * held) / mean.places + down,
+              enough: enoughCopies((wanted * held) / mean.places, copies) + down,
               ...(flow.tightest && {
                 tightest: {
                   parameter: `${part}.${flow.tightest.parameter}`,
@@ -98,11 +101,13 @@ export function mostOffered(graph: FlowGraph, p: Values, part: string): number {
 /** The load of each part over time. @param drawn see `LoadOverTime.paceOf` */
 function momentsIn(graph: FlowGraph, p: Values, load: LoadOverTime, drawn: boolean): Map<string, Moment[]> {
   const moments = new Map<string, Moment[]>()
-  // Of thousands of stretches most have the same parts slow.
-  const bySlowness = new Map<string, ReturnType<typeof traffic>>()
+  // Of thousands of stretches most have the same parts slow, or down.
+  const byState = new Map<string, ReturnType<typeof traffic>>()
   for (const stretch of load.stretches) {
     const slowness = load.slownessAt(stretch.from, drawn)
-    const demands = getOrInsert(bySlowness, JSON.stringify([...slowness]), () => traffic(slowed(graph, slowness), p))
+    const outages = load.outagesAt(stretch.from, drawn)
+    const state = JSON.stringify([...slowness, ...outages])
+    const demands = getOrInsert(byState, state, () => traffic(...withoutDown(slowed(graph, slowness), p, outages)))
     for (const demand of demands((part) => load.paceOf(part, stretch.from, drawn), stretch.from))
       getOrInsert(moments, demand.part, () => []).push({ demand, stretch })
   }
@@ -145,14 +150,16 @@ function worstSpan(moments: readonly Moment[], { repeats }: LoadOverTime, lasts 
     const worst = busiest(span)
     return [{ worst, ...(stretch.from > 0 && { from: stretch.from }), ...(ends && { until: last.stretch.until }) }]
   })
-  return found.length === 0 ? undefined : found.reduce((a, b) => (taken(b.worst) > taken(a.worst) ? b : a))
+  return found.length === 0 ? undefined : found.reduce((a, b) => (isBusier(b.worst, a.worst) ? b : a))
 }
 
 /** Offered load: the mean number of slots in use if they were unlimited. */
 const taken = ({ wanted, held }: Demand): number => wanted * held
 
+const isBusier = (a: Demand, b: Demand): boolean => taken(a) * b.copies > taken(b) * a.copies
+
 const busiest = (moments: readonly Moment[]): Demand =>
-  moments.reduce((most, { demand }) => (taken(demand) > taken(most) ? demand : most), moments[0]!.demand)
+  moments.reduce((most, { demand }) => (isBusier(demand, most) ? demand : most), moments[0]!.demand)
 
 /**
  * The slots that each copy of a part needs at peak load, and at least those that it has. Waits are those of M/M/c,

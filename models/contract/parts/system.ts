@@ -6,7 +6,7 @@ import { type RunLength, steadyRun, untilDone } from '../run-length.ts'
 import { oncePerPoint } from '../same-point.ts'
 import type { Sign } from '../sign.ts'
 import { spectatorOf } from '../spectator.ts'
-import { bottlenecks } from './bottleneck.ts'
+import { bottlenecks, isSaturatedOnPurpose } from './bottleneck.ts'
 import { Copies } from './copies.ts'
 import { metricsOf, parametersOf } from './declarations.ts'
 import type { System } from './description.ts'
@@ -79,7 +79,8 @@ export function modelOfSystem(system: System, kinds: ReadonlyMap<string, PartKin
     ofWaits(shown) {
       const { graph, known } = analysis(shown.p)
       const findings = { ...shown, graph, known, limiting: bottlenecks(graph, shown, known) }
-      return [...partsWithWaits(findings), ...partsThatRefuse(findings), ...partsFullAtTimes(findings)]
+      const remarks = [...partsWithWaits(findings), ...partsThatRefuse(findings), ...partsFullAtTimes(findings)]
+      return remarks.filter(({ causes }) => causes?.every((part) => isSaturatedOnPurpose(part, findings)) !== true)
     },
     build(sim, p) {
       const made = wire(sim, parts, p)

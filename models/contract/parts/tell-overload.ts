@@ -12,19 +12,23 @@ export function tellOverload(
   p: Values,
   where: { readonly points: string; readonly worst: string } = { points: '', worst: '' },
 ): string {
-  const { part, comes, does, places, isHidden, isClosed } = overload
+  const { part, comes, does, places, down, isHidden, isClosed } = overload
   const state = isClosed ? 'saturated' : 'overloaded'
   const is = isHidden ? `would be the next to be ${state}` : `is ${state}`
   const arrive = isClosed ? 'would arrive without queueing' : 'arrive'
   const has = [places, ...(overload.tightest === undefined ? [] : [overload.tightest.parameter])]
     .map((name) => `${name.startsWith(`${part}.`) ? name.slice(part.length + 1) : name}: ${String(p[name] ?? 1)}`)
     .join(', ')
-  return `${part} ${is}${timeOf(overload)}${where.points}: ${roundedQuantity(comes, '1/s')} ${arrive}${where.worst}, and it handles ${roundedQuantity(does, '1/s')} (${has}). ${tellEnough([overload], p)}`
+  const others =
+    down === undefined
+      ? ''
+      : ` with ${down} of ${String(p[`${part}.copies`])} copies down, a load of ${Math.round((100 * comes) / does)} % on the others`
+  return `${part} ${is}${timeOf(overload)}${where.points}: ${roundedQuantity(comes, '1/s')} ${arrive}${where.worst}, and it handles ${roundedQuantity(does, '1/s')} (${has})${others}. ${tellEnough([overload], p)}`
 }
 
 /** Settings that give some parts enough capacity, as they would be typed. */
 export function tellEnough(parts: readonly EnoughOf[], p: Values): string {
-  const settings = parts.map(({ places, enough, room, others, tightest, isForAll = false }) => {
+  const settings = parts.map(({ places, enough, room, others, tightest, down = 0, isForAll = false }) => {
     const part = places.slice(0, places.lastIndexOf('.'))
     const copies = `${part}.copies`
     const further = Object.entries({ ...others, ...(room !== undefined && { room }) })
@@ -35,7 +39,7 @@ export function tellEnough(parts: readonly EnoughOf[], p: Values): string {
       return tightest.enough === undefined ? more : `${tightest.parameter}=${tightest.enough} or ${more}`
     }
     if (isForAll || places === copies || p[copies] === undefined) return wider
-    return `${wider} or ${copies}=${Math.ceil((Number(p[copies]) * enough) / Number(p[places]))}`
+    return `${wider} or ${copies}=${down + Math.ceil(((Number(p[copies]) - down) * enough) / Number(p[places]))}`
   })
   return `${settings.join(', and ')} would be enough.`
 }

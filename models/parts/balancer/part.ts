@@ -95,8 +95,10 @@ export class Balancer implements Service {
 
 const { call: ownCall, pick: ownPick } = Balancer.prototype
 
-function flow({ policy, weights, backups, maxConnections, wait, timeout }: Settings): Flow {
+function flow(p: Settings): Flow {
+  const { policy, weights, backups, maxConnections, wait, timeout } = p
   const limits: Flow = {
+    failsOver: (p.attempts > 1 && p.retryOn.includes('down')) || (p.maxFails < Infinity && p.ejectOn.includes('down')),
     ...(timeout < Infinity && { patience: timeout }),
     // It is meant to reject the jobs that its services are too slow for.
     ...(maxConnections < Infinity && wait < Infinity && { passes: 0, isLimited: true }),
