@@ -108,6 +108,18 @@ describe('summarise', () => {
     expect(rowsOf('utilisation', runs)[0]?.flags).toEqual([])
   })
 
+  it.each([1, 2, 5])('gives only a bound for a recovery that %d runs did not reach', (length) => {
+    const flagsWith = (subject: string): readonly string[] => {
+      const run = { responses: { meanWait: 240 }, remarks: [{ kind: 'unrecovered', subject, text: '' }] } as const
+      return rowsOf(
+        'meanWait',
+        Array.from({ length }, (_, r) => sampleRun(1, 0.5, r, run)),
+      )[0]!.flags
+    }
+    expect(flagsWith('meanWait')).toEqual(expect.arrayContaining([`CENSORED=${length}`, 'MORE-THAN=240']))
+    expect(flagsWith('other.recovery').join()).not.toMatch(/CENSORED|MORE-THAN/)
+  })
+
   it('has a half-width of 0 for equal responses', () => {
     const [row] = rowsOf(
       'utilisation',

@@ -1,4 +1,5 @@
 import type { StudyDescription } from '../record.ts'
+import { doubtSentences } from '../doubts.ts'
 import { intervalWords } from '../estimate.ts'
 import { percent } from '../methods/words.ts'
 import type { SummaryRow } from '../summary.ts'
@@ -6,6 +7,7 @@ import { hasLogY } from './axes.ts'
 import type { ChartData } from './chart-data.ts'
 import type { ChartSpec } from './chart-spec.ts'
 import { yNames } from './check-chart.ts'
+import { doubtMarksIn } from './doubt-marks.ts'
 import { drawsTheoryAsLine } from './layers.ts'
 import { cutsOf } from './limits.ts'
 import { inSentence, settingText, withCapital } from './text.ts'
@@ -149,12 +151,11 @@ function qualitySentences(data: ChartData): string[] {
   if (arrows) sentences.push('An arrow marks a value that grows without bound.')
   const mixed = flagged('MIXED-CODE')
   if (mixed > 0) sentences.push(`${mixed} of ${rows.length} values mix runs from different code versions.`)
-  const censored = flagged('CENSORED=')
-  if (censored > 0)
-    sentences.push(
-      `${censored} of ${rows.length} values are biased low: they exclude waits still in progress when a run ended.`,
-    )
-  return sentences
+  const [low, other] = data.colors === undefined ? ['A caret', 'A ring'] : ['">"', '"?"']
+  const marks = doubtMarksIn(data).map((mark) =>
+    mark === 'lower bound' ? `${low} marks a lower bound.` : `${other} marks an uncertain value.`,
+  )
+  return [...sentences, ...marks, ...doubtSentences(rows, ['UNSTABLE'])]
 }
 
 function sentence(text: string): string {

@@ -1,5 +1,8 @@
 import type { SummaryRow } from '../summary.ts'
 
+/** How an estimate that is in doubt is marked, in the words of the legend. */
+export type DoubtMark = 'lower bound' | 'uncertain'
+
 /** One estimate as it is drawn, in the shown units. A gap between two points starts a new segment. */
 export interface ChartPoint {
   /** Number or, on an axis of words, the label. */
@@ -12,6 +15,7 @@ export interface ChartPoint {
   readonly high: number
   /** Whether there is an interval, if only one without width. */
   readonly hasInterval: boolean
+  readonly doubt?: DoubtMark
   readonly series: string
   readonly segment: number
   /** Whether its segment has no other point, so that no line or band shows it. */
@@ -43,6 +47,7 @@ export interface ChartCell {
   readonly x: string
   readonly y: string
   readonly z: number
+  readonly doubt?: DoubtMark
 }
 
 /** One panel: a metric (or several of one unit) at one level of the facet. */

@@ -17,8 +17,10 @@ export function shortNumber(value: number): string {
   return text.length <= 6 ? text : value.toExponential(1).replace('e+', 'e')
 }
 
-function cellText({ z }: ChartCell): string {
-  return Number.isFinite(z) ? shortNumber(z) : z === Infinity ? '↑' : '–'
+/** @param hasRoom for its number; without, a cell in doubt has only its sign */
+function cellText({ z, doubt }: ChartCell, hasRoom = true): string {
+  if (!Number.isFinite(z)) return z === Infinity ? '↑' : '–'
+  return `${doubt === 'lower bound' ? '>' : ''}${hasRoom ? shortNumber(z) : ''}${doubt === 'uncertain' ? '?' : ''}`
 }
 
 /**
@@ -29,18 +31,18 @@ export function heatLayers(data: ChartData, panel: ChartPanel, grid: PanelGrid):
   const scale = data.colors
   if (scale === undefined) return []
   const { theme, labelSize } = grid.look
-  const cells = panel.cells.map((cell) => {
-    const isNumber = Number.isFinite(cell.z)
-    const fill = isNumber ? heatColor(scale, theme, cell.z) : '#FFFFFF'
-    const text = cellText(cell)
-    return { ...cell, z: isNumber ? cell.z : null, fill, text, ink: isDark(fill) ? '#FFFFFF' : ink }
-  })
   const cellWidth = grid.width / (data.xLabels?.length ?? 1)
   const cellHeight = grid.height / (data.yLabels?.length ?? 1)
   // In all panels or in none.
-  const texts = data.panels.flatMap((each) => each.cells.map(cellText))
+  const texts = data.panels.flatMap((each) => each.cells.map((cell) => cellText(cell)))
   const fits = texts.every((text) => textWidth(text, labelSize) <= cellWidth - 2) && cellHeight > labelSize
-  const written = fits ? cells : cells.filter(({ z }) => z === null)
+  const cells = panel.cells.map((cell) => {
+    const isNumber = Number.isFinite(cell.z)
+    const fill = isNumber ? heatColor(scale, theme, cell.z) : '#FFFFFF'
+    const text = cellText(cell, fits)
+    return { ...cell, z: isNumber ? cell.z : null, fill, text, ink: isDark(fill) ? '#FFFFFF' : ink }
+  })
+  const written = cells.filter(({ text }) => text !== '')
   const asIs = (field: string): Spec => ({ field, type: 'nominal', scale: null, legend: null })
   return [
     layer('rect', { stroke: 'white', strokeWidth: 0.5 }, cells, { color: asIs('fill') }),

@@ -4,9 +4,10 @@ import { barLayers, boxLayers, histogramLayers, sideBySide } from './bar-layers.
 import type { ChartData, ChartPanel, ChartPoint } from './chart-data.ts'
 import type { ChartSpec } from './chart-spec.ts'
 import { directLabelLayers, hasDirectLabels } from './direct-labels.ts'
+import { doubtLayers } from './doubt-marks.ts'
 import { heatLayers } from './heat-layers.ts'
 import { within } from './limits.ts'
-import { measuredLayers } from './measured-layers.ts'
+import { measuredLayers, type Offset } from './measured-layers.ts'
 import { fillColor, seriesStyle, theoryColor, theoryDash, theoryWidth } from './palette.ts'
 import type { AxisRange } from './scales.ts'
 import { type Figure, layer, type PanelGrid, type Spec } from './spec.ts'
@@ -91,8 +92,9 @@ export function layers(figure: Figure, panel: ChartPanel, range: AxisRange): Spe
   const marks = clipped(chart, panel.measured ?? [], range)
   if (chart.kind === 'bar') {
     const intervals = clipped(chart, panel.points, range).filter(isWide)
-    const measured = measuredLayers(figure, marks, () => ({ mark: {}, encoding: sideBySide(data) }))
-    return [...barLayers(data, panel, intervals), ...measured, ...arrowLayers(data, panel)]
+    const offset: Offset = () => ({ mark: {}, encoding: sideBySide(data) })
+    const above = [...doubtLayers(figure, panel.points, offset), ...measuredLayers(figure, marks, offset)]
+    return [...barLayers(data, panel, intervals), ...above, ...arrowLayers(data, panel)]
   }
   if (chart.kind === 'box') return boxLayers(data, panel)
   if (chart.kind === 'histogram' && data.series.length === 1) return histogramLayers(panel)
@@ -105,8 +107,9 @@ export function layers(figure: Figure, panel: ChartPanel, range: AxisRange): Spe
   const drawn = ['area', 'rule', 'line', 'theory', 'point'].flatMap((kind) =>
     parts.flatMap((part) => part.filter((entry) => entry.kind === kind).map((entry) => entry.spec)),
   )
-  const measured = measuredLayers(figure, marks, (index) => ({ mark: { xOffset: dodge(data, index) }, encoding: {} }))
-  return [...drawn, ...measured, ...arrowLayers(data, panel), ...directLabelLayers(figure, panel, range)]
+  const offset: Offset = (index) => ({ mark: { xOffset: dodge(data, index) }, encoding: {} })
+  const above = [...doubtLayers(figure, panel.points, offset), ...measuredLayers(figure, marks, offset)]
+  return [...drawn, ...above, ...arrowLayers(data, panel), ...directLabelLayers(figure, panel, range)]
 }
 
 interface SeriesLayer {

@@ -1,6 +1,7 @@
 import type { ChartData, ColorScale } from './chart-data.ts'
 import type { ChartSpec } from './chart-spec.ts'
 import { hasDirectLabels } from './direct-labels.ts'
+import { doubtLook, doubtMarksIn } from './doubt-marks.ts'
 import { fontFamily, textWidth } from './font.ts'
 import { heatColor, shortNumber } from './heat-layers.ts'
 import { bareLines, drawsTheoryAsLine, hasLine, isFilled } from './layers.ts'
@@ -37,7 +38,7 @@ const entryGap = 9
 const columnWidth = 300
 
 /**
- * The legend of a chart; nothing when there is only one series, no closed form and no measurement.
+ * The legend of a chart; nothing when there is only one series, and no closed form, measurement or mark of doubt.
  * @param width Width on paper, in points; the entries are wrapped to it and centred.
  */
 export function legend(chart: ChartSpec, data: ChartData, width: number, look: Look): Legend | undefined {
@@ -85,12 +86,17 @@ function entries(chart: ChartSpec, data: ChartData, width: number, look: Look): 
     const mark = measuredLook(index, look.labelSize)
     return { label: text, color: ink, dash: [], mark, hollow: false, swatch: false, line: false }
   })
-  if (!hasTheory) return [...shown, ...measured]
+  const doubts = doubtMarksIn(data).map((label): Unplaced => {
+    const mark = doubtLook(label, look.labelSize)
+    return { label, color: ink, dash: [], mark, hollow: false, swatch: false, line: false }
+  })
+  if (!hasTheory) return [...shown, ...measured, ...doubts]
   const dash = drawsTheoryAsLine(chart, data) ? theoryDash : []
   return [
     ...shown,
     { label: 'theory', color: theoryColor, dash, hollow: false, swatch: false, line: true },
     ...measured,
+    ...doubts,
   ]
 }
 

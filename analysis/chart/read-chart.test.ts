@@ -151,7 +151,26 @@ describe('the caption', () => {
   it('says how many values leave out waits that went on at the end of a run', () => {
     const flagged = rows([1, 2, 3, 4]).map((row, i) => (i === 0 ? { ...row, flags: ['CENSORED=3'] } : row))
     expect(chartCaption(sampleStudy, byServers, readChart(sampleStudy, byServers, flagged))).toMatch(
-      / 1 of \d+ values are biased low: they exclude waits still in progress when a run ended\.$/,
+      / A caret marks a lower bound\. CENSORED, 1 of \d+ values: biased low by waits still in progress when a run ended\.$/,
+    )
+  })
+
+  it('explains the marks on values in doubt, which a bound gets only if it is far enough to be seen', () => {
+    const flags = [['CENSORED=3', 'MORE-THAN=240'], ['SHORT'], ['AT-LEAST=0.999'], ['AT-LEAST=0.9']]
+    const waits = rows([1, 1, 1, 1]).filter(({ metric }) => metric === 'meanWait')
+    const data = readChart(
+      sampleStudy,
+      byServers,
+      waits.map((row, i) => ({ ...row, flags: flags[i]! })),
+    )
+    expect(data.panels[0]!.points.map(({ doubt }) => doubt)).toEqual([
+      'lower bound',
+      'uncertain',
+      undefined,
+      'uncertain',
+    ])
+    expect(chartCaption(sampleStudy, byServers, data)).toMatch(
+      /A ring marks an uncertain value\. MORE-THAN, 1 of 4 values: more than 240 s, .* SHORT, 1 of 4 .* AT-LEAST, 2 of 4 /,
     )
   })
 

@@ -6,6 +6,7 @@ import type { SummaryRow } from '../summary.ts'
 import { type ChartData, type ChartPoint, isUnbounded, type PlacedPoint, segmented } from './chart-data.ts'
 import type { ChartSpec } from './chart-spec.ts'
 import { yMetrics } from './check-chart.ts'
+import { doubtMarkOf } from './doubt-marks.ts'
 import { Gaps } from './gaps.ts'
 import { observedIn } from './limits.ts'
 import { MeasuredMarks } from './measured-marks.ts'
@@ -61,7 +62,7 @@ export function readEstimates(
     const y = row.estimate * factor
     const hasInterval = Number.isFinite(row.low) && Number.isFinite(row.high)
     const [low, high] = hasInterval ? [row.low * factor, row.high * factor] : [y, y]
-    return { x: at, y, low, high, hasInterval, series }
+    return { x: at, y, low, high, hasInterval, series, ...doubtMarkOf(row) }
   }
 
   /** Closed forms at the design points and, on a numeric axis, between them. */

@@ -3,6 +3,7 @@ import type { SummaryRow } from '../summary.ts'
 import { type ChartCell, type ChartData, type ChartPanel, isUnbounded, nothingDrawn } from './chart-data.ts'
 import type { ChartSpec } from './chart-spec.ts'
 import { yNames } from './check-chart.ts'
+import { doubtMarkOf } from './doubt-marks.ts'
 import { levelText, StudyColumns } from './study-columns.ts'
 import { inWords, withUnit } from './text.ts'
 import { ownLabel, shownUnit } from './units.ts'
@@ -32,7 +33,8 @@ export function readHeatMap(study: StudyDescription, chart: ChartSpec, rows: rea
         const row = found.get(`${xLevel} ${yLevel}`)
         const place = { x: levelText(xLevel, xUnit), y: levelText(yLevel, yUnit) }
         if (row !== undefined && isUnbounded(row)) return { ...place, z: Infinity }
-        if (row !== undefined && usable(row.estimate)) return { ...place, z: row.estimate * unit.factor }
+        if (row !== undefined && usable(row.estimate))
+          return { ...place, z: row.estimate * unit.factor, ...doubtMarkOf(row) }
         gaps++
         return { ...place, z: NaN }
       }),

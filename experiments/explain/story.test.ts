@@ -15,6 +15,25 @@ describe('the story of a run', () => {
     ])
   })
 
+  it('names a part whose copies are saturated while another is idle, and a recovery that does not come', () => {
+    const share = { unit: '1', doc: 'Share.' }
+    const series = { 'web.utilisation': [0.8, 0.8, 0.67, 0.67], 'web.busiest': [0.8, 0.8, 1, 1] }
+    const story = storyOf(
+      { 'web.utilisation': share, 'web.busiest': share },
+      { 'web.utilisation': { above: 0.98, says: 'all servers are busy' } },
+      {
+        series,
+        horizon: 100,
+        disturbed: 50,
+        remarks: [{ kind: 'unrecovered', subject: 'web.recovery', text: 'Not yet.' }],
+      },
+    )
+    expect(story).toEqual([
+      { time: 50, text: 'web: the busiest copy is saturated (busiest 100 %, usually 80 %), to the end' },
+      { time: 100, text: 'Not yet.' },
+    ])
+  })
+
   it('counts the intervals with failures that do not last', () => {
     const signs = { 'users.success': { below: 0.95, says: 'requests fail' } }
     const of = (...values: (number | null)[]): string[] =>

@@ -1,4 +1,5 @@
 import { percent } from '../../analysis/methods/words.ts'
+import type { RunRemark } from '../../analysis/record.ts'
 import { average } from '../../analysis/statistics/moments.ts'
 import type { Metrics } from '../../models/contract/metric.ts'
 import { formatQuantity, roundedQuantity } from '../../models/contract/quantity.ts'
@@ -17,6 +18,7 @@ export interface Observed {
   readonly horizon: number
   /** When the first disturbance comes, s: what is usual is what was before. */
   readonly disturbed?: number | undefined
+  readonly remarks?: readonly RunRemark[] | undefined
 }
 
 /** Intervals in a row that it takes to begin or to end something: one alone is chance. */
@@ -48,12 +50,32 @@ export function symptomsOf(signs: Signs, observed: Observed): Symptom[] {
 
 /** The timeline of one run, each sentence from measured figures. */
 export function storyOf(metrics: Metrics, signs: Signs, observed: Observed): Sentence[] {
-  return symptomsOf(signs, observed).map(({ metric, says, from, until, mean, usual }) => {
+  const symptoms = [...saturatedCopies(signs, observed), ...symptomsOf(signs, observed)]
+  const story = symptoms.map(({ metric, says, from, until, mean, usual }) => {
     const { unit } = metrics[metric]!
     const name = metric.slice(metric.lastIndexOf('.') + 1)
     const figures = `${name} ${written(mean, unit)}${Number.isNaN(usual) ? '' : `, usually ${written(usual, unit)}`}`
     const end = until === Infinity ? 'to the end' : `until ${formatQuantity(Number(until.toPrecision(3)), 's')}`
     return { time: from, text: `${subjectOf(metric)}${says} (${figures}), ${end}` }
+  })
+  const unrecovered = (observed.remarks ?? []).filter(({ kind }) => kind === 'unrecovered')
+  return [
+    ...story.toSorted((a, b) => a.time - b.time),
+    ...unrecovered.map(({ text }) => ({ time: observed.horizon, text })),
+  ]
+}
+
+/** Share of a run for which a single copy has to be saturated: for a shorter time that happens to any by chance. */
+const lasting = 0.1
+
+/** Saturated copies that the utilisation of their part hides, because other copies are down or have little to do. */
+function saturatedCopies(signs: Signs, observed: Observed): Symptom[] {
+  const { series, horizon } = observed
+  return Object.entries(signs).flatMap(([metric, sign]) => {
+    const busiest = metric.replace(/\.utilisation$/, '.busiest')
+    if (busiest === metric || !(busiest in series) || symptomsOfMetric(metric, sign!, observed).length > 0) return []
+    const found = symptomsOfMetric(busiest, { ...sign, says: 'the busiest copy is saturated' }, observed)
+    return found.filter(({ from, until }) => Math.min(until, horizon) - from >= lasting * horizon)
   })
 }
 

@@ -11,14 +11,14 @@ const filled = 0.9
  */
 export async function seriesOfWholeRun(
   horizon: number,
-  runUntil: (horizon: number) => Promise<Pick<RunRecord, 'series' | 'stop' | 'error'>>,
-): Promise<Pick<Observed, 'series' | 'horizon'>> {
-  const { series, stop, error } = await runUntil(horizon)
+  runUntil: (horizon: number) => Promise<Pick<RunRecord, 'series' | 'stop' | 'error' | 'remarks'>>,
+): Promise<Pick<Observed, 'series' | 'horizon' | 'remarks'>> {
+  const { series, stop, error, remarks } = await runUntil(horizon)
   if (series === undefined) throw new Error(error)
   const all = Object.values(series)
   const intervals = all[0]!.length
   // The interval in which the run ends has no values.
   const used = 2 + all[0]!.findLastIndex((_, i) => all.some((values) => values[i] !== null))
-  if (stop === 'horizon' || used >= filled * intervals || horizon < 0.001) return { series, horizon }
+  if (stop === 'horizon' || used >= filled * intervals || horizon < 0.001) return { series, horizon, remarks }
   return seriesOfWholeRun((horizon * used) / intervals, runUntil)
 }

@@ -1,4 +1,5 @@
 import { chartMetrics } from '../../analysis/chart/check-chart.ts'
+import { isTooLow } from '../../analysis/doubts.ts'
 import { groupBy } from '../../analysis/group-by.ts'
 import { replicationsFor } from '../../analysis/statistics/mean-interval.ts'
 import type { SummaryRow } from '../../analysis/summary.ts'
@@ -32,7 +33,9 @@ export const hiddenEffect: LintRule = {
     // What more replications would narrow there is an interval around a wrong value.
     const missed = missedTheory(results.summary).map(({ metric }) => metric)
     const metrics = new Set(askedFor(study).filter((metric) => !missed.includes(metric)))
-    const rows = results.summary.filter(({ metric, low, high }) => metrics.has(metric) && high >= low)
+    const rows = results.summary.filter(
+      ({ metric, low, high, flags }) => metrics.has(metric) && high >= low && !isTooLow(flags),
+    )
     for (const { name, follows } of study.description.factors) {
       if (follows !== undefined) continue
       const hidden = [...groupBy(along(study, name, rows), ({ metric }) => metric).values()].filter((all) =>

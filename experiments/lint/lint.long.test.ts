@@ -157,7 +157,9 @@ describe('lint of results', () => {
     ['factor-without-effect', [row(10, 1), row(11, 1)], runs([]), 1],
     ['factor-without-effect', [row(10, 1), row(11, 1.5)], runs([]), 0],
     ['short-run', [row(10, 1, ['SHORT']), row(11, 1)], runs([]), 1],
+    ['short-run', [row(10, 1, ['CENSORED=5']), row(11, 1, ['CENSORED=2', 'MORE-THAN=1'])], runs([]), 2],
     ['wide-intervals', [row(10, 1, ['WIDE'])], runs([]), 1],
+    ['wide-intervals', [row(10, 1, ['CENSORED=5', 'WIDE'])], runs([]), 0],
   ] as const)('%s looks at what came out', async (code, summary, rows, count) => {
     expect(textsOf(code, subject(await study, [...summary], rows))).toHaveLength(count)
   })

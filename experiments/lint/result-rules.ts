@@ -1,4 +1,5 @@
 import { ofPart } from '../../analysis/chart/text.ts'
+import { type Doubt, doubtsIn, isTooLow } from '../../analysis/doubts.ts'
 import { many } from '../../analysis/methods/words.ts'
 import { groupBy } from '../../analysis/group-by.ts'
 import { gainsOf, type SummaryRow } from '../../analysis/summary.ts'
@@ -62,6 +63,19 @@ export const harmfulReduction: LintRule = {
   },
 }
 
+/** The flags of runs that are too short, what each means, and what to do. */
+const ofShortRuns: readonly (readonly [Doubt, string, string])[] = [
+  ['SHORT', 'the runs are too short for the system to settle', 'Use a longer horizon.'],
+  [
+    'CENSORED',
+    'times are too low, because many jobs still waited when the runs ended',
+    'Use a longer warm-up and horizon; times that keep growing with them mean overload.',
+  ],
+  ['MORE-THAN', 'the runs ended before the system had recovered', 'Use a longer horizon; it may never recover.'],
+  ['FEWTAIL', 'a percentile rests on too few observations', 'Use a longer horizon.'],
+  ['FEW-EVENTS', 'an estimate rests on too few events', 'Use a longer horizon.'],
+]
+
 /** Rules about what an earlier sweep found. They have nothing to say before there is one. */
 export const resultRules: readonly LintRule[] = [
   {
@@ -96,12 +110,15 @@ export const resultRules: readonly LintRule[] = [
   {
     code: 'short-run',
     severity: 'warning',
-    why: 'The detected warm-up reached its allowed maximum: the run is too short to show when steady state begins.',
+    why: 'A run that is too short gives a wrong estimate, or an interval that cannot be trusted.',
     find({ study, results }, report) {
-      const points = new Set(results?.summary.filter(({ flags }) => flags.includes('SHORT')).map(({ point }) => point))
       const path = study.content.run?.horizon === undefined ? [] : ['run', 'horizon']
-      const text = `At ${many(points.size, 'design point')} the warm-up did not end in time (SHORT): ${fewOf([...points])}. Use a longer horizon.`
-      if (points.size > 0) report(path, text)
+      for (const [doubt, what, remedy] of ofShortRuns) {
+        const rows = results?.summary.filter(({ flags }) => doubtsIn(flags).includes(doubt)) ?? []
+        const points = [...new Set(rows.map(({ point }) => point))]
+        const text = `At ${many(points.length, 'design point')} ${what} (${doubt}): ${fewOf(points)}. ${remedy}`
+        if (points.length > 0) report(path, text)
+      }
     },
   },
   {
@@ -110,7 +127,7 @@ export const resultRules: readonly LintRule[] = [
     why: 'The confidence interval is wider than 10 % of the mean: run more replications.',
     find({ results }, report) {
       // Replications make no run longer.
-      const isLong = ({ flags }: SummaryRow): boolean => !flags.includes('SHORT')
+      const isLong = ({ flags }: SummaryRow): boolean => !flags.includes('SHORT') && !isTooLow(flags)
       const missed = new Set(missedTheory(results?.summary ?? []))
       const rows = (results?.summary ?? []).filter(
         (row) => row.flags.includes('WIDE') && isLong(row) && !missed.has(row),

@@ -24,9 +24,10 @@ export function tellIdle(study: SingleRunStudy): void {
 /** One line per remark, worded as in its first run; numbered subjects and parts with one bottleneck share a line. */
 export function remarkLines(records: readonly RunRecord[]): string[] {
   const all = records.flatMap((record) => (record.remarks ?? []).map((remark) => ({ ...remark, record })))
-  const alike = groupBy(all, ({ kind, subject, causes }) =>
-    causes === undefined ? `${kind} ${subject.replaceAll(/\d+/g, '#')}` : `overloaded ${causes.join(' ')}`,
-  )
+  const alike = groupBy(all, ({ kind, subject, causes }) => {
+    if (kind === 'unrecovered') return kind
+    return causes === undefined ? `${kind} ${subject.replaceAll(/\d+/g, '#')}` : `overloaded ${causes.join(' ')}`
+  })
   return [...alike.values()].map((group) => {
     const { text, record: first } = group[0]!
     const subjects = new Set(group.map(({ subject }) => subject))

@@ -1,4 +1,5 @@
 import { runsText } from '../../../analysis/csv/runs-text.ts'
+import { doubtsIn } from '../../../analysis/doubts.ts'
 import { boundIn } from '../../../analysis/few-events.ts'
 import { toJson } from '../../../analysis/json.ts'
 import { many, percent } from '../../../analysis/methods/words.ts'
@@ -65,7 +66,7 @@ export function asCsv({ description, runs }: Findings): string {
 }
 
 /** Flags that say why a metric has no number, or one that is not to be trusted; the others are obvious from the table. */
-const reasons = /^(UNSTABLE|INFINITE|SHORT|FEWTAIL|FEW-EVENTS|LAW)/
+const reasons = /^(UNSTABLE|INFINITE|CENSORED|SHORT|FEWTAIL|FEW-EVENTS|LAW)/
 
 /** A table of estimates, with the closed form beside them where there is one, and the command that gives it again. */
 export function asTable(study: SingleRunStudy, findings: Findings): string {
@@ -77,15 +78,13 @@ export function asTable(study: SingleRunStudy, findings: Findings): string {
   const withTheory = !withFormulas && estimates.some(([metric]) => theory.has(metric))
   const told = (flags: readonly string[]): string => flags.filter((flag) => reasons.test(flag)).join(' ')
   const withReasons = estimates.some(([, { flags }]) => told(flags) !== '')
-  const rows = estimates.map(([metric, { unit, mean, halfWidth, low, high, method, flags }]) => [
+  const rows = estimates.map(([metric, response]) => [
     metric,
-    formatNumber(mean),
-    boundIn(flags) ??
-      (method === 'wilson' && halfWidth !== null ? `${short(low!)} to ${short(high!)}` : formatHalfWidth(halfWidth)),
-    unit,
+    ...estimateCells(response),
+    response.unit,
     ...(withTheory ? [theory.has(metric) ? formatNumber(theory.get(metric)!) : ''] : []),
     ...(withFormulas ? formulaCells(formulas, metric, theory.get(metric)) : []),
-    ...(withReasons ? [told(flags)] : []),
+    ...(withReasons ? [told(response.flags)] : []),
   ])
   const methods = [...new Set(estimates.map(([, { method }]) => method))]
   const more = [
@@ -96,6 +95,16 @@ export function asTable(study: SingleRunStudy, findings: Findings): string {
   const columns = ['Metric', right('Mean'), '', 'Unit', ...more]
   const notes = [howMade(study, methods), ...(withFormulas ? noteLines([formulas]) : []), commands(study)]
   return `${model.title}\n\n${table(columns, rows)}\n\n${notes.join('\n')}`
+}
+
+/** The mean of a metric, and its interval or bound. */
+function estimateCells({ mean, halfWidth, low, high, method, flags }: Response): string[] {
+  if (doubtsIn(flags).includes('MORE-THAN')) return [`more than ${formatNumber(mean)}`, '']
+  const isRange = method === 'wilson' && halfWidth !== null
+  return [
+    formatNumber(mean),
+    boundIn(flags) ?? (isRange ? `${short(low!)} to ${short(high!)}` : formatHalfWidth(halfWidth)),
+  ]
 }
 
 /** The value of a metric and its stated error, or its bound, in the unit of the estimate beside it. @param constant what it is in every run */

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import type { SummaryRow } from '../../../analysis/summary.ts'
 import { loadStudy } from '../../../experiments/study/files/load-study.ts'
-import { estimatesTable } from './estimates-table.ts'
+import { doubtLines, estimatesTable } from './estimates-table.ts'
 
 const row = (servers: number, estimate: number, halfWidth: number): SummaryRow => ({
   study: 'queueing/mmc',
@@ -28,6 +28,25 @@ it('shows the estimates of few design points with their units, and leaves many t
   )
   const unseen = { ...row(1, 0, 0), unit: '1', flags: ['AT-MOST=0.003', 'TARGET-MISSED'] }
   expect(estimatesTable(few, [unseen])).toBe('servers           meanWait\n1        0 (at most 0.003)')
+  const doubtful = [
+    { ...row(1, 87, 13), flags: ['SHORT', 'CENSORED=5', 'WIDE'] },
+    { ...row(2, 40, 0), flags: ['CENSORED=2', 'MORE-THAN=40'] },
+    { ...row(3, NaN, NaN), flags: ['UNSTABLE'] },
+  ]
+  expect(estimatesTable(few, doubtful)!.split(/\s{2,}|\n/)).toEqual(
+    [
+      ['servers', 'meanWait'],
+      ['1', '87s ± 13s CENSORED SHORT'],
+      ['2', 'more than 40s'],
+      ['3', '- UNSTABLE'],
+    ].flat(),
+  )
+  expect(doubtLines(few, doubtful).map((line) => line.split(',')[0])).toEqual([
+    'UNSTABLE',
+    'MORE-THAN',
+    'CENSORED',
+    'SHORT',
+  ])
   const many = Array.from({ length: 40 }, (_, i) => row(i, 1, 0.1))
   expect(estimatesTable(few, many)).toBeUndefined()
 })

@@ -1,4 +1,5 @@
 import { chartMetrics } from '../../../analysis/chart/check-chart.ts'
+import { type Doubt, doubtSentences, doubtsIn } from '../../../analysis/doubts.ts'
 import { boundIn } from '../../../analysis/few-events.ts'
 import { groupBy } from '../../../analysis/group-by.ts'
 import type { SummaryRow } from '../../../analysis/summary.ts'
@@ -12,12 +13,30 @@ import { right, table } from '../../terminal/table.ts'
 /** More than these are for the charts and summary.csv. */
 const most = { points: 12, metrics: 4 }
 
+/** Doubts that a cell of the table states as a bound. */
+const bounds: readonly Doubt[] = ['AT-LEAST', 'AT-MOST']
+
+/** All metrics of a study if they are few, or else those of its charts. */
+function mainMetrics({ description }: Study): string[] {
+  const drawn = new Set(description.charts.flatMap((chart) => chartMetrics(chart)))
+  const names = description.metrics.map(({ name }) => name)
+  return names.length <= most.metrics ? names : names.filter((name) => drawn.has(name))
+}
+
+/** What is in doubt about the main estimates of a study, whether or not they fit a table: a line for each flag. */
+export function doubtLines(study: Study, summary: readonly SummaryRow[]): string[] {
+  const main = mainMetrics(study)
+  const rows = summary.filter(
+    ({ method, metric }) => method !== 'theory' && (main.length === 0 || main.includes(metric)),
+  )
+  return doubtSentences(rows, bounds)
+}
+
 /** The estimates of a study with few design points, a row for each of them, with the formulas of a system; undefined where there are too many. */
 export function estimatesTable(study: Study, summary: readonly SummaryRow[]): string | undefined {
   const { description, model } = study
-  const drawn = new Set(description.charts.flatMap((chart) => chartMetrics(chart)))
   const names = description.metrics.map(({ name }) => name)
-  const wanted = names.length <= most.metrics ? names : names.filter((name) => drawn.has(name))
+  const wanted = mainMetrics(study)
   const points = groupBy(
     summary.filter(({ method }) => method !== 'theory'),
     ({ point }) => point,
@@ -43,8 +62,15 @@ export function estimatesTable(study: Study, summary: readonly SummaryRow[]): st
 }
 
 function estimate(row: SummaryRow | undefined): string {
-  if (row === undefined || Number.isNaN(row.estimate)) return '-'
+  if (row === undefined) return '-'
+  const flags = doubtsIn(row.flags).filter((doubt) => doubt !== 'MORE-THAN' && !bounds.includes(doubt))
+  return [valueOf(row), ...flags].join(' ')
+}
+
+function valueOf(row: SummaryRow): string {
+  if (Number.isNaN(row.estimate)) return '-'
   const written = (value: number, digits: number): string => roundedQuantity(value, row.unit, digits)
+  if (doubtsIn(row.flags).includes('MORE-THAN')) return `more than ${written(row.estimate, 4)}`
   const bound = boundIn(row.flags)
   if (bound !== undefined) return `${written(row.estimate, 4)} (${bound})`
   const halfWidth = (row.high - row.low) / 2

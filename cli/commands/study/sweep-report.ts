@@ -12,7 +12,7 @@ import { makeExecutor, type ExecutorChoice } from '../../options/executor-option
 import { attended } from '../../terminal/attended.ts'
 import { interruptible } from '../../terminal/interrupt.ts'
 import { givenCommand } from '../../terminal/shell.ts'
-import { estimatesTable } from './estimates-table.ts'
+import { doubtLines, estimatesTable } from './estimates-table.ts'
 import { reportEffects } from './sweep-effects.ts'
 import { exitCodes, note, print, stop, warn } from '../../terminal/terminal.ts'
 
@@ -45,6 +45,8 @@ export function reportSweep(result: SweepResult, asked: Study): void {
   const study = { ...asked, description: result.description }
   const estimates = estimatesTable(study, result.summary)
   if (estimates !== undefined) print(`\n${estimates}`)
+  const doubts = doubtLines(study, result.summary)
+  if (doubts.length > 0) print(`\n${doubts.join('\n')}`)
   for (const { text, why } of lintSummary(study, result.out, result.summary, result.overloaded)) warn(`${text} ${why}`)
   if (result.hint !== undefined) note(result.hint)
   reportEffects(study, result.out)

@@ -4,6 +4,8 @@ import { type FaultList, ofAnyCalled, ofParts, type PartFault } from '../faults/
 import type { Metric } from '../metric.ts'
 import type { Parameter } from '../parameter.ts'
 import { amount } from '../quantities.ts'
+import type { Remark } from '../remarks.ts'
+import { onRunEnd } from '../run-end.ts'
 import type { Copies } from './copies.ts'
 import { Faults, type Faulty } from './faults.ts'
 import type { Values } from './load.ts'
@@ -52,9 +54,18 @@ export function addedByFaults(parts: readonly SystemPart[], list: FaultList) {
     begin(sim: Simulation, made: readonly (Faulty | Copies)[], p: Values): () => Record<string, number | undefined> {
       const happening = new Faults(sim, made)
       happening.install(p['faults'] as readonly PartFault[], { intensity: p['intensity'] as number })
+      const remarks = (): Remark[] =>
+        measured.flatMap((name) => (happening.isRecovering(name) ? unrecovered(name, happening.recovery(name)!) : []))
+      onRunEnd(sim, { remarks })
       return () => Object.fromEntries(measured.map((name) => [`${name}.recovery`, happening.recovery(name)]))
     },
   }
+}
+
+/** @param since the time from the end of the last fault to that of the run, s */
+function unrecovered(part: string, since: number): Remark {
+  const text = `${part} has not recovered by the end of the run: its recovery takes more than ${Number(since.toPrecision(3))} s, if it happens at all.`
+  return { kind: 'unrecovered', subject: `${part}.recovery`, text }
 }
 
 /** What is wrong with faults of copies by number, once it is known how many there are. */

@@ -72,6 +72,11 @@ export class Faults {
     return this.recoveries.of(part)
   }
 
+  /** Whether the faults have ended and a part has not recovered yet, so that its `recovery` is only a lower bound. */
+  isRecovering(part: string): boolean {
+    return this.recoveries.isPending(part)
+  }
+
   private begin(fault: PartFault, label: string, intensity: number): void {
     const { sim } = this
     const { at = sim.now } = fault

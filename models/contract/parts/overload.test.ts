@@ -137,6 +137,15 @@ describe('a part that is overloaded', () => {
     expect(after).toEqual([])
   })
 
+  it('is none where clients without think time keep it busy, unless they leave their jobs behind', () => {
+    const closed = { part: 'closed-clients', number: 200, think: '0s', calls: 'web' }
+    const web = { part: 'station', servers: 2, work: 'exponential(100ms)' }
+    expect(told({ closed, web })).toEqual({ before: [], after: [] })
+    expect(told({ closed, web, open: { ...clients, rate: '1/s', calls: 'web' } }).after).toEqual([])
+    const retry = { part: 'retry', timeout: '2s', calls: 'web' }
+    expect(told({ closed: { ...closed, calls: 'retry' }, retry, web }).after[0]).toMatch(/^web is overloaded/)
+  })
+
   it('is none for clients of whom nobody knows how long they wait', () => {
     const model = modelOf({
       clients: { part: 'closed-clients', number: 100, think: '1s', calls: 'web' },
@@ -214,4 +223,14 @@ describe('a part that is overloaded', () => {
     expect(enough('10060ms')).toEqual([5])
     expect(enough('500ms')).toEqual([6])
   })
+})
+
+it('a part that has not recovered when the run ends says how long it has had', () => {
+  const after = (rate: string): string[] =>
+    told({ clients: { ...clients, rate, calls: 'web' }, web: { part: 'station', work: '10ms' } }, [
+      { kind: 'partition', part: 'web', at: '10s', for: '10s' },
+    ]).after
+  // A backlog of 900 jobs drains at 10/s, one of 200 at 80/s.
+  expect(after('90/s')).toContainEqual(expect.stringMatching(/^web has not recovered .* more than 40 s/))
+  expect(after('20/s')).toEqual([])
 })

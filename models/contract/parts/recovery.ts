@@ -115,6 +115,11 @@ export class Recovery {
     return (level.reachedAt ?? this.sim.now) - this.endedAt
   }
 
+  /** Whether the last fault has ended, and a part still holds more jobs than before the first. */
+  isPending(part: string): boolean {
+    return this.of(part) !== undefined && this.levels.get(part)!.reachedAt === undefined
+  }
+
   private look(level: Level): void {
     if (level.reachedAt !== undefined || level.inside > level.before) return
     level.reachedAt = this.sim.now

@@ -1,0 +1,45 @@
+/** The flags that put an estimate in doubt, in the same words for tables, charts and captions. */
+import { smallest } from './extremes.ts'
+import type { SummaryRow } from './summary.ts'
+
+/** What each flag says of a value. `WIDE` is not among them: the interval shows it. */
+const meanings = {
+  UNSTABLE: 'no estimate, because the system has no steady state',
+  'MORE-THAN': 'because a run ended before the system had recovered',
+  CENSORED: 'biased low by waits still in progress when a run ended',
+  SHORT: 'from runs that are too short for the system to settle',
+  FEWTAIL: 'from too few observations in the tail',
+  'FEW-EVENTS': 'from too few events for a reliable interval',
+  LAW: 'from runs that break an operational law',
+  'AT-LEAST': 'at 100 % because no run saw a counterexample, which gives only a bound',
+  'AT-MOST': 'at 0 because no run saw an event, which gives only a bound',
+} as const
+
+export type Doubt = keyof typeof meanings
+
+const doubts = Object.keys(meanings) as Doubt[]
+
+/** The doubts among the flags of an estimate, without their numbers, the gravest first. */
+export function doubtsIn(flags: readonly string[]): Doubt[] {
+  const names = new Set(flags.map((flag) => flag.split('=')[0]))
+  // Of a recovery time both say the same.
+  if (names.has('MORE-THAN')) names.delete('CENSORED')
+  return doubts.filter((doubt) => names.has(doubt))
+}
+
+/** Whether the true value lies above the estimate, by an unknown amount. */
+export const isTooLow = (flags: readonly string[]): boolean =>
+  doubtsIn(flags).some((doubt) => doubt === 'CENSORED' || doubt === 'MORE-THAN')
+
+/** One sentence for each doubt among some estimates: how many it concerns, and what it means. */
+export function doubtSentences(rows: readonly Pick<SummaryRow, 'flags'>[], except: readonly Doubt[] = []): string[] {
+  return doubts.flatMap((doubt) => {
+    const { length } = rows.filter(({ flags }) => doubtsIn(flags).includes(doubt))
+    if (length === 0 || except.includes(doubt)) return []
+    const bound = doubt === 'MORE-THAN' ? `more than ${leastRecovery(rows)} s, ` : ''
+    return `${doubt}, ${length} of ${rows.length} values: ${bound}${meanings[doubt]}.`
+  })
+}
+
+const leastRecovery = (rows: readonly Pick<SummaryRow, 'flags'>[]): number =>
+  smallest(rows.flatMap(({ flags }) => flags.flatMap((flag) => /^MORE-THAN=(.*)/.exec(flag)?.[1] ?? []).map(Number)))
