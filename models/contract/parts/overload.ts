@@ -156,7 +156,9 @@ function worstSpan(moments: readonly Moment[], { repeats }: LoadOverTime, lasts 
 /** Offered load: the mean number of slots in use if they were unlimited. */
 const taken = ({ wanted, held }: Demand): number => wanted * held
 
-const isBusier = (a: Demand, b: Demand): boolean => taken(a) * b.copies > taken(b) * a.copies
+/** Whether each copy has more to do; their number may be unlimited. */
+const isBusier = (a: Demand, b: Demand): boolean =>
+  a.copies === b.copies ? taken(a) > taken(b) : taken(a) / a.copies > taken(b) / b.copies
 
 const busiest = (moments: readonly Moment[]): Demand =>
   moments.reduce((most, { demand }) => (isBusier(demand, most) ? demand : most), moments[0]!.demand)
