@@ -7,7 +7,9 @@
  *
  * It makes no runs, and knows nothing of designs, searches or the syntax of conditions.
  */
+import { fewestForInterval } from './statistics/mean-interval.ts'
 import { normalQuantile } from './statistics/normal-quantile.ts'
+import { fewestForQuantile } from './statistics/sample-quantile.ts'
 import { studentQuantile } from './statistics/student-quantile.ts'
 import type { SummaryRow } from './summary.ts'
 
@@ -18,10 +20,14 @@ export interface Range {
 }
 
 /** What is known of one metric. */
-export interface Evidence
-  extends Pick<SummaryRow, 'metric' | 'unit' | 'estimate' | 'low' | 'high' | 'confidence' | 'replications' | 'flags'> {
+export interface Evidence extends Pick<
+  SummaryRow,
+  'metric' | 'unit' | 'estimate' | 'low' | 'high' | 'confidence' | 'replications' | 'flags'
+> {
   /** Its exact value by theory, if there is one. */
   readonly closedForm?: number | undefined
+  /** Present if it is this quantile. */
+  readonly quantile?: number | undefined
 }
 
 /** A statement about metrics. */
@@ -47,6 +53,8 @@ interface Doubt extends Range {
   readonly reason: string
   /** `bound`: no run has seen an event; `noise`: more runs shrink it like an interval; `bias`: they do not. */
   readonly kind: 'bound' | 'noise' | 'bias'
+  /** Present if it is gone with so many times the replications. */
+  readonly until?: number
 }
 
 /** @param evidence for each metric of the condition */
@@ -63,7 +71,15 @@ export function judge(condition: Condition, evidence: readonly Evidence[]): Judg
     return `${bound!.reason}, and no number of runs can show that it is exactly ${one.estimate}`
   })
   const holdsWith = (kinds: readonly Doubt['kind'][], times = 1): boolean | undefined =>
-    holdsIn(evidence.map((one, i) => rangeOf(one, doubts[i]!.filter(({ kind }) => kinds.includes(kind)), times)))
+    holdsIn(
+      evidence.map((one, i) =>
+        rangeOf(
+          one,
+          doubts[i]!.filter(({ kind }) => kinds.includes(kind)),
+          times,
+        ),
+      ),
+    )
   const holds = holdsWith(['bound', 'noise', 'bias'])
   if (holds !== undefined) {
     const short = evidence.find(({ flags }) => flags.includes('SHORT'))
@@ -76,19 +92,26 @@ export function judge(condition: Condition, evidence: readonly Evidence[]): Judg
     return { verdict: 'undecided', reason: reasonsOf(true)[0]!, wants: 'longer runs' }
   const [flagged] = holdsWith([]) === undefined && !evidence.some(hasNoInterval) ? [] : reasonsOf(false)
   const open = { verdict: 'undecided', reason: flagged ?? 'the threshold is within the confidence interval' } as const
-  const replications = evidence.reduce((most, one) => Math.max(most, one.replications), 1)
+  const replications = evidence.reduce((most, one) => Math.max(most, runsOf(one)), 1)
   for (let times = 1.25; times * replications < 1e9; times *= 1.25)
     if (holdsWith(['bound', 'noise'], times) !== undefined)
       return { ...open, wants: 'more runs', needed: Math.ceil(times * replications) }
   return { ...open, wants: 'more runs' }
 }
 
+const anything: Range = { low: -Infinity, high: Infinity }
 const exactly = ({ estimate }: Evidence): Range => ({ low: estimate, high: estimate })
+/** Those without a value of the metric too. */
+const runsOf = ({ replications, flags }: Evidence): number => replications + (numberIn(flags, 'MISSING') ?? 0)
 const hasNoInterval = ({ low }: Evidence): boolean => Number.isNaN(low)
 const tooShort = (metric: string): string => `the runs are too short for ${metric} to settle`
 
 /** Whether the condition asks that something never happens, as `success >= 100%` does. It then holds until a run shows otherwise. */
-function isAtEdge({ estimate }: Evidence, [doubt]: readonly Doubt[], holds: (range: Range) => boolean | undefined): boolean {
+function isAtEdge(
+  { estimate }: Evidence,
+  [doubt]: readonly Doubt[],
+  holds: (range: Range) => boolean | undefined,
+): boolean {
   if (doubt?.kind !== 'bound') return false
   const next = Math.abs(estimate - 1e-15)
   const touching = { low: Math.min(estimate, next), high: Math.max(estimate, next) }
@@ -97,11 +120,14 @@ function isAtEdge({ estimate }: Evidence, [doubt]: readonly Doubt[], holds: (ran
 
 /** Where the true value may lie. @param times as many replications as there are */
 function rangeOf(evidence: Evidence, doubts: readonly Doubt[], times: number): Range {
-  const { estimate, low, high } = evidence
-  if (hasNoInterval(evidence)) return { low: -Infinity, high: Infinity }
-  const ends = [{ low, high, kind: 'noise' }, ...doubts].flatMap((range) => {
+  const { estimate } = evidence
+  if (Number.isNaN(estimate)) return anything
+  const interval = { ...(hasNoInterval(evidence) ? exactly(evidence) : evidence), kind: 'noise' }
+  const ends = [interval, ...doubts.filter(({ until = Infinity }) => times < until)].flatMap((range) => {
     const shrink = range.kind === 'bound' ? times : Math.sqrt(times)
-    return [range.low, range.high].map((end) => (shrink === 1 || end === estimate ? end : estimate + (end - estimate) / shrink))
+    return [range.low, range.high].map((end) =>
+      shrink === 1 || end === estimate ? end : estimate + (end - estimate) / shrink,
+    )
   })
   return { low: ends.reduce((a, b) => Math.min(a, b)), high: ends.reduce((a, b) => Math.max(a, b)) }
 }
@@ -117,29 +143,45 @@ const mostCensored = 0.1
 
 /** What the flags add to the interval; a bound comes first. */
 function doubtsOf(evidence: Evidence): Doubt[] {
-  const { metric, unit, estimate, low, high, replications, flags, closedForm = estimate } = evidence
+  const {
+    metric,
+    unit,
+    estimate,
+    low,
+    high,
+    confidence,
+    replications,
+    flags,
+    quantile,
+    closedForm = estimate,
+  } = evidence
   const isShare = unit === '1' && estimate >= 0 && estimate <= 1
   const doubts: Doubt[] = []
-  const add = (kind: Doubt['kind'], range: Partial<Range>, reason: string): void =>
+  const add = (kind: Doubt['kind'], range: Partial<Doubt>, reason: string): void =>
     void doubts.push({ kind, low: estimate, high: estimate, ...range, reason })
   const [atLeast, atMost] = [numberIn(flags, 'AT-LEAST'), numberIn(flags, 'AT-MOST')]
   const unseen = `${metric} is ${estimate} in all runs, which shows only that it is`
-  if (isShare && atLeast !== undefined) add('bound', { low: atLeast }, `${unseen} at least ${atLeast}`)
-  if (isShare && atMost !== undefined) add('bound', { high: atMost }, `${unseen} at most ${atMost}`)
-  if (Number.isNaN(estimate)) add('noise', {}, `the runs have too few observations of ${metric}`)
-  else if (hasNoInterval(evidence)) add('noise', {}, `${replications} replications give no interval`)
+  if (atLeast !== undefined) add('bound', { low: atLeast }, `${unseen} at least ${atLeast}`)
+  if (atMost !== undefined) add('bound', { high: atMost }, `${unseen} at most ${atMost}`)
+  const inTail = numberIn(flags, 'FEWTAIL')
+  if (inTail !== undefined) {
+    const until = quantile === undefined ? Infinity : fewestForQuantile(quantile, confidence) / Math.max(1, inTail)
+    const range = hasNoInterval(evidence) ? anything : { high: Infinity }
+    add('noise', { ...range, until: Math.max(1.25, until) }, `the runs have too few observations for ${metric}`)
+  } else if (hasNoInterval(evidence)) {
+    const until = Math.max(1.25, fewestForInterval / replications)
+    add('noise', { ...anything, until }, `only ${replications} runs have a value of ${metric}`)
+  }
   if (flags.includes('FEW-EVENTS')) {
     const range = low === high ? { low: closedForm, high: closedForm } : ofFewEvents(evidence, isShare)
     add('noise', range, `${metric} rests on too few events`)
   }
-  if (numberIn(flags, 'FEWTAIL') !== undefined)
-    add('noise', { high: Infinity }, `the runs have too few observations in the tail for ${metric}`)
   // A run begins empty, so one that has not settled looks too good. Rates and utilisations settle long before queues do.
   const isFlow = unit === '1/s' || /utilisation(\[|$)/i.test(metric)
   const worse = isShare && estimate > 0.5 ? { low: 0 } : { high: isShare ? 1 : Infinity }
   if (!isShare && !isFlow && flags.some((flag) => flag === 'UNSTABLE' || flag === 'INFINITE'))
     add('bias', worse, `${metric} has no finite mean in steady state`)
-  if ((numberIn(flags, 'CENSORED') ?? 0) > mostCensored * replications || (!isShare && atLeast !== undefined))
+  if ((numberIn(flags, 'CENSORED') ?? 0) > mostCensored * replications || numberIn(flags, 'MORE-THAN') !== undefined)
     add('bias', worse, `${metric} leaves out what was unfinished at the end of the runs`)
   if (!isFlow && flags.includes('SHORT')) add('bias', worse, tooShort(metric))
   return doubts

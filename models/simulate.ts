@@ -160,7 +160,8 @@ export function* simulateInStretches(
       ...shortRun(laws, resolved, { warmUp, horizon: sim.now }),
     ]
     const unseen = Object.keys(responses).filter((name) => isNone(model.metrics[name]!, responses[name]!))
-    const looks = unseen.length === 0 ? undefined : looksOf(model, resolved, { warmUp, horizon }, model.timeless?.(values))
+    const looks =
+      unseen.length === 0 ? undefined : looksOf(model, resolved, { warmUp, horizon }, model.timeless?.(values))
     const looksBy = looks === undefined || model.system === undefined ? {} : fewerLooks(sim, unseen, looks)
     return {
       responses,

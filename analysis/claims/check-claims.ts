@@ -62,7 +62,11 @@ export function checkClaims(
   })
 }
 
-function designPoints({ factors }: StudyDescription, runs: readonly RunRecord[], summary: readonly SummaryRow[]): Point[] {
+function designPoints(
+  { factors }: StudyDescription,
+  runs: readonly RunRecord[],
+  summary: readonly SummaryRow[],
+): Point[] {
   const rows = groupBy(summary, ({ point }) => point)
   return Array.from(groupBy(runs, ({ point }) => point).values(), (ofPoint) => ({
     levels: Object.fromEntries(factors.map(({ name }) => [name, ofPoint[0]!.parameters[name]!])),
@@ -141,7 +145,14 @@ function checkPlace(
   const whole = all
     .map((key) => terms.map(({ metric }, i) => meant[i]!.runs.get(key)?.responses[metric] ?? NaN))
     .filter((values) => values.every(Number.isFinite))
-  const known = terms.map((term, i) => knownOf(term, meant[i]!, whole.map((values) => values[i]!), options.confidence))
+  const known = terms.map((term, i) =>
+    knownOf(
+      term,
+      meant[i]!,
+      whole.map((values) => values[i]!),
+      options.confidence,
+    ),
+  )
   const sidesAt = (values: readonly number[]): [number, number] => [
     left.valueAt(factors, values.slice(0, left.terms.length)),
     right.valueAt(factors, values.slice(left.terms.length)),
@@ -171,8 +182,15 @@ function checkPlace(
     const { verdict } = comparePairs(lefts, rights, operator, { ...options, slack })
     return verdict === 'UNDECIDED' ? undefined : verdict === 'PASS'
   }
-  const { verdict, reason, wants, needed } = judge({ holds }, known.map(({ evidence }) => evidence))
-  const reasons = [...lacks, ...(reason === '' ? [] : [reason]), ...(wants === 'longer runs' ? ['needs longer runs'] : [])]
+  const { verdict, reason, wants, needed } = judge(
+    { holds },
+    known.map(({ evidence }) => evidence),
+  )
+  const reasons = [
+    ...lacks,
+    ...(reason === '' ? [] : [reason]),
+    ...(wants === 'longer runs' ? ['needs longer runs'] : []),
+  ]
   return { ...means, verdict: verdicts[verdict], ...(needed !== undefined && { needed }), reason: reasons.join('; ') }
 }
 

@@ -57,7 +57,11 @@ export function judge(
 }
 
 /** Whether the mean of some values is below 0 (or at most 0). */
-function below(values: readonly number[], orEqual: boolean, { confidence, places, slack }: Omit<Required<PairedOptions>, 'near'>): Judgement {
+function below(
+  values: readonly number[],
+  orEqual: boolean,
+  { confidence, places, slack }: Omit<Required<PairedOptions>, 'near'>,
+): Judgement {
   const { count, mean, variance } = moments(values)
   const spread = Math.sqrt(variance)
   const isBelow = (value: number): boolean => value < 0 || (orEqual && value === 0)

@@ -21,7 +21,12 @@ export async function chosenExecutor(
 ): Promise<Executor> {
   const { threadExecutor } = await import('../../experiments/executor/threads.ts')
   const { attended } = await import('../terminal/attended.ts')
-  const executor = threadExecutor({ jobs: Math.min(jobs, runs), eventList, ...limitsOf({ memory }, limits), keep: true })
+  const executor = threadExecutor({
+    jobs: Math.min(jobs, runs),
+    eventList,
+    ...limitsOf({ memory }, limits),
+    keep: true,
+  })
   return attended(executor, process.argv[2] ?? 'runs', { expectsOverload })
 }
 

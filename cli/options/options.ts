@@ -83,7 +83,9 @@ export async function beyondCalibration({ from, values }: NamedSetting, at = val
 
 /** Says which values the factors of a study have where nobody chose one. @param varied by the command itself */
 export function noteOpenFactors({ openFactors = [], model, values }: NamedSetting, varied?: string): void {
-  const levels = openFactors.flatMap((name) => (name === varied ? [] : `${name}=${model.parameters[name]!.format(values[name]!)}`))
+  const levels = openFactors.flatMap((name) =>
+    name === varied ? [] : `${name}=${model.parameters[name]!.format(values[name]!)}`,
+  )
   if (levels.length > 0) note(`Factors of the study are held at ${levels.join(' ')}; --set chooses other values.`)
 }
 

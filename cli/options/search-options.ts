@@ -17,9 +17,15 @@ export interface SearchOptions extends ThreadOptions {
 
 export function addSearchOptions(command: Command): Command {
   return command
-    .option('--within <difference>', 'tolerance around each threshold of the objective, such as 2% or 5ms (default: 5%)')
+    .option(
+      '--within <difference>',
+      'tolerance around each threshold of the objective, such as 2% or 5ms (default: 5%)',
+    )
     .option('--at-most <n>', 'replications after which a setting is left undecided (default: 1000)', positiveInteger)
-    .option('--results <folder>', 'folder for the saved runs, from which a search resumes (default: results/searches/<model>)')
+    .option(
+      '--results <folder>',
+      'folder for the saved runs, from which a search resumes (default: results/searches/<model>)',
+    )
     .takes('fresh')
 }
 

@@ -74,7 +74,7 @@ export function* findBoundary(question: BoundaryQuestion): Steps<Boundary> {
   for (let count = Math.max(3, question.replications), share = 1 / 2; ; share /= 2) {
     const found = yield* round(question, tests, decided, count, share)
     const { good, bad, probes, isDecided } = found
-    const open = probes.filter(({ test }) => test.verdict === 'open')
+    const open = probes.filter(({ test }) => !test.fails && test.looked?.judgement.wants === 'more runs')
     const isNarrow = !question.isWhole && widthOf(found) <= Math.max(widths.wanted, question.precision)
     if (open.length === 0 || isNarrow || count >= atMost) return found
     const needs = open.map(({ test }) => test.looked?.judgement.needed ?? Infinity)
@@ -82,7 +82,8 @@ export function* findBoundary(question: BoundaryQuestion): Steps<Boundary> {
     // The need is itself an estimate.
     if (needed > 4 * atMost) return found
     // An interval narrows with the square root of the replications.
-    const times = question.isWhole || needed > 0 ? 3 : Math.min(8, Math.max(2, 1.5 * (widthOf(found) / widths.wanted) ** 2))
+    const times =
+      question.isWhole || needed > 0 ? 3 : Math.min(8, Math.max(2, 1.5 * (widthOf(found) / widths.wanted) ** 2))
     count = Math.min(atMost, Math.ceil(Math.max(times * count, 1.5 * needed)))
     const cost = probesOfRound * count * open.at(-1)!.test.runs[0]!.events
     if (cost > (isDecided ? events / 5 : events)) return found
@@ -120,7 +121,7 @@ function* round(
   /** Doubles or halves beyond one end of the probes until one is shown to be on that side. */
   function* extend(holds: boolean): Steps {
     const isShown = ({ test }: Probe): boolean => (holds ? test.verdict === 'meets' : test.fails)
-    for (let undecided = 0; undecided <= mostUndecided && probes.length <= farthest && !probes.some(isShown); ) {
+    for (let undecided = 0; undecided <= mostUndecided && probes.length <= farthest && !probes.some(isShown);) {
       const outwards = holds ? probes.toReversed() : probes
       const end = outwards.at(-1)!
       const further = end.value * (holds === holdsAbove ? stride : 1 / stride)
@@ -136,7 +137,9 @@ function* round(
   yield* extend(false)
   for (;;) {
     const crossing = probes.findIndex(({ holds }) => !holds)
-    const last = probes.slice(0, crossing < 0 ? undefined : crossing).findLastIndex(({ test }) => test.verdict === 'meets')
+    const last = probes
+      .slice(0, crossing < 0 ? undefined : crossing)
+      .findLastIndex(({ test }) => test.verdict === 'meets')
     const first = probes.findIndex(({ test }) => test.fails)
     const [good, bad] = [probes[last], probes[first]]
     const gapAt = (i: number): [number, number][] =>

@@ -55,7 +55,8 @@ export class Objective implements Condition {
     const { parts = {} } = model.system ?? {}
     const behind = new Set(names.map((name) => name.split('.')[0]!))
     // The set grows while it is gone through.
-    for (const part of behind) for (const { to } of Object.hasOwn(parts, part) ? callsOf(parts[part]!) : []) behind.add(to)
+    for (const part of behind)
+      for (const { to } of Object.hasOwn(parts, part) ? callsOf(parts[part]!) : []) behind.add(to)
     this.#others = new Set(Object.keys(parts).filter((part) => !behind.has(part)))
   }
 
@@ -70,7 +71,8 @@ export class Objective implements Condition {
     const keepsUp = (part: string): boolean =>
       Object.entries(keepingUp).every(([metric, most]) => (responses[`${part}.${metric}`] ?? Infinity) < most)
     return remarks.find(
-      ({ kind, subject }) => this.concerns(subject) && (kind === 'unstable' || (kind === 'censored' && !keepsUp(subject))),
+      ({ kind, subject }) =>
+        this.concerns(subject) && (kind === 'unstable' || (kind === 'censored' && !keepsUp(subject))),
     )?.text
   }
 
@@ -124,7 +126,10 @@ export class Objective implements Condition {
     const [left, right] = operands as [Tree, Tree]
     if (sign === 'not' || sign === '!') return this.#read(left, !isNegated)
     if (sign === '?') {
-      const branch = (isElse: boolean, result: Tree): Logic => ({ all: true, of: [this.#read(left, isElse), this.#read(result, isNegated)] })
+      const branch = (isElse: boolean, result: Tree): Logic => ({
+        all: true,
+        of: [this.#read(left, isElse), this.#read(result, isNegated)],
+      })
       return { all: false, of: [branch(false, right), branch(true, operands[2]!)] }
     }
     if (sign === '&&' || sign === '||')

@@ -123,7 +123,9 @@ function readSpaces(
       allowed(() => {
         if (!filter.keeps(row)) return 'The condition under "where" excludes it.'
         const { values } = resolveParameters(model, filter.given(row))
-        const isSkipped = skipped.some((pattern) => Object.entries(pattern).every(([name, level]) => values[name] === level))
+        const isSkipped = skipped.some((pattern) =>
+          Object.entries(pattern).every(([name, level]) => values[name] === level),
+        )
         return isSkipped ? 'It is listed under "skip".' : values
       }),
   }

@@ -12,7 +12,12 @@ import { type PointNote, summarise, type SummaryRow } from '../../analysis/summa
 import { defaultWindows } from '../../models/contract/default-window.ts'
 import { resolveParameters } from '../../models/contract/resolve.ts'
 import type { SlowTime } from '../../models/contract/slow-times.ts'
-import { isShort as isShortFor, type Need, needOfRun, sufficientWindow } from '../../models/contract/sufficient-window.ts'
+import {
+  isShort as isShortFor,
+  type Need,
+  needOfRun,
+  sufficientWindow,
+} from '../../models/contract/sufficient-window.ts'
 import { withExactValues } from '../design/formulas.ts'
 import { type DesignPoint, planSettings, type PlanSettings, type RunSpec, specOf } from '../design/plan.ts'
 import { pointId } from '../design/run-id.ts'
@@ -72,8 +77,12 @@ const shareOfLook = (look: number): number => 5 / ((look + 5) * (look + 6))
 const mostUnsettled = 0.25
 /** The runs that a `Need` is meant for. Shorter runs make up for their length by their number. */
 const runsOfNeed = 10
-/** A default run is lengthened to so many events at most: a few seconds. */
-const longestRun = 1e7
+/** A setting is given up once it seems to need so many times the budget. */
+const hopeless = 20
+/** Events to which a default run is lengthened at most: to let it settle, and to save replications. */
+const longestRun = { settled: 1e7, larger: 5e4 }
+/** Replications that lengthened runs should need. */
+const aimedAt = 20
 
 export class SequentialTest {
   /** Undefined if it is refused. */
@@ -160,7 +169,8 @@ export class SequentialTest {
   *advance(): Steps {
     const count = firstLooks[this.#looks] ?? Math.round(1.3 * this.looked!.count)
     // Once it meets the objective, only the replications of the study are missing.
-    const fewest = this.verdict === 'meets' && count > fewestForAnswer ? this.#criterion.study.description.replications : 0
+    const fewest =
+      this.verdict === 'meets' && count > fewestForAnswer ? this.#criterion.study.description.replications : 0
     yield* this.look(Math.max(count, fewest), shareOfLook(this.#looks++))
   }
 
@@ -190,12 +200,17 @@ export class SequentialTest {
     if (backlogs.length === count || (isMostlyUnsettled && isEnough)) return this.#decide('overloaded', backlogs[0])
     if (verdict === 'fails') return this.#decide('misses', reason)
     if (verdict === 'holds' && !isMostlyUnsettled) return this.#decide('meets', reason)
-    if (wants === 'longer runs' && this.#lengthen()) return yield* this.look(replications, share)
+    const longer = wants === 'longer runs' ? this.#settledWindow() : isEnough ? this.#largerWindow(needed) : undefined
+    if (longer !== undefined) {
+      this.#settings = { ...this.#settings!, ...longer }
+      this.runs.length = 0
+      return yield* this.look(replications, share)
+    }
     const missing = evidence.find(({ estimate }) => Number.isNaN(estimate))
     if (missing !== undefined && isEnough) return this.#decide('undecided', `no run has a value of ${missing.metric}`)
-    // The bound on what no run has seen shrinks at a known rate, so it is known early that the budget is too small.
+    // The bound on what no run has seen shrinks at a known rate; any other need is a rough estimate.
     const isUnseen = evidence.some(({ flags }) => flags.some((flag) => flag.startsWith('AT-')))
-    const isInVain = wants === 'longer runs' || (isUnseen && reason.includes('in all runs') && needed > atMost)
+    const isInVain = wants === 'longer runs' || needed > (isUnseen ? 2 : hopeless) * atMost
     this.#decide(count >= atMost || (isInVain && isEnough) ? 'undecided' : 'open', reason)
   }
 
@@ -237,9 +252,12 @@ export class SequentialTest {
     const need = this.#need()
     const { warmUp, horizon } = this.window
     const remark = this.runs[0]?.remarks?.find(({ kind }) => kind === 'short')?.text
-    const isShort = need === undefined ? remark?.includes('variance') : isShortFor({ ...need, measure: 0 }, { warmUp, horizon })
+    const isShort =
+      need === undefined ? remark?.includes('variance') : isShortFor({ ...need, measure: 0 }, { warmUp, horizon })
     const short = isShort === true && remark !== undefined ? remark.split('\n') : []
-    const reasons = (this.verdict === 'meets' ? (this.reason?.split('; ') ?? []) : []).filter((one) => !one.includes('too short'))
+    const reasons = (this.verdict === 'meets' ? (this.reason?.split('; ') ?? []) : []).filter(
+      (one) => !one.includes('too short'),
+    )
     return [...reasons.map((one) => `At the answer, ${one}.`), ...short]
   }
 
@@ -264,17 +282,18 @@ export class SequentialTest {
     const { metrics } = objective
     const { simultaneous: _, ...description } = study.description
     const counts = (run: RunRecord, remark: RunRemark): boolean =>
-      remark.kind === 'censored' && objective.backlogOf({ ...run, remarks: [remark] }) !== undefined
+      remark.kind === 'unrecovered' ||
+      (remark.kind === 'censored' && objective.backlogOf({ ...run, remarks: [remark] }) !== undefined)
     const own = runs.map((run) => ({ ...run, remarks: run.remarks?.filter((remark) => counts(run, remark)) ?? [] }))
     const theory = (this.#theory ??= this.#exactValues())
     const rows = summarise({ ...description, metrics, confidence }, own, theory, this.#notes)
-    return metrics.map(({ name, unit }) => {
+    return metrics.map(({ name, unit, quantile }) => {
       const row: SummaryRow | undefined = rows.find(({ metric }) => metric === name)
       const { estimate = NaN, low = NaN, high = NaN, replications = 0, flags = [] } = row ?? {}
       const mean = meanOf(name, runs)
       const ends = Math.abs(mean) === Infinity ? { low: mean, high: mean } : possible({ low, high }, name, unit, runs)
       const closedForm = theory.find(({ metric }) => metric === name)?.value
-      const known = { metric: name, unit, confidence, replications, flags, closedForm }
+      const known = { metric: name, unit, confidence, replications, flags, closedForm, quantile }
       return { ...known, estimate: Number.isNaN(estimate) ? mean : estimate, ...ends }
     })
   }
@@ -309,8 +328,10 @@ export class SequentialTest {
     if (this.point === undefined) return undefined
     const { resolved } = resolveParameters(study.model, this.point.parameters)
     // A time of a part is called `the queue of web`.
-    const concerning = (times: readonly SlowTime[] = []) => (): SlowTime[] =>
-      times.filter(({ what }) => objective.concerns(what.split(' of ').at(-1)!))
+    const concerning =
+      (times: readonly SlowTime[] = []) =>
+      (): SlowTime[] =>
+        times.filter(({ what }) => objective.concerns(what.split(' of ').at(-1)!))
     const [slow, jobTimes] = [concerning(laws.slow?.(resolved)), concerning(laws.jobTimes?.(resolved))]
     const need = needOfRun({ ...laws, slow, jobTimes }, resolved)
     return need === undefined || need.settle === Infinity ? undefined : need
@@ -326,16 +347,28 @@ export class SequentialTest {
     return measure <= horizon - warmUp ? 0 : Math.ceil((runsOfNeed * measure) / (horizon - warmUp))
   }
 
-  /** Starts again with runs that are long enough, if their length was not given and they can be afforded. */
-  #lengthen(): boolean {
+  /** A window in which a default run settles, as far as that can be afforded; undefined if the present one is all there is. */
+  #settledWindow(): RunWindow | undefined {
     const need = this.#need()
-    if (this.#criterion.statesWindow || need === undefined) return false
+    if (this.#criterion.statesWindow || need === undefined) return undefined
     const { horizon } = this.window
-    const longer = sufficientWindow(need, (horizon * longestRun) / Math.max(1, this.runs[0]!.events))
-    if (longer.horizon < 2 * horizon) return false
-    this.#settings = { ...this.#settings!, ...longer }
-    this.runs.length = 0
-    return true
+    const longer = sufficientWindow(need, (horizon * longestRun.settled) / Math.max(1, this.runs[0]!.events))
+    return longer.horizon < 2 * horizon ? undefined : longer
+  }
+
+  /**
+   * A longer window for a default run of few jobs in a steady state. Many such runs would cost more than a few long ones, and their
+   * interval would be narrower than the bias that a share or a mean has in so small a sample.
+   */
+  #largerWindow(needed: number): RunWindow | undefined {
+    const { study, statesWindow } = this.#criterion
+    const { warmUp, horizon } = this.window
+    const { resolved } = resolveParameters(study.model, this.point!.parameters)
+    if (statesWindow || this.runs[0]!.stop !== 'horizon' || !study.model.laws?.steadyRate?.(resolved)) return undefined
+    const most = Math.min(needed / aimedAt, longestRun.larger / Math.max(1, this.runs[0]!.events))
+    // Powers of two, so that similar settings have the same window.
+    const times = 1 << Math.floor(Math.log2(Math.max(1, most)))
+    return times < 4 ? undefined : { warmUp, horizon: warmUp + times * (horizon - warmUp) }
   }
 
   #backlog(run: RunRecord): string | undefined {

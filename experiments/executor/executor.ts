@@ -66,8 +66,10 @@ export interface Limits {
 }
 
 /** The limits of a run: those of the options, else those of the study. */
-export function limitsOf(options: { timeLimit?: number | undefined; memory?: number | undefined }, study: RunLimits): Limits {
+export function limitsOf(
+  options: { timeLimit?: number | undefined; memory?: number | undefined },
+  study: RunLimits,
+): Limits {
   const mebibytes = study.memory === undefined ? undefined : Math.max(1, Math.round(study.memory / 1_048_576))
   return { time: options.timeLimit ?? study.time, memory: options.memory ?? mebibytes }
 }
-

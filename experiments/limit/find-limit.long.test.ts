@@ -37,7 +37,11 @@ const executorOf = (model: Model): Executor => ({
 
 async function serversOf(study: SingleRunStudy): Promise<Limit> {
   const until = 'clients.p99Latency <= 600ms'
-  return findLimit(study, { vary: 'app.servers', until, smallest: true, precision: 0.01 }, { executor: executorOf(study.model) })
+  return findLimit(
+    study,
+    { vary: 'app.servers', until, smallest: true, precision: 0.01 },
+    { executor: executorOf(study.model) },
+  )
 }
 
 describe('the limit of an objective', () => {
@@ -90,4 +94,3 @@ describe('the limit of an objective', () => {
     for (const servers of each) expect(servers).toBeGreaterThan(50)
   })
 })
-

@@ -4,7 +4,7 @@
  */
 import { timesPattern } from '../../models/contract/arrival-pattern.ts'
 import { defaultAxis } from '../cheapest/axis.ts'
-import { type BoundaryQuestion, findBoundary, type Probe, widths } from '../cheapest/boundary.ts'
+import { type BoundaryQuestion, findBoundary, type Probe } from '../cheapest/boundary.ts'
 import { runSteps } from '../cheapest/find-cheapest.ts'
 import { allowed, criterionOf, type CriterionWords, questionAbout } from '../cheapest/question.ts'
 import { Search } from '../cheapest/search.ts'
@@ -49,8 +49,7 @@ export interface Limit {
 
 /** How a search is run, followed and bounded. */
 export interface LimitOptions
-  extends Omit<StudyOptions, 'sampler'>,
-    Partial<Pick<BoundaryQuestion, 'onProbe' | 'isLast' | 'events'>> {}
+  extends Omit<StudyOptions, 'sampler'>, Partial<Pick<BoundaryQuestion, 'onProbe' | 'isLast' | 'events'>> {}
 
 /** Events of a round of the bisection, unless `atMost` is given: a few minutes. */
 export const eventsOfRound = 1e9
@@ -65,15 +64,17 @@ export async function findLimit(study: SingleRunStudy, question: LimitQuestion, 
   // The interval of a real limit is that of the threshold itself.
   const within = question.within ?? (isWhole ? undefined : 'none')
   const criterion = criterionOf(study, study.statesWindow, { ...question, within })
-  const steps = isWhole && question.smallest ? fewest(study, criterion, question) : bisected(study, criterion, question, options)
+  const steps =
+    isWhole && question.smallest ? fewest(study, criterion, question) : bisected(study, criterion, question, options)
   const { results, total: runs } = await runSteps(criterion, [steps], options)
   options.signal?.throwIfAborted()
   const { isDecided, mean, good, bad, probes } = results[0]!
   const open = probes.filter(({ test }) => test.verdict === 'open' || test.verdict === 'undecided')
-  const isNowhere = Number.isNaN(mean) && (good ?? bad) !== undefined && !open.some(({ holds }) => holds !== (good !== undefined))
+  const isNowhere = Number.isNaN(mean) && (probes[0]?.test.fails === true || probes.at(-1)?.test.verdict === 'meets')
   const ends = isWhole ? [good, ...open] : [good, bad]
   const { objective } = criterion
-  const meetsIn = ({ test }: Probe, i: number): boolean => i < test.runs.length && objective.excessOf(test.means(i, i + 1)) <= 0
+  const meetsIn = ({ test }: Probe, i: number): boolean =>
+    i < test.runs.length && objective.excessOf(test.means(i, i + 1)) <= 0
   const doubts = [
     ...(isDecided || isNowhere ? [] : whyUndecided(open, good !== undefined, bad !== undefined)),
     ...(good?.test.caveats ?? []),
@@ -134,7 +135,7 @@ function whyUndecided(open: readonly Probe[], hasGood: boolean, hasBad: boolean)
   const [easiest] = (side.length > 0 ? side : open).toSorted((a, b) => needs(a) - needs(b))
   const what =
     hasGood && hasBad
-      ? `Values within more than ${100 * widths.widest} % of the limit are undecided`
+      ? 'Values next to the limit are undecided'
       : `No value is shown to ${hasGood ? 'miss' : 'meet'} the objective`
   return [easiest === undefined ? `${what}.` : `${what}: ${easiest.test.reason}. ${easiest.test.remedy}`]
 }
@@ -172,10 +173,15 @@ function* bisected(
 ): Steps<Found> {
   const { model, description } = study
   const given = study.values[vary]!
-  const changeAt = (value: number): Assignment => ({ [vary]: typeof given === 'string' ? timesPattern(value, given) : value })
+  const changeAt = (value: number): Assignment => ({
+    [vary]: typeof given === 'string' ? timesPattern(value, given) : value,
+  })
   const isInVain = (probes: readonly Probe[]): boolean =>
     probes.length > mostInVain &&
-    probes.every(({ holds, test }, i) => !holds && (i === 0 || changesNothing(model, probes[i - 1]!.test, test, criterion.objective)))
+    probes.every(
+      ({ holds, test }, i) =>
+        !holds && (i === 0 || changesNothing(model, probes[i - 1]!.test, test, criterion.objective)),
+    )
   const { estimate: mean, ...found } = yield* findBoundary({
     ...criterion,
     start: typeof given === 'string' ? 1 : Number(given),

@@ -19,7 +19,10 @@ export function changesNothing(
   objective: Objective,
 ): boolean {
   const loads = (test: SequentialTest): string =>
-    JSON.stringify([test.overload?.loads, overloadsOf(model, test, objective).map(({ part, comes, does }) => [part, comes / does])])
+    JSON.stringify([
+      test.overload?.loads,
+      overloadsOf(model, test, objective).map(({ part, comes, does }) => [part, comes / does]),
+    ])
   const isSame = objective.expression.names.every((name) => {
     const [a = NaN, b = NaN] = [before, after].map(({ runs }) => runs[0]?.responses[name] ?? NaN)
     return Object.is(a, b) || Math.abs(a - b) <= chance * Math.max(Math.abs(a), Math.abs(b))
@@ -41,10 +44,14 @@ export function otherLimits(model: Model, test: SequentialTest, objective: Objec
   const known = overloadsOf(model, test, objective)
   if (known.length > 0) return known.map((one) => tellOverload(one, test.point!.parameters))
   const { responses = {}, remarks = [] } = test.runs[0] ?? {}
-  const seen = remarks.filter(({ kind, subject }) => (kind === 'censored' || kind === 'overloaded') && objective.concerns(subject))
+  const seen = remarks.filter(
+    ({ kind, subject }) => (kind === 'censored' || kind === 'overloaded') && objective.concerns(subject),
+  )
   if (seen.length > 0) return seen.map(({ text }) => text)
   return Object.keys(model.system?.parts ?? {}).flatMap((part) => {
     const refused = responses[`${part}.refused`] ?? 0
-    return refused > many && objective.concerns(part) ? [`${part} rejects ${Math.round(100 * refused)} % of its calls.`] : []
+    return refused > many && objective.concerns(part)
+      ? [`${part} rejects ${Math.round(100 * refused)} % of its calls.`]
+      : []
   })
 }

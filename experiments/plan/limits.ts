@@ -20,7 +20,11 @@ export function limitsOf({ usual, kinds, clients, load }: Scenario, sizes: Sizes
     return hasRate ? [[`${name}.rate`, timesPattern(times, rate)]] : []
   })
   if (rates.length === 0) return []
-  const { resolved } = resolveParameters(model, { ...values, ...('faults' in values && { faults: 'none' }), ...Object.fromEntries(rates) })
+  const { resolved } = resolveParameters(model, {
+    ...values,
+    ...('faults' in values && { faults: 'none' }),
+    ...Object.fromEntries(rates),
+  })
   return model.overloads!(resolved)
     .map(({ part, comes, does, needs, places }) => {
       const kind = kinds.get(model.system!.parts[part]!.part)!

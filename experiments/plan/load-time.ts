@@ -38,7 +38,13 @@ export function loadOfFaults(faults: readonly PartFault[], given: Given): Load {
   const others = faults.filter(({ kind }) => kind !== 'load')
   if (load === undefined) {
     if (lasts === undefined)
-      return { faults, ...timeOf(there, window), by: peakOf(there), ends: there.length > 0 && there.every(endsOnce), isPermanent: there.length === 0 }
+      return {
+        faults,
+        ...timeOf(there, window),
+        by: peakOf(there),
+        ends: there.length > 0 && there.every(endsOnce),
+        isPermanent: there.length === 0,
+      }
     if (there.length !== 1)
       throw new Error(`--for sets the duration of one load, but the study has ${there.length}: give --load too.`)
     const [one] = there as [PartFault]
@@ -51,7 +57,8 @@ export function loadOfFaults(faults: readonly PartFault[], given: Given): Load {
   const by = 'by' in load ? load.by : load.rate / usualRate!
   const before = there.length === 0 ? undefined : timeOf(there, window)
   const time = lasts ?? (before === undefined ? undefined : before.until - before.at)
-  if (time === undefined) return { faults, at: window.warmUp, until: window.horizon, by, ends: false, isPermanent: true }
+  if (time === undefined)
+    return { faults, at: window.warmUp, until: window.horizon, by, ends: false, isPermanent: true }
   const at = before?.at ?? window.warmUp
   const asked: PartFault = { kind: 'load', parts: clients, by, at, for: time }
   return { faults: [...others, asked], at, until: at + time, by, ends: true, isPermanent: false }

@@ -51,7 +51,12 @@ export interface PlanAnswer {
   /** The objective. */
   readonly until: string
   /** The load as a multiple of the usual one, with its start and end, s, and what it changes in each client part. */
-  readonly load: { readonly by: number; readonly from: number; readonly until: number; readonly scaled: readonly string[] }
+  readonly load: {
+    readonly by: number
+    readonly from: number
+    readonly until: number
+    readonly scaled: readonly string[]
+  }
   /** The parts in the order in which a growing load saturates them, according to the traffic equations. */
   readonly limits: readonly PartLimit[]
   /** Bottlenecks that keep the current system from meeting the objective. */

@@ -17,7 +17,10 @@ let folder: string
 beforeAll(() => void (folder = mkdtempSync(join(tmpdir(), 'plan-'))))
 afterAll(() => rmSync(folder, { recursive: true }))
 
-async function planOf(system: string, options: Omit<planning.PlanOptions, 'executor'> & scenarios.ScenarioOptions): Promise<planning.Plan> {
+async function planOf(
+  system: string,
+  options: Omit<planning.PlanOptions, 'executor'> & scenarios.ScenarioOptions,
+): Promise<planning.Plan> {
   const file = join(folder, 'study.yaml')
   writeFileSync(file, `title: A test\nrun: { warmUp: 10s, horizon: 310s }\nsystem:\n${system}`)
   const [{ plan }, { scenarioOf }, { serialExecutor }] = await Promise.all([

@@ -80,7 +80,17 @@ export async function plan(scenario: Scenario, options: PlanOptions): Promise<Pl
     const isAfter = load.ends && sizing.now.test.fails
     if (isAfter) onStep('Simulating recovery after the load')
     const retries = isAfter ? yield* compareRetries(scenario, retriesUnder) : []
-    const found = { scenario, objective, confidence, limits, ...sizing, unsupported, ...(margin && { margin }), retries, retriesUnder }
+    const found = {
+      scenario,
+      objective,
+      confidence,
+      limits,
+      ...sizing,
+      unsupported,
+      ...(margin && { margin }),
+      retries,
+      retriesUnder,
+    }
     if (options.draws !== true) return { found }
     onStep('Simulating the time series for the chart')
     try {
@@ -121,10 +131,16 @@ function doubtsOf(sizing: Sizing, { scenario, margin }: { scenario: Scenario; ma
       ({ kind, parts, at = 0 }) =>
         `The ${kind} fault of ${list(parts)} at ${time(at)} is left out: the plan covers only the load, from ${time(load.at)} to ${time(load.until)}. Move the fault into that time, or omit --for.`,
     ),
-    ...(open === undefined ? [] : [`It is undecided whether ${sizesText(open) || 'the current sizes'} would do: ${open.test.reason}. ${open.test.remedy}`]),
+    ...(open === undefined
+      ? []
+      : [
+          `It is undecided whether ${sizesText(open) || 'the current sizes'} would do: ${open.test.reason}. ${open.test.remedy}`,
+        ]),
     ...(stoppedAt === undefined || open !== undefined
       ? []
-      : [`The search reached its limit, and sizes that cost ${stoppedAt} or more are not ruled out. Enlarge some parts with --set first.`]),
+      : [
+          `The search reached its limit, and sizes that cost ${stoppedAt} or more are not ruled out. Enlarge some parts with --set first.`,
+        ]),
     ...(cheapest?.test.caveats ?? []),
     ...(atMargin && calibrationDoubts(study, atMargin.values).length > 0
       ? ['The headroom lies beyond what was measured for the calibration, and holds for the model alone.']

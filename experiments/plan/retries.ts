@@ -80,7 +80,11 @@ export function* compareRetries(scenario: Scenario, lasts: number): Steps<RetryO
     load.faults.map((fault) => (fault.kind === 'load' ? { ...fault, for: Math.min(lasts, Number(fault.for)) } : fault)),
   )
   const end = load.at + lasts
-  const runs = yield* overTime(scenario, settings.map((set) => ({ ...set, faults })), end + after)
+  const runs = yield* overTime(
+    scenario,
+    settings.map((set) => ({ ...set, faults })),
+    end + after,
+  )
   const observed = { from: load.at, end, horizon: end + after, lasts: load.until - load.at, clients }
   return settings.map((set, i) => ({ set, ...recoveryOf(runs[i]!, observed) }))
 }

@@ -65,7 +65,9 @@ export async function scenarioOf(file: string, options: ScenarioOptions): Promis
   const { parts } = study.model.system!
   const clients = Object.keys(parts).filter((part) => kinds.get(parts[part]!.part)!.suffers?.includes('load'))
   if (clients.length === 0) throw new Error(`${file}: the system has no client part whose load could change.`)
-  const reader = inputReader((path, mayBeLog) => library.readText(path, mayBeLog) ?? onDisk('.').readText(path, mayBeLog))
+  const reader = inputReader(
+    (path, mayBeLog) => library.readText(path, mayBeLog) ?? onDisk('.').readText(path, mayBeLog),
+  )
   const settingWith = (window: Pick<SingleRunOptions, 'warmUp' | 'horizon'>): SingleRunStudy =>
     withFiles(reader, () => settingOfStudy(study, { parameters: set, seed, replications, ...window }))
   const readWith = async (more: object): Promise<void> => {
@@ -88,9 +90,18 @@ export async function scenarioOf(file: string, options: ScenarioOptions): Promis
   const isOutside = ({ at = 0, ...fault }: PartFault, from: number, to: number): boolean =>
     at >= to || (typeof fault.for === 'number' && !('every' in fault) && at + fault.for <= from)
   const leftOut = faults.filter(
-    (one) => one.kind !== 'load' && isOutside(one, load.at, load.until) && !isOutside(one, usual.description.warmUp, usual.description.horizon),
+    (one) =>
+      one.kind !== 'load' &&
+      isOutside(one, load.at, load.until) &&
+      !isOutside(one, usual.description.warmUp, usual.description.horizon),
   )
-  return { ...known, setting, load, leftOut, scaled: load.by === 1 ? [] : clients.map((part) => scaledText(known, setting, part)) }
+  return {
+    ...known,
+    setting,
+    load,
+    leftOut,
+    scaled: load.by === 1 ? [] : clients.map((part) => scaledText(known, setting, part)),
+  }
 }
 
 /** The parameter of some clients that a permanent load multiplies; undefined if only a fault can change their load. */
@@ -140,7 +151,10 @@ function changed(source: StudySource, content: unknown): StudySource {
   }
 }
 
-function rateOf({ model, values, description }: SingleRunStudy, kinds: ReadonlyMap<string, PartKind>): number | undefined {
+function rateOf(
+  { model, values, description }: SingleRunStudy,
+  kinds: ReadonlyMap<string, PartKind>,
+): number | undefined {
   const { resolved } = resolveParameters(model, values)
   let sum = 0
   for (const [name, { part }] of Object.entries(model.system!.parts)) {

@@ -135,7 +135,11 @@ function* seemsEnough({ criterion }: SizingQuestion, { test }: Tried): Steps<boo
 function tried(question: SizingQuestion, chosen: Sizes, others = {}): Tried {
   const { setting } = question.scenario
   const changes = { ...withMost(question.sizes, setting.values, chosen), ...others }
-  const test = new SequentialTest(question.criterion, allowed(() => setting.at(changes).values), sideShare)
+  const test = new SequentialTest(
+    question.criterion,
+    allowed(() => setting.at(changes).values),
+    sideShare,
+  )
   return { ...changeTo(question, test), test }
 }
 
@@ -178,7 +182,11 @@ function raisedCeilings({ scenario: { setting, load }, sizes }: SizingQuestion):
 }
 
 /** The parts that most likely need more: those that are full or overloaded, and then the busiest. */
-function likeliestParts({ scenario, sizes, limits }: SizingQuestion, now: SequentialTest, full: readonly string[]): string[] {
+function likeliestParts(
+  { scenario, sizes, limits }: SizingQuestion,
+  now: SequentialTest,
+  full: readonly string[],
+): string[] {
   const responses = meansOf(now)
   const loadOf = (part: string): number => {
     const { fullAt = Infinity } = limits.find((limit) => limit.part === part) ?? {}
@@ -205,7 +213,9 @@ function fullParts({ scenario: { setting, kinds, clients }, sizes }: SizingQuest
   const { model, values } = setting
   const p = resolveParameters(model, values).resolved
   const limiting = bottlenecks(flowGraph(partsOf(model.system!, kinds), p), { p, responses: meansOf(test) })
-  return [...new Set(clients.flatMap((name) => limiting(name)))].filter((part) => sizes.some((size) => size.part === part))
+  return [...new Set(clients.flatMap((name) => limiting(name)))].filter((part) =>
+    sizes.some((size) => size.part === part),
+  )
 }
 
 /** What parts refuse whatever their sizes are: what a rate limiter does not let pass, for one. */

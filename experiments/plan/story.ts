@@ -22,7 +22,11 @@ interface Shown {
 
 /** The sizes whose change a plan shows, each as it is and as it would be enough. */
 function changesOf({ scenario, enough }: Shown): [parameter: string, now: number, then: number][] {
-  return Object.entries(enough[0]?.sizes ?? {}).map(([name, then]) => [name, Number(scenario.setting.values[name]), then])
+  return Object.entries(enough[0]?.sizes ?? {}).map(([name, then]) => [
+    name,
+    Number(scenario.setting.values[name]),
+    then,
+  ])
 }
 
 function successChart(plan: Shown): ChartSpec {
@@ -89,7 +93,14 @@ export function studyOfPlan(plan: Shown): Record<string, unknown> {
   const without = (map: object | undefined, names: readonly string[]): object =>
     Object.fromEntries(Object.entries(map ?? {}).filter(([name]) => name !== 'faults' && !names.includes(name)))
   const varied = changes.map(([name]) => name)
-  const set = { ...given, ...Object.fromEntries(held.filter((name) => !(name in given) || values[name] !== scenario.usual.values[name]).map((name) => [name, withNumbers(written(name))])) }
+  const set = {
+    ...given,
+    ...Object.fromEntries(
+      held
+        .filter((name) => !(name in given) || values[name] !== scenario.usual.values[name])
+        .map((name) => [name, withNumbers(written(name))]),
+    ),
+  }
   const fix = without({ ...study.content.fix, ...set }, varied)
   const derive = without(study.content.derive, [...varied, ...Object.keys(set)])
   const time = (seconds: number): string => `${seconds}s`

@@ -63,11 +63,7 @@ export interface SingleRunStudy extends PlannedStudy {
  * Prepares the replications of one setting of a model.
  * @throws when a parameter or the run length cannot be used
  */
-export function studyOfRun(
-  found: FoundModel,
-  options: SingleRunOptions,
-  written?: Written,
-): SingleRunStudy {
+export function studyOfRun(found: FoundModel, options: SingleRunOptions, written?: Written): SingleRunStudy {
   const { model } = found
   const { measure } = options
   const unknown = measure?.find((name) => metricNamed(model.metrics, name) === undefined)

@@ -33,6 +33,7 @@ const meanings: readonly (readonly [flag: string, words: string])[] = [
   ['UNSTABLE', 'no steady state'],
   ['SHORT', 'runs are too short'],
   ['FAILED', 'some runs failed'],
+  ['MORE-THAN', 'a lower bound: not recovered when a run ended'],
   ['CENSORED', 'biased low: many still waiting'],
   ['LAW', 'violates a law of the model'],
   ['FEWTAIL', 'rough: too few observations'],

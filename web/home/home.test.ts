@@ -17,11 +17,9 @@ describe('the example of the home page', async () => {
   it('is drawn just below the load at which it breaks, which its caption gives', async () => {
     const until = `clients.p99Latency <= ${breaking.latency}`
     const question = { vary: 'clients.rate', until, smallest: false, precision: 0.005 }
-    const { mean, halfWidth } = await findLimit(
-      studyOfRun({ model }, { parameters: {}, ...example.run }),
-      question,
-      { executor },
-    )
+    const { mean, halfWidth } = await findLimit(studyOfRun({ model }, { parameters: {}, ...example.run }), question, {
+      executor,
+    })
     expect([mean, halfWidth].map(Math.round)).toEqual([breaking.mean, breaking.halfWidth])
     expect(example.system.clients.rate).toBe(`${Math.floor(mean)}/s`)
   })

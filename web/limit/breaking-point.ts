@@ -68,7 +68,13 @@ export async function findBreakingPoint(
   const { findLimit } = await import('../../experiments/limit/find-limit.ts')
   const probes: Probe[] = []
   let isCutShort = false
-  const asked = { vary: load.parameter, until: objective.until.text, smallest: false, precision, atMost: budget.replications }
+  const asked = {
+    vary: load.parameter,
+    until: objective.until.text,
+    smallest: false,
+    precision,
+    atMost: budget.replications,
+  }
   const limit = await findLimit(studyOfSearch(setting.study), asked, {
     executor,
     signal,

@@ -47,7 +47,11 @@ export function tellLimit(answer: Answer): Told {
   const subject = verdict === 'none' ? it : withSmall(it)
   if (!Number.isNaN(mean)) return told(`${seems}${subject} ${holds} up to about `, mean, givesWay(answer))
   if (probes[0]!.holds) return told(`${seems}${subject} ${holds} at every load tried, up to `, largest(values), '')
-  return told(`${seems}${subject} misses the objective at every load tried, down to `, smallest(values), atLowest(answer))
+  return told(
+    `${seems}${subject} misses the objective at every load tried, down to `,
+    smallest(values),
+    atLowest(answer),
+  )
 }
 
 /** The first doubt, without the options of the command line. */

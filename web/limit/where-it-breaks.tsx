@@ -52,8 +52,9 @@ export function WhereItBreaks({ setting, search }: { readonly setting: Setting; 
         <summary>Objective: {objectiveInWords(model, question.objective)}</summary>
         <QuestionFields {...{ question, search }} />
         <p class="quiet">
-          A queue that keeps growing also misses the objective. ± reaches to the loads that are shown to meet and to miss it. The
-          same search on the command line{modelAlone(setting) === undefined && ', with the saved study file'}:
+          A queue that keeps growing also misses the objective. ± reaches to the loads that are shown to meet and to
+          miss it. The same search on the command line
+          {modelAlone(setting) === undefined && ', with the saved study file'}:
         </p>
         <code>{commandOf(state?.is === 'done' ? state.answer : question)}</code>
       </details>

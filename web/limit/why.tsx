@@ -73,7 +73,10 @@ export function Why({ setting, results, search, onSet }: WhyProps) {
           Why
         </h2>
         <p class="reason">
-          <strong>{shown.doubts.length === 0 ? headline : headline.replace(/^It holds/, 'It holds in these runs')}</strong> {sentences.filter(Boolean).join(' ')}
+          <strong>
+            {shown.doubts.length === 0 ? headline : headline.replace(/^It holds/, 'It holds in these runs')}
+          </strong>{' '}
+          {sentences.filter(Boolean).join(' ')}
         </p>
         <Bars bars={bars} />
         <p class="quiet small">{footnote(shown)}</p>

@@ -9,7 +9,9 @@ const subjectOf = (content: Content): Content =>
 
 /** Replications and window, without what is for sweeps alone. */
 function runOf({ run = {} }: Content): Content['run'] {
-  const kept = ['warmUp', 'horizon', 'replications', 'seed', 'confidence', 'pairs'].filter((key) => run[key] !== undefined)
+  const kept = ['warmUp', 'horizon', 'replications', 'seed', 'confidence', 'pairs'].filter(
+    (key) => run[key] !== undefined,
+  )
   return Object.fromEntries(kept.map((key) => [key, run[key]]))
 }
 

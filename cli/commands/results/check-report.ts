@@ -75,7 +75,10 @@ export function claimTable(checked: readonly CheckedClaim[]): string {
       formatNumber(place.left),
       formatNumber(place.right),
       place.verdict === 'PASS' && places.length > 1
-        ? placeText({ ...place, reason: places.find(({ reason }) => reason !== '')?.reason ?? '' }, undefined).replace('PASS', `PASS at all ${places.length}`)
+        ? placeText({ ...place, reason: places.find(({ reason }) => reason !== '')?.reason ?? '' }, undefined).replace(
+            'PASS',
+            `PASS at all ${places.length}`,
+          )
         : placeText(place, index === 0 && verdict === 'UNDECIDED' ? needed : place.needed),
     ])
   })

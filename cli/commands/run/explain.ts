@@ -2,7 +2,13 @@ import { planOf } from '../../../experiments/design/plan.ts'
 import { roundedQuantity } from '../../../models/contract/quantity.ts'
 import type { Command } from '../../options/command.ts'
 import { makeRun } from '../../options/chosen-executor.ts'
-import { beyondCalibration, positiveInteger, settingOf, type SettingOptions, type ThreadOptions } from '../../options/options.ts'
+import {
+  beyondCalibration,
+  positiveInteger,
+  settingOf,
+  type SettingOptions,
+  type ThreadOptions,
+} from '../../options/options.ts'
 import { print, warn } from '../../terminal/terminal.ts'
 import { largest, smallest } from '../../../analysis/extremes.ts'
 

@@ -60,9 +60,16 @@ async function limit(name: string, options: LimitOptions): Promise<void> {
   const end = (patternOf(study, vary)?.end ?? Infinity) / made.mean
   const ends = `At this load the log ends at t=${Number(end.toPrecision(3))} s and arrivals stop: use a shorter --horizon.`
   const doubts = [...made.doubts, ...(end < study.description.horizon ? [ends] : [])]
-  const found: Limit = { ...made, ...(unsupported.length > 0 && { verdict: 'undecided' }), doubts: [...unsupported, ...doubts] }
+  const found: Limit = {
+    ...made,
+    ...(unsupported.length > 0 && { verdict: 'undecided' }),
+    doubts: [...unsupported, ...doubts],
+  }
   if (options.json === true) print(JSON.stringify(asJson(study, question, found), undefined, 2))
-  else print(`${unsupported.length > 0 ? `Undecided. ${unsupported.join('\n')}\n\n` : ''}${inWords(study, question, found)}`)
+  else
+    print(
+      `${unsupported.length > 0 ? `Undecided. ${unsupported.join('\n')}\n\n` : ''}${inWords(study, question, found)}`,
+    )
   doubts.forEach(warn)
   if (made.verdict === 'none') note(nowhere(study, question, made))
   if (found.verdict !== 'found') process.exitCode = exitCodes.incomplete
@@ -113,13 +120,15 @@ function inWords(study: SingleRunStudy, { vary, until, smallest, within = '5%' }
   const sure = `The objective ${list(shown)}, with a probability of ${percent(description.confidence)}${tolerance}. `
   const made = `${shown.length === 0 ? '' : sure}${many(runs, 'run')}, ${replications} of them at the limit.`
   if (Number.isNaN(mean)) return `${which}: ${verdict === 'none' ? 'not found' : 'undecided'}\n\n${made}`
-  const interval = kind === 'integer' || Number.isNaN(halfWidth) ? '' : ` ± ${written(Number(halfWidth.toPrecision(2)))}`
+  const interval =
+    kind === 'integer' || Number.isNaN(halfWidth) ? '' : ` ± ${written(Number(halfWidth.toPrecision(2)))}`
   const average = pattern === undefined ? '' : `, which is ${format(rounded(mean * pattern.rate))} on average`
   return `${which}: ${verdict === 'found' ? '' : 'undecided; the estimate is '}${written(mean)}${interval}${average}\n\n${made}`
 }
 
 function nowhere({ model }: SingleRunStudy, { vary }: LimitQuestion, { limitedBy }: Limit): string {
   const what = model.parameters[vary]!.kind === 'integer' ? 'number' : 'value'
-  if (limitedBy !== undefined) return [`No ${what} of ${vary} that was tried meets the objective.`, ...limitedBy].join(' ')
+  if (limitedBy !== undefined)
+    return [`No ${what} of ${vary} that was tried meets the objective.`, ...limitedBy].join(' ')
   return `The objective holds at every ${vary} that was tried: start from another value with --set ${vary}=..., or change the objective.`
 }

@@ -17,7 +17,8 @@ const percent = (share: number): string =>
 /** The answer as a page: what breaks, what is enough, how sure that is, and what comes afterwards. */
 export function planText(plan: Plan, isPriced = false): string {
   const { unsupported, doubts } = plan
-  const first = unsupported.length === 0 ? [] : [`Undecided. ${unsupported.join('\n')}`, 'What follows holds for the model alone.']
+  const first =
+    unsupported.length === 0 ? [] : [`Undecided. ${unsupported.join('\n')}`, 'What follows holds for the model alone.']
   const answers = [...first, ...answer(plan), doubts.slice(unsupported.length).join('\n')]
   return [...answers, comparison(plan, isPriced), margins(plan), afterwards(plan), method(plan)]
     .filter((text) => text !== '')
@@ -30,13 +31,18 @@ function answer(plan: Plan): string[] {
   const [best] = enough
   const lines = (...all: string[]): string[] => [all.filter((line) => line !== '').join('\n')]
   if (now.test.verdict === 'meets')
-    return [`${unsupported.length === 0 ? 'Nothing breaks' : 'The model needs no change'} under ${loadText(plan)}: ${text} holds with the current sizes.`]
+    return [
+      `${unsupported.length === 0 ? 'Nothing breaks' : 'The model needs no change'} under ${loadText(plan)}: ${text} holds with the current sizes.`,
+    ]
   if (best !== undefined) return lines(whatBreaks(plan), `Enough: ${sizes(best, plan)}.`)
   if (undecided.length > 0 || plan.stoppedAt !== undefined)
     return lines(whatBreaks(plan), `Undecided: no size is shown to meet ${text} under ${loadText(plan)}.`)
   const nowhere = `No size is enough for ${text} under ${loadText(plan)}.`
   if (!ample!.test.fails) return [nowhere, `${whatBreaks(plan)} No size that was tried helps.`.trim()]
-  const figures = ample!.test.figures().map((one) => `${one.metric} is ${figure(one)}`).join(', ')
+  const figures = ample!.test
+    .figures()
+    .map((one) => `${one.metric} is ${figure(one)}`)
+    .join(', ')
   const refusing = Object.entries(refuses).map(([part, share]) => `${part} rejects ${percent(share)} of its calls`)
   const itself = failsByFaults ? 'the objective holds without the faults' : 'that is the service time alone'
   const why = refusing.length === 0 || failsByFaults ? itself : refusing.join(', ')
@@ -57,7 +63,9 @@ const loadText = ({ scenario: { load } }: Plan): string =>
 
 /** What there is beside what is enough. */
 function comparison({ enough, now, tooFew, undecided, scenario }: Plan, isPriced: boolean): string {
-  const others = [...(tooFew === undefined ? [] : [tooFew]), ...undecided.slice(0, 1), ...enough].filter(({ test }) => test !== now.test)
+  const others = [...(tooFew === undefined ? [] : [tooFew]), ...undecided.slice(0, 1), ...enough].filter(
+    ({ test }) => test !== now.test,
+  )
   const rows = [now, ...others].map((tried) => [
     sizesText(tried) || 'current',
     ...tried.test.figures().map(figure),
@@ -100,7 +108,8 @@ function afterwards({ retries, retriesUnder, scenario: { load, study } }: Plan):
 }
 
 const standing = ({ test: { verdict } }: Tried): string =>
-  ({ meets: 'enough', misses: 'not enough', overloaded: 'not enough: its queues grow' })[verdict as string] ?? 'undecided'
+  ({ meets: 'enough', misses: 'not enough', overloaded: 'not enough: its queues grow' })[verdict as string] ??
+  'undecided'
 
 const settings = ({ set }: RetryOutcome, { parameters }: Plan['scenario']['study']['model']): string =>
   Object.entries(set)

@@ -9,7 +9,13 @@ import { hasCode } from '../../../models/contract/parts/description.ts'
 import { resolveParameters } from '../../../models/contract/resolve.ts'
 import type { Command } from '../../options/command.ts'
 import { chosenExecutor } from '../../options/chosen-executor.ts'
-import { beyondCalibration, positiveInteger, settingOf, type SettingOptions, type ThreadOptions } from '../../options/options.ts'
+import {
+  beyondCalibration,
+  positiveInteger,
+  settingOf,
+  type SettingOptions,
+  type ThreadOptions,
+} from '../../options/options.ts'
 import { Interrupted } from '../../terminal/interrupt.ts'
 import { exitCodes, note, print, stop, warn } from '../../terminal/terminal.ts'
 
@@ -119,7 +125,9 @@ async function makeRuns(study: SingleRunStudy, options: RunOptions): Promise<Run
   if (isAsked && !isFollowed) note('No latency breakdown: the system is overloaded.')
   const { replications, limits } = study.rules
   const chosen =
-    options.real === true ? await executorForReal(study) : await chosenExecutor(replications.max, { ...options, limits })
+    options.real === true
+      ? await executorForReal(study)
+      : await chosenExecutor(replications.max, { ...options, limits })
   const executor = isFollowed ? followingTheFirst(chosen) : chosen
   const made: RunRecord[] = []
   try {

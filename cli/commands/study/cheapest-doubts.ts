@@ -69,4 +69,3 @@ export function beyondCalibration({ study }: CheapestQuestion, search: Search): 
   const { point } = search.answer ?? search.trials.findLast((trial) => trial.point !== undefined) ?? {}
   return point === undefined ? [] : calibrationDoubts(study, point.parameters)
 }
-

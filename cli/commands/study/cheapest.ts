@@ -48,7 +48,8 @@ export async function cheapest(name: string, options: CheapestOptions): Promise<
     const simulated = searches.flatMap(({ trials }) => trials.filter(({ runs }) => runs.length > 0)).length
     const designs = searches.reduce((sum, { space }) => sum + space.size, 0)
     const earlier = reused === 0 ? '' : ` (${reused} reused)`
-    if (unsupported.length > 0) print(`Undecided. ${unsupported.join('\n')}\n\nWhat follows holds for the model alone.\n`)
+    if (unsupported.length > 0)
+      print(`Undecided. ${unsupported.join('\n')}\n\nWhat follows holds for the model alone.\n`)
     print(inWords(question, searches))
     print(
       `${many(total, 'run')}${earlier} at ${simulated} of ${many(Math.max(simulated, designs), 'design')}. Results: ${out}/${designsFile}`,

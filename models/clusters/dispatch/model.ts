@@ -4,7 +4,7 @@ import { Balancer, Cache, copies, OpenClients, type Service, Station } from '../
 import { reported } from '../../shared/balancing/reported.ts'
 import { localityAware } from './locality.ts'
 import { parameterProblem, dependsOn, parameters, type Settings } from './parameters.ts'
-import { formulas, load, queues } from './theory.ts'
+import { formulas, load, queues, slow } from './theory.ts'
 
 export default defineModel({
   name: 'clusters/dispatch',
@@ -21,7 +21,7 @@ export default defineModel({
     hits: { unit: '1', doc: 'Cache hit ratio: fraction of requests that find their file in memory.' },
   },
   theory: formulas,
-  laws: { load, queues },
+  laws: { load, queues, slow },
   run: { warmUp: 100, horizon: 1100, replications: 10 },
   check: parameterProblem,
   build(sim, p) {

@@ -2,6 +2,7 @@ import type { OpenQueue } from '../../contract/open-queue.ts'
 import { math } from '../../../engine/index.ts'
 import { isExponential } from '../../contract/durations.ts'
 import { erlangWait } from '../../contract/formulas/erlang.ts'
+import { fading, type SlowTime } from '../../contract/slow-times.ts'
 import { pollaczekKhinchine } from '../../shared/formulas/pollaczek-khinchine.ts'
 import type { Settings } from './parameters.ts'
 
@@ -48,4 +49,11 @@ export function queues({ policy, rate, work, servers }: Settings): readonly Open
   return [
     isApart ? { rate: rate / servers, service: work, servers: 1, copies: servers } : { rate, service: work, servers },
   ]
+}
+
+/** All requests of one load period go to the servers that seemed idle, at worst to a single one, which then has to work them off. */
+export function slow({ policy, rate, work, loadPeriod }: Settings): readonly SlowTime[] {
+  if (policy !== 'least-loaded' || loadPeriod === 0) return []
+  const herd = Math.max(loadPeriod, rate * loadPeriod * work.mean)
+  return [fading('the bursts that old load reports send to one server', herd)]
 }

@@ -1,0 +1,68 @@
+import { describe, expect, it } from 'vitest'
+import { type Condition, type Evidence, judge } from './judge.ts'
+
+const atMost = (most: number): Condition => ({
+  holds: (_, { x }) => (x!.high <= most ? true : x!.low > most ? false : undefined),
+})
+const atLeast = (least: number): Condition => ({
+  holds: (_, { x }) => (x!.low >= least ? true : x!.high < least ? false : undefined),
+})
+
+function evidence(unit: string, estimate: number, half: number, ...flags: string[]): Evidence[] {
+  const ends = { low: estimate - half, high: estimate + half }
+  return [{ metric: 'x', unit, estimate, ...ends, confidence: 0.95, replications: 10, flags }]
+}
+
+describe('the judge', () => {
+  it('decides by the whole interval, and says how many replications would', () => {
+    expect(judge(atMost(2), evidence('s', 1, 0.5))).toEqual({ verdict: 'holds', reason: '' })
+    expect(judge(atMost(0.4), evidence('s', 1, 0.5)).verdict).toBe('fails')
+    // An interval that is five times too wide takes 25 times the runs; the judge counts in steps of a quarter.
+    const { verdict, needed } = judge(atMost(1.1), evidence('s', 1, 0.5))
+    expect(verdict).toBe('undecided')
+    expect(needed).toBeGreaterThanOrEqual(250)
+    expect(needed).toBeLessThanOrEqual(313)
+  })
+
+  it('takes a share that is 1 in all runs for no more than its bound', () => {
+    const none = evidence('1', 1, 0, 'AT-LEAST=0.99')
+    expect(judge(atLeast(0.98), none).verdict).toBe('holds')
+    const { verdict, reason, needed } = judge(atLeast(0.9999), none)
+    expect([verdict, reason]).toEqual(['undecided', 'x is 1 in all runs, which shows only that it is at least 0.99'])
+    expect(needed).toBeGreaterThanOrEqual(1000)
+    expect(needed).toBeLessThanOrEqual(1250)
+  })
+
+  it('lets "never" hold until a run shows otherwise, and says that it is not proven', () => {
+    expect(judge(atLeast(1), evidence('1', 1, 0, 'AT-LEAST=0.99'))).toEqual({
+      verdict: 'holds',
+      reason: expect.stringContaining('no number of runs can show that it is exactly 1'),
+    })
+  })
+
+  it('gives a single failure the interval of Poisson, on the small side', () => {
+    // One run in ten has it, so the standard error equals the mean. One event allows 5.57 at 95 %.
+    const one = evidence('1', 0.999, 2.262 * 0.001, 'FEW-EVENTS')
+    expect(judge(atLeast(0.995), one)).toMatchObject({ verdict: 'undecided', reason: 'x rests on too few events' })
+    expect(judge(atLeast(0.994), one).verdict).toBe('holds')
+  })
+
+  it.each(['SHORT', 'CENSORED=5', 'UNSTABLE', 'MORE-THAN=1'])('takes a time that is %s for a lower bound', (flag) => {
+    expect(judge(atMost(1000), evidence('s', 1, 0.1, flag))).toMatchObject({
+      verdict: 'undecided',
+      wants: 'longer runs',
+    })
+    expect(judge(atMost(0.5), evidence('s', 1, 0.1, flag)).verdict).toBe('fails')
+  })
+
+  it('wants more runs for a percentile with too few observations, and decides nothing after failed runs', () => {
+    expect(judge(atMost(9), evidence('s', 1, 0.1, 'FEWTAIL=40'))).toMatchObject({
+      verdict: 'undecided',
+      wants: 'more runs',
+    })
+    expect(judge(atMost(9), evidence('s', 1, 0.1, 'FAILED=2'))).toEqual({
+      verdict: 'undecided',
+      reason: '2 runs failed',
+    })
+  })
+})

@@ -1,0 +1,160 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { checkClaims } from '../../analysis/claims/check-claims.ts'
+import { findCheapest } from '../../experiments/cheapest/find-cheapest.ts'
+import { readQuestion } from '../../experiments/cheapest/read-question.ts'
+import { serialExecutor } from '../../experiments/executor/serial.ts'
+import { findLimit } from '../../experiments/limit/find-limit.ts'
+import { plan } from '../../experiments/plan/plan.ts'
+import { scenarioOf } from '../../experiments/plan/scenario.ts'
+import { loadStudy } from '../../experiments/study/files/load-study.ts'
+import { singleRun } from '../../experiments/study/files/named-model.ts'
+import { readClaim } from '../../experiments/study/read-claim.ts'
+import { runStudy } from '../../experiments/sweep/run-study.ts'
+import { countOf, matching, runProgram } from '../program.ts'
+import { type Case, caseOf, kinds, requests, root } from './cases.ts'
+
+const usage = `Asks check, limit, plan and best questions with known answers, and counts the wrong and the undecided ones.
+  npm run bench:verdicts -- [--filter COMMAND] [--cases 200] [--seed verdicts] [--each]
+--each prints every case; otherwise only those that count against a bar. The exit code is 1 if a bar is missed.`
+
+const bars = { wrong: 0.05, decided: 0.9 }
+/** Replications of one setting: the budget of a search, and what `check` is given. */
+const atMost = 100
+/** A case is within the budget if so many deciding requests are expected in it: a Poisson count then has an error of 3 %. */
+const enoughEvents = 1000
+/** A case is clear if the truth is this factor or more from the threshold. */
+const clear = 1.2
+
+/** What a command has said of one case. */
+interface Outcome {
+  readonly isDecided: boolean
+  /** Whether it has given an answer that the truth contradicts, however slightly. */
+  readonly isWrong: boolean
+  readonly isWarned: boolean
+  readonly isClear: boolean
+  readonly text: string
+  /** Of one run, where that is not `requests`. */
+  readonly requests?: number
+}
+
+const executor = serialExecutor({})
+const folder = mkdtempSync(join(tmpdir(), 'meanwhile-verdicts-'))
+
+function saved(study: object): string {
+  const file = join(folder, 'case.yaml')
+  writeFileSync(file, JSON.stringify(study))
+  return file
+}
+
+function trueSize({ ratio }: Case): number {
+  let size = 1
+  while (ratio(1, size) > 1) size++
+  return size
+}
+
+const isFar = (ratio: number): boolean => ratio >= clear || ratio <= 1 / clear
+
+function sized(one: Case, found: number | undefined, isDecided: boolean, doubts: readonly string[]): Outcome {
+  const truth = trueSize(one)
+  const isClear = isFar(one.ratio(1, truth)) && (truth === 1 || isFar(one.ratio(1, truth - 1)))
+  const text = `${found ?? 'none'} for ${truth}. ${doubts.join(' ')}`
+  return { isDecided, isWrong: isDecided && found !== truth, isWarned: doubts.length > 0, isClear, text }
+}
+
+const commands: Record<string, (one: Case, index: number) => Promise<Outcome>> = {
+  async check(one, index) {
+    // Half of the claims are false.
+    const size = Math.max(1, trueSize(one) - (Math.floor(index / kinds.length) % 2))
+    const claims = [{ claim: 'It holds.', expect: one.until }]
+    const study = await loadStudy(saved({ ...one.study(1, size, { replications: atMost }), claims }))
+    const { runs, summary, description } = (await runStudy(study, { executor })).findings!
+    const { verdict, places } = checkClaims(description, runs, claims, 'case', readClaim, summary)[0]!
+    const [ratio, { reason }] = [one.ratio(1, size), places[0]!]
+    const isDecided = verdict !== 'UNDECIDED'
+    const text = `${verdict} at ${ratio.toPrecision(3)} times the threshold. ${reason}`
+    const isWrong = isDecided && (verdict === 'PASS') !== ratio <= 1
+    return {
+      isDecided,
+      isWrong,
+      isWarned: reason !== '',
+      isClear: isFar(ratio),
+      text,
+      requests: one.rate * (runs[0]!.horizon - runs[0]!.warmUp),
+    }
+  },
+  async limit(one, index) {
+    const isOfLoad = one.kind !== 'retries' && Math.floor(index / kinds.length) % 2 === 0
+    const size = isOfLoad ? trueSize(one) : 2
+    const study = await singleRun(saved(one.study(1, size)), { parameters: {} })
+    const vary = isOfLoad ? 'clients.rate' : one.size
+    const question = { vary, until: one.until, smallest: !isOfLoad, precision: 0.005, atMost }
+    const { verdict, mean, halfWidth, doubts } = await findLimit(study, question, { executor })
+    const isDecided = verdict !== 'undecided'
+    if (!isOfLoad) return sized(one, mean, isDecided, doubts)
+    const truth = root((load) => -one.ratio(load, size), -1, [1, 100])
+    const isWrong = isDecided && !(Math.abs(mean - truth * one.rate) <= halfWidth)
+    // A limit counts as found within 10 %, so the metric has to tell loads apart that are half as far from it.
+    const isClear = isFar(one.ratio(1.05 * truth, size)) && isFar(one.ratio(0.95 * truth, size))
+    const text = `${mean / one.rate} ± ${halfWidth / one.rate} for ${truth}. ${doubts.join(' ')}`
+    return { isDecided, isWrong, isWarned: doubts.length > 0, isClear, text }
+  },
+  async plan(one) {
+    const scenario = await scenarioOf(saved(one.study(0.5, 2)), { load: { by: 2 } })
+    const { verdict, enough, doubts } = await plan(scenario, { until: one.until, atMost, executor })
+    const found = enough[0] && (enough[0].sizes[one.size] ?? 2)
+    return sized(one, found, verdict !== 'undecided', doubts)
+  },
+  async best(one) {
+    const question = await readQuestion(saved(one.study(1, 2)), { minimise: one.size, until: one.until, atMost })
+    const { answer, leftOpen, stoppedAt } = (await findCheapest(question, { executor })).searches[0]!
+    const doubts = [...leftOpen.slice(0, 1).map(({ reason = '' }) => reason), ...(answer?.caveats ?? [])]
+    return sized(one, answer?.cost, leftOpen.length === 0 && stoppedAt === undefined, doubts)
+  },
+}
+
+await runProgram(usage, { filter: '', cases: '200', seed: 'verdicts', each: false }, async (options) => {
+  const count = countOf('--cases', options.cases)
+  const rows = [
+    '| command | cases | decided | wrong | wrong without a warning | clear and within the budget | decided of these |',
+    '|---|---|---|---|---|---|---|',
+  ]
+  try {
+    for (const { name } of matching(
+      Object.keys(commands).map((name) => ({ name })),
+      options.filter,
+    )) {
+      // Attempts are no size of a plan.
+      const own = kinds.filter((kind) => name !== 'plan' || kind !== 'retries')
+      const all: (Outcome & { isDue: boolean })[] = []
+      for (let i = 0; i < count; i++) {
+        const one = caseOf(`${options.seed}/${name}/${i}`, own[i % own.length]!)
+        const outcome = await commands[name]!(one, i)
+        const isDue =
+          outcome.isClear && !one.isShort && one.deciding * (outcome.requests ?? requests) * atMost >= enoughEvents
+        all.push({ ...outcome, isDue })
+        const fault = outcome.isWrong ? 'WRONG' : isDue && !outcome.isDecided ? 'UNDECIDED' : ''
+        if (options.each || fault !== '')
+          console.error(`${name} ${i}, ${one.kind}, ${one.until}: ${fault} ${outcome.text}`)
+      }
+      const where = (test: (one: (typeof all)[number]) => boolean): number => all.filter(test).length
+      const silent = where(({ isWrong, isWarned }) => isWrong && !isWarned)
+      const [due, met] = [where(({ isDue }) => isDue), where(({ isDue, isDecided }) => isDue && isDecided)]
+      const cells = [
+        name,
+        count,
+        where(({ isDecided }) => isDecided),
+        where(({ isWrong }) => isWrong),
+        silent,
+        due,
+        met,
+      ]
+      rows.push(`| ${cells.join(' | ')} |`)
+      if (silent > bars.wrong * count || met < bars.decided * due) process.exitCode = 1
+    }
+  } finally {
+    rmSync(folder, { recursive: true })
+  }
+  console.log(rows.join('\n'))
+})

@@ -1,0 +1,96 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { Worker } from 'node:worker_threads'
+import fc from 'fast-check'
+import { afterAll, beforeAll, expect, it, vi } from 'vitest'
+import { replicationOf, type RunSpec } from '../experiments/design/plan.ts'
+import { loadStudy } from '../experiments/study/files/load-study.ts'
+import { run } from '../experiments/study/run-schema.ts'
+import { studySchema } from '../experiments/study/schema.ts'
+import { makeProgram } from './program.ts'
+import { keys, randomStudies, runKeys, withoutEffect } from './testing/random-studies.ts'
+import { runHere } from './testing/run-here.ts'
+
+const before = process.cwd()
+beforeAll(() => process.chdir(mkdtempSync(join(tmpdir(), 'meanwhile-settings-'))))
+afterAll(() => {
+  const folder = process.cwd()
+  process.chdir(before)
+  rmSync(folder, { recursive: true })
+})
+
+it('has random values for every key of a study that changes its runs', () => {
+  const known = (random: object, others: string): string[] => [...Object.keys(random), ...others.split(' ')].sort()
+  expect(Object.keys(studySchema.shape).sort()).toEqual(known(keys, `${withoutEffect.keys} model run`))
+  expect(Object.keys(run.shape).sort()).toEqual(known(runKeys, withoutEffect.runKeys))
+})
+
+/** Given to each command that has the option. */
+const options = {
+  '--until': ['clients.meanLatency <= 1s'],
+  '--vary': ['web.servers'],
+  '--minimise': ['web.servers'],
+  '--jobs': ['1'],
+  '--by': ['2'],
+  '--fresh': [],
+}
+/** What searches change. */
+const searched = ['web.servers', 'clients.pace']
+
+/** The words of every command that takes a study. */
+const calls = makeProgram()
+  .commands.filter(({ registeredArguments: [first] }) => first?.required && /^(study|model)$/.test(first.name()))
+  .map((command) => {
+    const name = command.name()
+    const has = (flag: string): boolean => command.options.some(({ long }) => long === flag)
+    const given = Object.entries(options).filter(([flag]) => has(flag) && !(flag === '--vary' && has('--minimise')))
+    return [name, 'study.yaml', ...given.flat(2), ...(name === 'limit' ? ['--smallest'] : [])]
+  })
+
+/** What a command says, and the runs that it sends to its workers. */
+async function observed(words: readonly string[]) {
+  const sent = vi.spyOn(Worker.prototype, 'postMessage')
+  try {
+    const said = await runHere(...words)
+    return { ...said, specs: sent.mock.calls.flatMap(([batch]) => (batch as { specs?: RunSpec[] }).specs ?? []) }
+  } finally {
+    sent.mockRestore()
+  }
+}
+
+/** The run that a sweep makes in its place. */
+async function ofSweep({ parameters, replication }: RunSpec): Promise<RunSpec> {
+  const set = Object.fromEntries(searched.map((name) => [name, String(parameters[name])]))
+  return replicationOf(await loadStudy('study.yaml', set), replication)
+}
+
+it('runs in every command what a sweep runs, or describes that', async () => {
+  const property = fc.asyncProperty(randomStudies, async (study) => {
+    writeFileSync('study.yaml', JSON.stringify(study))
+    const running: string[] = []
+    for (const words of calls) {
+      const { specs } = await observed(words)
+      if (specs.length > 0) running.push(words[0]!)
+      // A series begins at 0, and `long-run` chooses its own length.
+      const compared = ['parameters', 'seed', ...(words[0] === 'long-run' ? [] : ['horizon'])] as (keyof RunSpec)[]
+      for (const spec of [...specs.slice(0, 2), ...specs.slice(-2)]) {
+        const expected = await ofSweep(spec)
+        for (const key of spec.intervals === undefined ? [...compared, 'id' as const] : compared)
+          expect(spec[key], `${words[0]}: ${key}`).toEqual(expected[key])
+      }
+    }
+    expect(running).toEqual(expect.arrayContaining(['run', 'explain', 'limit', 'plan', 'best', 'sweep']))
+
+    const answer = async (): Promise<string> => (await runHere('describe', 'study.yaml')).out.split('\nParameter')[0]!
+    const asWritten = await answer()
+    const { points, model } = await loadStudy('study.yaml')
+    const fix = Object.entries(points[0]!).filter(([name, value]) => value !== model.parameters[name]!.default)
+    writeFileSync(
+      'study.yaml',
+      JSON.stringify({ ...study, vary: undefined, derive: undefined, fix: Object.fromEntries(fix) }),
+    )
+    expect(asWritten).toBe(await answer())
+  })
+  await fc.assert(property, { seed: 56, numRuns: process.env['CI'] === undefined ? 2 : 8, endOnFailure: true })
+}, 240_000)

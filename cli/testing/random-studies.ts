@@ -1,0 +1,48 @@
+/** Random studies of one design point, each with a random choice of the keys that change what is run. */
+import fc from 'fast-check'
+
+const time = (least: number, most: number): fc.Arbitrary<string> =>
+  fc.integer({ min: least, max: most }).map((ms) => `exponential(${ms}ms)`)
+
+/** Values of the keys of a study. A test fails for a key of the schema that is neither here nor among `withoutEffect`. */
+export const keys = {
+  system: fc.record({ rate: fc.integer({ min: 2, max: 5 }), hasClasses: fc.boolean() }).map(({ rate, hasClasses }) => ({
+    clients: { part: 'open-clients', rate, calls: 'web', ...(hasClasses && { class: { read: 0.8, write: 0.2 } }) },
+    web: { part: 'station', servers: 2, work: '1ms', calls: 'db' },
+    db: { part: 'station', servers: 'unlimited', work: '1ms' },
+  })),
+  fix: fc.record({ 'web.work': time(5, 20) }),
+  derive: fc
+    .integer({ min: 1, max: 3 })
+    .map((ms) => ({ each: `${ms}ms`, 'db.work': 'exponential(each * web.servers)' })),
+  vary: fc.record({ 'web.holds': fc.constant([false]) }),
+  faults: fc.integer({ min: 2, max: 4 }).map((by) => [{ kind: 'slow', part: 'db', by }]),
+}
+
+export const runKeys = {
+  warmUp: fc.integer({ min: 1, max: 3 }),
+  horizon: fc.integer({ min: 70, max: 90 }),
+  replications: fc.constantFrom(4, 6),
+  seed: fc.constantFrom('a', 'b', 7),
+  confidence: fc.constantFrom(0.9, 0.99),
+  pairs: fc.constant('antithetic'),
+  limits: fc.constant({ time: '1min' }),
+}
+
+/** Keys that choose among several design points, describe a study, or say what is done with its runs. */
+export const withoutEffect = {
+  keys: 'title question description together where also skip design measure charts measured calibrated claims opening lesson accept',
+  runKeys: 'intervals control series budget',
+}
+
+/** Every key is in most of them. */
+export const randomStudies = fc
+  .tuple(
+    fc.record(keys),
+    fc.record(runKeys),
+    fc.subarray([...Object.keys(keys).slice(1), ...Object.keys(runKeys)], { maxLength: 4 }),
+  )
+  .map(([top, run, left]) => {
+    const kept = (map: object): object => Object.fromEntries(Object.entries(map).filter(([key]) => !left.includes(key)))
+    return { title: 'Random', ...kept(top), run: kept(run) }
+  })

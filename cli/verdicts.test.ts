@@ -1,0 +1,205 @@
+/** Questions with known answers, through the commands. Unless a test says otherwise, the answers are those of Erlang C. */
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { runHere } from './testing/run-here.ts'
+
+const before = process.cwd()
+beforeAll(() => process.chdir(mkdtempSync(join(tmpdir(), 'meanwhile-verdicts-'))))
+afterAll(() => {
+  const folder = process.cwd()
+  process.chdir(before)
+  rmSync(folder, { recursive: true })
+})
+
+function study(name: string, text: string): string {
+  writeFileSync(`${name}.yaml`, text)
+  return `${name}.yaml`
+}
+
+/** The JSON that a command prints, and its exit code. */
+async function ask(...words: string[]) {
+  const { out, err, code } = await runHere(...words, '--json', ...(words[0] === 'check' ? [] : ['--jobs', '1']))
+  expect(code, err).not.toBe(1)
+  return { ...JSON.parse(out), code }
+}
+
+/** The fewest servers by `limit`, `plan` and `best`. */
+async function sizes(file: string, size: string, until: string, ...set: string[]): Promise<number[]> {
+  const words = [file, '--until', until, ...set]
+  const limit = await ask('limit', ...words, '--vary', size, '--smallest')
+  const plan = await ask('plan', ...words)
+  const best = await ask('best', ...words, '--minimise', size)
+  expect([limit.code, plan.code, best.code, Object.keys(plan.enough[0].sizes)]).toEqual([0, 0, 0, [size]])
+  return [limit.mean, plan.enough[0].sizes[size], best.results[0].cheapest.parameters[size]]
+}
+
+describe.each(['fix', 'derive'])('the work under "%s"', (key) => {
+  const file = (): string =>
+    study(
+      key,
+      `system:
+  clients: { part: open-clients, rate: 20/s, calls: web }
+  web: { part: station, servers: 4, work: exponential(10ms) }
+${key}: { web.work: exponential(100ms) }
+run: { warmUp: 10s, horizon: 110s, replications: 12 }`,
+    )
+  const until = ['--until', 'clients.p99Latency <= 540ms']
+
+  it('is that of run and explain', async () => {
+    expect((await ask('run', file())).formulas.values['clients.meanLatency'].value).toBeCloseTo(0.1087, 4)
+    expect((await runHere('explain', file(), '--set', 'clients.rate=60/s')).out).toContain(
+      '60/s arrive, and it handles 40/s',
+    )
+  })
+
+  it.runIf(key === 'fix')('is that of limit, which resumes', async () => {
+    const words = ['limit', file(), '--vary', 'clients.rate', ...until]
+    const found = await ask(...words)
+    expect(found).toMatchObject({ verdict: 'found', code: 0 })
+    expect(found.holdsAt).toBeLessThan(27.5)
+    expect(found.failsAt).toBeGreaterThan(27.5)
+    const journal = (): string => readFileSync('results/searches/system/fix/journal.ndjson', 'utf8')
+    const saved = journal()
+    expect([await ask(...words), journal()]).toEqual([found, saved])
+  })
+
+  it.runIf(key === 'derive')('is that of plan, and of the study that it writes', async () => {
+    const { enough } = await ask('plan', file(), '--load', '3x', ...until, '--out', 'planned.yaml')
+    expect(enough[0].sizes).toEqual({ 'web.servers': 8 })
+    const { parameters } = await ask('run', 'planned.yaml', '--set', 'web.servers=8', '--replications', '1')
+    expect(parameters).toMatchObject({ 'web.work': 'exponential(0.1)', 'clients.pace': 3 })
+  })
+})
+
+describe('limit, plan and best', () => {
+  it('leave a queue alone that the objective does not depend on', async () => {
+    const file = study(
+      'nightly',
+      `system:
+  clients: { part: open-clients, rate: 90/s, calls: db }
+  db: { part: station, work: exponential(20ms) }
+  batch: { part: open-clients, rate: 12/s, calls: worker }
+  worker: { part: station, work: exponential(100ms) }
+run: { warmUp: 10s, horizon: 40s, replications: 4 }`,
+    )
+    expect(await sizes(file, 'db.servers', 'clients.p99Latency <= 200ms')).toEqual([3, 3, 3])
+  })
+
+  it('run long enough for jobs of five minutes', async () => {
+    const file = study(
+      'slow',
+      `system:
+  clients: { part: open-clients, rate: 2/min, calls: workers }
+  workers: { part: station, servers: 14, work: exponential(5min) }`,
+    )
+    expect(await sizes(file, 'workers.servers', 'workers.meanWait <= 30s', '--set', 'clients.rate=4/min')).toEqual([
+      24, 24, 24,
+    ])
+    const short = ['--until', 'workers.meanWait <= 30s', '--warm-up', '0s', '--horizon', '10min', '--load', '2x']
+    const { verdict, doubts, code } = await ask('plan', file, ...short)
+    expect([verdict, code, doubts[0]]).toEqual([
+      'undecided',
+      2,
+      expect.stringContaining('Longer runs would decide it: --warm-up'),
+    ])
+  })
+})
+
+describe('plan', () => {
+  it('multiplies the number of closed-loop users, and says so', async () => {
+    const file = study(
+      'users',
+      `system:
+  users: { part: closed-clients, number: 100, think: exponential(2s), calls: app }
+  app: { part: station, servers: 4, work: exponential(60ms) }
+run: { warmUp: 20s, horizon: 60s }`,
+    )
+    // Mean value analysis: 143 ms with 6 servers, 83 ms with 7.
+    const { enough, load } = await ask('plan', file, '--load', '2x', '--until', 'users.meanLatency <= 110ms')
+    expect([enough[0].sizes, load.scaled]).toEqual([{ 'app.servers': 7 }, ['users.number is 200 in place of 100']])
+  })
+
+  it('takes a rate for the peak of a pattern, and names a fault that it leaves out', async () => {
+    const file = study(
+      'stages',
+      `system:
+  clients: { part: open-clients, rate: "steps(1/s, 2/s, 10/s, 1/s, each 20s)", calls: web }
+  web: { part: station, servers: 40, work: exponential(100ms) }
+faults: [{ kind: slow, part: web, by: 2, at: 70s, for: 5s }]
+run: { warmUp: 0s, horizon: 80s }`,
+    )
+    const { load, doubts } = await ask(
+      'plan',
+      file,
+      '--load',
+      '20rps',
+      '--for',
+      '1min',
+      '--until',
+      'clients.meanLatency <= 1s',
+    )
+    expect(load.by).toBeCloseTo(2, 9)
+    expect(doubts[0]).toContain('The slow fault of web at 70s is left out')
+  })
+
+  it('gives no verdict beyond the measurements of a calibrated study, nor do limit and best', async () => {
+    const file = study(
+      'measured',
+      `system:
+  clients: { part: open-clients, rate: 14/s, calls: web }
+  web: { part: station, servers: 4, work: exponential(40ms) }
+calibrated: { load: clients.rate, range: [3/s, 14/s], latency: [44ms, 47ms], fit: fits, showsCapacity: false }
+run: { warmUp: 5s, horizon: 25s }`,
+    )
+    const until = ['--until', 'clients.meanLatency <= 100ms', '--jobs', '1']
+    for (const words of [
+      ['plan', file, '--load', '2x'],
+      ['limit', file, '--vary', 'clients.rate'],
+      ['best', file, '--minimise', 'web.servers', '--set', 'clients.rate=28/s'],
+    ]) {
+      const { out, code } = await runHere(...words, ...until)
+      expect([code, out]).toEqual([
+        2,
+        expect.stringMatching(/^Undecided\. The load is above the range that was measured/),
+      ])
+    }
+  })
+})
+
+describe('an event that no run has seen', () => {
+  it('does not prove four nines from 300 requests', async () => {
+    const file = study(
+      'nines',
+      `system:
+  clients: { part: open-clients, rate: 1/s, calls: web }
+  web: { part: station, work: exponential(10ms) }
+faults: [{ kind: fail, part: web, share: 0.1% }]
+run: { warmUp: 5s, horizon: 65s, replications: 5, seed: 2 }
+charts: []
+claims: [{ claim: Four nines, expect: clients.success >= 99.99% }, { claim: One nine, expect: clients.success >= 90% }]`,
+    )
+    await runHere('sweep', file, '--jobs', '1')
+    const checked = await ask('check', file)
+    expect([checked[0].verdict, checked[1].verdict, checked.code]).toEqual(['UNDECIDED', 'PASS', 2])
+  })
+
+  it('is bounded by the requests of its own class', async () => {
+    const file = study(
+      'payments',
+      `system:
+  clients: { part: open-clients, rate: 100/s, class: { browse: 99.9%, pay: 0.1% }, calls: retry }
+  retry: { part: retry, attempts: 1, timeout: 400ms, calls: web }
+  web: { part: station, servers: 50, work: 1ms, byClass: { pay: { work: exponential(100ms) } } }
+run: { warmUp: 0s, horizon: 40s, replications: 10, seed: 1 }`,
+    )
+    // Some 40 payments allow 3 / 40 to fail; in truth 1.8 % do.
+    const { flags } = (await ask('run', file)).responses['clients.pay.success']
+    expect(flags).toContainEqual(expect.stringMatching(/^AT-LEAST=0\.9[0-4]/))
+    const { cheapest, settled } = (
+      await ask('best', file, '--minimise', 'web.servers', '--until', 'clients.pay.success >= 99.9%', '--at-most', '20')
+    ).results[0]
+    expect([cheapest, settled]).toEqual([null, false])
+  })
+})
