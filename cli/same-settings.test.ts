@@ -92,5 +92,5 @@ it('runs in every command what a sweep runs, or describes that', async () => {
     )
     expect(asWritten).toBe(await answer())
   })
-  await fc.assert(property, { seed: 56, numRuns: process.env['CI'] === undefined ? 2 : 8, endOnFailure: true })
+  await fc.assert(property, { seed: 56, numRuns: process.env['CI'] === undefined ? 1 : 8, endOnFailure: true })
 }, 240_000)

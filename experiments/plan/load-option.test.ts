@@ -29,22 +29,18 @@ describe('a load', () => {
       until: 720,
       by: 3,
       ends: true,
+      isPermanent: false,
     })
   })
 
   it('is that of the faults where nothing else is asked for, with all that come at a time', () => {
     const other = { ...load, at: 150, by: 4 }
     const faults = [load, other]
-    expect(loadOfFaults(faults, given)).toEqual({ faults, at: 120, until: 210, by: 8, ends: true })
+    expect(loadOfFaults(faults, given)).toEqual({ faults, at: 120, until: 210, by: 8, ends: true, isPermanent: false })
   })
 
   it('stays where nobody says how long it lasts', () => {
-    const { at, until, ends, faults } = loadOfFaults([], { ...given, load: { by: 3 } })
-    expect({ at, until, ends, faults }).toEqual({
-      at: 60,
-      until: 900,
-      ends: false,
-      faults: [{ kind: 'load', parts: ['shoppers'], by: 3, at: 0 }],
-    })
+    const permanent = { at: 60, until: 900, by: 3, ends: false, isPermanent: true, faults: [] }
+    expect(loadOfFaults([], { ...given, load: { by: 3 } })).toEqual(permanent)
   })
 })

@@ -148,8 +148,8 @@ function doubtsOf(sizing: Sizing, { scenario, margin }: { scenario: Scenario; ma
   ]
 }
 
-/** How closely the headroom is searched, the highest multiple of the planned load that is tried, and the events of a round. */
-const headroom = { precision: 0.03, highest: 16, events: 2e8 }
+/** How closely the headroom is searched, the highest multiple of the planned load that is tried, and the most replications of a load. */
+const headroom = { precision: 0.03, highest: 16, replications: 30 }
 
 function* marginOf({ scenario, criterion }: SizingQuestion, { sizes, test }: Tried): Steps<Margin> {
   const { setting, load } = scenario
@@ -157,13 +157,15 @@ function* marginOf({ scenario, criterion }: SizingQuestion, { sizes, test }: Tri
   const [first] = limitsOf(scenario, sizes).filter(({ part }) => criterion.objective.concerns(part))
   const { good, bad, probes } = yield* findBoundary({
     ...criterion,
-    ...headroom,
+    precision: headroom.precision,
+    // One round is enough: what it leaves undecided lies between the two loads that are reported.
+    events: 0,
     start: load.by,
     stride: Math.min(2, Math.max(1.1, (first?.fullAt ?? Infinity) / load.by)),
     holdsAbove: false,
     isWhole: false,
     parametersAt: (by) => allowed(() => setting.at({ ...sizes, ...underLoad(scenario, by) }).values),
-    replications: Math.ceil(test.runs.length / 2),
+    replications: Math.min(headroom.replications, Math.ceil(test.runs.length / 2)),
     isLast: ({ value }) => value >= headroom.highest * load.by,
     known: { value: load.by, test, holds: true },
   })

@@ -2,7 +2,7 @@
 export const example = {
   title: 'Three web servers and a database',
   system: {
-    clients: { part: 'open-clients', rate: '65/s', calls: 'loadBalancer' },
+    clients: { part: 'open-clients', rate: '66/s', calls: 'loadBalancer' },
     loadBalancer: { part: 'balancer', policy: 'least-loaded', calls: 'webServers' },
     webServers: { part: 'station', copies: 3, work: 'exponential(20ms)', calls: 'database' },
     database: { part: 'station', work: 'exponential(8ms)' },
@@ -11,4 +11,4 @@ export const example = {
 } as const
 
 /** What `meanwhile limit` finds for the example: the load, 1/s, at which the 99th percentile of the latency reaches `latency`. */
-export const breaking = { latency: '200ms', mean: 66, halfWidth: 5 } as const
+export const breaking = { latency: '200ms', mean: 67, halfWidth: 2 } as const

@@ -35,8 +35,8 @@ async function sizes(file: string, size: string, until: string, ...set: string[]
   return [limit.mean, plan.enough[0].sizes[size], best.results[0].cheapest.parameters[size]]
 }
 
-describe.each(['fix', 'derive'])('the work under "%s"', (key) => {
-  const file = (): string =>
+describe('the work under "fix" or "derive"', () => {
+  const file = (key: string): string =>
     study(
       key,
       `system:
@@ -47,15 +47,15 @@ run: { warmUp: 10s, horizon: 110s, replications: 12 }`,
     )
   const until = ['--until', 'clients.p99Latency <= 540ms']
 
-  it('is that of run and explain', async () => {
-    expect((await ask('run', file())).formulas.values['clients.meanLatency'].value).toBeCloseTo(0.1087, 4)
-    expect((await runHere('explain', file(), '--set', 'clients.rate=60/s')).out).toContain(
+  it.each(['fix', 'derive'])('is that of run and explain: %s', async (key) => {
+    expect((await ask('run', file(key))).formulas.values['clients.meanLatency'].value).toBeCloseTo(0.1087, 4)
+    expect((await runHere('explain', file(key), '--set', 'clients.rate=60/s')).out).toContain(
       '60/s arrive, and it handles 40/s',
     )
   })
 
-  it.runIf(key === 'fix')('is that of limit, which resumes', async () => {
-    const words = ['limit', file(), '--vary', 'clients.rate', ...until]
+  it('is that of limit, which resumes', async () => {
+    const words = ['limit', file('fix'), '--vary', 'clients.rate', ...until]
     const found = await ask(...words)
     expect(found).toMatchObject({ verdict: 'found', code: 0 })
     expect(found.holdsAt).toBeLessThan(27.5)
@@ -65,8 +65,8 @@ run: { warmUp: 10s, horizon: 110s, replications: 12 }`,
     expect([await ask(...words), journal()]).toEqual([found, saved])
   })
 
-  it.runIf(key === 'derive')('is that of plan, and of the study that it writes', async () => {
-    const { enough } = await ask('plan', file(), '--load', '3x', ...until, '--out', 'planned.yaml')
+  it('is that of plan, and of the study that it writes', async () => {
+    const { enough } = await ask('plan', file('derive'), '--load', '3x', ...until, '--out', 'planned.yaml')
     expect(enough[0].sizes).toEqual({ 'web.servers': 8 })
     const { parameters } = await ask('run', 'planned.yaml', '--set', 'web.servers=8', '--replications', '1')
     expect(parameters).toMatchObject({ 'web.work': 'exponential(0.1)', 'clients.pace': 3 })
