@@ -16,6 +16,7 @@ jobs:
         with: { fetch-depth: 0 }
       - uses: actions/setup-node@v4
         with: { node-version: 20 }
+      - uses: mamba-org/setup-micromamba@v2
       # Installs what the tests need, as root.
       - run: sudo env "PATH=$PATH" .ci/run
 

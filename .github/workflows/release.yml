@@ -10,7 +10,12 @@ permissions:
   id-token: write
 
 jobs:
+  # Runs .ci/run --all.
+  all:
+    uses: ./.github/workflows/nightly.yml
+
   publish:
+    needs: all
     runs-on: ubuntu-latest
     steps:
       - uses: actions/checkout@v4
@@ -19,7 +24,6 @@ jobs:
         with: { node-version: 22 }
       - run: test "v$(node -p "require('./package.json').version")" = "$GITHUB_REF_NAME"
       - run: npm ci
-      - run: npm run check
       # Provenance requires the package to name the repository that builds it.
       - run: npm pkg set repository.type=git "repository.url=git+$GITHUB_SERVER_URL/$GITHUB_REPOSITORY.git"
       - run: |
