@@ -97,13 +97,14 @@ describe('the palette', () => {
   )
 
   it('keeps the system sound whichever part is chosen, and whichever is removed', async () => {
-    const steps = ['Servers', 'Database', 'Cache', 'Queue', 'Health check']
-    const all = Object.keys(parse(drawn(...steps)).system)
-    for (const chosen of all)
-      for (const { label } of items.filter(({ like }) => like === undefined))
-        await expect(settingOf(parse(drawn(...steps, chosen, label))), `${label} at ${chosen}`).resolves.toBeDefined()
+    const text = drawn('Servers', 'Database', 'Cache', 'Queue', 'Health check')
+    for (const name of Object.keys(parse(text).system))
+      for (const item of items.filter(({ like }) => like === undefined)) {
+        const pressed = press(text, item, { name, isChosen: true })
+        await expect(settingOf(parse(pressed.text)), `${item.label} at ${name}`).resolves.toBeDefined()
+      }
     for (const name of ['database', 'cache', 'queue', 'workers', 'healthCheck'])
-      await expect(settingOf(parse(withoutPartAndUses(drawn(...steps), name)))).resolves.toBeDefined()
+      await expect(settingOf(parse(withoutPartAndUses(text, name)))).resolves.toBeDefined()
   })
 
   it('builds a system again from nothing but clients', () => {

@@ -66,6 +66,9 @@ async function wrongMeanwhile(words: string[], made: readonly string[]): Promise
   return unknown === undefined ? undefined : `there is no model or study ${unknown}`
 }
 
+/** Calls of scripts that have passed, without the values of their options, which --help does not read. */
+const accepted = new Set<string>()
+
 /** Scripts of package.json are there, and take their options: with --help they only look at them. */
 function wrongNpm([verb = '', ...words]: string[]): string | undefined {
   if (['ci', 'install', 'link', 'pack', 'version', 'publish'].includes(verb)) return undefined
@@ -75,6 +78,10 @@ function wrongNpm([verb = '', ...words]: string[]): string | undefined {
   const program = /\bnode .*?([\w/.-]+\.js)$/.exec(scripts[script])?.[1]
   if (program === undefined) return undefined
   const call = [program, ...options.filter((word) => word !== '--'), '--help']
+  const form = [program, ...options.map((word) => (word.startsWith('-') ? word : 'value'))].join(' ')
+  if (accepted.has(form)) return undefined
   const { status, stderr } = spawnSync(process.execPath, call, { cwd: packageRoot, encoding: 'utf8' })
-  return status === 0 ? undefined : stderr
+  if (status !== 0) return stderr
+  accepted.add(form)
+  return undefined
 }
