@@ -1,0 +1,113 @@
+import { readdirSync, readFileSync, rmSync } from 'node:fs'
+import { join } from 'node:path'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { planOf } from '../experiments/design/plan.ts'
+import { writeOrder } from '../experiments/executor/slurm/task-files.ts'
+import { packageVersion } from '../experiments/package-root.ts'
+import { loadStudy } from '../experiments/study/files/load-study.ts'
+import { makeProgram } from './program.ts'
+import { installedCopy, type InstalledCopy } from './testing/installed-copy.ts'
+
+it('finds a case of every command among the tests that are not long', () => {
+  const tests = readdirSync(import.meta.dirname, { recursive: true, encoding: 'utf8' })
+    .filter((file) => file.endsWith('.test.ts') && !file.endsWith('.long.test.ts'))
+    .map((file) => readFileSync(join(import.meta.dirname, file), 'utf8'))
+    .join('\n')
+  const names = makeProgram().commands.map((command) => command.name())
+  const untested = names.filter((name) => !new RegExp(`\\brun(Here)?\\(\\s*'${name}'`).test(tests))
+  expect(untested, "Call each as run('name', ...) or runHere('name', ...) in a test under cli/").toEqual([])
+})
+
+describe('in a small case, meanwhile', () => {
+  const study = `title: Shop
+system:
+  clients: { part: open-clients, rate: 50/s, calls: web }
+  web: { part: station, servers: 1, work: exponential(10ms) }
+run: { warmUp: 5s, horizon: 60s, replications: 5 }
+measure: [clients.meanLatency]
+claims: [{ claim: The shop is quick., expect: clients.meanLatency < 1s }]
+`
+  let copy: InstalledCopy
+
+  /** The output of a command, which has to succeed. */
+  function run(...words: string[]): string {
+    const { code, out, err } = copy.run(...words)
+    expect(code === 0 ? '' : `exit code ${code}\n${out}${err}`).toBe('')
+    return out
+  }
+  const read = (path: string): string => readFileSync(join(copy.folder, path), 'utf8')
+
+  beforeAll(() => {
+    copy = installedCopy()
+    copy.write('shop.yaml', study)
+    copy.write('code.yaml', study.replace(/web: \{.*/, 'web: { code: ./web.js }').replace('60s', '6s'))
+    copy.write('web.js', `export default () => new Response('hello')`)
+    run('sweep', 'shop.yaml', '--jobs', '1')
+  })
+  afterAll(() => copy.remove())
+
+  it('lists the models', () => expect(run('list')).toContain('queueing/mmc'))
+
+  it('runs a study once', () => expect(run('run', 'shop.yaml')).toContain('clients.meanLatency'))
+
+  it('explains a run', () => expect(run('explain', 'shop.yaml', '--set', 'clients.rate=150/s')).toContain('web'))
+
+  it('rejects a false claim', () => {
+    const { code, out } = copy.run('validate', 'faulty/moody', '--jobs', '1')
+    expect([code, out]).toEqual([3, expect.stringMatching(/disagrees.*The value is never 5/)])
+  })
+
+  it('checks the claims of a study', () => expect(run('check', 'shop.yaml')).toContain('PASS'))
+
+  it('compares results', () => expect(run('compare', 'results/shop', 'results/shop')).toMatch(/identical/i))
+
+  it('says that saved runs are current', () => expect(run('why', 'shop.yaml')).toContain('5 of 5 runs are saved'))
+
+  it('repeats a saved run', () => {
+    const row = read('results/shop/runs.csv').split('\n')[1]!
+    expect(run('rerun', row.slice(0, row.indexOf(',')))).toContain(row)
+  })
+
+  it('answers a query', () => expect(run('sql', 'select count(*) n from runs', 'results/shop', '--csv')).toBe('n\n5\n'))
+
+  it('exports results', () => {
+    run('export', 'results/shop', '--long')
+    expect(read('results/shop/long.csv')).toContain('clients.meanLatency')
+  })
+
+  it('packs results and reproduces them', () => {
+    // A pack holds the files of the package, which take seconds to compress.
+    copy.write('../package.json', JSON.stringify({ ...JSON.parse(read('../package.json')), files: [] }))
+    run('pack', 'results/shop', '--study', 'shop.yaml', '-o', 'shop.zip')
+    expect(run('reproduce', 'shop.zip', '--jobs', '1')).toContain('3 of 3 rows, 1 of 1 estimates')
+  })
+
+  it('finds code repeatable', () => expect(run('repeatable', 'code.yaml')).toMatch(/^Repeatable/))
+
+  it('measures code', () => expect(run('measure', 'code.yaml', '--calls', '20')).toMatch(/^web: 20 requests/))
+
+  it('does the runs of a Slurm task', async () => {
+    const { specs } = planOf(await loadStudy(join(copy.folder, 'shop.yaml')))
+    writeOrder(join(copy.folder, 'order.json'), { specs, code: {}, version: packageVersion(), limits: {} })
+    const { code, err } = copy.run('worker', '--order', 'order.json', '--shard', '1/1', '--jobs', '1')
+    expect([code, err]).toEqual([0, '5 runs done.\n'])
+  })
+
+  it('exports the explorer', () => {
+    // npm test does not build the page.
+    copy.write('../dist/web/index.html', '<p>Explorer</p>')
+    run('explore', '--export', 'site')
+    expect(read('site/index.html')).toBe('<p>Explorer</p>')
+  })
+
+  it('runs the bundled studies, here one', () => {
+    rmSync(join(copy.folder, '../experiments/studies'), { recursive: true })
+    copy.write('../experiments/studies/systems/shop.yaml', study)
+    expect(run('quickstart', '--all', '--jobs', '1')).toMatch(/systems\/shop +1 +5 /)
+  })
+
+  it('writes a new model', () => {
+    copy.write('package.json', '{}')
+    expect(run('new', 'model', 'shop/till')).toContain('meanwhile validate shop/till')
+  })
+})
