@@ -52,6 +52,14 @@ claims: [{ claim: The shop is quick., expect: clients.meanLatency < 1s }]
 
   it('explains a run', () => expect(run('explain', 'shop.yaml', '--set', 'clients.rate=150/s')).toContain('web'))
 
+  // By Erlang C, the mean latency at 50/s is 20 ms with one server and 10.7 ms with two.
+  const until = ['--until', 'clients.meanLatency <= 15ms', '--jobs', '1']
+
+  it('finds the fewest servers', () =>
+    expect(run('limit', 'shop.yaml', '--vary', 'web.servers', '--smallest', ...until)).toMatch(/^Smallest .*: 2$/m))
+
+  it('plans capacity', () => expect(run('plan', 'shop.yaml', ...until)).toContain('Enough: web.servers=2 (now 1).'))
+
   it('rejects a false claim', () => {
     const { code, out } = copy.run('validate', 'faulty/moody', '--jobs', '1')
     expect([code, out]).toEqual([3, expect.stringMatching(/disagrees.*The value is never 5/)])
