@@ -33,7 +33,7 @@ export interface BoundaryQuestion extends Criterion {
   readonly precision: number
   /** Replications of each value in the first round. */
   readonly replications: number
-  /** No further round is begun that would take more events. */
+  /** No further round is begun that would take more events; once it is decided, a twentieth of them. */
   readonly events: number
   /** Whether to double, or halve, no further than this value. */
   isLast(probe: Probe, before: readonly Probe[]): boolean
@@ -86,7 +86,7 @@ export function* findBoundary(question: BoundaryQuestion): Steps<Boundary> {
       question.isWhole || needed > 0 ? 3 : Math.min(8, Math.max(2, 1.5 * (widthOf(found) / widths.wanted) ** 2))
     count = Math.min(atMost, Math.ceil(Math.max(times * count, 1.5 * needed)))
     const cost = probesOfRound * count * open.at(-1)!.test.runs[0]!.events
-    if (cost > (isDecided ? events / 5 : events)) return found
+    if (cost > (isDecided ? events / 20 : events)) return found
     decided = probes.filter(({ test }) => test.verdict === 'meets' || test.fails)
   }
 }
@@ -108,7 +108,7 @@ function* round(
   function* tryOut(value: number): Steps<Probe | undefined> {
     const test = tests.get(value) ?? new SequentialTest(question, question.parametersAt(value))
     tests.set(value, test)
-    yield* test.look(count, share)
+    yield* test.lookUpTo(count, share)
     if (test.verdict === 'error') throw new Error(test.reason)
     if (test.verdict === 'refused') return undefined
     const holds = !test.fails && test.means() !== undefined && objective.excessOf(test.looked?.values) <= 0

@@ -96,6 +96,8 @@ export class SequentialTest {
   /** Replications at the latest look, the estimates then, and what the judge said. */
   looked: { readonly count: number; readonly values: Values; readonly judgement: Judgement } | undefined
   #looks = 0
+  /** Whether only the bound of an event that no run has seen is in the way. It shrinks at a known rate; any other need is a rough estimate. */
+  #isBounded = false
   #settings: PlanSettings | undefined
   #notes: readonly PointNote[] = []
   #theory: readonly TheoryValue[] | undefined
@@ -179,6 +181,21 @@ export class SequentialTest {
     while (this.verdict === 'open' || (this.verdict === 'meets' && !this.isConfirmed)) yield* this.advance()
   }
 
+  /**
+   * Judges up to so many replications, and fewer where those decide or the others would not.
+   * @param share of these looks in the probability of error of the setting
+   */
+  *lookUpTo(most: number, share: number): Steps {
+    if (most <= 2 * fewestForAnswer) return yield* this.look(most, share)
+    let count = Math.max(fewestForAnswer, Math.min(most, this.runs.length))
+    for (const isLast of [false, false, true]) {
+      yield* this.look(isLast ? most : count, share / 3)
+      const { wants, needed = Infinity } = this.looked?.judgement ?? {}
+      if (this.fails || wants !== 'more runs' || (this.#isBounded && needed > 1.5 * most)) return
+      count = Math.min(most, Math.max(2 * count, Math.ceil(1.2 * needed)))
+    }
+  }
+
   /** Judges so many replications. @param share of this look in the probability of error of the setting */
   *look(replications: number, share: number): Steps {
     const { study, atMost } = this.#criterion
@@ -194,6 +211,7 @@ export class SequentialTest {
     const { verdict, reason, wants, needed = Infinity } = judgement
     const values = Object.fromEntries(evidence.map(({ metric, estimate }) => [metric, estimate]))
     this.looked = { count, values, judgement }
+    this.#isBounded = wants === 'more runs' && reason.includes('in all runs')
     const backlogs = runs.flatMap((run) => this.#backlog(run) ?? [])
     const isMostlyUnsettled = 2 * backlogs.length > count
     const isEnough = count >= fewestForAnswer
@@ -208,9 +226,7 @@ export class SequentialTest {
     }
     const missing = evidence.find(({ estimate }) => Number.isNaN(estimate))
     if (missing !== undefined && isEnough) return this.#decide('undecided', `no run has a value of ${missing.metric}`)
-    // The bound on what no run has seen shrinks at a known rate; any other need is a rough estimate.
-    const isUnseen = evidence.some(({ flags }) => flags.some((flag) => flag.startsWith('AT-')))
-    const isInVain = wants === 'longer runs' || needed > (isUnseen ? 2 : hopeless) * atMost
+    const isInVain = wants === 'longer runs' || needed > (this.#isBounded ? 2 : hopeless) * atMost
     this.#decide(count >= atMost || (isInVain && isEnough) ? 'undecided' : 'open', reason)
   }
 
