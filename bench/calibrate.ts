@@ -29,7 +29,8 @@ const executor: Pick<Executor, 'execute'> = {
   },
 }
 
-function shop(seed: string, [web, database, servers]: readonly number[]): Promise<Study> {
+/** @param length the run length of a load test; the study to calibrate has none */
+function shop(seed: string, [web, database, servers]: readonly number[], length = ''): Promise<Study> {
   const text = `title: A shop
 system:
   clients: { part: open-clients, calls: web }
@@ -37,7 +38,7 @@ system:
   database: { part: station, servers: ${servers}, work: exponential(${database}) }
 vary: { clients.rate: [30, 60, 90, 120] }
 measure: [${metrics.map((name) => `clients.${name}`).join(', ')}]
-run: { warmUp: 20s, horizon: 420s, replications: 1, seed: "${seed}" }`
+run: { ${length} replications: 1, seed: "${seed}" }`
   return parseStudy({ name: 'shop', file: 'shop.yaml' }, text)
 }
 
@@ -45,7 +46,7 @@ async function loadTest(repetition: number): Promise<MeasuredLoad[]> {
   const stream = new Simulation({ seed: `disturbance ${repetition}` }).stream('values')
   const loads: MeasuredLoad[] = []
   for (let i = 0; i < 4; i++) {
-    const { specs } = planOf(await shop(`test ${repetition} ${i}`, Object.values(truth)))
+    const { specs } = planOf(await shop(`test ${repetition} ${i}`, Object.values(truth), 'warmUp: 20s, horizon: 420s,'))
     const { parameters, responses } = (await recordsOf(executor, [specs[i]!]))[0]!
     const value = (name: string): number => responses[`clients.${name}`]! * math.exp(disturbance.sample(stream))
     const measured = Object.fromEntries(metrics.map((name) => [name, { value: value(name) }]))

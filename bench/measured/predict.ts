@@ -82,6 +82,10 @@ async function calibrate(
     '--json',
     '--unknown',
     ...search,
-  ])
+  ]).catch((ended: Error & { code: number; stdout: string }) => {
+    // A model that does not fit is a result, which its warnings tell.
+    if (ended.code === 2) return ended
+    throw ended
+  })
   return JSON.parse(stdout) as Calibrated
 }

@@ -1,25 +1,27 @@
-import type { Executor } from '../executor/executor.ts'
 import type { MeasuredLoad } from '../measurements/measured-load.ts'
 import { uncachedPromptsHint } from '../measurements/uncached-prompts.ts'
+import type { Calibrated } from '../study/calibrated-schema.ts'
+import { measuringPercentiles } from '../study/planned.ts'
 import type { Study } from '../study/study.ts'
-import { misfitOf, type Undetermined, undeterminedOf } from './doubts.ts'
+import { calibratedKey } from './calibrated-key.ts'
+import { type Undetermined, undeterminedOf } from './doubts.ts'
 import { type Estimate, estimatesOf, isUnbounded, plausibleValues } from './intervals.ts'
 import { descend, type Fit, residualsAt, slopesAt, stepOf } from './least-squares.ts'
 import { predictLeftOut } from './left-out.ts'
 import { maxNorm, sum, type Vector } from './matrix.ts'
 import { type LoadNoise, noiseOf, type Posterior, posteriorOf } from './noise.ts'
+import { type RunOptions, Runs } from './runs.ts'
 import { lowest, roughFits, walkIntegers } from './search.ts'
-import { type Problem, Simulator } from './simulator.ts'
+import { type Problem, settingAt, Simulator } from './simulator.ts'
 import { subjectOf, type SubjectOptions } from './subject.ts'
 import { loadsOf } from './targets.ts'
-import { moved, readUnknowns, type Values, valuesAt } from './unknowns.ts'
+import { moved, readUnknowns, type Values, valuesOfPoint } from './unknowns.ts'
+import { judgeFit } from './verdict.ts'
 
-export interface CalibrationOptions extends SubjectOptions {
+export interface CalibrationOptions extends SubjectOptions, RunOptions {
   readonly unknowns: readonly string[]
-  readonly executor: Pick<Executor, 'execute'>
   /** Simulated requests per load, for each setting near the answer. Default: 200 000, shared among the loads. */
   readonly requests?: number | undefined
-  readonly onStep?: (step: string) => void
 }
 
 /** A measured value beside the simulated ones, in base units. */
@@ -46,9 +48,13 @@ export interface Calibration {
   /** The mean absolute relative error of the predictions, and the worst of them; absent with a single load. */
   readonly leftOut?: { readonly meanError: number; readonly worst: Comparison }
   readonly undetermined: readonly Undetermined[]
+  /** What a study with these values records of them. */
+  readonly calibrated: Calibrated
   readonly warnings: readonly string[]
   readonly notes: readonly string[]
   readonly runs: number
+  /** Runs that were saved already. */
+  readonly reused: number
 }
 
 /** The relative error of a simulated value; infinite where there is none. */
@@ -58,31 +64,47 @@ export function errorOf({ measured }: Comparison, value: number): number {
 
 /**
  * Finds the values of some parameters at which a study reproduces measurements, by weighted least squares on logarithms.
- * @throws when the measurements or the unknowns do not suit the study, or all runs fail
+ * @throws when the measurements or the unknowns do not suit the study, or all runs fail; the reason of the signal if it is aborted
  */
 export async function calibrate(
   study: Study,
   measured: readonly MeasuredLoad[],
   options: CalibrationOptions,
 ): Promise<Calibration> {
-  const { executor, onStep } = options
   const subject = await subjectOf(study, measured, options)
-  const start = subject.study.points[0]!
   const { loads, notes } = loadsOf(measured, subject)
   if (options.unknowns.includes(subject.load))
     throw new Error(`--unknown ${subject.load}: this is the load, which the measurements give.`)
-  const unknowns = readUnknowns(options.unknowns, subject.study.model, start)
-  const problem = { subject, loads, unknowns }
+  const unknowns = readUnknowns(options.unknowns, subject.study.model, subject.study.points[0]!)
+  const metrics = loads.flatMap(({ targets }) => targets.map(({ metric }) => metric))
+  const problem = { subject: { ...subject, study: measuringPercentiles(subject.study, metrics) }, loads, unknowns }
+  const runs = new Runs(problem.subject.study, metrics, options)
+  try {
+    const found = await solve(problem, runs, options)
+    return { ...found, notes: [...subject.notes, ...notes], runs: runs.ids.size, reused: runs.reused }
+  } finally {
+    runs.close()
+  }
+}
+
+async function solve(
+  problem: Problem,
+  runs: Runs,
+  options: CalibrationOptions,
+): Promise<Omit<Calibration, 'notes' | 'runs' | 'reused'>> {
+  const { subject, loads, unknowns } = problem
+  const start = subject.study.points[0]!
+  const { notice } = options
   const { requests = Math.min(50_000, Math.max(12_000, 200_000 / loads.length)) } = options
 
-  onStep?.('Searching with short runs')
-  const short = new Simulator(problem, { requests: Math.max(1200, requests / 20), replications: 1 }, executor)
+  notice?.('Searching with short runs ...')
+  const short = new Simulator(problem, { requests: Math.max(1200, requests / 20), replications: 1 }, runs)
   const rough = await roughFits(short)
 
-  onStep?.('Refining with long runs')
+  notice?.('Refining with long runs ...')
   // Enough to estimate the noise, and few enough that each is long against its warm-up.
   const replications = Math.min(16, Math.max(8, Math.floor(requests / 4000)))
-  const simulator = new Simulator(problem, { requests, replications }, executor)
+  const simulator = new Simulator(problem, { requests, replications }, runs)
   const { fits, posterior, noise } = await refine(simulator, rough)
   const fit = chosen(problem, fits, posterior)
   const { by } = stepOf(fit, posterior.weights)
@@ -91,7 +113,7 @@ export async function calibrate(
   const simulated = (await simulator.all([point]))[0]!
   const { estimates, correlations } = estimatesOf(unknowns, point, fits, posterior.components)
 
-  onStep?.('Predicting each load from the others')
+  notice?.('Predicting each load from the others ...')
   const predicted = await predictLeftOut(simulator, fits, noise)
   const comparisons = loads.flatMap(({ level: load, place, targets }, l) =>
     targets.map(({ metric, unit, value, isTrivial }, t): Comparison => {
@@ -99,17 +121,21 @@ export async function calibrate(
       return { load, place, metric, unit, measured: value, ...values, isTrivial }
     }),
   )
+  const leftOut = predicted && leftOutOf(comparisons)
+
+  notice?.('Checking the fit ...')
+  const { verdict, warning } = await judgeFit(simulator, point, noise)
+  const setting = settingAt(problem, point, loads.at(-1)!.level)
   const hint = uncachedPromptsHint(comparisons.map((one) => ({ ...one, setting: start })))
   return {
     problem,
     estimates,
-    values: valuesAt(unknowns, point, start),
+    values: valuesOfPoint(unknowns, point, start),
     comparisons,
-    ...(predicted && { leftOut: leftOutOf(comparisons) }),
+    ...(leftOut && { leftOut }),
     undetermined: undeterminedOf(problem, estimates, correlations),
-    warnings: [...misfitOf(subject, noise, simulated), ...(hint === undefined ? [] : [hint])],
-    notes: [...subject.notes, ...notes],
-    runs: short.runs + simulator.runs,
+    calibrated: calibratedKey(problem, setting, verdict, leftOut?.meanError),
+    warnings: [warning, hint].filter((text) => text !== undefined),
   }
 }
 
@@ -118,10 +144,10 @@ async function refine(
   simulator: Simulator,
   rough: readonly Fit[],
 ): Promise<{ fits: Fit[]; posterior: Posterior; noise: LoadNoise[] }> {
-  const { problem, effort } = simulator
+  const { problem } = simulator
   let best: Fit = { ...rough[0]!, residuals: await residualsAt(simulator, rough[0]!.point) }
   for (let round = 1; ; round++) {
-    const noise = noiseOf(problem.loads, (await simulator.all([best.point]))[0]!, effort)
+    const noise = noiseOf(problem.loads, (await simulator.all([best.point]))[0]!)
     const { point } = await descend(simulator, best.point, posteriorOf(noise, [best]).weights, { slopes: best.slopes })
     const from = {
       point,

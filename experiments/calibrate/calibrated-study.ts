@@ -19,7 +19,7 @@ export function writtenValues({ values, problem }: Calibration): Settings {
 /** The keys of a study that draw the measured points over a sweep of the load. @param measured paths from the study's folder */
 function sweepOf({ problem: { subject, loads } }: Calibration, measured: readonly string[]): Record<string, unknown> {
   const high = loads.at(-1)!.level
-  const low = Math.min(loads[0]!.level, high / 2)
+  const low = loads[0]!.level < high ? loads[0]!.level : high / 2
   const even = Array.from({ length: evenLevels }, (_, i) => low + (i * (high - low)) / (evenLevels - 1))
   const levels = [...new Set(even.map((one) => (subject.isClosed ? Math.ceil(one) : Number(one.toPrecision(3)))))]
   const targets = loads.flatMap((load) => load.targets).filter(({ isTrivial }) => !isTrivial)
@@ -37,17 +37,24 @@ function sweepOf({ problem: { subject, loads } }: Calibration, measured: readonl
 export function comparisonStudy(found: Calibration, measured: readonly string[]): Promise<Study> {
   const { subject, loads } = found.problem
   const { study } = subject
+  const { calibrated } = found
   const windows = loads.slice(loads.length >> 1).map((load) => windowAt(subject, load, requests))
   const [warmUp, horizon] = [largest(windows.map((one) => one.warmUp)), largest(windows.map((one) => one.horizon))]
   const { [subject.load]: _load, ...fix } = { ...study.content.fix, ...writtenValues(found) }
   const run = { warmUp, horizon, replications: 8, seed: study.description.seed }
-  const content = { ...study.content, fix, run, ...sweepOf(found, measured) }
+  const content = {
+    ...study.content,
+    fix,
+    run,
+    calibrated: subject.load === calibrated.load ? calibrated : undefined,
+    ...sweepOf(found, measured),
+  }
   return withContent({ ...study, name: `${study.name}-calibration` }, content)
 }
 
 /**
- * The text of a study with the calibrated values in place of its own; comments and layout stay. A study that varies nothing gets the
- * sweep and the chart that compare it with the measurements.
+ * The text of a study with the calibrated values in place of its own, and the key `calibrated`; comments and layout stay. A study that
+ * varies nothing gets the sweep and the chart that compare it with the measurements.
  * @param set further values to write
  */
 export function calibratedText(
@@ -57,19 +64,23 @@ export function calibratedText(
   { set, measured }: { set: Settings; measured: readonly string[] },
 ): string {
   const { load } = found.problem.subject
-  const decided = { ...content.vary, ...content.derive }
   const values = Object.entries({ ...set, ...writtenValues(found) }).filter(
-    ([name]) => Object.hasOwn(model.parameters, name) && !Object.hasOwn(decided, name),
+    ([name]) => Object.hasOwn(model.parameters, name) && !Object.hasOwn(content.vary ?? {}, name),
   )
   const written = values.reduce((before, [name, value]) => withValue(before, name, value), text)
+  const document = parseDocument(written)
+  if (content.calibrated !== undefined || (isMap(document.contents) && document.contents.flow === true)) {
+    document.set('calibrated', found.calibrated)
+    return document.toString({ lineWidth: 0 })
+  }
   const isPlain = ['vary', 'derive', 'design', 'also', 'charts', 'claims', 'measure', 'measured'].every(
     (key) => !Object.hasOwn(content, key),
   )
-  if (!isPlain || !Object.hasOwn(model.parameters, load) || Object.hasOwn(content.fix ?? {}, load)) return written
-  const document = parseDocument(written)
-  if (isMap(document.contents) && document.contents.flow === true) return written
-  const lines = Object.entries(sweepOf(found, measured)).map(([key, value]) => `${key}: ${inLine(value)}\n`)
-  return `${written.trimEnd()}\n${lines.join('')}`
+  const sweeps = isPlain && Object.hasOwn(model.parameters, load) && !Object.hasOwn(content.fix ?? {}, load)
+  const lines = (keys: object, indent = ''): string[] =>
+    Object.entries(keys).map(([key, value]) => `${indent}${key}: ${inLine(value)}`)
+  const added = [...lines(sweeps ? sweepOf(found, measured) : {}), 'calibrated:', ...lines(found.calibrated, '  ')]
+  return `${written.trimEnd()}\n${added.join('\n')}\n`
 }
 
 const inLine = (value: unknown): string =>
@@ -87,7 +98,8 @@ function withValue(text: string, name: string, written: string): string {
       const node = document.getIn(path.slice(0, i + 1), true)
       return isMap(node) && node.anchor === undefined
     }) && (document.getIn(path, true) as { anchor?: string } | undefined)?.anchor === undefined
-  const path = !document.hasIn(['fix', name]) && rest.length > 0 && isOwn(ofPart) ? ofPart : ['fix', name]
+  const key = ['fix', 'derive'].find((one) => document.hasIn([one, name]))
+  const path = key === undefined && rest.length > 0 && isOwn(ofPart) ? ofPart : [key ?? 'fix', name]
   const node = document.getIn(path, true)
   if (isScalar(node) && node.range && !node.type?.startsWith('BLOCK'))
     return text.slice(0, node.range[0]) + inLine(value) + text.slice(node.range[1])

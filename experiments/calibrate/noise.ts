@@ -8,7 +8,7 @@ import { average, moments } from '../../analysis/statistics/moments.ts'
 import { math } from '../../engine/index.ts'
 import { type Fit, type Step, stepOf, type Weights } from './least-squares.ts'
 import { Cholesky, dot, type Matrix, sum, type Vector } from './matrix.ts'
-import { type Effort, offsetOf, type Simulated } from './simulator.ts'
+import { offsetOf, type Simulated } from './simulator.ts'
 import type { Load } from './targets.ts'
 
 /** What is known of the noise at a load: standard deviations of the logarithm of each target, and their correlations. */
@@ -26,7 +26,7 @@ type Sizes = readonly [measurement: number, own: number, shared: number]
 const usualRequests = 10_000
 const trivialVariance = 0.05 * 0.05
 
-export function noiseOf(loads: readonly Load[], simulated: readonly Simulated[], effort: Effort): LoadNoise[] {
+export function noiseOf(loads: readonly Load[], simulated: readonly Simulated[]): LoadNoise[] {
   const columns = simulated.map(({ replicates }) => replicates.map(standardised))
   // Few replications give a rough correlation, so it is averaged over the loads and shrunk.
   const correlation = (a: string, b: string): number => {
@@ -37,8 +37,8 @@ export function noiseOf(loads: readonly Load[], simulated: readonly Simulated[],
     return a === b ? 1 : 0.95 * average(each)
   }
   return loads.map((load, l) => {
-    const simulation = columns[l]!.map(({ deviation }) => deviation / Math.sqrt(effort.replications))
-    const shorter = Math.sqrt(effort.requests / (load.requests ?? usualRequests))
+    const simulation = columns[l]!.map(({ deviation, scores }) => deviation / Math.sqrt(scores.length))
+    const shorter = Math.sqrt(simulated[l]!.requests / (load.requests ?? usualRequests))
     const measurement = load.targets.map((target, t) =>
       target.standardError ? target.standardError / (target.value + offsetOf(target)) : shorter * simulation[t]!,
     )

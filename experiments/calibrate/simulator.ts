@@ -3,14 +3,14 @@ import { average } from '../../analysis/statistics/moments.ts'
 import { parseSketch, quantileReplicates } from '../../analysis/statistics/sketch.ts'
 import { math } from '../../engine/index.ts'
 import { metricNamed } from '../../models/contract/percentiles.ts'
-import { type PlanSettings, planSettings, specOf } from '../design/plan.ts'
+import { planSettings, type RunSpec, specOf } from '../design/plan.ts'
 import { pointId } from '../design/run-id.ts'
-import { type Executor, recordsOf } from '../executor/executor.ts'
-import { measuringPercentiles } from '../study/planned.ts'
+import { valuesAt } from '../study/setting.ts'
 import type { Matrix, Vector } from './matrix.ts'
+import type { Runs } from './runs.ts'
 import type { Subject } from './subject.ts'
 import type { Load, Target } from './targets.ts'
-import { type Unknown, valuesAt } from './unknowns.ts'
+import { type Unknown, type Values, valuesOfPoint } from './unknowns.ts'
 
 export interface Problem {
   readonly subject: Subject
@@ -27,11 +27,18 @@ export interface Simulated {
   /** For each target, the relative deviation of each replication from the value. */
   readonly replicates: Matrix
   readonly error: string | undefined
+  /** About how many were simulated, in all replications. */
+  readonly requests: number
 }
 
 export interface Effort {
   /** Per load, all replications together. */
   readonly requests: number
+  readonly replications: number
+}
+
+/** The runs at one load. */
+export interface RunLength extends RunWindow {
   readonly replications: number
 }
 
@@ -41,8 +48,12 @@ export const missing = 12
 /** Parts that reach their steady state as soon as the queues do. */
 const quickParts = /^(open-clients|closed-clients|station|balancer|retry|bulkhead|remote|fan-out|hedge|fallback)$/
 
-/** The length of each run at a load. Parts with a memory, such as caches, get the study's warm-up. */
-export function windowAt({ study, isClosed }: Subject, load: Load, requests: number): RunWindow {
+/**
+ * The length of each run at a load. Parts with a memory, such as caches, get the study's warm-up. Faults happen at certain times, so
+ * with them it is the study's run length.
+ */
+export function windowAt({ study, isClosed, window, hasFaults }: Subject, load: Load, requests: number): RunWindow {
+  if (hasFaults && window !== undefined) return window
   const cycle = isClosed ? load.level / load.rate : load.latency
   const length = Math.max(requests / load.rate, 10 * cycle)
   const parts = Object.values(study.model.system?.parts ?? {})
@@ -51,24 +62,42 @@ export function windowAt({ study, isClosed }: Subject, load: Load, requests: num
   return { warmUp: Number(warmUp.toPrecision(3)), horizon: Number((warmUp + length).toPrecision(3)) }
 }
 
+export const requestsIn = ({ rate }: Load, { warmUp, horizon, replications }: RunLength): number =>
+  rate * (horizon - warmUp) * replications
+
+/**
+ * Every parameter at a point of the search and a load, with what the study derives from them.
+ * @throws when the study or the model does not allow these values
+ */
+export function settingAt({ subject: { study, load }, unknowns }: Problem, point: Vector, level: number): Values {
+  return valuesAt(study, { ...valuesOfPoint(unknowns, point, study.points[0]!), [load]: level })
+}
+
+/** @param load its index @throws as `settingAt` */
+export function specsAt(
+  problem: Problem,
+  point: Vector,
+  load: number,
+  { replications, ...window }: RunLength,
+): RunSpec[] {
+  const { windows: _windows, ...settings } = planSettings(problem.subject.study)
+  const parameters = settingAt(problem, point, problem.loads[load]!.level)
+  const at = { id: pointId(parameters, settings.added), parameters }
+  // Each load has its own replications, so that the errors of the loads are independent.
+  return Array.from({ length: replications }, (_, i) => specOf({ ...settings, ...window }, at, load * replications + i))
+}
+
 /** Simulates the measured loads at points of the search, all with the same random numbers, and each only once. */
 export class Simulator {
-  runs = 0
   readonly problem: Problem
   readonly effort: Effort
-  private readonly executor: Pick<Executor, 'execute'>
-  private readonly settings: readonly PlanSettings[]
+  readonly runs: Runs
   private readonly known = new Map<string, Simulated>()
 
-  constructor(problem: Problem, effort: Effort, executor: Pick<Executor, 'execute'>) {
-    const { subject, loads } = problem
+  constructor(problem: Problem, effort: Effort, runs: Runs) {
     this.problem = problem
     this.effort = effort
-    this.executor = executor
-    const names = loads.flatMap(({ targets }) => targets.map(({ metric }) => metric))
-    const { windows: _windows, ...settings } = planSettings(measuringPercentiles(subject.study, names))
-    const requests = effort.requests / effort.replications
-    this.settings = loads.map((load) => ({ ...settings, ...windowAt(subject, load, requests) }))
+    this.runs = runs
   }
 
   /** @returns for each point, what each load gives */
@@ -80,27 +109,34 @@ export class Simulator {
 
   /** Simulates single loads, by their index, in one batch of runs. */
   async each(wanted: readonly { point: Vector; load: number }[]): Promise<Simulated[]> {
-    const { subject, loads, unknowns } = this.problem
-    const { replications } = this.effort
-    const start = subject.study.points[0]!
     const keys = wanted.map(({ point, load }) => `${load} ${point.join()}`)
     const fresh = [...new Map(keys.map((key, i) => [key, wanted[i]!]))].filter(([key]) => !this.known.has(key))
-    const specs = fresh.flatMap(([, { point, load }]) => {
-      const settings = this.settings[load]!
-      const parameters = { ...start, ...valuesAt(unknowns, point, start), [subject.load]: loads[load]!.level }
-      const at = { id: pointId(parameters, settings.added), parameters }
-      // Each load has its own replications, so that the errors of the loads are independent.
-      return Array.from({ length: replications }, (_, i) => specOf(settings, at, load * replications + i))
+    const batches = fresh.flatMap(([key, { point, load }]) => {
+      try {
+        return { key, load, specs: specsAt(this.problem, point, load, this.lengthAt(load)) }
+      } catch (refusal) {
+        // The search moves away from values that cannot be run, as from those at which runs fail.
+        this.known.set(key, this.summarise(load, [], (refusal as Error).message))
+        return []
+      }
     })
-    const records = specs.length === 0 ? [] : await recordsOf(this.executor, specs)
-    this.runs += records.length
-    for (const [i, [key, { load }]] of fresh.entries())
-      this.known.set(key, this.summarise(loads[load]!, records.slice(i * replications, (i + 1) * replications)))
+    const records = await this.runs.recordsOf(batches.flatMap(({ specs }) => specs))
+    const { replications } = this.effort
+    for (const [i, { key, load }] of batches.entries()) {
+      const runs = records.slice(i * replications, (i + 1) * replications)
+      this.known.set(key, this.summarise(load, runs, runs.find(({ stop }) => stop === 'error')?.error))
+    }
     return keys.map((key) => this.known.get(key)!)
   }
 
-  private summarise({ targets }: Load, runs: readonly RunRecord[]): Simulated {
-    const error = runs.find(({ stop }) => stop === 'error')?.error
+  private lengthAt(load: number): RunLength {
+    const { subject, loads } = this.problem
+    const { requests, replications } = this.effort
+    return { ...windowAt(subject, loads[load]!, requests / replications), replications }
+  }
+
+  private summarise(load: number, runs: readonly RunRecord[], error: string | undefined): Simulated {
+    const { targets } = this.problem.loads[load]!
     const each = targets.map(({ metric }) => this.replicatesOf(metric, runs))
     const values = each.map((all) => {
       const seen = all.filter(Number.isFinite)
@@ -112,6 +148,7 @@ export class Simulator {
       residuals: targets.map((target, t) => residual(target, values[t]!)),
       replicates: each.map((all, t) => all.map((value) => relative(value, t) || 0)),
       error,
+      requests: requestsIn(this.problem.loads[load]!, this.lengthAt(load)),
     }
   }
 
@@ -119,7 +156,7 @@ export class Simulator {
   private replicatesOf(metric: string, runs: readonly RunRecord[]): Vector {
     const { quantile, of = metric } = metricNamed(this.problem.subject.study.model.metrics, metric)!
     const own = runs.map(({ responses }) => responses[metric] ?? NaN)
-    if (quantile === undefined || runs.length === 1 || !own.every(Number.isFinite)) return own
+    if (quantile === undefined || runs.length <= 1 || !own.every(Number.isFinite)) return own
     const sketches = runs.flatMap((run) => run.sketches?.[of] ?? []).map(parseSketch)
     const pooled = sketches.length === runs.length ? quantileReplicates(sketches, quantile) : 'too few'
     return typeof pooled === 'string' ? own : pooled

@@ -5,6 +5,8 @@ import type { MeasuredLoad } from '../measurements/measured-load.ts'
 /** A first study for measurements that come without one: clients and one pool of servers. */
 export interface Starter {
   readonly text: string
+  /** The last line of the study, with a run length for later commands. The calibration chooses its own. */
+  readonly run: string
   readonly unknowns: readonly string[]
   /** The measured loads as if no request had failed: this model has no failures. */
   readonly loads: readonly MeasuredLoad[]
@@ -21,7 +23,8 @@ const requests = 20_000
  */
 export function starterOf(measured: readonly MeasuredLoad[], servers: number | undefined): Starter {
   const loads = measured.map(withoutFailures)
-  const rateOf = ({ rate, metrics }: MeasuredLoad): number => metrics['throughput']?.value ?? rate ?? 0
+  const rateOf = ({ rate, metrics }: MeasuredLoad): number =>
+    Math.min(metrics['throughput']?.value ?? rate ?? 0, rate ?? Infinity)
   const usable = loads.filter((load) => rateOf(load) > 0 && latenciesOf(load).length > 0)
   if (usable.length === 0)
     throw new Error('Without a study, the measurements need a rate or a throughput, and latencies above 0.')
@@ -37,11 +40,11 @@ system:
   clients: { part: open-clients, rate: ${roundedQuantity(peak, '1/s')}, calls: web }
   # A server handles one request at a time: a worker, a thread or a connection.
   web: { part: station, servers: ${servers ?? Math.ceil(2 * peak * work + 1)}, work: "lognormal(${time(work)}, 1)" }
-run: { warmUp: ${time(length / 10)}, horizon: ${time(length)}, replications: 5 }
 `
+  const run = `run: { warmUp: ${time(length / 10)}, horizon: ${time(length)}, replications: 5 }\n`
   const hasShape = usable.some((load) => latenciesOf(load).length > 1)
   const unknowns = ['web.work', ...(hasShape ? ['web.work.cv'] : []), ...(servers === undefined ? ['web.servers'] : [])]
-  return { text, unknowns, loads, objective: `clients.${metric} <= ${time(1.2 * latency)}` }
+  return { text, run, unknowns, loads, objective: `clients.${metric} <= ${time(1.2 * latency)}` }
 }
 
 function latenciesOf({ metrics }: MeasuredLoad): (readonly [name: string, value: number])[] {

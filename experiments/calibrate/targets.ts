@@ -30,6 +30,8 @@ export interface Load {
   readonly rate: number
   readonly latency: number
   readonly requests: number | undefined
+  /** Whether the system fell behind an open-loop load. */
+  readonly isOverloaded: boolean
 }
 
 const mostLoads = 24
@@ -82,7 +84,20 @@ function loadOf(measured: MeasuredLoad, subject: Subject): Load | undefined {
       `${place}: ${roundedQuantity(rate, '1/s')} with a latency of ${roundedQuantity(latency, 's')} are ${Math.round(rate * latency)} requests in flight; expected at most ${mostInFlight}. Is the unit of the latency right?`,
     )
   const requests = measured.requests ?? (duration === undefined ? undefined : duration * rate)
-  return { level: Number(level.toPrecision(6)), place, targets, rate, latency, requests }
+  return { level: Number(level.toPrecision(6)), place, targets, rate, latency, requests, isOverloaded: overloaded }
+}
+
+/** The latencies at the lowest and the highest load that have one; empty if none has. */
+export function latencyRange(loads: readonly Load[]): number[] {
+  const latencies = loads.map(({ latency }) => latency).filter((latency) => latency > 0)
+  return latencies.length === 0 ? [] : [latencies[0]!, latencies.at(-1)!]
+}
+
+/** Whether the highest load came near the capacity: it overloaded the system, or at least doubled the latency. */
+export function showsCapacity(loads: readonly Load[]): boolean {
+  const [first = Infinity, last = 0] = latencyRange(loads)
+  const [lowest, highest] = [loads[0]!, loads.at(-1)!]
+  return highest.isOverloaded || (highest.level > lowest.level && last >= 2 * first)
 }
 
 /** Requests per second that ended, successful or not. */
@@ -93,7 +108,8 @@ function isOverloaded(measured: MeasuredLoad, { isClosed }: Subject): boolean {
   return !isClosed && (sent(measured) ?? Infinity) < keepsUp * (measured.rate ?? 0)
 }
 
-function thinkOf({ study: { model, points }, prefix }: Subject): number {
+/** The mean think time of the clients in a study, s; 0 if they have none. */
+export function thinkOf({ study: { model, points }, prefix }: Pick<Subject, 'study' | 'prefix'>): number {
   const think = model.parameters[`${prefix}think`]?.resolve(points[0]![`${prefix}think`]!)
   return (think as { mean?: number } | undefined)?.mean ?? 0
 }

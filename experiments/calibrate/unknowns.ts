@@ -96,7 +96,7 @@ export const within = (unknown: Unknown, value: number): number =>
   rounded(unknown, Math.min(unknown.high, Math.max(unknown.low, value)))
 
 /** The parameters that a point of the search sets, with their canonical values. */
-export function valuesAt(unknowns: readonly Unknown[], point: Vector, start: Values): Values {
+export function valuesOfPoint(unknowns: readonly Unknown[], point: Vector, start: Values): Values {
   const of = (parameter: string, kind: Unknown['kind']): number | undefined =>
     point[unknowns.findIndex((one) => one.parameter === parameter && one.kind === kind)]
   return Object.fromEntries(

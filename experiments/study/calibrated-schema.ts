@@ -1,6 +1,10 @@
 import { oneOf, text } from '../../analysis/schema-parts.ts'
 import * as z from '../../analysis/zod.ts'
+import { parseQuantity } from '../../models/contract/quantity.ts'
+import type { Model } from '../../models/definition.ts'
+import type { Place } from './place.ts'
 import { keys, listOf, mapOf, optional, quantity } from './schema-forms.ts'
+import { noParameter } from './values.ts'
 
 const pair = (expected: string) => listOf(expected, quantity(expected)).min(2, expected).max(2, expected)
 
@@ -23,3 +27,21 @@ export const calibratedSchema = keys('a map as `meanwhile calibrate` writes it',
 
 /** What the measurements behind a calibrated study cover, and how well it fits them. */
 export type Calibrated = z.infer<typeof calibratedSchema>
+
+/** A quantity of the key, in its base unit. */
+export const numberOf = (written: string | number, unit: string): number => parseQuantity(String(written), unit)
+
+/** @throws {StudyError} if the key names no parameter of the model, or has a quantity that cannot be read */
+export function checkCalibrated(place: Place, calibrated: Calibrated, model: Model): void {
+  const { load, utilisation = {} } = calibrated
+  if (!Object.hasOwn(model.parameters, load)) throw place.at('load').error(noParameter(load, model))
+  const check = (at: Place, unit: string): unknown =>
+    at.value !== undefined && at.checked(() => numberOf(at.value as string | number, unit))
+  for (const end of [0, 1]) {
+    check(place.at('range', end), model.parameters[load]!.unit)
+    check(place.at('latency', end), 's')
+  }
+  check(place.at('think'), 's')
+  check(place.at('error'), '1')
+  for (const part of Object.keys(utilisation)) check(place.at('utilisation', part), '1')
+}

@@ -15,34 +15,14 @@ import { mostOffered } from '../../models/contract/parts/overload.ts'
 import { poolOf } from '../../models/contract/parts/seen.ts'
 import { traffic } from '../../models/contract/parts/traffic.ts'
 import { isChanging, mostClients } from '../../models/contract/population.ts'
-import { parseQuantity } from '../../models/contract/quantity.ts'
 import { resolveParameters } from '../../models/contract/resolve.ts'
 import type { Model } from '../../models/definition.ts'
-import type { Calibrated } from './calibrated-schema.ts'
+import { type Calibrated, numberOf } from './calibrated-schema.ts'
 import type { Assignment } from './design.ts'
-import type { Place } from './place.ts'
 import type { Study } from './study.ts'
-import { noParameter } from './values.ts'
 
 /** A setting within this factor of the measurements counts as measured: their rates are noisy, and the key rounds them. */
 const margin = 1.02
-
-const numberOf = (written: string | number, unit: string): number => parseQuantity(String(written), unit)
-
-/** @throws {StudyError} if the key names no parameter of the model, or has a quantity that cannot be read */
-export function checkCalibrated(place: Place, calibrated: Calibrated, model: Model): void {
-  const { load, utilisation = {} } = calibrated
-  if (!Object.hasOwn(model.parameters, load)) throw place.at('load').error(noParameter(load, model))
-  const check = (at: Place, unit: string): unknown =>
-    at.value !== undefined && at.checked(() => numberOf(at.value as string | number, unit))
-  for (const end of [0, 1]) {
-    check(place.at('range', end), model.parameters[load]!.unit)
-    check(place.at('latency', end), 's')
-  }
-  check(place.at('think'), 's')
-  check(place.at('error'), '1')
-  for (const part of Object.keys(utilisation)) check(place.at('utilisation', part), '1')
-}
 
 /**
  * Why the calibration of a study does not support an answer about a setting, each reason with what to measure.
@@ -98,7 +78,7 @@ export function noCapacityText({ latency, range }: Calibrated, unknown: string):
 }
 
 /** The parameter of the same clients as the load: `clients.think` for `clients.number`. */
-export const besideLoad = (load: string, key: string): string => load.replace(/[^.]*$/, key)
+const besideLoad = (load: string, key: string): string => load.replace(/[^.]*$/, key)
 
 /** The highest load of a setting, in the terms of the measurement: clients that think for less time count as more clients. */
 function peakLoad({ load, think, latency }: Calibrated, p: Values): number {

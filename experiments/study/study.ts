@@ -8,6 +8,7 @@ import { inModelOrder } from '../../models/contract/percentiles.ts'
 import { didYouMean, namesLike } from '../../models/contract/suggest.ts'
 import type { Model } from '../../models/definition.ts'
 import { hasFormulas } from '../design/has-formulas.ts'
+import { checkCalibrated } from './calibrated-schema.ts'
 import { checkCharts } from './charts.ts'
 import { checkShape } from './check-shape.ts'
 import { type BoxOfStudy, isCodeBox, readCodeBox } from './code-box.ts'
@@ -140,8 +141,7 @@ export async function readStudy(
   }
   readValues(root.at('opening'), content.opening, model)
   if (content.lesson !== undefined) checkLesson(root.at('lesson'), content.lesson, model)
-  if (content.calibrated !== undefined)
-    (await import('./calibrated.ts')).checkCalibrated(root.at('calibrated'), content.calibrated, model)
+  if (content.calibrated !== undefined) checkCalibrated(root.at('calibrated'), content.calibrated, model)
   const question = content.question ?? content.description
   return { ...planned, name, file: source.file, question, design, content, source, readText: library.readText }
 }

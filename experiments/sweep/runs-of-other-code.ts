@@ -11,7 +11,7 @@ import { codeChange } from '../store/why.ts'
 const sample = { share: 0.05 }
 
 export interface TakeOverOptions {
-  readonly executor: Executor
+  readonly executor: Pick<Executor, 'execute'>
   /** Reuse them if a sample gives the same results; otherwise only report them. */
   readonly sameCode?: boolean | undefined
   readonly notice?: (text: string) => void

@@ -4,18 +4,25 @@ import { type Calibration, type Comparison, errorOf } from '../../../experiments
 import { writtenValues } from '../../../experiments/calibrate/calibrated-study.ts'
 import { loadText } from '../../../experiments/calibrate/doubts.ts'
 import type { Estimate } from '../../../experiments/calibrate/intervals.ts'
+import { noCapacityText } from '../../../experiments/study/calibrated.ts'
 import { roundedQuantity } from '../../../models/contract/quantity.ts'
 import { right, table } from '../../terminal/table.ts'
 
 /** @param isStarter whether the study was made for the measurements */
 export function calibrationText(found: Calibration, isStarter: boolean): string {
-  const isVague = found.undetermined.some(({ unknowns }) => unknowns.includes('web.servers'))
-  const doubts = found.undetermined.map(({ text }) => text)
-  if (isStarter && isVague)
-    doubts.push(
-      'The number of servers that a load needs follows from the time per request, so a plan is still useful. How much spare capacity you have now does not follow: if you know the number of workers or threads, add --servers N.',
-    )
-  return [headline(found), estimatesTable(found), ...doubts, comparisonTable(found)].join('\n\n')
+  const { calibrated, undetermined } = found
+  const isVague = undetermined.some(({ unknowns }) => unknowns.includes('web.servers'))
+  const doubts = undetermined.map(({ text }) => text)
+  if (isStarter && isVague) doubts.push('If you know the number of workers or threads, add --servers N.')
+  const first = [`${verdicts[calibrated.fit]} ${headline(found)}`]
+  if (!calibrated.showsCapacity) first.push(noCapacityText(calibrated, 'higher loads or fewer servers'))
+  return [first.join('\n'), estimatesTable(found), ...doubts, comparisonTable(found)].join('\n\n')
+}
+
+const verdicts = {
+  fits: 'The model fits.',
+  'does not fit': 'The model does not fit.',
+  undecided: 'It is undecided whether the model fits.',
 }
 
 function headline({ leftOut, problem: { subject } }: Calibration): string {
@@ -45,7 +52,7 @@ function intervalText({ low, high }: Estimate, shown: (value: number) => string)
   return low === high ? `exactly ${shown(low)}` : `${shown(low)} to ${shown(high)}`
 }
 
-function comparisonTable({ comparisons, leftOut, problem: { subject, loads }, runs }: Calibration): string {
+function comparisonTable({ comparisons, leftOut, problem: { subject, loads }, runs, reused }: Calibration): string {
   const metrics = [...new Set(comparisons.map(({ metric }) => metric))]
   const cell = (one: Comparison | undefined): string =>
     one === undefined
@@ -57,7 +64,8 @@ function comparisonTable({ comparisons, leftOut, problem: { subject, loads }, ru
   ])
   const heads = metrics.map((name) => right(name.startsWith(subject.prefix) ? name.slice(subject.prefix.length) : name))
   const what = leftOut === undefined ? 'the error of the fit' : 'the error of a fit to the other loads'
-  return `Measured values, each with ${what} (${many(loads.length, 'load')}, ${runs} runs):\n${table([right('load'), ...heads], rows)}`
+  const earlier = reused === 0 ? '' : `, ${reused} of them reused`
+  return `Measured values, each with ${what} (${many(loads.length, 'load')}, ${runs} runs${earlier}):\n${table([right('load'), ...heads], rows)}`
 }
 
 function signed(error: number): string {
@@ -65,11 +73,11 @@ function signed(error: number): string {
   return `${error < 0 ? '-' : '+'}${Math.abs(100 * error).toFixed(Math.abs(error) < 0.0995 ? 1 : 0)} %`
 }
 
-/** Numbers are in base units; one that does not exist is null. */
+/** Numbers are in base units; one that does not exist is null. `calibrated` and `values` are as in a study. */
 export function calibrationJson(found: Calibration): string {
-  const { leftOut = null, estimates, undetermined, comparisons, warnings, notes, runs } = found
+  const { leftOut = null, estimates, undetermined, comparisons, calibrated, warnings, notes, runs, reused } = found
   const { load } = found.problem.subject
   const values = writtenValues(found)
-  const all = { leftOut, estimates, values, undetermined, load, comparisons, warnings, notes, runs }
+  const all = { calibrated, leftOut, estimates, values, undetermined, load, comparisons, warnings, notes, runs, reused }
   return JSON.stringify(all, undefined, 2)
 }

@@ -5,20 +5,19 @@ import { commandLine } from '../../../analysis/command-line.ts'
 import { calibrate, type Calibration } from '../../../experiments/calibrate/calibrate.ts'
 import { calibratedText, comparisonStudy } from '../../../experiments/calibrate/calibrated-study.ts'
 import { starterOf } from '../../../experiments/calibrate/starter.ts'
-import type { Executor } from '../../../experiments/executor/executor.ts'
 import { loadMeasurements } from '../../../experiments/measurements/files/load-measurements.ts'
 import type { MeasuredLoad, Measurements } from '../../../experiments/measurements/measured-load.ts'
 import { takeAlong } from '../../../experiments/plan/take-along.ts'
 import { textOf } from '../../../experiments/study/files/library.ts'
 import { loadStudy, parseStudy } from '../../../experiments/study/files/load-study.ts'
 import type { Study } from '../../../experiments/study/study.ts'
-import { sweep } from '../../../experiments/sweep/sweep.ts'
+import { sweep, type SweepOptions } from '../../../experiments/sweep/sweep.ts'
 import { assignments } from '../../options/assignments.ts'
 import { chosenExecutor } from '../../options/chosen-executor.ts'
 import type { ThreadOptions } from '../../options/options.ts'
-import { Interrupted, interruption } from '../../terminal/interrupt.ts'
+import { interruption } from '../../terminal/interrupt.ts'
 import { givenCommand } from '../../terminal/shell.ts'
-import { note, print, warn } from '../../terminal/terminal.ts'
+import { exitCodes, note, print, stop, warn } from '../../terminal/terminal.ts'
 import { calibrationJson, calibrationText } from './calibrate-report.ts'
 
 export interface CalibrateOptions extends ThreadOptions {
@@ -57,42 +56,48 @@ export async function calibrateStudy(name: string | undefined, options: Calibrat
   requireRequestTimes(measurements, options.measured)
   measurements.notes.forEach((text) => note(text))
   const given = await (name === undefined ? starter(measurements, options) : own(name, measurements, options))
-  const threads = await chosenExecutor(Infinity, { ...options, expectsOverload: true })
+  const { limits } = given.study.rules
+  const executor = await chosenExecutor(Infinity, { ...options, limits, expectsOverload: true })
+  const results = typeof options.chart === 'string' ? options.chart : join('results', `${given.study.name}-calibration`)
   const { signal, forget } = interruption()
-  const executor = stoppedBy(signal, threads)
   try {
-    const how = { unknowns: given.unknowns, load, set, seed, requests, executor }
-    const found = await calibrate(given.study, given.loads, { ...how, onStep: (step) => note(`${step} ...`) })
+    const running = { executor, signal, folder: join(results, 'search'), notice: note }
+    const found = await calibrate(given.study, given.loads, {
+      unknowns: given.unknowns,
+      load,
+      set,
+      seed,
+      requests,
+      ...running,
+    })
     found.notes.forEach((text) => note(text))
     print(options.json === true ? calibrationJson(found) : calibrationText(found, name === undefined))
     found.warnings.forEach(warn)
+    if (found.calibrated.fit !== 'fits') process.exitCode = exitCodes.incomplete
     if (out !== undefined) write(out, given, found, options)
-    if (options.chart !== false) await draw(found, options, executor)
-    if (given.objective === undefined) return
-    const plan = commandLine(['meanwhile', 'plan', out ?? 'shop.yaml', '--load', '2x', '--until', given.objective])
-    note(
-      `\n${out === undefined ? 'Add --out shop.yaml to keep the study. Then' : 'Next'}, for twice the load:\n  ${plan}`,
-    )
+    if (options.chart !== false)
+      await draw(found, options.measured, { out: results, executor, signal, command: givenCommand() })
+    signal.throwIfAborted()
+    if (given.objective !== undefined) proposePlan(found, given.objective, out)
+  } catch (problem) {
+    if (!signal.aborted) throw problem
+    stop(`The finished runs are saved in ${results}; run the same command to resume.`)
   } finally {
     forget()
-    await threads.close?.()
+    await executor.close?.()
   }
 }
 
-/** The search makes hundreds of short batches, and ^C between two of them has to stop it too. */
-function stoppedBy(signal: AbortSignal, executor: Executor): Executor {
-  let [done, total] = [0, 0]
-  return {
-    async *execute(specs) {
-      const batch = [...specs]
-      total += batch.length
-      for await (const record of executor.execute(batch, signal)) {
-        done++
-        yield record
-      }
-      if (signal.aborted) throw new Interrupted(done, total, [])
-    },
-  }
+/** A plan for more load rests on the capacity, so it is proposed only where a model that fits has seen it. */
+function proposePlan(
+  { calibrated: { fit, showsCapacity, range } }: Calibration,
+  objective: string,
+  out?: string,
+): void {
+  if (fit !== 'fits' || !showsCapacity) return
+  const plan = commandLine(['meanwhile', 'plan', out ?? 'shop.yaml', '--load', '2x', '--until', objective])
+  const next = out === undefined ? 'Add --out shop.yaml to keep the study. Then' : 'Next'
+  note(`\n${next}, for twice the load (an extrapolation, since the measurements end at ${range[1]}):\n  ${plan}`)
 }
 
 function checkOptions(name: string | undefined, { measured, unknown, servers, out, requests }: CalibrateOptions): void {
@@ -126,7 +131,7 @@ For Apache, add %D to the end of its LogFormat.`
 async function starter({ loads }: Measurements, { servers, out = 'shop.yaml' }: CalibrateOptions): Promise<Given> {
   const made = starterOf(loads, servers)
   const study = await parseStudy({ name: basename(out).replace(/\.\w+$/, ''), file: basename(out) }, made.text)
-  return { ...made, study, files: [] }
+  return { ...made, text: made.text + made.run, study, files: [] }
 }
 
 async function own(name: string, { loads }: Measurements, { unknown = [], out }: CalibrateOptions): Promise<Given> {
@@ -148,23 +153,18 @@ function write(out: string, { text, study, files }: Given, found: Calibration, o
   writeWholeFile(out, calibratedText(text, study, found, further))
   const missing = takeAlong(study.file, files, dirname(out))
   if (missing.length > 0) warn(`${out} reads ${missing.join(', ')}, which could not be copied to its folder.`)
-  const varied = Object.keys(found.values).filter((name) =>
-    Object.hasOwn({ ...study.content.vary, ...study.content.derive }, name),
-  )
-  if (varied.length > 0)
-    warn(`${out} still varies or derives ${varied.join(', ')}: its calibrated value is not written.`)
+  const varied = Object.keys(found.values).filter((name) => Object.hasOwn(study.content.vary ?? {}, name))
+  if (varied.length > 0) warn(`${out} still varies ${varied.join(', ')}: its calibrated value is not written.`)
   note(`Study: ${out}`)
 }
 
 /** The values are printed by now, so a chart that cannot be drawn is only a warning. */
-async function draw(found: Calibration, { chart, measured }: CalibrateOptions, executor: Executor): Promise<void> {
+async function draw(found: Calibration, measured: readonly string[], options: SweepOptions): Promise<void> {
   try {
     const study = await comparisonStudy(found, from(found.problem.subject.study.file, measured))
-    const out = typeof chart === 'string' ? chart : join('results', study.name)
-    await sweep(study, { out, executor, command: givenCommand() })
-    note(`Chart: ${join(out, 'charts', 'calibration.svg')}`)
+    const { complete, out } = await sweep(study, options)
+    if (complete) note(`Chart: ${join(out, 'charts', 'calibration.svg')}`)
   } catch (problem) {
-    if (problem instanceof Interrupted) throw problem
     warn(`There is no chart: ${(problem as Error).message}`)
   }
 }

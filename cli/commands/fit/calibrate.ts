@@ -19,7 +19,10 @@ export function addCalibrate(program: Command): void {
     )
     .option('--set <name=value...>', 'override parameters of the study; of an unknown, its starting value', [])
     .option('--out <file>', 'write the study with the calibrated values')
-    .option('--chart <folder>', 'results folder for the chart (default: results/<study>-calibration)')
+    .option(
+      '--chart <folder>',
+      'results folder for the chart and the saved runs (default: results/<study>-calibration)',
+    )
     .option('--no-chart', 'draw no chart')
     .option(
       '--requests <n>',
@@ -31,6 +34,10 @@ export function addCalibrate(program: Command): void {
       ['meanwhile calibrate shop.yaml --measured test.csv --unknown web.work,db.servers', 'find two unknowns'],
       ['meanwhile calibrate --measured access.log --servers 8 --out shop.yaml', 'make a first study from a log'],
     ])
+    .addHelpText(
+      'after',
+      'Exit code 2 if the model does not fit, or if that is undecided; --out is written all the same.\n',
+    )
     .action(async (study: string | undefined, options: CalibrateOptions) => {
       await (await import('./calibrate-study.ts')).calibrateStudy(study, options)
     })

@@ -1,0 +1,129 @@
+/*
+ * Whether the calibrated model fits. It is simulated once more at each load, and the judge is asked of each measured value whether
+ * the simulated one is near it. Loads that more runs could decide get them.
+ */
+import { largest, smallest } from '../../analysis/extremes.ts'
+import { judge, type Judgement, type Range, type Verdict } from '../../analysis/judge.ts'
+import { percent } from '../../analysis/methods/words.ts'
+import { fewestForInterval } from '../../analysis/statistics/mean-interval.ts'
+import { summarise } from '../../analysis/summary.ts'
+import { math } from '../../engine/index.ts'
+import { roundedQuantity } from '../../models/contract/quantity.ts'
+import { theoryValues } from '../design/theory.ts'
+import { loadText } from './doubts.ts'
+import type { Vector } from './matrix.ts'
+import type { LoadNoise } from './noise.ts'
+import { type Effort, offsetOf, requestsIn, type RunLength, type Simulator, specsAt, windowAt } from './simulator.ts'
+import type { Subject } from './subject.ts'
+import type { Load, Target } from './targets.ts'
+
+/** A simulated value may be off by this share, or by this many standard errors of the measurement if that is more. */
+const tolerance = { share: 0.2, errors: 3 }
+/** While a load is undecided, it gets these multiples of the requests of a setting. */
+const multiples = [1, 4, 16, 64]
+
+export interface FitVerdict {
+  readonly verdict: Verdict
+  /** Present unless the model fits: where it does not, or what is undecided, and what to do. */
+  readonly warning?: string
+}
+
+/** A measured value against the simulation. */
+interface Judged extends Judgement {
+  readonly load: Load
+  readonly target: Target
+  readonly estimate: number
+  /** Of a run that failed. */
+  readonly error: string | undefined
+}
+
+export async function judgeFit(simulator: Simulator, point: Vector, noise: readonly LoadNoise[]): Promise<FitVerdict> {
+  const { subject, loads } = simulator.problem
+  const lengths = loads.map((load) => lengthsOfCheck(subject, load, simulator.effort))
+  const judged: Judged[][] = []
+  const canDecide = ({ wants }: Judged): boolean =>
+    wants === 'more runs' || (wants === 'longer runs' && !subject.hasFaults)
+  for (let round = 0; round <= multiples.length && !judged.flat().some(({ verdict }) => verdict === 'fails'); round++)
+    for (const [l, { [round]: length }] of lengths.entries())
+      if (length !== undefined && (judged[l]?.some(canDecide) ?? true))
+        judged[l] = await judgeLoad(simulator, point, l, length, noise[l]!)
+  return verdictOf(subject, judged.flat())
+}
+
+/** First the study's own runs, if it has a run length; then ever longer ones, or with faults ever more. */
+function lengthsOfCheck(subject: Subject, load: Load, { requests, replications }: Effort): RunLength[] {
+  const { window, hasFaults, study } = subject
+  const growing = multiples.map((multiple) => ({
+    ...windowAt(subject, load, (multiple * requests) / replications),
+    replications: hasFaults ? multiple * replications : replications,
+  }))
+  if (window === undefined) return growing
+  const own = { ...window, replications: Math.max(fewestForInterval, study.description.replications) }
+  const isUseful = (length: RunLength): boolean =>
+    requestsIn(load, length) > requestsIn(load, own) && requestsIn(load, length) < 2 * multiples.at(-1)! * requests
+  return [own, ...growing.filter(isUseful)]
+}
+
+async function judgeLoad(
+  { problem, runs }: Simulator,
+  point: Vector,
+  l: number,
+  length: RunLength,
+  { load, measurement }: LoadNoise,
+): Promise<Judged[]> {
+  const { model, description } = problem.subject.study
+  const specs = specsAt(problem, point, l, length)
+  const records = await runs.recordsOf(specs)
+  const metrics = description.metrics.filter(({ name }) => load.targets.some(({ metric }) => metric === name))
+  const theory = theoryValues(model, [{ id: specs[0]!.point, parameters: specs[0]!.parameters }])
+  const summary = summarise({ ...description, metrics, replications: length.replications }, records, theory)
+  const error = records.find(({ stop }) => stop === 'error')?.error
+  return load.targets.map((target, t): Judged => {
+    const [row, formula] = summary.filter(({ metric }) => metric === target.metric)
+    const near = rangeNear(target, measurement[t]!)
+    const holds = (_: unknown, ranges: Readonly<Record<string, Range>>): boolean | undefined => {
+      const { low, high } = ranges[target.metric]!
+      return low > near.high || high < near.low ? false : (low >= near.low && high <= near.high) || undefined
+    }
+    const judgement = judge({ holds }, [{ ...row!, closedForm: formula?.estimate }])
+    return { ...judgement, load, target, estimate: row!.estimate, error }
+  })
+}
+
+/**
+ * The simulated values that agree with a measured one. Success is judged by its failures.
+ * @param noise the standard error of the logarithm of the measured value
+ */
+function rangeNear(target: Target, noise: number): Range {
+  const { metric, value, isTrivial } = target
+  const offset = offsetOf(target)
+  const around = (centre: number, factor: number): number[] =>
+    [1 / factor, factor].map((by) => (centre + offset) * by - offset)
+  const ends = /(^|\.)success$/.test(metric)
+    ? [...around(Math.max(0.01, 1 - value), 1 + tolerance.share).map((failures) => 1 - failures), isTrivial ? 1 : value]
+    : around(value, 1 + tolerance.share)
+  const all = [...ends, ...around(value, math.exp(tolerance.errors * noise))]
+  return { low: smallest(all), high: largest(all) }
+}
+
+function verdictOf(subject: Subject, all: readonly Judged[]): FitVerdict {
+  const off = ({ estimate, target }: Judged): number =>
+    Math.abs(math.ln((estimate + offsetOf(target)) / (target.value + offsetOf(target)))) || 0
+  const worstFirst = (verdict: Verdict): Judged[] =>
+    all.filter((one) => one.verdict === verdict).toSorted((a, b) => off(b) - off(a))
+  const values = ({ load, target, estimate }: Judged): string => {
+    const shown = (value: number): string => (Number.isNaN(value) ? 'unknown' : roundedQuantity(value, target.unit))
+    return `At ${loadText(subject, load.level)}, ${target.metric} is ${shown(estimate)} in the simulation and ${shown(target.value)} in the measurement`
+  }
+  const [missed, open] = [worstFirst('fails'), worstFirst('undecided')]
+  if (missed.length > 0) {
+    const warning = `The model does not fit: it misses ${missed.length} of ${all.length} measured values by more than ${percent(tolerance.share)}. ${values(missed[0]!)}. Do not rely on the values or their intervals. Add an unknown, such as the shape of a distribution (NAME.cv), or a part that the model lacks.`
+    return { verdict: 'fails', warning }
+  }
+  if (open.length === 0) return { verdict: 'holds' }
+  const { reason, wants, error } = open[0]!
+  const longer = subject.hasFaults ? 'Longer or more runs under "run"' : 'More --requests'
+  const remedy = wants === undefined ? error : `${longer} may decide it.`
+  const warning = `It is undecided whether the model is within ${percent(tolerance.share)} of ${open.length} of ${all.length} measured values. ${values(open[0]!)}: ${reason}. ${remedy ?? ''}`
+  return { verdict: 'undecided', warning: warning.trim() }
+}
