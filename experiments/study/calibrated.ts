@@ -37,7 +37,7 @@ export function calibrationDoubts({ content: { calibrated }, model }: Study, val
   const level = peakLoad(calibrated, resolved)
   const side = level > highest * margin ? 'above' : level < lowest / margin ? 'below' : undefined
   const busier = Object.entries(showsCapacity ? {} : utilisationsAt(model, resolved)).flatMap(([part, now]) =>
-    now > margin * numberOf(utilisation[part] ?? Infinity, '1') ? part : [],
+    Object.hasOwn(utilisation, part) && now > margin * numberOf(utilisation[part]!, '1') ? part : [],
   )
   const beyond =
     side === 'above' ? 'at a higher load' : busier.length > 0 && `at a higher utilisation of ${list(busier)}`
