@@ -42,6 +42,8 @@ export interface RunRemark {
   readonly text: string
   /** Present where it is about a part of a system that is overloaded: those that are full by themselves, for which it waits or refuses jobs. */
   readonly causes?: readonly string[]
+  /** Of a short run that has settled: so many replications make up for its length. */
+  readonly replications?: number
 }
 
 /** What a run had found out when it was ended before its time. */

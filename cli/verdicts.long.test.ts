@@ -21,7 +21,7 @@ function study(name: string, text: string): string {
 /** The JSON that a command prints, and its exit code. */
 async function ask(...words: string[]) {
   const { out, err, code } = await runHere(...words, '--json', ...(words[0] === 'check' ? [] : ['--jobs', '1']))
-  expect(code, err).not.toBe(1)
+  if (code === 1) throw new Error(err)
   return { ...JSON.parse(out), code }
 }
 

@@ -205,7 +205,7 @@ interface Known {
   readonly shown: Range
 }
 
-function knownOf({ metric, text }: Term, { rows }: Point, values: readonly number[], confidence: number): Known {
+function knownOf({ metric, text }: Term, { rows, runs }: Point, values: readonly number[], confidence: number): Known {
   const [row, theory] = rows.filter((one) => one.metric === metric)
   const { mean, halfWidth } = meanInterval(values, confidence)
   // Without a steady state, or with too few observations, a summary has flags but no estimate.
@@ -214,7 +214,14 @@ function knownOf({ metric, text }: Term, { rows }: Point, values: readonly numbe
   const estimate = isPooled ? given.estimate : mean
   const shown = { low: estimate - halfWidth, high: estimate + halfWidth }
   const { low, high } = isPooled || given?.method === 'wilson' ? given : shown
-  const { unit = '', flags = [] } = row ?? {}
+  const { unit = '', flags: all = [] } = row ?? {}
+  // Short runs that have settled make up for their length by their number.
+  const needed = [...runs.values()].map(
+    ({ remarks = [] }) => remarks.find(({ kind }) => kind === 'short')?.replications,
+  )
+  const flags = needed.every((count = Infinity) => count <= values.length)
+    ? all.filter((flag) => flag !== 'SHORT')
+    : all
   const evidence = { metric: text, unit, estimate, low, high, confidence, replications: values.length, flags }
   return { evidence: { ...evidence, closedForm: theory?.estimate }, shift: estimate - mean, shown }
 }

@@ -70,14 +70,18 @@ export function* findBoundary(question: BoundaryQuestion): Steps<Boundary> {
   const { atMost, events } = question
   const tests = new Map<number, SequentialTest>()
   let decided: readonly Probe[] = question.known === undefined ? [] : [question.known]
+  let start = question.known === undefined ? question.start : undefined
   // Each round has half of the probability of error that is left.
   for (let count = Math.max(3, question.replications), share = 1 / 2; ; share /= 2) {
-    const found = yield* round(question, tests, decided, count, share)
+    const found = yield* round(question, tests, { decided, start }, count, share)
     const { good, bad, probes, isDecided } = found
     const open = probes.filter(({ test }) => !test.fails && test.looked?.judgement.wants === 'more runs')
     const isNarrow = !question.isWhole && widthOf(found) <= Math.max(widths.wanted, question.precision)
     if (open.length === 0 || isNarrow || count >= atMost) return found
-    const needs = open.map(({ test }) => test.looked?.judgement.needed ?? Infinity)
+    // Only values on the side of a missing end can supply it.
+    const side = open.filter(({ holds }) => holds === (good === undefined))
+    const useful = side.length > 0 ? side : open
+    const needs = useful.map(({ test }) => test.looked?.judgement.needed ?? Infinity)
     const needed = good === undefined || bad === undefined ? needs.reduce((a, b) => Math.min(a, b)) : 0
     // The need is itself an estimate.
     if (needed > 4 * atMost) return found
@@ -87,6 +91,8 @@ export function* findBoundary(question: BoundaryQuestion): Steps<Boundary> {
     count = Math.min(atMost, Math.ceil(Math.max(times * count, 1.5 * needed)))
     const cost = probesOfRound * count * open.at(-1)!.test.runs[0]!.events
     if (cost > (isDecided ? events / 20 : events)) return found
+    // Without a value that is shown to hold, the next round begins with the one that is easiest to decide.
+    start = good === undefined ? useful[needs.indexOf(needed)]!.value : undefined
     decided = probes.filter(({ test }) => test.verdict === 'meets' || test.fails)
   }
 }
@@ -98,12 +104,12 @@ function widthOf({ estimate, good, bad }: Pick<Boundary, 'estimate' | 'good' | '
 function* round(
   question: BoundaryQuestion,
   tests: Map<number, SequentialTest>,
-  known: readonly Probe[],
+  { decided, start }: { readonly decided: readonly Probe[]; readonly start: number | undefined },
   count: number,
   share: number,
 ): Steps<Boundary> {
-  const { start, holdsAbove, isWhole, precision, objective, stride = 2 } = question
-  const probes = [...known]
+  const { holdsAbove, isWhole, precision, objective, stride = 2 } = question
+  const probes = [...decided]
   /** @returns undefined if the value cannot be run */
   function* tryOut(value: number): Steps<Probe | undefined> {
     const test = tests.get(value) ?? new SequentialTest(question, question.parametersAt(value))
@@ -132,7 +138,7 @@ function* round(
       if (next.holds === holds) undecided++
     }
   }
-  if (probes.length === 0 && (yield* tryOut(start)) === undefined) throw new Error(tests.get(start)!.reason)
+  if (start !== undefined && (yield* tryOut(start)) === undefined) throw new Error(tests.get(start)!.reason)
   yield* extend(true)
   yield* extend(false)
   for (;;) {

@@ -46,10 +46,13 @@ export class Evidence {
     return overload !== undefined && (verdict === 'overloaded' || (this.#trustsLoads && runs.length === 0))
   }
 
-  /** By how much a design seems to miss the objective, relative to the threshold; at most 0 if it seems to meet it. Costs at most one run. */
+  /** By how much a design seems to miss the objective, relative to the threshold; at most 0 if it seems to meet it. Usually costs at most one run. */
   *guess(trial: Trial): Steps<number> {
     if (trial.runs.length === 0 && !this.seemsOverloaded(trial) && this.#formulaFor(trial) === undefined)
       yield* trial.run(1)
+    // A single run may have no request of a rare class.
+    if (trial.runs.length > 0 && Object.values(trial.means() ?? {}).some(Number.isNaN))
+      yield* trial.run(fewestForAnswer)
     const excess = this.excess(trial)
     if (excess <= 0) this.#hopeful.add(trial)
     if (trial.runs.length > 0 && trial.overload !== undefined && trial.verdict !== 'overloaded')

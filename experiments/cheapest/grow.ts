@@ -41,10 +41,11 @@ export function* growWhileItHelps({ space, evidence }: Context): Steps<boolean> 
     if (before === after) break
     const is = yield* seen(after)
     const was = yield* seen(before)
-    // Where neither has a steady state, a run cannot tell how far they are from one.
+    // Without a steady state, or without a value of a metric, a run cannot tell how far a design is from the objective.
     const helps = evidence.seemsOverloaded(after)
       ? loadOf(after) < 0.99 * loadOf(before)
-      : after.canRun && (is <= 0 || after.means(0, 1) === undefined || 1 + is < 0.98 * (1 + was))
+      : after.canRun &&
+        (is <= 0 || after.means(0, 1) === undefined || (is === Infinity && before.fails) || 1 + is < 0.98 * (1 + was))
     if (!helps) break
     for (const i of counts.keys()) counts[i] = doubled(space, i)
     if (is <= 0) break

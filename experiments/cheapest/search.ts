@@ -203,8 +203,11 @@ export class Search implements Context {
 
   #isAtLimit(steps: number): boolean {
     if (this.evidence.trials.size > mostTried.examined) return true
+    if (steps % 100 !== 0 && this.evidence.trials.size > 1000) return false
     // If the runs cannot show that these meet the objective, they will hardly show it of the next.
-    if (this.leftOpen.filter((trial) => this.evidence.excess(trial) <= 0).length >= mostTried.undecided) return true
+    const { leftOpen } = this
+    const hopeful = leftOpen.filter((trial) => this.evidence.excess(trial) <= 0)
+    if (hopeful.length >= mostTried.undecided || leftOpen.length >= 5 * mostTried.undecided) return true
     return steps % 100 === 0 && this.trials.filter(({ runs }) => runs.length > 0).length > mostTried.simulated
   }
 

@@ -13,7 +13,9 @@ import { defaultWindows } from '../../models/contract/default-window.ts'
 import { resolveParameters } from '../../models/contract/resolve.ts'
 import type { SlowTime } from '../../models/contract/slow-times.ts'
 import {
+  isBiased,
   isShort as isShortFor,
+  replicationsFor,
   type Need,
   needOfRun,
   sufficientWindow,
@@ -70,13 +72,6 @@ const firstLooks = [3, 4, 6, 8, fewestForAnswer]
 /** The share of a look, counted from 0, in the probability of error of a setting. The shares add up to 1. */
 const shareOfLook = (look: number): number => 5 / ((look + 5) * (look + 6))
 
-/**
- * The start biases a run once it takes more than this share of the measured time to fade. It fades in three time constants, and takes
- * about half of one from a mean, so the bias is then 4 %: less than the usual tolerance.
- */
-const mostUnsettled = 0.25
-/** The runs that a `Need` is meant for. Shorter runs make up for their length by their number. */
-const runsOfNeed = 10
 /** A setting is given up once it seems to need so many times the budget. */
 const hopeless = 20
 /** Events to which a default run is lengthened at most: to let it settle, and to save replications. */
@@ -254,7 +249,7 @@ export class SequentialTest {
     const { wants, needed } = this.looked?.judgement ?? {}
     if (this.verdict !== 'undecided' && this.verdict !== 'open') return ''
     const need = this.#need()
-    if (wants === 'longer runs' && need !== undefined && this.#isBiased(need)) {
+    if (wants === 'longer runs' && need !== undefined && isBiased(need, this.window)) {
       const { warmUp, horizon } = sufficientWindow(need)
       return `Longer runs would decide it: --warm-up ${warmUp}s --horizon ${horizon}s.`
     }
@@ -284,10 +279,10 @@ export class SequentialTest {
 
   #judge(evidence: readonly Evidence[], count: number): Judgement {
     const need = this.#need()
-    const isBiased = need !== undefined && this.#isBiased(need)
-    const flagged = evidence.map((one) => (isBiased ? { ...one, flags: [...one.flags, 'SHORT'] } : one))
+    const isUnsettled = need !== undefined && isBiased(need, this.window)
+    const flagged = evidence.map((one) => (isUnsettled ? { ...one, flags: [...one.flags, 'SHORT'] } : one))
     const judgement = judge(this.#criterion.objective, flagged)
-    const needed = need === undefined || isBiased ? 0 : this.#fewestFor(need)
+    const needed = need === undefined || isUnsettled ? 0 : replicationsFor(need, this.window)
     if (judgement.verdict !== 'holds' || count >= needed) return judgement
     return { verdict: 'undecided', reason: 'the runs are short, and too few for that', wants: 'more runs', needed }
   }
@@ -351,16 +346,6 @@ export class SequentialTest {
     const [slow, jobTimes] = [concerning(laws.slow?.(resolved)), concerning(laws.jobTimes?.(resolved))]
     const need = needOfRun({ ...laws, slow, jobTimes }, resolved)
     return need === undefined || need.settle === Infinity ? undefined : need
-  }
-
-  #isBiased({ settle }: Need): boolean {
-    const { warmUp, horizon } = this.window
-    return settle - warmUp > mostUnsettled * (horizon - warmUp)
-  }
-
-  #fewestFor({ measure }: Need): number {
-    const { warmUp, horizon } = this.window
-    return measure <= horizon - warmUp ? 0 : Math.ceil((runsOfNeed * measure) / (horizon - warmUp))
   }
 
   /** A window in which a default run settles, as far as that can be afforded; undefined if the present one is all there is. */

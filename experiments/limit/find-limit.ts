@@ -180,7 +180,7 @@ function* bisected(
     probes.length > mostInVain &&
     probes.every(
       ({ holds, test }, i) =>
-        !holds && (i === 0 || changesNothing(model, probes[i - 1]!.test, test, criterion.objective)),
+        !holds && test.fails && (i === 0 || changesNothing(model, probes[i - 1]!.test, test, criterion.objective)),
     )
   const { estimate: mean, ...found } = yield* findBoundary({
     ...criterion,

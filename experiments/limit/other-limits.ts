@@ -23,10 +23,8 @@ export function changesNothing(
       test.overload?.loads,
       overloadsOf(model, test, objective).map(({ part, comes, does }) => [part, comes / does]),
     ])
-  const isSame = objective.expression.names.every((name) => {
-    const [a = NaN, b = NaN] = [before, after].map(({ runs }) => runs[0]?.responses[name] ?? NaN)
-    return Object.is(a, b) || Math.abs(a - b) <= chance * Math.max(Math.abs(a), Math.abs(b))
-  })
+  const [a = 0, b = 0] = [before, after].map((test) => 1 + objective.excessOf(test.means()))
+  const isSame = a === b || Math.abs(a - b) <= chance * Math.min(a, b)
   const isUnexplained = model.system === undefined && after.verdict === 'overloaded' && after.overload === undefined
   return isSame && !isUnexplained && loads(before) === loads(after)
 }

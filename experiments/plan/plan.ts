@@ -154,7 +154,7 @@ const headroom = { precision: 0.03, highest: 16, replications: 30 }
 function* marginOf({ scenario, criterion }: SizingQuestion, { sizes, test }: Tried): Steps<Margin> {
   const { setting, load } = scenario
   // Beyond what fills a part nothing settles, and runs are slow.
-  const [first] = limitsOf(scenario, sizes).filter(({ part }) => criterion.objective.concerns(part))
+  const first = limitsOf(scenario, sizes).find(({ part }) => criterion.objective.concerns(part))
   const { good, bad, probes } = yield* findBoundary({
     ...criterion,
     precision: headroom.precision,

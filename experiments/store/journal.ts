@@ -116,6 +116,13 @@ export class Journal {
     return new Set([...journal.#places.keys()].filter((id) => journal.has(id)))
   }
 
+  /** The runs of a results folder to read, whatever code has made them; none when there is no journal. Takes no lock. */
+  static reader(folder: string): Pick<Journal, 'read' | 'close'> {
+    const journal = new Journal(folder, undefined, {})
+    journal.refresh()
+    return journal
+  }
+
   /** All that the journals of a results folder hold, file by file. Takes no lock. */
   static *entries(folder: string, ids?: IdRule): Generator<Entry> {
     for (const path of journalFiles(folder)) yield* JournalFile.read(path, ids).news()

@@ -2,7 +2,15 @@ import type { Metrics } from './metric.ts'
 import type { Remark } from './remarks.ts'
 import { largest } from './extremes.ts'
 import { customers } from './open-queue.ts'
-import { isShort, needOfRun, type Pace, sufficientWindow, type Window } from './sufficient-window.ts'
+import {
+  isBiased,
+  isShort,
+  needOfRun,
+  type Pace,
+  replicationsFor,
+  sufficientWindow,
+  type Window,
+} from './sufficient-window.ts'
 
 /**
  * Relations between the responses of a run that hold whatever its arrivals and services look like, as long as what
@@ -123,7 +131,8 @@ export function shortRun<P>(laws: Laws<P, string>, p: P, window: Window): Remark
       : slow === undefined
         ? `The run is short for its load: the relaxation time of the queue is ${short(settle / 2)} s, ${enough}`
         : `The run is short for ${slow.what}, ${enough}`
-  return [{ kind: 'short', subject: 'run length', text }]
+  const replications = isBiased(need, window) ? {} : { replications: replicationsFor(need, window) }
+  return [{ kind: 'short', subject: 'run length', text, ...replications }]
 }
 
 /** What is wrong with the names in the laws of a model. */

@@ -16,6 +16,8 @@ export interface Remark {
   readonly text: string
   /** For an overloaded part of a system: the bottlenecks that make it queue or reject jobs. */
   readonly causes?: readonly string[]
+  /** Of a short run that has settled: so many replications make up for its length. */
+  readonly replications?: number
 }
 
 /**

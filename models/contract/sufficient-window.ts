@@ -80,6 +80,22 @@ export function isShort({ settle, measure }: Need, { warmUp, horizon }: Window):
 }
 
 /**
+ * The start biases a run once it takes more than this share of the measured time to fade. It fades in three time constants, and takes
+ * about half of one from a mean, so the bias is then 4 %.
+ */
+const mostBiased = 0.25
+
+/** Whether a run is so short that its start biases it, which no number of replications makes up for. */
+export function isBiased({ settle }: Need, { warmUp, horizon }: Window): boolean {
+  return settle - warmUp > mostBiased * (horizon - warmUp)
+}
+
+/** Replications that measure for as long as ten runs of sufficient length; 0 if the runs have that length. */
+export function replicationsFor({ measure }: Need, { warmUp, horizon }: Window): number {
+  return measure <= horizon - warmUp ? 0 : Math.ceil((10 * measure) / (horizon - warmUp))
+}
+
+/**
  * The shortest window that is long enough, in round numbers; one that ends at `most` where that is sooner. The warm-up of a queue is then cut
  * in proportion; that for anything else stays as long as it has to be, up to half of the run.
  */

@@ -5,12 +5,14 @@ import { readClaims, type StudyClaim } from '../../../analysis/claims/claim.ts'
 import { readSomeRecords, readSummary } from '../../../analysis/csv/files/read-tables.ts'
 import { toJson } from '../../../analysis/json.ts'
 import { hasManifest, type Results } from '../../../analysis/manifest.ts'
+import type { RunRecord } from '../../../analysis/record.ts'
+import { Journal } from '../../../experiments/store/journal.ts'
 import { savedTables } from '../../../experiments/store/tables-of-study.ts'
 import { findStudy } from '../../../experiments/study/files/bundled.ts'
 import { readClaimsFile } from '../../../experiments/study/files/claims-file.ts'
 import { readClaim } from '../../../experiments/study/read-claim.ts'
 import { formatNumber, formatPoint, right, table } from '../../terminal/table.ts'
-import { exitCodes, print } from '../../terminal/terminal.ts'
+import { exitCodes, print, warn } from '../../terminal/terminal.ts'
 import { openResults } from './open-results.ts'
 
 /** Options as commander gives them. */
@@ -27,11 +29,28 @@ export async function checkAndReport(target: string, options: CheckOptions): Pro
   const runs = readSomeRecords(join(results.folder, 'runs.csv'), study)
   const file = join(results.folder, 'summary.csv')
   const summary = existsSync(file) ? readSummary(file, { study }) : undefined
-  const checked = checkClaims(study, runs, claims, where, readClaim, summary)
+  const isShort = summary?.some(({ flags }) => flags.includes('SHORT')) === true
+  const checked = checkClaims(
+    study,
+    isShort ? withRemarks(runs, results.folder) : runs,
+    claims,
+    where,
+    readClaim,
+    summary,
+  )
   print(options.json === true ? toJson(checked) : `${claimTable(checked)}\n\n${countLine(checked)}`)
+  study.doubts?.forEach(warn)
   const verdicts = checked.map(({ verdict }) => verdict)
   if (verdicts.includes('FAIL')) process.exitCode = exitCodes.disagrees
-  else if (verdicts.includes('UNDECIDED')) process.exitCode = exitCodes.incomplete
+  else if (verdicts.includes('UNDECIDED') || study.doubts !== undefined) process.exitCode = exitCodes.incomplete
+}
+
+/** Only the journal, if there is one, knows how short the runs are. */
+function withRemarks(runs: readonly RunRecord[], folder: string): RunRecord[] {
+  const journal = Journal.reader(folder)
+  const all = runs.map((run) => ({ ...run, remarks: journal.read(run.id)?.remarks ?? [] }))
+  journal.close()
+  return all
 }
 
 async function whatToCheck(
