@@ -5,21 +5,24 @@ import { solveSystem } from '../../models/shared/solver/solve.ts'
 import { countOf, runProgram } from '../program.ts'
 import { agrees, confidence, header, lineOf, type Pair, row } from './agreement.ts'
 import { bundledSystems, compareStudy } from './bundled.ts'
-import { drawSystem } from './random-system.ts'
+import { drawSystem, type HardKind, hardKinds } from './random-system.ts'
 import { simulatedPairs } from './simulated.ts'
 
-const USAGE = `Usage: npm run bench:formulas -- [--systems N] [--seed TEXT] [--misses]
+const USAGE = `Usage: npm run bench:formulas -- [--systems N] [--hard N] [--seed TEXT] [--misses]
 
-Compares the answers by formula with simulation: at every design point of every bundled system, and for N random systems, default 200,
-in about five minutes. The stated errors were fitted with the seed "fit"; the default is "check". --misses lists the values of random
-systems outside their stated error. Ends with 1 if a value of a bundled system is outside it, or more than 5 % of the approximate
-values of random systems of any kind.`
+Compares the answers by formula with simulation: at every design point of every bundled system, for random systems (--systems, default
+200), and for as many each with mixed work, heavy tails and parallel calls as --hard says (default 40), in about ten minutes. The stated
+errors were fitted with the seed "fit"; the default is "check". --misses lists the values of random systems outside their stated error.
+Ends with 1 if a value of a bundled system is outside it, or more than 5 % of the approximate values of random systems of any kind.`
 
-const requestsOfRun = 15_000
+/** Rare long jobs need longer runs; parallel calls are slow to simulate. */
+const requestsOfRun = { usual: 15_000, 'mixed work': 40_000, 'heavy tails': 40_000, 'parallel calls': 8000 }
+const furtherPercentiles = ['p50', 'p90', 'p99.9'].map((name) => `clients.${name}Latency`)
 const leastShare = 0.95
 
-await runProgram(USAGE, { systems: '200', seed: 'check', misses: false }, async (options) => {
+await runProgram(USAGE, { systems: '200', hard: '40', seed: 'check', misses: false }, async (options) => {
   const count = countOf('systems', options.systems, 0)
+  const hardCount = countOf('hard', options.hard, 0)
   console.log(`A value agrees if its stated error overlaps the ${100 * confidence} % interval of the simulation.`)
   console.log('Errors are those of the values that the simulation knows to 2 % (precise).')
   const bundled: Awaited<ReturnType<typeof compareStudy>>[] = []
@@ -34,28 +37,38 @@ await runProgram(USAGE, { systems: '200', seed: 'check', misses: false }, async 
   report(pairs, true)
   if (!pairs.every((pair) => agrees(pair))) process.exitCode = 1
   if (count > 0) compareRandom(count, options.seed, options.misses)
+  if (hardCount > 0) for (const kind of hardKinds) compareRandom(hardCount, options.seed, options.misses, kind)
 })
 
-function compareRandom(count: number, seed: string, listsMisses: boolean): void {
+function compareRandom(count: number, seed: string, listsMisses: boolean, kind?: HardKind): void {
+  const percentiles = kind === undefined ? [] : furtherPercentiles
   const pairs: Pair[] = []
   const times: number[] = []
   let withLatency = 0
   for (let i = 0; i < count; i++) {
-    const name = `${seed}/${i}`
-    const { parts, gap, think } = drawSystem(name)
+    const name = [seed, kind ?? [], i].flat().join('/')
+    const { parts, gap, think } = drawSystem(name, kind)
     const model = system({ name: 'bench/random', title: 'A random system', parts })
     const { resolved } = resolveParameters(model, {})
     const before = process.cpuUsage()
-    const formulas = solveSystem(model, resolved)!
+    const formulas = solveSystem(model, resolved, { percentiles })!
     times.push(process.cpuUsage(before).user / 1000)
     if (formulas.values['clients.meanLatency'] !== undefined) withLatency++
-    if (Object.keys(formulas.values).length === 0) continue
+    // The hard systems test only the approximations.
+    if (Object.values(formulas.values).every(({ isExact }) => isExact && kind !== undefined)) continue
     const warmUp = 3000 * gap + 10 * think
-    const setting = { system: name, point: '', model, parameters: {}, warmUp, horizon: warmUp + requestsOfRun * gap }
+    const setting = {
+      system: name,
+      point: '',
+      model,
+      parameters: {},
+      warmUp,
+      horizon: warmUp + requestsOfRun[kind ?? 'usual'] * gap,
+    }
     for (const pair of simulatedPairs(setting, formulas)) pairs.push(pair)
   }
   const [median, most, worst] = [0.5, 0.9, 1].map((level) => sampleQuantile(times, level).toFixed(1))
-  console.log(`\nRandom systems: ${withLatency} of ${count} have a latency by formula.`)
+  console.log(`\nRandom systems${kind ? ` with ${kind}` : ''}: ${withLatency} of ${count} have a latency by formula.`)
   console.log(`CPU time of a solution: median ${median} ms, 90 % ${most} ms, worst ${worst} ms.\n`)
   if (!report(pairs, listsMisses)) process.exitCode = 1
 }

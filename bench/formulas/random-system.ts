@@ -15,9 +15,16 @@ interface Drawn {
   readonly time: number
 }
 
+/** The kinds of systems that are hard for approximations, each with the numbers of stations or pools to pick from. */
+const hardSizes = { 'mixed work': [1, 1, 1, 2, 2], 'heavy tails': [1, 1, 1, 2, 2], 'parallel calls': [2, 2, 2, 3] }
+
+export type HardKind = keyof typeof hardSizes
+
+export const hardKinds = Object.keys(hardSizes) as HardKind[]
+
 /** Draws a system of open or closed clients and one to five stations or pools, each loaded to between 20 and 92 %. */
-export function drawSystem(seed: string): DrawnSystem {
-  return new Drawing(new RandomStream(seed, 'system')).system()
+export function drawSystem(seed: string, kind?: HardKind): DrawnSystem {
+  return new Drawing(new RandomStream(seed, 'system'), kind).system()
 }
 
 const rate = 100
@@ -25,24 +32,32 @@ const rate = 100
 class Drawing {
   private readonly parts: Record<string, PartOf> = {}
   private readonly stream: RandomStream
+  private readonly kind: HardKind | undefined
   private readonly isExponential: boolean
   private readonly hasClasses: boolean
+  /** The class of large requests: its percentage, and how many times as much work each brings. */
+  private readonly large: { readonly percent: number; readonly times: number }
   /** Parts that call nothing and have capacity for a second caller, with the rate that is left. */
   private readonly spare: (Drawn & { rate: number })[] = []
 
-  constructor(stream: RandomStream) {
+  constructor(stream: RandomStream, kind: HardKind | undefined) {
     this.stream = stream
+    this.kind = kind
     this.isExponential = this.stream.bernoulli(0.25)
-    this.hasClasses = this.stream.bernoulli(0.25)
+    this.hasClasses = this.stream.bernoulli(kind === 'mixed work' ? 0.65 : 0.25)
+    const percent = kind === 'mixed work' ? stream.pick([20, 10, 5, 1, 1, 0.1]) : 30
+    this.large = { percent, times: kind === 'mixed work' ? stream.pick([20, 50, 100, 200]) / percent + 2 : 4 }
   }
 
   system(): DrawnSystem {
-    const { to, time } = this.service(rate, this.stream.pick([1, 1, 2, 2, 3, 3, 4, 5]))
-    const sources = this.stream.bernoulli(0.2) ? [0.7, 0.3] : [1]
+    const sizes = this.kind === undefined ? [1, 1, 2, 2, 3, 3, 4, 5] : hardSizes[this.kind]
+    const { to, time } = this.service(rate, this.stream.pick(sizes))
+    const { percent } = this.large
+    const sources = this.stream.bernoulli(0.2) && percent === 30 ? [0.7, 0.3] : [1]
     let longest = 0
     for (const [i, share] of sources.entries()) {
       const classes = this.hasClasses && {
-        class: sources.length === 1 ? 'small 70%, large 30%' : ['small', 'large'][i],
+        class: sources.length === 1 ? `small ${100 - percent}%, large ${percent}%` : ['small', 'large'][i],
       }
       const kind = this.stream.pick(['open', 'open', 'open', 'open', 'closed', 'closed', 'closed', 'sessions'])
       const think = time * this.stream.pick([0.3, 1, 3, 10, 30])
@@ -76,6 +91,17 @@ class Drawing {
       `lognormal(${mean}, ${this.stream.pick([0.5, 1, 2])})`,
       `hyperexponential(${mean}, ${this.stream.pick([1.5, 2, 3])})`,
     ])
+  }
+
+  private work(exactMean: number): string {
+    const mean = Number(exactMean.toPrecision(3))
+    if (this.kind === 'mixed work' && !this.hasClasses)
+      return `hyperexponential(${mean}, ${this.stream.pick([2, 3, 4, 6])})`
+    if (this.kind !== 'heavy tails' || this.stream.bernoulli(0.2)) return this.law(mean)
+    const shape = this.stream.pick([2.1, 2.3, 2.6, 3, 3.5, 5])
+    const pareto = `pareto(${shape}, ${(mean * (shape - 1)) / shape})`
+    const lognormal = `lognormal(${mean}, ${this.stream.pick([2, 2.5, 3, 5])})`
+    return this.stream.pick([pareto, pareto, lognormal, `weibull(0.5, ${mean / 2})`])
   }
 
   /** `size` stations or pools, perhaps behind something else. */
@@ -116,20 +142,25 @@ class Drawing {
 
   private stations(arrivals: number, size: number): Drawn {
     const copies = this.stream.bernoulli(0.35) ? this.stream.pick([2, 3, 4, 8, 16]) : 1
-    const isFanOut = copies > 1 && size === 1 && copies < 16 && this.stream.bernoulli(0.25)
+    const isParallel = this.kind === 'parallel calls' && arrivals <= rate
+    const isFanOut =
+      copies > 1 && (size === 1 || (isParallel && copies < 8)) && copies < 16 && this.stream.bernoulli(0.25)
     const all = isFanOut ? arrivals * copies : arrivals
-    const { calls, time: behind } = this.calls(all, size - 1)
+    const { calls, time: behind } =
+      isParallel && size > 1 && !isFanOut ? this.parallelCalls(all, size - 1) : this.calls(all, size - 1)
     const holds = size > 1 && this.stream.bernoulli(0.65)
     const load = this.stream.pick([0.2, 0.4, 0.5, 0.6, 0.7, 0.8, 0.85, 0.92]) * (holds ? 0.85 : 1)
     const forCalls = holds ? Math.ceil((all * behind * this.stream.pick([1.2, 2, 3])) / copies / load) : 0
     const servers = Math.max(forCalls, this.stream.pick(copies > 1 ? [1, 1, 2, 4, 8] : [1, 1, 1, 2, 3, 4, 8, 16, 40]))
     const work = (load * servers * copies) / all - (holds ? behind : 0)
-    const byClass = this.hasClasses && this.stream.bernoulli(0.6)
+    const byClass = this.hasClasses && this.stream.bernoulli(this.kind === 'mixed work' ? 1 : 0.6)
+    const { percent, times } = this.large
+    const small = byClass ? work / (1 + (percent * (times - 1)) / 100) : work
     const part = {
       part: 'station',
       servers,
-      work: this.law(byClass ? work / 1.9 : work),
-      ...(byClass && { byClass: { large: { work: this.law((4 * work) / 1.9) } } }),
+      work: this.work(small),
+      ...(byClass && { byClass: { large: { work: this.work(times * small) } } }),
       ...(copies > 1 && { copies }),
       ...(size > 1 && { holds }),
       ...(size === 1 && this.stream.bernoulli(0.12) && { queueLimit: this.stream.pick([0, 2, 10]) }),
@@ -159,5 +190,14 @@ class Drawing {
       return { to: called.to, times, share }
     })
     return { calls: { calls, ...(together && { together }) }, time }
+  }
+
+  /** Calls at once: to several services, or several to the same one. */
+  private parallelCalls(arrivals: number, size: number): { calls: Partial<PartOf>; time: number } {
+    const width = this.stream.pick([2, 2, 3, 4, 6])
+    const same = this.stream.bernoulli(0.4) ? this.service(arrivals * width, size) : undefined
+    const called = Array.from({ length: width }, (_, i) => same ?? this.service(arrivals, i === 0 ? size : 1))
+    const time = Math.max(...called.map((one) => one.time)) * (1 + math.ln(width) / 2)
+    return { calls: { calls: called.map(({ to }) => to), together: true }, time }
   }
 }

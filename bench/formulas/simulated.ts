@@ -1,4 +1,6 @@
+import { withPercentiles } from '../../analysis/percentiles.ts'
 import { moments } from '../../analysis/statistics/moments.ts'
+import { percentilesAmong } from '../../models/contract/percentiles.ts'
 import type { Model } from '../../models/definition.ts'
 import type { Formulas } from '../../models/shared/solver/answer.ts'
 import { type Run, simulate } from '../../models/simulate.ts'
@@ -13,12 +15,12 @@ const replications = 8
 
 /** Simulates a setting, and pairs each value by formula with the mean of the replications. */
 export function simulatedPairs({ system, point, model, ...run }: Setting, { values }: Formulas): Pair[] {
-  const runs = Array.from(
-    { length: replications },
-    (_, replication) => simulate(model, { ...run, seed: 'formulas', replication, fingerprint: [] }).responses,
+  const further = percentilesAmong(model.metrics, Object.keys(values))
+  const runs = Array.from({ length: replications }, (_, replication) =>
+    withPercentiles(simulate(model, { ...run, seed: 'formulas', replication, fingerprint: [] }), further),
   )
   return Object.entries(values).flatMap(([metric, formula]) => {
-    const sample = runs.map((responses) => responses[metric] ?? NaN)
+    const sample = runs.map(({ responses }) => responses[metric] ?? NaN)
     const { mean: estimate, variance } = moments(sample)
     const standardError = Math.sqrt(variance / replications)
     return Number.isNaN(estimate) ? [] : { system, point, metric, formula, estimate, standardError, replications }
