@@ -16,6 +16,9 @@ const estimateOf = (value: RareValue | undefined, shown: (value: number) => stri
 const intervalOf = (value: RareValue | undefined, shown: (value: number) => string): string =>
   value?.low === undefined ? '' : `${shown(value.low)} to ${shown(value.high!)}`
 
+const episode =
+  'An episode is an excursion that reaches the target. It counts once, however many events, such as rejected jobs, it has.'
+
 /**
  * The answers and their cost. The question of a single design point has been printed before.
  * @param frames the question at each design point that has one
@@ -35,7 +38,8 @@ export function reportAnswers(
   const gain = plain > events ? `, ${shownNumber(plain / events)} times as many` : ': splitting does not pay here'
   const instead =
     plain === 0 ? '' : ` Plain runs would need ${shownNumber(Math.ceil(plain))} for this precision${gain}.`
-  return `${body}\n\n${made}${instead}`
+  const meaning = answers.some(({ meanTimeBetween }) => meanTimeBetween) ? `${episode}\n` : ''
+  return `${body}\n\n${meaning}${made}${instead}`
 }
 
 function ofPoint(answer: RareAnswer, interval: string): string {
@@ -45,7 +49,7 @@ function ofPoint(answer: RareAnswer, interval: string): string {
   const isPerExcursion = perExcursion === probability
   const rows = [
     ...row(isPerExcursion ? 'probability per excursion' : 'probability', probability, shownNumber),
-    ...row('mean time between events', meanTimeBetween, shownDuration),
+    ...row('mean time between episodes', meanTimeBetween, shownDuration),
     ...row('probability per excursion', isPerExcursion ? undefined : perExcursion, shownNumber),
   ]
   const stages = levels.map((one) => [
@@ -108,7 +112,7 @@ function ofStudy(
     ...factors.map(({ name }): Column => [right(name), answers.map((one) => String(one.factors[name]))]),
     ...described.filter(([, cells]) => varies(cells)),
     ...estimates('probability', (one) => one.probability, shownNumber),
-    ...estimates('mean time between events', (one) => one.meanTimeBetween, shownDuration),
+    ...estimates('mean time between episodes', (one) => one.meanTimeBetween, shownDuration),
   ]
   const rows = answers.map((_, i) => columns.map(([, cells]) => cells[i]!))
   const isPerExcursion = answers.some((one) => one.perExcursion !== undefined && one.perExcursion === one.probability)

@@ -51,7 +51,7 @@ export function addRare(program: Command): void {
     .addHelpText(
       'after',
       'Without --within or --before, the answer is the probability that the level reaches the target before it is back where it\n' +
-        'started (one excursion), and the mean time between such events. An interrupted command resumes.\n',
+        'started (one excursion), and the mean time between episodes: excursions that reach it. An interrupted command resumes.\n',
     )
     .action(async (name: string, options: RareCommand) => (await import('./rare-run.ts')).rare(name, options))
 }

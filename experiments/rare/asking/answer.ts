@@ -30,9 +30,9 @@ export interface RareAnswer {
   readonly perExcursion?: RareValue
   /** Excursions per second. */
   readonly excursionRate?: number
-  /** Excursions that reach the target, per second. */
+  /** Episodes per second: excursions that reach the target, however often each does. */
   readonly rate?: RareValue
-  /** The inverse of `rate`, s. */
+  /** The mean time between episodes, s: the inverse of `rate`. */
   readonly meanTimeBetween?: RareValue
   /** Each level with the probability that a path reaches it: from the level before, and from its start. */
   readonly levels: readonly {

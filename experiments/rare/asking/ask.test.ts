@@ -55,7 +55,7 @@ describe('an answer', () => {
       warnings: [],
     }) as unknown as RareEstimate
 
-  it('has the mean time between events, and the probability within a long time', () => {
+  it('has the mean time between episodes, and the probability within a long time', () => {
     const { meanTimeBetween, probability, levels, warnings } = answerOf({ ...framed, period: 20_000 }, estimate(0.1))
     const near = (value: number, digits = 6): unknown => expect.closeTo(value, digits)
     expect(meanTimeBetween).toEqual({ estimate: near(20_000), low: near(5000), high: near(40_000) })

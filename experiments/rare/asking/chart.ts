@@ -25,7 +25,7 @@ interface Shown {
 }
 
 /**
- * Draws the probability and the mean time between events against the factors, on a log scale: the first factor gives the x axis, the
+ * Draws the probability and the mean time between episodes against the factors, on a log scale: the first factor gives the x axis, the
  * second the curves, the third the panels.
  * @returns no chart without factors, or with more than a chart can show
  */
@@ -74,7 +74,7 @@ function axesOf(answers: readonly RareAnswer[]): Shown[] {
     { id: 'probability', label, of: ({ probability }) => probability, factor: 1 },
     {
       id: 'mean-time',
-      label: `Mean time between events (${unit})`,
+      label: `Mean time between episodes (${unit})`,
       of: (one) => one.meanTimeBetween,
       factor: 1 / size,
     },

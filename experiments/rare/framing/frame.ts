@@ -1,6 +1,7 @@
 import type { Quantity } from '../levels/quantity.ts'
 import type { Framing } from '../levels/question-of.ts'
 import type { Vocabulary } from '../levels/vocabulary.ts'
+import { followFaults } from './faults.ts'
 import { checkReachable, whyNoExcursions } from './refusals.ts'
 import { steadyState, type SteadyState } from './steady-state.ts'
 import { survey } from './survey.ts'
@@ -33,6 +34,10 @@ const patience = 1_000_000
  */
 export function frame(vocabulary: Vocabulary, words: Words, usual: Usual): Framed {
   const read = readWords(vocabulary, words)
+  return followFaults(vocabulary, read, choosePaths(vocabulary, words, read, usual), usual.seed)
+}
+
+function choosePaths(vocabulary: Vocabulary, words: Words, read: ReadWords, usual: Usual): Framed {
   const { level, from, within, before, warmUp } = read
   const { doc = level.text, unit } = level.only ?? {}
   const subject = { doc, ...(unit && { unit }) }
