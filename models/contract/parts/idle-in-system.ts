@@ -86,7 +86,15 @@ export function idleInSystem(parts: readonly SystemPart[], values: Readonly<Reco
     const surplus = surplusEntries(kind, own, `${name}.`, called)
     return [...idle, ...surplus.filter((one) => !isIdle(one))]
   })
-  return [...ofParts, ...idleConsumers(parts, values), ...ofTraits, ...ofTokens]
+  return [...ofParts, ...parts.flatMap(repeatedInSequence), ...idleConsumers(parts, values), ...ofTraits, ...ofTokens]
+}
+
+/** `together` makes the entries of `calls` parallel, but not the repeats of one entry. */
+function repeatedInSequence({ name, given, calls }: SystemPart): Idle[] {
+  const { to, times } = calls.find((call) => (call.times ?? 1) > 1) ?? {}
+  if (given.together !== true || to === undefined) return []
+  const text = `"${name}.together" has no effect on "times: ${times}": these calls to ${to} are made in sequence. To make them in parallel, list ${to} ${times} times in calls.`
+  return [{ name: `${name}.together`, text }]
 }
 
 /** Whether all requests are equal in an attribute. @param said per client part: a distribution, or the write fraction */
