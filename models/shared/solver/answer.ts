@@ -45,7 +45,7 @@ export interface Formulas {
   readonly bounds: Readonly<Record<string, FormulaBound>>
   /** What the approximate values take for granted. */
   readonly assumptions: readonly PartNote[]
-  /** The parts without a formula, each with the reason. */
+  /** The parts without a formula, or with only their exact values, each with the reason. */
   readonly withoutFormula: readonly PartNote[]
   readonly overloaded: readonly OverloadedPart[]
 }

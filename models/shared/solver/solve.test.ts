@@ -245,6 +245,62 @@ describe('approximations', () => {
   })
 })
 
+describe('the scope of the approximations', () => {
+  const mixed = (rate: number, mix: string, big: number, servers = 8): Formulas =>
+    solve({
+      clients: open(rate, 'web', { class: mix }),
+      web: station(0.005, { servers, byClass: { big: { work: `exponential(${big})` } } }),
+    })
+  const approximate = ({ values }: Formulas): string[] => Object.keys(values).filter((name) => !values[name]!.isExact)
+  const atOnce = (calls: PartOf['calls']): PartOf => station(0.001, { servers: 'unlimited', together: true, calls })
+
+  it.each([
+    ['small 99%, big 1%', 0.5],
+    ['small 99.9%, big 0.1%', 5],
+  ])('excludes several servers with %s of %d s, but keeps what is exact', (mix, big) => {
+    const formulas = mixed(480, mix, big)
+    expect(reasons(formulas)).toEqual([expect.stringMatching(/^web: the service time of web varies too much/)])
+    expect(approximate(formulas)).toEqual([])
+    expectExact(formulas, { 'clients.throughput': 480, 'web.utilisation': 0.6 }, 2)
+  })
+
+  it('includes mixed work where practically no job waits', () => {
+    expectWithinError(mixed(480, 'small 99%, big 1%', 0.5, 30), 'clients.meanLatency', 0.00995, 0.01)
+  })
+
+  it('excludes a heavy tail with a small variance, and the queues behind it', () => {
+    const web = { part: 'station', work: 'pareto(2.6, 0.01)', holds: false, calls: 'db' }
+    const formulas = solve({ clients: open(40, 'web'), web, db: station(0.01) })
+    expect(reasons(formulas)).toEqual([expect.stringMatching(/^db: the service time of web varies too much/)])
+    expect([approximate(formulas), formulas.values['web.meanWait']!.isExact]).toEqual([[], true])
+  })
+
+  it('includes the percentiles of one server with a heavy tail', () => {
+    const formulas = solve({ clients: open(50, 'db'), db: { part: 'station', work: 'pareto(2.2, 0.01)' } })
+    // By a separate simulator.
+    expectWithinError(formulas, 'clients.p99Latency', 2.34, 0.03)
+  })
+
+  it.each<[string, Parts]>([
+    ['directly', { web: atOnce(['db', 'db', 'db', 'db']) }],
+    ['through other parts', { web: atOnce(['a', 'b']), a: atOnce('db'), b: atOnce('db') }],
+    ['behind a fan-out', { web: { part: 'fan-out', calls: 'a' }, a: { ...atOnce('db'), copies: 4 } }],
+  ])('excludes parallel calls that reach one queue %s', (_, parts) => {
+    const formulas = solve({ clients: open(20, 'web'), ...parts, db: station(0.01) })
+    expect(reasons(formulas)).toEqual([expect.stringMatching(/^db: parallel calls reach it together/)])
+    expect(
+      ['clients.meanLatency', 'clients.p99Latency', 'db.meanWait'].filter((name) => name in formulas.values),
+    ).toEqual([])
+  })
+
+  it('gives no throughput for a pool that parallel calls to one queue overload', () => {
+    // A job holds the server for 50 ms + 8 x 10 ms, so it handles 7.7/s.
+    const web = station(0.05, { together: true, calls: Array.from({ length: 8 }, () => 'db') })
+    const formulas = solve({ clients: open(8, 'web'), web, db: station(0.01) })
+    expect([reasons(formulas), formulas.values]).toEqual([[expect.stringMatching(/^web: it holds its servers/)], {}])
+  })
+})
+
 describe('parts without a formula', () => {
   const guarded = (rate: number, retry: object): Formulas =>
     solve({ clients: open(rate, 'retry'), retry: { part: 'retry', calls: 'web', ...retry }, web: station(0.01) })

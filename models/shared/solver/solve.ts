@@ -7,6 +7,7 @@ import { type Reading, readParts } from './parts/read-parts.ts'
 import { isPassive } from './parts/role.ts'
 import { boundsOf } from './results/bounds.ts'
 import type { Solved } from './results/errors.ts'
+import { outOfScope } from './results/scope.ts'
 import { type Sight, valuesOf } from './results/values.ts'
 import { behind, NoFormula, offeredLoadOf } from './system/network.ts'
 import { overloadBehind, solveNetwork } from './system/solve-network.ts'
@@ -37,13 +38,13 @@ export function solveSystem(model: Model, p: Values, { percentiles = [] }: Formu
       withoutFormula: [{ part: names[mostParts]!, text: `the formulas cover systems of up to ${mostParts} parts` }],
     }
   const reading = readParts(flowsOf(model, p), p)
-  const { solved, unknown, reasons, loads } = solveWhatHasFormulas(reading)
+  const { solved, unknown, reasons, beyond, loads } = solveWhatHasFormulas(reading)
   const sight: Sight = (visit) => {
     const { name } = visit.part
     if (unknown.load.has(name)) return 'nothing'
     return unknown.response.has(name) ? 'own' : overloadBehind(visit) === undefined ? 'all' : 'stalled'
   }
-  const values = valuesOf(solved, sight, model.metrics, percentiles)
+  const values = valuesOf(solved, sight, unknownFrom(reading, beyond.keys(), []), model.metrics, percentiles)
   const assumed = new Map(Array.from(solved.checks, ([{ part }, { text }]) => [part.name, text]))
   const notes = (texts: ReadonlyMap<string, string>): PartNote[] =>
     names.flatMap((part) => (texts.has(part) ? { part, text: texts.get(part)! } : []))
@@ -53,7 +54,7 @@ export function solveSystem(model: Model, p: Values, { percentiles = [] }: Formu
       Object.entries(boundsOf(reading.graph, p)).filter(([name]) => values[name] === undefined),
     ),
     assumptions: notes(assumed),
-    withoutFormula: notes(reasons),
+    withoutFormula: notes(new Map([...beyond, ...reasons])),
     overloaded: names.flatMap((part) => (loads.has(part) ? { part, load: loads.get(part)! } : [])),
   }
 }
@@ -62,6 +63,8 @@ interface Outcome {
   readonly solved: Solved
   readonly unknown: Unknown
   readonly reasons: ReadonlyMap<string, string>
+  /** The queues outside the scope of the approximations, with the reasons. */
+  readonly beyond: ReadonlyMap<string, string>
   /** Of the overloaded parts. */
   readonly loads: ReadonlyMap<string, number>
 }
@@ -89,7 +92,7 @@ function solveWhatHasFormulas(reading: Reading): Outcome {
         reasons.set(part.name, text)
         if ([...reading.roles.get(part.name)!.values()].every(({ guard }) => isPassive(guard!))) passive.add(part.name)
       }
-      if (acting.length === 0) return { solved, unknown, reasons, loads }
+      if (acting.length === 0) return { solved, unknown, reasons, beyond: outOfScope(solved), loads }
     } catch (error) {
       if (!(error instanceof NoFormula) || unknown.load.has(error.part)) throw error
       passive.delete(error.part)

@@ -3,6 +3,7 @@ import { getOrInsert } from '../../../contract/maps.ts'
 import { percentilesAmong } from '../../../contract/percentiles.ts'
 import type { FormulaValue } from '../answer.ts'
 import type { Visit } from '../system/network.ts'
+import type { Unknown } from '../system/unknown.ts'
 import { errorsOf, type Solved } from './errors.ts'
 import { isOwnMetric, metricsByKind } from './metrics.ts'
 import { percentileOf } from './percentile.ts'
@@ -16,11 +17,13 @@ const underOverload = ['utilisation', 'working', 'busiest', 'throughput']
 
 /**
  * The values of the metrics of a solved network, by their full names.
+ * @param doubted the parts that depend on a queue outside the scope of the approximations: they keep their exact values
  * @param metrics those of the model @param percentiles names of further percentiles
  */
 export function valuesOf(
   solved: Solved,
   sight: Sight,
+  doubted: Unknown,
   metrics: Metrics,
   percentiles: readonly string[],
 ): Record<string, FormulaValue> {
@@ -44,13 +47,16 @@ export function valuesOf(
       if (!isOverloaded && isOwnMetric(metric, totals)) return true
       return !sights.has('own') && underOverload.includes(metric) && (isOverloaded || metric === 'throughput')
     }
+    const part = visits[0]!.part.name
+    const isDoubted = (metric: string): boolean =>
+      doubted.load.has(part) || (doubted.response.has(part) && !isOwnMetric(metric, totals))
     for (const [metric, valueOf] of Object.entries(metricsByKind[visits[0]!.part.kind.name]!)) {
       const value = Object.hasOwn(metrics, `${name}.${metric}`) && isKnown(metric) ? valueOf(totals) : undefined
-      if (value !== undefined && Number.isFinite(value.value) && Number.isFinite(value.high))
-        values[`${name}.${metric}`] = value
+      if (value === undefined || (!value.isExact && isDoubted(metric))) continue
+      if (Number.isFinite(value.value) && Number.isFinite(value.high)) values[`${name}.${metric}`] = value
     }
     const declared = `${name}.p99Latency`
-    if (!Object.hasOwn(metrics, declared) || !isKnown('p99Latency')) continue
+    if (!Object.hasOwn(metrics, declared) || !isKnown('p99Latency') || isDoubted('p99Latency')) continue
     for (const { name: full, quantile } of [
       { name: declared, quantile: 0.99 },
       ...further.filter(({ of }) => of === declared),

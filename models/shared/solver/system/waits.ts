@@ -3,7 +3,7 @@ import { getOrInsert } from '../../../contract/maps.ts'
 import type { OpenQueue } from '../queues/open-queue.ts'
 import { meanOf, residualOf } from '../times/histogram.ts'
 import { gammaTime } from '../times/of-law.ts'
-import { kthSmallest } from '../times/order.ts'
+import { kthSmallest, wholePower } from '../times/order.ts'
 import { geometricSum, hasShape, mixture, noTime, scaled, scvOf, shapeless, type Time, timeOf } from '../times/time.ts'
 import { heldBy, NoFormula, type Queue, rateOf, total, type Visit, visitsOf } from './network.ts'
 
@@ -22,6 +22,13 @@ export function isMemoryless(queue: Queue): boolean {
 
 /** The squared coefficient of variation up to which a service time is taken to have no long tail. */
 const regular = 0.7
+
+/** Whether rare long times matter more than two moments tell: the third is well above that of a lognormal distribution with these two. */
+export function hasLongTail(time: Time): boolean {
+  const { points, masses } = time.histogram()
+  const third = points.reduce((sum, point, i) => sum + masses[i]! * wholePower(point / time.mean, 3), 0)
+  return third > 1.25 * wholePower(1 + scvOf(time), 3)
+}
 
 /** The time until the first of some busy servers is free, from a random instant. */
 function firstFree(service: Time, servers: number): Time {
@@ -83,10 +90,12 @@ export function openWaits(queue: Queue, service: Time, mean: number): Time {
   const residualScv = (4 * (1 + 2 * scv)) / (3 * (1 + scv)) - 1
   const variance = mean * mean * (more(ofResidual) + (1 - more(ofResidual)) * residualScv)
   // Two moments tell the tail, unless single residuals are long, or few and bounded.
-  if (scv <= regular && (queue.servers > 1 || (queue.spread ?? 1) !== 1 || mean > 8 * ofResidual))
-    return gammaTime(mean, variance / (mean * mean))
+  const isSmoothed = queue.servers > 1 || (queue.spread ?? 1) !== 1 || mean > 8 * ofResidual
+  if (scv <= regular && isSmoothed && !hasLongTail(service)) return gammaTime(mean, variance / (mean * mean))
   return timeOf(mean, variance, [service], () => {
     const first = firstFree(service, Math.min(queue.servers, 50))
+    // The grid cuts off a part of the mean of a heavy tail: stretching it to that mean would raise every percentile.
+    if (queue.servers === 1 && mean > ofResidual) return geometricSum(first, more(ofResidual)).histogram()
     const { histogram } = geometricSum(first, more(first.mean * Math.min(1, 50 / queue.servers)))
     const { points, masses } = histogram()
     const factor = mean / meanOf({ points, masses })
