@@ -11,7 +11,7 @@ import { simulatedPairs } from './simulated.ts'
 const USAGE = `Usage: npm run bench:formulas -- [--systems N] [--hard N] [--seed TEXT] [--misses]
 
 Compares the answers by formula with simulation: at every design point of every bundled system, for random systems (--systems, default
-200), and for as many each with mixed work, heavy tails and parallel calls as --hard says (default 40), in about ten minutes. The stated
+200), and for as many each with mixed work, heavy tails and parallel calls as --hard says (default 80), in about ten minutes. The stated
 errors were fitted with the seed "fit"; the default is "check". --misses lists the values of random systems outside their stated error.
 Ends with 1 if a value of a bundled system is outside it, or more than 5 % of the approximate values of random systems of any kind.`
 
@@ -20,7 +20,7 @@ const requestsOfRun = { usual: 15_000, 'mixed work': 40_000, 'heavy tails': 40_0
 const furtherPercentiles = ['p50', 'p90', 'p99.9'].map((name) => `clients.${name}Latency`)
 const leastShare = 0.95
 
-await runProgram(USAGE, { systems: '200', hard: '40', seed: 'check', misses: false }, async (options) => {
+await runProgram(USAGE, { systems: '200', hard: '80', seed: 'check', misses: false }, async (options) => {
   const count = countOf('systems', options.systems, 0)
   const hardCount = countOf('hard', options.hard, 0)
   console.log(`A value agrees if its stated error overlaps the ${100 * confidence} % interval of the simulation.`)
