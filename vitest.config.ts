@@ -1,18 +1,13 @@
 import { defineConfig } from 'vitest/config'
 
-const isQuick = process.env['CI'] === undefined
-
 /**
  * The suffix of a file chooses its tier. `*.long.test.ts` runs only with CI=true, so that `npm test` takes less than three
  * minutes. `*.browser.test.ts` needs the built explorer and Chromium: `npm run test:web` runs it.
  */
-const exclude = ['**/*.browser.test.ts', ...(isQuick ? ['**/*.long.test.ts'] : [])]
-
-// Short simulations of many models keep V8 optimising the engine anew. Without inlining, that costs far less processor time.
-const execArgv = isQuick ? ['--no-turbo-inlining'] : []
+const exclude = ['**/*.browser.test.ts', ...(process.env['CI'] === undefined ? ['**/*.long.test.ts'] : [])]
 
 // Files share a process: what one of them changes there, it puts back. Loading all again for each took longer than the tests.
-const shared = { exclude, execArgv, isolate: false, testTimeout: 60_000, hookTimeout: 60_000 }
+const shared = { exclude, isolate: false, testTimeout: 60_000, hookTimeout: 60_000 }
 
 export default defineConfig({
   test: {
@@ -27,7 +22,6 @@ export default defineConfig({
           // Node imports the sources itself, which is faster; `vi.mock` is not available.
           experimental: { viteModuleRunner: false, nodeLoader: false },
           execArgv: [
-            ...execArgv,
             '--import',
             new URL('.ci/compile-on-import.js', import.meta.url).href,
             '--disable-warning=DEP0205',
