@@ -88,6 +88,17 @@ describe('validation', () => {
     expect(specs(1, {})[0]).toMatchObject({ warmUp, horizon })
   })
 
+  it('draws the given number of claims from every model, and others with another salt', async () => {
+    const models = ['queueing/mmc', 'queueing/processor-sharing']
+    const drawn = async (salt: string): Promise<Map<string, string>> => {
+      const results = await validate(models, { executor: answering(() => ({})), perModel: { size: { runs: 1 }, salt } })
+      return new Map(results!.map(({ claim, model }) => [claim, model]))
+    }
+    expect([...(await drawn('a')).values()]).toEqual(models)
+    expect(await drawn('a')).toEqual(await drawn('a'))
+    expect(await drawn('a')).not.toEqual(await drawn('b'))
+  })
+
   it('gives nothing when it was stopped', async () => {
     const idle: Executor = { async *execute() {} }
     expect(await validate(['queueing/mmc'], { executor: idle })).toBeUndefined()

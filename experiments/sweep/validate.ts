@@ -29,6 +29,11 @@ export interface PlannedClaim {
   replications: number
 }
 
+interface Sample {
+  readonly size: SampleSize
+  readonly salt: string
+}
+
 interface Options {
   readonly executor: Executor
   /** Random seed in place of what the claims say: a claim that is true does not depend on it. */
@@ -36,7 +41,9 @@ interface Options {
   /** The words of a claim: the others are left out. */
   readonly only?: string
   /** How many of the claims, drawn by a salt; those that share their runs are mostly drawn together. */
-  readonly sample?: { readonly size: SampleSize; readonly salt: string }
+  readonly sample?: Sample
+  /** How many of the claims of each model, drawn in the same way. */
+  readonly perModel?: Sample
   readonly signal?: AbortSignal | undefined
 }
 
@@ -50,18 +57,16 @@ const mostTimes = 6
  * @throws when a claim names a parameter or metric that its model does not have
  */
 export async function validate(names: readonly string[], options: Options): Promise<ClaimResult[] | undefined> {
-  const { executor, seed, only, sample, signal } = options
-  let planned: PlannedClaim[] = []
+  const { executor, seed, only, sample, perModel, signal } = options
+  const candidates: PlannedClaim[] = []
   for (const name of names) {
     const { model, ...known } = await registerModel(name)
     const claims = await known.claims()
     const wanted = only === undefined ? claims : claims.filter(({ claim }) => claim === only)
-    for (const claim of wanted) planned.push(planClaim(model, claim, seed))
+    const ofModel = wanted.map((claim) => planClaim(model, claim, seed))
+    candidates.push(...drawn(ofModel, perModel))
   }
-  if (sample !== undefined) {
-    const firstRuns = planned.map(({ specs, settings }) => specs(1, settings[0]!)[0]!.id)
-    planned = sampleOf(firstRuns, sample.size, sample.salt).map((position) => planned[position]!)
-  }
+  const planned = drawn(candidates, sample)
   const records = new Map<string, RunRecord>()
   const ofMeans = planned.filter(({ claim }) => !isRare(claim))
   let wanted = ofMeans
@@ -89,6 +94,12 @@ export async function validate(names: readonly string[], options: Options): Prom
     results.push(result)
   }
   return results
+}
+
+function drawn(planned: readonly PlannedClaim[], sample: Sample | undefined): readonly PlannedClaim[] {
+  if (sample === undefined) return planned
+  const firstRuns = planned.map(({ specs, settings }) => specs(1, settings[0]!)[0]!.id)
+  return sampleOf(firstRuns, sample.size, sample.salt).map((position) => planned[position]!)
 }
 
 function specsOf({ settings, specs, replications }: PlannedClaim): RunSpec[] {

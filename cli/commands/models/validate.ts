@@ -1,6 +1,6 @@
 import type { ClaimResult } from '../../../experiments/sweep/validate.ts'
 import type { Command } from '../../options/command.ts'
-import type { ThreadOptions } from '../../options/options.ts'
+import { positiveInteger, type ThreadOptions } from '../../options/options.ts'
 import { interruptible } from '../../terminal/interrupt.ts'
 import { formatHalfWidth, formatNumber, formatPoint, right, table } from '../../terminal/table.ts'
 import { exitCodes, print, stop } from '../../terminal/terminal.ts'
@@ -12,7 +12,8 @@ export function addValidate(program: Command): void {
     .description('validate models against closed-form results and published figures')
     .option('--seed <text>', "random seed to use instead of each claim's own")
     .option('--sample <size>', 'validate only a random sample of the claims: a percentage such as 5%, or a count')
-    .option('--salt <text>', 'seed for choosing the claims with --sample', 'validate')
+    .option('--per-model <n>', 'validate only this many claims of each model, chosen at random', positiveInteger)
+    .option('--salt <text>', 'seed for choosing the claims with --sample or --per-model', 'validate')
     .option('--gaps', 'list the parameters and metrics that no validation claim covers, without simulating')
     .option('--json', 'print the results as JSON')
     .takes('jobs', 'memory')
@@ -22,6 +23,7 @@ export function addValidate(program: Command): void {
       ['meanwhile validate queueing/mmc --json', 'one model, machine-readable output'],
       ['meanwhile validate --seed other', 'another seed; 1 in 1000 true claims disagrees by chance'],
       ['meanwhile validate --sample 3% --salt "$(git rev-parse HEAD)"', 'a quick sample, different for each commit'],
+      ['meanwhile validate --per-model 1', 'one claim of every model'],
       ['meanwhile validate shop/web --gaps', 'parameters, choices and metrics without a claim'],
     ])
     .addHelpText(
@@ -37,13 +39,14 @@ export function addValidate(program: Command): void {
 interface ValidateOptions extends ThreadOptions {
   seed?: string
   sample?: string
+  perModel?: number
   salt: string
   gaps?: boolean
   json?: boolean
 }
 
 async function validateModels(models: string[], options: ValidateOptions): Promise<void> {
-  const { seed, sample, salt, gaps, json, jobs, memory } = options
+  const { seed, sample, perModel, salt, gaps, json, jobs, memory } = options
   const { validate } = await import('../../../experiments/sweep/validate.ts')
   const { listModels } = await import('../../../models/contract/registry.ts')
   const { threadExecutor } = await import('../../../experiments/executor/threads.ts')
@@ -62,8 +65,11 @@ async function validateModels(models: string[], options: ValidateOptions): Promi
   }
   const began = Date.now()
   const executor = attended(threadExecutor({ jobs, memory }), 'validate')
-  const drawn = sample === undefined ? {} : { sample: { size: parseSample(sample), salt } }
-  const chosen = { ...drawn, ...(seed !== undefined && { seed }) }
+  const chosen = {
+    seed,
+    ...(sample !== undefined && { sample: { size: parseSample(sample), salt } }),
+    ...(perModel !== undefined && { perModel: { size: { runs: perModel }, salt } }),
+  }
   const results = await interruptible((signal) => validate(names, { ...chosen, executor, signal }))
   if (results === undefined) return stop('Stopped. A partial validation is not saved.')
   const seconds = Math.round((Date.now() - began) / 1000)
