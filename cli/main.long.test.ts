@@ -189,6 +189,7 @@ describe('validate', () => {
         source: 'made up',
         metric: 'value',
         expected: 5,
+        tolerance: 0.05,
         verdict: 'disagrees',
       },
       { expected: 0.5, verdict: 'undecided' },

@@ -23,6 +23,13 @@ describe('claimsWith', () => {
     expect(shared('Others wait.').gives({ meanWait: 1 })).toMatchObject({ source, precision: 0.1, run })
   })
 
+  it('keeps the tolerances of single metrics, except in an order', () => {
+    const tolerances = { meanWait: { absolute: 0.05, reason: 'printed with one decimal' } }
+    const own = shared('Customers wait.').tolerances(tolerances)
+    expect(own.gives({ meanWait: 1 })).toMatchObject({ tolerances })
+    expect(own.order({})).not.toHaveProperty('tolerances')
+  })
+
   it('asks no precision of an order', () => {
     const order = { meanWait: { rises: [{ arrivalRate: 0.5 }, { arrivalRate: 0.8 }] } }
     const parameters = { servers: 1, arrivalRate: 0.5 }

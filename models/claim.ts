@@ -5,10 +5,18 @@ export type { RunLength } from './contract/run-length.ts'
 
 /** How far a published figure may be off because it was read from a plot or printed with few digits. */
 export interface Tolerance {
-  /** Accepted relative distance from the expected value, such as 0.1. */
+  /** Accepted relative distance from the expected value, such as 0.1. For a share, at most a third of its distance from 1. */
   readonly relative: number
   /** Why: `read from figure 2`. */
   readonly reason: string
+}
+
+/** How far the expected value of one metric may be off: by a part of the value, or by an amount in the unit of the metric. */
+export type MetricTolerance = ({ readonly relative: number } | { readonly absolute: number }) & {
+  /** Why: `printed with one digit`. */
+  readonly reason: string
+  /** Makes an exception: the source is so rough that a value a quarter off, or with its small side doubled, may fit too. */
+  readonly loose?: true
 }
 
 /** What every claim says, whatever it expects. */
@@ -29,7 +37,10 @@ export interface Claim extends Statement {
   readonly expected: Readonly<Record<string, number>>
   /** Largest accepted half-width of the 99.9 % interval relative to the expected value; `defaultPrecision` unless given. */
   readonly precision?: number
+  /** For every metric that has none of its own. */
   readonly tolerance?: Tolerance
+  /** For single metrics, by name. */
+  readonly tolerances?: Readonly<Record<string, MetricTolerance>>
   /** Present if the claim is about a rare event: it then expects a `probability`, which is estimated by splitting. */
   readonly rare?: RareEvent
 }
@@ -72,7 +83,7 @@ export interface OrderClaim extends Statement {
 export type Claims = readonly (Claim | OrderClaim)[]
 
 /** What several claims have in common. */
-type Shared = Partial<Omit<Statement, 'claim'>> & Pick<Claim, 'precision' | 'tolerance'>
+type Shared = Partial<Omit<Statement, 'claim'>> & Pick<Claim, 'precision' | 'tolerance' | 'tolerances'>
 
 /**
  * A claim that is being written. Each step adds to what it shares with others or replaces it,
@@ -89,6 +100,8 @@ export interface ClaimDraft {
   precision(precision: number | undefined): ClaimDraft
   /** Replaces the tolerance of the expected values. */
   tolerance(tolerance: Tolerance | undefined): ClaimDraft
+  /** Replaces the tolerances of single metrics. */
+  tolerances(tolerances: Claim['tolerances']): ClaimDraft
   /** Completes the claim by the expected mean of each metric. */
   gives(expected: Claim['expected']): Claim
   /** Completes the claim by the probability of a rare event. A shared run length does not apply. */
@@ -131,7 +144,7 @@ export function percent(share: number, digits = 3): string {
 export const claim = claimsWith({})
 
 function draft(said: Shared & Pick<Statement, 'claim' | 'parameters'>): ClaimDraft {
-  const { claim: sentence, source, parameters, precision: _, tolerance: __, ...rest } = said
+  const { claim: sentence, source, parameters, precision: _, tolerance: __, tolerances: ___, ...rest } = said
   const add = (more: Shared): ClaimDraft => draft({ ...said, ...more })
   const statement = (): Statement => {
     if (source === undefined) throw new Error(`The claim "${sentence}" names no source: add .from('...').`)
@@ -143,6 +156,7 @@ function draft(said: Shared & Pick<Statement, 'claim' | 'parameters'>): ClaimDra
     run: (run) => add({ run }),
     precision: (precision) => add(precision === undefined ? {} : { precision }),
     tolerance: (tolerance) => add(tolerance === undefined ? {} : { tolerance }),
+    tolerances: (tolerances) => add(tolerances === undefined ? {} : { tolerances }),
     gives: (expected) => ({ ...said, ...statement(), expected }),
     reaches: (rare, probability) => ({ ...said, ...statement(), run: undefined, rare, expected: { probability } }),
     order: (order) => ({ ...statement(), order }),

@@ -11,7 +11,18 @@ import { runLengthProblem } from './contract/run-length.ts'
 import { caught, placeText, ValueProblem, show } from './contract/value-problem.ts'
 
 export { claim, claimsWith } from './claim.ts'
-export type { Claim, ClaimDraft, Claims, Order, OrderClaim, RareEvent, RunLength, Setting, Tolerance } from './claim.ts'
+export type {
+  Claim,
+  ClaimDraft,
+  Claims,
+  MetricTolerance,
+  Order,
+  OrderClaim,
+  RareEvent,
+  RunLength,
+  Setting,
+  Tolerance,
+} from './claim.ts'
 export type { ArrivalPattern, PeakRate } from './contract/arrival-kinds.ts'
 export { arrivalPattern } from './contract/arrival-pattern.ts'
 export { file } from './contract/file.ts'

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import type { RunRecord } from '../../analysis/record.ts'
-import type { Order, OrderClaim } from '../../models/claim.ts'
-import { loadModel } from '../../models/contract/registry.ts'
-import { judgeClaim } from './judge-claim.ts'
+import type { Claim, Order, OrderClaim } from '../../models/claim.ts'
+import { loadClaims, loadModel } from '../../models/contract/registry.ts'
+import { type ClaimResult, judgeClaim } from './judge-claim.ts'
 
 const model = await loadModel('queueing/mmc')
 const [one, two, four] = [{ servers: 1 }, { servers: 2 }, { servers: 4 }]
@@ -57,5 +57,31 @@ describe('a claim that compares settings', () => {
     expect(verdicts({ with: two, is: 'less', than: [one, one, one, one] }, { 1: wrong, 2: 0 })).toEqual(
       Array.from({ length: 4 }, () => 'undecided'),
     )
+  })
+})
+
+describe('a claim of a value', () => {
+  /** Judges a metric of a bundled claim by ten runs that scatter by a thousandth around a mean. */
+  async function judged(name: string, words: RegExp, metric: string, mean: number): Promise<ClaimResult> {
+    const claim = (await loadClaims(name)).find((one) => words.test(one.claim))!
+    const runs = Array.from({ length: 10 }, (_, i) => ({ responses: { [metric]: mean + (i % 2 ? 0.001 : -0.001) } }))
+    const results = judgeClaim(await loadModel(name), claim, () => runs as never).map(({ result }) => result)
+    return results.find((result) => result.metric === metric)!
+  }
+
+  it.each([
+    ['rpc/replication-stub', /^3 replicas .* serve 99.9 %/, 'success', 0.9907],
+    ['coordination/stale-reads', /R = W = 2 of 3/, 'staleReads', 0.049],
+    ['p2p/chord', /every lookup is answered/, 'unansweredShare', 0.029],
+  ])('of %s, %s, disagrees if %s is %f', async (name, words, metric, mean) => {
+    expect(await judged(name, words, metric, mean)).toMatchObject({ verdict: 'disagrees' })
+  })
+
+  it('takes a ratio for a share unless a run exceeds 1', () => {
+    const claim: Claim = { claim: 'It is busy.', source: 'none', parameters: {}, expected: { utilisation: 1 } }
+    const resultOf = (...values: number[]): ClaimResult =>
+      judgeClaim(model, claim, () => values.map((utilisation) => ({ responses: { utilisation } }) as never))[0]!.result
+    expect(resultOf(0.995, 0.996, 0.997, 0.998)).toMatchObject({ verdict: 'disagrees', tolerance: 0 })
+    expect(resultOf(0.995, 0.996, 0.997, 1.001)).toMatchObject({ verdict: 'agrees', tolerance: 0.01 })
   })
 })

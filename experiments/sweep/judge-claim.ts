@@ -8,7 +8,7 @@ import type { Claim, OrderClaim, Setting } from '../../models/claim.ts'
 import { comparisonsOf, isOrder, type Comparison } from '../../models/contract/order.ts'
 import { metricNamed, percentilesAmong } from '../../models/contract/percentiles.ts'
 import type { Model } from '../../models/definition.ts'
-import { claimConfidence, defaultPrecision, verdictOf, type Verdict } from '../../models/verdict.ts'
+import { claimConfidence, type Evidence, judgeMean, type Verdict } from '../../models/verdict.ts'
 
 /** The verdict on one expected value of a claim, or on one pair of settings that it compares. */
 export interface ClaimResult {
@@ -25,6 +25,12 @@ export interface ClaimResult {
   /** Number of replications: as many as the claim asks for, or more if the interval was too wide. */
   readonly replications: number
   readonly verdict: Verdict
+  /** Distance from the expected value that was accepted outside the interval, in the unit of the metric; absent for a comparison. */
+  readonly tolerance?: number
+  /** Why a value does not agree, where the numbers alone do not show it. */
+  readonly reason?: string
+  /** Why the claim need not exclude a value that is a quarter off, if its tolerance is `loose`. */
+  readonly exception?: string
   /** The settings, where the claim says that the metric is less or greater with one than with the other. */
   readonly comparison?: Comparison
   /** The error of a failed run, if any; the claim is then undecided. */
@@ -54,8 +60,8 @@ export function judgeClaim(
   const about = { model: model.name, claim: claim.claim, source: claim.source }
   if (!isOrder(claim)) {
     const runs = runsOf({})
-    return Object.entries(claim.expected).map(([metric, expected]) => {
-      const judged = judgeValue(model, claim, metric, expected, runs)
+    return Object.keys(claim.expected).map((metric) => {
+      const judged = judgeValue(model, claim, metric, runs)
       return { ...judged, result: { ...about, ...judged.result, ...failureOf(runs) } }
     })
   }
@@ -79,26 +85,40 @@ type Finding = Omit<ClaimResult, 'model' | 'claim' | 'source'>
 
 function judgeValue(
   model: Model,
-  { precision = defaultPrecision, tolerance }: Claim,
+  claim: Claim,
   metric: string,
-  expected: number,
   runs: readonly RunRecord[],
 ): { result: Finding; needed: number } {
   const finished = runs.filter(({ stop }) => stop !== 'error')
   const description = { name: metric, ...metricNamed(model.metrics, metric)! }
   const { estimate: mean, low, high } = estimateMetric(description, finished, claimConfidence)
-  const halfWidth = (high - low) / 2
-  const excess = Number.isNaN(halfWidth) ? 1 : halfWidth / (precision * (Math.abs(expected) || 1))
+  // Other ratios, such as a speed-up, have the same unit as a share.
+  const values = [claim.expected[metric]!, ...finished.map(({ responses }) => responses[metric] ?? 0)]
+  const isShare = description.unit === '1' && !values.some((value) => value < -1e-9 || value > 1 + 1e-9)
+  const { excess, ...found } = findingOf(claim, metric, isShare, {
+    mean,
+    halfWidth: (high - low) / 2,
+    interval: [low, high],
+  })
+  return { result: { ...found, replications: runs.length }, needed: Math.ceil(runs.length * reserve * excess ** 2) }
+}
+
+/** The verdict on one expected value, and the factor by which its interval is too wide. */
+export function findingOf(
+  { expected: values, precision, tolerance, tolerances }: Claim,
+  metric: string,
+  isShare: boolean,
+  evidence: Evidence,
+): Omit<Finding, 'replications'> & { readonly excess: number } {
+  const [expected, ownTolerance] = [values[metric]!, tolerances?.[metric]]
   return {
-    result: {
-      metric,
-      expected,
-      mean: orNull(mean),
-      halfWidth: orNull(halfWidth),
-      replications: runs.length,
-      verdict: verdictOf({ expected, mean, halfWidth, precision, tolerance }),
-    },
-    needed: Math.ceil(runs.length * reserve * excess ** 2),
+    metric,
+    expected,
+    mean: orNull(evidence.mean),
+    halfWidth: orNull(evidence.halfWidth),
+    excess: 1,
+    ...judgeMean({ expected, isShare, precision, tolerance, ownTolerance }, evidence),
+    ...(ownTolerance?.loose === true && { exception: ownTolerance.reason }),
   }
 }
 

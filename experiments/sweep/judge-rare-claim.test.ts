@@ -20,6 +20,10 @@ describe('a claim about a rare event', () => {
     expect(await judged(claimOf(0.35))).toMatchObject({ verdict: 'disagrees' })
   })
 
+  it('does not agree with a probability that is a quarter off, even at a precision of 100 %', async () => {
+    expect(await judged({ ...claimOf(0.3125), precision: 1 })).toMatchObject({ verdict: 'disagrees' })
+  })
+
   it('is undecided, with the reason, if its level does not exist', async () => {
     const result = await judged(claimOf(0.25, { ...bothDown, level: 'dwon' }))
     expect(result).toMatchObject({ verdict: 'undecided', error: expect.stringContaining('"dwon"') as string })

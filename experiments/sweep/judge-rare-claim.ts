@@ -1,17 +1,17 @@
 import type { Claim, RareEvent } from '../../models/claim.ts'
 import type { Model } from '../../models/definition.ts'
-import { claimConfidence, verdictOf } from '../../models/verdict.ts'
+import { claimConfidence } from '../../models/verdict.ts'
 import { questionOf } from '../rare/levels/question-of.ts'
 import { estimateOf } from '../rare/splitting/estimate.ts'
 import { pilot } from '../rare/splitting/pilot.ts'
 import { type Repetition, splittingDefaults } from '../rare/splitting/question.ts'
 import { repetition } from '../rare/splitting/repetition.ts'
-import type { ClaimResult } from './judge-claim.ts'
+import { type ClaimResult, findingOf } from './judge-claim.ts'
 
 /** Relative half-width up to which the interval of a rare event counts as narrow when its claim does not say. */
-const defaultPrecision = 1
+const defaultPrecision = 0.25
 /** Repetitions between two looks at the verdict, and at most. */
-const [round, most] = [30, 180]
+const [round, most] = [30, 3000]
 
 /**
  * Estimates the probability of a rare event by splitting, in this thread, and judges the claim.
@@ -22,7 +22,7 @@ export async function judgeRareClaim(
   claim: Claim & { readonly rare: RareEvent },
   { seed = splittingDefaults.seed, signal }: { seed?: string | undefined; signal?: AbortSignal | undefined },
 ): Promise<ClaimResult | undefined> {
-  const { rare, parameters, precision = defaultPrecision, tolerance } = claim
+  const { rare, parameters, precision = defaultPrecision } = claim
   const expected = claim.expected['probability']!
   const about = { model: model.name, claim: claim.claim, source: claim.source, metric: 'probability', expected }
   const found: Repetition[] = []
@@ -36,10 +36,14 @@ export async function judgeRareClaim(
       if (found.push(repetition(question, plan, found.length)) % round !== 0) continue
       const { probability: mean, interval } = estimateOf(plan, found, claimConfidence)
       // The interval is not symmetric: what counts is its half on the side of the expected value.
-      const halfWidth = interval === undefined ? null : Math.abs(interval[expected < mean ? 0 : 1] - mean)
-      const verdict = verdictOf({ expected, mean, halfWidth: halfWidth ?? NaN, precision, tolerance })
-      if (verdict !== 'undecided' || found.length >= most)
-        return { ...about, mean, halfWidth, replications: found.length, verdict }
+      const halfWidth = interval === undefined ? NaN : Math.abs(interval[expected < mean ? 0 : 1] - mean)
+      const { excess: _, ...finding } = findingOf({ ...claim, precision }, 'probability', true, {
+        mean,
+        halfWidth,
+        interval,
+      })
+      if (finding.verdict !== 'undecided' || found.length >= most)
+        return { ...about, ...finding, replications: found.length }
     }
   } catch (error) {
     const reason = error instanceof Error ? error.message : String(error)

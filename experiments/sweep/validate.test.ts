@@ -99,6 +99,16 @@ describe('validation', () => {
     expect(await drawn('a')).not.toEqual(await drawn('b'))
   })
 
+  it('refuses a tolerance without a reason, or of a metric that the claim does not expect', async () => {
+    const model = await loadModel('queueing/mmc')
+    const claim = { claim: 'It waits.', source: 'none', parameters: {}, expected: { meanWait: 1 } }
+    const planned = (metric: string, reason: string) => () =>
+      planClaim(model, { ...claim, tolerances: { [metric]: { absolute: 0.1, reason } } })
+    expect(planned('meanWait', 'rounded')).not.toThrow()
+    expect(planned('meanWait', '')).toThrow('expected a reason')
+    expect(planned('meanWiat', 'rounded')).toThrow('a tolerance for "meanWiat"')
+  })
+
   it('gives nothing when it was stopped', async () => {
     const idle: Executor = { async *execute() {} }
     expect(await validate(['queueing/mmc'], { executor: idle })).toBeUndefined()

@@ -72,6 +72,7 @@ const known: OptionNames<Claim | OrderClaim> = {
   order: true,
   precision: true,
   tolerance: true,
+  tolerances: true,
   rare: true,
 }
 
@@ -86,16 +87,27 @@ export function claimProblem(model: Model, claim: Claim | OrderClaim): string | 
   if (!isOrder(claim) && typeof claim.expected !== 'object')
     return 'it expects nothing; expected means, such as expected: { meanWait: 4 }, or an order of settings'
   if (isOrder(claim) && claim.expected !== undefined) return 'it has "expected" and "order"; make two claims of it'
-  if (isRare(claim)) return rareProblem(claim)
+  if (isRare(claim)) return rareProblem(claim) ?? toleranceProblem(claim)
   const metrics = Object.keys(isOrder(claim) ? claim.order : claim.expected)
   const unknown = metrics.find((metric) => metricNamed(model.metrics, metric) === undefined)
   if (unknown !== undefined) return noSuchMetric(model.metrics, unknown)
   if (!isOrder(claim)) {
     const wrong = metrics.find((metric) => typeof claim.expected[metric] !== 'number')
-    return wrong && `expected.${wrong} is ${show(claim.expected[wrong])}; expected a number in the unit of the metric`
+    if (wrong === undefined) return toleranceProblem(claim)
+    return `expected.${wrong} is ${show(claim.expected[wrong])}; expected a number in the unit of the metric`
   }
   if (metrics.length === 0) return 'its order names no metric'
   return metrics.map((metric) => orderProblem(metric, claim.order[metric]!)).find((problem) => problem !== undefined)
+}
+
+function toleranceProblem({ expected, tolerances = {} }: Claim): string | undefined {
+  for (const [metric, tolerance] of Object.entries(tolerances)) {
+    if (!Object.hasOwn(expected, metric)) return `it has a tolerance for "${metric}", but expects no value of it`
+    const { relative, absolute, reason }: { relative?: number; absolute?: number; reason?: string } = tolerance ?? {}
+    if ((relative === undefined) === (absolute === undefined) || !((relative ?? absolute)! >= 0) || !reason)
+      return `tolerances.${metric} is ${show(tolerance)}; expected a reason and either "relative" or "absolute", such as { absolute: 0.005, reason: 'printed with two decimals' }`
+  }
+  return undefined
 }
 
 function rareProblem({ rare, expected, run }: Claim & { readonly rare: RareEvent }): string | undefined {

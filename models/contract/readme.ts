@@ -1,4 +1,4 @@
-import { type Claim, type Claims, type OrderClaim, percent, type RareEvent } from '../claim.ts'
+import { type Claim, type Claims, type MetricTolerance, type OrderClaim, percent, type RareEvent } from '../claim.ts'
 import type { Model } from '../definition.ts'
 import { isOrder, orderText, settingText } from './order.ts'
 import type { PartKind } from './parts/part.ts'
@@ -99,15 +99,22 @@ export function expectation(model: Model, claim: Claim | OrderClaim): string {
     return Object.entries(claim.order)
       .map(([metric, order]) => orderText(model, metric, order))
       .join('; ')
-  const { expected, tolerance, rare } = claim
+  const { expected, tolerance, tolerances = {}, rare } = claim
   const values = Object.entries(expected).map(([metric, value]) => {
-    if (rare !== undefined) return `P(${eventText(rare)}) = ${Number(value.toPrecision(6)).toExponential()}`
+    const own = toleranceText(tolerances[metric])
+    if (rare !== undefined) return `P(${eventText(rare)}) = ${Number(value.toPrecision(6)).toExponential()}${own}`
     const unit = metricNamed(model.metrics, metric)?.unit ?? '1'
     const written = unit === '1' ? '' : unit === '1/s' ? '/s' : ` ${unit}`
-    return `${metric} = ${Number(value.toPrecision(6))}${written}`
+    return `${metric} = ${Number(value.toPrecision(6))}${written}${own}`
   })
-  const reading = tolerance === undefined ? '' : ` (within ${percent(tolerance.relative, 6)}: ${tolerance.reason})`
-  return values.join(', ') + reading
+  const isUsed = Object.entries(expected).some(([metric, value]) => value !== 0 && tolerances[metric] === undefined)
+  return values.join(', ') + (isUsed ? toleranceText(tolerance) : '')
+}
+
+function toleranceText(tolerance: MetricTolerance | undefined): string {
+  if (tolerance === undefined) return ''
+  const distance = 'absolute' in tolerance ? Number(tolerance.absolute.toPrecision(3)) : percent(tolerance.relative, 6)
+  return ` (${tolerance.loose === true ? 'loosely, ' : ''}within ${distance}: ${tolerance.reason})`
 }
 
 function eventText({ level, to, before, within }: RareEvent): string {

@@ -28,7 +28,9 @@ export function addValidate(program: Command): void {
     ])
     .addHelpText(
       'after',
-      'A claim agrees if its 99.9 % confidence interval is narrow enough and contains the expected value (or is within 1 %).\n' +
+      'A value fits if it is inside the 99.9 % confidence interval of the mean, or within the tolerance (by default 1 %).\n' +
+        'A claim agrees if its value fits and a value that is a quarter off does not. For a share near 1, the value with\n' +
+        'twice the remainder must not fit either: 99.8 % for 99.9 %. An expected 0, or a share of 1, is exact.\n' +
         'A claim that a metric is lower or higher with one setting than with another agrees if the interval of the paired\n' +
         'difference, using common random numbers, lies on that side of 0.\n' +
         'The probability of a rare event is estimated by splitting, in one thread.\n',
@@ -83,25 +85,34 @@ function exitCodeOf(results: readonly ClaimResult[]): number {
 }
 
 function asTable(results: readonly ClaimResult[]): string {
-  const rows = results.map(({ verdict, model, metric, expected, mean, halfWidth, claim, comparison }, i) => [
+  const rows = results.map(({ verdict, model, metric, expected, mean, halfWidth, tolerance, claim, comparison }, i) => [
     verdict,
     comparison === undefined
       ? metric
       : `${metric}, ${formatPoint(comparison.with)} against ${formatPoint(comparison.than)}`,
     comparison === undefined
-      ? formatNumber(expected)
+      ? formatValue(expected)
       : `${comparison.is === 'less' ? '<' : '>'} ${formatNumber(expected)}`,
-    formatNumber(mean),
+    formatValue(mean),
     formatHalfWidth(halfWidth),
+    formatHalfWidth(tolerance ?? null),
     // Said once for all of its metrics.
     results[i - 1]?.claim === claim && results[i - 1]?.model === model ? '' : `${model}: ${claim}`,
   ])
-  const columns = ['Verdict', 'Metric', right('Expected'), right('Mean'), '99.9 %', 'Claim']
+  const columns = ['Verdict', 'Metric', right('Expected'), right('Mean'), '99.9 %', 'Tolerance', 'Claim']
   const count = (verdict: ClaimResult['verdict']): number =>
     results.filter((result) => result.verdict === verdict).length
-  const failures = results.flatMap(({ model, claim, error }) =>
-    error === undefined ? [] : [`${model}, "${claim}": ${error}`],
-  )
+  const notes = results.flatMap(({ model, claim, metric, error, reason, exception }) => {
+    if (error !== undefined) return [`${model}, "${claim}": ${error}`]
+    const note = reason ?? (exception && `the tolerance is loose, because ${exception}`)
+    return note === undefined ? [] : [`${model}, "${claim}", ${metric}: ${note}.`]
+  })
   const totals = `${count('agrees')} agree, ${count('undecided')} undecided, ${count('disagrees')} disagree`
-  return [table(columns, rows), '', ...new Set(failures), totals].join('\n')
+  return [table(columns, rows), '', ...new Set(notes), totals].join('\n')
+}
+
+/** Five digits would show 0.999999 as 1: just below 1, three digits of the remainder are kept. */
+function formatValue(value: number | null): string {
+  if (value === null || !(value > 0.99 && value < 1)) return formatNumber(value)
+  return String(Number((1 - Number((1 - value).toPrecision(3))).toFixed(12)))
 }

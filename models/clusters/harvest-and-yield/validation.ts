@@ -49,6 +49,9 @@ export default [
     .from(`${brewer}: partitions lose harvest`)
     .with({ ...sound, nodes: 2, dead: 1, load: 1, dqPerNode: 100, layout: 'partitioned' })
     .run({ warmUp: 0, horizon: 600, replications: 5 })
+    .tolerances({
+      yield: { absolute: 0.01, reason: 'at a load of exactly 1, some queries still wait when the run ends' },
+    })
     .gives({ yield: 1, harvest: 0.5, nodeLoad: 1 }),
   upgrade('rolling', 0, 'A rolling upgrade loses no queries at 70 % load'),
   upgrade('big-flip', 240, 'A big flip loses four minutes of queries at full load'),

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { admitsWrongValue } from '../../verdict.ts'
 import { resolveParameters } from '../resolve.ts'
 import { explainedGaps } from '../gap-reasons.ts'
 import { claimProblem, isOrder, settingsOf } from '../order.ts'
@@ -31,5 +32,31 @@ describe.each([...loaded])('the model %s', (name, { model, claims }) => {
     expect(Object.keys(claim.expected), 'Expect at least one metric').not.toEqual([])
     expect(claim.precision ?? 0.05).toBeGreaterThan(0)
     expect(claim.tolerance?.reason, 'Say why a figure may be off').not.toBe('')
+  })
+})
+
+describe('the claims that need not exclude a wrong value', () => {
+  const claims = [...loaded].flatMap(([name, { model, claims: all }]) =>
+    all.flatMap((claim) => (isOrder(claim) ? [] : [{ name, model, claim }])),
+  )
+  const exceptions = claims.flatMap(({ claim, ...of }) =>
+    Object.entries(claim.tolerances ?? {})
+      .filter(([, { loose }]) => loose)
+      .map(([metric, ownTolerance]) => ({ ...of, claim, metric, ownTolerance })),
+  )
+
+  it.runIf(loaded.size > 1)('are fewer than 2 % of those that expect values', () => {
+    expect(new Set(exceptions.map(({ claim }) => claim)).size).toBeLessThan(0.02 * claims.length)
+  })
+
+  it('all have a tolerance that overlaps that of a wrong value', () => {
+    const needless = exceptions.filter(({ model, claim, metric, ownTolerance }) => {
+      const isShare = model.metrics[metric]?.unit === '1' && claim.expected[metric]! <= 1
+      return !admitsWrongValue({ expected: claim.expected[metric]!, isShare, ownTolerance })
+    })
+    expect(
+      needless.map(({ name, claim }) => `${name}: ${claim.claim}`),
+      'Take out "loose"',
+    ).toEqual([])
   })
 })

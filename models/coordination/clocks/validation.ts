@@ -13,6 +13,10 @@ const even = { drift: 0, resync: '1s' }
 const instant = { requestDelay: 0, answerDelay: 0 }
 const run = { warmUp: 0, horizon: 2000, replications: 10 }
 
+const nearBound = {
+  worstShare: { absolute: 0.001, reason: 'the largest of finitely many errors is just below their bound' },
+}
+
 const claim = claimsWith({ source: cristian, run: { warmUp: 0, horizon: 1000, replications: 3 } })
 
 const worst = (machines: number): Claim =>
@@ -27,11 +31,13 @@ export default [
     .with({ ...even, algorithm: 'ntp', requestDelay: 'exponential(20ms)', answerDelay: 'exponential(20ms)' })
     .run({ ...run, horizon: 10_000 })
     .precision(0.02)
+    .tolerances(nearBound)
     .gives({ error: 0.01, p95Error: 0.02996, bound: 0.02, worstShare: 1 }),
   claim('The error bound holds even if the next round is due before most responses have arrived.')
     .with({ ...even, algorithm: 'cristian', resync: '10ms', minDelay: '5ms' })
     .run({ ...run, horizon: 200 })
     .precision(0.02)
+    .tolerances(nearBound)
     .gives({ worstShare: 1, error: 0.005 }),
   claim('Delays of 30 ms out and 10 ms back give a clock error of 10 ms, half of the error bound.')
     .from(`${halves}; ${cristian}`)

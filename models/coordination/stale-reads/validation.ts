@@ -38,7 +38,9 @@ const visibility = (delays: string, reads: number, visible: number): Claim =>
     .run({ ...run, horizon: 20 })
     .precision(0.5)
     // 3.29 standard deviations of a count of 50.
-    .tolerance({ relative: 0.47, reason: 'the paper used 50 000 reads, of which 50 were stale' })
+    .tolerances({
+      staleReads: { relative: 0.47, reason: 'the paper used 50 000 reads, of which 50 were stale', loose: true },
+    })
     .gives({ staleReads: 0.001 })
 
 const atOnce = (replicas: number, delays: string, consistent: number, section: string): Claim =>

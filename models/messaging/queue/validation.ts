@@ -74,9 +74,12 @@ export default [
     .from(`${geometric}: (1 - f) (1 - c^R) / (1 - c) + f R deliveries; c^R = 0.00001 of the good messages`)
     .with({ ...calm, crash: 0.1, poison: 0.01, visibility: '1s' })
     .run({ warmUp: 10, horizon: 110, replications: 25 })
-    // About twenty dead letters among two million messages.
-    .precision(1)
-    .gives({ sent: 1.15, deadLetters: 0.01 + 0.99 * 1e-5, goodDead: 1e-5 }),
+    .gives({ sent: 1.15, deadLetters: 0.01 + 0.99 * 1e-5 }),
+  claim('If 10 % of the attempts crash, 1 good message in 100 000 is dead-lettered after 5 deliveries.')
+    .from(`${geometric}: c^R`)
+    // So few messages that a path follows only the first.
+    .with({ ...calm, rate: 1e-6, crash: 0.1, visibility: '1s' })
+    .reaches({ level: 'deliveries + queue.dead', to: 6, before: 'queue.done > 0' }, 1e-5),
   claim('Without a dead-letter queue, 1 % poison messages use up all spare capacity within 750 s.')
     .from(
       'Fluid: lambda f t / V redeliveries per second reach the spare mu - lambda after (mu - lambda) V / (lambda f)',

@@ -37,8 +37,9 @@ export default [
   central(9000, 1 / 91, 500),
   {
     ...central(9800, 1 / 10.2, 800),
-    // At 99 % load the queue is so autocorrelated that eight million lookups give no better precision.
-    precision: 0.4,
+    // At 99 % load the queue is so autocorrelated that this precision takes sixteen million lookups.
+    run: { warmUp: 80, horizon: 800, replications: 20 },
+    precision: 0.2,
   },
   claim('A central directory saturates at 9901 nodes.')
     .from('Its utilisation N (q + u) / mu is 1 at that size')

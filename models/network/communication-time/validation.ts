@@ -71,6 +71,9 @@ export default [
     .from(`${repair}: X = min(n / (Z + S + b), 1 / b) from above`)
     .with({ ...bus, clients: 20 })
     .run(steady)
+    .tolerances({
+      linkUtilisation: { absolute: 0.0001, reason: 'the bus is idle in the rare moments when no client needs it' },
+    })
     .gives({ throughput: 625, linkUtilisation: 1 }),
   claim('With their own links, twenty clients have twenty times the throughput of one.')
     .from('n / (Z + S + b), as there is no contention')

@@ -77,8 +77,8 @@ export const mechanismClaims: readonly Claim[] = [
   claim('Lingering peers that upload less than half a piece each stabilise a swarm that would otherwise grow.')
     .from(zhu)
     .with({ ...club, ...passOn, arrivalRate: 1.2 })
-    .run({ warmUp: 50, horizon: 500, replications: 14 })
-    .precision(0.25)
+    .run({ warmUp: 50, horizon: 500, replications: 24 })
+    .precision(0.2)
     .gives({ growth: 1.2 - helped }),
   claim('With random unchoking, free riders finish as fast as contributors and slow everyone down.')
     .from('Conservation of bits and Little: theory.ts, contributorTime')

@@ -83,9 +83,12 @@ export default [
   tossing('Blind push to five sites on average misses 0.8 % of sites.')
     .with({ k: 5 })
     .run(runs(800))
-    .tolerance({
-      relative: 0.15,
-      reason: 'the residue is printed with one digit and comes from a small Monte-Carlo study',
+    .tolerances({
+      residue: {
+        relative: 0.15,
+        reason: 'it is printed with one digit and comes from a small Monte-Carlo study',
+        loose: true,
+      },
     })
     .gives({ residue: 0.008, traffic: 4.9, lastDelay: 32 }),
   asking('Pull that stops after one redundant cycle misses 3 % of sites.')

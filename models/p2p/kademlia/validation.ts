@@ -86,6 +86,12 @@ const protocol: Claim[] = [
       relative: 0.06,
       reason: 'buckets hold the first nodes met rather than random ones, and a few are not yet full',
     })
+    .tolerances({
+      wrongShare: {
+        absolute: 0.001,
+        reason: 'until the first refresh, a newcomer is known only to the nodes that it asked',
+      },
+    })
     .gives({ meanHops: meanHops(500, 8), wrongShare: 0, timeouts: 0 }),
   claim('Hosts that are up for an hour and down for half an hour on average are up two thirds of the time.')
     .from('Alternating renewal process: E[up] / (E[up] + E[down])')
@@ -105,9 +111,9 @@ const protocol: Claim[] = [
     )
     .with({ ...sessions, bucketSize: 16, parallel: 3, refreshPeriod: 'constant(8min)' })
     .run({ warmUp: 3600, horizon: 10_800, replications: 4 })
-    .tolerance({
-      relative: 0.2,
-      reason: 'the parameters of that point are unknown, and of the pairwise delays only the median and mean are known',
+    .tolerances({
+      bandwidth: { relative: 0.1, reason: 'the parameters of that point are unknown' },
+      meanLatency: { relative: 0.2, reason: 'of the pairwise delays only the median and mean are known', loose: true },
     })
     .gives({ bandwidth: 10, meanLatency: 0.45 }),
 ]

@@ -58,7 +58,13 @@ export default [
       .from('Freedman, measurements of CoralCDN of 20 January 2009: top 0.01 % and top 1 % of the URLs')
       .with({ ...instant, catalogue: 596_000, alpha: 1.06, capacity, policy: 'lfu', starts: 'full' })
       .run({ warmUp: 0, horizon: 10, replications: 8 })
-      .tolerance({ relative: 0.15, reason: 'no Zipf exponent fits both figures: 1.06 gives 0.43 and 0.75' })
+      .tolerances({
+        hitRatio: {
+          relative: 0.15,
+          reason: 'no Zipf exponent fits both figures: 1.06 gives 0.43 and 0.75',
+          loose: true,
+        },
+      })
       .gives({ hitRatio: expected }),
   ),
   claim('A cache hit saves the client the round trip to the origin, and saves the origin a request.')

@@ -14,8 +14,21 @@ export function edgesOf(sim: Simulation, p: Settings, origin: Service) {
   const cache = (name: string, size: number, calls: Service): Cache =>
     new Cache(sim, { name, size, sharesFetch: p.collapse, calls })
   const toPeer = p.peerLatency - p.edgeLatency
-  const fromEdge = far('from edge', p.originLatency - p.edgeLatency, origin)
-  const fromPeer = far('from peer', p.originLatency - p.peerLatency, origin)
+  /** Requests that leave for the origin: those still on their way when the run ends are no hits. */
+  const misses = sim.counter('misses')
+  function toOrigin(name: string, time: number): Service {
+    const path = far(name, time, origin)
+    return {
+      name,
+      inside: 0,
+      call(job) {
+        misses.increment()
+        return path.call(job)
+      },
+    }
+  }
+  const fromEdge = toOrigin('from edge', p.originLatency - p.edgeLatency)
+  const fromPeer = toOrigin('from peer', p.originLatency - p.peerLatency)
 
   const parent = p.cooperation === 'parent' ? cache('parent', p.parentCache, fromPeer) : undefined
   const index = new CacheIndex(sim, { name: 'index', delay: p.indexDelay, way: toPeer, origin: fromEdge })
@@ -26,7 +39,7 @@ export function edgesOf(sim: Simulation, p: Settings, origin: Service) {
     home: () => fromPeer,
   }[p.cooperation]
   const caches: Cache[] = Array.from({ length: p.edges }, (_, i) => cache(`edges.${i + 1}`, p.edgeCache, behind(i)))
-  if (p.cooperation !== 'home') return { doors: caches, caches, parent }
+  if (p.cooperation !== 'home') return { doors: caches, caches, parent, misses }
 
   const homes = new Balancer(sim, { name: 'homes', policy: 'hash', points: p.points, calls: caches })
   const toHome = far('to home', toPeer, homes)
@@ -35,5 +48,5 @@ export function edgesOf(sim: Simulation, p: Settings, origin: Service) {
     inside: 0,
     call: (job: Job) => (homes.pick(job) === own ? own : toHome).call(job),
   }))
-  return { doors, caches, parent }
+  return { doors, caches, parent, misses }
 }

@@ -45,8 +45,8 @@ export default defineModel({
     const routing = new Balancer(sim, { name: 'routing', policy: 'random', calls: edges.doors })
 
     function* call(job: Job): ProcessBody<Outcome> {
-      asked.increment()
       yield* sim.delay(p.edgeLatency)
+      asked.increment()
       const outcome = yield* routing.call(job)
       latency.record(sim.now - job.enteredAt)
       latencies.record(sim.now - job.enteredAt)
@@ -66,8 +66,8 @@ export default defineModel({
     return () => ({
       edgeHits: edges.caches[0]!.seen.hits,
       parentHits: edges.parent?.seen.hits,
-      // Some requests that arrived during the warm-up reach the origin after it.
-      hits: Math.max(0, 1 - sent.count / asked.count),
+      // Some requests that arrived during the warm-up miss at the parent or the home edge after it.
+      hits: Math.max(0, 1 - edges.misses.count / asked.count),
       originRequests: sent.count,
       originBytes: sent.count * p.objectSize,
       uplinkTime: (sent.count * p.objectSize * 8) / p.originUplink,

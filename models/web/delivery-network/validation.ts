@@ -58,7 +58,7 @@ export default [
     .with({ ...cold, cooperation: 'index' })
     .run({ warmUp: 0, horizon: 60, replications: 10 })
     .precision(0.1)
-    .tolerance({ relative: 1 / 3, reason: 'the growth of the crowd is not published; here it is linear for a minute' })
+    .tolerance({ relative: 0.1, reason: 'the growth of the crowd is not published; here it is linear for a minute' })
     .gives({ originRequests: 15 }),
   claim('After the first minute of the flash crowd hardly any request reaches the origin: every edge has every file.')
     .from(`${coral} and figure 4`)

@@ -77,7 +77,17 @@ export default [
       .with({ policy, availability, replicas: 3, sessionLength: 1, clientTimeout: 0 })
       .run({ horizon: 100, replications: 10 })
       .precision(0.02)
-      .tolerance(served > 0.99 ? { relative: 2e-5, reason: 'one session in a million' } : undefined)
+      .tolerances(
+        served > 0.99
+          ? {
+              served: {
+                absolute: 2e-5,
+                reason: 'the runs are too short to see one session in a million fail',
+                loose: true,
+              },
+            }
+          : undefined,
+      )
       .gives({ served }),
   ),
   claim('A main site that redirects in 1 ms is 50 % busy when fifty replicas run at 50 % load.')
