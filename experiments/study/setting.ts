@@ -11,7 +11,9 @@ import type { Assignment } from './design.ts'
 import { inputReader } from './input-reader.ts'
 import { Place } from './place.ts'
 import { type SingleRunOptions, type SingleRunStudy, studyOfRun } from './single-run.ts'
+import { explaining } from './study-error.ts'
 import type { Study } from './study.ts'
+import { noParameter } from './values.ts'
 
 /**
  * Every parameter of a study's model: the overrides, then what the study fixes or derives from them, then the defaults.
@@ -68,14 +70,23 @@ export function settingOfStudy(study: Study, options: SingleRunOptions): SingleR
 /**
  * A study with some parameters at one value each, be they fixed, varied or derived in it. Design points that become equal are one.
  * Only its factors and points are changed, so it can be described, but not swept.
- * @throws {ParameterError} for an unknown parameter, or a value that it does not take
+ * @throws for an unknown parameter, or a value that it does not take
  */
-export function pinned(study: Study, settings: Assignment): Study {
+export function pinned(study: Study, settings: Readonly<Record<string, string>>): Study {
   if (Object.keys(settings).length === 0) return study
-  const set = parsed(study.model, settings)
+  const set = Object.fromEntries(Object.entries(settings).map(([name, text]) => [name, valueOf(study, name, text)]))
   const factors = study.description.factors.filter(({ name }) => !Object.hasOwn(set, name))
   const rows = study.points.map((point) => Object.fromEntries(factors.map(({ name }) => [name, point[name]!])))
   const distinct = new Map(rows.map((row) => [JSON.stringify(row), row]))
   const points = [...distinct.values()].map((row) => valuesAt(study, { ...row, ...set }))
   return { ...study, description: { ...study.description, factors }, points }
+}
+
+function valueOf({ model }: Study, name: string, text: string): Assignment[string] {
+  const where = `--set ${name}=${text}`
+  if (!Object.hasOwn(model.parameters, name)) throw new Error(`${where}: ${noParameter(name, model)}`)
+  return explaining(
+    () => model.parameters[name]!.parse(text),
+    ({ expected }) => new Error(`${where}: expected ${expected}.`),
+  )
 }
