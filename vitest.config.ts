@@ -6,30 +6,18 @@ import { defineConfig } from 'vitest/config'
  */
 const exclude = ['**/*.browser.test.ts', ...(process.env['CI'] === undefined ? ['**/*.long.test.ts'] : [])]
 
-// Files share a process: what one of them changes there, it puts back. Loading all again for each took longer than the tests.
-const shared = { exclude, isolate: false, testTimeout: 60_000, hookTimeout: 60_000 }
-
 export default defineConfig({
   test: {
     // One less than there are cores, the default, would leave half of a machine of two idle.
     maxWorkers: '100%',
-    projects: [
-      {
-        test: {
-          ...shared,
-          name: 'node',
-          include: ['{engine,models,analysis,experiments,cli,bench,tools,examples,.ci}/**/*.test.ts'],
-          // Node imports the sources itself, which is faster; `vi.mock` is not available.
-          experimental: { viteModuleRunner: false, nodeLoader: false },
-          execArgv: [
-            '--import',
-            new URL('.ci/compile-on-import.js', import.meta.url).href,
-            '--disable-warning=DEP0205',
-          ],
-        },
-      },
-      // The explorer's sources need Vite, for `import.meta.glob`.
-      { test: { ...shared, name: 'web', include: ['web/**/*.test.ts'] } },
-    ],
+    include: ['{engine,models,analysis,experiments,cli,bench,tools,examples,web,.ci}/**/*.test.ts'],
+    exclude,
+    // Files share a process: what one of them changes there, it puts back. Loading all again for each took longer than the tests.
+    isolate: false,
+    // Node imports the sources itself, which is faster; `vi.mock` is not available.
+    experimental: { viteModuleRunner: false, nodeLoader: false },
+    execArgv: ['--import', new URL('.ci/compile-on-import.js', import.meta.url).href, '--disable-warning=DEP0205'],
+    testTimeout: 60_000,
+    hookTimeout: 60_000,
   },
 })

@@ -4,16 +4,32 @@ import { readFileSync } from 'node:fs'
 import { register } from 'node:module'
 import { fileURLToPath } from 'node:url'
 import { isMainThread } from 'node:worker_threads'
+import { globSync } from 'tinyglobby'
 
 // Node runs the hook in a thread of its own, which loads this file again.
 if (isMainThread) register(import.meta.url)
+
+/** Vite's `import.meta.glob`, which the explorer uses to load modules and texts when they are needed. */
+export function glob(from, patterns, { query, import: name } = {}) {
+  const load = async (path) => {
+    const url = new URL(path, from)
+    const module = query === '?raw' ? { default: readFileSync(url, 'utf8') } : await import(url.href)
+    return name === undefined ? module : module[name]
+  }
+  const paths = globSync(patterns, { cwd: fileURLToPath(new URL('.', from)) }).sort()
+  return Object.fromEntries(paths.map((path) => [path, () => load(path)]))
+}
+
+const withGlob = `import { glob as __glob } from '${import.meta.url}'; import.meta.glob = __glob.bind(undefined, import.meta.url);`
 
 const tsconfigRaw = { compilerOptions: { useDefineForClassFields: false, verbatimModuleSyntax: true } }
 
 async function compile(url) {
   const { transform } = await import('esbuild')
   const sourcefile = fileURLToPath(url)
+  const text = readFileSync(sourcefile, 'utf8')
   const options = {
+    ...(text.includes('import.meta.glob') && { banner: withGlob }),
     loader: 'ts',
     target: 'es2022',
     sourcemap: 'inline',
@@ -21,7 +37,7 @@ async function compile(url) {
     sourcefile,
     tsconfigRaw,
   }
-  return (await transform(readFileSync(sourcefile, 'utf8'), options)).code
+  return (await transform(text, options)).code
 }
 
 let mending

@@ -60,7 +60,7 @@ run: { warmUp: 10s, horizon: 110s, replications: 12 }`,
     expect(found).toMatchObject({ verdict: 'found', code: 0 })
     expect(found.holdsAt).toBeLessThan(27.5)
     expect(found.failsAt).toBeGreaterThan(27.5)
-    const journal = (): string => readFileSync('results/searches/system/fix/journal.ndjson', 'utf8')
+    const journal = (): string => readFileSync('results/.searches/system/fix/journal.ndjson', 'utf8')
     const saved = journal()
     expect([await ask(...words), journal()]).toEqual([found, saved])
   })

@@ -197,7 +197,7 @@ class Drawing {
     const width = this.stream.pick([2, 2, 3, 4, 6])
     const same = this.stream.bernoulli(0.4) ? this.service(arrivals * width, size) : undefined
     const called = Array.from({ length: width }, (_, i) => same ?? this.service(arrivals, i === 0 ? size : 1))
-    const time = Math.max(...called.map((one) => one.time)) * (1 + math.ln(width) / 2)
+    const time = called.reduce((most, one) => Math.max(most, one.time), 0) * (1 + math.ln(width) / 2)
     return { calls: { calls: called.map(({ to }) => to), together: true }, time }
   }
 }

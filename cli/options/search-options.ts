@@ -24,7 +24,7 @@ export function addSearchOptions(command: Command): Command {
     .option('--at-most <n>', 'replications after which a setting is left undecided (default: 1000)', positiveInteger)
     .option(
       '--results <folder>',
-      'folder for the saved runs, from which a search resumes (default: results/searches/<model>)',
+      'folder for the saved runs, from which a search resumes (default: results/.searches/<model>)',
     )
     .takes('fresh')
 }
@@ -40,7 +40,7 @@ export async function searching<T>(
 ): Promise<T | undefined> {
   const { openSearchJournal } = await import('../../experiments/cheapest/saved-search.ts')
   const { limits, budget } = study.rules
-  const folder = options.results ?? join('results', 'searches', ...study.model.name.split('/'))
+  const folder = options.results ?? join('results', '.searches', ...study.model.name.split('/'))
   let store: ReturnType<typeof openSearchJournal> | undefined
   try {
     store = openSearchJournal(study, folder, options.fresh === true)

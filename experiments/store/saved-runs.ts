@@ -49,6 +49,8 @@ export function resultsFolders(root: string, levels = depth): string[] {
   if (!existsSync(root)) return []
   const entries = readdirSync(root, { withFileTypes: true })
   const isOne = hasManifest(root) || entries.some(({ name }) => /^journal(\..+)?\.ndjson$/.test(name))
-  const below = levels === 0 ? [] : entries.filter((entry) => entry.isDirectory()).map(({ name }) => join(root, name))
+  // Hidden folders hold the runs of searches, which have no tables.
+  const folders = entries.filter((entry) => entry.isDirectory() && !entry.name.startsWith('.'))
+  const below = levels === 0 ? [] : folders.map(({ name }) => join(root, name))
   return [...(isOne ? [root] : []), ...below.sort().flatMap((folder) => resultsFolders(folder, levels - 1))]
 }

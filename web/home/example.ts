@@ -10,5 +10,5 @@ export const example = {
   run: { warmUp: '10s', horizon: '110s', replications: 5 },
 } as const
 
-/** What `meanwhile limit` finds for the example: the load, 1/s, at which the 99th percentile of the latency reaches `latency`. */
+/** What `meanwhile limit --at-most 20` finds for the example: the load, 1/s, at which the 99th percentile of the latency reaches `latency`. */
 export const breaking = { latency: '200ms', mean: 67, halfWidth: 2 } as const

@@ -16,7 +16,7 @@ describe('the example of the home page', async () => {
 
   it('is drawn just below the load at which it breaks, which its caption gives', async () => {
     const until = `clients.p99Latency <= ${breaking.latency}`
-    const question = { vary: 'clients.rate', until, smallest: false, precision: 0.005 }
+    const question = { vary: 'clients.rate', until, smallest: false, precision: 0.005, atMost: 20 }
     const { mean, halfWidth } = await findLimit(studyOfRun({ model }, { parameters: {}, ...example.run }), question, {
       executor,
     })

@@ -35,7 +35,7 @@ const precision = 0.005
 /** Replications of each load at first. */
 const firstReplications = 5
 /** What a page can afford: replications of one setting, and events of one round of a search, which take some seconds. */
-export const budget = { replications: 100, events: 3e7 }
+export const budget = { replications: 100, events: 1e7 }
 /** Events of a run beyond which its load is not doubled again: about a second's work. */
 const affordable = 1_000_000
 /** The load is lowered by this factor at most: runs with hardly any request meet an objective by chance. */

@@ -61,7 +61,7 @@ export async function calibrateStudy(name: string | undefined, options: Calibrat
   const results = typeof options.chart === 'string' ? options.chart : join('results', `${given.study.name}-calibration`)
   const { signal, forget } = interruption()
   try {
-    const running = { executor, signal, folder: join(results, 'search'), notice: note }
+    const running = { executor, signal, folder: join(results, '.search'), notice: note }
     const found = await calibrate(given.study, given.loads, {
       unknowns: given.unknowns,
       load,

@@ -52,7 +52,8 @@ export async function runSeeds(test: CodeTest): Promise<CodeRun[]> {
         metrics: Object.fromEntries(Object.entries(responses).map(([name, value]) => [name, value ?? NaN])),
         log: observed.events.flatMap(({ kind, time, copy, text }) => (kind === 'log' ? { time, copy, text } : [])),
         trace: test.trace === true ? observed.events : [],
-        warnings: remarks.map(({ text }) => text),
+        // A single run has no confidence interval to be too short for.
+        warnings: remarks.flatMap(({ kind, text }) => (kind === 'short' ? [] : text)),
         fingerprint,
       }
       const miss =

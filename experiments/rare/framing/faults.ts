@@ -2,6 +2,7 @@
  * Splitting clones the paths that it has, so it misses a cause that none of them meets. A fault that can change the level must
  * therefore be met by enough paths; otherwise the question is refused.
  */
+import { largest, smallest } from '../../../analysis/extremes.ts'
 import { type Duration, RandomStream } from '../../../engine/index.ts'
 import { meanTime } from '../../../models/contract/durations.ts'
 import type { PartFault } from '../../../models/contract/faults/part-faults.ts'
@@ -13,10 +14,10 @@ import { copiesOf } from '../../../models/contract/parts/system-parts.ts'
 import { showTo } from '../../../models/contract/spectator.ts'
 import type { Formula } from '../levels/formula.ts'
 import type { Built } from '../levels/quantity.ts'
-import { withoutCounts } from '../levels/question-of.ts'
+import { type Framing, withoutCounts } from '../levels/question-of.ts'
 import { shownDuration, shownLevel } from '../levels/shown.ts'
 import type { Vocabulary } from '../levels/vocabulary.ts'
-import type { Framed } from './frame.ts'
+import type { SteadyState } from './steady-state.ts'
 import { survey } from './survey.ts'
 import type { ReadWords } from './words.ts'
 
@@ -26,6 +27,14 @@ const leastShare = 0.05
 const fewestOccurrences = 10
 /** Events to wait for the condition that ends a path. */
 const patience = 1_000_000
+
+/** Where the paths of a question begin and end: see `Framed`. */
+interface Paths {
+  readonly framing: Framing
+  readonly excursions?: SteadyState['excursions']
+  readonly unsteady?: string
+  readonly events: number
+}
 
 /** A fault that occurs again and again. */
 interface Recurring {
@@ -43,7 +52,7 @@ interface Recurring {
  * The same question, with paths that meet recurring faults at a random point of their cycle.
  * @throws when a fault can change the level, and too few paths would meet it
  */
-export function followFaults(vocabulary: Vocabulary, words: ReadWords, framed: Framed, seed: string): Framed {
+export function followFaults<P extends Paths>(vocabulary: Vocabulary, words: ReadWords, framed: P, seed: string): P {
   const { framing, excursions, unsteady } = framed
   const { excursion, warmUp, within = 0 } = framing
   const isSteady = excursion !== undefined && excursion.skipped > 0
@@ -57,14 +66,14 @@ export function followFaults(vocabulary: Vocabulary, words: ReadWords, framed: F
   if (recurring.length === 0) return framed
   const cycles = recurring.map(({ cycle }) => cycle)
   const shareOf = countsCrashes(words.level)
-    ? ({ cycle }: Recurring) => Math.min(...cycles) / cycle
+    ? ({ cycle }: Recurring) => smallest(cycles) / cycle
     : isSteady
       ? shareOfExcursions(vocabulary, words.level, framed, seed)
       : shareOfPaths(vocabulary, warmUp, endOfPath(vocabulary, words, framed, seed))
   const missed = recurring.filter((one) => shareOf(one) < leastShare)
   if (missed.length > 0) throw new Error(refusalOf(missed, vocabulary))
   if (!isSteady) return framed
-  const skipped = Math.max(excursion.skipped, Math.round(Math.max(...cycles) * excursions!.perSecond))
+  const skipped = Math.max(excursion.skipped, Math.round(largest(cycles) * excursions!.perSecond))
   return { ...framed, framing: { ...framing, excursion: { ...excursion, skipped } } }
 }
 
@@ -104,7 +113,7 @@ function recurringOf(fault: PartFault, { resolved }: Vocabulary): Recurring | un
 function shareOfExcursions(
   vocabulary: Vocabulary,
   level: Formula,
-  { framing: { falls, warmUp, excursion }, excursions, events }: Framed,
+  { framing: { falls, warmUp, excursion }, excursions, events }: Paths,
   seed: string,
 ): (one: Recurring) => number {
   const { count, perSecond } = excursions!
@@ -142,7 +151,7 @@ function shareOfExcursions(
 function endOfPath(
   vocabulary: Vocabulary,
   { before }: ReadWords,
-  { framing, excursions }: Framed,
+  { framing, excursions }: Paths,
   seed: string,
 ): number {
   const { warmUp, within = Infinity } = framing

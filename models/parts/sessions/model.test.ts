@@ -14,7 +14,8 @@ describe('a session', () => {
 
   it('has one request at least', () => {
     const { flow, parameters } = partKinds.get('sessions')!
-    const begins = (mean: number) => flow!({ rate: parameters['rate']!.resolve(2), pace: 1, requests: { mean } }).begins
+    const begins = (mean: number) =>
+      flow!({ rate: parameters['rate']!.resolve(2), pace: 1, requests: { mean }, think: { mean: 1 } }).begins
     expect([begins(3), begins(0)]).toEqual([6, 2])
     const sim = new Simulation({ seed: 'sessions' })
     const server = new Station(sim, { name: 'server', work: '1s', servers: 1000 })
