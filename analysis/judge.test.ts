@@ -55,6 +55,16 @@ describe('the judge', () => {
     expect(judge(atMost(0.5), evidence('s', 1, 0.1, flag)).verdict).toBe('fails')
   })
 
+  it('lets a short run make a share look better than it is, or either way if no end is the best', () => {
+    const short = evidence('1', 0.45, 0.01, 'SHORT')
+    const success = short.map((one) => ({ ...one, best: 'largest' as const }))
+    const verdicts = (known: Evidence[]): string[] => [0.4, 0.9].map((least) => judge(atLeast(least), known).verdict)
+    expect([verdicts(success), verdicts(short)]).toEqual([
+      ['undecided', 'fails'],
+      ['undecided', 'undecided'],
+    ])
+  })
+
   it('wants more runs for a percentile with too few observations, and decides nothing after failed runs', () => {
     expect(judge(atMost(9), evidence('s', 1, 0.1, 'FEWTAIL=40'))).toMatchObject({
       verdict: 'undecided',

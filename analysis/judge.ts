@@ -26,8 +26,12 @@ export interface Evidence extends Pick<
 > {
   /** Its exact value by theory, if there is one. */
   readonly closedForm?: number | undefined
+  /** Its exact value in steady state by the formulas for systems of parts, if there is one. */
+  readonly byFormula?: number | undefined
   /** Present if it is this quantile. */
   readonly quantile?: number | undefined
+  /** Which end of its range is the good one, if the model says. */
+  readonly best?: 'smallest' | 'largest' | undefined
 }
 
 /** A statement about metrics. */
@@ -46,6 +50,8 @@ export interface Judgement {
   readonly wants?: 'more runs' | 'longer runs'
   /** With `more runs`: about how many replications, if the estimates stay as they are; absent for more than a billion. */
   readonly needed?: number
+  /** Present if only the bound of an event that no run has seen is in the way: it shrinks at a known rate, so `needed` is no guess. */
+  readonly isBounded?: true
 }
 
 /** A range that a flag adds to the interval. */
@@ -86,12 +92,12 @@ export function judge(condition: Condition, evidence: readonly Evidence[]): Judg
     const reasons = [...(holds ? caveats : []), ...(short === undefined ? [] : [tooShort(short.metric)])]
     return { verdict: holds ? 'holds' : 'fails', reason: reasons.join('; ') }
   }
-  const reasonsOf = (isBias: boolean): string[] =>
-    doubts.flat().flatMap(({ kind, reason }) => ((kind === 'bias') === isBias ? reason : []))
+  const firstOf = (isBias: boolean): Doubt | undefined => doubts.flat().find(({ kind }) => (kind === 'bias') === isBias)
   if (holdsWith(['bound', 'noise']) !== undefined)
-    return { verdict: 'undecided', reason: reasonsOf(true)[0]!, wants: 'longer runs' }
-  const [flagged] = holdsWith([]) === undefined && !evidence.some(hasNoInterval) ? [] : reasonsOf(false)
-  const open = { verdict: 'undecided', reason: flagged ?? 'the threshold is within the confidence interval' } as const
+    return { verdict: 'undecided', reason: firstOf(true)!.reason, wants: 'longer runs' }
+  const flagged = holdsWith([]) === undefined && !evidence.some(hasNoInterval) ? undefined : firstOf(false)
+  const reason = flagged?.reason ?? 'the threshold is within the confidence interval'
+  const open = { verdict: 'undecided', reason, ...(flagged?.kind === 'bound' && { isBounded: true as const }) } as const
   const replications = evidence.reduce((most, one) => Math.max(most, runsOf(one)), 1)
   for (let times = 1.25; times * replications < 1e9; times *= 1.25)
     if (holdsWith(['bound', 'noise'], times) !== undefined)
@@ -133,7 +139,7 @@ function rangeOf(evidence: Evidence, doubts: readonly Doubt[], times: number): R
 }
 
 /** The value of a flag such as `CENSORED=3`. */
-function numberIn(flags: readonly string[], name: string): number | undefined {
+export function numberIn(flags: readonly string[], name: string): number | undefined {
   const flag = flags.find((one) => one.startsWith(`${name}=`))
   return flag === undefined ? undefined : Number(flag.slice(name.length + 1))
 }
@@ -153,6 +159,7 @@ function doubtsOf(evidence: Evidence): Doubt[] {
     replications,
     flags,
     quantile,
+    best,
     closedForm = estimate,
   } = evidence
   const isShare = unit === '1' && estimate >= 0 && estimate <= 1
@@ -178,11 +185,18 @@ function doubtsOf(evidence: Evidence): Doubt[] {
   }
   // A run begins empty, so one that has not settled looks too good. Rates and utilisations settle long before queues do.
   const isFlow = unit === '1/s' || /utilisation(\[|$)/i.test(metric)
-  const worse = isShare && estimate > 0.5 ? { low: 0 } : { high: isShare ? 1 : Infinity }
+  const ofShare = { ...(best !== 'smallest' && { low: 0 }), ...(best !== 'largest' && { high: 1 }) }
+  const worse = isShare ? ofShare : best === 'largest' ? { low: -Infinity } : { high: Infinity }
   if (!isShare && !isFlow && flags.some((flag) => flag === 'UNSTABLE' || flag === 'INFINITE'))
     add('bias', worse, `${metric} has no finite mean in steady state`)
   if ((numberIn(flags, 'CENSORED') ?? 0) > mostCensored * replications || numberIn(flags, 'MORE-THAN') !== undefined)
     add('bias', worse, `${metric} leaves out what was unfinished at the end of the runs`)
+  // The runs have missed something, such as a rare class of long jobs.
+  const { byFormula = estimate } = evidence
+  if (Math.abs(byFormula - estimate) > 2 * (high - low) && low < high) {
+    const reason = `${metric} is ${Number(byFormula.toPrecision(3))} by an exact formula, far from what the runs show`
+    add('bias', { low: byFormula, high: byFormula }, reason)
+  }
   if (!isFlow && flags.includes('SHORT')) add('bias', worse, tooShort(metric))
   return doubts
 }

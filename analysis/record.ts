@@ -158,6 +158,8 @@ export interface MetricDescription extends Quantity {
   readonly proportion?: true
   /** Present where the estimate is the total of the first metric over the total of the second. */
   readonly ratio?: readonly [over: string, under: string]
+  /** Which value is the best, where the model says. */
+  readonly best?: 'smallest' | 'largest'
 }
 
 /** When a run is measured, in simulated seconds. */

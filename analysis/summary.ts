@@ -44,7 +44,7 @@ export interface SummaryRow {
    * `FEW-REPLICATIONS` no interval, for want of 3 replications; `FAILED=n` runs of the point that threw;
    * `MISSING=n` runs without an observation of this metric; `INFINITE=n` runs whose response is infinite, which
    * leaves no mean, and `INFINITE` alone where the mean is infinite by theory; `CENSORED=n` runs that left out many waits because
-   * they still went on at the end, of metrics that are times; `MORE-THAN=x` a recovery time that some runs did not reach, so that
+   * they still went on at the end, of times and of the success of their clients; `MORE-THAN=x` a recovery time that some runs did not reach, so that
    * the estimate x is only a lower bound; `UNFINISHED=n` planned runs that are not there; `WIDE` a half-width
    * above 10 % of the mean; `UNSTABLE` no estimate, because more work arrives than can be done, or the metric still grows at the
    * end; `SHORT` the runs are too short against the time in which the system settles, or to tell where the warm-up ends;
@@ -120,8 +120,11 @@ function estimate(
   const isCutOff = ({ remarks = [] }: RunRecord): boolean =>
     remarks.some(({ kind, subject }) => kind === 'unrecovered' && subject === metric.name)
   // Which statistic a metric was read from is not known; a rate or a ratio is not one of waits.
-  if (metric.unit === 's')
-    count(flags, 'CENSORED', finished.filter((run) => hasRemark(run, 'censored') || isCutOff(run)).length)
+  const isCensored = (run: RunRecord): boolean =>
+    metric.unit === 's'
+      ? hasRemark(run, 'censored') || isCutOff(run)
+      : run.remarks?.some(({ kind, subject }) => kind === 'censored' && metric.name === `${subject}.success`) === true
+  count(flags, 'CENSORED', finished.filter(isCensored).length)
   if (!Number.isNaN(estimate) && finished.some(isCutOff)) flags.push(`MORE-THAN=${Number(estimate.toPrecision(4))}`)
   count(flags, 'LAW', finished.filter((run) => hasRemark(run, 'law')).length)
   count(flags, 'UNFINISHED', study.replications - runs.length)

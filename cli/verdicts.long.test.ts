@@ -107,7 +107,32 @@ run: { warmUp: 10s, horizon: 40s, replications: 4 }`,
   })
 })
 
+it('finds a limit between the start and the end of a range that doubling overshoots', async () => {
+  const file = study(
+    'hits',
+    `system:
+  clients: { part: open-clients, rate: 20/s, calls: cache }
+  cache: { part: cache, hitRatio: 0.6, calls: db }
+  db: { part: station, servers: unlimited, work: 100ms }
+run: { warmUp: 2s, horizon: 42s }`,
+  )
+  const found = await ask('limit', file, '--vary', 'cache.hitRatio', '--smallest', '--until', 'db.throughput <= 4')
+  expect([found.verdict, found.failsAt < 0.8, found.holdsAt > 0.8]).toEqual(['found', true, true])
+})
+
 describe('plan', () => {
+  it('does not move its runs behind a fault in order to let them settle', async () => {
+    const file = study(
+      'early',
+      `system:
+  clients: { part: open-clients, rate: 1/min, calls: web }
+  web: { part: station, servers: 7, work: exponential(5min) }
+faults: [{ kind: fail, part: web, share: 50%, at: 1min, for: 10min }]`,
+    )
+    const { enough, code } = await ask('plan', file, '--until', 'clients.success >= 90%', '--at-most', '20')
+    expect([enough, code]).toEqual([[], 2])
+  })
+
   it('multiplies the number of closed-loop users, and says so', async () => {
     const file = study(
       'users',

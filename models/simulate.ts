@@ -151,9 +151,10 @@ export function* simulateInStretches(
     const stop = yield* runUntil(horizon)
     const { responses, sketches } = checkResponses(model, read())
     sim.addResponses(responses)
+    const shown = { p: resolved, responses, measured: sim.now - warmUp }
     const remarks = [
-      ...remarksOn(sim, model.ofWaits && ((censored) => model.ofWaits!({ p: resolved, censored, responses }))).map(
-        (remark) => queues.date(remark),
+      ...remarksOn(sim, model.ofWaits && ((censored) => model.ofWaits!({ ...shown, censored }))).map((remark) =>
+        queues.date(remark),
       ),
       ...remarksOfParts(sim),
       ...brokenLaws(laws, resolved, responses, sim.now - warmUp),

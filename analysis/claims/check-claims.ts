@@ -1,3 +1,4 @@
+import type { ExactValue } from '../csv/formulas-text.ts'
 import { AnalysisError } from '../errors.ts'
 import { groupBy } from '../group-by.ts'
 import type { RunRecord, StudyDescription } from '../record.ts'
@@ -32,6 +33,8 @@ interface Point {
   readonly runs: ReadonlyMap<string, RunRecord>
   /** Its rows of the summary. */
   readonly rows: readonly SummaryRow[]
+  readonly metrics: StudyDescription['metrics']
+  readonly exact: readonly ExactValue[]
 }
 
 /**
@@ -41,6 +44,7 @@ interface Point {
  * @param where File of the claims, for messages.
  * @param read Reads their expressions.
  * @param summary Of these runs. Its flags and percentiles hold what `runs.csv` does not.
+ * @param exact Values of a system by formula.
  * @throws AnalysisError for a claim that cannot be read, or that no design point is about.
  */
 export function checkClaims(
@@ -50,8 +54,9 @@ export function checkClaims(
   where: string,
   read: ClaimReader,
   summary: readonly SummaryRow[] = summarise(study, runs),
+  exact: readonly ExactValue[] = [],
 ): CheckedClaim[] {
-  const points = designPoints(study, runs, summary)
+  const points = designPoints(study, runs, summary, exact)
   return claims.map((claim, index) => {
     try {
       return checkClaim(study, points, claim, read(claim, study))
@@ -63,15 +68,19 @@ export function checkClaims(
 }
 
 function designPoints(
-  { factors }: StudyDescription,
+  { factors, metrics }: StudyDescription,
   runs: readonly RunRecord[],
   summary: readonly SummaryRow[],
+  exact: readonly ExactValue[],
 ): Point[] {
+  const values = groupBy(exact, ({ point }) => point)
   const rows = groupBy(summary, ({ point }) => point)
   return Array.from(groupBy(runs, ({ point }) => point).values(), (ofPoint) => ({
     levels: Object.fromEntries(factors.map(({ name }) => [name, ofPoint[0]!.parameters[name]!])),
     runs: new Map(ofPoint.map((run) => [`${run.seed}/${run.replication}`, run])),
     rows: rows.get(ofPoint[0]!.point) ?? [],
+    metrics,
+    exact: values.get(ofPoint[0]!.point) ?? [],
   }))
 }
 
@@ -205,7 +214,12 @@ interface Known {
   readonly shown: Range
 }
 
-function knownOf({ metric, text }: Term, { rows, runs }: Point, values: readonly number[], confidence: number): Known {
+function knownOf(
+  { metric, text }: Term,
+  { rows, runs, metrics, exact }: Point,
+  values: readonly number[],
+  confidence: number,
+): Known {
   const [row, theory] = rows.filter((one) => one.metric === metric)
   const { mean, halfWidth } = meanInterval(values, confidence)
   // Without a steady state, or with too few observations, a summary has flags but no estimate.
@@ -223,5 +237,7 @@ function knownOf({ metric, text }: Term, { rows, runs }: Point, values: readonly
     ? all.filter((flag) => flag !== 'SHORT')
     : all
   const evidence = { metric: text, unit, estimate, low, high, confidence, replications: values.length, flags }
-  return { evidence: { ...evidence, closedForm: theory?.estimate }, shift: estimate - mean, shown }
+  const { quantile, best } = metrics.find(({ name }) => name === metric) ?? {}
+  const byFormula = exact.find((one) => one.metric === metric)?.value
+  return { evidence: { ...evidence, quantile, best, byFormula, closedForm: theory?.estimate }, shift: estimate - mean, shown }
 }

@@ -151,7 +151,8 @@ await runProgram(usage, { filter: '', cases: '200', seed: 'verdicts', each: fals
         met,
       ]
       rows.push(`| ${cells.join(' | ')} |`)
-      if (silent > bars.wrong * count || met < bars.decided * due) process.exitCode = 1
+      if (due === 0 || silent > bars.wrong * where(({ isDecided }) => isDecided) || met < bars.decided * due)
+        process.exitCode = 1
     }
   } finally {
     rmSync(folder, { recursive: true })

@@ -19,7 +19,7 @@ export function addSearchOptions(command: Command): Command {
   return command
     .option(
       '--within <difference>',
-      'tolerance around each threshold of the objective, such as 2% or 5ms (default: 5%)',
+      'tolerance around each threshold of the objective, such as 2% or 5ms (default: 5% for whole numbers and plans, else none)',
     )
     .option('--at-most <n>', 'replications after which a setting is left undecided (default: 1000)', positiveInteger)
     .option(

@@ -127,15 +127,20 @@ function* round(
   /** Doubles or halves beyond one end of the probes until one is shown to be on that side. */
   function* extend(holds: boolean): Steps {
     const isShown = ({ test }: Probe): boolean => (holds ? test.verdict === 'meets' : test.fails)
+    /** The nearest value beyond that end that cannot be run. */
+    let refused: number | undefined
     for (let undecided = 0; undecided <= mostUndecided && probes.length <= farthest && !probes.some(isShown);) {
       const outwards = holds ? probes.toReversed() : probes
       const end = outwards.at(-1)!
-      const further = end.value * (holds === holdsAbove ? stride : 1 / stride)
+      const further =
+        refused === undefined ? end.value * (holds === holdsAbove ? stride : 1 / stride) : (end.value + refused) / 2
       const value = isWhole ? Math.floor(further) : further
-      if (value === end.value || question.isLast(end, outwards.slice(0, -1))) return
+      const isClose =
+        value === refused || Math.abs(value - end.value) <= (refused === undefined ? 0 : precision * end.value)
+      if (isClose || question.isLast(end, outwards.slice(0, -1))) return
       const next = yield* tryOut(value)
-      if (next === undefined) return
-      if (next.holds === holds) undecided++
+      if (next === undefined) refused = value
+      else if (next.holds === holds) undecided++
     }
   }
   if (start !== undefined && (yield* tryOut(start)) === undefined) throw new Error(tests.get(start)!.reason)

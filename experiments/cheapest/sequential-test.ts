@@ -5,7 +5,7 @@
  * A setting without a steady state meets nothing. Only the parts that the objective names, and those that they call, count for that.
  * A default run is made longer where it is too short to decide; a stated one never is.
  */
-import { type Evidence, judge, type Judgement, type Range } from '../../analysis/judge.ts'
+import { type Evidence, judge, type Judgement, numberIn, type Range } from '../../analysis/judge.ts'
 import type { RunRecord, RunRemark, RunWindow, TheoryValue } from '../../analysis/record.ts'
 import { average } from '../../analysis/statistics/moments.ts'
 import { type PointNote, summarise, type SummaryRow } from '../../analysis/summary.ts'
@@ -39,6 +39,8 @@ export interface Criterion {
   readonly study: PlannedStudy
   /** Whether the warm-up or the horizon was given. */
   readonly statesWindow: boolean
+  /** Set if a default run is never lengthened. */
+  readonly keepsLength?: true
   readonly objective: Objective
   /** Probability that all decisions of the search are right. */
   readonly confidence: number
@@ -75,7 +77,7 @@ const shareOfLook = (look: number): number => 5 / ((look + 5) * (look + 6))
 /** A setting is given up once it seems to need so many times the budget. */
 const hopeless = 20
 /** Events to which a default run is lengthened at most: to let it settle, and to save replications. */
-const longestRun = { settled: 1e7, larger: 5e4 }
+const longestRun = { settled: 2e6, larger: 5e4 }
 /** Replications that lengthened runs should need. */
 const aimedAt = 20
 
@@ -91,8 +93,6 @@ export class SequentialTest {
   /** Replications at the latest look, the estimates then, and what the judge said. */
   looked: { readonly count: number; readonly values: Values; readonly judgement: Judgement } | undefined
   #looks = 0
-  /** Whether only the bound of an event that no run has seen is in the way. It shrinks at a known rate; any other need is a rough estimate. */
-  #isBounded = false
   #settings: PlanSettings | undefined
   #notes: readonly PointNote[] = []
   #theory: readonly TheoryValue[] | undefined
@@ -185,8 +185,8 @@ export class SequentialTest {
     let count = Math.max(fewestForAnswer, Math.min(most, this.runs.length))
     for (const isLast of [false, false, true]) {
       yield* this.look(isLast ? most : count, share / 3)
-      const { wants, needed = Infinity } = this.looked?.judgement ?? {}
-      if (this.fails || wants !== 'more runs' || (this.#isBounded && needed > 1.5 * most)) return
+      const { wants, needed = Infinity, isBounded = false } = this.looked?.judgement ?? {}
+      if (this.fails || wants !== 'more runs' || (isBounded && needed > 1.5 * most)) return
       count = Math.min(most, Math.max(2 * count, Math.ceil(1.2 * needed)))
     }
   }
@@ -206,7 +206,6 @@ export class SequentialTest {
     const { verdict, reason, wants, needed = Infinity } = judgement
     const values = Object.fromEntries(evidence.map(({ metric, estimate }) => [metric, estimate]))
     this.looked = { count, values, judgement }
-    this.#isBounded = wants === 'more runs' && reason.includes('in all runs')
     const backlogs = runs.flatMap((run) => this.#backlog(run) ?? [])
     const isMostlyUnsettled = 2 * backlogs.length > count
     const isEnough = count >= fewestForAnswer
@@ -221,8 +220,9 @@ export class SequentialTest {
     }
     const missing = evidence.find(({ estimate }) => Number.isNaN(estimate))
     if (missing !== undefined && isEnough) return this.#decide('undecided', `no run has a value of ${missing.metric}`)
-    const isInVain = wants === 'longer runs' || needed > (this.#isBounded ? 2 : hopeless) * atMost
-    this.#decide(count >= atMost || (isInVain && isEnough) ? 'undecided' : 'open', reason)
+    const isInVain = wants === 'longer runs' || needed > (judgement.isBounded ? 2 : hopeless) * atMost
+    // It is given up only where that saves many runs.
+    this.#decide(count >= atMost || (isInVain && isEnough && 2 * count <= atMost) ? 'undecided' : 'open', reason)
   }
 
   /** Plain means over some of its runs; undefined if most of these end with a backlog. */
@@ -239,8 +239,13 @@ export class SequentialTest {
       return responses === undefined ? [] : [{ ...run, responses, stop: 'horizon' }]
     })
     return this.#evidence(seen, this.#criterion.confidence).map(({ metric, unit, estimate, low, high, flags }) => {
-      const bound = (name: string): number => Number(flags.find((flag) => flag.startsWith(name))?.slice(name.length))
-      return { metric, unit, estimate, low: bound('AT-LEAST=') || low, high: bound('AT-MOST=') || high }
+      return {
+        metric,
+        unit,
+        estimate,
+        low: numberIn(flags, 'AT-LEAST') ?? low,
+        high: numberIn(flags, 'AT-MOST') ?? high,
+      }
     })
   }
 
@@ -251,25 +256,26 @@ export class SequentialTest {
     const need = this.#need()
     if (wants === 'longer runs' && need !== undefined && isBiased(need, this.window)) {
       const { warmUp, horizon } = sufficientWindow(need)
+      if (this.#followsScript())
+        return `The system takes ${warmUp} s to settle: give it that warm-up, and move its faults and changes of load behind it.`
       return `Longer runs would decide it: --warm-up ${warmUp}s --horizon ${horizon}s.`
     }
     if (wants !== 'more runs' || needed === undefined) return 'Longer runs (--horizon) may decide it.'
     const others = needed > 1e5 ? 'longer runs (--horizon), or meanwhile rare' : 'longer runs (--horizon)'
-    return `About ${Number(needed.toPrecision(2))} replications would decide it (--at-most), or ${others}.`
+    // The need is itself an estimate, and further looks use up some of the probability of error.
+    return `About ${Number((2 * needed).toPrecision(2))} replications would decide it (--at-most), or ${others}.`
   }
 
   /** What limits its verdict, a sentence each. */
   get caveats(): string[] {
-    const need = this.#need()
-    const { warmUp, horizon } = this.window
+    const need = this.#anyNeed()
     const remark = this.runs[0]?.remarks?.find(({ kind }) => kind === 'short')?.text
-    const isShort =
-      need === undefined ? remark?.includes('variance') : isShortFor({ ...need, measure: 0 }, { warmUp, horizon })
-    const short = isShort === true && remark !== undefined ? remark.split('\n') : []
-    const reasons = (this.verdict === 'meets' ? (this.reason?.split('; ') ?? []) : []).filter(
-      (one) => !one.includes('too short'),
-    )
-    return [...reasons.map((one) => `At the answer, ${one}.`), ...short]
+    // More replications have made up for a run that is only short in what it measures.
+    const isUnsettled = need !== undefined && isShortFor({ ...need, measure: 0 }, this.window)
+    return [
+      ...(this.verdict === 'meets' && this.reason !== undefined ? [`At the answer, ${this.reason}.`] : []),
+      ...(isUnsettled && remark !== undefined ? [remark] : []),
+    ]
   }
 
   #decide(verdict: Standing, reason?: string): void {
@@ -298,13 +304,14 @@ export class SequentialTest {
     const own = runs.map((run) => ({ ...run, remarks: run.remarks?.filter((remark) => counts(run, remark)) ?? [] }))
     const theory = (this.#theory ??= this.#exactValues())
     const rows = summarise({ ...description, metrics, confidence }, own, theory, this.#notes)
-    return metrics.map(({ name, unit, quantile }) => {
+    return metrics.map(({ name, unit, quantile, best }) => {
       const row: SummaryRow | undefined = rows.find(({ metric }) => metric === name)
       const { estimate = NaN, low = NaN, high = NaN, replications = 0, flags = [] } = row ?? {}
       const mean = meanOf(name, runs)
       const ends = Math.abs(mean) === Infinity ? { low: mean, high: mean } : possible({ low, high }, name, unit, runs)
       const closedForm = theory.find(({ metric }) => metric === name)?.value
-      const known = { metric: name, unit, confidence, replications, flags, closedForm, quantile }
+      const byFormula = study.model.system === undefined ? undefined : closedForm
+      const known = { metric: name, unit, confidence, replications, flags, closedForm, byFormula, quantile, best }
       return { ...known, estimate: Number.isNaN(estimate) ? mean : estimate, ...ends }
     })
   }
@@ -334,6 +341,11 @@ export class SequentialTest {
 
   /** How long its runs have to be; undefined if nothing is slow, or no length is enough. */
   #need(): Need | undefined {
+    const need = this.#anyNeed()
+    return need?.settle === Infinity ? undefined : need
+  }
+
+  #anyNeed(): Need | undefined {
     const { study, objective } = this.#criterion
     const { laws = {} } = study.model
     if (this.point === undefined) return undefined
@@ -344,14 +356,27 @@ export class SequentialTest {
       (): SlowTime[] =>
         times.filter(({ what }) => objective.concerns(what.split(' of ').at(-1)!))
     const [slow, jobTimes] = [concerning(laws.slow?.(resolved)), concerning(laws.jobTimes?.(resolved))]
-    const need = needOfRun({ ...laws, slow, jobTimes }, resolved)
-    return need === undefined || need.settle === Infinity ? undefined : need
+    return needOfRun({ ...laws, slow, jobTimes }, resolved)
+  }
+
+  /** Whether it is about a fault that comes and goes, or a load that does not repeat. Other times of the run would miss that. */
+  #followsScript(): boolean {
+    const { model } = this.#criterion.study
+    const { steadyRate } = model.laws ?? {}
+    return (
+      steadyRate !== undefined && steadyRate(resolveParameters(model, this.point!.parameters).resolved) === undefined
+    )
+  }
+
+  #mayLengthen(): boolean {
+    const { statesWindow, keepsLength = false } = this.#criterion
+    return !statesWindow && !keepsLength && !this.#followsScript()
   }
 
   /** A window in which a default run settles, as far as that can be afforded; undefined if the present one is all there is. */
   #settledWindow(): RunWindow | undefined {
     const need = this.#need()
-    if (this.#criterion.statesWindow || need === undefined) return undefined
+    if (!this.#mayLengthen() || need === undefined) return undefined
     const { horizon } = this.window
     const longer = sufficientWindow(need, (horizon * longestRun.settled) / Math.max(1, this.runs[0]!.events))
     return longer.horizon < 2 * horizon ? undefined : longer
@@ -362,10 +387,9 @@ export class SequentialTest {
    * interval would be narrower than the bias that a share or a mean has in so small a sample.
    */
   #largerWindow(needed: number): RunWindow | undefined {
-    const { study, statesWindow } = this.#criterion
     const { warmUp, horizon } = this.window
-    const { resolved } = resolveParameters(study.model, this.point!.parameters)
-    if (statesWindow || this.runs[0]!.stop !== 'horizon' || !study.model.laws?.steadyRate?.(resolved)) return undefined
+    const isSystem = this.#criterion.study.model.system !== undefined
+    if (!isSystem || !this.#mayLengthen() || this.runs[0]!.stop !== 'horizon') return undefined
     const most = Math.min(needed / aimedAt, longestRun.larger / Math.max(1, this.runs[0]!.events))
     // Powers of two, so that similar settings have the same window.
     const times = 1 << Math.floor(Math.log2(Math.max(1, most)))

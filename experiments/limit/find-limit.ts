@@ -8,7 +8,7 @@ import { type BoundaryQuestion, findBoundary, type Probe } from '../cheapest/bou
 import { runSteps } from '../cheapest/find-cheapest.ts'
 import { allowed, criterionOf, type CriterionWords, questionAbout } from '../cheapest/question.ts'
 import { Search } from '../cheapest/search.ts'
-import type { Criterion, Steps } from '../cheapest/sequential-test.ts'
+import { type Criterion, fewestForAnswer, type Steps } from '../cheapest/sequential-test.ts'
 import type { Assignment } from '../study/design.ts'
 import type { SingleRunStudy } from '../study/single-run.ts'
 import type { StudyOptions } from '../sweep/run-study.ts'
@@ -34,7 +34,7 @@ export interface Limit {
   /** The values next to the limit that are shown to meet the objective, and to miss it. */
   readonly holdsAt?: number
   readonly failsAt?: number
-  /** For each of the first replications, the farthest value tried at which its own run meets the objective. */
+  /** For each of the first replications, ten at most, the farthest value tried at which its own run meets the objective. */
   readonly each: readonly (number | undefined)[]
   /** Of the value that is shown to hold, or else of the one with most. */
   readonly replications: number
@@ -55,8 +55,12 @@ export interface LimitOptions
 export const eventsOfRound = 1e9
 /** Events of a run beyond which a load that holds is not doubled again. */
 export const eventsOfRun = 2e7
+/** Events of a run below which a load is not halved again. */
+const fewestEvents = 10
 /** Steps without effect on a failing objective after which the search gives up. */
 const mostInVain = 3
+/** The same for an objective that holds. */
+const mostWithoutEffect = 12
 
 /** @throws when the objective cannot be used, a run fails, or the signal has stopped the search */
 export async function findLimit(study: SingleRunStudy, question: LimitQuestion, options: LimitOptions): Promise<Limit> {
@@ -78,6 +82,10 @@ export async function findLimit(study: SingleRunStudy, question: LimitQuestion, 
   const doubts = [
     ...(isDecided || isNowhere ? [] : whyUndecided(open, good !== undefined, bad !== undefined)),
     ...(good?.test.caveats ?? []),
+    ...(good?.test.runs[0]?.remarks ?? [])
+      .filter(({ kind, subject }) => kind === 'censored' && !objective.concerns(subject))
+      .slice(0, 1)
+      .map(({ subject }) => `At that value ${subject} does not keep up, which the objective does not ask for.`),
   ]
   return {
     verdict: isDecided ? 'found' : isNowhere ? 'none' : 'undecided',
@@ -85,7 +93,7 @@ export async function findLimit(study: SingleRunStudy, question: LimitQuestion, 
     halfWidth: ends.reduce((most, end) => Math.max(most, Math.abs((end?.value ?? NaN) - mean)), 0),
     ...(good && { holdsAt: good.value }),
     ...(bad && { failsAt: bad.value }),
-    each: Array.from({ length: study.description.replications }, (_, i) =>
+    each: Array.from({ length: Math.min(fewestForAnswer, study.description.replications) }, (_, i) =>
       Number.isNaN(mean) ? undefined : probes.findLast((probe) => meetsIn(probe, i))?.value,
     ),
     replications: good?.test.runs.length ?? probes.reduce((most, { test }) => Math.max(most, test.runs.length), 0),
@@ -173,6 +181,7 @@ function* bisected(
 ): Steps<Found> {
   const { model, description } = study
   const given = study.values[vary]!
+  const start = typeof given === 'string' ? 1 : Number(given)
   const changeAt = (value: number): Assignment => ({
     [vary]: typeof given === 'string' ? timesPattern(value, given) : value,
   })
@@ -182,9 +191,18 @@ function* bisected(
       ({ holds, test }, i) =>
         !holds && test.fails && (i === 0 || changesNothing(model, probes[i - 1]!.test, test, criterion.objective)),
     )
+  /** A run that ends with a backlog elsewhere gets slower with every doubling. */
+  const isIdle = (probes: readonly Probe[]): boolean => {
+    const isJammed = probes.at(-1)!.test.runs[0]?.remarks?.some(({ kind }) => kind === 'censored') === true
+    const steps = isJammed ? mostInVain : mostWithoutEffect
+    const last = probes.slice(-steps - 1)
+    const [first, ...others] = last.map(({ test }) => criterion.objective.excessOf(test.means()))
+    const isSame = (excess: number): boolean => Math.abs(excess - first!) <= (isJammed ? 0.05 : 0)
+    return last.length > steps && last.every(({ test }) => test.verdict === 'meets') && others.every(isSame)
+  }
   const { estimate: mean, ...found } = yield* findBoundary({
     ...criterion,
-    start: typeof given === 'string' ? 1 : Number(given),
+    start,
     holdsAbove: smallest,
     isWhole: model.parameters[vary]!.kind === 'integer',
     parametersAt: (value) => allowed(() => study.at(changeAt(value)).values),
@@ -194,7 +212,10 @@ function* bisected(
     onProbe,
     isLast: (probe, before) =>
       isLast?.(probe, before) === true ||
+      // So few requests show nothing.
+      (!smallest && probe.value < start && (probe.test.runs[0]?.events ?? Infinity) < fewestEvents) ||
       (probe.holds && (probe.test.runs[0]?.events ?? 0) > eventsOfRun && probe.test.verdict === 'meets') ||
+      isIdle([...before, probe]) ||
       isInVain([...before, probe].slice(-mostInVain - 1)),
   })
   return { ...found, mean }

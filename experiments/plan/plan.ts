@@ -31,7 +31,7 @@ export interface PlanOptions extends CriterionWords, Omit<StudyOptions, 'sampler
 
 /** The load at which sizes are no longer enough, in times of the usual one. */
 export interface Margin {
-  /** The highest load that is shown to be met, and the lowest that is not; Infinity where none was too much. */
+  /** The highest load that is shown to be met, and the lowest that is shown to be missed; Infinity where none is. */
   readonly holdsAt: number
   readonly failsAt: number
 }
@@ -121,12 +121,17 @@ export const sizesText = ({ sizes }: Tried): string =>
     .join(' ')
 
 function doubtsOf(sizing: Sizing, { scenario, margin }: { scenario: Scenario; margin?: Margin }): string[] {
-  const { study, setting, load, leftOut } = scenario
+  const { study, usual, setting, load, leftOut } = scenario
   const { enough, undecided, stoppedAt } = sizing
   const [[cheapest], [open]] = [enough, undecided]
   const time = (seconds: number): string => formatQuantity(seconds, 's')
   const atMargin = margin && setting.at({ ...cheapest!.sizes, ...underLoad(scenario, margin.holdsAt) })
+  const derived = sizesOf(scenario).filter(({ parameter }) => setting.values[parameter] !== usual.values[parameter])
   return [
+    ...derived.map(
+      ({ parameter }) =>
+        `The study derives ${parameter} from the load, so the current sizes have ${setting.values[parameter]} of them in place of ${usual.values[parameter]}. To keep it: --set ${parameter}=${usual.values[parameter]}.`,
+    ),
     ...leftOut.map(
       ({ kind, parts, at = 0 }) =>
         `The ${kind} fault of ${list(parts)} at ${time(at)} is left out: the plan covers only the load, from ${time(load.at)} to ${time(load.until)}. Move the fault into that time, or omit --for.`,
@@ -155,8 +160,9 @@ function* marginOf({ scenario, criterion }: SizingQuestion, { sizes, test }: Tri
   const { setting, load } = scenario
   // Beyond what fills a part nothing settles, and runs are slow.
   const first = limitsOf(scenario, sizes).find(({ part }) => criterion.objective.concerns(part))
-  const { good, bad, probes } = yield* findBoundary({
+  const { good, bad } = yield* findBoundary({
     ...criterion,
+    keepsLength: true,
     precision: headroom.precision,
     // One round is enough: what it leaves undecided lies between the two loads that are reported.
     events: 0,
@@ -169,5 +175,5 @@ function* marginOf({ scenario, criterion }: SizingQuestion, { sizes, test }: Tri
     isLast: ({ value }) => value >= headroom.highest * load.by,
     known: { value: load.by, test, holds: true },
   })
-  return { holdsAt: good?.value ?? load.by, failsAt: (bad ?? probes.find(({ holds }) => !holds))?.value ?? Infinity }
+  return { holdsAt: good?.value ?? load.by, failsAt: bad?.value ?? Infinity }
 }

@@ -87,8 +87,9 @@ export function* findSizes(question: SizingQuestion, onStep: (step: string) => v
   onStep('Checking whether any size is enough')
   const ample = tried(question, { ...ceilings, ...ampleSizes(question, all) })
   const open = (some: readonly Tried[]): Tried[] => some.filter(({ test }) => test.verdict === 'undecided')
-  if (search === undefined || !(yield* seemsEnough(question, ample))) yield* decided(ample.test)
-  if (ample.test.fails) {
+  const isBound = search === undefined || changesOnlySizes(question, ample)
+  if (isBound && (search === undefined || !(yield* seemsEnough(question, ample)))) yield* decided(ample.test)
+  if (isBound && ample.test.fails) {
     const failsByFaults = yield* holdsWithoutFaults(question, ample)
     return { now, full, ample, refuses: refusals(ample.test), failsByFaults, enough: [], undecided: [] }
   }
@@ -116,6 +117,13 @@ export function* findSizes(question: SizingQuestion, onStep: (step: string) => v
     searched: searched.map(({ parameter }) => parameter),
     stoppedAt,
   }
+}
+
+/** Otherwise more is not always better: a study may derive from the number of servers how slow each is. */
+function changesOnlySizes({ scenario: { setting } }: SizingQuestion, { sizes, test }: Tried): boolean {
+  return Object.entries(test.point?.parameters ?? {}).every(
+    ([name, value]) => name in sizes || value === setting.values[name],
+  )
 }
 
 /** At equal cost, more copies are easier to get than larger ones. */

@@ -11,4 +11,4 @@ export const example = {
 } as const
 
 /** What `meanwhile limit --at-most 20` finds for the example: the load, 1/s, at which the 99th percentile of the latency reaches `latency`. */
-export const breaking = { latency: '200ms', mean: 67, halfWidth: 2 } as const
+export const breaking = { latency: '200ms', mean: 67, halfWidth: 3 } as const

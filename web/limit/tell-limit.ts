@@ -33,7 +33,7 @@ export function tellLimit(answer: Answer): Told {
   const { point } = (probes.find(({ value }) => value === holdsAt) ?? probes[0]!).test
   const unsupported = calibrationDoubts(setting.study, point!.parameters)
   const first = unsupported.length === 0 ? '' : `Undecided. ${unsupported.join(' ')} In the model alone: `
-  const doubt = verdict === 'undecided' ? ` ${whyUndecided(limit)}` : ''
+  const doubt = verdict === 'undecided' ? ` ${whyUndecided(limit)}` : limit.doubts.map((text) => ` ${text}`).join('')
   const told = (before: string, value: number, after: string, number = figure(value)): Told => ({
     before: first + before,
     number,
@@ -41,7 +41,10 @@ export function tellLimit(answer: Answer): Told {
   })
   if (verdict === 'found') {
     const number = load.kind === 'count' ? inFull(mean) : withInterval(mean, halfWidth)
-    return { ...told(`${it} ${holds} up to `, mean, givesWay(answer), number), value: mean }
+    return {
+      ...told(`${it} ${holds} up to `, mean, givesWay(answer), number),
+      ...(unsupported.length === 0 && { value: mean }),
+    }
   }
   const seems = verdict === 'none' ? '' : 'Undecided. In these runs '
   const subject = verdict === 'none' ? it : withSmall(it)

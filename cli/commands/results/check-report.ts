@@ -1,8 +1,9 @@
-import { existsSync, statSync } from 'node:fs'
+import { existsSync, readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { checkClaims, type CheckedClaim } from '../../../analysis/claims/check-claims.ts'
 import { readClaims, type StudyClaim } from '../../../analysis/claims/claim.ts'
 import { readSomeRecords, readSummary } from '../../../analysis/csv/files/read-tables.ts'
+import { exactValuesIn } from '../../../analysis/csv/formulas-text.ts'
 import { toJson } from '../../../analysis/json.ts'
 import { hasManifest, type Results } from '../../../analysis/manifest.ts'
 import type { RunRecord } from '../../../analysis/record.ts'
@@ -30,6 +31,7 @@ export async function checkAndReport(target: string, options: CheckOptions): Pro
   const file = join(results.folder, 'summary.csv')
   const summary = existsSync(file) ? readSummary(file, { study }) : undefined
   const isShort = summary?.some(({ flags }) => flags.includes('SHORT')) === true
+  const formulas = join(results.folder, 'formulas.csv')
   const checked = checkClaims(
     study,
     isShort ? withRemarks(runs, results.folder) : runs,
@@ -37,6 +39,7 @@ export async function checkAndReport(target: string, options: CheckOptions): Pro
     where,
     readClaim,
     summary,
+    existsSync(formulas) ? exactValuesIn(readFileSync(formulas, 'utf8'), formulas) : [],
   )
   print(options.json === true ? toJson(checked) : `${claimTable(checked)}\n\n${countLine(checked)}`)
   study.doubts?.forEach(warn)

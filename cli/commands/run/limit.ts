@@ -28,11 +28,7 @@ export function addLimit(program: Command): void {
     .option('--smallest', 'find the smallest value that meets the objective, such as a number of servers')
     .option('--precision <fraction>', 'smallest step of the bisection, relative to the limit', fraction, 0.005)
     .takes('set', 'seed')
-    .option(
-      '--replications <n>',
-      'replications of each value at first; more are made where they decide',
-      positiveInteger,
-    )
+    .option('--replications <n>', 'replications in the first round; more are made where they decide', positiveInteger)
   addSearchOptions(command)
     .takes('warmUp', 'horizon', 'json', 'jobs', 'memory')
     .examples([
@@ -118,7 +114,7 @@ function inWords(study: SingleRunStudy, { vary, until, smallest, within = '5%' }
   ]
   const tolerance = kind === 'integer' ? ` and a tolerance of ${within.replace(/\s*%/, ' %')}` : ''
   const sure = `The objective ${list(shown)}, with a probability of ${percent(description.confidence)}${tolerance}. `
-  const made = `${shown.length === 0 ? '' : sure}${many(runs, 'run')}, ${replications} of them at the limit.`
+  const made = `${shown.length === 0 ? '' : sure}${many(runs, 'run')}${Number.isNaN(mean) ? '' : `, ${replications} of them at the limit`}.`
   if (Number.isNaN(mean)) return `${which}: ${verdict === 'none' ? 'not found' : 'undecided'}\n\n${made}`
   const interval =
     kind === 'integer' || Number.isNaN(halfWidth) ? '' : ` ± ${written(Number(halfWidth.toPrecision(2)))}`

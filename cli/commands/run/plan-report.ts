@@ -80,7 +80,7 @@ function comparison({ enough, now, tooFew, undecided, scenario }: Plan, isPriced
     right(isPriced ? 'Price' : 'Capacity added'),
     '',
   ]
-  return `${table(columns, rows)}\n\nMeasured during the load, from ${time(warmUp)} to ${time(horizon)}.${under}`
+  return `${table(columns, rows)}\n\nMeasured during the load, from ${formatQuantity(short(warmUp, 4), 's')} to ${formatQuantity(short(horizon, 4), 's')}.${under}`
 }
 
 function margins({ margin, limits, enough, scenario: { load } }: Plan): string {
@@ -90,8 +90,8 @@ function margins({ margin, limits, enough, scenario: { load } }: Plan): string {
   const next = limits.filter(({ part, fullAt }) => fullAt > load.by && !raised.has(part)).slice(0, 3)
   const upTo =
     failsAt === Infinity
-      ? `That holds at ${times(holdsAt)} the usual load too.`
-      : `That holds up to ${times(holdsAt)} the usual load, and fails at ${times(failsAt)}.`
+      ? `That holds at ${times(holdsAt)} the usual load, and no higher load that was tried is shown to fail.`
+      : `That holds up to ${times(holdsAt)} the usual load, and fails at ${times(failsAt)}${failsAt > 1.05 * holdsAt ? '; the loads between are undecided' : ''}.`
   if (next.length === 0) return upTo
   return `${upTo} Next to saturate: ${next.map(({ part, fullAt }) => `${part} at ${times(fullAt)}`).join(', ')}.`
 }

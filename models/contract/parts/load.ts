@@ -132,4 +132,6 @@ export interface Shown {
   readonly p: Values
   readonly censored: readonly Censored[]
   readonly responses: Readonly<Record<string, number | null>>
+  /** Length of the measurement, s. */
+  readonly measured?: number
 }

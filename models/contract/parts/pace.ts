@@ -64,7 +64,19 @@ export function jobTimes(graph: FlowGraph, p: Values): SlowTime[] {
     return times
   })
   const ofQueues = traffic(graph, p)().flatMap((demand) => boundedQueue(demand, graph, spares.get(demand.part)))
-  return [...ofParts, ...ofQueues, fading('the time between arrivals', 0, 1 / startRate(graph, p))]
+  return [...ofParts, ...ofQueues, ...recurringFaults(p), fading('the time between arrivals', 0, 1 / startRate(graph, p))]
+}
+
+/** Faults that come again and again. A run has to see many of those that come at random, and two that come by the clock. */
+function recurringFaults(p: Values): SlowTime[] {
+  const { faults, intensity } = activeFaults(p)
+  return faults.flatMap((fault) => {
+    if (fault.kind === 'churn' || fault.every === undefined) return []
+    const what = `the faults of ${fault.parts.join(', ')}`
+    const every = meanTime(fault.every) / intensity
+    if (typeof fault.every === 'number') return { what, lasts: every, settle: 0, measure: 2 * every }
+    return failures(what, { up: every, down: meanTime(fault.for ?? 0) })
+  })
 }
 
 /** The longest time that one job of each copy of some clients takes from a part as a whole, s. */

@@ -1,8 +1,9 @@
 import type { Censored } from '../../../engine/index.ts'
 import { smallest } from '../extremes.ts'
-import { type Remark, stillWaits, waitsMatter } from '../remarks.ts'
+import { censoredFraction, type Remark, stillWaits, waitsMatter } from '../remarks.ts'
 import { type Findings, overloadedBy } from './bottleneck.ts'
 import { type EnoughOf, enoughSeen } from './enough-seen.ts'
+import { activeFaults } from './faults-of-system.ts'
 import { tellEnough } from './tell-overload.ts'
 
 const together = (a: Censored, b: Censored): Censored => ({
@@ -51,5 +52,21 @@ export function partsWithWaits(findings: Findings): Remark[] {
     const text = `${overloadedBy(name, full)}: ${all.waiting} jobs are still waiting at the end of the run, the oldest for ${Number(all.longest.toPrecision(3))} s.${advice} Mean times leave these jobs out and are too low.`
     return { kind: 'censored', subject: name, text, causes: full }
   })
-  return [...ofParts, ...others.filter(waitsMatter).map(stillWaits)]
+  const remarks = [...ofParts, ...others.filter(waitsMatter).map(stillWaits)]
+  return remarks.length > 0 ? remarks : unanswered(findings)
+}
+
+/** Requests that a fault has swallowed wait in no queue. Without a time-out they do not fail either, so only their number shows them. */
+function unanswered({ graph, p, responses, measured = Infinity }: Findings): Remark[] {
+  if (activeFaults(p).faults.length === 0) return []
+  return [...graph.keys()].flatMap((name): Remark[] => {
+    const seen = (metric: string): number => responses[`${name}.${metric}`] || 0
+    const [open, rate] = [seen('unfinished'), seen('throughput')]
+    const seldomFails = !((responses[`${name}.success`] ?? 1) < 0.99)
+    // By Little's law.
+    const usual = rate * seen('meanLatency')
+    if (!seldomFails || open <= 10 * (1 + usual) || open <= censoredFraction * (rate * measured || 0)) return []
+    const text = `${open} requests of ${name} have no answer at the end of the run. Success and latency leave them out: a time-out would count them as failed.`
+    return [{ kind: 'censored', subject: name, text }]
+  })
 }

@@ -112,7 +112,11 @@ export default definePart({
   dependsOn: { pollingInterval: { min: 0 }, activation: polls, scaleToZeroAfter: polls },
   looksAt: () => ({}),
   // The copies at the start of a run stay for so long.
-  slow: ({ scaleDownWindow }) => (scaleDownWindow > 0 ? [goneAfter('a stabilisation window', scaleDownWindow)] : []),
+  slow: ({ scaleDownWindow, coolDown }) => [
+    scaleDownWindow > coolDown
+      ? goneAfter('a stabilisation window', scaleDownWindow)
+      : goneAfter('the time between scaling decisions', coolDown),
+  ],
   calls: 'nobody',
   isCalled: false,
   refersTo: {
