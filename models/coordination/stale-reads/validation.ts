@@ -25,10 +25,14 @@ const table: Readonly<Record<string, Row>> = {
 
 const claim = claimsWith({ source: `${paper}, table 4`, run })
 
+/** Delays and quorums whose 99.9th percentile lies in so flat a tail that it needs six hundred observations beyond it. */
+const flat = ['lnkd-disk 3', 'ymmr 2', 'wan 1']
+
 const latency = (delays: string, answers: number, readTime: number, writeTime: number): Claim =>
   claim(`Under ${delays} with R = W = ${answers} of 3, p99.9 is ${readTime} ms for reads, ${writeTime} ms for writes.`)
     .with({ delays, reads: answers, writes: answers })
-    .precision(0.3)
+    .run(flat.includes(`${delays} ${answers}`) ? { ...run, replications: 60 } : run)
+    .precision(0.2)
     .tolerance({ relative: 0.05, reason: 'the paper samples distributions that table 3 rounds' })
     .gives({ p999ReadTime: readTime / 1000, p999WriteTime: writeTime / 1000, ...(answers > 1 && { staleReads: 0 }) })
 

@@ -76,7 +76,8 @@ export const mechanismClaims: readonly Claim[] = [
     .gives({ growth: -0.5 }),
   claim('Lingering peers that upload less than half a piece each stabilise a swarm that would otherwise grow.')
     .from(zhu)
-    .with({ ...club, ...passOn, arrivalRate: 1.2 })
+    // The formula is the limit of a large club, in which no upload goes to a newcomer.
+    .with({ ...club, ...passOn, oneClub: 1800, arrivalRate: 1.2 })
     .run({ warmUp: 50, horizon: 500, replications: 24 })
     .precision(0.2)
     .gives({ growth: 1.2 - helped }),

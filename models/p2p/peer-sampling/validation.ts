@@ -109,7 +109,9 @@ export default [
     .from(`${service}; ${reproduced}`)
     .with({ nodes: 10_000, cycles: 50, removed: 0.95, sample: 1, sources: 1 })
     .precision(0.5)
-    .tolerance({ relative: 0.5, reason: 'the reference is a single run with few remaining nodes' })
+    .tolerances({
+      outsideLargest: { relative: 0.5, reason: 'the reference is a single run with few remaining nodes', loose: true },
+    })
     .gives({ outsideLargest: 0.12 }),
   afterCrash('One cycle after half of the nodes crash, half of the links of Newscast are dead.', {}, 1, 14.6),
   afterCrash('Newscast removes a third of its dead links in three cycles.', {}, 3, 9.3),

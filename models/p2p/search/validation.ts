@@ -94,7 +94,13 @@ export default [
     .gives({ hops: 24, messages: 1660 }),
   walk('Sixteen walkers find an object held by one node in 200 with 324 messages; a flood with TTL 7 takes 15 000.')
     .with({ walkers: 16, replicationRatio: 0.005 })
-    .tolerance({ relative: 0.2, reason: 'the reference gives the ratio to a flood, within a factor of 1.2' })
+    .tolerances({
+      messages: {
+        relative: 0.2,
+        reason: 'the reference gives the ratio to a flood, within a factor of 1.2',
+        loose: true,
+      },
+    })
     .gives({ messages: 324 }),
   cost('With uniform replication on 1 % of the nodes, a search takes 100 probes.')
     .from(`${cohen}, section 3: m / rho`)

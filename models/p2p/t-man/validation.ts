@@ -5,7 +5,7 @@ const reproduced = 'figures of an independent implementation from the descriptio
 
 const early: Tolerance = { relative: 0.05, reason: 'the reference is a single run' }
 /** Few links are missing, and they lie in clumps. */
-const late: Tolerance = { relative: 0.2, reason: 'the reference is a single run with few missing links' }
+const late: Tolerance = { relative: 0.1, reason: 'the reference is a single run with few missing links' }
 
 function row(sentence: string, parameters: Setting, missing: number, replications: number, tolerance = early): Claim {
   return claim(sentence)
@@ -26,7 +26,10 @@ export default [
     .gives({ missing: 0.980449658 }),
   row('A ring of 1024 nodes has 60 % of its links after three cycles.', { cycles: 3 }, 0.378, 20),
   row('A ring of 1024 nodes has 90 % of its links after four cycles.', { cycles: 4 }, 0.108, 60),
-  row('A ring of 1024 nodes lacks 2 % of its links after five cycles.', { cycles: 5 }, 0.022, 60, late),
+  {
+    ...row('A ring of 1024 nodes lacks 2 % of its links after five cycles.', { cycles: 5 }, 0.022, 60, late),
+    tolerances: { missing: { ...late, relative: 0.2, loose: true } },
+  },
   row('A ring of 16,384 nodes has 8 % of its links after three cycles.', { ...large, cycles: 3 }, 0.92, 3),
   row('A ring of 16,384 nodes has 24 % of its links after four cycles.', { ...large, cycles: 4 }, 0.761, 3),
   row('A ring of 16,384 nodes has half of its links after five cycles.', { ...large, cycles: 5 }, 0.487, 4),

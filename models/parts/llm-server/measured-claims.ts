@@ -4,7 +4,7 @@ import { presets } from './presets.ts'
 
 const claim = claimsWith({
   run: { warmUp: 30, horizon: 130, replications: 10 },
-  tolerance: { relative: 0.12, reason: 'one measurement of a real server, to which the preset is not fitted' },
+  tolerance: { relative: 0.11, reason: 'one measurement of a real server, to which the preset is not fitted' },
 })
 
 /** The presets miss this experiment by more than the tolerance: see "Where it is wrong" in docs/llm-accuracy.md. */

@@ -20,6 +20,9 @@ export const quotaClaims = [
   claim('A limit of 6,000 tokens per minute admits 40 calls of 150 tokens a minute.')
     .from(balance)
     .with({ 'limiter.tokensPerMinute': 6000 })
+    .tolerances({
+      'limiter.quotaUsed': { absolute: 0.001, reason: 'the bucket holds a part of a call when the run ends' },
+    })
     .gives({ 'limiter.passed': 2 / 3, 'limiter.overTokens': 5 / 6, 'limiter.tokenRate': 100, 'limiter.quotaUsed': 1 }),
   claim('Below its limits a quota rejects nothing, and the share used is that of the tightest limit.')
     .from('240 calls a minute have 24,000 input and 12,000 output tokens')

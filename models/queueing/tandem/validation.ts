@@ -17,6 +17,7 @@ export default [
     }),
   claim('At any one instant the stations are independent, although they pass on the same customers.')
     .from(`${jackson}: the probability of a state is the product over the stations`)
+    .tolerances({ correlation: { absolute: 0.02, reason: 'a sample correlation scatters around 0' } })
     .gives({ emptyProbability: 0.5 * 0.25 * 0.75, correlation: 0 }),
   claim('Feedback with probability 0.4 raises all loads but preserves the product form, though no flow is Poisson.')
     .from(jackson)
