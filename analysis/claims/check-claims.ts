@@ -7,7 +7,7 @@ import { meanInterval } from '../statistics/mean-interval.ts'
 import { average } from '../statistics/moments.ts'
 import { summarise, type SummaryRow } from '../summary.ts'
 import type { StudyClaim } from './claim.ts'
-import { both, judge as comparePairs, type Judgement, type PairedOptions } from './judge.ts'
+import { both, comparePairs, type Judgement, type PairedOptions } from './paired.ts'
 import type { ClaimReader, Levels, ReadClaim, Relation, Side, Term } from './relation.ts'
 
 /** A relation of a claim at one combination of the factors that it leaves open. */
@@ -239,5 +239,9 @@ function knownOf(
   const evidence = { metric: text, unit, estimate, low, high, confidence, replications: values.length, flags }
   const { quantile, best } = metrics.find(({ name }) => name === metric) ?? {}
   const byFormula = exact.find((one) => one.metric === metric)?.value
-  return { evidence: { ...evidence, quantile, best, byFormula, closedForm: theory?.estimate }, shift: estimate - mean, shown }
+  return {
+    evidence: { ...evidence, quantile, best, byFormula, closedForm: theory?.estimate },
+    shift: estimate - mean,
+    shown,
+  }
 }

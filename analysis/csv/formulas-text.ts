@@ -38,6 +38,8 @@ export function exactValuesIn(text: string, file: string): ExactValue[] {
   const [header, ...rows] = csvLines(text, file)
   return rows.flatMap(({ cells }) => {
     const cell = (name: string): string => cells[header!.cells.lastIndexOf(name)] ?? ''
-    return /^(true|1)$/i.test(cell('exact')) ? { point: cells[0]!, metric: cell('metric'), value: Number(cell('value')) } : []
+    return /^(true|1)$/i.test(cell('exact'))
+      ? { point: cells[0]!, metric: cell('metric'), value: Number(cell('value')) }
+      : []
   })
 }

@@ -177,7 +177,9 @@ function searchOf({ scenario, criterion, sizes }: SizingQuestion, searched: read
       between: (_, from, to) => ({ low: now + from, high: now + to }),
     }
   })
-  const question = questionAbout(setting, criterion, costText(searched, values), axes)
+  // Of what is free, no more than is needed.
+  const priced = searched.map((size) => ({ ...size, price: size.price || 1e-6 }))
+  const question = questionAbout(setting, criterion, costText(priced, values), axes)
   return new Search(question, question.spaces[0]!)
 }
 

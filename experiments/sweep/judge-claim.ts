@@ -1,4 +1,4 @@
-import { judge } from '../../analysis/claims/judge.ts'
+import { comparePairs } from '../../analysis/claims/paired.ts'
 import { estimateMetric } from '../../analysis/estimate.ts'
 import { withPercentiles } from '../../analysis/percentiles.ts'
 import type { RunRecord } from '../../analysis/record.ts'
@@ -137,7 +137,7 @@ function judgeComparison(
   const [left, right] = [pairs.map(([value]) => value), pairs.map(([, value]) => value)]
   const operator = comparison.is === 'less' ? '<' : '>'
   const options = { confidence: claimConfidence, places: count, near: undefined }
-  const { verdict, needed = Infinity } = judge(left, right, operator, options)
+  const { verdict, needed = Infinity } = comparePairs(left, right, operator, options)
   return {
     result: {
       metric,

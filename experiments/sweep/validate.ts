@@ -64,7 +64,7 @@ export async function validate(names: readonly string[], options: Options): Prom
     const claims = await known.claims()
     const wanted = only === undefined ? claims : claims.filter(({ claim }) => claim === only)
     const ofModel = wanted.map((claim) => planClaim(model, claim, seed))
-    candidates.push(...drawn(ofModel, perModel))
+    for (const one of drawn(ofModel, perModel)) candidates.push(one)
   }
   const planned = drawn(candidates, sample)
   const records = new Map<string, RunRecord>()

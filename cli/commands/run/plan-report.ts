@@ -39,6 +39,8 @@ function answer(plan: Plan): string[] {
     return lines(whatBreaks(plan), `Undecided: no size is shown to meet ${text} under ${loadText(plan)}.`)
   const nowhere = `No size is enough for ${text} under ${loadText(plan)}.`
   if (!ample!.test.fails) return [nowhere, `${whatBreaks(plan)} No size that was tried helps.`.trim()]
+  if (ample!.test.verdict === 'overloaded' && ample!.test.reason !== undefined)
+    return [`${nowhere}\nEven with ample capacity: ${ample!.test.reason}`]
   const figures = ample!.test
     .figures()
     .map((one) => `${one.metric} is ${figure(one)}`)
@@ -108,7 +110,7 @@ function afterwards({ retries, retriesUnder, scenario: { load, study } }: Plan):
 }
 
 const standing = ({ test: { verdict } }: Tried): string =>
-  ({ meets: 'enough', misses: 'not enough', overloaded: 'not enough: its queues grow' })[verdict as string] ??
+  ({ meets: 'enough', misses: 'not enough', overloaded: 'not enough: requests pile up' })[verdict as string] ??
   'undecided'
 
 const settings = ({ set }: RetryOutcome, { parameters }: Plan['scenario']['study']['model']): string =>

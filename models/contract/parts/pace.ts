@@ -64,7 +64,12 @@ export function jobTimes(graph: FlowGraph, p: Values): SlowTime[] {
     return times
   })
   const ofQueues = traffic(graph, p)().flatMap((demand) => boundedQueue(demand, graph, spares.get(demand.part)))
-  return [...ofParts, ...ofQueues, ...recurringFaults(p), fading('the time between arrivals', 0, 1 / startRate(graph, p))]
+  return [
+    ...ofParts,
+    ...ofQueues,
+    ...recurringFaults(p),
+    fading('the time between arrivals', 0, 1 / startRate(graph, p)),
+  ]
 }
 
 /** Faults that come again and again. A run has to see many of those that come at random, and two that come by the clock. */

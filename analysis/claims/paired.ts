@@ -32,7 +32,7 @@ const noSlack: Range = { low: 0, high: 0 }
 /**
  * Judges `left op right` from one pair of values for each replication, by Student's interval of their difference.
  */
-export function judge(
+export function comparePairs(
   left: readonly number[],
   right: readonly number[],
   operator: Relation['operator'],
