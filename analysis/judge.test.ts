@@ -47,6 +47,11 @@ describe('the judge', () => {
     expect(judge(atLeast(0.994), one).verdict).toBe('holds')
   })
 
+  it('lets a closed form bound what short runs have not seen', () => {
+    const short = [{ ...evidence('s', 1, 0.1, 'SHORT')[0]!, closedForm: 3 }]
+    expect([judge(atMost(3), short).verdict, judge(atMost(7), short).verdict]).toEqual(['undecided', 'holds'])
+  })
+
   it.each(['SHORT', 'CENSORED=5', 'UNSTABLE', 'MORE-THAN=1'])('takes a time that is %s for a lower bound', (flag) => {
     expect(judge(atMost(1000), evidence('s', 1, 0.1, flag))).toMatchObject({
       verdict: 'undecided',

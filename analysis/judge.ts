@@ -197,7 +197,9 @@ function doubtsOf(evidence: Evidence): Doubt[] {
     const reason = `${metric} is ${Number(byFormula.toPrecision(3))} by an exact formula, far from what the runs show`
     add('bias', { low: byFormula, high: byFormula }, reason)
   }
-  if (!isFlow && flags.includes('SHORT')) add('bias', worse, tooShort(metric))
+  // A closed form says how much worse it gets, but may be an approximation.
+  const isForeseen = !isShare && best !== 'largest' && (evidence.closedForm ?? 0) > 0
+  if (!isFlow && flags.includes('SHORT')) add('bias', isForeseen ? { high: 2 * closedForm } : worse, tooShort(metric))
   return doubts
 }
 

@@ -116,7 +116,7 @@ it('finds a limit between the start and the end of a range that doubling oversho
   db: { part: station, servers: unlimited, work: 100ms }
 run: { warmUp: 2s, horizon: 42s }`,
   )
-  const found = await ask('limit', file, '--vary', 'cache.hitRatio', '--smallest', '--until', 'db.throughput <= 4')
+  const found = await ask('limit', file, '--vary', 'cache.hitRatio', '--smallest', '--until', 'db.calls <= 4')
   expect([found.verdict, found.failsAt < 0.8, found.holdsAt > 0.8]).toEqual(['found', true, true])
 })
 
@@ -227,4 +227,52 @@ run: { warmUp: 0s, horizon: 40s, replications: 10, seed: 1 }`,
     ).results[0]
     expect([cheapest, settled]).toEqual([null, false])
   })
+})
+
+describe('what the runs cannot have seen', () => {
+  const web = 'web: { part: station, servers: 4, work: exponential(10ms) }'
+  const plain = `system: { clients: { part: open-clients, rate: 20/s, calls: web }, ${web} }`
+
+  it.each([
+    [
+      'requests that never end',
+      `${plain}\nfaults: [{ kind: crash, part: web, silent: true, at: 30s }]`,
+      'clients.success >= 99%',
+      /unfinished/,
+    ],
+    [
+      'a fault that comes every ten hours',
+      `${plain}\nfaults: [{ kind: crash, part: web, every: exponential(10h), for: 1h }]`,
+      'clients.success >= 99%',
+      /too short/,
+    ],
+    [
+      'a rare class of long jobs',
+      `system:
+  clients: { part: open-clients, rate: 10/s, class: { read: 99.999%, export: 0.001% }, calls: web }
+  web: { part: station, work: exponential(10ms), byClass: { export: { work: 200s } } }`,
+      'clients.meanLatency <= 50ms',
+      /by an exact formula/,
+    ],
+  ])('leaves a claim undecided: %s', async (name, system, claimed, reason) => {
+    const rest = `run: { warmUp: 5s, horizon: 65s }\ncharts: []\nclaims: [{ claim: It does, expect: ${claimed} }]`
+    const file = study(name.replaceAll(' ', '-'), `${system}\n${rest}`)
+    await runHere('sweep', file, '--jobs', '1')
+    const checked = await ask('check', file)
+    expect([checked[0].verdict, checked.code]).toEqual(['UNDECIDED', 2])
+    expect(checked[0].places[0].reason).toMatch(reason)
+  })
+})
+
+it('plans servers that get slower with their number', async () => {
+  const file = study(
+    'contention',
+    `system:
+  clients: { part: open-clients, rate: 20/s, calls: web }
+  web: { part: station, servers: 3, work: exponential(100ms) }
+derive: { web.work: exponential(80ms + 5ms * web.servers) }`,
+  )
+  // Five servers need 188 ms, six 137 ms, and a hundred 580 ms.
+  const { enough } = await ask('plan', file, '--load', '2x', '--until', 'clients.meanLatency <= 160ms')
+  expect(enough[0].sizes).toEqual({ 'web.servers': 6 })
 })

@@ -116,8 +116,11 @@ function inWords(study: SingleRunStudy, { vary, until, smallest, within = '5%' }
   const sure = `The objective ${list(shown)}, with a probability of ${percent(description.confidence)}${tolerance}. `
   const made = `${shown.length === 0 ? '' : sure}${many(runs, 'run')}${Number.isNaN(mean) ? '' : `, ${replications} of them at the limit`}.`
   if (Number.isNaN(mean)) return `${which}: ${verdict === 'none' ? 'not found' : 'undecided'}\n\n${made}`
-  const interval =
-    kind === 'integer' || Number.isNaN(halfWidth) ? '' : ` ± ${written(Number(halfWidth.toPrecision(2)))}`
+  const [low, high] = [holdsAt ?? NaN, failsAt ?? NaN].sort((a, b) => a - b) as [number, number]
+  const isLopsided = halfWidth > 0.02 * mean && halfWidth > 0.8 * (high - low)
+  const spread = (): string =>
+    isLopsided ? ` [${written(low)}, ${written(high)}]` : ` ± ${written(Number(halfWidth.toPrecision(2)))}`
+  const interval = kind === 'integer' || Number.isNaN(halfWidth) ? '' : spread()
   const average = pattern === undefined ? '' : `, which is ${format(rounded(mean * pattern.rate))} on average`
   return `${which}: ${verdict === 'found' ? '' : 'undecided; the estimate is '}${written(mean)}${interval}${average}\n\n${made}`
 }

@@ -18,13 +18,15 @@ describe.each([...loaded])('the model %s', (_, { model, claims }) => {
       chosen.set(Object.keys(claim.parameters).sort().join(), claim)
 
   it('expects what its theory says, which may be an approximation', () => {
-    for (const { claim, parameters, expected, tolerance } of chosen.values()) {
+    for (const { claim, parameters, expected, tolerance, tolerances = {} } of chosen.values()) {
       const { resolved } = resolveParameters(model, parameters)
       const said = Object.keys(expected).map((metric) => [metric, theory[metric]?.(resolved)] as const)
       for (const [metric, value] of said) {
         if (value === undefined) continue
         const share = Math.abs(value - expected[metric]!) / (Math.abs(expected[metric]!) || 1)
-        expect(share, `${claim} Theory of ${metric}: ${value}`).toBeLessThanOrEqual(tolerance?.relative ?? 0.05)
+        const stated = tolerances[metric] ?? tolerance
+        const most = stated !== undefined && 'relative' in stated ? stated.relative : 0.05
+        expect(share, `${claim} Theory of ${metric}: ${value}`).toBeLessThanOrEqual(most)
       }
     }
   })
