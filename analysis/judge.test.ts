@@ -1,5 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import { type Condition, type Evidence, judge } from './judge.ts'
+import { RandomStream } from '../engine/index.ts'
+import { type Condition, type Evidence, judge, withSkew } from './judge.ts'
+import { meanInterval } from './statistics/mean-interval.ts'
 
 const atMost = (most: number): Condition => ({
   holds: (_, { x }) => (x!.high <= most ? true : x!.low > most ? false : undefined),
@@ -79,5 +81,29 @@ describe('the judge', () => {
       verdict: 'undecided',
       reason: '2 runs failed',
     })
+  })
+})
+
+describe('the interval of a share near 1', () => {
+  it('errs about as often on each side where failures come in bursts, which a symmetric one does not', () => {
+    const random = new RandomStream('bursts', 'failures')
+    const [truth, trials] = [0.99, 4000]
+    const tooHigh = { symmetric: 0, skewed: 0 }
+    let tooLow = 0
+    for (let trial = 0; trial < trials; trial++) {
+      const shares = Array.from({ length: 10 }, () => 1 - random.exponential(1 - truth))
+      const { mean, halfWidth } = meanInterval(shares, 0.98)
+      const { low, high } = withSkew(evidence('1', mean, Math.min(halfWidth, 1 - mean))[0]!)
+      tooHigh.symmetric += Number(mean - halfWidth > truth)
+      tooHigh.skewed += Number(low > truth)
+      tooLow += Number(high < truth)
+    }
+    expect(tooHigh.symmetric / trials).toBeGreaterThan(0.05)
+    expect(tooHigh.skewed).toBeLessThan(0.6 * tooHigh.symmetric)
+    expect(tooLow / trials).toBeLessThan(0.01)
+  })
+
+  it('leaves a ratio alone that may be above 1', () => {
+    expect(withSkew(evidence('1', 0.875, 0.25)[0]!)).toEqual({ low: 0.625, high: 1.125 })
   })
 })

@@ -203,6 +203,23 @@ function doubtsOf(evidence: Evidence): Doubt[] {
   return doubts
 }
 
+/** A share counts as near 0 or 1 up to this size of its small side. */
+const nearEdge = 0.2
+
+/**
+ * Student's interval of a share near 0 or 1, taken on the cube root of its small side; any other interval as it is. Failures come in
+ * bursts, so their share is skewed. At the high confidence of a search, a symmetric interval is then too short towards more failures.
+ * @source Wilson and Hilferty, The distribution of chi-square, PNAS 17 (1931); for counts, the cube root removes the skew of Student's t
+ */
+export function withSkew({ unit, estimate, low, high, flags }: Evidence): Range {
+  const small = Math.min(estimate, 1 - estimate)
+  const isShare = unit === '1' && low >= 0 && high <= 1
+  if (!isShare || !(small > 0 && small <= nearEdge) || flags.includes('FEW-EVENTS')) return { low, high }
+  const step = Math.max(high - estimate, estimate - low) / small / 3
+  const [least, most] = [small * Math.max(0, 1 - step) ** 3, Math.min(1, small * (1 + step) ** 3)]
+  return estimate > 0.5 ? { low: 1 - most, high: 1 - least } : { low: least, high: most }
+}
+
 /** `FEW-EVENTS` is flagged below this number. */
 const fewestEvents = 20
 

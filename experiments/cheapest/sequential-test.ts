@@ -5,7 +5,7 @@
  * A setting without a steady state meets nothing. Only the parts that the objective names, and those that they call, count for that.
  * A default run is made longer where it is too short to decide; a stated one never is.
  */
-import { type Evidence, judge, type Judgement, numberIn, type Range } from '../../analysis/judge.ts'
+import { type Evidence, judge, type Judgement, numberIn, type Range, withSkew } from '../../analysis/judge.ts'
 import type { RunRecord, RunRemark, RunWindow, TheoryValue } from '../../analysis/record.ts'
 import { average } from '../../analysis/statistics/moments.ts'
 import { type PointNote, summarise, type SummaryRow } from '../../analysis/summary.ts'
@@ -71,8 +71,8 @@ export const defaultAtMost = 1000
 /** Replications at the first looks; each later look has 30 % more. */
 const firstLooks = [3, 4, 6, 8, fewestForAnswer]
 
-/** The share of a look, counted from 0, in the probability of error of a setting. The shares add up to 1. */
-const shareOfLook = (look: number): number => 5 / ((look + 5) * (look + 6))
+/** The share of a setting's probability of error that is left before a look, counted from 0. */
+const leftBefore = (look: number): number => 5 / (look + 5)
 
 /** A setting is given up once it seems to need so many times the budget. */
 const hopeless = 20
@@ -166,9 +166,14 @@ export class SequentialTest {
   *advance(): Steps {
     const count = firstLooks[this.#looks] ?? Math.round(1.3 * this.looked!.count)
     // Once it meets the objective, only the replications of the study are missing.
-    const fewest =
-      this.verdict === 'meets' && count > fewestForAnswer ? this.#criterion.study.description.replications : 0
-    yield* this.look(Math.max(count, fewest), shareOfLook(this.#looks++))
+    const { study, atMost } = this.#criterion
+    const wanted = Math.max(
+      count,
+      this.verdict === 'meets' && count > fewestForAnswer ? study.description.replications : 0,
+    )
+    const left = leftBefore(this.#looks++)
+    // The last look spends all that is left.
+    yield* this.look(wanted, wanted >= atMost ? left : left - leftBefore(this.#looks))
   }
 
   /** Takes looks until it is decided, or cannot be. */
@@ -286,7 +291,12 @@ export class SequentialTest {
   #judge(evidence: readonly Evidence[], count: number): Judgement {
     const need = this.#need()
     const isUnsettled = need !== undefined && isBiased(need, this.window)
-    const flagged = evidence.map((one) => (isUnsettled ? { ...one, flags: [...one.flags, 'SHORT'] } : one))
+    const { metrics } = this.#criterion.objective
+    const flagged = evidence.map((one, i) => ({
+      ...one,
+      ...(metrics[i]!.proportion !== true && withSkew(one)),
+      flags: isUnsettled ? [...one.flags, 'SHORT'] : one.flags,
+    }))
     const judgement = judge(this.#criterion.objective, flagged)
     const needed = need === undefined || isUnsettled ? 0 : replicationsFor(need, this.window)
     if (judgement.verdict !== 'holds' || count >= needed) return judgement
