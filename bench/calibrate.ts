@@ -7,6 +7,7 @@ import { type Executor, recordsOf } from '../experiments/executor/executor.ts'
 import type { MeasuredLoad } from '../experiments/measurements/measured-load.ts'
 import { parseStudy } from '../experiments/study/files/load-study.ts'
 import type { Study } from '../experiments/study/study.ts'
+import { requireCoverage } from './program.ts'
 import { cpuClock } from './usage.ts'
 
 /**
@@ -80,6 +81,7 @@ const share = (fraction: number): string => `${(100 * fraction).toFixed(1)} %`
 console.log('| unknown | mean error | within 5 % | interval holds the truth |\n|---|---|---|---|')
 for (const [i, name] of Object.keys(truth).entries()) {
   const { errors, held } = results[i]!
+  requireCoverage(name, held, repetitions)
   const near = errors.filter((error) => error <= 0.05).length
   console.log(`| ${name} | ${share(average(errors))} | ${share(near / repetitions)} | ${share(held / repetitions)} |`)
 }

@@ -45,3 +45,10 @@ export function matching<T extends { readonly name: string }>(all: readonly T[],
   if (chosen.length > 0) return chosen
   throw new Error(`No benchmark's name contains "${filter}". There are: ${all.map(({ name }) => name).join('; ')}.`)
 }
+
+/** Sets the exit code to 1 if 95 % intervals held the truth more than three standard errors too seldom. */
+export function requireCoverage(name: string, held: number, count: number): void {
+  if (held >= 0.95 * count - 3 * Math.sqrt(0.95 * 0.05 * count)) return
+  console.error(`${name}: only ${held} of ${count} intervals hold the truth.`)
+  process.exitCode = 1
+}

@@ -7,6 +7,7 @@ import type { Claim, RareEvent } from '../models/claim.ts'
 import { isRare } from '../models/contract/order.ts'
 import { listModels, loadClaims, loadModel } from '../models/contract/registry.ts'
 import type { Model } from '../models/definition.ts'
+import { requireCoverage } from './program.ts'
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
@@ -34,6 +35,7 @@ function measure(model: Model, { rare, parameters, expected }: Claim & { readonl
   const { mean, variance } = moments(estimates.map(({ probability }) => probability / truth))
   const below = estimates.filter(({ interval }) => interval === undefined || interval[1] < truth).length
   const above = estimates.filter(({ interval }) => interval !== undefined && interval[0] > truth).length
+  requireCoverage(`${model.name}, ${rare.level}`, seeds.length - below - above, seeds.length)
   const events = average(estimates.map((one) => one.events))
   const plainEvents = (average(estimates.map(({ eventsPerRun }) => eventsPerRun)) * (1 - truth)) / (truth * variance)
   return [

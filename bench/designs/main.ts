@@ -13,7 +13,8 @@ import { fullSearch } from './full-search.ts'
 
 const usage = `Compares the search for the cheapest design with a full search, and with closed forms.
   npm run bench:designs -- [--filter TEXT] [--seeds 3] [--no-full] [--each]
---no-full leaves out the full search and the one in order of cost; --each prints every seed.`
+--no-full leaves out the full search and the one in order of cost; --each prints every seed.
+The exit code is 1 if a closed form contradicts an answer.`
 
 const tolerance = 0.05
 
@@ -111,6 +112,7 @@ await runProgram(usage, { filter: '', seeds: '3', 'no-full': false, each: false 
         if (options.each) console.log(row(`seed ${seed}: ${outcomes.at(-1)!.answer}`, outcomes.slice(-1)))
       }
       console.log(row(one.name, outcomes))
+      if (outcomes.some(({ isRight }) => isRight === false)) process.exitCode = 1
     }
   } finally {
     rmSync(folder, { recursive: true })
