@@ -1,10 +1,24 @@
 import { defineConfig } from 'vitest/config'
 
+const isCI = process.env['CI'] !== undefined
+
 /**
  * The suffix of a file chooses its tier. `*.long.test.ts` runs only with CI=true, so that `npm test` takes less than three
  * minutes. `*.browser.test.ts` needs the built explorer and Chromium: `npm run test:web` runs it.
  */
-const exclude = ['**/*.browser.test.ts', ...(process.env['CI'] === undefined ? ['**/*.long.test.ts'] : [])]
+const exclude = ['**/*.browser.test.ts', ...(isCI ? [] : ['**/*.long.test.ts'])]
+
+/** A fifth of the processor time of short tests goes to V8's optimising compiler, unless it waits longer and does less. */
+const forShortTests = [
+  '--interrupt-budget=400000',
+  '--max-inlined-bytecode-size-cumulative=300',
+  '--no-turbo-loop-peeling',
+  // Both cores are busy, so threads of the collector would only add work.
+  '--single-threaded-gc',
+  '--min-semi-space-size=32',
+  '--max-semi-space-size=32',
+  '--initial-old-space-size=1500',
+]
 
 export default defineConfig({
   test: {
@@ -16,7 +30,12 @@ export default defineConfig({
     isolate: false,
     // Node imports the sources itself, which is faster; `vi.mock` is not available.
     experimental: { viteModuleRunner: false, nodeLoader: false },
-    execArgv: ['--import', new URL('.ci/compile-on-import.js', import.meta.url).href, '--disable-warning=DEP0205'],
+    execArgv: [
+      '--import',
+      new URL('.ci/compile-on-import.js', import.meta.url).href,
+      '--disable-warning=DEP0205',
+      ...(isCI ? [] : forShortTests),
+    ],
     testTimeout: 60_000,
     hookTimeout: 60_000,
   },

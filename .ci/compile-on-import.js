@@ -24,20 +24,21 @@ const withGlob = `import { glob as __glob } from '${import.meta.url}'; import.me
 
 const tsconfigRaw = { compilerOptions: { useDefineForClassFields: false, verbatimModuleSyntax: true } }
 
+/** Oxc is ten times as fast as esbuild here, but needs a library at run time for `using`, and for a closing script tag in a template. */
 async function compile(url) {
-  const { transform } = await import('esbuild')
   const sourcefile = fileURLToPath(url)
-  const text = readFileSync(sourcefile, 'utf8')
-  const options = {
-    ...(text.includes('import.meta.glob') && { banner: withGlob }),
-    loader: 'ts',
-    target: 'es2022',
-    sourcemap: 'inline',
-    sourcesContent: false,
-    sourcefile,
-    tsconfigRaw,
+  const source = readFileSync(sourcefile, 'utf8')
+  const text = source.includes('import.meta.glob') ? withGlob + source : source
+  if (/\busing \w+ (=|of) |<\/script/.test(text)) {
+    const { transform } = await import('esbuild')
+    const options = { loader: 'ts', target: 'es2022', sourcemap: 'inline', sourcesContent: false }
+    return (await transform(text, { ...options, sourcefile, tsconfigRaw })).code
   }
-  return (await transform(text, options)).code
+  const { transformSync } = await import('rolldown/utils')
+  const { code, map, errors } = transformSync(sourcefile, text, { sourcemap: true, tsconfig: tsconfigRaw })
+  if (errors.length > 0) throw errors[0]
+  const inline = Buffer.from(JSON.stringify({ ...map, sourcesContent: undefined })).toString('base64')
+  return `${code}\n//# sourceMappingURL=data:application/json;base64,${inline}`
 }
 
 let mending

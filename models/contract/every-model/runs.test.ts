@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { join, sep } from 'node:path'
-import { describe, expect, it } from 'vitest'
+import { afterAll, describe, expect, it } from 'vitest'
 import type { Model, Parameter, PlainValue } from '../../definition.ts'
 import { type RunResult, simulate } from '../../simulate.ts'
 import { idleParameters } from '../dependencies.ts'
@@ -10,6 +10,9 @@ import { modelFolder } from '../registry.ts'
 import { ParameterError, resolveParameters } from '../resolve.ts'
 import { loaded } from './loaded.ts'
 
+const made = new Map<string, RunResult>()
+const imports = new Map<string, string[]>()
+
 /** The start of the default run: a twentieth is enough for most questions, and quick for all models together. */
 function defaultRun(
   model: Model,
@@ -18,7 +21,11 @@ function defaultRun(
   const { warmUp: fullWarmUp = 0, horizon: fullHorizon } = model.run
   const warmUp = fullWarmUp * share
   const horizon = warmUp + (fullHorizon - fullWarmUp) * share
-  return simulate(model, { parameters: given, seed: 'contract', replication, warmUp, horizon, eventList })
+  const options = { parameters: given, seed: 'contract', replication, warmUp, horizon, eventList }
+  // Every share of a run without a horizon is the whole run.
+  const key = JSON.stringify([model.name, options])
+  if (!made.has(key)) made.set(key, simulate(model, options))
+  return made.get(key)!
 }
 
 /** Values of a parameter that are not its default. */
@@ -52,8 +59,7 @@ function withoutValue({ responses }: RunResult): string[] {
 
 describe.each([...loaded])('the model %s', (name, { model, claims }) => {
   const folder = modelFolder(name)
-  let short: RunResult | undefined
-  const shortRun = (): RunResult => (short ??= defaultRun(model))
+  afterAll(() => made.clear())
 
   it('accepts its own defaults', () => {
     expect(() => resolveParameters(model, {})).not.toThrow()
@@ -81,7 +87,7 @@ describe.each([...loaded])('the model %s', (name, { model, claims }) => {
     // Some metrics need more than the defaults (two classes of peers): then a claim must show them at work.
     const claimed = new Set(claims.flatMap((claim) => Object.keys(isOrder(claim) ? claim.order : claim.expected)))
     const idleIn = (run: RunResult): string[] => withoutValue(run).filter((metric) => !claimed.has(metric))
-    let idle = idleIn(shortRun())
+    let idle = idleIn(defaultRun(model))
     // A model that ends by itself may need the whole run to get there.
     for (const share of [0.2, 1]) if (idle.length > 0) idle = idleIn(defaultRun(model, { share }))
     expect(idle, 'No value in the default run, and no claim: choose other defaults or add a claim').toEqual([])
@@ -90,7 +96,7 @@ describe.each([...loaded])('the model %s', (name, { model, claims }) => {
   it('differs between replications, if it is random at all', () => {
     // Models that are made of parts leave it to these to draw.
     const areas = [join(folder, '..') + sep, join(folder, '..', '..', 'parts') + sep]
-    const own = importClosure(join(folder, 'model.ts')).files.filter((file) =>
+    const own = importClosure(join(folder, 'model.ts'), imports).files.filter((file) =>
       areas.some((area) => file.startsWith(area)),
     )
     const random = own.some((file) => readFileSync(file, 'utf8').includes('.stream('))
@@ -107,6 +113,6 @@ describe.each([...loaded])('the model %s', (name, { model, claims }) => {
   })
 
   it('repeats a run byte for byte, on another event list too', () => {
-    expect(JSON.stringify(defaultRun(model, { eventList: 'heap' }))).toBe(JSON.stringify(shortRun()))
+    expect(JSON.stringify(defaultRun(model, { eventList: 'heap' }))).toBe(JSON.stringify(defaultRun(model)))
   })
 })
