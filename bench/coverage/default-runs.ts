@@ -5,7 +5,7 @@ import { planOf, pointsOf } from '../../experiments/design/plan.ts'
 import { theoryValues } from '../../experiments/design/theory.ts'
 import { loadModel } from '../../models/contract/registry.ts'
 import type { CoverageCase } from './cases.ts'
-import type { Interval } from './coverage.ts'
+import { coverageOf, type Interval } from './coverage.ts'
 
 /** Open queues with a closed form: the mean that is looked at, and what makes a load of L. */
 const queues = [
@@ -42,21 +42,27 @@ const kinds = [
 /**
  * The 95 % intervals that `meanwhile run` prints when nobody says how long to run, relative to the true mean. One with a flag counts as refused, but for
  * `WIDE`: to leave wide ones out would favour those that are narrow by chance.
- * @param repetitions of each setting
+ * @param repetitions of each setting; one that misses its bar with fewer than `enough` is judged on that many
  */
 export async function* defaultRunCases(repetitions: number): AsyncGenerator<CoverageCase> {
   for (const load of [0.5, 0.8, 0.9, 0.95, 0.98, 0.99]) {
-    const intervals: Interval[] = []
-    for (const [name, metric, settings] of queues)
-      for (const one of await intervalsOf(name, settings.replace('=L', `=${load}`), repetitions, metric))
-        intervals.push(one)
+    const ofQueues = async (count: number): Promise<Interval[]> => {
+      const each = queues.map(([name, metric, settings]) =>
+        intervalsOf(name, settings.replace('=L', `=${load}`), count, metric),
+      )
+      return (await Promise.all(each)).flat()
+    }
+    let intervals = await ofQueues(repetitions)
+    if (repetitions < enough.queues && misses(intervals, ofAll)) intervals = await ofQueues(enough.queues)
     yield caseOf(`mean wait or time of ${queues.length} open queues, load ${load}`, intervals)
   }
   const all: Interval[] = []
   for (const [kind, name, easy, hard] of kinds)
     for (const settings of [easy, hard]) {
-      const intervals = await intervalsOf(name, settings, repetitions)
+      let intervals = await intervalsOf(name, settings, repetitions)
       for (const one of intervals) all.push(one)
+      if (repetitions < enough.models && misses(intervals, ofOne))
+        intervals = await intervalsOf(name, settings, enough.models)
       yield { ...caseOf(`${kind}: ${name} ${settings || 'at its defaults'}`, intervals), bar: ofOne }
     }
   yield caseOf('all of these models together', all)
@@ -64,9 +70,15 @@ export async function* defaultRunCases(repetitions: number): AsyncGenerator<Cove
 
 /** The metrics of one model come from the same runs, and miss the truth together. */
 const ofOne = [0.88, 1] as const
+const ofAll = [0.92, 1] as const
+/** The repetitions that these bars are made for. With ten, an exact interval would miss one bar in seven. */
+const enough = { queues: 50, models: 100 }
+
+const misses = (intervals: readonly Interval[], [least]: readonly [number, number]): boolean =>
+  coverageOf(intervals, 1).fraction < least
 
 function caseOf(data: string, intervals: readonly Interval[]): CoverageCase {
-  return { method: 'run, as long as by default', data, nominal: 0.95, truth: 1, bar: [0.92, 1], intervals }
+  return { method: 'run, as long as by default', data, nominal: 0.95, truth: 1, bar: ofAll, intervals }
 }
 
 /** @param metric the only one that is looked at; all that have a closed form unless given */
