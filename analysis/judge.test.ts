@@ -49,6 +49,12 @@ describe('the judge', () => {
     expect(judge(atLeast(0.994), one).verdict).toBe('holds')
   })
 
+  it('doubts equal runs that an exact formula contradicts', () => {
+    const verdictAt = (byFormula: number): string =>
+      judge(atMost(1), [{ ...evidence('s', 0.5, 0)[0]!, byFormula }]).verdict
+    expect([verdictAt(1.5), verdictAt(0.5 + 1e-15)]).toEqual(['undecided', 'holds'])
+  })
+
   it('lets a closed form bound what short runs have not seen', () => {
     const short = [{ ...evidence('s', 1, 0.1, 'SHORT')[0]!, closedForm: 3 }]
     expect([judge(atMost(3), short).verdict, judge(atMost(7), short).verdict]).toEqual(['undecided', 'holds'])
@@ -85,7 +91,7 @@ describe('the judge', () => {
 })
 
 describe('the interval of a share near 1', () => {
-  it('errs about as often on each side where failures come in bursts, which a symmetric one does not', () => {
+  it('misses bursts of failures less often than a symmetric one, and stays safe on the other side', () => {
     const random = new RandomStream('bursts', 'failures')
     const [truth, trials] = [0.99, 4000]
     const tooHigh = { symmetric: 0, skewed: 0 }
@@ -103,7 +109,9 @@ describe('the interval of a share near 1', () => {
     expect(tooLow / trials).toBeLessThan(0.01)
   })
 
-  it('leaves a ratio alone that may be above 1', () => {
+  it('leaves a utilisation alone, and a ratio that may be above 1', () => {
+    const [busy] = evidence('1', 0.875, 0.0625)
+    expect(withSkew({ ...busy!, metric: 'web.utilisation' })).toEqual({ low: 0.8125, high: 0.9375 })
     expect(withSkew(evidence('1', 0.875, 0.25)[0]!)).toEqual({ low: 0.625, high: 1.125 })
   })
 })

@@ -110,6 +110,7 @@ const exactly = ({ estimate }: Evidence): Range => ({ low: estimate, high: estim
 /** Those without a value of the metric too. */
 const runsOf = ({ replications, flags }: Evidence): number => replications + (numberIn(flags, 'MISSING') ?? 0)
 const hasNoInterval = ({ low }: Evidence): boolean => Number.isNaN(low)
+const isUtilisation = (metric: string): boolean => /utilisation(\[|$)/i.test(metric)
 const tooShort = (metric: string): string => `the runs are too short for ${metric} to settle`
 
 /** Whether the condition asks that something never happens, as `success >= 100%` does. It then holds until a run shows otherwise. */
@@ -184,7 +185,7 @@ function doubtsOf(evidence: Evidence): Doubt[] {
     add('noise', range, `${metric} rests on too few events`)
   }
   // A run begins empty, so one that has not settled looks too good. Rates and utilisations settle long before queues do.
-  const isFlow = unit === '1/s' || /utilisation(\[|$)/i.test(metric)
+  const isFlow = unit === '1/s' || isUtilisation(metric)
   const ofShare = { ...(best !== 'smallest' && { low: 0 }), ...(best !== 'largest' && { high: 1 }) }
   const worse = isShare ? ofShare : best === 'largest' ? { low: -Infinity } : { high: Infinity }
   if (!isShare && !isFlow && flags.some((flag) => flag === 'UNSTABLE' || flag === 'INFINITE'))
@@ -193,7 +194,8 @@ function doubtsOf(evidence: Evidence): Doubt[] {
     add('bias', worse, `${metric} leaves out what was unfinished at the end of the runs`)
   // The runs have missed something, such as a rare class of long jobs.
   const { byFormula = estimate } = evidence
-  if (Math.abs(byFormula - estimate) > 2 * (high - low) && low < high) {
+  const isFar = Math.abs(byFormula - estimate) > Math.max(2 * (high - low), 1e-9 * Math.abs(byFormula))
+  if (isFar && (atLeast ?? atMost) === undefined) {
     const reason = `${metric} is ${Number(byFormula.toPrecision(3))} by an exact formula, far from what the runs show`
     add('bias', { low: byFormula, high: byFormula }, reason)
   }
@@ -207,13 +209,13 @@ function doubtsOf(evidence: Evidence): Doubt[] {
 const nearEdge = 0.2
 
 /**
- * Student's interval of a share near 0 or 1, taken on the cube root of its small side; any other interval as it is. Failures come in
+ * Student's interval of a share of jobs near 0 or 1, taken on the cube root of its small side; any other interval as it is. Failures come in
  * bursts, so their share is skewed. At the high confidence of a search, a symmetric interval is then too short towards more failures.
  * @source Wilson and Hilferty, The distribution of chi-square, PNAS 17 (1931); for counts, the cube root removes the skew of Student's t
  */
-export function withSkew({ unit, estimate, low, high, flags }: Evidence): Range {
+export function withSkew({ metric, unit, estimate, low, high, flags }: Evidence): Range {
   const small = Math.min(estimate, 1 - estimate)
-  const isShare = unit === '1' && low >= 0 && high <= 1
+  const isShare = unit === '1' && low >= 0 && high <= 1 && !isUtilisation(metric)
   if (!isShare || !(small > 0 && small <= nearEdge) || flags.includes('FEW-EVENTS')) return { low, high }
   const step = Math.max(high - estimate, estimate - low) / small / 3
   const [least, most] = [small * Math.max(0, 1 - step) ** 3, Math.min(1, small * (1 + step) ** 3)]

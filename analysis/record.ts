@@ -243,7 +243,7 @@ export interface StudyDescription {
   readonly charts: readonly ChartSpec[]
   /** What the study expects to find; absent when it says nothing. */
   readonly claims?: readonly StudyClaim[]
-  /** Why the calibration of the study does not support some of its results; absent when it does, or there is none. */
+  /** Why the calibration or the default runs of the study do not support some of its results; absent when they do. */
   readonly doubts?: readonly string[]
   /** Doc sentence of each factor, by name. */
   readonly factorDocs: Readonly<Record<string, string>>

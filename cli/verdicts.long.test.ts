@@ -276,3 +276,131 @@ derive: { web.work: exponential(80ms + 5ms * web.servers) }`,
   const { enough } = await ask('plan', file, '--load', '2x', '--until', 'clients.meanLatency <= 160ms')
   expect(enough[0].sizes).toEqual({ 'web.servers': 6 })
 })
+
+describe('what a run does not reach', () => {
+  const system = (rate: string, work: string): string => `system:
+  clients: { part: open-clients, rate: "${rate}", calls: web }
+  web: { part: station, servers: 1, queueLimit: 10, work: exponential(${work}) }
+claims: [{ claim: Two nines., expect: clients.success >= 99% }]
+`
+  const until = ['--until', 'clients.success >= 99%', '--at-most', '20']
+  const surge = `${system('5/s', '50ms')}faults: [{ kind: load, part: clients, by: 10, at: 1h, for: 10min }]`
+
+  it.each([
+    ['surge', surge, 'before the load fault of clients at 1h'],
+    ['hourly', system('steps(1/s for 50min, 10/s for 10min, repeat)', '200ms'), 'a cycle of clients.rate'],
+    ['bursts', `${system('bursts(10/s, 300/s, 6h, 5min)', '20ms')}run: { warmUp: 10s, horizon: 100s }`, 'too short'],
+  ])('leaves every verdict open: %s', async (name, text, reason) => {
+    const file = study(name, text)
+    await runHere('sweep', file, '--jobs', '1')
+    const searches = [
+      ['best', file, '--minimise', 'web.servers', ...until],
+      ['limit', file, '--vary', 'web.servers', '--smallest', ...until],
+      ...(name === 'surge' ? [] : [['plan', file, ...until]]),
+    ]
+    for (const words of [['check', file], ...searches]) {
+      const answer = await ask(...words)
+      expect([words[0], answer.code, JSON.stringify(answer)]).toEqual([words[0], 2, expect.stringContaining(reason)])
+    }
+  })
+
+  it('is planned for if it is a load', async () => {
+    // At 2.5 erlangs with 10 places in the queue, three servers lose 2.2 %, and four 0.08 %.
+    expect((await ask('plan', study('surge', surge), ...until)).enough[0].sizes).toEqual({ 'web.servers': 4 })
+  })
+
+  it('is refused by rare if it is a burst', async () => {
+    const file = study('monthly', system('bursts(3/s, 20/s, 30d, 1min)', '100ms'))
+    const { code, err } = await runHere('rare', file, '--level', 'web.inside', '--to', '11', '--jobs', '1')
+    expect([code, err]).toEqual([1, expect.stringContaining('--set clients.rate=20/s')])
+  })
+})
+
+it('does not pass a claim on runs that are shorter than the jobs of a rare class', async () => {
+  const file = study(
+    'exports',
+    `system:
+  clients: { part: open-clients, rate: 20/s, class: { small: 99.9998%, export: 0.0002% }, calls: web }
+  web: { part: station, servers: 2, work: exponential(10ms), byClass: { export: { work: 1h } } }
+run: { warmUp: 10s, horizon: 200s }
+claims: [{ claim: It is fast., expect: clients.meanLatency <= 50ms }]`,
+  )
+  await runHere('sweep', file, '--jobs', '1')
+  expect((await ask('check', file))[0].verdict).toBe('UNDECIDED')
+})
+
+it('names what plan does not derive again', async () => {
+  const file = study(
+    'slower',
+    `system:
+  clients: { part: open-clients, rate: 5/s, calls: web }
+  web: { part: station, servers: 2 }
+derive: { web.work: "exponential(0.02 * clients.rate)" }
+run: { warmUp: 20s, horizon: 100s }`,
+  )
+  const { doubts } = await ask(
+    'plan',
+    file,
+    '--load',
+    '2x',
+    '--until',
+    'clients.meanLatency <= 400ms',
+    '--at-most',
+    '20',
+  )
+  expect(doubts).toContainEqual(expect.stringContaining('web.work is derived from the usual rate'))
+})
+
+describe('a calibration of M/M/1 with 10 ms of work', () => {
+  const text = `system:
+  clients: { part: open-clients, rate: 40/s, calls: web }
+  web: { part: station, work: exponential(8ms) }
+`
+  const calibrate = (rows: string, more = '', ...words: string[]) => {
+    writeFileSync('measured.csv', `rate,throughput,meanLatency,success\n${rows.replaceAll(' ', '\n')}\n`)
+    const options = '--measured measured.csv --unknown web.work --requests 4000 --no-chart --jobs 1'.split(' ')
+    return runHere('calibrate', study('mm1', text + more), ...options, ...words)
+  }
+  const light = '20,20,12.5ms,1 40,40,16.7ms,1'
+
+  it.each([
+    ['fits its own values', `${light} 60,60,25ms,0.9995`, 0, 'The model fits'],
+    ['misses a collapse', `${light} 60,52,9s,1`, 2, 'and the overload'],
+    ['misses failures', `${light} 60,59.5,25ms,0.992`, 2, 'Add what makes requests fail'],
+    ['is undecided on noise', `${light} 60,60,60ms,1 60,60,400ms,1`, 2, 'too noisy'],
+  ])('%s', async (_, rows, expected, said) => {
+    const { code, out, err } = await calibrate(rows)
+    expect([code, out + err]).toEqual([expected, expect.stringContaining(said)])
+  })
+
+  it('writes no study that varies its unknown', async () => {
+    const { code, err } = await calibrate(light, 'vary: { web.work: [2ms, 3ms] }', '--out', 'varied.yaml')
+    expect([code, err]).toEqual([1, expect.stringContaining('Take it out of "vary"')])
+  })
+
+  it('leaves check, best and rare undecided beyond its measurements', async () => {
+    const file = study(
+      'beyond',
+      `${text}vary: { web.servers: [1, 2] }
+run: { warmUp: 5s, horizon: 50s }
+claims: [{ claim: It is fast., expect: clients.meanLatency <= 1s }]
+calibrated: { load: clients.rate, range: [10/s, 20/s], fit: fits, showsCapacity: true }`,
+    )
+    const best = await runHere('best', file, '--metric', 'clients.meanLatency', '--within', '5%', '--jobs', '1')
+    expect([best.code, best.err]).toEqual([2, expect.stringContaining('above the range')])
+    expect((await ask('check', file))[0]).toMatchObject({ verdict: 'UNDECIDED' })
+    const rare = await ask(
+      'rare',
+      file,
+      '--set',
+      'web.servers=1',
+      '--level',
+      'web.inside',
+      '--to',
+      '8',
+      '--effort',
+      '20',
+    )
+    expect([rare.code, rare.answers[0].warnings[0]]).toEqual([2, expect.stringContaining('above the range')])
+  })
+})

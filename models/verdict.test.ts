@@ -100,6 +100,11 @@ describe('the verdict on a share', () => {
     expect(verdictOf({ expected: 1, mean: 1, halfWidth: 0, isShare: true })).toBe('agrees')
   })
 
+  it('does not refute a rare event by runs that have not seen it', () => {
+    expect(verdictOf({ expected: 0.99999, mean: 1, halfWidth: 0, isShare: true })).toBe('undecided')
+    expect(verdictOf({ expected: 0.9, mean: 1, halfWidth: 0, isShare: true })).toBe('disagrees')
+  })
+
   it('does not apply to other ratios', () => {
     expect(verdictOf({ expected: 1, mean: 1.005, halfWidth: 0.001 })).toBe('agrees')
   })

@@ -82,6 +82,8 @@ export function judgeMean(expectation: Expectation, evidence: Evidence): Judgeme
     // One counterexample refutes "never" and "always". Other metrics may scatter around 0.
     return !isShare && isInside(expected) ? undecided(reason, 1) : { verdict: 'disagrees', tolerance, reason }
   }
+  const isUnseen = isShare && !varies && (mean === 0 || mean === 1) && Math.abs(expected - mean) <= negligible
+  if (isUnseen && !isTolerated(expected)) return undecided('no run has seen the event', Infinity)
   if (!isTolerated(expected) && !isInside(expected)) return { verdict: 'disagrees', tolerance }
 
   // A proportion of runs has an interval even if no run saw the event.

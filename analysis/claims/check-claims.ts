@@ -85,7 +85,7 @@ function designPoints(
 }
 
 function checkClaim(
-  { confidence, factors }: StudyDescription,
+  { confidence, factors, doubts = [] }: StudyDescription,
   points: readonly Point[],
   claim: StudyClaim,
   read: ReadClaim,
@@ -95,8 +95,17 @@ function checkClaim(
   const groups = placesOf(points, read, claim, names)
   const count = groups.length * relations.length
   const options = { confidence, places: count, near }
-  const places = groups.flatMap((group) => relations.map((relation) => checkPlace(group, relation, options)))
+  const places = groups
+    .flatMap((group) => relations.map((relation) => checkPlace(group, relation, options)))
+    .map((place) => doubted(place, doubts))
   return { claim: claim.claim, expect: claim.expect, ...both(places), places }
+}
+
+/** A doubt about the study leaves every verdict open. Its first sentence says why. */
+function doubted(place: CheckedPlace, [doubt]: readonly string[]): CheckedPlace {
+  if (doubt === undefined || place.verdict === 'UNDECIDED') return place
+  const why = doubt.split('. ')[0]!.replace(/^\w/, (first) => first.toLowerCase())
+  return { ...place, verdict: 'UNDECIDED', reason: `${place.verdict} in these runs, but ${why}` }
 }
 
 interface Group {

@@ -23,7 +23,7 @@ export interface LoadNoise {
 type Sizes = readonly [measurement: number, own: number, shared: number]
 
 /** The length that is assumed of a measurement that does not state it, give or take a factor of 60. */
-const usualRequests = 10_000
+export const usualRequests = 10_000
 const trivialVariance = 0.05 * 0.05
 
 export function noiseOf(loads: readonly Load[], simulated: readonly Simulated[]): LoadNoise[] {

@@ -12,13 +12,19 @@ import { roundedQuantity } from '../../models/contract/quantity.ts'
 import { theoryValues } from '../design/theory.ts'
 import { loadText } from './doubts.ts'
 import type { Vector } from './matrix.ts'
-import type { LoadNoise } from './noise.ts'
+import { type LoadNoise, usualRequests } from './noise.ts'
 import { type Effort, offsetOf, requestsIn, type RunLength, type Simulator, specsAt, windowAt } from './simulator.ts'
 import type { Subject } from './subject.ts'
 import type { Load, Target } from './targets.ts'
 
 /** A simulated value may be off by this share, or by this many standard errors of the measurement if that is more. */
 const tolerance = { share: 0.2, errors: 3 }
+/** Failures of less than this share of the requests need not be in the model. */
+const fewFailures = 0.001
+/** A measurement that is so noisy that it allows a value off by this factor shows no fit. */
+const tooNoisy = 2
+/** Where the system was overloaded, the model must not serve more than this share of the load. */
+const fallsBehind = 0.97
 /** While a load is undecided, it gets these multiples of the requests of a setting. */
 const multiples = [1, 4, 16, 64]
 
@@ -33,8 +39,8 @@ interface Judged extends Judgement {
   readonly load: Load
   readonly target: Target
   readonly estimate: number
-  /** Of a run that failed. */
-  readonly error: string | undefined
+  /** What to do if no further runs would decide; the error of a run that failed. */
+  readonly remedy: string | undefined
 }
 
 export async function judgeFit(simulator: Simulator, point: Vector, noise: readonly LoadNoise[]): Promise<FitVerdict> {
@@ -80,13 +86,26 @@ async function judgeLoad(
   const error = records.find(({ stop }) => stop === 'error')?.error
   return load.targets.map((target, t): Judged => {
     const [row, formula] = summary.filter(({ metric }) => metric === target.metric)
-    const near = rangeNear(target, measurement[t]!)
+    const near = rangeNear(load, target, measurement[t]!)
     const holds = (_: unknown, ranges: Readonly<Record<string, Range>>): boolean | undefined => {
       const { low, high } = ranges[target.metric]!
       return low > near.high || high < near.low ? false : (low >= near.low && high <= near.high) || undefined
     }
-    const judgement = judge({ holds }, [{ ...row!, closedForm: formula?.estimate }])
-    return { ...judgement, load, target, estimate: row!.estimate, error }
+    const { quantile, best } = metrics.find(({ name }) => name === target.metric) ?? {}
+    // Where the measurement allows no failures at all, runs without any agree with it.
+    const flags = row!.flags.filter((flag) => near.high < 1 || !flag.startsWith('AT-LEAST='))
+    const judgement = judge({ holds }, [{ ...row!, flags, quantile, best, closedForm: formula?.estimate }])
+    const judged = { ...judgement, load, target, estimate: row!.estimate, remedy: error }
+    const isAllowed = near.low <= judged.estimate && judged.estimate <= near.high
+    if (!isAllowed || off(judged) < math.ln(tooNoisy)) return judged
+    return {
+      load,
+      target,
+      estimate: judged.estimate,
+      verdict: 'undecided',
+      reason: 'the measurement is too noisy',
+      remedy: 'Measure for longer.',
+    }
   })
 }
 
@@ -94,36 +113,50 @@ async function judgeLoad(
  * The simulated values that agree with a measured one. Success is judged by its failures.
  * @param noise the standard error of the logarithm of the measured value
  */
-function rangeNear(target: Target, noise: number): Range {
-  const { metric, value, isTrivial } = target
+function rangeNear(load: Load, target: Target, noise: number): Range {
+  const { value } = target
   const offset = offsetOf(target)
-  const around = (centre: number, factor: number): number[] =>
-    [1 / factor, factor].map((by) => (centre + offset) * by - offset)
-  const ends = /(^|\.)success$/.test(metric)
-    ? [...around(Math.max(0.01, 1 - value), 1 + tolerance.share).map((failures) => 1 - failures), isTrivial ? 1 : value]
-    : around(value, 1 + tolerance.share)
-  const all = [...ends, ...around(value, math.exp(tolerance.errors * noise))]
-  return { low: smallest(all), high: largest(all) }
+  const around = (factor: number): number[] => [1 / factor, factor].map((by) => (value + offset) * by - offset)
+  const ofCount = (): number => tolerance.errors * Math.sqrt((1 - value) / (load.requests ?? usualRequests))
+  const ends = isSuccess(target)
+    ? [tolerance.share * (1 - value), fewFailures, ofCount()].flatMap((by) => [value - by, value + by])
+    : around(1 + tolerance.share)
+  const all = [...ends, ...around(math.exp(tolerance.errors * noise))]
+  return {
+    low: smallest(all),
+    high: Math.min(largest(all), isBehind(load, target) ? fallsBehind * load.level : Infinity),
+  }
 }
 
+const isSuccess = ({ metric }: Target): boolean => /(^|\.)success$/.test(metric)
+const isBehind = ({ isOverloaded }: Load, { metric }: Target): boolean =>
+  isOverloaded && /(^|\.)throughput$/.test(metric)
+const off = ({ estimate, target }: Judged): number =>
+  Math.abs(math.ln((estimate + offsetOf(target)) / (target.value + offsetOf(target)))) || 0
+
 function verdictOf(subject: Subject, all: readonly Judged[]): FitVerdict {
-  const off = ({ estimate, target }: Judged): number =>
-    Math.abs(math.ln((estimate + offsetOf(target)) / (target.value + offsetOf(target)))) || 0
   const worstFirst = (verdict: Verdict): Judged[] =>
     all.filter((one) => one.verdict === verdict).toSorted((a, b) => off(b) - off(a))
   const values = ({ load, target, estimate }: Judged): string => {
-    const shown = (value: number): string => (Number.isNaN(value) ? 'unknown' : roundedQuantity(value, target.unit))
+    const digits = isSuccess(target) ? 4 : undefined
+    const shown = (value: number): string =>
+      Number.isNaN(value) ? 'unknown' : roundedQuantity(value, target.unit, digits)
     return `At ${loadText(subject, load.level)}, ${target.metric} is ${shown(estimate)} in the simulation and ${shown(target.value)} in the measurement`
   }
   const [missed, open] = [worstFirst('fails'), worstFirst('undecided')]
   if (missed.length > 0) {
-    const warning = `The model does not fit: it misses ${missed.length} of ${all.length} measured values by more than ${percent(tolerance.share)}. ${values(missed[0]!)}. Do not rely on the values or their intervals. Add an unknown, such as the shape of a distribution (NAME.cv), or a part that the model lacks.`
+    const [worst] = missed as [Judged]
+    const how = isBehind(worst.load, worst.target) ? ', and the overload' : ` by more than ${percent(tolerance.share)}`
+    const lacks = isSuccess(worst.target)
+      ? 'Add what makes requests fail, such as a fault of the kind fail, or leave success out of the measurements.'
+      : 'Add an unknown, such as the shape of a distribution (NAME.cv), or a part that the model lacks.'
+    const warning = `The model does not fit: it misses ${missed.length} of ${all.length} measured values${how}. ${values(worst)}. Do not rely on the values or their intervals. ${lacks}`
     return { verdict: 'fails', warning }
   }
   if (open.length === 0) return { verdict: 'holds' }
-  const { reason, wants, error } = open[0]!
+  const { reason, wants, remedy: other } = open[0]!
   const longer = subject.hasFaults ? 'Longer or more runs under "run"' : 'More --requests'
-  const remedy = wants === undefined ? error : `${longer} may decide it.`
+  const remedy = wants === undefined ? other : `${longer} may decide it.`
   const warning = `It is undecided whether the model is within ${percent(tolerance.share)} of ${open.length} of ${all.length} measured values. ${values(open[0]!)}: ${reason}. ${remedy ?? ''}`
   return { verdict: 'undecided', warning: warning.trim() }
 }

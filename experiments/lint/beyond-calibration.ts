@@ -1,4 +1,5 @@
-import { studyDoubts } from '../study/calibrated.ts'
+import { calibrationDoubts } from '../study/calibrated.ts'
+import { studyDoubts } from '../study/doubts.ts'
 import type { LintRule } from './rule.ts'
 
 export const beyondCalibration: LintRule = {
@@ -6,6 +7,6 @@ export const beyondCalibration: LintRule = {
   severity: 'warning',
   why: 'A calibrated model describes the real system only if it fits, and only as far as the measurements reach.',
   find({ study }, report) {
-    for (const text of studyDoubts(study)) report(['calibrated'], text)
+    for (const text of studyDoubts(study, calibrationDoubts)) report(['calibrated'], text)
   },
 }

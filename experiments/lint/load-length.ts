@@ -1,5 +1,5 @@
 import { groupBy } from '../../analysis/group-by.ts'
-import type { ArrivalPattern } from '../../models/definition.ts'
+import { type ArrivalPattern, isPattern } from '../../models/contract/arrival-kinds.ts'
 import type { PlainValue } from '../../models/contract/parameter.ts'
 import { isChanging, mostClients } from '../../models/contract/population.ts'
 import { roundedQuantity } from '../../models/contract/quantity.ts'
@@ -24,9 +24,6 @@ function found(
     return text === undefined ? [] : [{ name, text }]
   })
 }
-
-const isPattern = (value: unknown): value is ArrivalPattern =>
-  typeof value === 'object' && value !== null && 'peak' in value && 'rates' in value
 
 /** The same for a number of clients that changes. */
 function ofPopulation(name: string, value: unknown, horizon: number): string | undefined {

@@ -17,7 +17,7 @@ describe('a load', () => {
     expect(() => readLoad(text)).toThrow('3x'),
   )
 
-  const given = { clients: ['shoppers'], window: { warmUp: 60, horizon: 900 }, usualRate: 100 }
+  const given = { clients: ['shoppers'], window: { warmUp: 60, isStated: true, horizon: 900 }, usualRate: 100 }
   const crash = { kind: 'crash', parts: ['web'], at: 300 } as const
   const load = { kind: 'load', parts: ['shoppers'], by: 2, at: 120, for: 60 } as const
 

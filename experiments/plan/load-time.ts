@@ -23,7 +23,7 @@ interface Given {
   readonly lasts?: number | undefined
   readonly clients: readonly string[]
   /** When the runs of the study are measured, s. */
-  readonly window: { readonly warmUp: number; readonly horizon: number }
+  readonly window: { readonly warmUp: number; readonly horizon: number; readonly isStated: boolean }
   /** Requests per second without the extra load; undefined for closed-loop clients. */
   readonly usualRate: number | undefined
 }
@@ -65,13 +65,18 @@ export function loadOfFaults(faults: readonly PartFault[], given: Given): Load {
 }
 
 /** From the first to the last moment of some loads; the whole measurement, where these are drawn, come again or never end. */
-function timeOf(loads: readonly PartFault[], { warmUp, horizon }: Given['window']): { at: number; until: number } {
+function timeOf(loads: readonly PartFault[], window: Given['window']): { at: number; until: number } {
+  const { warmUp, horizon, isStated } = window
   const spans = loads.map((fault) => {
     const { at = 0, for: lasts } = fault
     return endsOnce(fault) ? [at, at + Number(lasts)] : [warmUp, horizon]
   })
-  const at = Math.max(warmUp, smallest(spans.map(([from]) => from!)))
-  const until = Math.min(horizon, largest(spans.map(([, to]) => to!)))
+  const [first, last] = [smallest(spans.map(([from]) => from!)), largest(spans.map(([, to]) => to!))]
+  if (spans.length > 0 && isStated && first >= horizon)
+    throw new Error(
+      `The load of the study begins at ${first} s, and its runs end at ${horizon} s. Give a longer --horizon.`,
+    )
+  const [at, until] = isStated ? [Math.max(warmUp, first), Math.min(horizon, last)] : [first, last]
   return spans.length > 0 && until > at ? { at, until } : { at: warmUp, until: horizon }
 }
 

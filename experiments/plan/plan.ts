@@ -10,6 +10,7 @@ import type { Objective } from '../cheapest/objective.ts'
 import { allowed, criterionOf, type CriterionWords } from '../cheapest/question.ts'
 import type { Steps } from '../cheapest/sequential-test.ts'
 import { calibrationDoubts } from '../study/calibrated.ts'
+import { doubtsAt } from '../study/doubts.ts'
 import type { StudyOptions } from '../sweep/run-study.ts'
 import { limitsOf } from './limits.ts'
 import { sizesOf } from './places.ts'
@@ -74,7 +75,7 @@ export async function plan(scenario: Scenario, options: PlanOptions): Promise<Pl
   function* steps() {
     const sizing = yield* findSizes(question, onStep)
     const [cheapest] = sizing.enough
-    const unsupported = calibrationDoubts(study, (cheapest ?? sizing.now).test.point!.parameters)
+    const unsupported = doubtsAt(study, (cheapest ?? sizing.now).test.point!.parameters, setting.statesWindow)
     if (cheapest !== undefined && unsupported.length === 0) onStep('Finding the highest sustainable load')
     const margin = cheapest !== undefined && unsupported.length === 0 ? yield* marginOf(question, cheapest) : undefined
     const isAfter = load.ends && sizing.now.test.fails
@@ -132,6 +133,10 @@ function doubtsOf(sizing: Sizing, { scenario, margin }: { scenario: Scenario; ma
       ({ parameter }) =>
         `The study derives ${parameter} from the load, so the current sizes have ${setting.values[parameter]} of them in place of ${usual.values[parameter]}. To keep it: --set ${parameter}=${usual.values[parameter]}.`,
     ),
+    ...(load.by === 1 ? [] : followingRate(scenario)).map(
+      (name) =>
+        `${name} is derived from the usual rate, and keeps that value under the planned load. To derive it again, give the rate with --set in place of --load.`,
+    ),
     ...leftOut.map(
       ({ kind, parts, at = 0 }) =>
         `The ${kind} fault of ${list(parts)} at ${time(at)} is left out: the plan covers only the load, from ${time(load.at)} to ${time(load.until)}. Move the fault into that time, or omit --for.`,
@@ -151,6 +156,13 @@ function doubtsOf(sizing: Sizing, { scenario, margin }: { scenario: Scenario; ma
       ? ['The headroom lies beyond what was measured for the calibration, and holds for the model alone.']
       : []),
   ]
+}
+
+/** What a study derives from the rate of some clients. A load multiplies their arrivals, and leaves that parameter as it is. */
+function followingRate({ study, usual, clients }: Scenario): string[] {
+  const derived = Object.entries(study.content.derive ?? {})
+  const rates = clients.map((part) => `${part}.rate`).filter((name) => name in usual.values)
+  return derived.flatMap(([name, text]) => (rates.some((rate) => JSON.stringify(text).includes(rate)) ? name : []))
 }
 
 /** How closely the headroom is searched, the highest multiple of the planned load that is tried, and the most replications of a load. */

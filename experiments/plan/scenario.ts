@@ -82,7 +82,8 @@ export async function scenarioOf(file: string, options: ScenarioOptions): Promis
   }
   const { faults = [] } = resolveParameters(study.model, usual.values).resolved as { faults?: readonly PartFault[] }
   const usualRate = rateOf(usual, kinds)
-  const asked = loadOfFaults(faults, { ...options, clients, window: usual.description, usualRate })
+  const window = { ...usual.description, isStated: usual.statesWindow }
+  const asked = loadOfFaults(faults, { ...options, clients, window, usualRate })
   const known = { study, kinds, clients, usual, usualRate, load: asked, files: [...read].sort() }
   const measured = asked.isPermanent ? usual : settingWith({ warmUp: `${asked.at}s`, horizon: `${asked.until}s` })
   const setting = measured.at(underLoad(known, asked.by))
@@ -93,7 +94,7 @@ export async function scenarioOf(file: string, options: ScenarioOptions): Promis
     (one) =>
       one.kind !== 'load' &&
       isOutside(one, load.at, load.until) &&
-      !isOutside(one, usual.description.warmUp, usual.description.horizon),
+      (usual.statesWindow ? !isOutside(one, usual.description.warmUp, usual.description.horizon) : !load.isPermanent),
   )
   return {
     ...known,

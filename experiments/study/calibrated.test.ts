@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { resolveParameters } from '../../models/contract/resolve.ts'
-import { calibrationDoubts, studyDoubts } from './calibrated.ts'
+import { calibrationDoubts } from './calibrated.ts'
+import { studyDoubts } from './doubts.ts'
 import { parseStudy } from './files/load-study.ts'
 import type { Study } from './study.ts'
 

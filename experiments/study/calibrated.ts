@@ -3,7 +3,6 @@
  * about a setting beyond it carries the sentences that are made here.
  */
 import { largest } from '../../analysis/extremes.ts'
-import { groupBy } from '../../analysis/group-by.ts'
 import { list, percent } from '../../analysis/methods/words.ts'
 import type { Law } from '../../engine/index.ts'
 import type { ArrivalPattern } from '../../models/contract/arrival-kinds.ts'
@@ -29,7 +28,11 @@ const margin = 1.02
  * @param values every parameter
  * @returns nothing for a study that is not calibrated, and for a setting that the measurements of a good fit cover
  */
-export function calibrationDoubts({ content: { calibrated }, model }: Study, values: Assignment): string[] {
+export function calibrationDoubts(
+  { content, model }: Pick<Study, 'model'> & Partial<Pick<Study, 'content'>>,
+  values: Assignment,
+): string[] {
+  const { calibrated } = content ?? {}
   if (calibrated === undefined) return []
   const { load, range, fit, showsCapacity, utilisation = {} } = calibrated
   const { resolved } = resolveParameters(model, values)
@@ -47,15 +50,6 @@ export function calibrationDoubts({ content: { calibrated }, model }: Study, val
     fit !== 'fits' && fitText(calibrated),
     !showsCapacity && beyond !== false && noCapacityText(calibrated, `how the system behaves ${beyond}`),
   ].filter((text) => text !== false)
-}
-
-/** The doubts at all design points of a study, each once. */
-export function studyDoubts(study: Study): string[] {
-  const { points } = study
-  const all = points.flatMap((point) => calibrationDoubts(study, point))
-  return [...groupBy(all, (text) => text)].map(([text, { length }]) =>
-    length === points.length ? text : `${text} (At ${length} of ${points.length} design points.)`,
-  )
 }
 
 function rangeText({ load, range: [lowest, highest], think }: Calibrated): string {

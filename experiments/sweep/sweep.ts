@@ -25,7 +25,7 @@ import { saveInputs } from '../store/input-files.ts'
 import { Journal } from '../store/journal.ts'
 import type { Shard } from '../store/shard.ts'
 import { withStoredIds } from '../store/stored-ids.ts'
-import { studyDoubts } from '../study/calibrated.ts'
+import { studyDoubts } from '../study/doubts.ts'
 import { controlHint } from './control-hint.ts'
 import type { Findings } from './findings.ts'
 import { measuredOfSweep } from './measured-of-sweep.ts'
@@ -125,7 +125,7 @@ export async function sweep(asked: AllocatedStudy, options: SweepOptions): Promi
   }
 }
 
-/** In its description, the doubts about a calibrated study reach the manifest and the captions of the charts. */
+/** In its description, the doubts about a study reach the manifest and the captions of the charts. */
 function withDoubts(study: AllocatedStudy): AllocatedStudy {
   const doubts = studyDoubts(study)
   return doubts.length === 0 ? study : { ...study, description: { ...study.description, doubts } }

@@ -182,3 +182,7 @@ function ratesOfLog(times: readonly number[], end: number): Schedule {
   for (const time of times) counts[Math.min(intervals - 1, Math.floor(time / length))]!++
   return new Schedule([...counts.map((count, i) => [i * length, count / length] as const), [end === 0 ? 1 : end, 0]])
 }
+
+/** Whether the value of a parameter is an arrival process. */
+export const isPattern = (value: unknown): value is ArrivalPattern =>
+  typeof value === 'object' && value !== null && 'peak' in value && 'rates' in value

@@ -1,7 +1,7 @@
 import { largest, smallest } from '../../analysis/extremes.ts'
 import { list } from '../../analysis/methods/words.ts'
 import type { Limit } from '../../experiments/limit/find-limit.ts'
-import { calibrationDoubts } from '../../experiments/study/calibrated.ts'
+import { doubtsAt } from '../../experiments/study/doubts.ts'
 import { activeFaults } from '../../models/contract/parts/faults-of-system.ts'
 import { resolveParameters } from '../../models/contract/resolve.ts'
 import { valueInWords } from '../words.ts'
@@ -31,7 +31,7 @@ export function tellLimit(answer: Answer): Told {
   const [it, holds] = [subjectOf(answer), verbOf(answer)]
   const values = probes.map(({ value }) => value)
   const { point } = (probes.find(({ value }) => value === holdsAt) ?? probes[0]!).test
-  const unsupported = calibrationDoubts(setting.study, point!.parameters)
+  const unsupported = doubtsAt(setting.study, point!.parameters)
   const first = unsupported.length === 0 ? '' : `Undecided. ${unsupported.join(' ')} In the model alone: `
   const doubt = verdict === 'undecided' ? ` ${whyUndecided(limit)}` : limit.doubts.map((text) => ` ${text}`).join('')
   const told = (before: string, value: number, after: string, number = figure(value)): Told => ({

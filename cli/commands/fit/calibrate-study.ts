@@ -142,6 +142,13 @@ async function own(name: string, { loads }: Measurements, { unknown = [], out }:
     throw new Error(`Name the parameters to find with --unknown, such as web.work,database.servers.`)
   if (out !== undefined && !isYaml(study.file))
     throw new Error(`--out needs a study in YAML, and ${study.file} is a module. Leave it out, and copy the values.`)
+  const isVaried = (one: string): boolean =>
+    Object.keys(study.content.vary ?? {}).some((name) => one === name || one.startsWith(`${name}.`))
+  const varied = unknowns.find(isVaried)
+  if (out !== undefined && varied !== undefined)
+    throw new Error(
+      `--out cannot write the value of ${varied}, because ${study.file} varies it. Take it out of "vary".`,
+    )
   return { study, text: textOf(study.file, 'study '), unknowns, loads, files: [...read] }
 }
 
@@ -153,8 +160,6 @@ function write(out: string, { text, study, files }: Given, found: Calibration, o
   writeWholeFile(out, calibratedText(text, study, found, further))
   const missing = takeAlong(study.file, files, dirname(out))
   if (missing.length > 0) warn(`${out} reads ${missing.join(', ')}, which could not be copied to its folder.`)
-  const varied = Object.keys(found.values).filter((name) => Object.hasOwn(study.content.vary ?? {}, name))
-  if (varied.length > 0) warn(`${out} still varies ${varied.join(', ')}: its calibrated value is not written.`)
   note(`Study: ${out}`)
 }
 

@@ -54,7 +54,7 @@ async function describe(given: string, options: { set: string[] }): Promise<void
     const { withFormulas, withSet } = await import('./describe-formulas.ts')
     const asked = withSet(study, set)
     if (study.content.calibrated !== undefined)
-      (await import('../../../experiments/study/calibrated.ts')).studyDoubts(asked).forEach(warn)
+      (await import('../../../experiments/study/doubts.ts')).studyDoubts(asked).forEach(warn)
     const described = withFormulas(factsOf(study.model, [], study.description), asked)
     return tell(given, study.model.name, described, study.content.claims ?? [])
   }

@@ -45,7 +45,7 @@ export async function checkAndReport(target: string, options: CheckOptions): Pro
   study.doubts?.forEach(warn)
   const verdicts = checked.map(({ verdict }) => verdict)
   if (verdicts.includes('FAIL')) process.exitCode = exitCodes.disagrees
-  else if (verdicts.includes('UNDECIDED') || study.doubts !== undefined) process.exitCode = exitCodes.incomplete
+  else if (verdicts.includes('UNDECIDED')) process.exitCode = exitCodes.incomplete
 }
 
 /** Only the journal, if there is one, knows how short the runs are. */

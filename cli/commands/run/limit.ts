@@ -52,7 +52,10 @@ async function limit(name: string, options: LimitOptions): Promise<void> {
   const made = await searching(study, options, (running) => findLimit(study, question, running))
   if (made === undefined) return
   const { test } = made.probes.find(({ value }) => value === made.holdsAt) ?? made.probes[0] ?? {}
-  const unsupported = await beyondCalibration(study, test?.point?.parameters)
+  const { missedByDefault } = await import('../../../experiments/study/doubts.ts')
+  const at = test?.point?.parameters ?? study.values
+  const missed = study.statesWindow ? [] : missedByDefault(study.model, at)
+  const unsupported = [...(await beyondCalibration(study, at)), ...missed]
   const end = (patternOf(study, vary)?.end ?? Infinity) / made.mean
   const ends = `At this load the log ends at t=${Number(end.toPrecision(3))} s and arrivals stop: use a shorter --horizon.`
   const doubts = [...made.doubts, ...(end < study.description.horizon ? [ends] : [])]

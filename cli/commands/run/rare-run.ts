@@ -12,6 +12,7 @@ import { sentenceOf } from '../../../experiments/rare/framing/sentence.ts'
 import { readWords } from '../../../experiments/rare/framing/words.ts'
 import { shownNumber } from '../../../experiments/rare/levels/shown.ts'
 import { vocabularyOf } from '../../../experiments/rare/levels/vocabulary.ts'
+import { calibrationDoubts } from '../../../experiments/study/calibrated.ts'
 import { assignments } from '../../options/assignments.ts'
 import { interruptible } from '../../terminal/interrupt.ts'
 import { ProgressLine } from '../../terminal/progress.ts'
@@ -41,12 +42,15 @@ export async function rare(name: string, options: RareCommand): Promise<void> {
   if (options.list === true) return print(levelList(vocabulary.quantities, options.json === true))
   const given = requestOf(subject, options)
   readWords(vocabulary, given.words)
+  if (subject.content?.run?.replications !== undefined && options.replications === undefined)
+    note('The replications of the study are those of plain runs; --replications sets those of splitting.')
   const usesBudget = options.budget !== undefined && (options.precision ?? options.replications) === undefined
   const request = usesBudget ? { ...given, precision: 0 } : given
   const folder = join(options.out ?? join('results', ...subject.name.split('/')), 'rare')
   const journal = openJournal(folder, model, options.fresh === true)
   try {
     const { answers, frames, isInterrupted } = await attend(subject, request, journal, options)
+    if (points.some((point) => calibrationDoubts(subject, point).length > 0)) process.exitCode = exitCodes.incomplete
     if (answers.every(({ problem }) => problem !== undefined)) {
       if (isInterrupted) return stop(`Stopped before the first estimate. What was finished is saved in ${folder}.`)
       const [{ problem, factors }] = answers as [RareAnswer]

@@ -139,6 +139,9 @@ async function best(name: string, options: BestOptions & { metric: string; withi
     row.metric === metric && candidates.has(row.point) && row.flags.some((flag) => /^(MISSING|FAILED)=/.test(flag))
   if (result.summary.some(isLacking))
     warn(`Some runs of the remaining candidates have no ${metric} and are not compared (see summary.csv).`)
+  const { doubts = [] } = result.description
+  doubts.forEach(warn)
+  if (doubts.length > 0) process.exitCode = exitCodes.incomplete
   if (found.best !== undefined) return
   note(`Not found after ${atMost} replications: allow more with --at-most, or a larger --within.`)
   process.exitCode = exitCodes.incomplete

@@ -2,7 +2,7 @@ import { list, many } from '../../../analysis/methods/words.ts'
 import type { CheapestQuestion } from '../../../experiments/cheapest/read-question.ts'
 import { mostTried, type Search } from '../../../experiments/cheapest/search.ts'
 import type { Trial } from '../../../experiments/cheapest/trial.ts'
-import { calibrationDoubts } from '../../../experiments/study/calibrated.ts'
+import { doubtsAt } from '../../../experiments/study/doubts.ts'
 import { designText, figuresText, settingsText, whyNot } from './cheapest-words.ts'
 
 /** What the reader of the answers should know. Of several searches, only the first with each kind of doubt is described. */
@@ -64,8 +64,8 @@ function caveats(_: CheapestQuestion, { answer }: Search): string[] {
   return answer?.caveats ?? []
 }
 
-/** Why the measurements behind a calibrated study do not support the answer of a search. */
-export function beyondCalibration({ study }: CheapestQuestion, search: Search): string[] {
+/** Why the calibration or the default runs of a study do not support the answer of a search. */
+export function whyUnsupported({ study, statesWindow }: CheapestQuestion, search: Search): string[] {
   const { point } = search.answer ?? search.trials.findLast((trial) => trial.point !== undefined) ?? {}
-  return point === undefined ? [] : calibrationDoubts(study, point.parameters)
+  return point === undefined ? [] : doubtsAt(study, point.parameters, statesWindow)
 }

@@ -5,7 +5,7 @@ import type { Search } from '../../../experiments/cheapest/search.ts'
 import type { Trial } from '../../../experiments/cheapest/trial.ts'
 import { largest } from '../../../analysis/extremes.ts'
 import { right, table } from '../../terminal/table.ts'
-import { beyondCalibration, doubtsOf } from './cheapest-doubts.ts'
+import { doubtsOf, whyUnsupported } from './cheapest-doubts.ts'
 import { designText, figuresText, figureText, settingsText, whyNot } from './cheapest-words.ts'
 
 const costText = (cost: number): string => String(Number(cost.toPrecision(8)))
@@ -120,7 +120,7 @@ export function asJson(question: CheapestQuestion, { searches, total, reused }: 
     return {
       at: space.scenario,
       cheapest: answer === undefined ? null : described(answer),
-      settled: search.isSettled && beyondCalibration(question, search).length === 0,
+      settled: search.isSettled && whyUnsupported(question, search).length === 0,
       rejected: nextTo(search).map(described),
       assumesMonotone: space.axes.flatMap(({ names }, i) => (space.isOrdered[i] ? names : [])),
       designs: space.size,
@@ -128,7 +128,7 @@ export function asJson(question: CheapestQuestion, { searches, total, reused }: 
     }
   })
   const asked = { minimise: cost.text, until: objective.expression.text, within: objective.within, confidence }
-  const unsupported = new Set(searches.flatMap((search) => beyondCalibration(question, search)))
+  const unsupported = new Set(searches.flatMap((search) => whyUnsupported(question, search)))
   const warnings = [...unsupported, ...doubtsOf(question, searches)]
   return { study: study.name, ...asked, results, runs: total, reused, warnings }
 }

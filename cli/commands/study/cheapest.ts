@@ -6,7 +6,7 @@ import { type ExecutorChoice, makeExecutor } from '../../options/executor-option
 import { withinBudget } from '../../options/search-options.ts'
 import { attended } from '../../terminal/attended.ts'
 import { exitCodes, note, print, warn } from '../../terminal/terminal.ts'
-import { beyondCalibration, doubtsOf } from './cheapest-doubts.ts'
+import { doubtsOf, whyUnsupported } from './cheapest-doubts.ts'
 import { asJson, inWords } from './cheapest-report.ts'
 import { ownFolder } from './own-folder.ts'
 
@@ -42,7 +42,7 @@ export async function cheapest(name: string, options: CheapestOptions): Promise<
   }).finally(() => executor.close?.())
   if (found === undefined) return
   const { total, reused, searches } = found
-  const unsupported = [...new Set(searches.flatMap((search) => beyondCalibration(question, search)))]
+  const unsupported = [...new Set(searches.flatMap((search) => whyUnsupported(question, search)))]
   if (options.json === true) print(JSON.stringify(asJson(question, found), undefined, 2))
   else {
     const simulated = searches.flatMap(({ trials }) => trials.filter(({ runs }) => runs.length > 0)).length

@@ -2,6 +2,7 @@ import { windowOf } from '../../../analysis/record.ts'
 import { shortHash } from '../../../models/contract/hash.ts'
 import { canonicalJson } from '../../design/canonical.ts'
 import { type DesignPoint, planSettings, pointsOf, specOf } from '../../design/plan.ts'
+import { calibrationDoubts } from '../../study/calibrated.ts'
 import type { PlannedStudy } from '../../study/planned.ts'
 import type { Framed } from '../framing/frame.ts'
 import type { Words } from '../framing/words.ts'
@@ -56,16 +57,15 @@ export async function ask(study: PlannedStudy, request: Request, around: Surroun
   const count = (finished: number, added: number): void => onProgress?.((done += finished), (wanted += added))
   try {
     return await Promise.all(
-      pointsOf(study).map(async (point, index) => ({
-        factors: Object.fromEntries(description.factors.map(({ name }) => [name, point.parameters[name]!])),
-        ...(await askAt(
-          study,
-          point,
-          request,
-          { ...around, onFramed: (framed) => around.onFramed?.(framed, index) },
-          count,
-        )),
-      })),
+      pointsOf(study).map(async (point, index) => {
+        const onFramed = (framed: Framed): void => around.onFramed?.(framed, index)
+        const answer = await askAt(study, point, request, { ...around, onFramed }, count)
+        return {
+          factors: Object.fromEntries(description.factors.map(({ name }) => [name, point.parameters[name]!])),
+          ...answer,
+          warnings: [...calibrationDoubts(study, point.parameters), ...answer.warnings],
+        }
+      }),
     )
   } finally {
     signal?.removeEventListener('abort', end)

@@ -11,7 +11,7 @@ import { readStudy, type Study } from '../../study/study.ts'
 import { withOverrides } from '../../study/with-overrides.ts'
 
 /** The design points that a question is asked of. */
-export interface Subject extends PlannedStudy {
+export interface Subject extends PlannedStudy, Partial<Pick<Study, 'content'>> {
   /** Of the study, or of the model. */
   readonly name: string
 }

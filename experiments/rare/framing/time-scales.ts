@@ -1,7 +1,7 @@
+import { type ArrivalPattern, isPattern } from '../../../models/contract/arrival-kinds.ts'
 import type { PartFault } from '../../../models/contract/faults/part-faults.ts'
 import type { SlowTime } from '../../../models/contract/slow-times.ts'
 import { needOf, type Pace } from '../../../models/contract/sufficient-window.ts'
-import type { ArrivalPattern } from '../../../models/definition.ts'
 import type { Built } from '../levels/quantity.ts'
 import type { Vocabulary } from '../levels/vocabulary.ts'
 import { survey } from './survey.ts'
@@ -17,8 +17,6 @@ export function whyUnsteady({ model, resolved }: Vocabulary): string | undefined
   }
   return undefined
 }
-
-const isPattern = (value: unknown): value is ArrivalPattern => Object(value) === value && 'isPoisson' in Object(value)
 
 const doesNotRepeat = ({ end, saidUntil, rates, isDrawn }: ArrivalPattern): boolean =>
   end < Infinity ||

@@ -41,14 +41,25 @@ export function slowTimes(parts: readonly SystemPart[], p: Values): SlowTime[] {
 
 /**
  * The times that jobs take, whatever is known of the load: service times, rounds of closed-loop clients, sessions, time-outs that lost
- * messages run into, bounded queues, and the time between two arrivals.
+ * messages run into, bounded queues, bursts, and the time between two arrivals.
  */
 export function jobTimes(graph: FlowGraph, p: Values): SlowTime[] {
   const behind = timesBehind(graph)
   const spares = sparesOf(graph)
   const losesMessages = [...graph.keys()].some((name) => Number(p[`${name}.loss`]) > 0)
-  const ofParts = [...graph.values()].flatMap(({ name, flow: { work = 0, patience = Infinity, clients, session } }) => {
+  const ofParts = [...graph.values()].flatMap((node) => {
+    const { name, flow } = node
+    const { work = 0, patience = Infinity, clients, session, pattern } = flow
     const times = [{ ...fading(`the service time of ${name}`, work), measure: (10 * work) / copiesOf(name, p) }]
+    // The mean work hides a rare class of long jobs.
+    for (const values of Object.values(valuesByClass(node, p)))
+      times.push(
+        goneAfter(`the service time of ${name}`, node.kind.flow?.({ ...ownValues(node, p), ...values }).work ?? 0),
+      )
+    if (pattern?.isDrawn === true && !pattern.isPoisson) {
+      const [calm] = pattern.rates.changes[1]!
+      times.push(failures(`the bursts of ${name}`, { up: calm, down: pattern.rates.period - calm }))
+    }
     const response = behind.get(name)!
     if (clients !== undefined) {
       // Where all clients start at once, that first burst is what a run is about.
