@@ -1,7 +1,7 @@
 import { appendFileSync, existsSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import type { RunRecord } from '../../analysis/record.ts'
 import { runId } from '../design/run-id.ts'
 import type { RunCode } from './code-hash.ts'
@@ -128,6 +128,10 @@ describe('a journal', () => {
 
   it('is open to one sweep at a time', () => {
     const journal = Journal.open(folder, identity)
+    // The test of the lock waits for its holder; here the clock jumps.
+    let now = 0
+    const clock = vi.spyOn(performance, 'now').mockImplementation(() => (now += 1000))
+    onTestFinished(() => clock.mockRestore())
     expect(() => Journal.open(folder, identity)).toThrow(`is in use by another sweep (process ${process.pid} on `)
     journal.close()
     Journal.open(folder, identity).close()

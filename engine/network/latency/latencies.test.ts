@@ -69,10 +69,8 @@ describe('the numbers of pairs', () => {
 
   it('never are 0 or 1', () => {
     const pairs = new PairDraws(stream('ends'))
-    for (let b = 1; b < 100_000; b++) {
-      const u = pairs.uniform01(0, b)
-      expect(u > 0 && u < 1).toBe(true)
-    }
+    const draws = Array.from({ length: 99_999 }, (_, i) => pairs.uniform01(0, i + 1))
+    expect(draws.filter((u) => !(u > 0 && u < 1))).toEqual([])
   })
 })
 

@@ -178,8 +178,9 @@ describe('a Waxman graph', () => {
     expect(Math.abs(topology.links / 2 - mean)).toBeLessThan(4 * Math.sqrt(variance))
     expect(Math.min(...x, ...y)).toBeGreaterThanOrEqual(0)
     expect(Math.max(...x, ...y)).toBeLessThan(10)
-    for (let link = 0; link < topology.links; link++)
-      expect(topology.latency[link]).toBe(0.5 + 2 * distance(topology.from[link]!, topology.to[link]!))
+    const isWrong = (link: number): boolean =>
+      topology.latency[link] !== 0.5 + 2 * distance(topology.from[link]!, topology.to[link]!)
+    expect(Array.from({ length: topology.links }, (_, link) => link).filter(isWrong)).toEqual([])
   })
 })
 

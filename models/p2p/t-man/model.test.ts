@@ -45,7 +45,8 @@ describe('targets', () => {
         expect(distance(a, a)).toBe(0)
         for (let b = 0; b < 25; b++) {
           expect(distance(a, b)).toBe(distance(b, a))
-          for (let c = 0; c < 25; c++) expect(distance(a, c)).toBeLessThanOrEqual(distance(a, b) + distance(b, c))
+          const detours = Array.from({ length: 25 }, (_, via) => distance(a, via) + distance(via, b))
+          expect(distance(a, b)).toBeLessThanOrEqual(Math.min(...detours))
         }
       }
     }

@@ -52,12 +52,13 @@ describe('a redraw', () => {
   it('chooses each of ten numbers equally often, and no number twice', () => {
     const counts = new Float64Array(10)
     const chosen = new Int32Array(3)
+    const sizes = new Set<number>()
     for (let node = 0; node < 20_000; node++) {
       redraw.begin(7, node, node % 5)
-      expect(redraw.sample(10, 3, chosen)).toBe(3)
-      expect(new Set(chosen).size).toBe(3)
+      sizes.add(redraw.sample(10, 3, chosen)).add(new Set(chosen).size)
       for (const number of chosen) counts[number]! += 1
     }
+    expect([...sizes]).toEqual([3])
     // 6000 each; standard deviation sqrt(20 000 x 0.3 x 0.7) = 65.
     for (const count of counts) expect(Math.abs(count - 6000)).toBeLessThan(4.5 * 65)
   })

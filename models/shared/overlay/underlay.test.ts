@@ -45,25 +45,25 @@ describe('a transit-stub internet', () => {
   })
 
   it('is either inside a stub domain, or climbs to the backbone twice and crosses it in steps of 100 ms', () => {
+    const locals: number[] = []
     for (let a = 0; a < hosts; a++) {
       for (let b = 0; b < a; b++) {
         const milliseconds = 1000 * between(a, b)
-        const local = milliseconds % 100
-        if (milliseconds <= 7.001) continue
-        // At most seven links of 1 ms in either stub domain, of eight routers each.
-        expect(local).toBeGreaterThan(19.999)
-        expect(local).toBeLessThan(34.001)
+        if (!(milliseconds <= 7.001)) locals.push(milliseconds % 100)
       }
     }
+    // At most seven links of 1 ms in either stub domain, of eight routers each.
+    expect(locals.filter((local) => !(local > 19.999 && local < 34.001))).toEqual([])
   })
 
   it('obeys the triangle inequality', () => {
+    let gain = 0
     for (let via = 0; via < 40; via++) {
       for (let a = 40; a < 80; a++) {
-        for (let b = 80; b < 120; b++)
-          expect(between(a, b)).toBeLessThanOrEqual(between(a, via) + between(via, b) + 1e-12)
+        for (let b = 80; b < 120; b++) gain = Math.max(gain, between(a, b) - between(a, via) - between(via, b))
       }
     }
+    expect(gain).toBeLessThanOrEqual(1e-12)
   })
 
   it('puts hosts 116 ms apart on average, as published', () => {
