@@ -33,8 +33,7 @@ export async function listModels(): Promise<ModelEntry[]> {
 
 /** Whether a model comes with the package. */
 export function isBundled(name: string): boolean {
-  // One look at the disk answers for most names; the list refuses other spellings of a path.
-  return existsSync(join(modelsFolder, name)) && findModels().some((entry) => entry.name === name)
+  return findModels(name).length > 0
 }
 
 /**
@@ -111,9 +110,12 @@ export function writeReadme(name: string, text: string): void {
   writeFileSync(join(modelFolder(name), 'README.md'), text)
 }
 
-function findModels(): ModelEntry[] {
+/** @param only the name of the one that is wanted; the folders are listed all the same, which refuses other spellings of its path */
+function findModels(only?: string): ModelEntry[] {
   return subfolders(modelsFolder)
+    .filter((area) => only?.startsWith(`${area}/`) ?? true)
     .flatMap((area) => subfolders(join(modelsFolder, area)).map((name) => ({ area, name: `${area}/${name}` })))
+    .filter(({ name }) => name === (only ?? name))
     .map(({ area, name }) => ({ area, name, file: join(modelsFolder, name, `model${extension}`) }))
     .filter(({ file }) => existsSync(file))
 }
@@ -124,7 +126,7 @@ function subfolders(folder: string): string[] {
 }
 
 function entryOf(name: string): ModelEntry {
-  const entry = findModels().find((candidate) => candidate.name === name)
+  const [entry] = findModels(name)
   if (entry !== undefined) return entry
   throw unknownModel(name)
 }

@@ -26,7 +26,8 @@ interface ShortStretches {
   law(n: number, m: number): Float64Array
 }
 
-const shortStretches = memoized(tabulate)
+/** The laws that are known for a reach: a table for more points continues that for fewer. */
+const knownLaws = memoized((_reach: number): Float64Array[] => [])
 /** More hops than any of these stretches takes with a probability that a double can tell from 0. */
 const SHORT_HOPS = 30
 /** Probabilities below this are left out. */
@@ -102,10 +103,11 @@ function poisson(mean: number, limit: number): Float64Array {
   return Float64Array.from({ length: limit + 1 }, (_, k) => math.exp(k * math.ln(mean) - mean - math.gammaln(k + 1)))
 }
 
-function tabulate(points: number, reach: number): ShortStretches {
-  const laws: Float64Array[] = []
+function shortStretches(points: number, reach: number): ShortStretches {
+  const laws = knownLaws(reach)
   const law = (n: number, m: number): Float64Array => laws[(n * (n + 1)) / 2 + m]!
   for (let n = 0; n <= points; n++) {
+    if (law(n, 0) !== undefined) continue
     const halves = Float64Array.from({ length: n + 1 }, (_, k) => fairCoins(n, k))
     for (let m = n; m >= 0; m--) {
       const index = (n * (n + 1)) / 2 + m
