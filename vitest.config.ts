@@ -8,12 +8,12 @@ const isCI = process.env['CI'] !== undefined
  */
 const exclude = ['**/*.browser.test.ts', ...(isCI ? [] : ['**/*.long.test.ts'])]
 
-/** A fifth of the processor time of short tests goes to V8's optimising compiler, unless it waits longer and does less. */
+/**
+ * Saves a tenth of the processor time of short tests. V8 optimises less code that is soon done with, and collects garbage less often, and
+ * in one thread: all cores are busy.
+ */
 const forShortTests = [
-  '--interrupt-budget=400000',
-  '--max-inlined-bytecode-size-cumulative=300',
-  '--no-turbo-loop-peeling',
-  // Both cores are busy, so threads of the collector would only add work.
+  '--interrupt-budget=200000',
   '--single-threaded-gc',
   '--min-semi-space-size=32',
   '--max-semi-space-size=32',

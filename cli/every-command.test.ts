@@ -6,7 +6,8 @@ import { writeOrder } from '../experiments/executor/slurm/task-files.ts'
 import { packageVersion } from '../experiments/package-root.ts'
 import { loadStudy } from '../experiments/study/files/load-study.ts'
 import { makeProgram } from './program.ts'
-import { installedCopy, type InstalledCopy } from './testing/installed-copy.ts'
+import { type Ended, installedCopy, type InstalledCopy } from './testing/installed-copy.ts'
+import { runHere as runInThisProcess } from './testing/run-here.ts'
 
 it('finds a case of every command among the tests that are not long', () => {
   const tests = readdirSync(import.meta.dirname, { recursive: true, encoding: 'utf8' })
@@ -30,35 +31,46 @@ claims: [{ claim: The shop is quick., expect: clients.meanLatency < 1s }]
   let copy: InstalledCopy
 
   /** The output of a command, which has to succeed. */
-  function run(...words: string[]): string {
-    const { code, out, err } = copy.run(...words)
+  function outputOf({ code, out, err }: Ended): string {
     expect(code === 0 ? '' : `exit code ${code}\n${out}${err}`).toBe('')
     return out
   }
+  const run = (...words: string[]): string => outputOf(copy.run(...words))
+  /** For a command that does not depend on the code of the copy. */
+  const runHere = async (...words: string[]): Promise<string> => outputOf(await runInThisProcess(...words))
+  const before = process.cwd()
   const read = (path: string): string => readFileSync(join(copy.folder, path), 'utf8')
 
   beforeAll(() => {
     copy = installedCopy()
+    process.chdir(copy.folder)
     copy.write('shop.yaml', study)
     copy.write('code.yaml', study.replace(/web: \{.*/, 'web: { code: ./web.js }').replace('60s', '6s'))
     copy.write('web.js', `export default () => new Response('hello')`)
     run('sweep', 'shop.yaml', '--jobs', '1')
   })
-  afterAll(() => copy.remove())
+  afterAll(() => {
+    process.chdir(before)
+    copy.remove()
+  })
 
   it('lists the models', () => expect(run('list')).toContain('queueing/mmc'))
 
-  it('runs a study once', () => expect(run('run', 'shop.yaml')).toContain('clients.meanLatency'))
+  it('runs a study once', async () => expect(await runHere('run', 'shop.yaml')).toContain('clients.meanLatency'))
 
-  it('explains a run', () => expect(run('explain', 'shop.yaml', '--set', 'clients.rate=150/s')).toContain('web'))
+  it('explains a run', async () =>
+    expect(await runHere('explain', 'shop.yaml', '--set', 'clients.rate=150/s')).toContain('web'))
 
   // By Erlang C, the mean latency at 50/s is 20 ms with one server and 10.7 ms with two.
   const until = ['--until', 'clients.meanLatency <= 15ms', '--jobs', '1']
 
-  it('finds the fewest servers', () =>
-    expect(run('limit', 'shop.yaml', '--vary', 'web.servers', '--smallest', ...until)).toMatch(/^Smallest .*: 2$/m))
+  it('finds the fewest servers', async () =>
+    expect(await runHere('limit', 'shop.yaml', '--vary', 'web.servers', '--smallest', ...until)).toMatch(
+      /^Smallest .*: 2$/m,
+    ))
 
-  it('plans capacity', () => expect(run('plan', 'shop.yaml', ...until)).toContain('Enough: web.servers=2 (now 1).'))
+  it('plans capacity', async () =>
+    expect(await runHere('plan', 'shop.yaml', ...until)).toContain('Enough: web.servers=2 (now 1).'))
 
   it('rejects a false claim', () => {
     const { code, out } = copy.run('validate', 'faulty/moody', '--jobs', '1')
@@ -67,7 +79,8 @@ claims: [{ claim: The shop is quick., expect: clients.meanLatency < 1s }]
 
   it('checks the claims of a study', () => expect(run('check', 'shop.yaml')).toContain('PASS'))
 
-  it('compares results', () => expect(run('compare', 'results/shop', 'results/shop')).toMatch(/identical/i))
+  it('compares results', async () =>
+    expect(await runHere('compare', 'results/shop', 'results/shop')).toMatch(/identical/i))
 
   it('says that saved runs are current', () => expect(run('why', 'shop.yaml')).toContain('5 of 5 runs are saved'))
 
@@ -76,10 +89,11 @@ claims: [{ claim: The shop is quick., expect: clients.meanLatency < 1s }]
     expect(run('rerun', row.slice(0, row.indexOf(',')))).toContain(row)
   })
 
-  it('answers a query', () => expect(run('sql', 'select count(*) n from runs', 'results/shop', '--csv')).toBe('n\n5\n'))
+  it('answers a query', async () =>
+    expect(await runHere('sql', 'select count(*) n from runs', 'results/shop', '--csv')).toBe('n\n5\n'))
 
-  it('exports results', () => {
-    run('export', 'results/shop', '--long')
+  it('exports results', async () => {
+    await runHere('export', 'results/shop', '--long')
     expect(read('results/shop/long.csv')).toContain('clients.meanLatency')
   })
 

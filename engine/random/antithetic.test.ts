@@ -9,11 +9,8 @@ const mirror = (name: string): RandomStream => new RandomStream('42/0', name, { 
 describe('an antithetic stream', () => {
   it('mirrors every uniform of the plain stream exactly, on the same grid in [0, 1)', () => {
     const [a, b] = [plain('u'), mirror('u')]
-    for (let i = 0; i < 10_000; i++) {
-      const u = b.uniform01()
-      expect(a.uniform01() + u).toBe(1 - 2 ** -53)
-      expect(u >= 0 && u < 1).toBe(true)
-    }
+    const draws = Array.from({ length: 10_000 }, () => b.uniform01())
+    expect(draws.filter((u) => !(a.uniform01() + u === 1 - 2 ** -53 && u >= 0 && u < 1))).toEqual([])
   })
 
   it('gives long waits where the plain stream gives short ones: the correlation is that of theory', () => {

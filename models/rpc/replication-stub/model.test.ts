@@ -40,7 +40,7 @@ describe('a stub', () => {
       pass: 'first',
       timeout: '100ms',
       serviceTime: '1ms',
-      callRate: 10,
+      callRate: 3,
     }
     const [one, all] = ['one', 'all'].map((calling) => run({ ...failing, calling }, 2000))
     expect(one!['success']).toBeGreaterThan(0.7)
@@ -57,14 +57,14 @@ describe('a stub', () => {
       pass: 'first',
       calling: 'one',
       timeout: '100ms',
-      callRate: 10,
+      callRate: 3,
     }
     const [none, sticky] = ['none', 'sticky'].map((rebinding) => run({ ...failing, rebinding }, 3000)['meanCall']!)
     expect(sticky).toBeLessThan(none! / 2)
   })
 
   it('passes an answer that it has kept only while that is young', () => {
-    const failing = { meanUp: '20s', meanDown: '20s', replicas: 1, pass: 'first', callRate: 10 }
+    const failing = { meanUp: '20s', meanDown: '20s', replicas: 1, pass: 'first', callRate: 3 }
     const ages = ['0s', '5s', '1000s'].map((cacheTime) => run({ ...failing, cacheTime }, 2000))
     expect(ages[0]!['success']).toBe(ages[0]!['fresh'])
     expect(ages[1]!['success']).toBeGreaterThan(ages[1]!['fresh']!)
