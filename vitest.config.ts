@@ -3,8 +3,8 @@ import { defineConfig } from 'vitest/config'
 const isCI = process.env['CI'] !== undefined
 
 /**
- * The suffix of a file chooses its tier. `*.long.test.ts` runs only with CI=true, so that `npm test` takes less than three
- * minutes. `*.browser.test.ts` needs the built explorer and Chromium: `npm run test:web` runs it.
+ * The suffix of a file chooses its tier. `*.long.test.ts` runs only with CI=true, which keeps `npm test`
+ * short. `*.browser.test.ts` needs the built explorer and Chromium: `npm run test:web` runs it.
  */
 const exclude = ['**/*.browser.test.ts', ...(isCI ? [] : ['**/*.long.test.ts'])]
 

@@ -23,7 +23,7 @@ const tolerance = { share: 0.2, errors: 3 }
 const fewFailures = 0.001
 /** A measurement that is so noisy that it allows a value off by this factor shows no fit. */
 const tooNoisy = 2
-/** Where the system was overloaded, the model must not serve more than this share of the load. */
+/** Where the system was overloaded, the model must not serve more than this share of the load; a model that keeps up serves all of it, but for noise. */
 const fallsBehind = 0.97
 /** While a load is undecided, it gets these multiples of the requests of a setting. */
 const multiples = [1, 4, 16, 64]

@@ -53,6 +53,7 @@ export function missedByDefault(model: Model, values: Assignment): string[] {
     return from <= horizon ? [] : `the peak of ${name} at ${time(from)}`
   })
   return [...late, ...unseen].map(
-    (what) => `The default run ends at ${time(horizon)}, before ${what}. Give a horizon that includes it.`,
+    (what) =>
+      `The default run ends at ${time(horizon)}, before ${what}. Give a --horizon, or a horizon under "run" in the study, that includes it.`,
   )
 }
