@@ -13,7 +13,8 @@ const exclude = ['**/*.browser.test.ts', ...(isCI ? [] : ['**/*.long.test.ts'])]
  * in one thread: all cores are busy.
  */
 const forShortTests = [
-  '--interrupt-budget=200000',
+  // Later versions refuse this option.
+  ...(process.versions.node.startsWith('20.') ? ['--interrupt-budget=200000'] : []),
   '--single-threaded-gc',
   '--min-semi-space-size=32',
   '--max-semi-space-size=32',

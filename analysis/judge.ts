@@ -194,8 +194,10 @@ function doubtsOf(evidence: Evidence): Doubt[] {
     add('bias', worse, `${metric} leaves out what was unfinished at the end of the runs`)
   // The runs have missed something, such as a rare class of long jobs.
   const { byFormula = estimate } = evidence
-  const isFar = Math.abs(byFormula - estimate) > Math.max(2 * (high - low), 1e-9 * Math.abs(byFormula))
-  if (isFar && (atLeast ?? atMost) === undefined) {
+  const isFar = Math.abs(byFormula - estimate) > Math.max(2 * (high - low), 1e-9 * Math.abs(estimate))
+  const isWithinBound =
+    (atLeast ?? atMost) !== undefined && byFormula >= (atLeast ?? low) && byFormula <= (atMost ?? high)
+  if (isFar && !isWithinBound) {
     const reason = `${metric} is ${Number(byFormula.toPrecision(3))} by an exact formula, far from what the runs show`
     add('bias', { low: byFormula, high: byFormula }, reason)
   }

@@ -288,6 +288,13 @@ claims: [{ claim: Two nines., expect: clients.success >= 99% }]
 
   it.each([
     ['surge', surge, 'before the load fault of clients at 1h'],
+    ['surge-after-warm-up', `${surge}\nrun: { warmUp: 30s }`, 'before the load fault of clients at 1h'],
+    [
+      'early',
+      `${system('5/s', '50ms')}faults: [{ kind: crash, part: web, at: 10s, for: 40s }]`,
+      'hides the crash fault',
+    ],
+    ['edge', system('steps(5/s for 659s, 50/s for 10min, 5/s)', '50ms'), 'too soon for the peak of clients.rate'],
     ['hourly', system('steps(1/s for 50min, 10/s for 10min, repeat)', '200ms'), 'a cycle of clients.rate'],
     ['bursts', `${system('bursts(10/s, 300/s, 6h, 5min)', '20ms')}run: { warmUp: 10s, horizon: 100s }`, 'too short'],
   ])('leaves every verdict open: %s', async (name, text, reason) => {
@@ -296,7 +303,7 @@ claims: [{ claim: Two nines., expect: clients.success >= 99% }]
     const searches = [
       ['best', file, '--minimise', 'web.servers', ...until],
       ['limit', file, '--vary', 'web.servers', '--smallest', ...until],
-      ...(name === 'surge' ? [] : [['plan', file, ...until]]),
+      ...(name.startsWith('surge') ? [] : [['plan', file, ...until]]),
     ]
     for (const words of [['check', file], ...searches]) {
       const answer = await ask(...words)
@@ -309,25 +316,105 @@ claims: [{ claim: Two nines., expect: clients.success >= 99% }]
     expect((await ask('plan', study('surge', surge), ...until)).enough[0].sizes).toEqual({ 'web.servers': 4 })
   })
 
-  it('is refused by rare if it is a burst', async () => {
-    const file = study('monthly', system('bursts(3/s, 20/s, 30d, 1min)', '100ms'))
+  it('is planned for if it is a load that never ends', async () => {
+    const file = study('step', surge.replace(', for: 10min', ''))
+    expect(await ask('plan', file, ...until)).toMatchObject({
+      load: { from: 3600 },
+      enough: [{ sizes: { 'web.servers': 4 } }],
+    })
+  })
+
+  it('is told by run, explain and describe, and stays in the study that plan writes', async () => {
+    const file = study('late', `${system('5/s', '50ms')}faults: [{ kind: slow, part: web, by: 10, at: 1h }]`)
+    expect((await ask('plan', file, ...until, '--out', 'late-plan.yaml')).code).toBe(2)
+    for (const command of ['run', 'explain', 'describe'])
+      expect((await runHere(command, 'late-plan.yaml')).err).toContain('before the slow fault of web at 1h')
+  })
+
+  it('leaves a plan open whose load does not come at the peak of the usual one', async () => {
+    const file = study('later', system('steps(5/s, 100/s at 1h)', '50ms'))
+    const { code, doubts, limits } = await ask('plan', file, '--load', '2x', '--for', '1min', ...until)
+    expect([code, doubts[0]]).toEqual([2, expect.stringContaining('--set clients.rate=100')])
+    for (const { comes } of limits) expect(comes).toBeCloseTo(5, 9)
+  })
+
+  it('counts for an objective on a server too', async () => {
+    const file = study('waits', `${system('bursts(5/s, 100/s, 2h, 5min)', '50ms')}run: { warmUp: 10s, horizon: 70s }`)
+    expect((await ask('plan', file, '--until', 'web.meanWait <= 100ms', '--at-most', '20')).verdict).toBe('undecided')
+  })
+
+  it.each([
+    ['bursts(3/s, 20/s, 30d, 1min)', 20],
+    ['bursts(3/s, 20/s, 2h, 1min)', 20],
+    ['steps(3/s for 9min, 12/s for 1min, repeat)', 12],
+  ])('is refused by rare if it is a short peak: %s', async (rate, peak) => {
+    const file = study('peaks', system(rate, '100ms'))
     const { code, err } = await runHere('rare', file, '--level', 'web.inside', '--to', '11', '--jobs', '1')
-    expect([code, err]).toEqual([1, expect.stringContaining('--set clients.rate=20/s')])
+    expect([code, err]).toEqual([1, expect.stringContaining(`--set clients.rate=${peak}/s`)])
   })
 })
 
-it('does not pass a claim on runs that are shorter than the jobs of a rare class', async () => {
-  const file = study(
-    'exports',
-    `system:
+describe('two servers of 50 ms', () => {
+  const system = (rate: string, more = ''): string => `system:
+  clients: { part: open-clients, rate: ${rate}, calls: web }${more}
+  web: { part: station, servers: 2, work: exponential(50ms) }
+`
+
+  it.each(['{ kind: slow, part: web, by: 1.1, at: 2min, for: 1s }', '{ kind: fail, part: web, share: 0.1% }'])(
+    'are too few for 41/s, with the fault %s too',
+    async (fault) => {
+      const file = study('over', `${system('41/s')}faults: [${fault}]`)
+      const { enough } = await ask('plan', file, '--until', 'clients.success >= 99%', '--fresh')
+      expect(enough[0].sizes).toEqual({ 'web.servers': 3 })
+    },
+  )
+
+  it('are planned for the load of the clients that a fault names', async () => {
+    const admin = '\n  admin: { part: open-clients, rate: 1/s, calls: web }'
+    const file = study(
+      'admin',
+      `${system('20/s', admin)}faults: [{ kind: load, part: admin, by: 5, at: 1min, for: 1min }]`,
+    )
+    const { out } = await runHere('plan', file, '--until', 'clients.meanLatency <= 65ms', '--jobs', '1')
+    expect(out).toContain('Enough: web.servers=3')
+    expect(out).toMatch(/holds up to [\d.]+x the usual load of admin/)
+    expect(out).not.toMatch(/105\/s|rate of clients/)
+  })
+
+  it('are planned for as long as the intensity makes a load last', async () => {
+    const file = study(
+      'intense',
+      `${system('10/s')}faults: [{ kind: load, part: clients, by: 4.5, at: 1min, for: 5s }]`,
+    )
+    const { load, retries } = await ask('plan', file, '--set', 'intensity=20', '--until', 'clients.meanLatency <= 1s')
+    expect([load.from, load.until]).toEqual([60, 160])
+    // A backlog of 5/s * 100 s goes down by 30/s.
+    expect(retries[0].recovers).toBeGreaterThan(8)
+    expect(retries[0].recovers).toBeLessThan(35)
+  })
+
+  it('are undecided in JSON too when the budget of the study is used up', async () => {
+    const file = study('hasty', `${system('10/s')}run: { budget: 1ms }`)
+    const found = await ask('limit', file, '--vary', 'clients.rate', '--until', 'clients.meanLatency <= 200ms')
+    expect(found).toEqual({ verdict: 'undecided', doubts: [expect.stringContaining('budget')], code: 2 })
+  })
+})
+
+it.each(['run: { warmUp: 10s, horizon: 200s }', ''])(
+  'does not pass a claim on runs that miss the jobs of a rare class: %s',
+  async (run) => {
+    const file = study(
+      'exports',
+      `system:
   clients: { part: open-clients, rate: 20/s, class: { small: 99.9998%, export: 0.0002% }, calls: web }
   web: { part: station, servers: 2, work: exponential(10ms), byClass: { export: { work: 1h } } }
-run: { warmUp: 10s, horizon: 200s }
+${run}
 claims: [{ claim: It is fast., expect: clients.meanLatency <= 50ms }]`,
-  )
-  await runHere('sweep', file, '--jobs', '1')
-  expect((await ask('check', file))[0].verdict).toBe('UNDECIDED')
-})
+    )
+    await runHere('sweep', file, '--jobs', '1', '--fresh')
+    expect((await ask('check', file))[0].verdict).toBe('UNDECIDED')
+  },
+)
 
 it('names what plan does not derive again', async () => {
   const file = study(
@@ -367,6 +454,7 @@ describe('a calibration of M/M/1 with 10 ms of work', () => {
     ['fits its own values', `${light} 60,60,25ms,0.9995`, 0, 'The model fits'],
     ['misses a collapse', `${light} 60,52,9s,1`, 2, 'and the overload'],
     ['misses failures', `${light} 60,59.5,25ms,0.992`, 2, 'Add what makes requests fail'],
+    ['misses eight failures', `${light} 60,59.9,25ms,0.998`, 2, 'Add what makes requests fail'],
     ['is undecided on noise', `${light} 60,60,60ms,1 60,60,400ms,1`, 2, 'too noisy'],
   ])('%s', async (_, rows, expected, said) => {
     const { code, out, err } = await calibrate(rows)

@@ -30,6 +30,7 @@ const beforeParts = {
 const afterParts = {
   studies: [
     'experiments/study/files/load-study.js',
+    'experiments/study/doubts.js',
     'experiments/own-model/know-system.js',
     'models/contract/parts/drawing.js',
     'models/contract/facts.js',

@@ -101,11 +101,14 @@ function checkClaim(
   return { claim: claim.claim, expect: claim.expect, ...both(places), places }
 }
 
-/** A doubt about the study leaves every verdict open. Its first sentence says why. */
+/** A doubt about the study leaves every verdict open, and no number of replications decides it. */
 function doubted(place: CheckedPlace, [doubt]: readonly string[]): CheckedPlace {
-  if (doubt === undefined || place.verdict === 'UNDECIDED') return place
-  const why = doubt.split('. ')[0]!.replace(/^\w/, (first) => first.toLowerCase())
-  return { ...place, verdict: 'UNDECIDED', reason: `${place.verdict} in these runs, but ${why}` }
+  if (doubt === undefined) return place
+  const { needed: _, verdict, reason, ...rest } = place
+  const why = doubt.replace(/^\w/, (first) => first.toLowerCase()).replace(/\.$/, '')
+  const text =
+    verdict === 'UNDECIDED' ? [reason, why].filter(Boolean).join('; ') : `${verdict} in these runs, but ${why}`
+  return { ...rest, verdict: 'UNDECIDED', reason: text }
 }
 
 interface Group {

@@ -75,10 +75,9 @@ export async function settingOf(model: string, options: SettingOptions): Promise
   return study
 }
 
-/** Why the measurements behind a calibrated study do not support an answer at some values; nothing for any other study. */
-export async function beyondCalibration({ from, values }: NamedSetting, at = values): Promise<string[]> {
-  if (from?.content.calibrated === undefined) return []
-  return (await import('../../experiments/study/calibrated.ts')).calibrationDoubts(from, at)
+/** Why the runs of a setting from a study support no answer at some values; nothing for a model alone. */
+export async function doubtsOfStudy({ from, values, stated }: NamedSetting, at = values): Promise<string[]> {
+  return from === undefined ? [] : (await import('../../experiments/study/doubts.ts')).doubtsAt(from, at, stated)
 }
 
 /** Says which values the factors of a study have where nobody chose one. @param varied by the command itself */

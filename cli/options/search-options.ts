@@ -2,7 +2,7 @@ import { join } from 'node:path'
 import type { PlannedStudy } from '../../experiments/study/planned.ts'
 import type { StudyOptions } from '../../experiments/sweep/run-study.ts'
 import { interruptible } from '../terminal/interrupt.ts'
-import { exitCodes, note, stop } from '../terminal/terminal.ts'
+import { exitCodes, note, print, stop } from '../terminal/terminal.ts'
 import { chosenExecutor } from './chosen-executor.ts'
 import type { Command } from './command.ts'
 import { positiveInteger, type ThreadOptions } from './options.ts'
@@ -13,6 +13,7 @@ export interface SearchOptions extends ThreadOptions {
   atMost?: number
   results?: string
   fresh?: boolean
+  json?: boolean
 }
 
 export function addSearchOptions(command: Command): Command {
@@ -50,7 +51,7 @@ export async function searching<T>(
   }
   const executor = await chosenExecutor(Infinity, { ...options, limits, expectsOverload: true })
   try {
-    return await withinBudget(budget, store === undefined ? undefined : folder, (signal) =>
+    return await withinBudget({ budget, folder: store && folder, json: options.json }, (signal) =>
       search({ executor, signal, ...(store && { store }) }),
     )
   } finally {
@@ -59,15 +60,20 @@ export async function searching<T>(
   }
 }
 
+interface Bounded {
+  /** Wall-clock seconds; undefined: as long as it takes. */
+  readonly budget: number | undefined
+  /** Where the runs are saved. */
+  readonly folder: string | undefined
+  readonly json: boolean | undefined
+}
+
 /**
  * Runs a search that throws the reason of its signal.
- * @param budget wall-clock seconds; undefined: as long as it takes
- * @param folder where its runs are saved
  * @returns undefined if the user or the budget has ended it; that has been reported
  */
 export async function withinBudget<T>(
-  budget: number | undefined,
-  folder: string | undefined,
+  { budget, folder, json }: Bounded,
   search: (signal: AbortSignal) => Promise<T>,
 ): Promise<T | undefined> {
   const resume = folder === undefined ? '' : ` The runs are saved in ${folder}; run the same command to resume.`
@@ -78,7 +84,9 @@ export async function withinBudget<T>(
     } catch (problem) {
       if (problem !== signal.reason) throw problem
       if (user.aborted) return void stop(`Stopped.${resume}`)
-      note(`Undecided: the study's budget of ${budget} s is used up.${resume}`)
+      const why = `study's budget of ${budget} s is used up.${resume}`
+      if (json === true) print(JSON.stringify({ verdict: 'undecided', doubts: [`The ${why}`] }, undefined, 2))
+      note(`Undecided: the ${why}`)
       process.exitCode = exitCodes.incomplete
       return undefined
     }

@@ -6,6 +6,7 @@ import { largest, smallest } from '../../analysis/extremes.ts'
 import { judge, type Judgement, type Range, type Verdict } from '../../analysis/judge.ts'
 import { percent } from '../../analysis/methods/words.ts'
 import { fewestForInterval } from '../../analysis/statistics/mean-interval.ts'
+import { proportionInterval } from '../../analysis/statistics/proportion.ts'
 import { summarise } from '../../analysis/summary.ts'
 import { math } from '../../engine/index.ts'
 import { roundedQuantity } from '../../models/contract/quantity.ts'
@@ -17,11 +18,11 @@ import { type Effort, offsetOf, requestsIn, type RunLength, type Simulator, spec
 import type { Subject } from './subject.ts'
 import type { Load, Target } from './targets.ts'
 
-/** A simulated value may be off by this share, or by this many standard errors of the measurement if that is more. */
-const tolerance = { share: 0.2, errors: 3 }
+/** A simulated value may be off by this share, or by this many standard errors of the measurement if that is more; a count has the same confidence. */
+const tolerance = { share: 0.2, errors: 3, confidence: 0.9973 }
 /** Failures of less than this share of the requests need not be in the model. */
 const fewFailures = 0.001
-/** A measurement that is so noisy that it allows a value off by this factor shows no fit. */
+/** A simulated value that is off by this factor shows no fit, even if the measurement is noisy enough to allow it. */
 const tooNoisy = 2
 /** Where the system was overloaded, the model must not serve more than this share of the load; a model that keeps up serves all of it, but for noise. */
 const fallsBehind = 0.97
@@ -117,9 +118,13 @@ function rangeNear(load: Load, target: Target, noise: number): Range {
   const { value } = target
   const offset = offsetOf(target)
   const around = (factor: number): number[] => [1 / factor, factor].map((by) => (value + offset) * by - offset)
-  const ofCount = (): number => tolerance.errors * Math.sqrt((1 - value) / (load.requests ?? usualRequests))
+  const ofCount = (): number[] => {
+    const requests = load.requests ?? usualRequests
+    const { low, high } = proportionInterval(Math.round(value * requests), requests, tolerance.confidence)
+    return [low, high]
+  }
   const ends = isSuccess(target)
-    ? [tolerance.share * (1 - value), fewFailures, ofCount()].flatMap((by) => [value - by, value + by])
+    ? [...[tolerance.share * (1 - value), fewFailures].flatMap((by) => [value - by, value + by]), ...ofCount()]
     : around(1 + tolerance.share)
   const all = [...ends, ...around(math.exp(tolerance.errors * noise))]
   return {
@@ -146,10 +151,13 @@ function verdictOf(subject: Subject, all: readonly Judged[]): FitVerdict {
   const [missed, open] = [worstFirst('fails'), worstFirst('undecided')]
   if (missed.length > 0) {
     const [worst] = missed as [Judged]
-    const how = isBehind(worst.load, worst.target) ? ', and the overload' : ` by more than ${percent(tolerance.share)}`
-    const lacks = isSuccess(worst.target)
-      ? 'Add what makes requests fail, such as a fault of the kind fail, or leave success out of the measurements.'
-      : 'Add an unknown, such as the shape of a distribution (NAME.cv), or a part that the model lacks.'
+    const isAbove = worst.estimate > worst.target.value
+    const how =
+      isBehind(worst.load, worst.target) && isAbove ? ', and the overload' : ` by more than ${percent(tolerance.share)}`
+    const lacks =
+      isSuccess(worst.target) && isAbove
+        ? 'Add what makes requests fail, such as a fault of the kind fail, or leave success out of the measurements.'
+        : 'Add an unknown, such as the shape of a distribution (NAME.cv), or a part that the model lacks.'
     const warning = `The model does not fit: it misses ${missed.length} of ${all.length} measured values${how}. ${values(worst)}. Do not rely on the values or their intervals. ${lacks}`
     return { verdict: 'fails', warning }
   }

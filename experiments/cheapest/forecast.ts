@@ -1,3 +1,4 @@
+import type { PartFault } from '../../models/contract/faults/part-faults.ts'
 import { offeredLoad } from '../../models/contract/laws.ts'
 import { flowsOf } from '../../models/contract/parts/flows-of-model.ts'
 import type { Values as Resolved } from '../../models/contract/parts/load.ts'
@@ -34,7 +35,17 @@ export function overloadOf(model: Model, parameters: Assignment, objective: Obje
   // A bottleneck that the objective does not depend on may shield those that it does.
   if (lasting.every(({ isHidden }) => isHidden === true)) return undefined
   const loads = Object.fromEntries(lasting.map(({ part, comes, does }) => [part, comes / does]))
-  return { loads, isCertain: activeFaults(resolved).faults.length === 0 && losesNoJob(model, resolved) }
+  const left = activeFaults(resolved).faults.reduce((product, fault) => product * leastLeft(fault), 1)
+  const remains = left === 1 || Object.values(loads).some((load) => load * left > 1)
+  return { loads, isCertain: remains && losesNoJob(model, resolved) }
+}
+
+/** The least share of the work that a fault leaves to be done in the long run. */
+function leastLeft(fault: PartFault): number {
+  const ends = fault.for !== undefined && (fault.kind === 'churn' || fault.every === undefined)
+  if (ends || fault.kind === 'delay') return 1
+  if (fault.kind === 'slow' || fault.kind === 'load') return Math.min(1, fault.by)
+  return fault.kind === 'fail' ? 1 - (fault.share ?? 1) : fault.kind === 'loss' ? 1 - fault.probability : 0
 }
 
 function losesNoJob(model: Model, resolved: Resolved): boolean {

@@ -41,6 +41,8 @@ export class Objective implements Condition {
   readonly #logic: Logic
   /** The parts of a system that it neither names nor calls. */
   readonly #others: ReadonlySet<string>
+  /** Those of them that send no load to the rest. */
+  readonly #unrelated: ReadonlySet<string>
 
   /**
    * @param within a percentage of each threshold, a difference in the unit of the metrics, or `none`
@@ -58,6 +60,15 @@ export class Objective implements Condition {
     for (const part of behind)
       for (const { to } of Object.hasOwn(parts, part) ? callsOf(parts[part]!) : []) behind.add(to)
     this.#others = new Set(Object.keys(parts).filter((part) => !behind.has(part)))
+    for (const part of behind)
+      for (const [name, caller] of Object.entries(parts))
+        if (callsOf(caller).some(({ to }) => to === part)) behind.add(name)
+    this.#unrelated = new Set(Object.keys(parts).filter((part) => !behind.has(part)))
+  }
+
+  /** Whether it depends on a part, or on the load that the part sends. */
+  feels(name: string): boolean {
+    return !this.#unrelated.has(name.split('.')[0]!)
   }
 
   /** Whether it depends on a part, or on something else with a name: it does on all but the parts that it neither names nor calls. */

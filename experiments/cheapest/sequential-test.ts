@@ -364,7 +364,7 @@ export class SequentialTest {
     const concerning =
       (times: readonly SlowTime[] = []) =>
       (): SlowTime[] =>
-        times.filter(({ what }) => objective.concerns(what.split(' of ').at(-1)!))
+        times.filter(({ what }) => objective.feels(what.split(' of ').at(-1)!))
     const [slow, jobTimes] = [concerning(laws.slow?.(resolved)), concerning(laws.jobTimes?.(resolved))]
     return needOfRun({ ...laws, slow, jobTimes }, resolved)
   }

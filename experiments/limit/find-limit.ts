@@ -34,6 +34,8 @@ export interface Limit {
   /** The values next to the limit that are shown to meet the objective, and to miss it. */
   readonly holdsAt?: number
   readonly failsAt?: number
+  /** The tolerance around each threshold, or `none`. */
+  readonly within: string
   /** For each of the first replications, ten at most, the farthest value tried at which its own run meets the objective. */
   readonly each: readonly (number | undefined)[]
   /** Of the value that is shown to hold, or else of the one with most. */
@@ -93,6 +95,7 @@ export async function findLimit(study: SingleRunStudy, question: LimitQuestion, 
     halfWidth: ends.reduce((most, end) => Math.max(most, Math.abs((end?.value ?? NaN) - mean)), 0),
     ...(good && { holdsAt: good.value }),
     ...(bad && { failsAt: bad.value }),
+    within: objective.within,
     each: Array.from({ length: Math.min(fewestForAnswer, study.description.replications) }, (_, i) =>
       Number.isNaN(mean) ? undefined : probes.findLast((probe) => meetsIn(probe, i))?.value,
     ),
@@ -189,7 +192,7 @@ function* bisected(
     probes.length > mostInVain &&
     probes.every(
       ({ holds, test }, i) =>
-        !holds && test.fails && (i === 0 || changesNothing(model, probes[i - 1]!.test, test, criterion.objective)),
+        !holds && test.fails && (i === 0 || changesNothing(model, probes[0]!.test, test, criterion.objective)),
     )
   /** A run that ends with a backlog elsewhere gets slower with every doubling. */
   const isIdle = (probes: readonly Probe[]): boolean => {

@@ -25,8 +25,8 @@ export function changesNothing(
     ])
   const [a = 0, b = 0] = [before, after].map((test) => 1 + objective.excessOf(test.means()))
   const later = after.figures()
-  const overlap = before.figures().every(({ low, high }, i) => low <= later[i]!.high && high >= later[i]!.low)
-  const isSame = overlap || a === b || Math.abs(a - b) <= chance * Math.min(a, b)
+  const isInside = before.figures().every(({ low, high }, i) => low <= later[i]!.estimate && later[i]!.estimate <= high)
+  const isSame = isInside || a === b || Math.abs(a - b) <= chance * Math.min(a, b)
   const isUnexplained = model.system === undefined && after.verdict === 'overloaded' && after.overload === undefined
   return isSame && !isUnexplained && loads(before) === loads(after)
 }

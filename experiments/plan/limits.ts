@@ -12,6 +12,8 @@ const most = 100
  * @param sizes those that differ from the present ones
  */
 export function limitsOf({ usual, kinds, clients, load }: Scenario, sizes: Sizes = {}): PartLimit[] {
+  // The equations below scale all clients alike.
+  if (clients.some((name) => !load.of.includes(name))) return []
   const { model, values } = usual.at(sizes)
   const times = most * Math.max(1, load.by)
   const rates = clients.flatMap((name) => {
@@ -25,7 +27,7 @@ export function limitsOf({ usual, kinds, clients, load }: Scenario, sizes: Sizes
     ...('faults' in values && { faults: 'none' }),
     ...Object.fromEntries(rates),
   })
-  return model.overloads!(resolved)
+  return model.overloads!(resolved, load.until)
     .map(({ part, comes, does, needs, places }) => {
       const kind = kinds.get(model.system!.parts[part]!.part)!
       const ofEach = `${part}.${kind.places}`

@@ -17,7 +17,9 @@ describe('a load', () => {
     expect(() => readLoad(text)).toThrow('3x'),
   )
 
-  const given = { clients: ['shoppers'], window: { warmUp: 60, isStated: true, horizon: 900 }, usualRate: 100 }
+  const window = { warmUp: 60, horizon: 900 }
+  const of = ['shoppers']
+  const given = { clients: ['shoppers'], window, stated: window, usualRate: 100 }
   const crash = { kind: 'crash', parts: ['web'], at: 300 } as const
   const load = { kind: 'load', parts: ['shoppers'], by: 2, at: 120, for: 60 } as const
 
@@ -28,6 +30,7 @@ describe('a load', () => {
       at: 120,
       until: 720,
       by: 3,
+      of,
       ends: true,
       isPermanent: false,
     })
@@ -36,11 +39,30 @@ describe('a load', () => {
   it('is that of the faults where nothing else is asked for, with all that come at a time', () => {
     const other = { ...load, at: 150, by: 4 }
     const faults = [load, other]
-    expect(loadOfFaults(faults, given)).toEqual({ faults, at: 120, until: 210, by: 8, ends: true, isPermanent: false })
+    expect(loadOfFaults(faults, given)).toEqual({
+      faults,
+      at: 120,
+      until: 210,
+      by: 8,
+      of,
+      ends: true,
+      isPermanent: false,
+    })
+  })
+
+  it('is measured from its start if it never ends, and refused if a stated run ends before that', () => {
+    const late = { kind: 'load', parts: of, by: 10, at: 3600 } as const
+    expect(loadOfFaults([late], { ...given, stated: {} })).toMatchObject({ at: 3600, until: 4440, by: 10 })
+    expect(() => loadOfFaults([load, late], given)).toThrow('begins at 3600 s, and its runs end at 900 s')
+  })
+
+  it('is that of the clients with the highest factor', () => {
+    const faults = [load, { ...load, parts: ['admins'], by: 5 }]
+    expect(loadOfFaults(faults, { ...given, clients: ['shoppers', 'admins'] })).toMatchObject({ by: 5, of: ['admins'] })
   })
 
   it('stays where nobody says how long it lasts', () => {
-    const permanent = { at: 60, until: 900, by: 3, ends: false, isPermanent: true, faults: [] }
+    const permanent = { at: 60, until: 900, by: 3, of, ends: false, isPermanent: true, faults: [] }
     expect(loadOfFaults([], { ...given, load: { by: 3 } })).toEqual(permanent)
   })
 })

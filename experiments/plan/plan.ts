@@ -42,7 +42,7 @@ export interface Plan extends Sizing, Pick<PlanAnswer, 'verdict' | 'doubts' | 'l
   readonly scenario: Scenario
   readonly objective: Objective
   readonly confidence: number
-  /** Why the measurements behind a calibrated study do not support it; these are the first of its doubts. */
+  /** Why its runs, or the measurements behind a calibrated study, do not support it; these are the first of its doubts. */
   readonly unsupported: readonly string[]
   /** Of the cheapest sizes; absent where the measurements do not reach that far. */
   readonly margin?: Margin
@@ -75,7 +75,8 @@ export async function plan(scenario: Scenario, options: PlanOptions): Promise<Pl
   function* steps() {
     const sizing = yield* findSizes(question, onStep)
     const [cheapest] = sizing.enough
-    const unsupported = doubtsAt(study, (cheapest ?? sizing.now).test.point!.parameters, setting.statesWindow)
+    const { parameters } = (cheapest ?? sizing.now).test.point!
+    const unsupported = [...doubtsAt(study, parameters, setting.stated), ...scenario.missedPeaks]
     if (cheapest !== undefined && unsupported.length === 0) onStep('Finding the highest sustainable load')
     const margin = cheapest !== undefined && unsupported.length === 0 ? yield* marginOf(question, cheapest) : undefined
     const isAfter = load.ends && sizing.now.test.fails

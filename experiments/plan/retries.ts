@@ -6,7 +6,7 @@ import type { Steps } from '../cheapest/sequential-test.ts'
 import { planSettings, pointsOf } from '../design/plan.ts'
 import { pilotSpecs } from '../precision/pilot-runs.ts'
 import type { Assignment } from '../study/design.ts'
-import type { Scenario } from './scenario.ts'
+import { faultsValue, type Scenario } from './scenario.ts'
 
 /** How the system does after the load with some retry settings. */
 export interface RetryOutcome {
@@ -73,10 +73,11 @@ export function* overTime({ setting }: Scenario, changes: readonly Assignment[],
  * @param lasts how long the load lasts in these runs, s
  */
 export function* compareRetries(scenario: Scenario, lasts: number): Steps<RetryOutcome[]> {
-  const { study, load, clients } = scenario
+  const { usual, load, clients } = scenario
   const settings = retrySettings(scenario)
   const after = Math.max(lasts, 20)
-  const faults = study.model.parameters['faults']!.parse(
+  const faults = faultsValue(
+    usual,
     load.faults.map((fault) => (fault.kind === 'load' ? { ...fault, for: Math.min(lasts, Number(fault.for)) } : fault)),
   )
   const end = load.at + lasts
@@ -117,14 +118,17 @@ export function recoveryOf(
     success: over(`${name}.success`, Math.floor(first / 2), first),
     latency: over(`${name}.meanLatency`, Math.floor(first / 2), first),
   }))
+  const queues = Object.keys(series).filter((name) => name.endsWith('.queueLength'))
+  const waiting = (i: number): number => queues.reduce((sum, name) => sum + (series[name]![i] ?? 0), 0)
+  const usuallyWaiting = queues.reduce((sum, name) => sum + over(name, Math.floor(first / 2), first), 0)
   const isWell = (i: number): boolean =>
     usual.every(({ name, success, latency }) => {
-      const now = series[`${name}.success`]![i] ?? 0
+      const now = series[`${name}.success`]![i] ?? null
+      // No request has ended: none was sent, or they are stuck.
+      if (now === null) return waiting(i) <= asBefore.latency * Math.max(1, usuallyWaiting)
       return now >= success - asBefore.success && (series[`${name}.meanLatency`]![i] ?? 0) <= asBefore.latency * latency
     })
   const success = smallest(clients.map((name) => over(`${name}.success`, first, last)))
-  const queues = Object.keys(series).filter((name) => name.endsWith('.queueLength'))
-  const waiting = (i: number): number => queues.reduce((sum, name) => sum + (series[name]![i] ?? 0), 0)
   // A queue that still grows at the end of this load grows on for as long as the real one lasts, and takes longer to go down.
   const half = Math.floor((first + last) / 2)
   const growth = Math.max(0, waiting(last - 1) - waiting(half)) / (last - 1 - half)

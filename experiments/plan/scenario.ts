@@ -2,10 +2,14 @@ import { dirname } from 'node:path'
 import type { Settings } from '../../analysis/command-line.ts'
 import type { PartFault } from '../../models/contract/faults/part-faults.ts'
 import { withFiles } from '../../models/contract/input-texts.ts'
+import type { PlainValue } from '../../models/contract/parameter.ts'
+import { activeFaults } from '../../models/contract/parts/faults-of-system.ts'
+import type { Values } from '../../models/contract/parts/load.ts'
 import type { PartKind } from '../../models/contract/parts/part.ts'
 import { resolveParameters } from '../../models/contract/resolve.ts'
 import { isCodeBox } from '../study/code-box.ts'
 import type { Assignment } from '../study/design.ts'
+import { changingLoads, isMeasured } from '../study/doubts.ts'
 import { onDisk } from '../study/files/library.ts'
 import { loadStudy } from '../study/files/load-study.ts'
 import { inputReader } from '../study/input-reader.ts'
@@ -15,7 +19,7 @@ import type { SingleRunOptions, SingleRunStudy } from '../study/single-run.ts'
 import { readStudy, type Study, systemsFor } from '../study/study.ts'
 import type { StudySource } from '../study/text.ts'
 import type { AskedLoad } from './load-option.ts'
-import { type Load, loadOfFaults } from './load-time.ts'
+import { lastingLonger, type Load, loadOfFaults, peakOf } from './load-time.ts'
 
 /** What a system is planned for. */
 export interface Scenario {
@@ -34,6 +38,8 @@ export interface Scenario {
   readonly scaled: readonly string[]
   /** Faults of the study that do not happen while the load lasts. */
   readonly leftOut: readonly PartFault[]
+  /** Peaks of the usual load that do not come while it lasts, a sentence each. */
+  readonly missedPeaks: readonly string[]
   /** Paths of all files that the study reads, its own among them. */
   readonly files: readonly string[]
 }
@@ -80,10 +86,16 @@ export async function scenarioOf(file: string, options: ScenarioOptions): Promis
     await readWith({ faults: 'none' })
     usual = settingWith({ warmUp, horizon })
   }
-  const { faults = [] } = resolveParameters(study.model, usual.values).resolved as { faults?: readonly PartFault[] }
+  const { resolved } = resolveParameters(study.model, usual.values)
+  const { faults: written, intensity } = activeFaults(resolved)
+  if (needsFault && intensity === 0)
+    throw new Error(
+      'This load is injected as a fault, and intensity 0 turns faults off: use --set faults=none in its place.',
+    )
+  const faults = lastingLonger(written, intensity)
   const usualRate = rateOf(usual, kinds)
-  const window = { ...usual.description, isStated: usual.statesWindow }
-  const asked = loadOfFaults(faults, { ...options, clients, window, usualRate })
+  const { stated, description: window } = usual
+  const asked = loadOfFaults(faults, { ...options, clients, window, stated, usualRate })
   const known = { study, kinds, clients, usual, usualRate, load: asked, files: [...read].sort() }
   const measured = asked.isPermanent ? usual : settingWith({ warmUp: `${asked.at}s`, horizon: `${asked.until}s` })
   const setting = measured.at(underLoad(known, asked.by))
@@ -94,15 +106,40 @@ export async function scenarioOf(file: string, options: ScenarioOptions): Promis
     (one) =>
       one.kind !== 'load' &&
       isOutside(one, load.at, load.until) &&
-      (usual.statesWindow ? !isOutside(one, usual.description.warmUp, usual.description.horizon) : !load.isPermanent),
+      !load.isPermanent &&
+      !isOutside(one, stated.warmUp ?? 0, stated.horizon ?? Infinity),
   )
+  const isTimedByStudy = faults.some(({ kind }) => kind === 'load')
+  const loaded = load.isPermanent
+    ? clients
+    : [...new Set([...clients, ...load.of])].filter((part) => peakOf(load.faults, part) !== 1 || load.of.includes(part))
   return {
     ...known,
     setting,
     load,
     leftOut,
-    scaled: load.by === 1 ? [] : clients.map((part) => scaledText(known, setting, part)),
+    missedPeaks: load.isPermanent || isTimedByStudy ? [] : missedPeaks(resolved, load, stated.horizon),
+    scaled: load.by === 1 ? [] : loaded.map((part) => scaledText(known, setting, part)),
   }
+}
+
+/** The peaks of the usual load that the planned one does not coincide with. @param horizon after which the study asks for nothing, s */
+function missedPeaks(resolved: Values, { at, until }: Load, horizon = Infinity): string[] {
+  return changingLoads(resolved).flatMap(({ name, period, highest, peaks }) => {
+    const start = period < Infinity ? at % period : at
+    const cycles = period < Infinity ? [start, start - period] : [start]
+    const isMet = cycles.some((warmUp) =>
+      peaks.some((peak) => isMeasured(peak, { warmUp, horizon: warmUp + until - at })),
+    )
+    if (isMet || period <= until - at || peaks[0]!.from >= horizon) return []
+    return `The planned load does not coincide with ${peaks[0]!.what}. To plan for both together: --set ${name}=${Number(highest.toPrecision(4))}.`
+  })
+}
+
+/** The value of the parameter `faults` with which these faults last as long as they say. */
+export function faultsValue({ model, values }: SingleRunStudy, faults: readonly PartFault[]): PlainValue {
+  const written = lastingLonger(faults, 1 / Number(values['intensity']))
+  return model.parameters['faults']!.parse(faults.length === 0 ? 'none' : written)
 }
 
 /** The parameter of some clients that a permanent load multiplies; undefined if only a fault can change their load. */
@@ -115,21 +152,21 @@ type Loaded = Pick<Scenario, 'usual' | 'load' | 'clients'>
 
 /** The parameters that change under a multiple of the usual load, for as long as the planned load lasts. */
 export function underLoad({ usual, load, clients }: Loaded, by: number): Assignment {
-  const { model, values } = usual
+  const { values } = usual
   const scales = clients.flatMap((part) => (load.isPermanent && by !== 1 ? (scaleOf(usual, part) ?? []) : []))
   const times = (name: string): number =>
     name.endsWith('.pace') ? by * Number(values[name]) : Math.ceil(by * Number(values[name]) - 1e-9)
   const scaled = Object.fromEntries(scales.map((name) => [name, times(name)]))
-  const parts = clients.filter((part) => !load.isPermanent || scaleOf(usual, part) === undefined)
+  const parts = load.of.filter((part) => !load.isPermanent || scaleOf(usual, part) === undefined)
   if (parts.length === 0) return scaled
   const more = load.isPermanent ? { by, at: 0 } : { by: by / load.by, at: load.at, for: load.until - load.at }
-  const faults = [...load.faults, ...(more.by === 1 ? [] : [{ kind: 'load', parts, ...more }])]
-  return { ...scaled, faults: model.parameters['faults']!.parse(faults.length === 0 ? 'none' : faults) }
+  const faults = [...load.faults, ...(more.by === 1 ? [] : [{ kind: 'load' as const, parts, ...more }])]
+  return { ...scaled, faults: faultsValue(usual, faults) }
 }
 
 function scaledText({ usual, load }: Loaded, { values }: SingleRunStudy, part: string): string {
   const scale = scaleOf(usual, part)
-  const by = Number(load.by.toPrecision(3))
+  const by = Number((load.of.includes(part) ? load.by : peakOf(load.faults, part)).toPrecision(3))
   if (scale?.endsWith('.pace') === true) return `the arrival rate of ${part} is multiplied by ${by}`
   if (load.isPermanent && scale !== undefined) return `${scale} is ${values[scale]} in place of ${usual.values[scale]}`
   if (`${part}.number` in values) return `the think time of ${part} is divided by ${by}, and their number stays`

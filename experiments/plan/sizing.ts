@@ -14,7 +14,7 @@ import { type Criterion, SequentialTest, type Steps } from '../cheapest/sequenti
 import type { Trial } from '../cheapest/trial.ts'
 import { costOf, costText, placesOf, type Size, waysTo, withMost } from './places.ts'
 import type { PartLimit, Sizes } from './plan-answer.ts'
-import type { Scenario } from './scenario.ts'
+import { faultsValue, type Scenario } from './scenario.ts'
 
 /** What is asked of the sizes of a system. */
 export interface SizingQuestion {
@@ -242,7 +242,7 @@ function* holdsWithoutFaults(question: SizingQuestion, { sizes }: Tried): Steps<
   const { setting, load } = question.scenario
   const loads = load.faults.filter(({ kind }) => kind === 'load')
   if (loads.length === load.faults.length) return false
-  const faults = setting.model.parameters['faults']!.parse(loads.length === 0 ? 'none' : loads)
+  const faults = faultsValue(setting, loads)
   return yield* seemsEnough(question, tried(question, sizes, { faults }))
 }
 

@@ -3,6 +3,7 @@ import type { ChartSpec } from '../../analysis/record.ts'
 import { type FlowValue, readFlow } from '../../models/contract/faults/flow-text.ts'
 import type { Objective } from '../cheapest/objective.ts'
 import type { Steps } from '../cheapest/sequential-test.ts'
+import { missedByDefault } from '../study/doubts.ts'
 import { intervals, overTime, type Series } from './retries.ts'
 import type { Sizes } from './plan-answer.ts'
 import { type Scenario, underLoad } from './scenario.ts'
@@ -106,6 +107,10 @@ export function studyOfPlan(plan: Shown): Record<string, unknown> {
   const time = (seconds: number): string => `${seconds}s`
   const { replications, seed, confidence } = setting.description
   const { warmUp, horizon } = plan.enough[0]?.test.window ?? setting.description
+  const { pairs, limits, budget } = study.content.run ?? {}
+  // Stated, a default that misses a fault would no longer be doubted.
+  const isWritten = (key: 'warmUp' | 'horizon'): boolean =>
+    key in setting.stated || missedByDefault(model, values, setting.stated).length === 0
   const measured = new Set([...objective.expression.names, ...clients.map((name) => `${name}.success`)])
   return {
     title,
@@ -118,8 +123,9 @@ export function studyOfPlan(plan: Shown): Record<string, unknown> {
     ...(changes.length > 0 && { vary: Object.fromEntries(changes.map(([name, ...levels]) => [name, levels])) }),
     ...(changes.length > 1 && { together: [changes.map(([name]) => name)] }),
     run: {
-      warmUp: time(warmUp),
-      horizon: time(horizon),
+      ...(isWritten('warmUp') && { warmUp: time(warmUp) }),
+      ...(isWritten('horizon') && { horizon: time(horizon) }),
+      ...Object.fromEntries(Object.entries({ pairs, limits, budget }).filter(([, value]) => value !== undefined)),
       replications,
       seed,
       confidence,

@@ -1,6 +1,7 @@
 import type { StudyDescription } from '../../analysis/record.ts'
 import { declaredAdded } from '../../models/contract/added.ts'
 import { defaultWindows } from '../../models/contract/default-window.ts'
+import type { Window } from '../../models/contract/sufficient-window.ts'
 import type { Model, PlainValue } from '../../models/definition.ts'
 import { pointId } from '../design/run-id.ts'
 import type { StudyContent } from './schema.ts'
@@ -8,6 +9,19 @@ import type { StudyContent } from './schema.ts'
 /** Whether a study gives the warm-up or the horizon. If not, both follow the slowest time at each design point. */
 export const statesWindow = ({ content: { run = {} } }: { readonly content: StudyContent }): boolean =>
   (run.warmUp ?? run.horizon) !== undefined
+
+/** The warm-up and the horizon, as far as a study gives them. */
+export function statedWindow({ content: { run = {} }, description }: Stating): Partial<Window> {
+  return {
+    ...(run.warmUp !== undefined && { warmUp: description.warmUp }),
+    ...(run.horizon !== undefined && { horizon: description.horizon }),
+  }
+}
+
+interface Stating {
+  readonly content: StudyContent
+  readonly description: Window
+}
 
 /**
  * Measurement windows of points that settle slower than the model's default; undefined if none, or set by the study.

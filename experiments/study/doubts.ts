@@ -1,25 +1,29 @@
 /* What no number of runs at a setting can make up for. Every command that gives a verdict is undecided where there is such a doubt. */
+import { largest } from '../../analysis/extremes.ts'
 import { groupBy } from '../../analysis/group-by.ts'
 import { list } from '../../analysis/methods/words.ts'
 import { isPattern } from '../../models/contract/arrival-kinds.ts'
 import { defaultWindows } from '../../models/contract/default-window.ts'
+import { meanTime } from '../../models/contract/durations.ts'
 import { activeFaults } from '../../models/contract/parts/faults-of-system.ts'
+import type { Values } from '../../models/contract/parts/load.ts'
 import { isChanging } from '../../models/contract/population.ts'
 import { roundedQuantity } from '../../models/contract/quantity.ts'
 import { resolveParameters } from '../../models/contract/resolve.ts'
+import type { Window } from '../../models/contract/sufficient-window.ts'
 import type { Model } from '../../models/definition.ts'
 import { calibrationDoubts } from './calibrated.ts'
-import { statesWindow } from './default-windows.ts'
+import { statedWindow } from './default-windows.ts'
 import type { Assignment } from './design.ts'
 import type { Study } from './study.ts'
 
 /**
  * Why the runs of a study do not support an answer about a setting, each reason with its remedy.
  * @param values every parameter
- * @param isStated whether the study or an option gives the warm-up or the horizon
+ * @param stated the warm-up and the horizon, as far as the study or an option gives them
  */
-export function doubtsAt(study: Study, values: Assignment, isStated = statesWindow(study)): string[] {
-  return [...calibrationDoubts(study, values), ...(isStated ? [] : missedByDefault(study.model, values))]
+export function doubtsAt(study: Study, values: Assignment, stated = statedWindow(study)): string[] {
+  return [...calibrationDoubts(study, values), ...missedByDefault(study.model, values, stated)]
 }
 
 /** The doubts at all design points of a study, each once. */
@@ -33,27 +37,81 @@ export function studyDoubts(study: Study, at: (study: Study, values: Assignment)
 
 const time = (seconds: number): string => roundedQuantity(seconds, 's', 4)
 
-/** The faults and changes of load that a default run does not reach. A stated run is the question itself, and misses nothing. */
-export function missedByDefault(model: Model, values: Assignment): string[] {
-  const { resolved } = resolveParameters(model, values)
-  const faults = model.system === undefined ? [] : activeFaults(resolved).faults
-  const loads = Object.entries(resolved).flatMap(([name, value]) => {
+/** A fault or a peak of the load, and when it lasts, s. */
+export interface Episode {
+  readonly what: string
+  readonly from: number
+  readonly to: number
+}
+
+/** Whether a window has half of an episode, or the episode fills a tenth of the window. */
+export function isMeasured({ from, to }: Episode, { warmUp, horizon }: Window): boolean {
+  return Math.min(to, horizon) - Math.max(from, warmUp) >= Math.min((to - from) / 2, (horizon - warmUp) / 10)
+}
+
+/** A load that changes by the clock. */
+interface ChangingLoad {
+  readonly name: string
+  /** Infinity unless it repeats, s. */
+  readonly period: number
+  readonly highest: number
+  /** The times of its highest value, in its first cycle. */
+  readonly peaks: readonly Episode[]
+}
+
+export function changingLoads(resolved: Values): ChangingLoad[] {
+  return Object.entries(resolved).flatMap(([name, value]) => {
     const load = isChanging(value) ? value.clients : isPattern(value) && !value.isDrawn ? value.rates : undefined
-    return load === undefined || load.changes.length < 2 ? [] : { name, load }
+    if (load === undefined || load.changes.length < 2) return []
+    const { period } = load
+    const changes = load.changes.filter(([, level], i) => level !== load.changes[i - 1]?.[1])
+    const highest = largest(changes.map(([, level]) => level))
+    const peaks = changes.flatMap(([from, level], i) =>
+      level === highest
+        ? { what: `the peak of ${name} at ${time(from)}`, from, to: changes[i + 1]?.[0] ?? period }
+        : [],
+    )
+    return { name, period, highest, peaks }
   })
+}
+
+/** The faults and changes of load that the default warm-up or horizon hides. A stated one is part of the question, and hides nothing. */
+export function missedByDefault(model: Model, values: Assignment, stated: Partial<Window>): string[] {
+  const { resolved } = resolveParameters(model, values)
+  const { faults, intensity } = activeFaults(model.system === undefined ? {} : resolved)
+  const loads = changingLoads(resolved)
   if (faults.length + loads.length === 0 || model.laws?.ends?.(resolved) === true) return []
-  const { warmUp, horizon } = defaultWindows(model, [values])[0]!
-  const late = faults.flatMap(({ kind, parts, at = 0 }) =>
-    at < horizon ? [] : `the ${kind} fault of ${list(parts)} at ${time(at)}`,
-  )
-  const unseen = loads.flatMap(({ name, load: { changes, period } }) => {
-    if (period < Infinity)
-      return period <= horizon - warmUp ? [] : `the end of a cycle of ${name}, which lasts ${time(period)}`
-    const [from] = changes.reduce((peak, change) => (change[1] > peak[1] ? change : peak))
-    return from <= horizon ? [] : `the peak of ${name} at ${time(from)}`
+  const { warmUp = 0, horizon } = model.run
+  const isDefault = (stated.warmUp ?? stated.horizon) === undefined
+  const window = isDefault ? defaultWindows(model, [values])[0]! : { warmUp, horizon, ...stated }
+  const ofFaults = faults.map((fault) => {
+    const { kind, parts, at = 0, for: lasts = Infinity } = fault
+    const length = fault.kind === 'churn' ? lasts : fault.every === undefined ? meanTime(lasts) * intensity : Infinity
+    return { what: `the ${kind} fault of ${list(parts)} at ${time(at)}`, from: at, to: at + meanTime(length) }
   })
-  return [...late, ...unseen].map(
-    (what) =>
-      `The default run ends at ${time(horizon)}, before ${what}. Give a --horizon, or a horizon under "run" in the study, that includes it.`,
+  const ofLoads = loads.flatMap(({ period, peaks }) =>
+    period < Infinity || peaks.some((peak) => isMeasured(peak, window)) ? [] : peaks.at(-1)!,
   )
+  const missed = [...ofFaults, ...ofLoads].filter((episode) => !isMeasured(episode, window))
+  const early = missed.filter(({ from }) => from < window.warmUp)
+  const late = [
+    ...missed.flatMap(({ what, from }) =>
+      from < window.warmUp ? [] : `${from < window.horizon ? 'too soon for' : 'before'} ${what}`,
+    ),
+    ...loads.flatMap(({ name, period }) =>
+      period < Infinity && period > window.horizon - window.warmUp
+        ? `before the end of a cycle of ${name}, which lasts ${time(period)}`
+        : [],
+    ),
+  ]
+  return [
+    ...(stated.warmUp === undefined ? early : []).map(
+      ({ what }) =>
+        `The default warm-up of ${time(window.warmUp)} hides ${what}. Give a --warm-up, or a warmUp under "run" in the study, that ends before it.`,
+    ),
+    ...(stated.horizon === undefined ? late : []).map(
+      (when) =>
+        `The default run ends at ${time(window.horizon)}, ${when}. Give a --horizon, or a horizon under "run" in the study, that includes it.`,
+    ),
+  ]
 }

@@ -6,7 +6,7 @@
 import { withFiles } from '../../models/contract/input-texts.ts'
 import { resolveParameters } from '../../models/contract/resolve.ts'
 import { pointFilter } from './conditions.ts'
-import { statesWindow } from './default-windows.ts'
+import { statedWindow } from './default-windows.ts'
 import type { Assignment } from './design.ts'
 import { inputReader } from './input-reader.ts'
 import { Place } from './place.ts'
@@ -59,7 +59,7 @@ export function settingOfStudy(study: Study, options: SingleRunOptions): SingleR
   return {
     ...studyOfRun({ model, ...(description.data && { data: description.data }) }, options, {
       description,
-      statesWindow: statesWindow(study),
+      stated: statedWindow(study),
       valuesAt: (changes) => valuesAt(study, { ...held, ...changes }),
     }),
     accepted: Object.keys(content.accept ?? {}),

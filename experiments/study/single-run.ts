@@ -32,7 +32,7 @@ type Values = Readonly<Record<string, PlainValue>>
 /** What a study says of each of its settings: see `setting.ts`. */
 interface Written {
   readonly description: StudyDescription
-  readonly statesWindow: boolean
+  readonly stated: Partial<RunWindow>
   valuesAt(changes: Values): Values
 }
 
@@ -48,6 +48,8 @@ export interface SingleRunStudy extends PlannedStudy {
   readonly values: Values
   /** Whether the warm-up or the horizon was given. If not, both follow the slowest time in the model. */
   readonly statesWindow: boolean
+  /** Those of the two that were given. */
+  readonly stated: Partial<RunWindow>
   /** Factors of its study for which no level was chosen. */
   readonly openFactors?: readonly string[]
   /** Rules of `lint` whose findings its study accepts. */
@@ -69,7 +71,12 @@ export function studyOfRun(found: FoundModel, options: SingleRunOptions, written
   const unknown = measure?.find((name) => metricNamed(model.metrics, name) === undefined)
   if (unknown !== undefined) throw new Error(`--measure: ${noSuchMetric(model.metrics, unknown)}.`)
   const run = runOf(model, options, written?.description)
-  const statesWindow = (options.warmUp ?? options.horizon) !== undefined || written?.statesWindow === true
+  const stated = {
+    ...written?.stated,
+    ...(options.warmUp !== undefined && { warmUp: run.warmUp }),
+    ...(options.horizon !== undefined && { horizon: run.horizon }),
+  }
+  const statesWindow = (stated.warmUp ?? stated.horizon) !== undefined
   const named = measure ?? [...Object.keys(model.metrics), ...(written?.description.metrics ?? []).map(nameOf)]
   const metrics = [...withRatioParts(model, named), ...(run.control ?? [])]
   // Files are read now, and known by their content from then on.
@@ -95,6 +102,7 @@ export function studyOfRun(found: FoundModel, options: SingleRunOptions, written
       given: options.parameters,
       values,
       statesWindow,
+      stated,
       ...(measure && { measure }),
       at: (more) => at({ ...changes, ...more }),
     }

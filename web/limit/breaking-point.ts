@@ -94,7 +94,9 @@ export async function findBreakingPoint(
 
 /** The name of the model, if that and the options say everything about a setting. */
 export const modelAlone = ({ study: { content } }: Setting): string | undefined =>
-  content.derive === undefined ? content.model : undefined
+  (content.derive ?? content.calibrated ?? content.run?.confidence ?? content.run?.pairs) === undefined
+    ? content.model
+    : undefined
 
 const quoted = (word: string): string => (/^[\w./=%-]+$/.test(word) ? word : `'${word.replaceAll("'", `'\\''`)}'`)
 

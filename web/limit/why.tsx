@@ -2,7 +2,7 @@ import { useMemo, useRef } from 'preact/hooks'
 import { largest } from '../../analysis/extremes.ts'
 import { judge } from '../../analysis/judge.ts'
 import type { Results } from '../../experiments/programs/results.ts'
-import { calibrationDoubts } from '../../experiments/study/calibrated.ts'
+import { doubtsAt } from '../../experiments/study/doubts.ts'
 import type { PlainValue } from '../../models/contract/parameter.ts'
 import type { Setting } from '../setting/setting.ts'
 import { metricLabel } from '../words.ts'
@@ -41,7 +41,7 @@ function examine(setting: Setting, results?: Results, objective?: Objective): Ex
   const { verdict, reason } = judge(objective.test, evidence)
   const isOpen = diagnosis.missed.length === 0 && verdict === 'undecided'
   const doubts = [
-    ...calibrationDoubts(setting.study, setting.study.points[0]!),
+    ...doubtsAt(setting.study, setting.study.points[0]!),
     ...(isOpen ? [`These runs do not decide it: ${reason}.`] : []),
   ]
   return { setting, objective, diagnosis, doubts }

@@ -53,8 +53,8 @@ async function describe(given: string, options: { set: string[] }): Promise<void
   if (study !== undefined) {
     const { withFormulas, withSet } = await import('./describe-formulas.ts')
     const asked = withSet(study, set)
-    if (study.content.calibrated !== undefined)
-      (await import('../../../experiments/study/doubts.ts')).studyDoubts(asked).forEach(warn)
+    const { studyDoubts } = await import('../../../experiments/study/doubts.ts')
+    studyDoubts(asked).forEach(warn)
     const described = withFormulas(factsOf(study.model, [], study.description), asked)
     return tell(given, study.model.name, described, study.content.claims ?? [])
   }

@@ -3,7 +3,7 @@ import { roundedQuantity } from '../../../models/contract/quantity.ts'
 import type { Command } from '../../options/command.ts'
 import { makeRun } from '../../options/chosen-executor.ts'
 import {
-  beyondCalibration,
+  doubtsOfStudy,
   positiveInteger,
   settingOf,
   type SettingOptions,
@@ -42,7 +42,8 @@ async function explain(name: string, options: ExplainOptions): Promise<void> {
   // The whole run is shown, so a horizon within the usual warm-up is no mistake.
   const study = await settingOf(name, { ...options, ...(options.horizon && { warmUp: '0s' }), replications: 1 })
   const { model, description } = study
-  for (const doubt of await beyondCalibration(study)) warn(doubt)
+  const stated = { ...study.stated, warmUp: 0 }
+  for (const doubt of await doubtsOfStudy({ ...study, stated })) warn(doubt)
   if (model.signs === undefined || Object.keys(model.signs).length === 0)
     throw new Error(`${model.name} does not support explain; systems of parts do. Use meanwhile run --trace instead.`)
   const spec = { ...planOf(study).specs[0]!, warmUp: 0, intervals: options.intervals }

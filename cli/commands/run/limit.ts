@@ -3,7 +3,7 @@ import type { Limit, LimitQuestion } from '../../../experiments/limit/find-limit
 import type { SingleRunStudy } from '../../../experiments/study/single-run.ts'
 import type { ArrivalPattern } from '../../../models/definition.ts'
 import type { Command } from '../../options/command.ts'
-import { fraction, positiveInteger, beyondCalibration, settingOf, type SettingOptions } from '../../options/options.ts'
+import { fraction, positiveInteger, settingOf, type SettingOptions } from '../../options/options.ts'
 import { addSearchOptions, searching, type SearchOptions } from '../../options/search-options.ts'
 import { exitCodes, note, print, warn } from '../../terminal/terminal.ts'
 
@@ -12,7 +12,6 @@ interface LimitOptions extends SettingOptions, SearchOptions {
   until: string
   smallest?: boolean
   precision: number
-  json?: boolean
 }
 
 export function addLimit(program: Command): void {
@@ -52,10 +51,10 @@ async function limit(name: string, options: LimitOptions): Promise<void> {
   const made = await searching(study, options, (running) => findLimit(study, question, running))
   if (made === undefined) return
   const { test } = made.probes.find(({ value }) => value === made.holdsAt) ?? made.probes[0] ?? {}
-  const { missedByDefault } = await import('../../../experiments/study/doubts.ts')
+  const { doubtsAt, missedByDefault } = await import('../../../experiments/study/doubts.ts')
   const at = test?.point?.parameters ?? study.values
-  const missed = study.statesWindow ? [] : missedByDefault(study.model, at)
-  const unsupported = [...(await beyondCalibration(study, at)), ...missed]
+  const { from, model, stated } = study
+  const unsupported = from === undefined ? missedByDefault(model, at, stated) : doubtsAt(from, at, stated)
   const end = (patternOf(study, vary)?.end ?? Infinity) / made.mean
   const ends = `At this load the log ends at t=${Number(end.toPrecision(3))} s and arrivals stop: use a shorter --horizon.`
   const doubts = [...made.doubts, ...(end < study.description.horizon ? [ends] : [])]
@@ -102,20 +101,21 @@ function asJson(study: SingleRunStudy, { vary, until }: LimitQuestion, { probes:
   return { ...varied, until, ...found }
 }
 
-function inWords(study: SingleRunStudy, { vary, until, smallest, within = '5%' }: LimitQuestion, found: Limit): string {
+function inWords(study: SingleRunStudy, { vary, until, smallest }: LimitQuestion, found: Limit): string {
   const { model, description, values } = study
   const { format, kind } = model.parameters[vary]!
   const pattern = patternOf(study, vary)
   const rounded = (value: number): number => Number(value.toPrecision(4))
-  const written = (value: number): string => (pattern === undefined ? format(rounded(value)) : `${rounded(value)}`)
+  const written = (value: number): string =>
+    pattern === undefined ? format(kind === 'integer' ? value : rounded(value)) : `${rounded(value)}`
   const what = pattern === undefined ? vary : `factor of ${vary} = ${format(values[vary]!)}`
   const which = `${smallest ? 'Smallest' : 'Largest'} ${what} with ${until}`
-  const { verdict, mean, halfWidth, holdsAt, failsAt, replications, runs } = found
+  const { verdict, mean, halfWidth, holdsAt, failsAt, within, replications, runs } = found
   const shown = [
     ...(holdsAt === undefined ? [] : [`holds at ${written(holdsAt)}`]),
     ...(failsAt === undefined ? [] : [`fails at ${written(failsAt)}`]),
   ]
-  const tolerance = kind === 'integer' ? ` and a tolerance of ${within.replace(/\s*%/, ' %')}` : ''
+  const tolerance = within === 'none' ? '' : ` and a tolerance of ${within.replace(/\s*%/, ' %')}`
   const sure = `The objective ${list(shown)}, with a probability of ${percent(description.confidence)}${tolerance}. `
   const made = `${shown.length === 0 ? '' : sure}${many(runs, 'run')}${Number.isNaN(mean) ? '' : `, ${replications} of them at the limit`}.`
   if (Number.isNaN(mean)) return `${which}: ${verdict === 'none' ? 'not found' : 'undecided'}\n\n${made}`

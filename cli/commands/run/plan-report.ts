@@ -17,8 +17,9 @@ const percent = (share: number): string =>
 /** The answer as a page: what breaks, what is enough, how sure that is, and what comes afterwards. */
 export function planText(plan: Plan, isPriced = false): string {
   const { unsupported, doubts } = plan
+  const alone = plan.scenario.study.content.calibrated === undefined ? 'these runs' : 'the model'
   const first =
-    unsupported.length === 0 ? [] : [`Undecided. ${unsupported.join('\n')}`, 'What follows holds for the model alone.']
+    unsupported.length === 0 ? [] : [`Undecided. ${unsupported.join('\n')}`, `What follows holds for ${alone} alone.`]
   const answers = [...first, ...answer(plan), doubts.slice(unsupported.length).join('\n')]
   return [...answers, comparison(plan, isPriced), margins(plan), afterwards(plan), method(plan)]
     .filter((text) => text !== '')
@@ -60,8 +61,13 @@ function whatBreaks({ limits, full, scenario: { load } }: Plan): string {
   return `${part} saturates first${when}: ${short(comes * load.by, 4)}/s arrive, and it handles ${short(does, 4)}/s.`
 }
 
-const loadText = ({ scenario: { load } }: Plan): string =>
-  `${load.by === 1 ? 'the usual load' : `${times(load.by)} the usual load`}${load.ends ? ` for ${time(load.until - load.at)}` : ''}`
+const usualLoad = ({ scenario: { load, clients } }: Plan): string =>
+  clients.every((name) => load.of.includes(name)) ? 'the usual load' : `the usual load of ${list(load.of)}`
+
+function loadText(plan: Plan): string {
+  const { by, ends, at, until } = plan.scenario.load
+  return `${by === 1 ? '' : `${times(by)} `}${usualLoad(plan)}${ends ? ` for ${time(until - at)}` : ''}`
+}
 
 /** What there is beside what is enough. */
 function comparison({ enough, now, tooFew, undecided, scenario }: Plan, isPriced: boolean): string {
@@ -85,15 +91,21 @@ function comparison({ enough, now, tooFew, undecided, scenario }: Plan, isPriced
   return `${table(columns, rows)}\n\nMeasured during the load, from ${formatQuantity(short(warmUp, 4), 's')} to ${formatQuantity(short(horizon, 4), 's')}.${under}`
 }
 
-function margins({ margin, limits, enough, scenario: { load } }: Plan): string {
+function margins(plan: Plan): string {
+  const {
+    margin,
+    limits,
+    enough,
+    scenario: { load },
+  } = plan
   if (margin === undefined) return ''
   const { holdsAt, failsAt } = margin
   const raised = new Set(Object.keys(enough[0]!.sizes).map((name) => name.replace(/\.\w+$/, '')))
   const next = limits.filter(({ part, fullAt }) => fullAt > load.by && !raised.has(part)).slice(0, 3)
   const upTo =
     failsAt === Infinity
-      ? `That holds at ${times(holdsAt)} the usual load, and no higher load that was tried is shown to fail.`
-      : `That holds up to ${times(holdsAt)} the usual load, and fails at ${times(failsAt)}${failsAt > 1.05 * holdsAt ? '; the loads between are undecided' : ''}.`
+      ? `That holds at ${times(holdsAt)} ${usualLoad(plan)}, and no higher load that was tried is shown to fail.`
+      : `That holds up to ${times(holdsAt)} ${usualLoad(plan)}, and fails at ${times(failsAt)}${failsAt > 1.05 * holdsAt ? '; the loads between are undecided' : ''}.`
   if (next.length === 0) return upTo
   return `${upTo} Next to saturate: ${next.map(({ part, fullAt }) => `${part} at ${times(fullAt)}`).join(', ')}.`
 }

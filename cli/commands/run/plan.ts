@@ -14,7 +14,6 @@ interface PlanOptions extends SettingOptions, SearchOptions {
   for?: string
   price: string[]
   out?: string
-  json?: boolean
 }
 
 export function addPlan(program: Command): void {

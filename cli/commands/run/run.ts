@@ -10,7 +10,7 @@ import { resolveParameters } from '../../../models/contract/resolve.ts'
 import type { Command } from '../../options/command.ts'
 import { chosenExecutor } from '../../options/chosen-executor.ts'
 import {
-  beyondCalibration,
+  doubtsOfStudy,
   positiveInteger,
   settingOf,
   type SettingOptions,
@@ -78,7 +78,7 @@ async function run(name: string, settings: readonly string[], options: RunOption
   const asked = await settingOf(name, { ...options, set: [...settings, ...options.set], replications })
   const study =
     options.real === true ? (await import('../../../experiments/real/real-executor.ts')).forReal(asked) : asked
-  const doubts = await beyondCalibration(asked)
+  const doubts = await doubtsOfStudy(asked)
   doubts.forEach(warn)
   if (watches(options)) return watch(study, options)
   const { tellIdle, tellOverloads, tellRemarks } = await import('./remarks.ts')

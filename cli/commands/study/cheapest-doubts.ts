@@ -65,7 +65,7 @@ function caveats(_: CheapestQuestion, { answer }: Search): string[] {
 }
 
 /** Why the calibration or the default runs of a study do not support the answer of a search. */
-export function whyUnsupported({ study, statesWindow }: CheapestQuestion, search: Search): string[] {
+export function whyUnsupported({ study }: CheapestQuestion, search: Search): string[] {
   const { point } = search.answer ?? search.trials.findLast((trial) => trial.point !== undefined) ?? {}
-  return point === undefined ? [] : doubtsAt(study, point.parameters, statesWindow)
+  return point === undefined ? [] : doubtsAt(study, point.parameters)
 }

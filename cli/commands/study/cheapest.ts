@@ -35,7 +35,7 @@ export async function cheapest(name: string, options: CheapestOptions): Promise<
   const executor = attended(await makeExecutor(options, out, study.description.limits), study.name, {
     expectsOverload: true,
   })
-  const found = await withinBudget(study.rules.budget, out, async (signal) => {
+  const found = await withinBudget({ budget: study.rules.budget, folder: out, json: options.json }, async (signal) => {
     const saved = await savedSearch(question, { out, executor, signal, fresh, reuse, sameCode, notice: note })
     if (saved.missing > 0) signal.throwIfAborted()
     return saved

@@ -70,3 +70,10 @@ describe('a frequent fault', () => {
     expect(() => framed(surge('every: exponential(1min), for: 20s'), words)).not.toThrow()
   })
 })
+
+it('begins paths all over a cycle of the load, whose peak enough of them meet', () => {
+  const clients = { ...queue.clients, rate: 'steps(2/s for 20s, 5/s for 20s, repeat)' }
+  const { framing } = framed('', longQueue, { ...queue, clients })
+  // A busy period begins at the rate r (1 - r / 10): 32 times in the first half, and 50 times in the second.
+  expect(framing.excursion!.skipped / 82).toBeCloseTo(1, 1)
+})

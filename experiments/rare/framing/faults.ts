@@ -17,21 +17,21 @@ import type { Built } from '../levels/quantity.ts'
 import { type Framing, withoutCounts } from '../levels/question-of.ts'
 import { shownDuration, shownLevel } from '../levels/shown.ts'
 import type { Vocabulary } from '../levels/vocabulary.ts'
-import type { SteadyState } from './steady-state.ts'
+import type { Rate } from './excursions.ts'
 import { survey } from './survey.ts'
 import type { ReadWords } from './words.ts'
 
 /** The share of the paths that have to meet a fault: five in a replication of the default effort. */
-const leastShare = 0.05
+export const leastShare = 0.05
 /** A plain run that sees a fault less often does not measure the rate of excursions. */
-const fewestOccurrences = 10
+export const fewestOccurrences = 10
 /** Events to wait for the condition that ends a path. */
 const patience = 1_000_000
 
 /** Where the paths of a question begin and end: see `Framed`. */
 interface Paths {
   readonly framing: Framing
-  readonly excursions?: SteadyState['excursions']
+  readonly excursions?: Rate & { readonly count: number }
   readonly unsteady?: string
   readonly events: number
 }

@@ -1,7 +1,5 @@
-import { isPattern } from '../../../models/contract/arrival-kinds.ts'
 import type { Quantity } from '../levels/quantity.ts'
 import type { Framing } from '../levels/question-of.ts'
-import { shownDuration, shownLevel } from '../levels/shown.ts'
 import type { Vocabulary } from '../levels/vocabulary.ts'
 import { followFaults } from './faults.ts'
 import { checkReachable, whyNoExcursions } from './refusals.ts'
@@ -39,21 +37,7 @@ const patience = 1_000_000
 export function frame(vocabulary: Vocabulary, words: Words, usual: Usual): Framed {
   const read = readWords(vocabulary, words)
   const framed = choosePaths(vocabulary, words, read, usual)
-  requireCycles(vocabulary, framed)
   return followFaults(vocabulary, read, framed, usual.seed)
-}
-
-/** @throws when the plain run behind a steady state is shorter than a cycle of the load, and so has not seen all of it */
-function requireCycles({ resolved }: Vocabulary, { framing, excursions }: Framed): void {
-  if (excursions === undefined || framing.excursion!.skipped === 0) return
-  for (const [name, value] of Object.entries(resolved)) {
-    if (!isPattern(value) || value.isPoisson || value.rates.changes.length < 2) continue
-    const { period } = value.rates
-    if (period < Infinity && period > excursions.count / excursions.perSecond)
-      throw new Error(
-        `${name} has a cycle of ${shownDuration(period)}, so the paths would not meet all of its rates. Ask about each rate by itself, above all --set ${name}=${shownLevel(value.peak().rate, '1/s')}, and weight the rates of episodes by their shares of the time.`,
-      )
-  }
 }
 
 function choosePaths(vocabulary: Vocabulary, words: Words, read: ReadWords, usual: Usual): Framed {
@@ -69,11 +53,13 @@ function choosePaths(vocabulary: Vocabulary, words: Words, read: ReadWords, usua
   const mayUseRate = before === undefined && warmUp !== 0 && (unsteady ?? hasNone) === undefined
   const steady = needsExcursions || mayUseRate ? steadyState(vocabulary, read, usual) : undefined
   if (steady !== undefined && 'excursions' in steady) {
-    const { excursions } = steady
-    if (within === undefined) return { ...steady, subject }
+    const { missedPeak, ...found } = steady
+    const { excursions } = found
     const hasCounts = level.quantities.some(({ kind }) => kind === 'count')
     const shortest = (manyExcursions * (1 + excursions.memory)) / excursions.perSecond
-    if (within >= shortest) return { ...steady, subject, period: within, ...(hasCounts && { hasCounts }) }
+    if (missedPeak !== undefined && (within ?? Infinity) >= shortest) throw new Error(missedPeak)
+    if (within === undefined) return { ...found, subject }
+    if (within >= shortest) return { ...found, subject, period: within, ...(hasCounts && { hasCounts }) }
     if (from !== undefined)
       throw new Error(
         `--from is for excursions, and --within ${words.within} is too short to count them: leave one out.`,

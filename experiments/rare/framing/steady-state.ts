@@ -1,6 +1,7 @@
 import { type Framing, withoutCounts } from '../levels/question-of.ts'
 import type { Built } from '../levels/quantity.ts'
 import type { Vocabulary } from '../levels/vocabulary.ts'
+import { cyclesOf } from './cycles.ts'
 import { baseOf, excursionsFrom, memoryOf, type Rate, rateOf, tailOf, typicalValues } from './excursions.ts'
 import { type Course, survey } from './survey.ts'
 import { fillTime, settlingTimes } from './time-scales.ts'
@@ -17,6 +18,8 @@ export interface SteadyState {
     readonly tail: readonly (readonly [level: number, count: number])[]
   }
   readonly events: number
+  /** Present if excursions would miss the peak of the load: why, and what to ask instead. */
+  readonly missedPeak?: string
 }
 
 /** A survey ends after so many changes of the level, or events; it goes on to `mostEvents` while it has seen few changes. */
@@ -50,8 +53,10 @@ export function steadyState(
   if (problem !== undefined) return { problem, events }
   const memory = memoryOf(excursions)
   const tail = level.quantities.some(({ kind }) => kind === 'count') ? [] : tailOf(excursions)
-  const skipped = words.warmUp === 0 ? 0 : Math.max(fewestSkipped, 2 * memory)
+  const cycles = words.warmUp === 0 ? undefined : cyclesOf(vocabulary, excursions.starts)
+  const skipped = cycles === undefined ? 0 : Math.max(fewestSkipped, 2 * memory, cycles.excursions)
   return {
+    ...(cycles?.missedPeak !== undefined && { missedPeak: cycles.missedPeak }),
     framing: { level: level.text, target, falls: sign < 0, warmUp, excursion: { from, skipped } },
     excursions: { ...rateOf(excursions, course, usual.confidence), count: excursions.starts.length, memory, tail },
     events,

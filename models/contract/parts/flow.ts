@@ -29,7 +29,7 @@ export function flowGraph(parts: readonly SystemPart[], p: Values): FlowGraph {
   return asked.size === 0 ? graph : graphOf(parts, p, asked)
 }
 
-const nodesInOrder = (graph: FlowGraph): FlowNode[] => callersFirst(graph).map((name) => graph.get(name)!)
+export const nodesInOrder = (graph: FlowGraph): FlowNode[] => callersFirst(graph).map((name) => graph.get(name)!)
 
 function graphOf(parts: readonly SystemPart[], p: Values, asked: ReadonlyMap<string, MeanTokens>): FlowGraph {
   const nodes = parts.map((part): FlowNode => {

@@ -4,8 +4,9 @@ import { largest } from '../extremes.ts'
 import { relaxationTime, relaxationWithin } from '../open-queue.ts'
 import type { PlainValue } from '../parameter.ts'
 import { fading, failures, goneAfter, queueing, type SlowTime } from '../slow-times.ts'
+import { classMixes } from './class-flow.ts'
 import { activeFaults } from './faults-of-system.ts'
-import { type FlowGraph, type FlowNode, flowGraph, sparesOf, timesBehind, withFlows } from './flow.ts'
+import { type FlowGraph, type FlowNode, flowGraph, nodesInOrder, sparesOf, timesBehind, withFlows } from './flow.ts'
 import type { Flow, Values } from './load.ts'
 import { copiesOf, ownValues, type SystemPart, valuesByClass } from './system-parts.ts'
 import { type Demand, reaches, traffic } from './traffic.ts'
@@ -51,11 +52,7 @@ export function jobTimes(graph: FlowGraph, p: Values): SlowTime[] {
     const { name, flow } = node
     const { work = 0, patience = Infinity, clients, session, pattern } = flow
     const times = [{ ...fading(`the service time of ${name}`, work), measure: (10 * work) / copiesOf(name, p) }]
-    // The mean work hides a rare class of long jobs.
-    for (const values of Object.values(valuesByClass(node, p)))
-      times.push(
-        goneAfter(`the service time of ${name}`, node.kind.flow?.({ ...ownValues(node, p), ...values }).work ?? 0),
-      )
+    for (const time of timesOfClasses(node, graph, p)) times.push(time)
     if (pattern?.isDrawn === true && !pattern.isPoisson) {
       const [calm] = pattern.rates.changes[1]!
       times.push(failures(`the bursts of ${name}`, { up: calm, down: pattern.rates.period - calm }))
@@ -81,6 +78,28 @@ export function jobTimes(graph: FlowGraph, p: Values): SlowTime[] {
     ...recurringFaults(p),
     fading('the time between arrivals', 0, 1 / startRate(graph, p)),
   ]
+}
+
+/** A class with this share of the work of a part shapes its waits, however few its jobs are. */
+const notableWork = 0.05
+
+/** The service time of each class at a part. The mean work hides a rare class of long jobs, of which a run has to see many. */
+function timesOfClasses(node: FlowNode, graph: FlowGraph, p: Values): SlowTime[] {
+  if (node.given.byClass === undefined) return []
+  const mixes = classMixes(nodesInOrder(graph), p)
+  const total = (name: string): number => [...(mixes.get(name)?.values() ?? [])].reduce((sum, rate) => sum + rate, 0)
+  // The rates of a mix are relative to those of the clients.
+  const started = [...graph.values()].reduce(
+    (sum, { name, kind }) => sum + (kind.isCalled === false ? total(name) : 0),
+    0,
+  )
+  return Object.entries(valuesByClass(node, p)).map(([one, values]) => {
+    const work = node.kind.flow?.({ ...ownValues(node, p), ...values }).work ?? 0
+    const rate = mixes.get(node.name)?.get(one) ?? 0
+    const isNotable = rate * work > notableWork * total(node.name) * (node.flow.work ?? 0)
+    const every = isNotable ? started / (rate * startRate(graph, p)) : 0
+    return { ...fading(`the service time of ${node.name}`, work, every), settle: work }
+  })
 }
 
 /** Faults that come again and again. A run has to see many of those that come at random, and two that come by the clock. */
