@@ -25,7 +25,7 @@ export default defineConfig({
   test: {
     // One less than there are cores, the default, would leave half of a machine of two idle.
     maxWorkers: '100%',
-    include: ['{engine,models,analysis,experiments,cli,bench,tools,examples,web,.ci}/**/*.test.ts'],
+    include: ['{engine,models,runtime,analysis,experiments,cli,bench,tools,examples,web,.ci}/**/*.test.ts'],
     exclude,
     // Files share a process: what one of them changes there, it puts back. Loading all again for each took longer than the tests.
     isolate: false,

@@ -15,7 +15,7 @@ interface SourceFile {
   atRunTime: string[]
 }
 
-const folders = ['engine', 'models', 'experiments', 'analysis', 'cli', 'bench', 'tools', 'web']
+const folders = ['engine', 'models', 'runtime', 'experiments', 'analysis', 'cli', 'bench', 'tools', 'web']
 
 const sources: SourceFile[] = folders
   .flatMap((folder) =>
@@ -40,7 +40,7 @@ const sources: SourceFile[] = folders
 
 const production = sources.filter(({ path }) => !path.endsWith('.test.ts'))
 const inFolder = (folder: string): SourceFile[] => production.filter(({ path }) => path.startsWith(`${folder}/`))
-const isOwn = (target: string): boolean => /^(engine|models|experiments|analysis|cli|bench|tools|web)\//.test(target)
+const isOwn = (target: string): boolean => folders.some((folder) => target.startsWith(`${folder}/`))
 
 /** Imports that break a rule, as `file -> target`. */
 function offenders(files: readonly SourceFile[], allowed: (target: string, file: SourceFile) => boolean): string[] {
@@ -65,33 +65,25 @@ describe('the dependency rule', () => {
       engine: ['time', 'monitor', 'random', 'process', 'resource', 'network', 'determinism'],
       analysis: ['statistics', 'csv', 'fit', 'query', 'methods', 'compare', 'pack', 'chart', 'claims', 'report'],
       // Not the bundled studies, which are data.
-      experiments: [
-        'design',
-        'own-code',
-        'own-model',
-        'table',
-        'measurements',
-        'study',
-        'overlay',
-        'topology',
-        'store',
-        'publish',
-        'executor',
-        'real',
-        'explorer',
-        'precision',
-        'rare',
-        'reproduce',
-        'sweep',
-        'cheapest',
-        'limit',
-        'plan',
-        'calibrate',
-        'explain',
-        'revision',
-        'programs',
-        'lint',
+      experiments: ['inputs', 'study', 'run', 'explorer', 'questions', 'checks', 'api'],
+      'experiments/inputs': ['table', 'measurements', 'topology', 'user-model'],
+      'experiments/run': ['store', 'executor', 'real', 'precision', 'sweep'],
+      'experiments/questions': ['rare', 'cheapest', 'limit', 'plan', 'calibrate', 'explain'],
+      'experiments/checks': ['publish', 'reproduce', 'validate', 'revision', 'lint'],
+      'models/contract': [
+        'values',
+        'data',
+        'formulas',
+        'parameters',
+        'arrivals',
+        'faults',
+        'metrics',
+        'run-length',
+        'model',
+        'testing',
       ],
+      'models/systems': ['calls', 'parts', 'capacity'],
+      runtime: ['bundle', 'node', 'network', 'protocols', 'box', 'testing'],
       cli: ['terminal', 'options', 'testing', 'commands'],
       web: [
         'words',
@@ -114,8 +106,9 @@ describe('the dependency rule', () => {
       ],
     }
     for (const [folder, order] of Object.entries(subfolders)) {
-      const place = (path: string): number => order.indexOf(path.split('/')[1]!)
-      const files = inFolder(folder).filter(({ path }) => path.split('/').length > 2)
+      const below = (path: string): string[] => path.slice(folder.length + 1).split('/')
+      const place = (path: string): number => order.indexOf(below(path)[0]!)
+      const files = inFolder(folder).filter(({ path }) => below(path).length > 1)
       expect(files.filter(({ path }) => place(path) < 0).map(({ path }) => path)).toEqual([])
       const legal = (target: string, { path }: SourceFile): boolean =>
         !target.startsWith(`${folder}/`) || place(target) <= place(path)
@@ -130,15 +123,15 @@ describe('the dependency rule', () => {
 
   it('lets a model import the engine, the contract of models and its own or a shared folder', () => {
     const models = inFolder('models').filter(
-      ({ path }) => path.split('/').length > 3 && !path.startsWith('models/contract/'),
+      ({ path }) => path.split('/').length > 3 && !/^models\/(contract|systems|catalogue)\//.test(path),
     )
     const legal = (target: string, { path }: SourceFile): boolean => {
       const [, area, name] = path.split('/')
       return (
         target === 'engine/index.ts' ||
         /^models\/[^/]+\.ts$/.test(target) ||
-        target.startsWith('models/contract/') ||
-        target.startsWith(`models/${area}/${name}/`) ||
+        /^models\/(contract|systems)\//.test(target) ||
+        target.startsWith(area === 'solver' ? 'models/solver/' : `models/${area}/${name}/`) ||
         // Systems are put together from parts; a part stands for itself.
         (target === 'models/parts/index.ts' && !path.endsWith('/part.ts')) ||
         target.startsWith('models/shared/')
@@ -148,9 +141,19 @@ describe('the dependency rule', () => {
   })
 
   it('keeps the contract of models apart from what only some of them need', () => {
-    const legal = (target: string): boolean =>
-      !target.startsWith('models/') || target.startsWith('models/contract/') || /^models\/[^/]+\.ts$/.test(target)
-    expect(offenders(inFolder('models/contract'), legal)).toEqual([])
+    const order = ['contract', 'systems', 'catalogue']
+    const place = (path: string): number => order.indexOf(path.split('/')[1]!)
+    const legal = (target: string, { path }: SourceFile): boolean =>
+      !/^models\/[^/]+\//.test(target) || (place(target) >= 0 && place(target) <= place(path))
+    const files = order.flatMap((folder) => inFolder(`models/${folder}`))
+    expect(offenders(files, legal)).toEqual([])
+  })
+
+  it('keeps the run-time of boxes of code apart from studies', () => {
+    const files = inFolder('runtime').filter(({ path }) => !path.startsWith('runtime/testing/'))
+    expect(offenders(files, (target) => !isOwn(target) || /^(engine|models|analysis|runtime)\//.test(target))).toEqual(
+      [],
+    )
   })
 
   it('keeps analysis apart from engine, models, experiments and cli', () => {
@@ -228,7 +231,7 @@ describe('determinism', () => {
 
   it('keeps node: modules out of engine and models, but for the registry and what it serves', () => {
     const nodeOnly =
-      /^models\/contract\/(registry|readme|shared-code|import-program|import-closure|joined-modules|source-files|facts-index)\.ts$/
+      /^models\/catalogue\/(registry|readme|shared-code|import-program|import-closure|joined-modules|source-files|facts-index)\.ts$/
     const files = [...inFolder('engine'), ...inFolder('models')].filter(({ path }) => !nodeOnly.test(path))
     expect(offenders(files, (target) => !target.startsWith('node:'))).toEqual([])
   })
@@ -266,10 +269,11 @@ describe('the size of the input', () => {
 
 describe('a browser', () => {
   /** In these folders whatever reads or writes files stands in the folder `files`. */
-  const room = /^(?:experiments\/(?:study|design|precision|table|measurements)|analysis\/(?:csv|chart))\/(?!files\/)/
+  const room =
+    /^(?:experiments\/(?:study(?!\/measured\/)|run\/precision|inputs\/(?:table|measurements))|analysis\/(?:csv|chart))\/(?!files\/)/
   /** What pages import, beside models: bundlers take the first for `meanwhile/experiments`. */
-  const pages = ['experiments/programs/on-page.ts', 'experiments/topology/index.ts', 'analysis/index.ts']
-  const model = /^models\/(?!contract\/)\w[^/]*\/[^/]+\/model\.ts$/
+  const pages = ['experiments/api/on-page.ts', 'experiments/inputs/topology/index.ts', 'analysis/index.ts']
+  const model = /^models\/\w[^/]*\/[^/]+\/model\.ts$/
   /** Packages that run in browsers; package.json says which build of those with a # they get. */
   const packages =
     /^(?:#csv-parse|#csv-stringify|@noble\/hashes|@stdlib|fflate|heap-js|saxes|seedrandom|vega|vega-lite|yaml|zod)(?:\/|$)/

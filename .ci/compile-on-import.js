@@ -47,7 +47,7 @@ let mending
 export async function load(url, context, next) {
   if (!url.startsWith('file:') || !new URL(url).pathname.endsWith('.ts')) return next(url, context)
   // From its source, so that tests need no build.
-  mending ??= compile(new URL('../experiments/own-code/bundle/mend-using.ts', import.meta.url)).then(
+  mending ??= compile(new URL('../runtime/bundle/mend-using.ts', import.meta.url)).then(
     (code) => import(`data:text/javascript,${encodeURIComponent(code)}`),
   )
   const { mendUsing } = await mending

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { expect, it } from 'vitest'
 import { allPages, readPage } from '../cli/testing/samples/pages.ts'
-import { withParts } from '../models/contract/readme.ts'
+import { withParts } from '../models/catalogue/readme.ts'
 import { partKinds } from '../models/parts/index.ts'
 import { packageRoot } from '../experiments/package-root.ts'
 
@@ -61,7 +61,7 @@ it('leads to every page under docs/ from the README', () => {
 it('finds every file that a page names by its path', () => {
   const missing = [...pages].flatMap(([page, text]) => {
     const prose = text.replace(/^```[^]*?^```$/gm, '')
-    const paths = prose.matchAll(/`((?:engine|models|experiments|analysis|cli|bench|docs|\.ci)\/[\w/.-]+)`/g)
+    const paths = prose.matchAll(/`((?:engine|models|runtime|experiments|analysis|cli|bench|docs|\.ci)\/[\w/.-]+)`/g)
     return Array.from(paths, ([, path = '']) => path)
       .filter(
         (path) => !isThere(path) && !text.includes(`meanwhile new model ${path.split('/').slice(1, 3).join('/')}`),

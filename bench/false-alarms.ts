@@ -1,8 +1,8 @@
 import { compareRuns } from '../analysis/compare/compare.ts'
 import type { Side } from '../analysis/compare/match-points.ts'
-import { serialExecutor } from '../experiments/executor/serial.ts'
+import { serialExecutor } from '../experiments/run/executor/serial.ts'
 import { parseStudy } from '../experiments/study/files/load-study.ts'
-import { runStudy } from '../experiments/sweep/run-study.ts'
+import { runStudy } from '../experiments/run/sweep/run-study.ts'
 
 /**
  * `node dist/bench/false-alarms.js [COMPARISONS]`: how often `meanwhile compare` says CHANGED where nothing has. Each

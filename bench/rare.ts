@@ -1,11 +1,11 @@
 // Estimates the rare event of every claim many times, as `meanwhile rare` does by default, and counts how often the interval holds the truth.
 import { parseArgs } from 'node:util'
 import { average, moments } from '../analysis/statistics/moments.ts'
-import { questionOf } from '../experiments/rare/levels/question-of.ts'
-import { split, type SplitOptions } from '../experiments/rare/splitting/split.ts'
+import { questionOf } from '../experiments/questions/rare/levels/question-of.ts'
+import { split, type SplitOptions } from '../experiments/questions/rare/splitting/split.ts'
 import type { Claim, RareEvent } from '../models/claim.ts'
-import { isRare } from '../models/contract/order.ts'
-import { listModels, loadClaims, loadModel } from '../models/contract/registry.ts'
+import { isRare } from '../models/contract/model/order.ts'
+import { listModels, loadClaims, loadModel } from '../models/catalogue/registry.ts'
 import type { Model } from '../models/definition.ts'
 import { requireCoverage } from './program.ts'
 

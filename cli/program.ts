@@ -1,4 +1,4 @@
-import type { FileListener } from '../models/contract/input-texts.ts'
+import type { FileListener } from '../models/contract/data/input-texts.ts'
 import { Command } from './options/command.ts'
 import { packageVersion } from '../experiments/package-root.ts'
 import { addBest } from './commands/study/best.ts'
@@ -85,7 +85,7 @@ function tellingOfFiles(program: Command): Command {
   let told: FileListener
   return program
     .hook('preAction', async () => {
-      told = (await import('../models/contract/input-texts.ts')).listenToFiles()
+      told = (await import('../models/contract/data/input-texts.ts')).listenToFiles()
     })
     .hook('postAction', () => {
       told.stop()
@@ -96,7 +96,7 @@ function tellingOfFiles(program: Command): Command {
 /** Editors complete the models of a project as they are now. */
 async function keepSchemaFresh(): Promise<void> {
   const { isSchemaStale, writeSchema } = await import('../experiments/study/files/editor-schema.ts')
-  const { projectOf } = await import('../experiments/own-model/register-model.ts')
+  const { projectOf } = await import('../experiments/inputs/user-model/register-model.ts')
   const project = projectOf('.')
   try {
     if (isSchemaStale(project)) await writeSchema(project)

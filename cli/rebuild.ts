@@ -3,8 +3,8 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, statSync, utimesSync, wr
 import { tmpdir } from 'node:os'
 import { join, relative, sep } from 'node:path'
 import { compiledRoot, packageRoot } from '../experiments/package-root.ts'
-import { isJoined, splitBundle } from '../models/contract/joined-modules.ts'
-import { sourceFiles } from '../models/contract/source-files.ts'
+import { isJoined, splitBundle } from '../models/catalogue/joined-modules.ts'
+import { sourceFiles } from '../models/catalogue/source-files.ts'
 import { removeOrphans } from './remove-orphans.ts'
 import { note, warn } from './terminal/terminal.ts'
 

@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { scratchFolder } from '../analysis/scratch-folder.ts'
-import { loadModel, plan, replicate, sweep, validate } from '../experiments/programs/index.ts'
+import { loadModel, plan, replicate, sweep, validate } from '../experiments/api/index.ts'
 import { runHere } from './testing/run-here.ts'
 
 const typo = 'queueing/mcm'

@@ -1,7 +1,7 @@
-import type { PlainValue } from './contract/parameter.ts'
-import type { RunLength } from './contract/run-length.ts'
+import type { PlainValue } from './contract/parameters/parameter.ts'
+import type { RunLength } from './contract/run-length/run-length.ts'
 
-export type { RunLength } from './contract/run-length.ts'
+export type { RunLength } from './contract/run-length/run-length.ts'
 
 /** How far a published figure may be off because it was read from a plot or printed with few digits. */
 export interface Tolerance {

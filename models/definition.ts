@@ -1,14 +1,14 @@
 import type { Simulation } from '../engine/index.ts'
-import { dependencyProblems } from './contract/dependencies.ts'
-import { unknownKeys } from './contract/known-keys.ts'
-import { lawProblems } from './contract/laws.ts'
-import type { Metric, Metrics } from './contract/metric.ts'
-import type { Model, ModelDeclaration, Resolved } from './contract/model.ts'
-import { responsesOf } from './contract/responses.ts'
-import type { Parameters } from './contract/parameter.ts'
-import { baseUnitInsteadOf } from './contract/quantity.ts'
-import { runLengthProblem } from './contract/run-length.ts'
-import { caught, placeText, ValueProblem, show } from './contract/value-problem.ts'
+import { dependencyProblems } from './contract/parameters/dependencies.ts'
+import { unknownKeys } from './contract/model/known-keys.ts'
+import { lawProblems } from './contract/model/laws.ts'
+import type { Metric, Metrics } from './contract/metrics/metric.ts'
+import type { Model, ModelDeclaration, Resolved } from './contract/model/declaration.ts'
+import { responsesOf } from './contract/model/responses.ts'
+import type { Parameters } from './contract/parameters/parameter.ts'
+import { baseUnitInsteadOf } from './contract/values/quantity.ts'
+import { runLengthProblem } from './contract/run-length/run-length.ts'
+import { caught, placeText, ValueProblem, show } from './contract/values/value-problem.ts'
 
 export { claim, claimsWith } from './claim.ts'
 export type {
@@ -23,13 +23,13 @@ export type {
   Setting,
   Tolerance,
 } from './claim.ts'
-export type { ArrivalPattern, PeakRate } from './contract/arrival-kinds.ts'
-export { arrivalPattern } from './contract/arrival-pattern.ts'
-export { file } from './contract/file.ts'
-export { fileValue, type InputFile } from './contract/input-texts.ts'
-export type { Laws } from './contract/laws.ts'
-export type { Metric, Metrics } from './contract/metric.ts'
-export type { Model, ModelDeclaration, Resolved, Responses, Theory } from './contract/model.ts'
+export type { ArrivalPattern, PeakRate } from './contract/arrivals/arrival-kinds.ts'
+export { arrivalPattern } from './contract/arrivals/arrival-pattern.ts'
+export { file } from './contract/parameters/file.ts'
+export { fileValue, type InputFile } from './contract/data/input-texts.ts'
+export type { Laws } from './contract/model/laws.ts'
+export type { Metric, Metrics } from './contract/metrics/metric.ts'
+export type { Model, ModelDeclaration, Resolved, Responses, Theory } from './contract/model/declaration.ts'
 export {
   type Parameter,
   type Parameters,
@@ -39,9 +39,19 @@ export {
   integer,
   law,
   real,
-} from './contract/parameter.ts'
-export { amount, bandwidth, bytes, count, duration, durations, rate, share, times } from './contract/quantities.ts'
-export { ParameterError, resolveParameters } from './contract/resolve.ts'
+} from './contract/parameters/parameter.ts'
+export {
+  amount,
+  bandwidth,
+  bytes,
+  count,
+  duration,
+  durations,
+  rate,
+  share,
+  times,
+} from './contract/parameters/quantities.ts'
+export { ParameterError, resolveParameters } from './contract/model/resolve.ts'
 export type { Verdict } from './verdict.ts'
 
 /**

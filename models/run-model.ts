@@ -1,14 +1,14 @@
 import { checkOptions, type OptionNames } from '../engine/index.ts'
-import { defaultWindows } from './contract/default-window.ts'
-import type { Metrics } from './contract/metric.ts'
-import type { Model } from './contract/model.ts'
-import type { Parameters, PlainValue } from './contract/parameter.ts'
-import { resolveParameters } from './contract/resolve.ts'
-import { windowOfReplication } from './contract/sufficient-window.ts'
+import { defaultWindows } from './contract/model/default-window.ts'
+import type { Metrics } from './contract/metrics/metric.ts'
+import type { Model } from './contract/model/declaration.ts'
+import type { Parameters, PlainValue } from './contract/parameters/parameter.ts'
+import { resolveParameters } from './contract/model/resolve.ts'
+import { windowOfReplication } from './contract/run-length/sufficient-window.ts'
 import { simulate as simulateRun, type Run, type RunResult } from './simulate.ts'
 
 export * from './definition.ts'
-export { type Nodes, spectatorOf, type Workers } from './contract/spectator.ts'
+export { type Nodes, spectatorOf, type Workers } from './systems/parts/spectator.ts'
 export { RunFailed, type RunResult } from './simulate.ts'
 
 /** Options of one run; what is left out comes from the model. */

@@ -35,7 +35,7 @@ const numbers = [
 ]
 
 describe('the functions of @stdlib that are installed with the package', () => {
-  const sources = ['engine', 'analysis', 'experiments', 'models', 'cli', 'tools'].flatMap((folder) =>
+  const sources = ['engine', 'analysis', 'experiments', 'models', 'runtime', 'cli', 'tools'].flatMap((folder) =>
     readdirSync(join(packageRoot, folder), { recursive: true, encoding: 'utf8' })
       .filter((file) => file.endsWith('.ts') && !file.endsWith('.test.ts'))
       .map((file) => readFileSync(join(packageRoot, folder, file), 'utf8')),

@@ -4,7 +4,7 @@ import { readdirSync, rmSync, statSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
-import { isJoined, splitBundle } from '../models/contract/joined-modules.ts'
+import { isJoined, splitBundle } from '../models/catalogue/joined-modules.ts'
 
 const compiled = dirname(dirname(fileURLToPath(import.meta.url)))
 const root = dirname(compiled)
@@ -35,10 +35,10 @@ async function finish(): Promise<void> {
   await joinModules()
   const { packPublicTypesOnly } = await import('./public-types.ts')
   packPublicTypesOnly()
-  const { noteFileHashes } = await import('../experiments/store/file-hashes.ts')
+  const { noteFileHashes } = await import('../experiments/run/store/file-hashes.ts')
   noteFileHashes()
   // Only now: it loads the models, and with them the engine.
-  const { noteFacts } = await import('../models/contract/facts-index.ts')
+  const { noteFacts } = await import('../models/catalogue/facts-index.ts')
   await Promise.all([fillCaches(), noteFacts()])
 }
 

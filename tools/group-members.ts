@@ -1,22 +1,22 @@
 import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
-import { importClosure } from '../models/contract/import-closure.ts'
+import { importClosure } from '../models/catalogue/import-closure.ts'
 
 /** What a command loads first, by what it does. Each group has what the ones before it lack. */
 const beforeParts = {
   // First, so that a worker thread loads nothing of the command line.
-  registry: ['models/contract/registry.js', 'experiments/package-root.js'],
+  registry: ['models/catalogue/registry.js', 'experiments/package-root.js'],
   commands: [
     'cli/run-command.js',
-    'models/contract/facts-index.js',
+    'models/catalogue/facts-index.js',
     'experiments/study/files/bundled.js',
     'experiments/study/files/editor-schema.js',
   ],
   models: ['models/definition.js', 'models/simulate.js'],
   workers: [
-    'experiments/executor/execute-run.js',
-    'experiments/executor/memory-meter.js',
-    'experiments/executor/run-clock.js',
+    'experiments/run/executor/execute-run.js',
+    'experiments/run/executor/memory-meter.js',
+    'experiments/run/executor/run-clock.js',
     'models/parts/kinds.js',
   ],
   // Estimates need the moments too: with the studies, they would make every run load the schema and zod.
@@ -31,24 +31,24 @@ const afterParts = {
   studies: [
     'experiments/study/files/load-study.js',
     'experiments/study/doubts.js',
-    'experiments/own-model/know-system.js',
-    'models/contract/parts/drawing.js',
-    'models/contract/facts.js',
+    'experiments/inputs/user-model/know-system.js',
+    'models/systems/parts/drawing.js',
+    'models/catalogue/facts.js',
   ],
   // Apart from the studies, so that a run to its first event loads no solver.
-  formulas: ['experiments/design/formulas.js', 'experiments/design/formula-words.js'],
+  formulas: ['experiments/study/design/formulas.js', 'experiments/study/design/formula-words.js'],
   answers: ['cli/commands/models/describe-formulas.js'],
-  boxes: ['experiments/own-code/box/code-kind.js'],
+  boxes: ['runtime/box/code-kind.js'],
   parts: ['models/parts/index.js'],
   results: [
-    'experiments/executor/threads.js',
-    'experiments/sweep/run-study.js',
-    'experiments/sweep/findings.js',
+    'experiments/run/executor/threads.js',
+    'experiments/run/sweep/run-study.js',
+    'experiments/run/sweep/findings.js',
     'cli/commands/run/run-output.js',
     'cli/commands/run/where-time-goes.js',
   ],
   sweeps: [
-    'experiments/precision/files/allocation.js',
+    'experiments/run/precision/files/allocation.js',
     'cli/commands/study/own-folder.js',
     'cli/commands/study/sweep-report.js',
   ],
@@ -60,8 +60,8 @@ export const pageEntries = [
   'analysis/index.js',
   'models/run-model.js',
   'models/parts/index.js',
-  'experiments/programs/on-page.js',
-  'experiments/topology/index.js',
+  'experiments/api/on-page.js',
+  'experiments/inputs/topology/index.js',
   // Loaded with the first chart.
   'analysis/chart/draw-chart.js',
   // Loaded with the first study that has control variates.
@@ -98,7 +98,7 @@ export function groupMembers(root: string, isAlone: (file: string) => boolean): 
     .map((name) => [name, needs([`models/parts/${name}/part.js`])] as const)
   const uses = [...kinds.flatMap(([, files]) => files), ...needs(afterParts.studies)].sort()
   add('systems', [
-    ...new Set([...needs(['models/contract/parts/system.js']), ...uses.filter((file, i) => file === uses[i + 1])]),
+    ...new Set([...needs(['models/systems/system.js']), ...uses.filter((file, i) => file === uses[i + 1])]),
   ])
   for (const [name, files] of kinds) add(`part-${name}`, files)
   for (const [name, entries] of Object.entries(afterParts)) add(name, needs(entries))

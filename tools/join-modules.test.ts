@@ -2,8 +2,8 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { compiledRoot } from '../experiments/package-root.ts'
-import { importClosure } from '../models/contract/import-closure.ts'
-import { isJoined, moduleText } from '../models/contract/joined-modules.ts'
+import { importClosure } from '../models/catalogue/import-closure.ts'
+import { isJoined, moduleText } from '../models/catalogue/joined-modules.ts'
 import { pageEntries } from './group-members.ts'
 
 const engine = join(compiledRoot, 'engine', 'index.js')
@@ -23,9 +23,9 @@ describe('modules in one file', () => {
   })
 
   it('that runs depend on are in the folders whose originals package.json packs', () => {
-    const entries = ['models/run-model.js', 'models/parts/index.js', 'experiments/own-code/box/code-part.js']
+    const entries = ['models/run-model.js', 'models/parts/index.js', 'runtime/box/code-part.js']
     const { files } = importClosure(entries.map((entry) => join(compiledRoot, entry)))
-    const folders = ['engine', 'models', 'experiments/own-code'].map((folder) => join(compiledRoot, folder, '/'))
+    const folders = ['engine', 'models', 'runtime'].map((folder) => join(compiledRoot, folder, '/'))
     expect(files.filter((file) => isJoined(file) && !folders.some((folder) => file.startsWith(folder)))).toEqual([])
   })
 

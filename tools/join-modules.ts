@@ -2,7 +2,7 @@ import { rmSync, writeFileSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
 import { build, type Plugin } from 'esbuild'
 import { compiledRoot } from '../experiments/package-root.ts'
-import { joinedFrom } from '../models/contract/joined-modules.ts'
+import { joinedFrom } from '../models/catalogue/joined-modules.ts'
 import { licences } from './bundle-stdlib.ts'
 import { apart, joinGroups, leaveStub, type Place, setApart, settings, specifier } from './module-groups.ts'
 import { writeScripts } from './scripts/write-scripts.ts'
@@ -30,7 +30,7 @@ export async function joinModules(root = compiledRoot): Promise<void> {
   await joinFile(`${layout}.js`, `${layout}.js`)
   // Who installs us gets this package in the file alone.
   writeFileSync(`${layout}.LICENSE`, licences(['dagre', 'graphlib'].map((name) => `node_modules/@dagrejs/${name}`)))
-  await joinGroups(root, [engine, `${layout}.js`, join(root, 'models', 'contract', 'joined-modules.js')], placed)
+  await joinGroups(root, [engine, `${layout}.js`, join(root, 'models', 'catalogue', 'joined-modules.js')], placed)
   await writeScripts(joined, placed)
 }
 

@@ -1,7 +1,7 @@
 import { copyFileSync, readFileSync, writeFileSync } from 'node:fs'
 import { basename, dirname, join, relative, resolve } from 'node:path'
 import { build, type BuildOptions, type Plugin } from 'esbuild'
-import { joinedFrom } from '../models/contract/joined-modules.ts'
+import { joinedFrom } from '../models/catalogue/joined-modules.ts'
 import { groupMembers } from './group-members.ts'
 
 /** How modules are put in one file. */

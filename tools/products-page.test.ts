@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { parse } from 'yaml'
-import { readOptions } from '../models/contract/parts/options.ts'
+import { readOptions } from '../models/systems/parts/options.ts'
 import { partKinds } from '../models/parts/index.ts'
 import { productParts, withProducts } from './products-page.ts'
 

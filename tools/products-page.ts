@@ -1,9 +1,9 @@
 import { groupBy } from '../analysis/group-by.ts'
 import type { Claims } from '../models/claim.ts'
-import { type PresetText, presetsOfPart } from '../models/contract/parts/preset-texts.ts'
-import { settingsOf } from '../models/contract/order.ts'
-import { markdownTable, withTable } from '../models/contract/readme.ts'
-import { loadClaims, loadModel } from '../models/contract/registry.ts'
+import { type PresetText, presetsOfPart } from '../models/systems/parts/preset-texts.ts'
+import { settingsOf } from '../models/contract/model/order.ts'
+import { markdownTable, withTable } from '../models/catalogue/readme.ts'
+import { loadClaims, loadModel } from '../models/catalogue/registry.ts'
 import { partKinds } from '../models/parts/index.ts'
 
 /** A preset with its part, and the sentences of the claims that hold the part to the product. */

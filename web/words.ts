@@ -1,6 +1,6 @@
 import { withCapital } from '../analysis/chart/text.ts'
-import type { PlainValue } from '../models/contract/parameter.ts'
-import { metricNamed } from '../models/contract/percentiles.ts'
+import type { PlainValue } from '../models/contract/parameters/parameter.ts'
+import { metricNamed } from '../models/contract/metrics/percentiles.ts'
 import type { Model } from '../models/definition.ts'
 import { perCent, quantity } from './words/amounts.ts'
 import { type Label, labelOf, withAbout } from './words/labels.ts'

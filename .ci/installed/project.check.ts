@@ -11,7 +11,7 @@ import {
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { runCodeHash } from '../../experiments/store/code-hash.ts'
+import { runCodeHash } from '../../experiments/run/store/code-hash.ts'
 import { does as doesIn, root } from './shell.ts'
 
 // A user's way from an empty folder to a chart and a program, with the package as npm installs it.
@@ -44,7 +44,7 @@ it('takes no more room than it has to', () => {
 it('has the code of a checkout, so that finished runs count in both', () => {
   writeFileSync(
     join(project, 'hash.mjs'),
-    `import { runCodeHash } from './node_modules/meanwhile/dist/experiments/store/code-hash.js'
+    `import { runCodeHash } from './node_modules/meanwhile/dist/experiments/run/store/code-hash.js'
 console.log(runCodeHash('queueing/mmc'))`,
   )
   expect(does('node hash.mjs').trim()).toBe(runCodeHash('queueing/mmc'))

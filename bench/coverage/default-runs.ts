@@ -1,9 +1,9 @@
 import { summarise, type SummaryRow } from '../../analysis/summary.ts'
-import { runSpec } from '../../experiments/executor/run-spec.ts'
+import { runSpec } from '../../experiments/run/executor/run-spec.ts'
 import { studyOfRun } from '../../experiments/study/single-run.ts'
-import { planOf, pointsOf } from '../../experiments/design/plan.ts'
-import { theoryValues } from '../../experiments/design/theory.ts'
-import { loadModel } from '../../models/contract/registry.ts'
+import { planOf, pointsOf } from '../../experiments/study/design/plan.ts'
+import { theoryValues } from '../../experiments/study/design/theory.ts'
+import { loadModel } from '../../models/catalogue/registry.ts'
 import type { CoverageCase } from './cases.ts'
 import { coverageOf, type Interval } from './coverage.ts'
 

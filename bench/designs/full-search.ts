@@ -1,10 +1,10 @@
-import { runSteps } from '../../experiments/cheapest/find-cheapest.ts'
-import type { CheapestQuestion } from '../../experiments/cheapest/read-question.ts'
-import type { Design, Space } from '../../experiments/cheapest/space.ts'
-import { Evidence } from '../../experiments/cheapest/evidence.ts'
-import type { Steps } from '../../experiments/cheapest/sequential-test.ts'
-import type { Trial } from '../../experiments/cheapest/trial.ts'
-import type { StudyOptions } from '../../experiments/sweep/run-study.ts'
+import { runSteps } from '../../experiments/questions/cheapest/find-cheapest.ts'
+import type { CheapestQuestion } from '../../experiments/questions/cheapest/read-question.ts'
+import type { Design, Space } from '../../experiments/questions/cheapest/space.ts'
+import { Evidence } from '../../experiments/questions/cheapest/evidence.ts'
+import type { Steps } from '../../experiments/questions/cheapest/sequential-test.ts'
+import type { Trial } from '../../experiments/questions/cheapest/trial.ts'
+import type { StudyOptions } from '../../experiments/run/sweep/run-study.ts'
 
 /** Every design of a space. */
 export const designsOf = ({ counts }: Space): Design[] =>

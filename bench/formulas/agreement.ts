@@ -1,6 +1,6 @@
 import { sampleQuantile } from '../../analysis/statistics/sample-quantile.ts'
 import { studentQuantile } from '../../analysis/statistics/student-quantile.ts'
-import type { FormulaValue } from '../../models/shared/solver/answer.ts'
+import type { FormulaValue } from '../../models/solver/answer.ts'
 
 /** The value of a metric by formula beside its estimate by simulation. */
 export interface Pair {

@@ -1,8 +1,8 @@
 import { withPercentiles } from '../../analysis/percentiles.ts'
 import { moments } from '../../analysis/statistics/moments.ts'
-import { percentilesAmong } from '../../models/contract/percentiles.ts'
+import { percentilesAmong } from '../../models/contract/metrics/percentiles.ts'
 import type { Model } from '../../models/definition.ts'
-import type { Formulas } from '../../models/shared/solver/answer.ts'
+import type { Formulas } from '../../models/solver/answer.ts'
 import { type Run, simulate } from '../../models/simulate.ts'
 import type { Pair } from './agreement.ts'
 

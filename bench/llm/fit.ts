@@ -1,5 +1,5 @@
 import { math } from '../../engine/index.ts'
-import { Cholesky, dot, type Vector } from '../../experiments/calibrate/matrix.ts'
+import { Cholesky, dot, type Vector } from '../../experiments/questions/calibrate/matrix.ts'
 import { type Architecture, derive } from '../../models/parts/llm-server/data-sheets.ts'
 import type { MeasuredPoint } from '../../models/parts/llm-server/measured.ts'
 import type { Fitted } from '../../models/parts/llm-server/presets.ts'

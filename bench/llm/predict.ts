@@ -1,5 +1,5 @@
 import { average } from '../../analysis/statistics/moments.ts'
-import { type StudyObject, sweep } from '../../experiments/programs/index.ts'
+import { type StudyObject, sweep } from '../../experiments/api/index.ts'
 import type { Setting } from '../../models/claim.ts'
 import {
   type MeasuredMetric,

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { readMeasurements } from '../../experiments/measurements/read-measurements.ts'
+import { readMeasurements } from '../../experiments/inputs/measurements/read-measurements.ts'
 import type { Timed } from './load-generator.ts'
 import { loadTable, summarise } from './summary.ts'
 

@@ -1,5 +1,5 @@
 import { largest, smallest } from '../../analysis/extremes.ts'
-import { markdownTable } from '../../models/contract/readme.ts'
+import { markdownTable } from '../../models/catalogue/readme.ts'
 import type { Prediction } from './predict.ts'
 import { type Estimate, latencies } from './summary.ts'
 

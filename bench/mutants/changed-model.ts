@@ -2,7 +2,7 @@ import { existsSync, readdirSync } from 'node:fs'
 import { dirname, join, relative, resolve, sep } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { build, type Plugin, transformSync } from 'esbuild'
-import { mendUsing } from '../../experiments/own-code/bundle/mend-using.ts'
+import { mendUsing } from '../../runtime/bundle/mend-using.ts'
 import { compiledRoot, packageRoot } from '../../experiments/package-root.ts'
 
 const tsconfigRaw = {
@@ -41,7 +41,7 @@ export async function moduleOf(model: string, changed?: ChangedFile): Promise<st
       contents: `export { default as model } from './model.ts'
 export const loadClaims = async () => (await import('./validation.ts')).default
 export const loadTests = async () => { ${tests.map((name) => `await import('./${name}')`).join('\n')} }
-export const loadTheory = () => import('../../contract/every-model/theory.test.ts')`,
+export const loadTheory = () => import('../../catalogue/every-model/theory.test.ts')`,
     },
     bundle: true,
     write: false,

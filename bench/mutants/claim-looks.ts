@@ -1,9 +1,9 @@
 import type { RunRecord } from '../../analysis/record.ts'
-import { runSpec } from '../../experiments/executor/run-spec.ts'
-import { type ClaimResult, judgeClaim } from '../../experiments/sweep/judge-claim.ts'
-import { planClaim } from '../../experiments/sweep/validate.ts'
+import { runSpec } from '../../experiments/run/executor/run-spec.ts'
+import { type ClaimResult, judgeClaim } from '../../experiments/checks/validate/judge-claim.ts'
+import { planClaim } from '../../experiments/checks/validate/validate.ts'
 import type { Claim, OrderClaim } from '../../models/claim.ts'
-import { isOrder } from '../../models/contract/order.ts'
+import { isOrder } from '../../models/contract/model/order.ts'
 import type { Model } from '../../models/definition.ts'
 
 /** The start of the first run of a claim. */

@@ -1,6 +1,6 @@
-import { loadModel } from '../../models/contract/registry.ts'
+import { loadModel } from '../../models/catalogue/registry.ts'
 import { simulate } from '../../models/simulate.ts'
-import type { PlainValue } from '../../models/contract/parameter.ts'
+import type { PlainValue } from '../../models/contract/parameters/parameter.ts'
 import { median } from '../../analysis/statistics/sample-quantile.ts'
 import { cpuClock, peakBytes } from '../usage.ts'
 

@@ -1,6 +1,6 @@
 import { cpSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { moduleText } from '../../models/contract/joined-modules.ts'
+import { moduleText } from '../../models/catalogue/joined-modules.ts'
 
 /** Statements of the run loop that serve a trace or a fingerprint, as the compiler writes them. */
 const OBSERVATION = /^ *if \((?:hash|trace)\w* !== undefined\)\s*(?:\{[^}]*\}|[^;{}]*;)\n/gm

@@ -1,6 +1,6 @@
 import type { RunLimits, RunRecord } from '../../analysis/record.ts'
-import type { RunSpec } from '../../experiments/design/plan.ts'
-import { type Executor, limitsOf, recordsOf } from '../../experiments/executor/executor.ts'
+import type { RunSpec } from '../../experiments/study/design/plan.ts'
+import { type Executor, limitsOf, recordsOf } from '../../experiments/run/executor/executor.ts'
 import type { ThreadOptions } from './options.ts'
 
 /** Options for the executor of a command. */
@@ -19,7 +19,7 @@ export async function chosenExecutor(
   runs: number,
   { jobs, eventList, memory, limits = {}, expectsOverload = false }: ExecutorOptions,
 ): Promise<Executor> {
-  const { threadExecutor } = await import('../../experiments/executor/threads.ts')
+  const { threadExecutor } = await import('../../experiments/run/executor/threads.ts')
   const { attended } = await import('../terminal/attended.ts')
   const executor = threadExecutor({
     jobs: Math.min(jobs, runs),

@@ -1,9 +1,9 @@
 import { join } from 'node:path'
 import { InvalidArgumentError, Option } from 'commander'
 import type { RunLimits } from '../../analysis/record.ts'
-import { type Executor, limitsOf } from '../../experiments/executor/executor.ts'
-import type { Shard } from '../../experiments/store/shard.ts'
-import { parseQuantity } from '../../models/contract/quantity.ts'
+import { type Executor, limitsOf } from '../../experiments/run/executor/executor.ts'
+import type { Shard } from '../../experiments/run/store/shard.ts'
+import { parseQuantity } from '../../models/contract/values/quantity.ts'
 import type { Command } from './command.ts'
 import { positiveInteger, type ThreadOptions } from './options.ts'
 import { note } from '../terminal/terminal.ts'
@@ -83,19 +83,19 @@ export async function makeExecutor(choice: ExecutorChoice, out: string, limits: 
   const each = limitsOf(choice, limits)
   switch (executor) {
     case 'serial':
-      return (await import('../../experiments/executor/serial.ts')).serialExecutor({ eventList })
+      return (await import('../../experiments/run/executor/serial.ts')).serialExecutor({ eventList })
     case 'bullmq': {
-      const { bullmqExecutor } = await import('../../experiments/executor/bullmq/submit.ts')
+      const { bullmqExecutor } = await import('../../experiments/run/executor/bullmq/submit.ts')
       return bullmqExecutor({ redis: redis!, ...(choice.fresh && { fresh: true }), notice: note, ...each })
     }
     case 'slurm': {
-      const { slurmExecutor } = await import('../../experiments/executor/slurm/slurm.ts')
+      const { slurmExecutor } = await import('../../experiments/run/executor/slurm/slurm.ts')
       const { tasks = 100, sbatch = [] } = choice
       // Cores of the node where the sweep is started say nothing of those of the tasks.
       return slurmExecutor({ folder: join(out, 'slurm'), tasks, jobs: 1, sbatch, notice: note, ...each })
     }
     default: {
-      const { threadExecutor } = await import('../../experiments/executor/threads.ts')
+      const { threadExecutor } = await import('../../experiments/run/executor/threads.ts')
       return threadExecutor({ jobs, eventList, ...each, keep: true })
     }
   }

@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import type { PlannedStudy } from '../../experiments/study/planned.ts'
-import type { StudyOptions } from '../../experiments/sweep/run-study.ts'
+import type { StudyOptions } from '../../experiments/run/sweep/run-study.ts'
 import { interruptible } from '../terminal/interrupt.ts'
 import { exitCodes, note, print, stop } from '../terminal/terminal.ts'
 import { chosenExecutor } from './chosen-executor.ts'
@@ -39,7 +39,7 @@ export async function searching<T>(
   options: SearchOptions,
   search: (options: Omit<StudyOptions, 'sampler'>) => Promise<T>,
 ): Promise<T | undefined> {
-  const { openSearchJournal } = await import('../../experiments/cheapest/saved-search.ts')
+  const { openSearchJournal } = await import('../../experiments/questions/cheapest/saved-search.ts')
   const { limits, budget } = study.rules
   const folder = options.results ?? join('results', '.searches', ...study.model.name.split('/'))
   let store: ReturnType<typeof openSearchJournal> | undefined

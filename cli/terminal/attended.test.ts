@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import type { RunRecord } from '../../analysis/record.ts'
-import type { Executor } from '../../experiments/executor/executor.ts'
-import type { RunSpec } from '../../experiments/design/plan.ts'
+import type { Executor } from '../../experiments/run/executor/executor.ts'
+import type { RunSpec } from '../../experiments/study/design/plan.ts'
 import { attended } from './attended.ts'
 import { Interrupted } from './interrupt.ts'
 

@@ -1,6 +1,6 @@
 import type { RunRecord } from '../../analysis/record.ts'
-import type { Executor } from '../../experiments/executor/executor.ts'
-import type { RunSpec } from '../../experiments/design/plan.ts'
+import type { Executor } from '../../experiments/run/executor/executor.ts'
+import type { RunSpec } from '../../experiments/study/design/plan.ts'
 import { Interrupted, interruption } from './interrupt.ts'
 import { ProgressLine } from './progress.ts'
 import { warn } from './terminal.ts'

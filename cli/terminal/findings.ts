@@ -1,5 +1,5 @@
 import { many } from '../../analysis/methods/words.ts'
-import type { Finding } from '../../experiments/lint/lint.ts'
+import type { Finding } from '../../experiments/checks/lint/lint.ts'
 
 /** Findings in words: place, sentence and why; then how to silence them. */
 export function findingLines(findings: readonly Finding[]): string[] {

@@ -6,11 +6,11 @@ import {
   overloadText,
   unsolved,
   valueText,
-} from '../../experiments/design/formula-words.ts'
-import { formulasAt, spread } from '../../experiments/design/formulas.ts'
+} from '../../experiments/study/design/formula-words.ts'
+import { formulasAt, spread } from '../../experiments/study/design/formulas.ts'
 import type { PlannedStudy } from '../../experiments/study/planned.ts'
-import { roundedQuantity } from '../../models/contract/quantity.ts'
-import type { Formulas, PartNote } from '../../models/shared/solver/answer.ts'
+import { roundedQuantity } from '../../models/contract/values/quantity.ts'
+import type { Formulas, PartNote } from '../../models/solver/answer.ts'
 import { right, table } from './table.ts'
 
 const most = { points: 16, columns: 4, rows: 24, notes: 6 }

@@ -19,9 +19,9 @@ export function checkoutCopy(): string {
     'docs/products.md',
     'docs/systems.md',
   ]
-  parts.push('engine', 'models', 'experiments', 'analysis', 'bench', 'cli', 'tools', 'dist')
+  parts.push('engine', 'models', 'runtime', 'experiments', 'analysis', 'bench', 'cli', 'tools', 'dist')
   const isOtherModel = (path: string): boolean =>
-    /^(dist\/)?models\/((?!queueing$|shared$|contract$|parts$)[^/.]+|queueing\/(?!mmc$)[^/.]+)$/.test(
+    /^(dist\/)?models\/((?!queueing$|(?:contract|systems|catalogue|solver|shared|parts)$)[^/.]+|queueing\/(?!mmc$)[^/.]+)$/.test(
       relative(packageRoot, path),
     )
   const options = { recursive: true, preserveTimestamps: true, filter: (path: string) => !isOtherModel(path) }

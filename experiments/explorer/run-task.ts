@@ -1,9 +1,9 @@
 import type { RunRecord } from '../../analysis/record.ts'
 import type { Model } from '../../models/definition.ts'
 import { EndedEarly } from '../../models/simulate.ts'
-import type { RunSpec } from '../design/plan.ts'
-import { failedRun, runSpec } from '../executor/run-spec.ts'
-import { watched } from '../executor/run-watch.ts'
+import type { RunSpec } from '../study/design/plan.ts'
+import { failedRun, runSpec } from '../run/executor/run-spec.ts'
+import { watched } from '../run/executor/run-watch.ts'
 
 /** What a worker is asked to do. */
 export interface Task {

@@ -1,4 +1,4 @@
-import { replicationOf } from '../design/plan.ts'
+import { replicationOf } from '../study/design/plan.ts'
 import type { Study } from '../study/study.ts'
 import type { Frame, Goal, Order } from './protocol.ts'
 import { WatchedRun } from './watch/watched-run.ts'

@@ -1,5 +1,5 @@
 import { afterAll, afterEach, describe, expect, it } from 'vitest'
-import { listenToFiles, withFiles } from '../../models/contract/input-texts.ts'
+import { listenToFiles, withFiles } from '../../models/contract/data/input-texts.ts'
 import { type ArrivalPattern, arrivalPattern } from '../../models/definition.ts'
 import { inputReader } from './input-reader.ts'
 

@@ -1,6 +1,6 @@
 import { oneOf, text } from '../../analysis/schema-parts.ts'
 import * as z from '../../analysis/zod.ts'
-import { parseQuantity } from '../../models/contract/quantity.ts'
+import { parseQuantity } from '../../models/contract/values/quantity.ts'
 import type { Model } from '../../models/definition.ts'
 import type { Place } from './place.ts'
 import { keys, listOf, mapOf, optional, quantity } from './schema-forms.ts'

@@ -1,8 +1,8 @@
 import { chartColumns, chartProblem, type ColumnKind, yNames } from '../../analysis/chart/check-chart.ts'
 import type { ChartSpec, StudyDescription } from '../../analysis/record.ts'
 import type { Model, PlainValue } from '../../models/definition.ts'
-import { didYouMean } from '../../models/contract/suggest.ts'
-import { ValueProblem } from '../../models/contract/value-problem.ts'
+import { didYouMean } from '../../models/contract/values/suggest.ts'
+import { ValueProblem } from '../../models/contract/values/value-problem.ts'
 import type { Place } from './place.ts'
 
 /**

@@ -1,6 +1,6 @@
 import type * as z from '../../analysis/zod.ts'
-import { didYouMean } from '../../models/contract/suggest.ts'
-import { show } from '../../models/contract/value-problem.ts'
+import { didYouMean } from '../../models/contract/values/suggest.ts'
+import { show } from '../../models/contract/values/value-problem.ts'
 import { choices, type Place } from './place.ts'
 import { designKinds, keysAt, type StudyContent, studySchema } from './schema.ts'
 import type { StudyError } from './study-error.ts'

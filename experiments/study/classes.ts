@@ -1,7 +1,7 @@
-import type { PlainValue } from '../../models/contract/parameter.ts'
-import type { PartOf, System } from '../../models/contract/parts/description.ts'
-import type { PartKind } from '../../models/contract/parts/part.ts'
-import { partsOf } from '../../models/contract/parts/system-parts.ts'
+import type { PlainValue } from '../../models/contract/parameters/parameter.ts'
+import type { PartOf, System } from '../../models/contract/model/description.ts'
+import type { PartKind } from '../../models/systems/parts/part.ts'
+import { partsOf } from '../../models/systems/parts/system-parts.ts'
 import { readMap, withArticle } from './part-values.ts'
 import { choices, type Place } from './place.ts'
 

@@ -1,10 +1,10 @@
 import type { Model, PlainValue } from '../../models/definition.ts'
-import { type ColumnName, columnName, findColumn, withUnitOf } from '../../models/contract/column-name.ts'
+import { type ColumnName, columnName, findColumn, withUnitOf } from '../../models/contract/data/column-name.ts'
 import { showGiven } from './place.ts'
 import { explaining, StudyError } from './study-error.ts'
 import { noParameter } from './values.ts'
-import { studyRows } from '../table/study-table.ts'
-import { largestPlan } from '../design/plan.ts'
+import { studyRows } from '../inputs/table/study-table.ts'
+import { largestPlan } from './design/plan.ts'
 import type { Assignment } from './design.ts'
 
 /**

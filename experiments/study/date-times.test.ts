@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { withSeconds } from '../table/date-times.ts'
+import { withSeconds } from '../inputs/table/date-times.ts'
 
 const read = (...texts: string[]): string[] =>
   withSeconds(

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
 import { windowOf } from '../../analysis/record.ts'
-import { keptFor } from '../../models/contract/slow-times.ts'
+import { keptFor } from '../../models/contract/run-length/slow-times.ts'
 import { defineModel, duration, simulate } from '../../models/run-model.ts'
-import { pointsOf } from '../design/plan.ts'
+import { pointsOf } from './design/plan.ts'
 import { studyOfRun } from './single-run.ts'
 
 /** Tells when it ends. */

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { windowOf } from '../../analysis/record.ts'
-import { planOf } from '../design/plan.ts'
+import { planOf } from './design/plan.ts'
 import { parseStudy } from './files/load-study.ts'
 
 const text = (more = ''): string =>

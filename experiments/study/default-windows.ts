@@ -1,9 +1,9 @@
 import type { StudyDescription } from '../../analysis/record.ts'
-import { declaredAdded } from '../../models/contract/added.ts'
-import { defaultWindows } from '../../models/contract/default-window.ts'
-import type { Window } from '../../models/contract/sufficient-window.ts'
+import { declaredAdded } from '../../models/contract/model/added.ts'
+import { defaultWindows } from '../../models/contract/model/default-window.ts'
+import type { Window } from '../../models/contract/run-length/sufficient-window.ts'
 import type { Model, PlainValue } from '../../models/definition.ts'
-import { pointId } from '../design/run-id.ts'
+import { pointId } from './design/run-id.ts'
 import type { StudyContent } from './schema.ts'
 
 /** Whether a study gives the warm-up or the horizon. If not, both follow the slowest time at each design point. */

@@ -1,6 +1,6 @@
 import type { PlainValue } from '../../models/definition.ts'
-import { didYouMean } from '../../models/contract/suggest.ts'
-import type { TwoLevelDesign } from '../design/two-level.ts'
+import { didYouMean } from '../../models/contract/values/suggest.ts'
+import type { TwoLevelDesign } from './design/two-level.ts'
 import type { Place } from './place.ts'
 import { type DesignContent, designSchema, type StudyContent } from './schema.ts'
 

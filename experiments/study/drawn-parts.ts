@@ -1,5 +1,5 @@
 import type { DrawnPart } from '../../analysis/record.ts'
-import { callsOf, isCodeKind, type System } from '../../models/contract/parts/description.ts'
+import { callsOf, isCodeKind, type System } from '../../models/contract/model/description.ts'
 
 /** A system as a drawing shows it: its parts, whom they call, and whom they watch or change. */
 export function drawnParts({ parts }: System): DrawnPart[] {

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { checkClaims } from '../../analysis/claims/check-claims.ts'
 import type { PlainValue } from '../../analysis/record.ts'
 import { sampleRun, sampleStudy } from '../../analysis/sample-study.ts'
-import { parseExpression } from '../design/expression.ts'
+import { parseExpression } from './expression/expression.ts'
 import { readClaim } from './read-claim.ts'
 
 // Expressions of bundled studies and of the docs, so that none of them comes to mean something else.

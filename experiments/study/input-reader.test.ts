@@ -1,7 +1,7 @@
 import { afterAll, describe, expect, it } from 'vitest'
 import { Simulation } from '../../engine/index.ts'
-import { filesOf, listenToFiles, withFiles } from '../../models/contract/input-texts.ts'
-import { columnNumbers, columnValue } from '../../models/contract/data-column.ts'
+import { filesOf, listenToFiles, withFiles } from '../../models/contract/data/input-texts.ts'
+import { columnNumbers, columnValue } from '../../models/contract/data/data-column.ts'
 import { arrivalPattern, file, law, type Parameter } from '../../models/definition.ts'
 import { inputReader } from './input-reader.ts'
 

@@ -1,13 +1,13 @@
 import type { TableRow } from '../../analysis/csv/table.ts'
-import { findColumn, shownNames } from '../../models/contract/column-name.ts'
-import { type Column, type FileReader, tellOfFile } from '../../models/contract/input-texts.ts'
+import { findColumn, shownNames } from '../../models/contract/data/column-name.ts'
+import { type Column, type FileReader, tellOfFile } from '../../models/contract/data/input-texts.ts'
 
-import { logColumn, logColumnNames, type LogField, logFieldOf } from '../measurements/logs/log-column.ts'
-import { type LogFormat, logFormatOf } from '../measurements/logs/read-log.ts'
-import type { RequestLog } from '../measurements/logs/request-log.ts'
-import { withSeconds } from '../table/date-times.ts'
-import { isValue, namesInComment, studyRows } from '../table/study-table.ts'
-import { withoutTotals } from '../table/total-rows.ts'
+import { logColumn, logColumnNames, type LogField, logFieldOf } from '../inputs/measurements/logs/log-column.ts'
+import { type LogFormat, logFormatOf } from '../inputs/measurements/logs/read-log.ts'
+import type { RequestLog } from '../inputs/measurements/logs/request-log.ts'
+import { withSeconds } from '../inputs/table/date-times.ts'
+import { isValue, namesInComment, studyRows } from '../inputs/table/study-table.ts'
+import { withoutTotals } from '../inputs/table/total-rows.ts'
 
 /** Reads what parameters name. @param text finds the text of a file by its path: see `StudyLibrary` */
 export function inputReader(text: (path: string, mayBeLog?: boolean) => string | undefined): FileReader {

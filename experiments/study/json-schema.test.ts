@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { loadModel } from '../../models/contract/registry.ts'
+import { loadModel } from '../../models/catalogue/registry.ts'
 import { partKinds } from '../../models/parts/index.ts'
 import { jsonSchemaFile, jsonSchemaText } from './files/write-json-schema.ts'
-import { codeKind } from '../own-code/box/code-kind.ts'
+import { codeKind } from '../../runtime/box/code-kind.ts'
 import { studyJsonSchema } from './schema.ts'
 import { schemaOfModels } from './schema-of-models.ts'
 

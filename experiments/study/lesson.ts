@@ -1,6 +1,6 @@
-import { metricNamed } from '../../models/contract/percentiles.ts'
+import { metricNamed } from '../../models/contract/metrics/percentiles.ts'
 import type { Model } from '../../models/definition.ts'
-import { ExpressionProblem } from '../design/expression.ts'
+import { ExpressionProblem } from './expression/expression.ts'
 import { readObjective } from './read-objective.ts'
 import { choices, type Place } from './place.ts'
 import type { StudyContent } from './schema.ts'

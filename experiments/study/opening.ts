@@ -1,4 +1,4 @@
-import { withDefaults } from '../../models/contract/defaults.ts'
+import { withDefaults } from '../../models/contract/parameters/defaults.ts'
 import type { PlainValue } from '../../models/definition.ts'
 import type { Assignment } from './design.ts'
 import { Place } from './place.ts'

@@ -1,4 +1,4 @@
-import { isCodeKind } from '../../models/contract/parts/description.ts'
+import { isCodeKind } from '../../models/contract/model/description.ts'
 import { isMap, type Place, showGiven } from './place.ts'
 import type { StudyContent } from './schema.ts'
 

@@ -1,6 +1,6 @@
 import type { Parameter, PlainValue } from '../../models/definition.ts'
-import { didYouMean } from '../../models/contract/suggest.ts'
-import { show } from '../../models/contract/value-problem.ts'
+import { didYouMean } from '../../models/contract/values/suggest.ts'
+import { show } from '../../models/contract/values/value-problem.ts'
 import { explaining, type StudyError } from './study-error.ts'
 import type { StudyPath, StudySource } from './text.ts'
 

@@ -5,8 +5,8 @@ import type {
   StudyDescription,
   WarmUpRule,
 } from '../../analysis/record.ts'
-import { declaredAdded } from '../../models/contract/added.ts'
-import { inModelOrder, metricNamed } from '../../models/contract/percentiles.ts'
+import { declaredAdded } from '../../models/contract/model/added.ts'
+import { inModelOrder, metricNamed } from '../../models/contract/metrics/percentiles.ts'
 import type { Model, PlainValue } from '../../models/definition.ts'
 import type { SeriesRule } from './series-runs.ts'
 

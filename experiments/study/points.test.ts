@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
-import { pointId } from '../design/run-id.ts'
+import { pointId } from './design/run-id.ts'
 import { loadStudy, parseStudy } from './files/load-study.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'meanwhile-study-'))

@@ -1,8 +1,8 @@
-import { noSuchMetric, percentileAdvice } from '../../models/contract/percentile-hints.ts'
-import { percentilesAmong } from '../../models/contract/percentiles.ts'
+import { noSuchMetric, percentileAdvice } from '../../models/contract/metrics/percentile-hints.ts'
+import { percentilesAmong } from '../../models/contract/metrics/percentiles.ts'
 import type { Model } from '../../models/definition.ts'
-import { type Expression, ExpressionProblem, parseExpression } from '../design/expression.ts'
-import { wordsIn } from '../design/expression-tokens.ts'
+import { type Expression, ExpressionProblem, parseExpression } from './expression/expression.ts'
+import { wordsIn } from './expression/expression-tokens.ts'
 
 /**
  * Reads an objective: a condition on metrics.

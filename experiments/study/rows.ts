@@ -1,10 +1,10 @@
 import type { PlainValue } from '../../models/definition.ts'
 import { RandomStream } from '../../engine/index.ts'
-import { fullFactorial } from '../design/factorial.ts'
-import { latinHypercube } from '../design/latin-hypercube.ts'
-import { morrisTrajectories } from '../design/morris.ts'
-import { largestSobolDimension, sobolPoints } from '../design/sobol.ts'
-import { twoLevels, valueAt, type Axis, type DesignFactor } from '../design/space.ts'
+import { fullFactorial } from './design/factorial.ts'
+import { latinHypercube } from './design/latin-hypercube.ts'
+import { morrisTrajectories } from './design/morris.ts'
+import { largestSobolDimension, sobolPoints } from './design/sobol.ts'
+import { twoLevels, valueAt, type Axis, type DesignFactor } from './design/space.ts'
 import {
   bestGenerators,
   membersOf,
@@ -12,8 +12,8 @@ import {
   twoLevelDesign,
   type Generator,
   type TwoLevelDesign,
-} from '../design/two-level.ts'
-import { largestPlan } from '../design/plan.ts'
+} from './design/two-level.ts'
+import { largestPlan } from './design/plan.ts'
 import type { Assignment } from './design.ts'
 import type { Place } from './place.ts'
 import type { DesignContent } from './schema.ts'

@@ -1,5 +1,5 @@
-import type { Parameter, Parameters } from '../../models/contract/parameter.ts'
-import { aroundPercentile, percentilePattern } from '../../models/contract/percentiles.ts'
+import type { Parameter, Parameters } from '../../models/contract/parameters/parameter.ts'
+import { aroundPercentile, percentilePattern } from '../../models/contract/metrics/percentiles.ts'
 import type { Model } from '../../models/definition.ts'
 
 export type JsonSchema = Readonly<Record<string, unknown>>

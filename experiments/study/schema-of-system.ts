@@ -1,6 +1,6 @@
-import type { Parameters } from '../../models/contract/parameter.ts'
-import type { PartKind } from '../../models/contract/parts/part.ts'
-import { noPreset, presetsOf } from '../../models/contract/parts/presets.ts'
+import type { Parameters } from '../../models/contract/parameters/parameter.ts'
+import type { PartKind } from '../../models/systems/parts/part.ts'
+import { noPreset, presetsOf } from '../../models/systems/parts/presets.ts'
 import { codeKeys } from './code-keys.ts'
 import { choicesAmong, describedParameters, explained, type JsonSchema } from './schema-of-models.ts'
 

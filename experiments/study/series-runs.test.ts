@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { readSeries } from '../../analysis/csv/files/read-tables.ts'
-import { serialExecutor } from '../executor/serial.ts'
-import { sweep } from '../sweep/sweep.ts'
+import { serialExecutor } from '../run/executor/serial.ts'
+import { sweep } from '../run/sweep/sweep.ts'
 import { parseStudy } from './files/load-study.ts'
 
 const text = (more: string) => `

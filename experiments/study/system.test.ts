@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { partKinds, system } from '../../models/parts/index.ts'
-import { lintStudy, openFindings } from '../lint/lint.ts'
+import { lintStudy, openFindings } from '../checks/lint/lint.ts'
 import { readStudy, type Study, type StudyLibrary } from './study.ts'
 import { StudyText } from './text.ts'
 

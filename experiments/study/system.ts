@@ -1,6 +1,6 @@
-import { parseQuantity } from '../../models/contract/quantity.ts'
-import type { PlainValue } from '../../models/contract/parameter.ts'
-import type { PartKind, Reference } from '../../models/contract/parts/part.ts'
+import { parseQuantity } from '../../models/contract/values/quantity.ts'
+import type { PlainValue } from '../../models/contract/parameters/parameter.ts'
+import type { PartKind, Reference } from '../../models/systems/parts/part.ts'
 import {
   callsOf,
   type CallOf,
@@ -8,7 +8,7 @@ import {
   isCodeKind,
   type PartOf,
   type System,
-} from '../../models/contract/parts/description.ts'
+} from '../../models/contract/model/description.ts'
 import { fallbackMistake } from '../../models/parts/fallback/calls.ts'
 import { findCircle } from './circle.ts'
 import { checkClasses, readByClass } from './classes.ts'

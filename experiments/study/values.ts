@@ -1,6 +1,6 @@
 import type { Model, Parameter, PlainValue } from '../../models/definition.ts'
-import { toAddToBox } from '../../models/contract/parts/description.ts'
-import { didYouMean } from '../../models/contract/suggest.ts'
+import { toAddToBox } from '../../models/contract/model/description.ts'
+import { didYouMean } from '../../models/contract/values/suggest.ts'
 import { choices, type Place } from './place.ts'
 
 /**

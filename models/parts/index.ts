@@ -2,9 +2,9 @@
  * Parts from which systems are built: `meanwhile/parts`.
  * @module
  */
-import type { PartKind } from '../contract/parts/part.ts'
-import type { System } from '../contract/parts/description.ts'
-import { modelOfSystem } from '../contract/parts/system.ts'
+import type { PartKind } from '../systems/parts/part.ts'
+import type { System } from '../contract/model/description.ts'
+import { modelOfSystem } from '../systems/system.ts'
 import type { Model } from '../definition.ts'
 import agents from './agents/part.ts'
 import autoscaler from './autoscaler/part.ts'
@@ -28,16 +28,16 @@ import retry from './retry/part.ts'
 import sessions from './sessions/part.ts'
 import station from './station/part.ts'
 
-export type { Calls } from '../contract/parts/calls.ts'
-export { readByClass } from '../contract/parts/classes.ts'
-export { Copies, copies } from '../contract/parts/copies.ts'
-export { Faults } from '../contract/parts/faults.ts'
+export type { Calls } from '../systems/calls/calls.ts'
+export { readByClass } from '../systems/parts/classes.ts'
+export { Copies, copies } from '../systems/calls/copies.ts'
+export { Faults } from '../systems/parts/faults.ts'
 export type { FaultList, FaultOf } from '../contract/faults/part-faults.ts'
-export type { Branch } from '../contract/parts/calls.ts'
-export { Job } from '../contract/parts/job.ts'
-export { definePart, type PartKind } from '../contract/parts/part.ts'
-export { type Preset, type Presets, withPresets } from '../contract/parts/presets.ts'
-export { type Failure, failure, type Outcome, type Reason, type Service } from '../contract/parts/service.ts'
+export type { Branch } from '../systems/calls/calls.ts'
+export { Job } from '../systems/calls/job.ts'
+export { definePart, type PartKind } from '../systems/parts/part.ts'
+export { type Preset, type Presets, withPresets } from '../systems/parts/presets.ts'
+export { type Failure, failure, type Outcome, type Reason, type Service } from '../systems/calls/service.ts'
 export { Mix } from '../shared/anonymity/mix.ts'
 export {
   type CommitLog,
@@ -47,7 +47,7 @@ export {
 } from '../shared/commit/two-phase-commit.ts'
 export { CacheIndex, type CacheIndexOptions } from '../shared/fetching/cache-index.ts'
 export { LogDisk, type LogDiskOptions } from '../shared/log/log-disk.ts'
-export type { CallOf, PartOf, System } from '../contract/parts/description.ts'
+export type { CallOf, PartOf, System } from '../contract/model/description.ts'
 export {
   type ConcurrencyControl,
   concurrencyControl,

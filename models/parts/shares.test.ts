@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { loadModel } from '../contract/registry.ts'
+import { loadModel } from '../catalogue/registry.ts'
 import { simulate } from '../simulate.ts'
 
 /** Settings at which the calls that a part counts last much longer than the intervals that are measured. */

@@ -1,4 +1,4 @@
-import type { PartKind } from '../../models/contract/parts/part.ts'
+import type { PartKind } from '../../models/systems/parts/part.ts'
 import type { Model } from '../../models/definition.ts'
 import type { Content } from '../catalogue.ts'
 

@@ -1,4 +1,4 @@
-import { presetsOf } from '../../models/contract/parts/presets.ts'
+import { presetsOf } from '../../models/systems/parts/presets.ts'
 import { partKinds } from '../../models/parts/index.ts'
 import { existingLlmPart, withLlmPart } from './add-llm-part.ts'
 import { copiesOf, withCopies } from './copies.ts'

@@ -1,6 +1,6 @@
 import { useMemo, useRef, useState } from 'preact/hooks'
 import type { View } from '../../experiments/explorer/view-link.ts'
-import type { PlainValue } from '../../models/contract/parameter.ts'
+import type { PlainValue } from '../../models/contract/parameters/parameter.ts'
 import { useLimit } from '../limit/use-limit.ts'
 import { WhereItBreaks } from '../limit/where-it-breaks.tsx'
 import { pictureIsDrawn } from '../runs/first-picture.ts'

@@ -1,4 +1,4 @@
-import type { PlainValue } from '../../models/contract/parameter.ts'
+import type { PlainValue } from '../../models/contract/parameters/parameter.ts'
 
 type Values = Readonly<Record<string, PlainValue>>
 

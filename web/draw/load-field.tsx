@@ -1,4 +1,4 @@
-import type { PlainValue } from '../../models/contract/parameter.ts'
+import type { PlainValue } from '../../models/contract/parameters/parameter.ts'
 import type { LimitSearch } from '../limit/use-limit.ts'
 import { Field } from '../fields/field.tsx'
 import { keyLabel } from './key-label.ts'

@@ -1,6 +1,6 @@
 import { type FaultOf, ofAnyCalled, ofParts } from '../../models/contract/faults/part-faults.ts'
 import { readFaults } from '../../models/contract/faults/read-faults.ts'
-import { caught, ValueProblem } from '../../models/contract/value-problem.ts'
+import { caught, ValueProblem } from '../../models/contract/values/value-problem.ts'
 import { copiesOf } from './copies.ts'
 import { faultsIn } from './edit-faults.ts'
 import type { Read } from './read-text.ts'

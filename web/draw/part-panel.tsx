@@ -1,6 +1,6 @@
 import { useState } from 'preact/hooks'
-import type { Parameters, PlainValue } from '../../models/contract/parameter.ts'
-import { isCodeKind } from '../../models/contract/parts/description.ts'
+import type { Parameters, PlainValue } from '../../models/contract/parameters/parameter.ts'
+import { isCodeKind } from '../../models/contract/model/description.ts'
 import { boolean, integer } from '../../models/definition.ts'
 import { partKinds } from '../../models/parts/index.ts'
 import { Select } from '../select.tsx'

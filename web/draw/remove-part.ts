@@ -1,4 +1,4 @@
-import { poolOf } from '../../models/contract/parts/seen.ts'
+import { poolOf } from '../../models/systems/calls/seen.ts'
 import { faultsIn, partsOfFault, withFaultValue, withoutFault } from './edit-faults.ts'
 import { withoutFixed, withoutPart } from './edit-text.ts'
 import { readText } from './read-text.ts'

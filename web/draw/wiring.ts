@@ -1,5 +1,5 @@
-import { callsOf, isCodeKind } from '../../models/contract/parts/description.ts'
-import type { PartKind } from '../../models/contract/parts/part.ts'
+import { callsOf, isCodeKind } from '../../models/contract/model/description.ts'
+import type { PartKind } from '../../models/systems/parts/part.ts'
 import type { Read } from './read-text.ts'
 
 /** Undefined for a kind that does not exist. */

@@ -1,6 +1,6 @@
 import type { InputHTMLAttributes } from 'preact'
 import { useEffect, useId, useMemo, useState } from 'preact/hooks'
-import type { Parameter, PlainValue } from '../../models/contract/parameter.ts'
+import type { Parameter, PlainValue } from '../../models/contract/parameters/parameter.ts'
 import { Select } from '../select.tsx'
 import { choiceInWords } from '../words.ts'
 import { meantBy, typedOf } from '../words/values.ts'

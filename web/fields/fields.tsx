@@ -1,5 +1,5 @@
-import { defaultOf } from '../../models/contract/defaults.ts'
-import type { Parameters, PlainValue } from '../../models/contract/parameter.ts'
+import { defaultOf } from '../../models/contract/parameters/defaults.ts'
+import type { Parameters, PlainValue } from '../../models/contract/parameters/parameter.ts'
 import { type Boundary, Field } from './field.tsx'
 
 interface FieldsProps {

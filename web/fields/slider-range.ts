@@ -1,4 +1,4 @@
-import type { Parameter } from '../../models/contract/parameter.ts'
+import type { Parameter } from '../../models/contract/parameters/parameter.ts'
 
 /** What a slider goes over; places are from 0 to 1. */
 export interface SliderRange {

@@ -1,4 +1,4 @@
-import type { Parameter, PlainValue } from '../../models/contract/parameter.ts'
+import type { Parameter, PlainValue } from '../../models/contract/parameters/parameter.ts'
 import { parsed, sliderRange } from './slider-range.ts'
 
 /** About so many steps take a slider from end to end. */

@@ -1,6 +1,6 @@
-import { noteTexts, overloadText, unsolved } from '../../experiments/design/formula-words.ts'
+import { noteTexts, overloadText, unsolved } from '../../experiments/study/design/formula-words.ts'
 import type { Model } from '../../models/definition.ts'
-import type { Formulas, PartNote } from '../../models/shared/solver/answer.ts'
+import type { Formulas, PartNote } from '../../models/solver/answer.ts'
 import { metricLabel, partLabel } from '../words.ts'
 import './by-formula.css'
 import { Formula, hasAnswer } from './formula.tsx'

@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact'
 import { useState } from 'preact/hooks'
-import type { Results } from '../../experiments/programs/results.ts'
+import type { Results } from '../../experiments/api/results.ts'
 import { save } from '../save.ts'
 import type { Setting } from '../setting/setting.ts'
 import { linkToShare } from './shared-link.ts'

@@ -2,10 +2,10 @@ import { type ShownUnit, shownUnit } from '../../analysis/chart/units.ts'
 import type { MetricDescription } from '../../analysis/record.ts'
 import { pairedDifference } from '../../analysis/statistics/paired-difference.ts'
 import type { SummaryRow } from '../../analysis/summary.ts'
-import type { Results } from '../../experiments/programs/results.ts'
-import { metricNamed } from '../../models/contract/percentiles.ts'
+import type { Results } from '../../experiments/api/results.ts'
+import { metricNamed } from '../../models/contract/metrics/percentiles.ts'
 import type { Model } from '../../models/definition.ts'
-import type { FormulaValue } from '../../models/shared/solver/answer.ts'
+import type { FormulaValue } from '../../models/solver/answer.ts'
 import { isShare } from '../words.ts'
 
 /** A value, and half of its confidence interval. */

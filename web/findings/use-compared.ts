@@ -1,5 +1,5 @@
-import type { Results } from '../../experiments/programs/results.ts'
-import type { Formulas } from '../../models/shared/solver/answer.ts'
+import type { Results } from '../../experiments/api/results.ts'
+import type { Formulas } from '../../models/solver/answer.ts'
 import type { Content } from '../catalogue.ts'
 import { type Explored, resultsOf, useExplored } from '../runs/use-explored.ts'
 import type { Baseline, Setting } from '../setting/setting.ts'

@@ -1,6 +1,6 @@
-import type { Executor } from '../../experiments/executor/executor.ts'
-import type { Probe } from '../../experiments/cheapest/boundary.ts'
-import type { Limit } from '../../experiments/limit/find-limit.ts'
+import type { Executor } from '../../experiments/run/executor/executor.ts'
+import type { Probe } from '../../experiments/questions/cheapest/boundary.ts'
+import type { Limit } from '../../experiments/questions/limit/find-limit.ts'
 import { settingOfStudy } from '../../experiments/study/setting.ts'
 import type { SingleRunStudy } from '../../experiments/study/single-run.ts'
 import type { Study } from '../../experiments/study/study.ts'
@@ -65,7 +65,7 @@ export async function findBreakingPoint(
 ): Promise<Answer> {
   const { setting, load, objective } = question
   // The first picture of a page needs neither estimates nor formulas.
-  const { findLimit } = await import('../../experiments/limit/find-limit.ts')
+  const { findLimit } = await import('../../experiments/questions/limit/find-limit.ts')
   const probes: Probe[] = []
   let isCutShort = false
   const asked = {

@@ -1,5 +1,5 @@
-import type { Executor } from '../../experiments/executor/executor.ts'
-import type { PlainValue } from '../../models/contract/parameter.ts'
+import type { Executor } from '../../experiments/run/executor/executor.ts'
+import type { PlainValue } from '../../models/contract/parameters/parameter.ts'
 import type { Setting } from '../setting/setting.ts'
 import { budget, studyOfSearch } from './breaking-point.ts'
 import type { Objective } from './objective.ts'
@@ -35,7 +35,7 @@ export async function* findEnough(
   executor: Executor,
   signal?: AbortSignal,
 ): AsyncGenerator<Enough> {
-  const { findFirst } = await import('../../experiments/limit/find-limit.ts')
+  const { findFirst } = await import('../../experiments/questions/limit/find-limit.ts')
   const study = studyOfSearch(setting.study)
   // Giving up on slow requests meets a bound on latency too, but is no remedy.
   const successes = new Set(objective.until.names.map((name) => `${name.split('.')[0]}.success`))

@@ -1,6 +1,6 @@
 import type { Study } from '../../experiments/study/study.ts'
-import type { Overload } from '../../models/contract/parts/load.ts'
-import { resolveParameters } from '../../models/contract/resolve.ts'
+import type { Overload } from '../../models/contract/model/load.ts'
+import { resolveParameters } from '../../models/contract/model/resolve.ts'
 import { figure, quantity } from '../words/amounts.ts'
 import type { Reason } from './reason-types.ts'
 import { capitalPart } from './the-part.ts'

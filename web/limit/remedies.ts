@@ -1,5 +1,5 @@
-import type { PlainValue } from '../../models/contract/parameter.ts'
-import { sharesJobs } from '../../models/contract/parts/flow.ts'
+import type { PlainValue } from '../../models/contract/parameters/parameter.ts'
+import { sharesJobs } from '../../models/systems/capacity/flow.ts'
 import type { Setting } from '../setting/setting.ts'
 import { parameterLabel, valueInWords } from '../words.ts'
 import { withCapital } from '../../analysis/chart/text.ts'

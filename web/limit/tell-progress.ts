@@ -1,5 +1,5 @@
 import { largest, smallest } from '../../analysis/extremes.ts'
-import type { Probe } from '../../experiments/cheapest/boundary.ts'
+import type { Probe } from '../../experiments/questions/cheapest/boundary.ts'
 import { figure } from '../words/amounts.ts'
 import { type Load, loadInWords } from './load.ts'
 

@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from 'preact/hooks'
-import type { Executor } from '../../experiments/executor/executor.ts'
+import type { Executor } from '../../experiments/run/executor/executor.ts'
 import { webWorkers } from '../runs/web-workers.ts'
 import { type Enough, findEnough, type Shortfall } from './enough.ts'
 

@@ -1,4 +1,4 @@
-import type { PartKind } from '../../models/contract/parts/part.ts'
+import type { PartKind } from '../../models/systems/parts/part.ts'
 import type { Model } from '../../models/definition.ts'
 import { studyOfObject } from '../../experiments/study/study-object.ts'
 import { readStudy, type Study, type StudyLibrary } from '../../experiments/study/study.ts'
@@ -46,16 +46,13 @@ const libraryWith = (own: Model | undefined, partKinds = allKinds): StudyLibrary
     return model && { model }
   },
   async systems() {
-    const [loaded, { modelOfSystem }] = await Promise.all([
-      partKinds(),
-      import('../../models/contract/parts/system.ts'),
-    ])
+    const [loaded, { modelOfSystem }] = await Promise.all([partKinds(), import('../../models/systems/system.ts')])
     const kinds = new Map(loaded)
     return {
       kinds,
       // The page only describes a box of code; its runs are done in Node.
       async addCode({ name, sources, env }) {
-        const { codeKind } = await import('../../experiments/own-code/box/code-kind.ts')
+        const { codeKind } = await import('../../runtime/box/code-kind.ts')
         const kind = codeKind(name, sources.code, env)
         kinds.set(kind.name, kind)
       },

@@ -1,5 +1,5 @@
 import type { RunRecord } from '../../analysis/record.ts'
-import type { Executor } from '../../experiments/executor/executor.ts'
+import type { Executor } from '../../experiments/run/executor/executor.ts'
 import type { Report, Task } from '../../experiments/explorer/run-task.ts'
 import { needsNode } from './node-worker.ts'
 import { poolOf, type Purpose } from './pool.ts'

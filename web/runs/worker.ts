@@ -1,5 +1,5 @@
 import type { RunRecord } from '../../analysis/record.ts'
-import { failedRun } from '../../experiments/executor/run-spec.ts'
+import { failedRun } from '../../experiments/run/executor/run-spec.ts'
 import type { RecordingReply, RecordingTask } from '../../experiments/explorer/recording/recording.ts'
 import { runTask, type Task } from '../../experiments/explorer/run-task.ts'
 import type { Model } from '../../models/definition.ts'

@@ -1,5 +1,5 @@
 import { largest } from '../../analysis/extremes.ts'
-import { synonymsOf } from '../../models/contract/synonyms.ts'
+import { synonymsOf } from '../../models/contract/values/synonyms.ts'
 import type { Entry } from '../catalogue.ts'
 import { subjectIndex } from './subject-index.ts'
 import { joined, stemOf, wordsOf } from './words-of.ts'

@@ -1,5 +1,5 @@
-import { suggest } from '../../models/contract/suggest.ts'
-import { synonymsOf } from '../../models/contract/synonyms.ts'
+import { suggest } from '../../models/contract/values/suggest.ts'
+import { synonymsOf } from '../../models/contract/values/synonyms.ts'
 import type { Entry } from '../catalogue.ts'
 import { scorerFor } from './score.ts'
 import { subjectIndex } from './subject-index.ts'

@@ -1,6 +1,6 @@
 import type { Changes } from '../../experiments/explorer/view-link.ts'
-import { defaultOf } from '../../models/contract/defaults.ts'
-import type { PlainValue } from '../../models/contract/parameter.ts'
+import { defaultOf } from '../../models/contract/parameters/defaults.ts'
+import type { PlainValue } from '../../models/contract/parameters/parameter.ts'
 import type { Model } from '../../models/definition.ts'
 import type { Content } from '../catalogue.ts'
 import { valueInWords } from '../words.ts'

@@ -1,4 +1,4 @@
-import type { PlainValue } from '../../models/contract/parameter.ts'
+import type { PlainValue } from '../../models/contract/parameters/parameter.ts'
 import type { Content } from '../catalogue.ts'
 
 /** Keys that say what is simulated; all others say what is done with it. */

@@ -1,5 +1,5 @@
 import { openingValues } from '../../experiments/study/opening.ts'
-import { metricNamed } from '../../models/contract/percentiles.ts'
+import { metricNamed } from '../../models/contract/metrics/percentiles.ts'
 import type { Model, PlainValue } from '../../models/definition.ts'
 import type { Content } from '../catalogue.ts'
 import { studyOf } from '../runs/library.ts'

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { randomStudies } from '../../cli/testing/random-studies.ts'
-import { planOf, replicationOf } from '../../experiments/design/plan.ts'
+import { planOf, replicationOf } from '../../experiments/study/design/plan.ts'
 import type { Content } from '../catalogue.ts'
 import { studyOfSearch } from '../limit/breaking-point.ts'
 import { studyOf } from '../runs/library.ts'

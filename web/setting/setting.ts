@@ -1,5 +1,5 @@
 import type { Study } from '../../experiments/study/study.ts'
-import type { PlainValue } from '../../models/contract/parameter.ts'
+import type { PlainValue } from '../../models/contract/parameters/parameter.ts'
 import type { Content } from '../catalogue.ts'
 
 /** One setting of a model or system, read and found sound. */

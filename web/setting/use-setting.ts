@@ -1,5 +1,5 @@
 import { useRef } from 'preact/hooks'
-import type { PlainValue } from '../../models/contract/parameter.ts'
+import type { PlainValue } from '../../models/contract/parameters/parameter.ts'
 import type { Content } from '../catalogue.ts'
 import { studyOf } from '../runs/library.ts'
 import { asWritten, oneSetting } from './contents.ts'

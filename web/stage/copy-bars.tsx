@@ -1,6 +1,6 @@
 import { largest } from '../../analysis/extremes.ts'
 import { average } from '../../analysis/statistics/moments.ts'
-import { median } from '../../experiments/explain/story.ts'
+import { median } from '../../experiments/questions/explain/story.ts'
 import type { Picture } from '../catalogue.ts'
 import type { Baseline, Setting } from '../setting/setting.ts'
 import { copiesAt, type CopyLoad } from '../system/moment.ts'

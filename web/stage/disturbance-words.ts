@@ -1,4 +1,4 @@
-import type { Disturbance } from '../../experiments/explain/disturbances.ts'
+import type { Disturbance } from '../../experiments/questions/explain/disturbances.ts'
 import { partLabel } from '../words.ts'
 import { figure, perCent, quantity } from '../words/amounts.ts'
 

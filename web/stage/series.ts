@@ -1,4 +1,4 @@
-import { planOf, replicationOf, type RunSpec } from '../../experiments/design/plan.ts'
+import { planOf, replicationOf, type RunSpec } from '../../experiments/study/design/plan.ts'
 import type { Recording } from '../../experiments/explorer/recording/recording.ts'
 import type { Study } from '../../experiments/study/study.ts'
 import type { Content } from '../catalogue.ts'

@@ -1,7 +1,7 @@
 import { useState } from 'preact/hooks'
 import { baseOf } from '../../experiments/explorer/view-link.ts'
 import { isJson, textInLink } from '../../experiments/study/study-link.ts'
-import type { PlainValue } from '../../models/contract/parameter.ts'
+import type { PlainValue } from '../../models/contract/parameters/parameter.ts'
 import { afterPicture } from '../after-picture.tsx'
 import { type Content, homeIncident } from '../catalogue.ts'
 import { DrawThis } from '../draw/draw-this.tsx'

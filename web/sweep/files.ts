@@ -1,4 +1,4 @@
-import { Results } from '../../experiments/programs/results.ts'
+import { Results } from '../../experiments/api/results.ts'
 import type { Shown } from './shown.ts'
 
 type Saved = Pick<Shown, 'swept' | 'chart'>

@@ -2,7 +2,7 @@ import { shownUnit } from '../../analysis/chart/units.ts'
 import { readFactor } from '../../experiments/study/factors.ts'
 import { Place } from '../../experiments/study/place.ts'
 import { StudyError } from '../../experiments/study/study-error.ts'
-import type { Parameter, PlainValue } from '../../models/contract/parameter.ts'
+import type { Parameter, PlainValue } from '../../models/contract/parameters/parameter.ts'
 
 /** Levels as they stand under `vary`: a range as text, or a list. `1..1000 log 7` is `log 1..1000 points 7`. */
 export function writtenLevels(text: string): string | string[] {

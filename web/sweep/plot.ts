@@ -6,7 +6,7 @@ import { type AtFactors, keptRows, StudyColumns } from '../../analysis/chart/stu
 import { shownUnit } from '../../analysis/chart/units.ts'
 import { runRow } from '../../analysis/csv/run-row.ts'
 import type { PlainValue, Quantity } from '../../analysis/record.ts'
-import type { Findings } from '../../experiments/sweep/findings.ts'
+import type { Findings } from '../../experiments/run/sweep/findings.ts'
 
 /** A value with its interval, in base units. Its y is Infinity where it grows without bound. */
 export interface Dot extends Pick<ChartPoint, 'y' | 'low' | 'high' | 'hasInterval' | 'segment' | 'x2'> {

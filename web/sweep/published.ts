@@ -4,7 +4,7 @@ import { parseTheory } from '../../analysis/csv/theory.ts'
 import { fromJson } from '../../analysis/json.ts'
 import type { StudyDescription } from '../../analysis/record.ts'
 import type { Study } from '../../experiments/study/study.ts'
-import type { Findings } from '../../experiments/sweep/findings.ts'
+import type { Findings } from '../../experiments/run/sweep/findings.ts'
 import type { Content } from '../catalogue.ts'
 import { studyOf } from '../runs/library.ts'
 

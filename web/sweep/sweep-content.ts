@@ -1,5 +1,5 @@
 import type { ChartSpec } from '../../analysis/chart/chart-spec.ts'
-import type { PlainValue } from '../../models/contract/parameter.ts'
+import type { PlainValue } from '../../models/contract/parameters/parameter.ts'
 import type { Content } from '../catalogue.ts'
 import { asWritten, oneSetting, overTime } from '../setting/contents.ts'
 import type { Setting } from '../setting/setting.ts'

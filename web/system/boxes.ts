@@ -1,5 +1,5 @@
 import type { DrawnPart } from '../../analysis/record.ts'
-import { resolveParameters } from '../../models/contract/resolve.ts'
+import { resolveParameters } from '../../models/contract/model/resolve.ts'
 import type { Setting } from '../setting/setting.ts'
 import { partLabel } from '../words.ts'
 import { hasBatchLimit } from './llm-in-words.ts'

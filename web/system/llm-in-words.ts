@@ -1,5 +1,5 @@
 import type { Law } from '../../engine/index.ts'
-import type { ArrivalPattern } from '../../models/contract/arrival-kinds.ts'
+import type { ArrivalPattern } from '../../models/contract/arrivals/arrival-kinds.ts'
 import { counted, figure } from '../words/amounts.ts'
 import { choiceInWords } from '../words/of-names.ts'
 import type { Own } from './own.ts'

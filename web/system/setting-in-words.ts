@@ -1,5 +1,5 @@
 import type { Law } from '../../engine/index.ts'
-import type { ArrivalPattern } from '../../models/contract/arrival-kinds.ts'
+import type { ArrivalPattern } from '../../models/contract/arrivals/arrival-kinds.ts'
 import { counted, exactPerCent, rate } from '../words/amounts.ts'
 import { duration } from '../words/times.ts'
 import { agents, llmServer, quota } from './llm-in-words.ts'

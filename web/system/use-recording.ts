@@ -1,5 +1,5 @@
 import { useEffect, useReducer, useRef } from 'preact/hooks'
-import { replicationOf } from '../../experiments/design/plan.ts'
+import { replicationOf } from '../../experiments/study/design/plan.ts'
 import type { Recording, RecordingReply, RecordingTask } from '../../experiments/explorer/recording/recording.ts'
 import { needsNode } from '../runs/node-worker.ts'
 import { poolOf } from '../runs/pool.ts'

@@ -1,6 +1,6 @@
 import { useState } from 'preact/hooks'
 import { inWords } from '../../analysis/chart/text.ts'
-import { parseExpression } from '../../experiments/design/expression.ts'
+import { parseExpression } from '../../experiments/study/expression/expression.ts'
 import { Select } from '../select.tsx'
 import type { Condition, Monitored } from '../../experiments/explorer/protocol.ts'
 import { numberText } from '../words/estimates.ts'

@@ -1,4 +1,4 @@
-import { replicationOf } from '../../experiments/design/plan.ts'
+import { replicationOf } from '../../experiments/study/design/plan.ts'
 import { brokenFrame, type HistoryOrder, type HistoryReply, type Order } from '../../experiments/explorer/protocol.ts'
 import { historyOf } from '../../experiments/explorer/watch/history.ts'
 import { Watcher } from '../../experiments/explorer/watcher.ts'

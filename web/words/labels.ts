@@ -1,6 +1,6 @@
 import { ofPart, withCapital } from '../../analysis/chart/text.ts'
-import { isCodeKind } from '../../models/contract/parts/description.ts'
-import { metricNamed } from '../../models/contract/percentiles.ts'
+import { isCodeKind } from '../../models/contract/model/description.ts'
+import { metricNamed } from '../../models/contract/metrics/percentiles.ts'
 import type { Model } from '../../models/definition.ts'
 import { metricsOfModels } from './of-model-metrics.ts'
 import { parametersOfModels } from './of-model-parameters.ts'

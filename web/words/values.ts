@@ -1,4 +1,4 @@
-import type { Parameter, PlainValue } from '../../models/contract/parameter.ts'
+import type { Parameter, PlainValue } from '../../models/contract/parameters/parameter.ts'
 import { exactPerCent } from './amounts.ts'
 import { type Label, withAbout, withSmall } from './labels.ts'
 import { choiceInWords } from './of-names.ts'

@@ -1,5 +1,5 @@
 import type { OpenPack } from '../../../analysis/pack/open-pack.ts'
-import type { Reproduction } from '../../../experiments/reproduce/reproduce.ts'
+import type { Reproduction } from '../../../experiments/checks/reproduce/reproduce.ts'
 import { table } from '../../terminal/table.ts'
 
 /** What a complete pack holds, and what it is for. */

@@ -1,5 +1,5 @@
 import type { RunRecord, StudyDescription } from '../../../analysis/record.ts'
-import type { FoundRun } from '../../../experiments/store/find-run.ts'
+import type { FoundRun } from '../../../experiments/run/store/find-run.ts'
 import type { Command } from '../../options/command.ts'
 import { makeRun } from '../../options/chosen-executor.ts'
 import { exitCodes, note } from '../../terminal/terminal.ts'
@@ -21,7 +21,7 @@ export function addRerun(program: Command): void {
 }
 
 async function rerun(id: string, options: { in: string[]; trace?: string }): Promise<void> {
-  const { findRun } = await import('../../../experiments/store/find-run.ts')
+  const { findRun } = await import('../../../experiments/run/store/find-run.ts')
   const run = await findRun(id, options.in)
   await tellChange(run)
   const record = await doAgain(run, options.trace)
@@ -52,8 +52,8 @@ function verdict({ row, folder, study }: FoundRun, again: string): void {
 }
 
 async function tellChange({ spec, code, codeHash }: FoundRun): Promise<void> {
-  const { codeChange } = await import('../../../experiments/store/why.ts')
-  const { runCode } = await import('../../../experiments/store/code-hash.ts')
+  const { codeChange } = await import('../../../experiments/run/store/why.ts')
+  const { runCode } = await import('../../../experiments/run/store/code-hash.ts')
   const now = runCode(spec)
   if (codeHash !== undefined && codeHash !== now.hash) note(`Since run ${spec.id} was made, ${codeChange(now, code)}.`)
 }
@@ -61,7 +61,7 @@ async function tellChange({ spec, code, codeHash }: FoundRun): Promise<void> {
 async function doAgain({ spec }: FoundRun, trace: string | undefined): Promise<RunRecord> {
   if (trace === undefined) return await makeRun(spec)
   const { watchRun } = await import('../run/watched-run.ts')
-  const { failedRun } = await import('../../../experiments/executor/run-spec.ts')
+  const { failedRun } = await import('../../../experiments/run/executor/run-spec.ts')
   const { record, failure, interrupted, events } = await watchRun(spec, { trace })
   note(`Trace of ${events} events: ${trace}`)
   if (interrupted !== undefined) throw interrupted

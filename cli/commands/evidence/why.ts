@@ -24,11 +24,11 @@ export function addWhy(program: Command): void {
 
 async function why(given: string, options: WhyOptions): Promise<void> {
   if (/^[0-9a-f]{4,16}$/.test(given)) return await whyRun(given, options.in)
-  const { studyOfFolder } = await import('../../../experiments/store/study-of-folder.ts')
-  const { wantedRuns } = await import('../../../experiments/precision/files/wanted-runs.ts')
-  const { explainPlan } = await import('../../../experiments/store/why.ts')
-  const { withStoredIds } = await import('../../../experiments/store/stored-ids.ts')
-  const { idRuleOf } = await import('../../../experiments/store/id-rule.ts')
+  const { studyOfFolder } = await import('../../../experiments/run/store/study-of-folder.ts')
+  const { wantedRuns } = await import('../../../experiments/run/precision/files/wanted-runs.ts')
+  const { explainPlan } = await import('../../../experiments/run/store/why.ts')
+  const { withStoredIds } = await import('../../../experiments/run/store/stored-ids.ts')
+  const { idRuleOf } = await import('../../../experiments/run/store/id-rule.ts')
   const { study: named, out } = await studyOfFolder(given, options.out)
   const study = withStoredIds(named, out)
   const { total, saved, reasons } = explainPlan(wantedRuns(study, out), out, idRuleOf(study))
@@ -38,10 +38,10 @@ async function why(given: string, options: WhyOptions): Promise<void> {
 }
 
 async function whyRun(id: string, folders: string[]): Promise<void> {
-  const { findRun } = await import('../../../experiments/store/find-run.ts')
-  const { codeChange } = await import('../../../experiments/store/why.ts')
-  const { runCode } = await import('../../../experiments/store/code-hash.ts')
-  const { Journal } = await import('../../../experiments/store/journal.ts')
+  const { findRun } = await import('../../../experiments/run/store/find-run.ts')
+  const { codeChange } = await import('../../../experiments/run/store/why.ts')
+  const { runCode } = await import('../../../experiments/run/store/code-hash.ts')
+  const { Journal } = await import('../../../experiments/run/store/journal.ts')
   const { spec, folder, code, codeHash, record } = await findRun(id, folders)
   const { model, replication, seed, warmUp, horizon, parameters } = spec
   print(`Run ${spec.id} of study "${spec.study}" in ${folder}`)

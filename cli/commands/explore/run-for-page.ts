@@ -6,7 +6,7 @@ import { Worker } from 'node:worker_threads'
 import type { ThreadModel, ThreadReply } from '../../../experiments/explorer/thread.ts'
 import { compiledRoot } from '../../../experiments/package-root.ts'
 import type { Study } from '../../../experiments/study/study.ts'
-import { filesOfRun } from '../../../models/contract/programs.ts'
+import { filesOfRun } from '../../../models/contract/parameters/programs.ts'
 
 type Handler = (request: IncomingMessage, response: ServerResponse) => void
 type Subject = Pick<Study['content'], 'system' | 'faults'>

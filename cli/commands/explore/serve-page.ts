@@ -2,7 +2,7 @@ import { once } from 'node:events'
 import { createServer, type RequestListener, type Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { extname } from 'node:path'
-import { ownCopy } from '../../../models/contract/import-program.ts'
+import { ownCopy } from '../../../models/catalogue/import-program.ts'
 import { pageFile, pageFiles } from './page-files.ts'
 
 /** The same from one start to the next, so that links and bookmarks keep working. */

@@ -1,11 +1,11 @@
 import { groupBy } from '../../../analysis/group-by.ts'
 import { many, percent } from '../../../analysis/methods/words.ts'
-import { type Calibration, type Comparison, errorOf } from '../../../experiments/calibrate/calibrate.ts'
-import { writtenValues } from '../../../experiments/calibrate/calibrated-study.ts'
-import { loadText } from '../../../experiments/calibrate/doubts.ts'
-import type { Estimate } from '../../../experiments/calibrate/intervals.ts'
+import { type Calibration, type Comparison, errorOf } from '../../../experiments/questions/calibrate/calibrate.ts'
+import { writtenValues } from '../../../experiments/questions/calibrate/calibrated-study.ts'
+import { loadText } from '../../../experiments/questions/calibrate/doubts.ts'
+import type { Estimate } from '../../../experiments/questions/calibrate/intervals.ts'
 import { noCapacityText } from '../../../experiments/study/calibrated.ts'
-import { roundedQuantity } from '../../../models/contract/quantity.ts'
+import { roundedQuantity } from '../../../models/contract/values/quantity.ts'
 import { right, table } from '../../terminal/table.ts'
 
 /** @param isStarter whether the study was made for the measurements */

@@ -1,9 +1,9 @@
 import { onDisk } from '../../../experiments/study/files/library.ts'
 import { inputReader } from '../../../experiments/study/input-reader.ts'
-import { numbersOf, unitIn, valuesOf } from '../../../models/contract/data-column.ts'
-import { isBare, parseQuantity } from '../../../models/contract/quantity.ts'
-import { dimensions } from '../../../models/contract/units.ts'
-import { ValueProblem } from '../../../models/contract/value-problem.ts'
+import { numbersOf, unitIn, valuesOf } from '../../../models/contract/data/data-column.ts'
+import { isBare, parseQuantity } from '../../../models/contract/values/quantity.ts'
+import { dimensions } from '../../../models/contract/values/units.ts'
+import { ValueProblem } from '../../../models/contract/values/value-problem.ts'
 
 /** The numbers of a column, in the base unit of what they measure. */
 export interface ColumnValues {

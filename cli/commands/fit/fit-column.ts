@@ -1,6 +1,6 @@
 import { type Fit, fitLaws } from '../../../analysis/fit/fit-laws.ts'
 import { parseLaw, Simulation } from '../../../engine/index.ts'
-import { formatQuantity, roundedQuantity } from '../../../models/contract/quantity.ts'
+import { formatQuantity, roundedQuantity } from '../../../models/contract/values/quantity.ts'
 import { doubtText } from './doubt-text.ts'
 import { comparison, type FittedColumn, ranking, verdictText } from './fit-report.ts'
 import { lawText } from './law-text.ts'

@@ -1,4 +1,4 @@
-import { arrivalTimes } from '../../../models/contract/arrival-times.ts'
+import { arrivalTimes } from '../../../models/contract/arrivals/arrival-times.ts'
 
 /** Seconds since 1970 have no digits for less than this; shorter times are what is left of their rounding. */
 const finest = 1e-6

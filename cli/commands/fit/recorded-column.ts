@@ -1,6 +1,6 @@
 import { fewestValues } from '../../../analysis/fit/fit-laws.ts'
 import type { Ends } from '../../../analysis/fit/sample.ts'
-import { roundedQuantity, parseQuantity } from '../../../models/contract/quantity.ts'
+import { roundedQuantity, parseQuantity } from '../../../models/contract/values/quantity.ts'
 import { type ColumnValues, columnValues } from './column-values.ts'
 import { gapsBetween } from './gaps.ts'
 import type { Place } from './study-line.ts'

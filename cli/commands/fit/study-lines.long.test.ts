@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { parse } from 'yaml'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { type Law, laws, Simulation } from '../../../engine/index.ts'
-import { sweep } from '../../../experiments/programs/index.ts'
+import { sweep } from '../../../experiments/api/index.ts'
 import { runHere as run } from '../../testing/run-here.ts'
 
 let folder = ''

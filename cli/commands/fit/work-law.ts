@@ -1,7 +1,7 @@
 import { fitLaws, type Verdict } from '../../../analysis/fit/fit-laws.ts'
 import { average } from '../../../analysis/statistics/moments.ts'
 import { parseLaw, Simulation } from '../../../engine/index.ts'
-import { roundedQuantity } from '../../../models/contract/quantity.ts'
+import { roundedQuantity } from '../../../models/contract/values/quantity.ts'
 import { lawText } from './law-text.ts'
 
 /** By how much the mean of a law may differ from the measured one, which decides the capacity of a box. */

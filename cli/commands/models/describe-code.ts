@@ -1,7 +1,7 @@
-import { codeKind } from '../../../experiments/own-code/box/code-kind.ts'
+import { codeKind } from '../../../runtime/box/code-kind.ts'
 import { codeKeys } from '../../../experiments/study/code-keys.ts'
-import { byClassText } from '../../../models/contract/parts/preset-texts.ts'
-import { parameterRows } from '../../../models/contract/readme.ts'
+import { byClassText } from '../../../models/systems/parts/preset-texts.ts'
+import { parameterRows } from '../../../models/catalogue/readme.ts'
 import { table } from '../../terminal/table.ts'
 import { print } from '../../terminal/terminal.ts'
 

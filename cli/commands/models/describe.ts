@@ -1,6 +1,6 @@
-import type { KnownModel } from '../../../experiments/own-model/register-model.ts'
+import type { KnownModel } from '../../../experiments/inputs/user-model/register-model.ts'
 import type { StudyClaim } from '../../../analysis/claims/claim.ts'
-import type { ClaimFacts } from '../../../models/contract/facts.ts'
+import type { ClaimFacts } from '../../../models/catalogue/facts.ts'
 import { assignments } from '../../options/assignments.ts'
 import type { Command } from '../../options/command.ts'
 import type { Described } from './describe-formulas.ts'
@@ -31,8 +31,8 @@ export function addDescribe(program: Command): void {
 
 async function describe(given: string, options: { set: string[] }): Promise<void> {
   const set = assignments(options.set)
-  const { notedFacts } = await import('../../../models/contract/facts-index.ts')
-  const { isBundled } = await import('../../../models/contract/registry.ts')
+  const { notedFacts } = await import('../../../models/catalogue/facts-index.ts')
+  const { isBundled } = await import('../../../models/catalogue/registry.ts')
   const facts = isBundled(given) ? notedFacts().get(given) : undefined
   const refuseSet = (): void => {
     if (options.set.length === 0) return
@@ -45,9 +45,9 @@ async function describe(given: string, options: { set: string[] }): Promise<void
     return tell(given, given, facts)
   }
   const { singleRun, studyWithSystem } = await import('../../../experiments/study/files/named-model.ts')
-  const { registerModel } = await import('../../../experiments/own-model/register-model.ts')
-  const { UnknownModelError } = await import('../../../models/contract/registry.ts')
-  const { factsOf } = await import('../../../models/contract/facts.ts')
+  const { registerModel } = await import('../../../experiments/inputs/user-model/register-model.ts')
+  const { UnknownModelError } = await import('../../../models/catalogue/registry.ts')
+  const { factsOf } = await import('../../../models/catalogue/facts.ts')
   const { describing } = await import('../../../experiments/study/files/library.ts')
   const study = await studyWithSystem(given, describing)
   if (study !== undefined) {
@@ -67,7 +67,7 @@ async function describe(given: string, options: { set: string[] }): Promise<void
     return given === 'code' ? (await import('./describe-code.ts')).describeCode() : describePart(given, error)
   }
   const own = facts ?? factsOf(known.model, await known.claims())
-  const { hasFormulas } = await import('../../../experiments/design/has-formulas.ts')
+  const { hasFormulas } = await import('../../../experiments/study/design/has-formulas.ts')
   if (!hasFormulas(known.model)) {
     refuseSet()
     return tell(given, known.model.name, own)
@@ -82,9 +82,9 @@ async function describe(given: string, options: { set: string[] }): Promise<void
  */
 async function describePart(given: string, noModel: Error): Promise<void> {
   const { partKinds } = await import('../../../models/parts/index.ts')
-  const { suggest } = await import('../../../models/contract/suggest.ts')
-  const { parameterRows } = await import('../../../models/contract/readme.ts')
-  const { otherPercentiles } = await import('../../../models/contract/percentile-hints.ts')
+  const { suggest } = await import('../../../models/contract/values/suggest.ts')
+  const { parameterRows } = await import('../../../models/catalogue/readme.ts')
+  const { otherPercentiles } = await import('../../../models/contract/metrics/percentile-hints.ts')
   const kind = partKinds.get(given)
   if (kind === undefined) {
     const near = /^[a-z-]+$/.test(given) ? suggest(given, [...partKinds.keys()]) : undefined
@@ -102,7 +102,7 @@ async function describePart(given: string, noModel: Error): Promise<void> {
   print(`${table(['Metric', 'Unit', 'Meaning'], metrics)}\n`)
   const percentiles = otherPercentiles(kind.metrics)
   if (percentiles !== undefined) print(`${percentiles}\n`)
-  const { byClassText, presetsOfPart } = await import('../../../models/contract/parts/preset-texts.ts')
+  const { byClassText, presetsOfPart } = await import('../../../models/systems/parts/preset-texts.ts')
   const classes = byClassText(kind)
   if (classes !== undefined) print(`${classes}\n`)
   for (const { like, heading, source, sets, options, omits } of presetsOfPart(kind)) {

@@ -16,9 +16,9 @@ export function addList(program: Command): void {
 }
 
 async function list(word = ''): Promise<void> {
-  const { listModels, loadModel } = await import('../../../models/contract/registry.ts')
-  const { notedFacts } = await import('../../../models/contract/facts-index.ts')
-  const { registerModel, projectModels } = await import('../../../experiments/own-model/register-model.ts')
+  const { listModels, loadModel } = await import('../../../models/catalogue/registry.ts')
+  const { notedFacts } = await import('../../../models/catalogue/facts-index.ts')
+  const { registerModel, projectModels } = await import('../../../experiments/inputs/user-model/register-model.ts')
   const { bundledStudies } = await import('../../../experiments/study/files/bundled.ts')
   const studies = bundledStudies().map(({ name }) => name)
   const models = await listModels()

@@ -25,7 +25,7 @@ export function addNew(program: Command): void {
 async function newModel(name: string): Promise<void> {
   const { projectSkeleton, skeleton } = await import('./skeleton.ts')
   checkName(name)
-  const { projectOf } = await import('../../../experiments/own-model/register-model.ts')
+  const { projectOf } = await import('../../../experiments/inputs/user-model/register-model.ts')
   const project = projectOf('.')
   // The command of a checkout that is called from no project at all means the checkout.
   const isOwn = project !== packageRoot && existsSync(join(project, 'package.json'))
@@ -59,8 +59,8 @@ export function checkName(name: string): void {
 }
 
 async function fillTables(name: string): Promise<void> {
-  const { loadClaims, loadModel, readReadme, writeReadme } = await import('../../../models/contract/registry.ts')
-  const { freshReadme } = await import('../../../models/contract/readme.ts')
+  const { loadClaims, loadModel, readReadme, writeReadme } = await import('../../../models/catalogue/registry.ts')
+  const { freshReadme } = await import('../../../models/catalogue/readme.ts')
   const [model, claims] = await Promise.all([loadModel(name), loadClaims(name)])
   writeReadme(name, freshReadme(readReadme(name), model, claims))
 }

@@ -1,4 +1,4 @@
-import type { ClaimResult } from '../../../experiments/sweep/validate.ts'
+import type { ClaimResult } from '../../../experiments/checks/validate/validate.ts'
 import type { Command } from '../../options/command.ts'
 import { positiveInteger, type ThreadOptions } from '../../options/options.ts'
 import { interruptible } from '../../terminal/interrupt.ts'
@@ -49,11 +49,11 @@ interface ValidateOptions extends ThreadOptions {
 
 async function validateModels(models: string[], options: ValidateOptions): Promise<void> {
   const { seed, sample, perModel, salt, gaps, json, jobs, memory } = options
-  const { validate } = await import('../../../experiments/sweep/validate.ts')
-  const { listModels } = await import('../../../models/contract/registry.ts')
-  const { threadExecutor } = await import('../../../experiments/executor/threads.ts')
+  const { validate } = await import('../../../experiments/checks/validate/validate.ts')
+  const { listModels } = await import('../../../models/catalogue/registry.ts')
+  const { threadExecutor } = await import('../../../experiments/run/executor/threads.ts')
   const { attended } = await import('../../terminal/attended.ts')
-  const { parseSample } = await import('../../../experiments/design/sample.ts')
+  const { parseSample } = await import('../../../experiments/study/design/sample.ts')
   const bundled = await listModels()
   const asked = models.flatMap((given) => {
     const ofArea = bundled.filter(({ area }) => area === given).map(({ name }) => name)

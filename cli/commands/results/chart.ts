@@ -4,7 +4,7 @@ import type { ChartFormat } from '../../../analysis/chart/files/draw-charts.ts'
 import { chartSizes, chartThemes, type ChartSize, type ChartTheme } from '../../../analysis/chart/paper-look.ts'
 import type { MeasuredPoint } from '../../../analysis/csv/measured.ts'
 import type { Results } from '../../../analysis/manifest.ts'
-import { parseQuantity } from '../../../models/contract/quantity.ts'
+import { parseQuantity } from '../../../models/contract/values/quantity.ts'
 import type { Command } from '../../options/command.ts'
 import { note, print, warn } from '../../terminal/terminal.ts'
 import { openResults } from './open-results.ts'
@@ -66,7 +66,7 @@ function readFormats(text: string): ChartFormat[] {
 }
 
 async function measuredPoints(results: Results, files: string[]): Promise<readonly MeasuredPoint[]> {
-  const { overlayOf, targetOfResults } = await import('../../../experiments/overlay/overlay-of-results.ts')
+  const { overlayOf, targetOfResults } = await import('../../../experiments/study/measured/overlay-of-results.ts')
   const { points, notes } = overlayOf(targetOfResults(results), files)
   for (const text of notes) note(text)
   return points

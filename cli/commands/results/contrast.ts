@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import { percent } from '../../../analysis/methods/words.ts'
 import type { PlainValue, StudyDescription } from '../../../analysis/record.ts'
-import { howToMeasure } from '../../../models/contract/percentile-hints.ts'
+import { howToMeasure } from '../../../models/contract/metrics/percentile-hints.ts'
 import type { Command } from '../../options/command.ts'
 import { formatHalfWidth, formatNumber, right, table } from '../../terminal/table.ts'
 import { note, print } from '../../terminal/terminal.ts'

@@ -1,4 +1,4 @@
-import { parseQuantity } from '../../../models/contract/quantity.ts'
+import { parseQuantity } from '../../../models/contract/values/quantity.ts'
 import type { Command } from '../../options/command.ts'
 import { exitCodes, print, warn } from '../../terminal/terminal.ts'
 import { openResults } from './open-results.ts'

@@ -1,7 +1,7 @@
 import type { SketchSource } from '../../../analysis/compare/load-side.ts'
 import type { RunRecord } from '../../../analysis/record.ts'
-import { decodeRecord } from '../../../experiments/store/journal-file.ts'
-import { Journal } from '../../../experiments/store/journal.ts'
+import { decodeRecord } from '../../../experiments/run/store/journal-file.ts'
+import { Journal } from '../../../experiments/run/store/journal.ts'
 
 /** The observations that the journals of a results folder keep of its runs; none where only the tables were copied. */
 export const savedSketches: SketchSource = (folder) => {

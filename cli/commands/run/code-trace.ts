@@ -1,8 +1,8 @@
 import type { Simulation } from '../../../engine/index.ts'
-import { traceCode } from '../../../experiments/own-code/runtime/trace.ts'
-import { eventLine } from '../../../experiments/programs/code/event-text.ts'
-import { Requests } from '../../../experiments/programs/code/requests.ts'
-import { interestIn, storyOf } from '../../../experiments/programs/code/story.ts'
+import { traceCode } from '../../../runtime/node/trace.ts'
+import { eventLine } from '../../../experiments/api/code/event-text.ts'
+import { Requests } from '../../../experiments/api/code/requests.ts'
+import { interestIn, storyOf } from '../../../experiments/api/code/story.ts'
 import { textFile } from './trace-file.ts'
 
 export interface CodeTrace {

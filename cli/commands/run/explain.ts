@@ -1,5 +1,5 @@
-import { planOf } from '../../../experiments/design/plan.ts'
-import { roundedQuantity } from '../../../models/contract/quantity.ts'
+import { planOf } from '../../../experiments/study/design/plan.ts'
+import { roundedQuantity } from '../../../models/contract/values/quantity.ts'
 import type { Command } from '../../options/command.ts'
 import { makeRun } from '../../options/chosen-executor.ts'
 import {
@@ -35,10 +35,10 @@ export function addExplain(program: Command): void {
 }
 
 async function explain(name: string, options: ExplainOptions): Promise<void> {
-  const { scatteredFailures, storyOf } = await import('../../../experiments/explain/story.ts')
-  const { faultsOf } = await import('../../../experiments/explain/faults.ts')
-  const { seriesOfWholeRun } = await import('../../../experiments/explain/whole-run.ts')
-  const { overloadsInRun } = await import('../../../experiments/lint/system-rules.ts')
+  const { scatteredFailures, storyOf } = await import('../../../experiments/questions/explain/story.ts')
+  const { faultsOf } = await import('../../../experiments/questions/explain/faults.ts')
+  const { seriesOfWholeRun } = await import('../../../experiments/questions/explain/whole-run.ts')
+  const { overloadsInRun } = await import('../../../experiments/checks/lint/system-rules.ts')
   // The whole run is shown, so a horizon within the usual warm-up is no mistake.
   const study = await settingOf(name, { ...options, ...(options.horizon && { warmUp: '0s' }), replications: 1 })
   const { model, description } = study

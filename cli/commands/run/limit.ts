@@ -1,5 +1,5 @@
 import { list, many, percent } from '../../../analysis/methods/words.ts'
-import type { Limit, LimitQuestion } from '../../../experiments/limit/find-limit.ts'
+import type { Limit, LimitQuestion } from '../../../experiments/questions/limit/find-limit.ts'
 import type { SingleRunStudy } from '../../../experiments/study/single-run.ts'
 import type { ArrivalPattern } from '../../../models/definition.ts'
 import type { Command } from '../../options/command.ts'
@@ -43,7 +43,7 @@ export function addLimit(program: Command): void {
 }
 
 async function limit(name: string, options: LimitOptions): Promise<void> {
-  const { findLimit } = await import('../../../experiments/limit/find-limit.ts')
+  const { findLimit } = await import('../../../experiments/questions/limit/find-limit.ts')
   const { vary, until, precision, within, atMost, smallest = false } = options
   const study = await settingOf(name, options)
   checkVaried(study, vary)

@@ -33,7 +33,7 @@ export function addLongRun(program: Command): void {
 }
 
 async function longRun(name: string, options: LongRunOptions): Promise<void> {
-  const { observeLongRun } = await import('../../../experiments/precision/observe-warm-up.ts')
+  const { observeLongRun } = await import('../../../experiments/run/precision/observe-warm-up.ts')
   const { precision, doublings } = options
   const study = await settingOf(name, { ...options, replications: 1 })
   const executor = await chosenExecutor(1, { ...options, jobs: 1, limits: study.rules.limits })

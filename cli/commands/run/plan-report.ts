@@ -1,10 +1,10 @@
 import { list } from '../../../analysis/methods/words.ts'
-import type { Figure } from '../../../experiments/cheapest/sequential-test.ts'
-import { timeToFill } from '../../../experiments/plan/limits.ts'
-import { type Plan, sizesText } from '../../../experiments/plan/plan.ts'
-import type { Tried } from '../../../experiments/plan/sizing.ts'
-import type { RetryOutcome } from '../../../experiments/plan/retries.ts'
-import { formatQuantity } from '../../../models/contract/quantity.ts'
+import type { Figure } from '../../../experiments/questions/cheapest/sequential-test.ts'
+import { timeToFill } from '../../../experiments/questions/plan/limits.ts'
+import { type Plan, sizesText } from '../../../experiments/questions/plan/plan.ts'
+import type { Tried } from '../../../experiments/questions/plan/sizing.ts'
+import type { RetryOutcome } from '../../../experiments/questions/plan/retries.ts'
+import { formatQuantity } from '../../../models/contract/values/quantity.ts'
 import { right, table } from '../../terminal/table.ts'
 
 const short = (value: number, digits = 2): number => Number(value.toPrecision(digits))

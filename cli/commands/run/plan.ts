@@ -1,7 +1,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
-import type { Plan } from '../../../experiments/plan/plan.ts'
-import type { Sizes } from '../../../experiments/plan/plan-answer.ts'
+import type { Plan } from '../../../experiments/questions/plan/plan.ts'
+import type { Sizes } from '../../../experiments/questions/plan/plan-answer.ts'
 import type { Command } from '../../options/command.ts'
 import { assignments } from '../../options/assignments.ts'
 import { noteOpenFactors, positiveInteger, type SettingOptions } from '../../options/options.ts'
@@ -55,9 +55,9 @@ export function addPlan(program: Command): void {
 }
 
 async function plan(name: string, options: PlanOptions): Promise<void> {
-  const { plan: makePlan } = await import('../../../experiments/plan/plan.ts')
-  const { readLoad, readLasting } = await import('../../../experiments/plan/load-option.ts')
-  const { scenarioOf } = await import('../../../experiments/plan/scenario.ts')
+  const { plan: makePlan } = await import('../../../experiments/questions/plan/plan.ts')
+  const { readLoad, readLasting } = await import('../../../experiments/questions/plan/load-option.ts')
+  const { scenarioOf } = await import('../../../experiments/questions/plan/scenario.ts')
   const { until, within, atMost, json = false } = options
   if (options.for !== undefined && options.horizon !== undefined)
     throw new Error('--for and --horizon: a run ends with the load, so give one of them.')
@@ -73,7 +73,7 @@ async function plan(name: string, options: PlanOptions): Promise<void> {
   )
   if (found === undefined) return
   const { planText } = await import('./plan-report.ts')
-  const { answerOf } = await import('../../../experiments/plan/answer.ts')
+  const { answerOf } = await import('../../../experiments/questions/plan/answer.ts')
   print(json ? JSON.stringify(answerOf(found), undefined, 2) : planText(found, options.price.length > 0))
   if (out !== undefined) await write(found, out)
   if (found.verdict !== 'enough') process.exitCode = exitCodes.incomplete
@@ -88,9 +88,9 @@ function outFile(out: string, study: string): string {
 
 /** Writes the study of a plan, with the files that it reads, and its chart beside it. */
 async function write(found: Plan, file: string): Promise<void> {
-  const { studyOfPlan } = await import('../../../experiments/plan/story.ts')
-  const { studyText } = await import('../../../experiments/plan/study-text.ts')
-  const { takeAlong } = await import('../../../experiments/plan/take-along.ts')
+  const { studyOfPlan } = await import('../../../experiments/questions/plan/story.ts')
+  const { studyText } = await import('../../../experiments/questions/plan/study-text.ts')
+  const { takeAlong } = await import('../../../experiments/questions/plan/take-along.ts')
   const chart = `${file.replace(/\.ya?ml$/i, '')}.svg`
   mkdirSync(dirname(file), { recursive: true })
   writeFileSync(file, studyText(studyOfPlan(found)))

@@ -1,4 +1,4 @@
-import type { Quantity } from '../../../experiments/rare/levels/quantity.ts'
+import type { Quantity } from '../../../experiments/questions/rare/levels/quantity.ts'
 import { table } from '../../terminal/table.ts'
 
 const headings: Readonly<Record<Quantity['kind'], string>> = {

@@ -1,9 +1,9 @@
 import { groupBy } from '../../../analysis/group-by.ts'
 import type { RunRecord } from '../../../analysis/record.ts'
 import type { SingleRunStudy } from '../../../experiments/study/single-run.ts'
-import { loadLengthInRun } from '../../../experiments/lint/load-length.ts'
-import { overloadsInRun } from '../../../experiments/lint/system-rules.ts'
-import { idleInRun } from '../../../experiments/lint/idle-rules.ts'
+import { loadLengthInRun } from '../../../experiments/checks/lint/load-length.ts'
+import { overloadsInRun } from '../../../experiments/checks/lint/system-rules.ts'
+import { idleInRun } from '../../../experiments/checks/lint/idle-rules.ts'
 import { warn } from '../../terminal/terminal.ts'
 
 /** Tells on standard error what a reader of the results must know of how the runs ended. */

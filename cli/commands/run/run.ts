@@ -1,12 +1,12 @@
 import { Option } from 'commander'
 import type { RunRecord } from '../../../analysis/record.ts'
-import type { FollowedRun } from '../../../experiments/executor/execute-run.ts'
+import type { FollowedRun } from '../../../experiments/run/executor/execute-run.ts'
 import type { SingleRunStudy } from '../../../experiments/study/single-run.ts'
-import { planOf, type RunSpec } from '../../../experiments/design/plan.ts'
-import type { Executor } from '../../../experiments/executor/executor.ts'
-import type { Findings } from '../../../experiments/sweep/findings.ts'
-import { hasCode } from '../../../models/contract/parts/description.ts'
-import { resolveParameters } from '../../../models/contract/resolve.ts'
+import { planOf, type RunSpec } from '../../../experiments/study/design/plan.ts'
+import type { Executor } from '../../../experiments/run/executor/executor.ts'
+import type { Findings } from '../../../experiments/run/sweep/findings.ts'
+import { hasCode } from '../../../models/contract/model/description.ts'
+import { resolveParameters } from '../../../models/contract/model/resolve.ts'
 import type { Command } from '../../options/command.ts'
 import { chosenExecutor } from '../../options/chosen-executor.ts'
 import {
@@ -77,7 +77,7 @@ async function run(name: string, settings: readonly string[], options: RunOption
   const replications = watches(options) ? onlyOne(options) : options.replications
   const asked = await settingOf(name, { ...options, set: [...settings, ...options.set], replications })
   const study =
-    options.real === true ? (await import('../../../experiments/real/real-executor.ts')).forReal(asked) : asked
+    options.real === true ? (await import('../../../experiments/run/real/real-executor.ts')).forReal(asked) : asked
   const doubts = await doubtsOfStudy(asked)
   doubts.forEach(warn)
   if (watches(options)) return watch(study, options)
@@ -117,8 +117,8 @@ function isOverloaded({ model, values, description }: SingleRunStudy): boolean {
 }
 
 async function makeRuns(study: SingleRunStudy, options: RunOptions): Promise<RunsMade> {
-  const { runStudy } = await import('../../../experiments/sweep/run-study.ts')
-  const { findingsOf } = await import('../../../experiments/sweep/findings.ts')
+  const { runStudy } = await import('../../../experiments/run/sweep/run-study.ts')
+  const { findingsOf } = await import('../../../experiments/run/sweep/findings.ts')
   const isAsked = study.model.system !== undefined && (options.json ?? options.csv ?? options.real) !== true
   // To follow the requests that wait there takes several times the memory of the run.
   const isFollowed = isAsked && !isOverloaded(study)
@@ -141,7 +141,7 @@ async function makeRuns(study: SingleRunStudy, options: RunOptions): Promise<Run
 }
 
 async function executorForReal({ model }: SingleRunStudy): Promise<Executor> {
-  const { realExecutor } = await import('../../../experiments/real/real-executor.ts')
+  const { realExecutor } = await import('../../../experiments/run/real/real-executor.ts')
   const { attended } = await import('../../terminal/attended.ts')
   const remedy = 'Shorten it, for instance with --replications 1 --warm-up 5s --horizon 1min.'
   return attended(realExecutor(model, { notice: note, remedy }), 'run')
@@ -196,7 +196,7 @@ async function watch(study: SingleRunStudy, options: RunOptions): Promise<void> 
     options,
   )
   if (record !== undefined) {
-    const { findingsOf } = await import('../../../experiments/sweep/findings.ts')
+    const { findingsOf } = await import('../../../experiments/run/sweep/findings.ts')
     const { withPercentiles } = await import('../../../analysis/percentiles.ts')
     await show(study, findingsOf(study, [withPercentiles(record, study.description.metrics)]), options)
     const { tellIdle, tellRemarks } = await import('./remarks.ts')

@@ -31,7 +31,8 @@ export function addWarmUp(program: Command): void {
 }
 
 async function warmUp(name: string, options: WarmUpOptions): Promise<void> {
-  const { observeStart, welchRows, welchWindows } = await import('../../../experiments/precision/observe-warm-up.ts')
+  const { observeStart, welchRows, welchWindows } =
+    await import('../../../experiments/run/precision/observe-warm-up.ts')
   const { replications, atMost, csv, ...setting } = options
   const study = await settingOf(name, { ...setting, warmUp: '0' })
   const executor = await chosenExecutor(replications, { ...options, limits: study.rules.limits })

@@ -1,4 +1,4 @@
-import type { FollowedRun } from '../../../experiments/executor/execute-run.ts'
+import type { FollowedRun } from '../../../experiments/run/executor/execute-run.ts'
 import { formatNumber, right, table } from '../../terminal/table.ts'
 
 /** Where the time of the requests of a run went, part by part; nothing where none succeeded. */

@@ -1,9 +1,9 @@
 import { percent } from '../../../analysis/methods/words.ts'
 import type { Quantity } from '../../../analysis/record.ts'
-import type { StandingRow, Word } from '../../../experiments/precision/standing-rows.ts'
-import type { BestSearch, Judgement } from '../../../experiments/precision/until-best.ts'
+import type { StandingRow, Word } from '../../../experiments/run/precision/standing-rows.ts'
+import type { BestSearch, Judgement } from '../../../experiments/run/precision/until-best.ts'
 import type { Study } from '../../../experiments/study/study.ts'
-import { roundedQuantity } from '../../../models/contract/quantity.ts'
+import { roundedQuantity } from '../../../models/contract/values/quantity.ts'
 import { right, table } from '../../terminal/table.ts'
 
 const words: Readonly<Record<Word, string>> = {

@@ -1,6 +1,6 @@
 import { Option } from 'commander'
 import type { SummaryRow } from '../../../analysis/summary.ts'
-import type { Judgement } from '../../../experiments/precision/until-best.ts'
+import type { Judgement } from '../../../experiments/run/precision/until-best.ts'
 import type { Command } from '../../options/command.ts'
 import { addExecutorOptions } from '../../options/executor-options.ts'
 import { fraction, positiveInteger } from '../../options/options.ts'
@@ -102,10 +102,10 @@ async function best(name: string, options: BestOptions & { metric: string; withi
   const { smallest = false, largest = false, metric, within, confidence, atMost } = options
   if (smallest && largest) throw new Error('--smallest and --largest: give one of them.')
   const { loadStudy } = await import('../../../experiments/study/files/load-study.ts')
-  const { bestSearch } = await import('../../../experiments/precision/best-question.ts')
-  const { firstOfBest, untilBest } = await import('../../../experiments/precision/until-best.ts')
+  const { bestSearch } = await import('../../../experiments/run/precision/best-question.ts')
+  const { firstOfBest, untilBest } = await import('../../../experiments/run/precision/until-best.ts')
   const { runSweep, reportSweep, reportFailures } = await import('./sweep-report.ts')
-  const { withStoredIds } = await import('../../../experiments/store/stored-ids.ts')
+  const { withStoredIds } = await import('../../../experiments/run/store/stored-ids.ts')
   const { measuringPercentiles } = await import('../../../experiments/study/planned.ts')
   const named = measuringPercentiles(await loadStudy(name), [metric])
   const out = options.out ?? (await import('./own-folder.ts')).ownFolder(named)
@@ -124,8 +124,8 @@ async function best(name: string, options: BestOptions & { metric: string; withi
   }
   const result = await runSweep(searched, out, options)
   if (!result.complete || found === undefined) return reportSweep(result, searched)
-  const { standingRows } = await import('../../../experiments/precision/standing-rows.ts')
-  const { writeBest } = await import('../../../experiments/precision/files/best-table.ts')
+  const { standingRows } = await import('../../../experiments/run/precision/standing-rows.ts')
+  const { writeBest } = await import('../../../experiments/run/precision/files/best-table.ts')
   const { standingTable, answer } = await import('./best-report.ts')
   const rows = standingRows(study, found)
   writeBest(out, study.description.factors, search.metric, rows)

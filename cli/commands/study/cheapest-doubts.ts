@@ -1,7 +1,7 @@
 import { list, many } from '../../../analysis/methods/words.ts'
-import type { CheapestQuestion } from '../../../experiments/cheapest/read-question.ts'
-import { mostTried, type Search } from '../../../experiments/cheapest/search.ts'
-import type { Trial } from '../../../experiments/cheapest/trial.ts'
+import type { CheapestQuestion } from '../../../experiments/questions/cheapest/read-question.ts'
+import { mostTried, type Search } from '../../../experiments/questions/cheapest/search.ts'
+import type { Trial } from '../../../experiments/questions/cheapest/trial.ts'
 import { doubtsAt } from '../../../experiments/study/doubts.ts'
 import { designText, figuresText, settingsText, whyNot } from './cheapest-words.ts'
 

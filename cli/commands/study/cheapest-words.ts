@@ -1,9 +1,9 @@
 import { many, percent } from '../../../analysis/methods/words.ts'
-import type { Search } from '../../../experiments/cheapest/search.ts'
-import type { Trial } from '../../../experiments/cheapest/trial.ts'
-import type { Figure } from '../../../experiments/cheapest/sequential-test.ts'
+import type { Search } from '../../../experiments/questions/cheapest/search.ts'
+import type { Trial } from '../../../experiments/questions/cheapest/trial.ts'
+import type { Figure } from '../../../experiments/questions/cheapest/sequential-test.ts'
 import type { Assignment } from '../../../experiments/study/design.ts'
-import { roundedQuantity } from '../../../models/contract/quantity.ts'
+import { roundedQuantity } from '../../../models/contract/values/quantity.ts'
 import type { Model } from '../../../models/definition.ts'
 
 /** `web.copies=4 database.servers=3`, as `--set` takes it. */

@@ -1,6 +1,6 @@
 import { many } from '../../../analysis/methods/words.ts'
-import { readQuestion } from '../../../experiments/cheapest/read-question.ts'
-import { designsFile, savedSearch } from '../../../experiments/cheapest/saved-search.ts'
+import { readQuestion } from '../../../experiments/questions/cheapest/read-question.ts'
+import { designsFile, savedSearch } from '../../../experiments/questions/cheapest/saved-search.ts'
 import { assignments } from '../../options/assignments.ts'
 import { type ExecutorChoice, makeExecutor } from '../../options/executor-options.ts'
 import { withinBudget } from '../../options/search-options.ts'

@@ -3,11 +3,11 @@ import { type Doubt, doubtSentences, doubtsIn } from '../../../analysis/doubts.t
 import { boundIn } from '../../../analysis/few-events.ts'
 import { groupBy } from '../../../analysis/group-by.ts'
 import type { SummaryRow } from '../../../analysis/summary.ts'
-import { answerText } from '../../../experiments/design/formula-words.ts'
-import { formulasAt } from '../../../experiments/design/formulas.ts'
-import { pointsOf } from '../../../experiments/design/plan.ts'
+import { answerText } from '../../../experiments/study/design/formula-words.ts'
+import { formulasAt } from '../../../experiments/study/design/formulas.ts'
+import { pointsOf } from '../../../experiments/study/design/plan.ts'
 import type { Study } from '../../../experiments/study/study.ts'
-import { roundedQuantity } from '../../../models/contract/quantity.ts'
+import { roundedQuantity } from '../../../models/contract/values/quantity.ts'
 import { right, table } from '../../terminal/table.ts'
 
 /** More than these are for the charts and summary.csv. */

@@ -21,8 +21,8 @@ export function addExtend(program: Command): void {
 }
 
 async function extend(name: string, options: ExtendOptions): Promise<void> {
-  const { studyOfFolder } = await import('../../../experiments/store/study-of-folder.ts')
-  const { extendedStudy } = await import('../../../experiments/precision/files/extend.ts')
+  const { studyOfFolder } = await import('../../../experiments/run/store/study-of-folder.ts')
+  const { extendedStudy } = await import('../../../experiments/run/precision/files/extend.ts')
   const { runSweep, reportSweep } = await import('./sweep-report.ts')
   const { study, out } = await studyOfFolder(name, options.out)
   const extended = extendedStudy(study, out, options.by, options.sameCode)

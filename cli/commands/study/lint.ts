@@ -1,5 +1,5 @@
 import { join } from 'node:path'
-import type { Finding } from '../../../experiments/lint/lint.ts'
+import type { Finding } from '../../../experiments/checks/lint/lint.ts'
 import type { Command } from '../../options/command.ts'
 import { table } from '../../terminal/table.ts'
 import { exitCodes, print, reportError } from '../../terminal/terminal.ts'
@@ -34,10 +34,10 @@ export function addLint(program: Command): void {
 }
 
 async function lintStudies(names: string[], { results, json, rules }: LintOptions): Promise<void> {
-  const { lintRules, lintStudy, openFindings } = await import('../../../experiments/lint/lint.ts')
+  const { lintRules, lintStudy, openFindings } = await import('../../../experiments/checks/lint/lint.ts')
   const { loadStudy } = await import('../../../experiments/study/files/load-study.ts')
   const { bundledStudies } = await import('../../../experiments/study/files/bundled.ts')
-  const { measuredOfSweep } = await import('../../../experiments/sweep/measured-of-sweep.ts')
+  const { measuredOfSweep } = await import('../../../experiments/run/sweep/measured-of-sweep.ts')
   const { findingLines, countFindings } = await import('../../terminal/findings.ts')
   const { answerLines, answersOf } = await import('../../terminal/formulas.ts')
   if (rules === true) {

@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { sweep as sweepInProgram } from '../../../experiments/programs/index.ts'
+import { sweep as sweepInProgram } from '../../../experiments/api/index.ts'
 import type { Ended } from '../../testing/installed-copy.ts'
 import { runHere } from '../../testing/run-here.ts'
 

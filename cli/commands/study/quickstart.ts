@@ -14,7 +14,7 @@ export function addQuickstart(program: Command): void {
 }
 
 async function quickstart({ jobs, out, all }: { jobs: number; out: string; all: boolean }): Promise<void> {
-  const { quickstartStudies, headline, theoryAgreement } = await import('../../../experiments/sweep/quickstart.ts')
+  const { quickstartStudies, headline, theoryAgreement } = await import('../../../experiments/run/sweep/quickstart.ts')
   const { loadStudy } = await import('../../../experiments/study/files/load-study.ts')
   const { runSweep, reportFailures } = await import('./sweep-report.ts')
   const rows: string[][] = []

@@ -1,10 +1,10 @@
 import { join } from 'node:path'
 import { commandLine } from '../../../analysis/command-line.ts'
 import { resultsOf } from '../../../analysis/manifest.ts'
-import { forReal, realExecutor, timeOfRuns } from '../../../experiments/real/real-executor.ts'
-import type { AllocatedStudy } from '../../../experiments/precision/study-sampler.ts'
+import { forReal, realExecutor, timeOfRuns } from '../../../experiments/run/real/real-executor.ts'
+import type { AllocatedStudy } from '../../../experiments/run/precision/study-sampler.ts'
 import { StudyError } from '../../../experiments/study/study-error.ts'
-import { caught } from '../../../models/contract/value-problem.ts'
+import { caught } from '../../../models/contract/values/value-problem.ts'
 import type { ExecutorChoice } from '../../options/executor-options.ts'
 import { note, print, warn } from '../../terminal/terminal.ts'
 import { ownFolder } from './own-folder.ts'
@@ -61,7 +61,7 @@ export async function sweepForReal(
 
 /** Draws the measured points over the simulated curves, into the folder of the measured ones. */
 async function drawTogether(simulated: string, out: string): Promise<void> {
-  const { overlayOf, targetOfResults } = await import('../../../experiments/overlay/overlay-of-results.ts')
+  const { overlayOf, targetOfResults } = await import('../../../experiments/study/measured/overlay-of-results.ts')
   const { drawCharts } = await import('../../../analysis/chart/files/draw-charts.ts')
   const results = resultsOf(simulated)
   const overlay = caught(StudyError, () => overlayOf(targetOfResults(results), out))

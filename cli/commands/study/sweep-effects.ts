@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import { writeWholeFile } from '../../../analysis/atomic-file.ts'
 import { readRuns } from '../../../analysis/csv/files/read-tables.ts'
-import { effectsCsv, effectTable } from '../../../experiments/sweep/effects.ts'
+import { effectsCsv, effectTable } from '../../../experiments/run/sweep/effects.ts'
 import type { Study } from '../../../experiments/study/study.ts'
 import { print, warn } from '../../terminal/terminal.ts'
 import { formatNumber, right, table } from '../../terminal/table.ts'

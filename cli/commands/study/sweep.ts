@@ -75,7 +75,7 @@ async function sweepStudy(name: string, options: SweepCommandOptions): Promise<v
     return await repeatOnChange(name, words)
   }
   const { loadStudy } = await import('../../../experiments/study/files/load-study.ts')
-  const { withSpending } = await import('../../../experiments/precision/files/allocation.ts')
+  const { withSpending } = await import('../../../experiments/run/precision/files/allocation.ts')
   const study = withSpending(await loadStudy(name, assignments(options.set)), options)
   if (options.real === true) return await (await import('./real-sweep.ts')).sweepForReal(study, options)
   const out = options.out ?? (await import('./own-folder.ts')).ownFolder(study)

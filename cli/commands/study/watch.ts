@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import { existsSync, readFileSync, watch, type FSWatcher } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
-import { projectOf } from '../../../experiments/own-model/register-model.ts'
+import { projectOf } from '../../../experiments/inputs/user-model/register-model.ts'
 import { findStudy } from '../../../experiments/study/files/bundled.ts'
 import { exitCodes, note } from '../../terminal/terminal.ts'
 

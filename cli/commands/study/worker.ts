@@ -31,13 +31,13 @@ export function addWorker(program: Command): void {
 
 async function work({ redis, jobs, eventList, order, shard }: WorkerOptions): Promise<void> {
   if (order !== undefined && shard !== undefined) {
-    const { doTask } = await import('../../../experiments/executor/slurm/task.ts')
+    const { doTask } = await import('../../../experiments/run/executor/slurm/task.ts')
     const count = await interruptible((signal) => doTask(order, shard, jobs, signal))
     return note(`${count} runs done.`)
   }
   if (redis === undefined)
     throw new Error('Specify the Redis address: --redis redis://host:6379, or MEANWHILE_REDIS in the environment.')
-  const { serve } = await import('../../../experiments/executor/bullmq/serve.ts')
+  const { serve } = await import('../../../experiments/run/executor/bullmq/serve.ts')
   const serving = (signal: AbortSignal): Promise<void> =>
     serve({ redis, jobs, ...(eventList && { eventList }), signal, notice: note })
   await interruptible(serving, 'Exiting after the runs in progress, which a sweep is waiting for')

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { type Command, CommanderError } from 'commander'
 import { bundledStudies } from '../../../experiments/study/files/bundled.ts'
 import { packageRoot } from '../../../experiments/package-root.ts'
-import { listModels } from '../../../models/contract/registry.ts'
+import { listModels } from '../../../models/catalogue/registry.ts'
 import { makeProgram } from '../../program.ts'
 
 const { scripts } = JSON.parse(readFileSync(join(packageRoot, 'package.json'), 'utf8')) as {

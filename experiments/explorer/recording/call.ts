@@ -1,4 +1,4 @@
-import type { Frame, Job } from '../../../models/contract/parts/job.ts'
+import type { Frame, Job } from '../../../models/systems/calls/job.ts'
 import { Delivery } from '../../../models/parts/queue/delivery.ts'
 
 /** A call of a part, for as long as it lasts or the calls that it has made do. */

@@ -1,6 +1,6 @@
 import type { Simulation } from '../../../engine/index.ts'
 import type { PartFault } from '../../../models/contract/faults/part-faults.ts'
-import { poolOf } from '../../../models/contract/parts/seen.ts'
+import { poolOf } from '../../../models/systems/calls/seen.ts'
 import type { FaultRecording } from './recording.ts'
 
 /** Faults that are kept: a page looks through all of them for each picture. */

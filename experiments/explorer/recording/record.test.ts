@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { Simulation } from '../../../engine/index.ts'
-import type { System } from '../../../models/contract/parts/description.ts'
+import type { System } from '../../../models/contract/model/description.ts'
 import type { Model } from '../../../models/definition.ts'
 import { system } from '../../../models/parts/index.ts'
 import { simulate, simulateInStretches } from '../../../models/simulate.ts'

@@ -1,9 +1,9 @@
 import type { Simulation } from '../../../engine/index.ts'
-import { showTo } from '../../../models/contract/spectator.ts'
+import { showTo } from '../../../models/systems/parts/spectator.ts'
 import type { Model } from '../../../models/definition.ts'
 import { EndedEarly } from '../../../models/simulate.ts'
-import type { RunSpec } from '../../design/plan.ts'
-import { runInStretches } from '../../executor/run-spec.ts'
+import type { RunSpec } from '../../study/design/plan.ts'
+import { runInStretches } from '../../run/executor/run-spec.ts'
 import { Recorder } from './recorder.ts'
 import type { Recording } from './recording.ts'
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { average } from '../../../analysis/statistics/moments.ts'
-import type { PlainValue } from '../../../models/contract/parameter.ts'
+import type { PlainValue } from '../../../models/contract/parameters/parameter.ts'
 import type { Model } from '../../../models/definition.ts'
 import firewall from '../../../models/network/firewall/model.ts'
 import tcp from '../../../models/network/tcp-transfer/model.ts'

@@ -1,4 +1,4 @@
-import type { Nodes } from '../../../models/contract/spectator.ts'
+import type { Nodes } from '../../../models/systems/parts/spectator.ts'
 import type { NodesShown } from '../protocol.ts'
 
 /** Nodes that are drawn at most: of more than these, every so many of them. */

@@ -1,6 +1,6 @@
 import { type Monitor, Resource, type Simulation, Tally, type TracedProcess } from '../../../engine/index.ts'
 import { groupBy } from '../../../analysis/group-by.ts'
-import type { Workers } from '../../../models/contract/spectator.ts'
+import type { Workers } from '../../../models/systems/parts/spectator.ts'
 import type { Rows, Span } from '../protocol.ts'
 
 /** What one has done that is remembered, and how many there are a row for. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { PlainValue } from '../../../models/contract/parameter.ts'
+import type { PlainValue } from '../../../models/contract/parameters/parameter.ts'
 import type { Model } from '../../../models/definition.ts'
 import chord from '../../../models/p2p/chord/model.ts'
 import mmc from '../../../models/queueing/mmc/model.ts'

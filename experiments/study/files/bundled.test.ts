@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { makePlan, planSettings } from '../../design/plan.ts'
+import { makePlan, planSettings } from '../design/plan.ts'
 import { bundledStudies } from './bundled.ts'
 import { loadStudy } from './load-study.ts'
 import { namedModel } from './named-model.ts'

@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, statSync } from 'node:fs'
 import { basename, join, relative, resolve } from 'node:path'
-import { didYouMean, namesLike } from '../../../models/contract/suggest.ts'
+import { didYouMean, namesLike } from '../../../models/contract/values/suggest.ts'
 import { studiesRoot } from '../../package-root.ts'
 
 /** Where a study file is and what its study is called. */

@@ -2,7 +2,7 @@ import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from '
 import { join } from 'node:path'
 import type { Model } from '../../../models/definition.ts'
 import { schemaOfModels } from '../schema-of-models.ts'
-import { registerModel, projectModels } from '../../own-model/register-model.ts'
+import { registerModel, projectModels } from '../../inputs/user-model/register-model.ts'
 
 /** Where a project keeps the JSON Schema of its studies, for editors. */
 export const schemaFile = join('studies', 'study.schema.json')

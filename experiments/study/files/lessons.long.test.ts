@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { PlainValue } from '../../../models/contract/parameter.ts'
+import type { PlainValue } from '../../../models/contract/parameters/parameter.ts'
 import { system } from '../../../models/parts/index.ts'
 import { simulate } from '../../../models/simulate.ts'
 import { pointFilter } from '../conditions.ts'

@@ -1,14 +1,14 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { relative, resolve } from 'node:path'
 import { type Fail, textOfFile } from '../../../analysis/text-of-file.ts'
-import { shortHash } from '../../../models/contract/hash.ts'
-import { listModels, UnknownModelError } from '../../../models/contract/registry.ts'
-import { dataText, joinedData } from '../../measurements/files/data-texts.ts'
-import { matchingPaths } from '../../measurements/files/matching-paths.ts'
-import { roomProblem } from '../../measurements/files/room.ts'
-import type { CodeBox } from '../../own-code/box/code-part.ts'
-import type { FilesRead } from '../../own-model/compile.ts'
-import { registerModel, projectModels, remembered } from '../../own-model/register-model.ts'
+import { shortHash } from '../../../models/contract/values/hash.ts'
+import { listModels, UnknownModelError } from '../../../models/catalogue/registry.ts'
+import { dataText, joinedData } from '../../inputs/measurements/files/data-texts.ts'
+import { matchingPaths } from '../../inputs/measurements/files/matching-paths.ts'
+import { roomProblem } from '../../inputs/measurements/files/room.ts'
+import type { CodeBox } from '../../../runtime/box/code-part.ts'
+import type { FilesRead } from '../../inputs/user-model/compile.ts'
+import { registerModel, projectModels, remembered } from '../../inputs/user-model/register-model.ts'
 import { modelData } from './model-data.ts'
 import type { FoundModel, StudyLibrary } from '../study.ts'
 import { StudyError } from '../study-error.ts'
@@ -35,8 +35,8 @@ export function onDisk(folder: string, read?: FilesRead): StudyLibrary {
     async systems(ownParts, only) {
       const [{ loadKinds }, { modelOfSystem }, { programOfSystem, loadPart }] = await Promise.all([
         import('../../../models/parts/kinds.ts'),
-        import('../../../models/contract/parts/system.ts'),
-        import('../../own-model/know-system.ts'),
+        import('../../../models/systems/system.ts'),
+        import('../../inputs/user-model/know-system.ts'),
       ])
       const partKinds = await loadKinds(only)
       const files = ownParts.map((path) => resolve(folder, path))
@@ -49,8 +49,8 @@ export function onDisk(folder: string, read?: FilesRead): StudyLibrary {
         kinds: all,
         async addCode({ sources, ...given }) {
           const [{ buildBundle }, { codePart }] = await Promise.all([
-            import('../../own-code/bundle/build-bundle.ts'),
-            import('../../own-code/box/code-part.ts'),
+            import('../../../runtime/bundle/build-bundle.ts'),
+            import('../../../runtime/box/code-part.ts'),
           ])
           // A sweep that watches has to see the file being mended.
           if (sources.inline === undefined) read?.add(resolve(folder, sources.code))
@@ -94,11 +94,11 @@ export function describing(folder: string): StudyLibrary {
           const { name, sources, env } = box
           // The bundler has the message for a file that is not there.
           if (sources.inline === undefined && !existsSync(resolve(folder, sources.code))) await systems.addCode(box)
-          const kind = (await import('../../own-code/box/code-kind.ts')).codeKind(name, sources.code, env)
+          const kind = (await import('../../../runtime/box/code-kind.ts')).codeKind(name, sources.code, env)
           kinds.set(kind.name, kind)
         },
         async find(system) {
-          const { modelOfSystem } = await import('../../../models/contract/parts/system.ts')
+          const { modelOfSystem } = await import('../../../models/systems/system.ts')
           return { model: modelOfSystem(system, kinds) }
         },
       }

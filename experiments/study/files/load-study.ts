@@ -1,6 +1,6 @@
 import { dirname, resolve } from 'node:path'
 import type { Settings } from '../../../analysis/command-line.ts'
-import type { FilesRead } from '../../own-model/compile.ts'
+import type { FilesRead } from '../../inputs/user-model/compile.ts'
 import { readStudy, type Study, type StudyLibrary } from '../study.ts'
 import { type StudySource, StudyText } from '../text.ts'
 import { withSettings } from '../with-settings.ts'

@@ -1,8 +1,8 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { listModels, loadModel } from '../../../models/contract/registry.ts'
+import { listModels, loadModel } from '../../../models/catalogue/registry.ts'
 import { partKinds } from '../../../models/parts/index.ts'
-import { codeKind } from '../../own-code/box/code-kind.ts'
+import { codeKind } from '../../../runtime/box/code-kind.ts'
 import { studiesRoot } from '../../package-root.ts'
 import { studyJsonSchema } from '../schema.ts'
 

@@ -1,8 +1,8 @@
-import type { OpenQueue } from '../../contract/open-queue.ts'
+import type { OpenQueue } from '../../contract/run-length/open-queue.ts'
 import { math } from '../../../engine/index.ts'
-import { isExponential } from '../../contract/durations.ts'
+import { isExponential } from '../../contract/values/durations.ts'
 import { erlangWait } from '../../contract/formulas/erlang.ts'
-import { fading, type SlowTime } from '../../contract/slow-times.ts'
+import { fading, type SlowTime } from '../../contract/run-length/slow-times.ts'
 import { pollaczekKhinchine } from '../../shared/formulas/pollaczek-khinchine.ts'
 import type { Settings } from './parameters.ts'
 

@@ -1,5 +1,5 @@
 import { math } from '../../../engine/index.ts'
-import { isExponential } from '../../contract/durations.ts'
+import { isExponential } from '../../contract/values/durations.ts'
 import { atLeast } from '../../shared/formulas/binomial.ts'
 import { orderStatistic } from '../../shared/formulas/harmonic.ts'
 import { answersNeeded, type Settings } from './parameters.ts'

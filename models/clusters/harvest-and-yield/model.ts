@@ -1,5 +1,5 @@
 import { defineModel } from '../../definition.ts'
-import { failures } from '../../contract/slow-times.ts'
+import { failures } from '../../contract/run-length/slow-times.ts'
 import { OpenClients } from '../../parts/index.ts'
 import { clusterOf } from './cluster.ts'
 import { parameterProblem, parameters } from './parameters.ts'

@@ -1,4 +1,4 @@
-import { isExponential } from '../../contract/durations.ts'
+import { isExponential } from '../../contract/values/durations.ts'
 import { harmonic } from '../../shared/formulas/harmonic.ts'
 import { whereKnown } from '../../shared/formulas/where-known.ts'
 import type { Settings } from './parameters.ts'

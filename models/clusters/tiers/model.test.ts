@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { resolveParameters } from '../../contract/resolve.ts'
+import { resolveParameters } from '../../contract/model/resolve.ts'
 import type { PlainValue } from '../../definition.ts'
 import { simulate } from '../../simulate.ts'
 import model from './model.ts'

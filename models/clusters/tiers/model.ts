@@ -1,5 +1,5 @@
 import { defineModel } from '../../definition.ts'
-import { rounds } from '../../contract/slow-times.ts'
+import { rounds } from '../../contract/run-length/slow-times.ts'
 import { ClosedClients } from '../../parts/index.ts'
 import { parameters } from './parameters.ts'
 import { demandsOf, formulas } from './theory.ts'

@@ -1,4 +1,4 @@
-import { isConstant, isContinuous, isExponential } from '../../contract/durations.ts'
+import { isConstant, isContinuous, isExponential } from '../../contract/values/durations.ts'
 import { type ClosedEquilibrium, meanValueAnalysis } from '../../shared/formulas/mean-value-analysis.ts'
 import { closedForms } from '../../shared/formulas/closed-forms.ts'
 import { hostOf, type Layer, layers, type Settings } from './parameters.ts'

@@ -1,5 +1,5 @@
-import { queueing, type SlowTime } from '../../contract/slow-times.ts'
-import { isExponential } from '../../contract/durations.ts'
+import { queueing, type SlowTime } from '../../contract/run-length/slow-times.ts'
+import { isExponential } from '../../contract/values/durations.ts'
 import { closedForms } from '../../shared/formulas/closed-forms.ts'
 import { pollaczekKhinchine } from '../../shared/formulas/pollaczek-khinchine.ts'
 import type { Settings } from './parameters.ts'

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { parse as parseYaml } from 'yaml'
-import { ValueProblem } from '../value-problem.ts'
+import { ValueProblem } from '../values/value-problem.ts'
 import { faults, faultsProblem } from './parameter.ts'
 
 const parameter = faults({ default: 'none', doc: 'What goes wrong.' })

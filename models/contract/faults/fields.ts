@@ -1,7 +1,7 @@
 import type { Duration, Law, Targets } from '../../../engine/index.ts'
-import { lawOf, withColumn } from '../data-law.ts'
-import { parseQuantity, quantitiesOfOneKind } from '../quantity.ts'
-import { readOrRefuse, ValueProblem } from '../value-problem.ts'
+import { lawOf, withColumn } from '../data/data-law.ts'
+import { parseQuantity, quantitiesOfOneKind } from '../values/quantity.ts'
+import { readOrRefuse, ValueProblem } from '../values/value-problem.ts'
 
 /** How each field of a fault is read: from YAML's values or from text, with units. */
 export const fieldReaders: Readonly<Record<string, (given: unknown) => unknown>> = {

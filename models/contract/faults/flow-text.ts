@@ -1,4 +1,4 @@
-import { ValueProblem } from '../value-problem.ts'
+import { ValueProblem } from '../values/value-problem.ts'
 
 /** What flow text says: scalars are text, whatever they mean. */
 export type FlowValue = string | readonly FlowValue[] | { readonly [key: string]: FlowValue }

@@ -1,5 +1,5 @@
 import { describeFaultProblem, findFaultProblem, type Fault, type FaultWorld } from '../../../engine/index.ts'
-import { define, type Parameter, type PlainValue } from '../parameter.ts'
+import { define, type Parameter, type PlainValue } from '../parameters/parameter.ts'
 import { type AnyFault, type FaultLanguage, ofHosts } from './language.ts'
 import { faultsExpected, readFaults } from './read-faults.ts'
 import { writeFaults } from './write-faults.ts'

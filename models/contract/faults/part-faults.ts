@@ -1,6 +1,6 @@
 import { type Duration, type Fault, type FaultProblem, findFaultProblem } from '../../../engine/index.ts'
-import { parseQuantity } from '../quantity.ts'
-import { ValueProblem } from '../value-problem.ts'
+import { parseQuantity } from '../values/quantity.ts'
+import { ValueProblem } from '../values/value-problem.ts'
 import { fieldReaders } from './fields.ts'
 import { type FaultLanguage, ofHosts } from './language.ts'
 import { hint } from './read-faults.ts'

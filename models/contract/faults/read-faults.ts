@@ -1,5 +1,5 @@
-import { suggest } from '../suggest.ts'
-import { caught, ValueProblem } from '../value-problem.ts'
+import { suggest } from '../values/suggest.ts'
+import { caught, ValueProblem } from '../values/value-problem.ts'
 import { readFlow } from './flow-text.ts'
 import type { AnyFault, FaultLanguage } from './language.ts'
 

@@ -1,5 +1,5 @@
 import type { Duration } from '../../../engine/index.ts'
-import { formatQuantity } from '../quantity.ts'
+import { formatQuantity } from '../values/quantity.ts'
 import type { AnyFault, FaultLanguage } from './language.ts'
 
 /**

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { Model, PlainValue } from '../../definition.ts'
-import { resolveParameters } from '../resolve.ts'
+import { resolveParameters } from '../model/resolve.ts'
 
 type Given = Readonly<Record<string, PlainValue>>
 

@@ -1,5 +1,5 @@
 import { math } from '../../../engine/index.ts'
-import { largest } from '../../contract/extremes.ts'
+import { largest } from '../../contract/values/extremes.ts'
 
 /** A loop has settled once it stays within this fraction of its largest deviation. */
 const SETTLED = 0.02

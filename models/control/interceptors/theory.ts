@@ -1,4 +1,4 @@
-import type { OpenQueue } from '../../contract/open-queue.ts'
+import type { OpenQueue } from '../../contract/run-length/open-queue.ts'
 import { pollaczekKhinchine } from '../../shared/formulas/pollaczek-khinchine.ts'
 import type { Settings } from './parameters.ts'
 

@@ -1,6 +1,6 @@
 import { arrivals, LocalClock, type Simulation } from '../../../engine/index.ts'
 import type { Settings } from './parameters.ts'
-import { largest, smallest } from '../../contract/extremes.ts'
+import { largest, smallest } from '../../contract/values/extremes.ts'
 
 export type Clocks = ReturnType<typeof startClocks>
 

@@ -1,5 +1,5 @@
 import { defineModel } from '../../definition.ts'
-import { fading } from '../../contract/slow-times.ts'
+import { fading } from '../../contract/run-length/slow-times.ts'
 import { startClocks } from './clocks.ts'
 import { dependsOn, parameters } from './parameters.ts'
 import { synchronise } from './synchronisation.ts'

@@ -1,6 +1,6 @@
 import type { ProcessBody } from '../../../engine/index.ts'
 import { defineModel } from '../../definition.ts'
-import { rounds } from '../../contract/slow-times.ts'
+import { rounds } from '../../contract/run-length/slow-times.ts'
 import {
   Balancer,
   Bulkhead,

@@ -1,5 +1,5 @@
 import { defineModel } from '../../definition.ts'
-import { failures } from '../../contract/slow-times.ts'
+import { failures } from '../../contract/run-length/slow-times.ts'
 import { sendHeartbeats } from './heartbeats.ts'
 import { parameterProblem, dependsOn, parameters } from './parameters.ts'
 import { formulas } from './theory.ts'

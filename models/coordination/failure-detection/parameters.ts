@@ -1,4 +1,4 @@
-import { durationProblem } from '../../contract/durations.ts'
+import { durationProblem } from '../../contract/values/durations.ts'
 import { amount, choice, count, duration, durations, type Resolved, share } from '../../definition.ts'
 
 export const parameters = {

@@ -1,5 +1,5 @@
 import { math } from '../../../engine/index.ts'
-import { isConstant } from '../../contract/durations.ts'
+import { isConstant } from '../../contract/values/durations.ts'
 import { whereKnown } from '../../shared/formulas/where-known.ts'
 import type { Settings } from './parameters.ts'
 

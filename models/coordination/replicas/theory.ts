@@ -1,4 +1,4 @@
-import { isExponential } from '../../contract/durations.ts'
+import { isExponential } from '../../contract/values/durations.ts'
 import { atLeast } from '../../shared/formulas/binomial.ts'
 import { orderStatistic } from '../../shared/formulas/harmonic.ts'
 import { quorums, type Settings } from './parameters.ts'

@@ -1,6 +1,6 @@
 import { type Action, allowed } from './bindings.ts'
 import type { Settings } from './parameters.ts'
-import { smallest } from '../../contract/extremes.ts'
+import { smallest } from '../../contract/values/extremes.ts'
 
 /** Closed forms: sums of the steps of a run. */
 export const formulas = {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { type ProcessBody, Simulation } from '../../../engine/index.ts'
-import { resolveParameters } from '../../contract/resolve.ts'
+import { resolveParameters } from '../../contract/model/resolve.ts'
 import { clusterOf } from './cluster.ts'
 import model from './model.ts'
 

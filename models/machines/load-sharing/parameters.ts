@@ -1,4 +1,4 @@
-import { durationProblem, isConstant } from '../../contract/durations.ts'
+import { durationProblem, isConstant } from '../../contract/values/durations.ts'
 import { choice, count, duration, durations, rate, type Resolved } from '../../definition.ts'
 
 export const parameters = {

@@ -1,6 +1,6 @@
-import type { OpenQueue } from '../../contract/open-queue.ts'
+import type { OpenQueue } from '../../contract/run-length/open-queue.ts'
 import { math } from '../../../engine/index.ts'
-import { isExponential } from '../../contract/durations.ts'
+import { isExponential } from '../../contract/values/durations.ts'
 import { bisect } from '../../shared/formulas/bisection.ts'
 import type { Settings } from './parameters.ts'
 

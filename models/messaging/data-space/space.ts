@@ -1,5 +1,5 @@
 import type { Once, ProcessBody, Signal, Simulation } from '../../../engine/index.ts'
-import { answer, answered } from '../../contract/parts/service.ts'
+import { answer, answered } from '../../systems/calls/service.ts'
 import { failure, type Job, type Outcome, type Service } from '../../parts/index.ts'
 import type { Settings } from './parameters.ts'
 

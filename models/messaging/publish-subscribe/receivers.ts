@@ -1,5 +1,5 @@
 import { arrivals, type Once, type ProcessBody, type Signal, type Simulation } from '../../../engine/index.ts'
-import { answered } from '../../contract/parts/service.ts'
+import { answered } from '../../systems/calls/service.ts'
 import { Job, type Outcome, type Service, Station } from '../../parts/index.ts'
 import type { Settings } from './parameters.ts'
 

@@ -1,6 +1,6 @@
 import type { ProcessBody } from '../../../engine/index.ts'
 import { defineModel } from '../../definition.ts'
-import { fading } from '../../contract/slow-times.ts'
+import { fading } from '../../contract/run-length/slow-times.ts'
 import { type Job, OpenClients, type Outcome, Queue } from '../../parts/index.ts'
 import { consumersOf, POISON } from './consumers.ts'
 import { parameters, type Settings } from './parameters.ts'

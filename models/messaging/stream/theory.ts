@@ -1,5 +1,5 @@
 import { math } from '../../../engine/index.ts'
-import { isExponential } from '../../contract/durations.ts'
+import { isExponential } from '../../contract/values/durations.ts'
 import { equilibrium } from '../../shared/formulas/markov-chain.ts'
 import { whereKnown } from '../../shared/formulas/where-known.ts'
 import type { Settings } from './parameters.ts'

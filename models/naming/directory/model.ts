@@ -1,5 +1,5 @@
 import { arrivals, type Counter, type ProcessBody } from '../../../engine/index.ts'
-import { ClientsSeen, Request } from '../../contract/parts/clients-seen.ts'
+import { ClientsSeen, Request } from '../../systems/calls/clients-seen.ts'
 import { defineModel } from '../../definition.ts'
 import type { Outcome } from '../../parts/index.ts'
 import { dependsOn, parameters } from './parameters.ts'

@@ -1,6 +1,6 @@
 import { arrivals, type Counter, type ProcessBody } from '../../../engine/index.ts'
 import { defineModel } from '../../definition.ts'
-import { keptFor } from '../../contract/slow-times.ts'
+import { keptFor } from '../../contract/run-length/slow-times.ts'
 import { dependsOn, parameters } from './parameters.ts'
 import { type Resolver, resolverOf } from './resolver.ts'
 import { serversOf } from './servers.ts'

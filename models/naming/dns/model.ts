@@ -1,6 +1,6 @@
 import { arrivals, type ProcessBody } from '../../../engine/index.ts'
 import { defineModel } from '../../definition.ts'
-import { keptFor } from '../../contract/slow-times.ts'
+import { keptFor } from '../../contract/run-length/slow-times.ts'
 import { SharedFetches } from '../../shared/fetching/shared-fetches.ts'
 import { dependsOn, parameters } from './parameters.ts'
 import { hits, queries, stale } from './theory.ts'

@@ -1,4 +1,4 @@
-import { durationProblem } from '../../contract/durations.ts'
+import { durationProblem } from '../../contract/values/durations.ts'
 import { count, duration, durations, rate, type Resolved } from '../../definition.ts'
 
 export const parameters = {

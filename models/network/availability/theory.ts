@@ -1,5 +1,5 @@
 import { type ChurnFault, type Fault, type Law, math } from '../../../engine/index.ts'
-import { failures, type SlowTime } from '../../contract/slow-times.ts'
+import { failures, type SlowTime } from '../../contract/run-length/slow-times.ts'
 import { shareUp } from '../../shared/formulas/availability.ts'
 
 /** What the formulas need; units as in the model. */

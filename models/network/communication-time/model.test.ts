@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { resolveParameters } from '../../contract/resolve.ts'
+import { resolveParameters } from '../../contract/model/resolve.ts'
 import { simulate } from '../../simulate.ts'
 import model from './model.ts'
 import { formulas as theory } from './theory.ts'

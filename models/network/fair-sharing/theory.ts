@@ -1,4 +1,4 @@
-import { type OpenQueue, timeOf } from '../../contract/open-queue.ts'
+import { type OpenQueue, timeOf } from '../../contract/run-length/open-queue.ts'
 import { whereKnown } from '../../shared/formulas/where-known.ts'
 import { limitOf, type Sharing } from './parameters.ts'
 

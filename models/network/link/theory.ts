@@ -1,6 +1,6 @@
 import { math } from '../../../engine/index.ts'
 import { duringConstant, duringExponential, finiteQueue } from './finite-queue.ts'
-import { type OpenQueue, timeOf } from '../../contract/open-queue.ts'
+import { type OpenQueue, timeOf } from '../../contract/run-length/open-queue.ts'
 import { whereKnown } from '../../shared/formulas/where-known.ts'
 import type { LinkChain } from './parameters.ts'
 

@@ -1,4 +1,4 @@
-import type { OpenQueue } from '../../contract/open-queue.ts'
+import type { OpenQueue } from '../../contract/run-length/open-queue.ts'
 import { whereKnown } from '../../shared/formulas/where-known.ts'
 import type { Settings } from './parameters.ts'
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { RandomStream } from '../../../engine/index.ts'
-import { resolveParameters } from '../../contract/resolve.ts'
+import { resolveParameters } from '../../contract/model/resolve.ts'
 import { simulate } from '../../simulate.ts'
 import { Averaging } from './average.ts'
 import model from './model.ts'

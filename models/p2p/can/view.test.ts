@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { nodesIn, shownBy } from '../../contract/testing/shown.ts'
+import { nodesIn, shownBy } from '../../parts/testing/shown.ts'
 import model from './model.ts'
 
 it.each([1, 2, 3])(

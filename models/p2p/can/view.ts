@@ -1,5 +1,5 @@
 import type { Simulation } from '../../../engine/index.ts'
-import { spectatorOf } from '../../contract/spectator.ts'
+import { spectatorOf } from '../../systems/parts/spectator.ts'
 import type { Latency } from '../../shared/overlay/underlay.ts'
 import type { Router } from './router.ts'
 import type { Space } from './space.ts'

@@ -1,4 +1,4 @@
-import { queueing, type SlowTime } from '../../contract/slow-times.ts'
+import { queueing, type SlowTime } from '../../contract/run-length/slow-times.ts'
 import { sharingResponse } from '../../contract/formulas/erlang.ts'
 import type { Distribution } from './parameters.ts'
 

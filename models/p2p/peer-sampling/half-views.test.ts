@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { RandomStream } from '../../../engine/index.ts'
-import { resolveParameters } from '../../contract/resolve.ts'
+import { resolveParameters } from '../../contract/model/resolve.ts'
 import { Views } from '../../shared/gossip/views.ts'
 import { HalfViews } from './half-views.ts'
 import model from './model.ts'

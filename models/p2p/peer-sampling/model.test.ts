@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { PlainValue } from '../../contract/parameter.ts'
+import type { PlainValue } from '../../contract/parameters/parameter.ts'
 import { resolveParameters } from '../../definition.ts'
 import { simulate } from '../../simulate.ts'
 import { Simulation } from '../../../engine/index.ts'

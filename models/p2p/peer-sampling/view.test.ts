@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { Simulation } from '../../../engine/index.ts'
-import { stateOf, watchNodes } from '../../contract/testing/shown.ts'
+import { stateOf, watchNodes } from '../../parts/testing/shown.ts'
 import { Views } from '../../shared/gossip/views.ts'
 import { showInDegrees } from './view.ts'
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { RandomStream, Simulation } from '../../../engine/index.ts'
-import { nodesIn, watchNodes } from '../../contract/testing/shown.ts'
+import { nodesIn, watchNodes } from '../../parts/testing/shown.ts'
 import { gridGraph } from './graph.ts'
 import { Placement, popularity } from './replication.ts'
 import { Searches } from './searches.ts'

@@ -1,5 +1,5 @@
 import type { Simulation } from '../../../engine/index.ts'
-import { spectatorOf } from '../../contract/spectator.ts'
+import { spectatorOf } from '../../systems/parts/spectator.ts'
 import { showInRows } from '../../shared/gossip/in-rows.ts'
 import type { QueriedObjects } from './queried-objects.ts'
 import type { Counters } from './counters.ts'

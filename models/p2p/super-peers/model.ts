@@ -1,5 +1,5 @@
 import { arrivals } from '../../../engine/index.ts'
-import { largest } from '../../contract/extremes.ts'
+import { largest } from '../../contract/values/extremes.ts'
 import { defineModel } from '../../definition.ts'
 import { clusterCount, type Clusters, equalClusters } from './clusters.ts'
 import { capacities } from './capacity.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { Simulation } from '../../../engine/index.ts'
-import type { PlainValue } from '../../contract/parameter.ts'
+import type { PlainValue } from '../../contract/parameters/parameter.ts'
 import { resolveParameters } from '../../definition.ts'
 import { simulate } from '../../simulate.ts'
 import { TopologyManager } from './manager.ts'

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { Simulation } from '../../../engine/index.ts'
-import { resolveParameters } from '../../contract/resolve.ts'
-import { watchNodes } from '../../contract/testing/shown.ts'
+import { resolveParameters } from '../../contract/model/resolve.ts'
+import { watchNodes } from '../../parts/testing/shown.ts'
 import model from './model.ts'
 
 it('Who looks at a ring that has formed sees each node linked to its two neighbours', () => {

@@ -1,5 +1,5 @@
 import type { Simulation } from '../../../engine/index.ts'
-import { spectatorOf } from '../../contract/spectator.ts'
+import { spectatorOf } from '../../systems/parts/spectator.ts'
 import { inRows } from '../../shared/gossip/in-rows.ts'
 import type { TopologyManager } from './manager.ts'
 import type { TMan } from './parameters.ts'

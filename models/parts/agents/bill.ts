@@ -1,4 +1,4 @@
-import type { Segment, Tokens, Usage } from '../../contract/parts/tokens.ts'
+import type { Segment, Tokens, Usage } from '../../systems/calls/tokens.ts'
 import type { Settings } from './parameters.ts'
 import type { AgentsSeen, Ledger } from './seen.ts'
 

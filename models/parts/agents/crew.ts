@@ -1,6 +1,6 @@
 import type { ProcessBody, RandomStream } from '../../../engine/index.ts'
-import type { Remark } from '../../contract/remarks.ts'
-import { onRunEnd } from '../../contract/run-end.ts'
+import type { Remark } from '../../contract/metrics/remarks.ts'
+import { onRunEnd } from '../../contract/metrics/run-end.ts'
 import { Task, type Workplace } from './task.ts'
 
 /** An agent that ends so many tasks in a row at one instant would never let the clock advance. */

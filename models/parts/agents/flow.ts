@@ -1,5 +1,5 @@
 import type { Law } from '../../../engine/index.ts'
-import type { Flow, MeanTokens } from '../../contract/parts/load.ts'
+import type { Flow, MeanTokens } from '../../contract/model/load.ts'
 import type { Settings } from './parameters.ts'
 
 /** Whether the agents stop after a number of tasks. */

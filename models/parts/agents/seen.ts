@@ -1,6 +1,6 @@
 import type { Counter, Quantiles, Simulation, Tally, TimeWeighted } from '../../../engine/index.ts'
-import type { Responses } from '../../contract/model.ts'
-import { clientMetrics, ClientsSeen } from '../../contract/parts/clients-seen.ts'
+import type { Responses } from '../../contract/model/declaration.ts'
+import { clientMetrics, ClientsSeen } from '../../systems/calls/clients-seen.ts'
 
 export const metrics = {
   taskSuccess: { unit: '1', doc: 'Fraction of ended tasks that finished all their turns.', best: 'largest' },

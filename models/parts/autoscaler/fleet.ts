@@ -1,7 +1,7 @@
 import type { EventHandle, Law, RandomStream, Resource, Simulation, TimeWeighted } from '../../../engine/index.ts'
-import type { Copies } from '../../contract/parts/copies.ts'
-import { observations } from '../../contract/parts/seen.ts'
-import type { Service } from '../../contract/parts/service.ts'
+import type { Copies } from '../../systems/calls/copies.ts'
+import { observations } from '../../systems/calls/seen.ts'
+import type { Service } from '../../systems/calls/service.ts'
 
 /** A station, or something else with servers. */
 export type Scaled = Service & {

@@ -1,5 +1,5 @@
 import type { Simulation } from '../../../engine/index.ts'
-import type { Copies } from '../../contract/parts/copies.ts'
+import type { Copies } from '../../systems/calls/copies.ts'
 import type { Scaled } from './fleet.ts'
 import type { Source } from './pulling.ts'
 

@@ -1,5 +1,5 @@
-import type { Resolved } from '../../contract/model.ts'
-import { noPreset, withPresets } from '../../contract/parts/presets.ts'
+import type { Resolved } from '../../contract/model/declaration.ts'
+import { noPreset, withPresets } from '../../systems/parts/presets.ts'
 import { amount, boolean, choice, count, duration, durations, share } from '../../definition.ts'
 import { followed } from './load.ts'
 import { presets } from './presets.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { type PartOptions, readOptions } from '../../contract/parts/options.ts'
+import { type PartOptions, readOptions } from '../../systems/parts/options.ts'
 import { simulate } from '../../simulate.ts'
 import { system } from '../index.ts'
 import { check, parameters } from './parameters.ts'

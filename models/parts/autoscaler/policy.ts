@@ -1,4 +1,4 @@
-import { largest } from '../../contract/extremes.ts'
+import { largest } from '../../contract/values/extremes.ts'
 import type { Settings } from './parameters.ts'
 import { allowedChange } from './step-limit.ts'
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import { Simulation } from '../../../engine/index.ts'
-import type { PlainValue } from '../../contract/parameter.ts'
-import { tellOverload } from '../../contract/parts/tell-overload.ts'
-import { resolveParameters } from '../../contract/resolve.ts'
+import type { PlainValue } from '../../contract/parameters/parameter.ts'
+import { tellOverload } from '../../systems/capacity/tell-overload.ts'
+import { resolveParameters } from '../../contract/model/resolve.ts'
 import { simulate } from '../../simulate.ts'
 import { Autoscaler, Balancer, copies, Job, Queue, Station, system } from '../index.ts'
 

@@ -1,7 +1,7 @@
 import type { ProcessBody, Signal, Simulation } from '../../../engine/index.ts'
-import type { Copies } from '../../contract/parts/copies.ts'
-import type { Job } from '../../contract/parts/job.ts'
-import { Occupied, type Outcome, type Service } from '../../contract/parts/service.ts'
+import type { Copies } from '../../systems/calls/copies.ts'
+import type { Job } from '../../systems/calls/job.ts'
+import { Occupied, type Outcome, type Service } from '../../systems/calls/service.ts'
 
 /** Takes the jobs that find no copy: they wait until one has started. */
 export class Starter extends Occupied implements Service {

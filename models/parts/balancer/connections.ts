@@ -1,5 +1,5 @@
 import type { Censored, Once, ProcessBody, Simulation } from '../../../engine/index.ts'
-import type { Job } from '../../contract/parts/job.ts'
+import type { Job } from '../../systems/calls/job.ts'
 import { Line } from '../../shared/queue/line.ts'
 import type { Detector } from './ejection.ts'
 import type { Settings } from './parameters.ts'

@@ -1,5 +1,5 @@
 import type { EventHandle, Simulation, TimeWeighted } from '../../../engine/index.ts'
-import { getOrInsert } from '../../contract/maps.ts'
+import { getOrInsert } from '../../contract/values/maps.ts'
 import type { Settings } from './parameters.ts'
 import type { Rotation } from './rotation.ts'
 import type { Server } from './server.ts'

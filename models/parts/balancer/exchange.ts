@@ -1,5 +1,5 @@
-import { LeavableCall } from '../../contract/parts/attempt.ts'
-import { TimedCall } from '../../contract/parts/timed-call.ts'
+import { LeavableCall } from '../../systems/calls/attempt.ts'
+import { TimedCall } from '../../systems/calls/timed-call.ts'
 
 /** One attempt of a job at a server, which can follow what the job's own caller does. */
 export class Exchange extends TimedCall {

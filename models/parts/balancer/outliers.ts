@@ -1,5 +1,5 @@
 import type { ProcessBody } from '../../../engine/index.ts'
-import { getOrInsert } from '../../contract/maps.ts'
+import { getOrInsert } from '../../contract/values/maps.ts'
 import { Detector } from './ejection.ts'
 import type { Server } from './server.ts'
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { Simulation } from '../../../engine/index.ts'
-import { failure, type Reason, type Service } from '../../contract/parts/service.ts'
+import { failure, type Reason, type Service } from '../../systems/calls/service.ts'
 import { Balancer, copies, Job, Retry, Station } from '../index.ts'
 import { callsAt, type Sent } from '../testing/calls-at.ts'
 

@@ -1,5 +1,5 @@
-import type { Job } from '../../contract/parts/job.ts'
-import type { Service } from '../../contract/parts/service.ts'
+import type { Job } from '../../systems/calls/job.ts'
+import type { Service } from '../../systems/calls/service.ts'
 
 /** A service as one balancer knows it. */
 export class Server {

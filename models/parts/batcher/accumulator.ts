@@ -1,6 +1,6 @@
 import type { EventHandle, Once, ProcessBody, Simulation } from '../../../engine/index.ts'
-import type { Job } from '../../contract/parts/job.ts'
-import type { Outcome } from '../../contract/parts/service.ts'
+import type { Job } from '../../systems/calls/job.ts'
+import type { Outcome } from '../../systems/calls/service.ts'
 import { Line } from '../../shared/queue/line.ts'
 
 /** When a batch is sent. */

@@ -1,4 +1,4 @@
-import type { Tokens, Usage } from '../../contract/parts/tokens.ts'
+import type { Tokens, Usage } from '../../systems/calls/tokens.ts'
 
 /**
  * The tokens of a batch: one request with all the prompts, and all the answers. Its usage is shared out among the members, in

@@ -5,7 +5,7 @@ import {
   type QueueDiscipline,
   type QueueOwner,
 } from '../../../engine/index.ts'
-import type { Job } from '../../contract/parts/job.ts'
+import type { Job } from '../../systems/calls/job.ts'
 import { WaitingCalls } from '../../shared/queue/waiting-calls.ts'
 import { usable } from '../../shared/shedding/usable.ts'
 import type { Settings } from './parameters.ts'

@@ -1,5 +1,5 @@
-import type { Dependencies } from '../../contract/dependencies.ts'
-import { withPresets } from '../../contract/parts/presets.ts'
+import type { Dependencies } from '../../contract/parameters/dependencies.ts'
+import { withPresets } from '../../systems/parts/presets.ts'
 import { choice, count, duration, durations, type Resolved, share } from '../../definition.ts'
 import { presets } from './presets.ts'
 

@@ -1,5 +1,5 @@
 import type { Resource, Simulation } from '../../../engine/index.ts'
-import { observations } from '../../contract/parts/seen.ts'
+import { observations } from '../../systems/calls/seen.ts'
 
 export const metrics = {
   utilisation: { unit: '1', doc: 'Time-average fraction of the slots (connections) that are in use.' },

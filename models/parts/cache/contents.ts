@@ -1,5 +1,5 @@
 import type { RandomStream } from '../../../engine/index.ts'
-import type { Job } from '../../contract/parts/job.ts'
+import type { Job } from '../../systems/calls/job.ts'
 import { ExactCounts, type Frequencies, LogarithmicCounters } from './frequencies.ts'
 import { type Ranked, RankHeap } from './heap.ts'
 

@@ -1,4 +1,4 @@
-import { observations } from '../../contract/parts/seen.ts'
+import { observations } from '../../systems/calls/seen.ts'
 import type { Contents } from './contents.ts'
 
 export const metrics = {

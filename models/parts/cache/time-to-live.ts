@@ -1,6 +1,6 @@
 import type { Duration, Simulation } from '../../../engine/index.ts'
-import { durationProblem } from '../../contract/durations.ts'
-import { expecting, ValueProblem } from '../../contract/value-problem.ts'
+import { durationProblem } from '../../contract/values/durations.ts'
+import { expecting, ValueProblem } from '../../contract/values/value-problem.ts'
 import { duration, durations, type Parameter } from '../../definition.ts'
 
 const doc = 'Time to live (TTL) of a key after it is fetched or written: fixed, or drawn each time from a distribution.'

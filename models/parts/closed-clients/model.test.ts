@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { Simulation } from '../../../engine/index.ts'
-import { resolveParameters } from '../../contract/resolve.ts'
+import { resolveParameters } from '../../contract/model/resolve.ts'
 import type { PlainValue } from '../../definition.ts'
 import { ClosedClients, Station } from '../index.ts'
 import model from './model.ts'

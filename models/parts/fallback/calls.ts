@@ -1,4 +1,4 @@
-import { callsOf, type System } from '../../contract/parts/description.ts'
+import { callsOf, type System } from '../../contract/model/description.ts'
 
 type Parts = System['parts']
 

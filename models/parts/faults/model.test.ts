@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { type ProcessBody, Simulation } from '../../../engine/index.ts'
-import { answer } from '../../contract/parts/service.ts'
+import { answer } from '../../systems/calls/service.ts'
 import { simulate } from '../../simulate.ts'
 import {
   Balancer,

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { PlainValue } from '../../definition.ts'
-import { resolveParameters } from '../../contract/resolve.ts'
+import { resolveParameters } from '../../contract/model/resolve.ts'
 import model from './model.ts'
 
 const said = (given: Record<string, PlainValue>): number | undefined =>

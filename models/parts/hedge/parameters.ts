@@ -1,5 +1,5 @@
-import { orWord } from '../../contract/or-word.ts'
-import { cancellations } from '../../contract/parts/attempt.ts'
+import { orWord } from '../../contract/parameters/or-word.ts'
+import { cancellations } from '../../systems/calls/attempt.ts'
 import { choice, count, duration } from '../../definition.ts'
 import { failureKinds } from '../../shared/retry/failures.ts'
 import { throttleParameters } from '../../shared/retry/throttle.ts'

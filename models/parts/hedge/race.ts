@@ -1,7 +1,7 @@
 import type { EventHandle, Once, Simulation } from '../../../engine/index.ts'
-import { type Cancels, LeavableCall } from '../../contract/parts/attempt.ts'
-import type { Job } from '../../contract/parts/job.ts'
-import type { Outcome, Reason, Service } from '../../contract/parts/service.ts'
+import { type Cancels, LeavableCall } from '../../systems/calls/attempt.ts'
+import type { Job } from '../../systems/calls/job.ts'
+import type { Outcome, Reason, Service } from '../../systems/calls/service.ts'
 import type { Throttle } from '../../shared/retry/throttle.ts'
 
 /** What the races of one hedge have in common. */

@@ -1,5 +1,5 @@
-import type { Resolved } from '../../contract/model.ts'
-import { withPresets } from '../../contract/parts/presets.ts'
+import type { Resolved } from '../../contract/model/declaration.ts'
+import { withPresets } from '../../systems/parts/presets.ts'
 import { boolean, choice, count } from '../../definition.ts'
 import { tokenLaw } from '../../shared/clients/prompting.ts'
 import { presets } from './presets.ts'

@@ -1,4 +1,4 @@
-import { definePart } from '../../contract/parts/part.ts'
+import { definePart } from '../../systems/parts/part.ts'
 import { flow } from './capacity.ts'
 import { parameters } from './parameters.ts'
 import { requestMetrics } from './request-seen.ts'

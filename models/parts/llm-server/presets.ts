@@ -1,5 +1,5 @@
-import type { Preset, Presets, PresetValue } from '../../contract/parts/presets.ts'
-import { roundedQuantity } from '../../contract/quantity.ts'
+import type { Preset, Presets, PresetValue } from '../../systems/parts/presets.ts'
+import { roundedQuantity } from '../../contract/values/quantity.ts'
 import { type Architecture, derive, llama70b, llamaScout, mistralNemo, qwen7b } from './data-sheets.ts'
 
 /** What data sheets cannot tell: the fixed time of a step and the mean overhead of a request, s, and the overhead's coefficient of variation. */

@@ -1,5 +1,5 @@
 import type { Once } from '../../../engine/index.ts'
-import type { Job } from '../../contract/parts/job.ts'
+import type { Job } from '../../systems/calls/job.ts'
 import type { Span, Stretch } from './prefix-tree.ts'
 import type { RequestSeen } from './request-seen.ts'
 

@@ -1,5 +1,5 @@
 import { math, type RandomStream } from '../../../engine/index.ts'
-import type { Resolved } from '../../contract/model.ts'
+import type { Resolved } from '../../contract/model/declaration.ts'
 import { duration, real, times } from '../../definition.ts'
 
 export const stepParameters = {

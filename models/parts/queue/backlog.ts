@@ -1,6 +1,6 @@
 import type { RandomStream, Simulation } from '../../../engine/index.ts'
-import type { Job } from '../../contract/parts/job.ts'
-import { poolOf } from '../../contract/parts/seen.ts'
+import type { Job } from '../../systems/calls/job.ts'
+import { poolOf } from '../../systems/calls/seen.ts'
 import { mixed } from '../../shared/hashing/mixed.ts'
 import { Line } from '../../shared/queue/line.ts'
 import { SortedLine } from '../../shared/queue/sorted-line.ts'

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { type ProcessBody, Simulation } from '../../../engine/index.ts'
-import { tellEnough } from '../../contract/parts/tell-overload.ts'
-import { resolveParameters } from '../../contract/resolve.ts'
+import { tellEnough } from '../../systems/capacity/tell-overload.ts'
+import { resolveParameters } from '../../contract/model/resolve.ts'
 import { failure, Job, type Outcome, Queue } from '../index.ts'
 import model from './model.ts'
 

@@ -1,6 +1,6 @@
 import type { EndListener, EventHandle, Simulation } from '../../../engine/index.ts'
-import { Job } from '../../contract/parts/job.ts'
-import type { Outcome, Service } from '../../contract/parts/service.ts'
+import { Job } from '../../systems/calls/job.ts'
+import type { Outcome, Service } from '../../systems/calls/service.ts'
 import type { BackingOff } from '../../shared/retry/backoff.ts'
 
 /** A job that a queue keeps until it is done. */

@@ -1,6 +1,6 @@
-import { withZeroForNone } from '../../contract/parameter.ts'
-import type { Resolved } from '../../contract/model.ts'
-import { withPresets } from '../../contract/parts/presets.ts'
+import { withZeroForNone } from '../../contract/parameters/parameter.ts'
+import type { Resolved } from '../../contract/model/declaration.ts'
+import { withPresets } from '../../systems/parts/presets.ts'
 import { amount, choice, count, duration } from '../../definition.ts'
 import { presets } from './presets.ts'
 

@@ -1,6 +1,6 @@
 import type { ClosingReport, Tally, TimeWeighted } from '../../../engine/index.ts'
-import { largest } from '../../contract/extremes.ts'
-import { observations } from '../../contract/parts/seen.ts'
+import { largest } from '../../contract/values/extremes.ts'
+import { observations } from '../../systems/calls/seen.ts'
 import type { Message } from './delivery.ts'
 
 export const metrics = {

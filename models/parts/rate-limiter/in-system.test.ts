@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { withDefaults } from '../../contract/defaults.ts'
+import { withDefaults } from '../../contract/parameters/defaults.ts'
 import { simulate } from '../../run-model.ts'
 import { type System, system } from '../index.ts'
 

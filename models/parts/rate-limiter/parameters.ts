@@ -1,6 +1,6 @@
-import type { Dependencies } from '../../contract/dependencies.ts'
-import { orWord } from '../../contract/or-word.ts'
-import { withPresets } from '../../contract/parts/presets.ts'
+import type { Dependencies } from '../../contract/parameters/dependencies.ts'
+import { orWord } from '../../contract/parameters/or-word.ts'
+import { withPresets } from '../../systems/parts/presets.ts'
 import {
   amount,
   boolean,

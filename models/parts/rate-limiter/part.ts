@@ -1,4 +1,4 @@
-import { definePart } from '../../contract/parts/part.ts'
+import { definePart } from '../../systems/parts/part.ts'
 import { ofRate, RateLimiter } from './limiter.ts'
 import { check, dependsOn, parameters } from './parameters.ts'
 import { metrics } from './seen.ts'

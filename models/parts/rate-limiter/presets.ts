@@ -1,4 +1,4 @@
-import type { Presets } from '../../contract/parts/presets.ts'
+import type { Presets } from '../../systems/parts/presets.ts'
 import { providers } from './presets-of-providers.ts'
 
 export const presets = {

@@ -1,6 +1,6 @@
 import type { ProcessBody, Simulation } from '../../../engine/index.ts'
-import type { Job } from '../../contract/parts/job.ts'
-import type { Failure, Outcome, Service } from '../../contract/parts/service.ts'
+import type { Job } from '../../systems/calls/job.ts'
+import type { Failure, Outcome, Service } from '../../systems/calls/service.ts'
 import type { Settings } from './parameters.ts'
 import { PerKey } from './per-key.ts'
 import { QuotaQueue } from './quota-queue.ts'

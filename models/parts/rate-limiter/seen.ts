@@ -1,7 +1,7 @@
 import type { Counter, Simulation, TimeWeighted } from '../../../engine/index.ts'
-import { largest } from '../../contract/extremes.ts'
-import { observations } from '../../contract/parts/seen.ts'
-import type { QuotaLimit } from '../../contract/parts/tokens.ts'
+import { largest } from '../../contract/values/extremes.ts'
+import { observations } from '../../systems/calls/seen.ts'
+import type { QuotaLimit } from '../../systems/calls/tokens.ts'
 import { quotaLimits } from './quota.ts'
 
 export const metrics = {

@@ -1,13 +1,13 @@
 import type { ProcessBody, RandomStream, Simulation } from '../../../engine/index.ts'
-import { calledBy } from '../../contract/parts/calls.ts'
-import type { Job } from '../../contract/parts/job.ts'
-import { CalledPart, type Options } from '../../contract/parts/called-part.ts'
-import { definePart } from '../../contract/parts/part.ts'
-import { poolOf, observations } from '../../contract/parts/seen.ts'
-import { type Failure, failure, type Outcome, type Service } from '../../contract/parts/service.ts'
+import { calledBy } from '../../systems/calls/calls.ts'
+import type { Job } from '../../systems/calls/job.ts'
+import { CalledPart, type Options } from '../../systems/parts/called-part.ts'
+import { definePart } from '../../systems/parts/part.ts'
+import { poolOf, observations } from '../../systems/calls/seen.ts'
+import { type Failure, failure, type Outcome, type Service } from '../../systems/calls/service.ts'
 import { bandwidth, duration, durations, law, share } from '../../definition.ts'
 import { Way } from './way.ts'
-import { largest } from '../../contract/extremes.ts'
+import { largest } from '../../contract/values/extremes.ts'
 
 const parameters = {
   latency: durations('1ms', 'One-way network delay, sampled for each message.'),

@@ -1,6 +1,6 @@
 import type { ProcessBody, Simulation } from '../../../engine/index.ts'
-import { Job } from '../../contract/parts/job.ts'
-import type { Service } from '../../contract/parts/service.ts'
+import { Job } from '../../systems/calls/job.ts'
+import type { Service } from '../../systems/calls/service.ts'
 import type { Versions } from './versions.ts'
 
 /** The last write of a key that a node has missed. */

@@ -1,4 +1,4 @@
-import { observations } from '../../contract/parts/seen.ts'
+import { observations } from '../../systems/calls/seen.ts'
 
 export const metrics = {
   staleReads: { unit: '1', doc: 'Fraction of reads that miss a write that completed before they began.' },

@@ -1,4 +1,4 @@
-import type { Service } from '../../contract/parts/service.ts'
+import type { Service } from '../../systems/calls/service.ts'
 
 /** Which write of each key every node has: of two, the one that began later counts. */
 export class Versions {

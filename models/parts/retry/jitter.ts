@@ -1,6 +1,6 @@
-import { define, type Parameter, type PlainValue } from '../../contract/parameter.ts'
-import { parseQuantity } from '../../contract/quantity.ts'
-import { caught, ValueProblem } from '../../contract/value-problem.ts'
+import { define, type Parameter, type PlainValue } from '../../contract/parameters/parameter.ts'
+import { parseQuantity } from '../../contract/values/quantity.ts'
+import { caught, ValueProblem } from '../../contract/values/value-problem.ts'
 import type { BackoffSettings } from '../../shared/retry/backoff.ts'
 
 const names = ['none', 'full', 'equal', 'decorrelated']

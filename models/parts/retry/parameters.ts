@@ -1,5 +1,5 @@
-import type { Dependencies } from '../../contract/dependencies.ts'
-import { cancellations } from '../../contract/parts/attempt.ts'
+import type { Dependencies } from '../../contract/parameters/dependencies.ts'
+import { cancellations } from '../../systems/calls/attempt.ts'
 import { amount, boolean, choice, count, duration, rate, type Resolved } from '../../definition.ts'
 import { backoffParameters } from '../../shared/retry/backoff.ts'
 import { failureKinds } from '../../shared/retry/failures.ts'

@@ -1,4 +1,4 @@
-import type { Preset, Presets } from '../../contract/parts/presets.ts'
+import type { Preset, Presets } from '../../systems/parts/presets.ts'
 import type { ownParameters } from './parameters.ts'
 
 /** Both SDKs come from one generator, and differ only in the longest retry-after that they honour. */

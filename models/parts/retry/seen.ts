@@ -1,4 +1,4 @@
-import { observations } from '../../contract/parts/seen.ts'
+import { observations } from '../../systems/calls/seen.ts'
 
 export const metrics = {
   calls: { unit: '1/s', doc: 'Jobs finished per second, successful or failed.' },

@@ -1,5 +1,5 @@
-import { Job, type Tried } from '../../contract/parts/job.ts'
-import type { Failure, Outcome } from '../../contract/parts/service.ts'
+import { Job, type Tried } from '../../systems/calls/job.ts'
+import type { Failure, Outcome } from '../../systems/calls/service.ts'
 import { isAll, unsent } from '../../shared/retry/failures.ts'
 import type { Limits } from './limits.ts'
 import type { Settings } from './parameters.ts'

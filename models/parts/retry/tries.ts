@@ -1,6 +1,6 @@
 import type { Begun, EndListener } from '../../../engine/index.ts'
-import { type Calling, TimedCaller } from '../../contract/parts/attempt.ts'
-import type { Failure, Outcome, Service } from '../../contract/parts/service.ts'
+import { type Calling, TimedCaller } from '../../systems/calls/attempt.ts'
+import type { Failure, Outcome, Service } from '../../systems/calls/service.ts'
 import type { BackingOff } from '../../shared/retry/backoff.ts'
 import type { Limits } from './limits.ts'
 import type { Settings } from './parameters.ts'

@@ -1,5 +1,5 @@
 import type { Once, ProcessBody, Simulation } from '../../../engine/index.ts'
-import type { Job } from '../../contract/parts/job.ts'
+import type { Job } from '../../systems/calls/job.ts'
 
 /** A station that others wait to have room. */
 interface Next {

@@ -1,7 +1,7 @@
 import type { Counter, Simulation, Tally, TimeWeighted } from '../../../engine/index.ts'
-import type { Responses } from '../../contract/model.ts'
-import { poolOf, sharedBy } from '../../contract/parts/seen.ts'
-import type { Outcome } from '../../contract/parts/service.ts'
+import type { Responses } from '../../contract/model/declaration.ts'
+import { poolOf, sharedBy } from '../../systems/calls/seen.ts'
+import type { Outcome } from '../../systems/calls/service.ts'
 import type { metrics, StationSeen } from './seen.ts'
 
 /** The metrics that a station keeps for each class of requests. */

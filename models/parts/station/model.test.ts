@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { laws, Simulation } from '../../../engine/index.ts'
-import { resolveParameters } from '../../contract/resolve.ts'
+import { resolveParameters } from '../../contract/model/resolve.ts'
 import { timeInSystem } from '../../shared/formulas/priority.ts'
 import { simulate } from '../../simulate.ts'
 import { copies, Job, partKinds, Retry, type Service, Station, system } from '../index.ts'

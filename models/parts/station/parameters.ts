@@ -1,5 +1,5 @@
-import type { Resolved } from '../../contract/model.ts'
-import { withPresets } from '../../contract/parts/presets.ts'
+import type { Resolved } from '../../contract/model/declaration.ts'
+import { withPresets } from '../../systems/parts/presets.ts'
 import { amount, boolean, choice, count, duration, durations } from '../../definition.ts'
 import { presets } from './presets.ts'
 

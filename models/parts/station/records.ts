@@ -1,5 +1,5 @@
-import { OrphanedCall, type Parking, TimedCaller } from '../../contract/parts/attempt.ts'
-import type { Job } from '../../contract/parts/job.ts'
+import { OrphanedCall, type Parking, TimedCaller } from '../../systems/calls/attempt.ts'
+import type { Job } from '../../systems/calls/job.ts'
 
 /** Visits that are kept together at most, so that a queue of millions is never copied, and at first, so that a short one takes little. */
 const most = 1024

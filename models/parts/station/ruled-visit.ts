@@ -1,6 +1,6 @@
 import type { Waiter } from '../../../engine/index.ts'
-import type { Job } from '../../contract/parts/job.ts'
-import type { Outcome } from '../../contract/parts/service.ts'
+import type { Job } from '../../systems/calls/job.ts'
+import type { Outcome } from '../../systems/calls/service.ts'
 import type { JobClass, Rules, Sheddable } from './rules.ts'
 import { type Host, Visit } from './visit.ts'
 

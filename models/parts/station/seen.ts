@@ -1,7 +1,7 @@
 import type { Counter, Resource, Simulation, Tally, TimeWeighted } from '../../../engine/index.ts'
-import type { Responses } from '../../contract/model.ts'
-import type { Outcome } from '../../contract/parts/service.ts'
-import { largest } from '../../contract/extremes.ts'
+import type { Responses } from '../../contract/model/declaration.ts'
+import type { Outcome } from '../../systems/calls/service.ts'
+import { largest } from '../../contract/values/extremes.ts'
 
 export const metrics = {
   utilisation: { unit: '1', doc: 'Time-average fraction of busy servers, including those waiting for another part.' },

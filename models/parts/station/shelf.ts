@@ -1,7 +1,7 @@
 import type { Begun, EndListener, Shelf } from '../../../engine/index.ts'
-import { LeavableCall, type Parking, type TimedCaller } from '../../contract/parts/attempt.ts'
-import { Job } from '../../contract/parts/job.ts'
-import type { Outcome } from '../../contract/parts/service.ts'
+import { LeavableCall, type Parking, type TimedCaller } from '../../systems/calls/attempt.ts'
+import { Job } from '../../systems/calls/job.ts'
+import type { Outcome } from '../../systems/calls/service.ts'
 import { Records } from './records.ts'
 import { type Host, Visit } from './visit.ts'
 

@@ -8,8 +8,8 @@ import {
   type TimeWeighted,
   type Waiter,
 } from '../../../engine/index.ts'
-import type { Job } from '../../contract/parts/job.ts'
-import type { Failure, Outcome, Service } from '../../contract/parts/service.ts'
+import type { Job } from '../../systems/calls/job.ts'
+import type { Failure, Outcome, Service } from '../../systems/calls/service.ts'
 import type { Blocked } from './blocked.ts'
 import type { StationSeen } from './seen.ts'
 

@@ -1,4 +1,4 @@
-import { isConstant, isContinuous, isExponential } from '../../contract/durations.ts'
+import { isConstant, isContinuous, isExponential } from '../../contract/values/durations.ts'
 import {
   type ClosedEquilibrium,
   type ClosedNetwork,
@@ -7,7 +7,7 @@ import {
   throughputBound,
 } from '../../shared/formulas/mean-value-analysis.ts'
 import type { Closed } from './parameters.ts'
-import { largest } from '../../contract/extremes.ts'
+import { largest } from '../../contract/values/extremes.ts'
 
 /** The network as its mean demands; stations without any are left out. */
 export function networkOf(p: Closed): ClosedNetwork {

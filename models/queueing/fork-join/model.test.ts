@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { laws } from '../../../engine/index.ts'
 import type { PlainValue } from '../../definition.ts'
-import { resolveParameters } from '../../contract/resolve.ts'
+import { resolveParameters } from '../../contract/model/resolve.ts'
 import { simulate } from '../../simulate.ts'
 import model from './model.ts'
 import { longest, meanResponse, nelsonTantawi } from './theory.ts'

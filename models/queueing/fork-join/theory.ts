@@ -1,5 +1,5 @@
 import type { Law } from '../../../engine/index.ts'
-import { isExponential } from '../../contract/durations.ts'
+import { isExponential } from '../../contract/values/durations.ts'
 import { harmonic } from '../../shared/formulas/harmonic.ts'
 import { pollaczekKhinchine } from '../../shared/formulas/pollaczek-khinchine.ts'
 import { whereKnown } from '../../shared/formulas/where-known.ts'

@@ -1,4 +1,4 @@
-import { isExponential } from '../../contract/durations.ts'
+import { isExponential } from '../../contract/values/durations.ts'
 import { terminalThroughput } from '../../shared/formulas/terminals.ts'
 import type { MachineRepair } from './parameters.ts'
 

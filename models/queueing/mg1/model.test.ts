@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { PlainValue } from '../../definition.ts'
-import { resolveParameters } from '../../contract/resolve.ts'
+import { resolveParameters } from '../../contract/model/resolve.ts'
 import { simulate } from '../../simulate.ts'
 import model from './model.ts'
 import { formulas } from './theory.ts'

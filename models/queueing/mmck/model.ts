@@ -1,9 +1,9 @@
 import { arrivals, type ProcessBody, Rejected, Resource } from '../../../engine/index.ts'
 import { defineModel } from '../../definition.ts'
-import { meanIfRegular } from '../../contract/durations.ts'
+import { meanIfRegular } from '../../contract/values/durations.ts'
 import { closedForms } from '../../shared/formulas/closed-forms.ts'
-import { relaxationWithin } from '../../contract/open-queue.ts'
-import { fading } from '../../contract/slow-times.ts'
+import { relaxationWithin } from '../../contract/run-length/open-queue.ts'
+import { fading } from '../../contract/run-length/slow-times.ts'
 import { parameters } from './parameters.ts'
 import { steadyState } from './theory.ts'
 

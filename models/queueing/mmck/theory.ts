@@ -1,6 +1,6 @@
 import type { LongRun } from '../../shared/formulas/closed-forms.ts'
 import { queueEquilibrium } from '../../shared/formulas/birth-death.ts'
-import { isExponential } from '../../contract/durations.ts'
+import { isExponential } from '../../contract/values/durations.ts'
 import { erlangC } from '../../contract/formulas/erlang.ts'
 import { queueWait } from '../../shared/formulas/queue-wait.ts'
 import type { Mmck } from './parameters.ts'

@@ -1,6 +1,6 @@
 import { arrivals, type ProcessBody, Resource, type Tally } from '../../../engine/index.ts'
 import { choice, count, defineModel, rate, type Resolved, times } from '../../definition.ts'
-import { sharedQueue } from '../../contract/open-queue.ts'
+import { sharedQueue } from '../../contract/run-length/open-queue.ts'
 import {
   load,
   meanWait,

@@ -1,6 +1,6 @@
 import { arrivals, ProcessorSharing, Resource, type Simulation, type TimeWeighted } from '../../../engine/index.ts'
 import { defineModel } from '../../definition.ts'
-import { meanIfRegular } from '../../contract/durations.ts'
+import { meanIfRegular } from '../../contract/values/durations.ts'
 import { oneAtATime } from './one-at-a-time.ts'
 import { parameters, type Sharing } from './parameters.ts'
 import { formulas, load } from './theory.ts'

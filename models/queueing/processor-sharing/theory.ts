@@ -1,5 +1,5 @@
 import { math } from '../../../engine/index.ts'
-import { isExponential } from '../../contract/durations.ts'
+import { isExponential } from '../../contract/values/durations.ts'
 import { sharingResponse } from '../../contract/formulas/erlang.ts'
 import { queueWait } from '../../shared/formulas/queue-wait.ts'
 import type { Sharing } from './parameters.ts'

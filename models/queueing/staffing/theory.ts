@@ -1,6 +1,6 @@
 import { math } from '../../../engine/index.ts'
 import { queueEquilibrium } from '../../shared/formulas/birth-death.ts'
-import { isExponential } from '../../contract/durations.ts'
+import { isExponential } from '../../contract/values/durations.ts'
 import { erlangC } from '../../contract/formulas/erlang.ts'
 import type { Staffing } from './parameters.ts'
 

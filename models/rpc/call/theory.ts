@@ -1,5 +1,5 @@
 import { type Law, math } from '../../../engine/index.ts'
-import { isExponential } from '../../contract/durations.ts'
+import { isExponential } from '../../contract/values/durations.ts'
 import { terminalThroughput } from '../../shared/formulas/terminals.ts'
 import { whereKnown } from '../../shared/formulas/where-known.ts'
 import { costsOf } from './costs.ts'

@@ -1,6 +1,6 @@
 import type { ProcessBody, Simulation } from '../../../engine/index.ts'
 import { defineModel } from '../../definition.ts'
-import { failures } from '../../contract/slow-times.ts'
+import { failures } from '../../contract/run-length/slow-times.ts'
 import { FanOut, Hedge, type Job, OpenClients, type Outcome, Retry, type Service } from '../../parts/index.ts'
 import { crashingReplicas } from '../../shared/replicas/replicas.ts'
 import { bind } from './binding.ts'

@@ -1,6 +1,6 @@
 import { Link } from '../../../engine/index.ts'
 import { defineModel } from '../../definition.ts'
-import { goneAfter } from '../../contract/slow-times.ts'
+import { goneAfter } from '../../contract/run-length/slow-times.ts'
 import type { Call } from './call.ts'
 import { makeCalls } from './callers.ts'
 import { makeChannel } from './channel.ts'
@@ -10,7 +10,7 @@ import { openLedger } from './ledger.ts'
 import { parameterProblem, dependsOn, limit, parameters, recognisesDuplicates, type Settings } from './parameters.ts'
 import { makeServer } from './server.ts'
 import { formulas } from './formulas.ts'
-import { isConstant } from '../../contract/durations.ts'
+import { isConstant } from '../../contract/values/durations.ts'
 
 export default defineModel({
   name: 'rpc/retries',

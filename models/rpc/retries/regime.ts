@@ -1,9 +1,9 @@
 import { type Law, math } from '../../../engine/index.ts'
 import { type Settings, recognisesDuplicates } from './parameters.ts'
-import { isConstant } from '../../contract/durations.ts'
+import { isConstant } from '../../contract/values/durations.ts'
 import { lossesOf, scheduleOf } from './schedule.ts'
 import { arrivals, executed, transmissions } from './theory.ts'
-import { largest } from '../../contract/extremes.ts'
+import { largest } from '../../contract/values/extremes.ts'
 
 /** Tolerated fraction of executions that take longer than assumed. */
 const rareExecution = 1e-6

@@ -1,6 +1,6 @@
 import type { Law } from '../../../engine/index.ts'
-import { isConstant, isExponential } from '../../contract/durations.ts'
-import { queueing, type SlowTime } from '../../contract/slow-times.ts'
+import { isConstant, isExponential } from '../../contract/values/durations.ts'
+import { queueing, type SlowTime } from '../../contract/run-length/slow-times.ts'
 import type { LongRun } from '../../shared/formulas/closed-forms.ts'
 import { queueEquilibrium } from '../../shared/formulas/birth-death.ts'
 import { erlangWait, sharingResponse } from '../../contract/formulas/erlang.ts'

@@ -10,7 +10,7 @@ import {
   type Resolved,
   times,
 } from '../../definition.ts'
-import { sharedQueue } from '../../contract/open-queue.ts'
+import { sharedQueue } from '../../contract/run-length/open-queue.ts'
 import { load, meanWait, type PriorityQueue, queueing, weightedWait } from '../../shared/formulas/priority.ts'
 
 const parameters = {

@@ -1,6 +1,6 @@
 import { arrivals } from '../../../engine/index.ts'
 import { defineModel } from '../../definition.ts'
-import { keptFor } from '../../contract/slow-times.ts'
+import { keptFor } from '../../contract/run-length/slow-times.ts'
 import { makeClients } from './clients.ts'
 import { parameterProblem, dependsOn, parameters } from './parameters.ts'
 import { crash } from './recovery.ts'

@@ -1,5 +1,5 @@
 import type { ProcessBody, Simulation } from '../../../engine/index.ts'
-import { ClientsSeen, Request } from '../../contract/parts/clients-seen.ts'
+import { ClientsSeen, Request } from '../../systems/calls/clients-seen.ts'
 import type { Service } from '../../parts/index.ts'
 import type { Settings } from './parameters.ts'
 

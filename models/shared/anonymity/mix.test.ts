@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { math, Simulation } from '../../../engine/index.ts'
-import type { PartOptions } from '../../contract/parts/options.ts'
+import type { PartOptions } from '../../systems/parts/options.ts'
 import { Mix, type mixParameters } from './mix.ts'
 
 /** When messages leave that come once a second, each with its number and the bits that hide it. */

@@ -1,5 +1,5 @@
 import { math, type RandomStream, type Simulation, type TimeWeighted } from '../../../engine/index.ts'
-import { type PartOptions, readOptions } from '../../contract/parts/options.ts'
+import { type PartOptions, readOptions } from '../../systems/parts/options.ts'
 import { choice, count, duration, type Resolved } from '../../definition.ts'
 
 export const mixParameters = {

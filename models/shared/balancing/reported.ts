@@ -1,6 +1,6 @@
 import type { Simulation } from '../../../engine/index.ts'
-import type { Job } from '../../contract/parts/job.ts'
-import type { Service } from '../../contract/parts/service.ts'
+import type { Job } from '../../systems/calls/job.ts'
+import type { Service } from '../../systems/calls/service.ts'
 
 /**
  * Views of services whose load (`inside`) is refreshed periodically, all at once, and is stale in between.

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { Simulation } from '../../../engine/index.ts'
-import { answer, failure } from '../../contract/parts/service.ts'
+import { answer, failure } from '../../systems/calls/service.ts'
 import { ClosedClients, type Job, OpenClients, Retry, Sessions } from '../../parts/index.ts'
 
 const mix = { class: 'read 75%, write 25%', classes: ['read', 'write'] }

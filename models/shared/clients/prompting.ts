@@ -1,7 +1,7 @@
 import type { Law, RandomStream, Simulation } from '../../../engine/index.ts'
-import { orWord } from '../../contract/or-word.ts'
-import type { Flow } from '../../contract/parts/load.ts'
-import type { Segment, Tokens } from '../../contract/parts/tokens.ts'
+import { orWord } from '../../contract/parameters/or-word.ts'
+import type { Flow } from '../../contract/model/load.ts'
+import type { Segment, Tokens } from '../../systems/calls/tokens.ts'
 import { count, law, type Parameter, type Resolved } from '../../definition.ts'
 
 /** Far more than any model takes. The search for enough copies of a server grows with the length of a request. */

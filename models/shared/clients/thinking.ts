@@ -1,7 +1,7 @@
 import type { EndListener, Law, RandomStream, Schedule, Simulation } from '../../../engine/index.ts'
-import type { ClientsSeen } from '../../contract/parts/clients-seen.ts'
-import { Job } from '../../contract/parts/job.ts'
-import type { Outcome, Service } from '../../contract/parts/service.ts'
+import type { ClientsSeen } from '../../systems/calls/clients-seen.ts'
+import { Job } from '../../systems/calls/job.ts'
+import type { Outcome, Service } from '../../systems/calls/service.ts'
 import { durations } from '../../definition.ts'
 import { askingParameters } from './asking.ts'
 

@@ -1,5 +1,5 @@
 import type { Counter, Simulation, TimeWeighted } from '../../../engine/index.ts'
-import { spectatorOf } from '../../contract/spectator.ts'
+import { spectatorOf } from '../../systems/parts/spectator.ts'
 import { IdleCores, NO_CORE } from './idle-cores.ts'
 
 /** Configuration of the cores; times in seconds. */

@@ -1,7 +1,7 @@
 import type { Process, ProcessBody, Simulation } from '../../../engine/index.ts'
-import type { Job } from '../../contract/parts/job.ts'
-import { type PartOptions, readOptions } from '../../contract/parts/options.ts'
-import type { Outcome, Service } from '../../contract/parts/service.ts'
+import type { Job } from '../../systems/calls/job.ts'
+import { type PartOptions, readOptions } from '../../systems/parts/options.ts'
+import type { Outcome, Service } from '../../systems/calls/service.ts'
 import { duration, type Resolved } from '../../definition.ts'
 
 /**

@@ -1,4 +1,4 @@
-import { largest } from '../../contract/extremes.ts'
+import { largest } from '../../contract/values/extremes.ts'
 
 /** A closed product-form network of one class; times in seconds. */
 export interface ClosedNetwork {

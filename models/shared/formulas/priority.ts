@@ -1,5 +1,5 @@
 import type { Law } from '../../../engine/index.ts'
-import { isExponential } from '../../contract/durations.ts'
+import { isExponential } from '../../contract/values/durations.ts'
 import { erlangC, erlangWait } from '../../contract/formulas/erlang.ts'
 
 /** The scheduling discipline. */

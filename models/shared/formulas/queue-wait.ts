@@ -1,5 +1,5 @@
 import type { Law } from '../../../engine/index.ts'
-import { isExponential } from '../../contract/durations.ts'
+import { isExponential } from '../../contract/values/durations.ts'
 import { erlangWait } from '../../contract/formulas/erlang.ts'
 import { pollaczekKhinchine } from './pollaczek-khinchine.ts'
 

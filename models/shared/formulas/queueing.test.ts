@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { laws } from '../../../engine/index.ts'
 import { birthDeath, likelyStates, queueEquilibrium } from './birth-death.ts'
-import { durationProblem, isConstant, isExponential, meanIfRegular } from '../../contract/durations.ts'
+import { durationProblem, isConstant, isExponential, meanIfRegular } from '../../contract/values/durations.ts'
 import { erlangB, erlangC, erlangWait, sharingResponse } from '../../contract/formulas/erlang.ts'
 import { harmonic } from './harmonic.ts'
 import { stationary } from './markov-chain.ts'

@@ -1,4 +1,4 @@
-import { largest, smallest } from '../../contract/extremes.ts'
+import { largest, smallest } from '../../contract/values/extremes.ts'
 
 /** How the degrees of nodes are spread. */
 export interface DegreeSpread {

@@ -1,5 +1,5 @@
 import type { ProcessBody, Signal, Simulation } from '../../../engine/index.ts'
-import { type PartOptions, readOptions } from '../../contract/parts/options.ts'
+import { type PartOptions, readOptions } from '../../systems/parts/options.ts'
 import { bytes, count, duration, type Resolved } from '../../definition.ts'
 
 const parameters = {

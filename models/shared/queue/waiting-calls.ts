@@ -1,4 +1,4 @@
-import { getOrInsert } from '../../contract/maps.ts'
+import { getOrInsert } from '../../contract/values/maps.ts'
 
 interface Place<T> {
   readonly call: T

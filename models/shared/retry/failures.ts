@@ -1,6 +1,6 @@
-import { define, type Parameter } from '../../contract/parameter.ts'
-import type { Reason } from '../../contract/parts/service.ts'
-import { ValueProblem } from '../../contract/value-problem.ts'
+import { define, type Parameter } from '../../contract/parameters/parameter.ts'
+import type { Reason } from '../../systems/calls/service.ts'
+import { ValueProblem } from '../../contract/values/value-problem.ts'
 
 /** What each reason of a failure stands for. */
 const meanings: Readonly<Record<Reason, string>> = {

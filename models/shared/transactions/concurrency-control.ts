@@ -1,5 +1,5 @@
 import { Deadlock, type Lease, Locks, type ProcessBody, type Simulation, type Waitable } from '../../../engine/index.ts'
-import { choice } from '../../contract/parameter.ts'
+import { choice } from '../../contract/parameters/parameter.ts'
 
 /**
  * Isolates concurrent transactions that read and write objects. A transaction is identified by any object, the same one

@@ -1,7 +1,7 @@
 import type { Once, ProcessBody, Simulation } from '../../../engine/index.ts'
-import { type Cancels, LeavableCall } from '../../contract/parts/attempt.ts'
-import type { Job } from '../../contract/parts/job.ts'
-import type { Outcome, Service } from '../../contract/parts/service.ts'
+import { type Cancels, LeavableCall } from '../../systems/calls/attempt.ts'
+import type { Job } from '../../systems/calls/job.ts'
+import type { Outcome, Service } from '../../systems/calls/service.ts'
 
 /** Optional callbacks of a vote. */
 export interface VoteOptions {

@@ -1,4 +1,4 @@
-import { isConstant, isExponential } from '../../contract/durations.ts'
+import { isConstant, isExponential } from '../../contract/values/durations.ts'
 import { harmonic } from '../../shared/formulas/harmonic.ts'
 import { terminalThroughput } from '../../shared/formulas/terminals.ts'
 import { exponentialSlices } from '../../shared/cores/slices.ts'

@@ -1,5 +1,5 @@
-import { isConstant, isExponential } from '../../contract/durations.ts'
-import type { OpenQueue } from '../../contract/open-queue.ts'
+import { isConstant, isExponential } from '../../contract/values/durations.ts'
+import type { OpenQueue } from '../../contract/run-length/open-queue.ts'
 import type { LongRun } from '../../shared/formulas/closed-forms.ts'
 import { queueEquilibrium } from '../../shared/formulas/birth-death.ts'
 import { pollaczekKhinchine } from '../../shared/formulas/pollaczek-khinchine.ts'

@@ -1,5 +1,5 @@
 import { math } from '../../../engine/index.ts'
-import { isExponential } from '../../contract/durations.ts'
+import { isExponential } from '../../contract/values/durations.ts'
 import { closedForms } from '../../shared/formulas/closed-forms.ts'
 import { losesManager, type Settings } from './parameters.ts'
 

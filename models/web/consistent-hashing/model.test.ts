@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { nodesIn, shownBy } from '../../contract/testing/shown.ts'
+import { nodesIn, shownBy } from '../../parts/testing/shown.ts'
 import type { PlainValue } from '../../definition.ts'
 import { simulate } from '../../simulate.ts'
 import model from './model.ts'

@@ -3,7 +3,7 @@ import { parameters } from './parameters.ts'
 import { schemeOf, type Server } from './schemes.ts'
 import { largestShare, movedByJoin, movedByLeave, spread } from './theory.ts'
 import { showKeys } from './view.ts'
-import { largest } from '../../contract/extremes.ts'
+import { largest } from '../../contract/values/extremes.ts'
 
 export default defineModel({
   name: 'web/consistent-hashing',

@@ -1,5 +1,5 @@
 import { type Law, laws, type ProcessBody } from '../../../engine/index.ts'
-import { answered } from '../../contract/parts/service.ts'
+import { answered } from '../../systems/calls/service.ts'
 import { defineModel } from '../../definition.ts'
 import { Balancer, type Job, OpenClients, type Outcome, Remote } from '../../parts/index.ts'
 import { copiesOfEach } from '../../shared/fetching/copies.ts'

@@ -1,4 +1,4 @@
-import { filling, type SlowTime } from '../../contract/slow-times.ts'
+import { filling, type SlowTime } from '../../contract/run-length/slow-times.ts'
 import { cheHits, cheSpared, turnover, zipfShares } from '../../shared/formulas/caching.ts'
 import type { Settings } from './parameters.ts'
 

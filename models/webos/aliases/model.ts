@@ -1,5 +1,5 @@
 import { amount, count, defineModel, duration } from '../../definition.ts'
-import { keptFor } from '../../contract/slow-times.ts'
+import { keptFor } from '../../contract/run-length/slow-times.ts'
 import { zipfShares } from '../../shared/formulas/caching.ts'
 import { formulas } from './theory.ts'
 

@@ -1,4 +1,4 @@
-import { filling, type SlowTime } from '../../contract/slow-times.ts'
+import { filling, type SlowTime } from '../../contract/run-length/slow-times.ts'
 import { cheHits, turnover, zipfShares } from '../../shared/formulas/caching.ts'
 import { closedForms } from '../../shared/formulas/closed-forms.ts'
 import type { Settings } from './parameters.ts'

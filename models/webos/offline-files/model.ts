@@ -1,6 +1,6 @@
 import { arrivals } from '../../../engine/index.ts'
 import { amount, count, defineModel, duration, rate } from '../../definition.ts'
-import { fading } from '../../contract/slow-times.ts'
+import { fading } from '../../contract/run-length/slow-times.ts'
 import { formulas } from './theory.ts'
 
 export default defineModel({

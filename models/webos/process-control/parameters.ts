@@ -1,4 +1,4 @@
-import { durationProblem } from '../../contract/durations.ts'
+import { durationProblem } from '../../contract/values/durations.ts'
 import { bytes, count, duration, durations, law, rate, type Resolved, share } from '../../definition.ts'
 
 export const parameters = {

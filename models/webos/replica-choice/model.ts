@@ -3,7 +3,7 @@ import { defineModel } from '../../definition.ts'
 import { Balancer, type Job, OpenClients, type Outcome, Station } from '../../parts/index.ts'
 import { reported } from '../../shared/balancing/reported.ts'
 import { dependsOn, eachFor, parameters } from './parameters.ts'
-import { largest } from '../../contract/extremes.ts'
+import { largest } from '../../contract/values/extremes.ts'
 import { formulas, queues, ratesOf, slow, sharesOf } from './theory.ts'
 
 const policies = {

@@ -1,6 +1,6 @@
-import { fading, type SlowTime } from '../../contract/slow-times.ts'
-import type { OpenQueue } from '../../contract/open-queue.ts'
-import { isExponential } from '../../contract/durations.ts'
+import { fading, type SlowTime } from '../../contract/run-length/slow-times.ts'
+import type { OpenQueue } from '../../contract/run-length/open-queue.ts'
+import { isExponential } from '../../contract/values/durations.ts'
 import type { Settings } from './parameters.ts'
 
 /** The closed forms of the metrics, each undefined where it does not apply. */

@@ -1,5 +1,5 @@
 import { defineModel } from '../../definition.ts'
-import { goneAfter } from '../../contract/slow-times.ts'
+import { goneAfter } from '../../contract/run-length/slow-times.ts'
 import { parameterProblem, parameters } from './parameters.ts'
 import { shareFiles } from './sharing.ts'
 import { formulas } from './theory.ts'

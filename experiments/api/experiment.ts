@@ -1,0 +1,122 @@
+import { checkOptions, type OptionNames } from '../../engine/index.ts'
+import type { RunRecord } from '../../analysis/record.ts'
+import type { Metrics } from '../../models/contract/metrics/metric.ts'
+import type { Parameters, PlainValue } from '../../models/contract/parameters/parameter.ts'
+import type { Model } from '../../models/definition.ts'
+import type { RunSpec } from '../study/design/plan.ts'
+import type { Executor } from '../run/executor/executor.ts'
+import type { StudyOf } from '../study/files/module.ts'
+import type { StudyInput } from '../study/schema.ts'
+import type { Study } from '../study/study.ts'
+import { runStudy } from '../run/sweep/run-study.ts'
+import { type MeasuredReader, Results } from './results.ts'
+
+/** Options for running an experiment. */
+export interface Options {
+  /** Number of worker threads (default: 1). Must be 1 for a model object, since workers load models from files. */
+  readonly jobs?: number
+  /** Aborts the experiment, which then rejects with the signal's reason. */
+  readonly signal?: AbortSignal
+  /** Called after each run, in order of completion. */
+  readonly onRun?: (run: RunRecord, done: number, total: number) => void
+}
+
+/** A study as `defineStudy` takes it, but the title is optional and the model may be any model object. */
+export type StudyObject<P extends Parameters = Parameters, M extends Metrics = Metrics> = Omit<
+  StudyOf<P, M>,
+  'title'
+> & { readonly title?: string }
+
+/** Options of `replicate`; the model supplies the defaults. */
+export interface ReplicateOptions<P extends Parameters = Parameters> extends Options {
+  readonly parameters?: { readonly [K in keyof P]?: PlainValue }
+  readonly replications?: number
+  readonly seed?: string
+  /** Seconds, or text such as `2min`. */
+  readonly warmUp?: number | string
+  readonly horizon?: number | string
+  /** Metrics to keep, further percentiles such as `p95Wait` among them; default: all that the model declares. */
+  readonly measure?: readonly string[]
+}
+
+const options: OptionNames<Options> = { jobs: true, signal: true, onRun: true }
+const replicateOptions: OptionNames<ReplicateOptions> = {
+  ...options,
+  parameters: true,
+  replications: true,
+  seed: true,
+  warmUp: true,
+  horizon: true,
+  measure: true,
+}
+
+/** Turns the options of `replicate` into a study with one design point, and the options for running it. */
+export function studyOfSetting<P extends Parameters, M extends Metrics>(
+  model: string | Model<P, M>,
+  given: ReplicateOptions<P>,
+): [study: StudyObject<P, M>, options: Options] {
+  checkOptions<ReplicateOptions>('replicate', given, replicateOptions)
+  const { parameters = {}, replications, seed, warmUp, horizon, measure, ...options } = given
+  const length = Object.entries({ replications, seed, warmUp, horizon }).filter(([, value]) => value !== undefined)
+  const run = Object.fromEntries(length) as NonNullable<StudyInput['run']>
+  return [
+    { model, title: 'Replications', fix: parameters, run, ...(measure && { measure }) } as StudyObject<P, M>,
+    options,
+  ]
+}
+
+/**
+ * Runs a study and keeps its results in memory.
+ * @throws when the signal stopped it
+ */
+export async function experiment<Metric extends string>(
+  study: Study,
+  executor: Executor,
+  options: Options,
+  measured?: MeasuredReader,
+): Promise<Results<Metric>> {
+  try {
+    const { findings } = await runStudy(study, { ...options, executor })
+    if (findings === undefined) throw stopped(options.signal)
+    return new Results(findings, measured)
+  } finally {
+    await executor.close?.()
+  }
+}
+
+export function stopped(signal: AbortSignal | undefined): unknown {
+  return signal?.reason ?? new Error('The experiment was stopped.')
+}
+
+/**
+ *
+ * @throws {SimulationError} for an option that `sweep` does not have
+ * @throws {RangeError} for an invalid number of threads
+ */
+export function checkSweep(given: Options, isObject: boolean): void {
+  checkOptions('sweep', given, options)
+  const { jobs = 1 } = given
+  if (!(Number.isInteger(jobs) && jobs >= 1)) throw new RangeError(`jobs = ${jobs}: expected an integer >= 1.`)
+  if (isObject && jobs > 1)
+    throw new RangeError(`jobs = ${jobs}: a model object runs in this thread; give the name or the path of the model.`)
+}
+
+/** Milliseconds of work between pauses: short enough to keep a page responsive, long compared with the pause. */
+const longestWork = 50
+
+/** Executes runs sequentially in this thread, yielding to the event loop in between. */
+export function inThisThread(run: (spec: RunSpec) => RunRecord | Promise<RunRecord>): Executor {
+  return {
+    async *execute(specs, signal) {
+      let pausedAt = -Infinity
+      for (const spec of specs) {
+        if (performance.now() - pausedAt > longestWork) {
+          await new Promise<void>((resolve) => void setTimeout(resolve))
+          pausedAt = performance.now()
+        }
+        if (signal?.aborted === true) return
+        yield await run(spec)
+      }
+    },
+  }
+}

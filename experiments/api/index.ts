@@ -1,0 +1,129 @@
+/**
+ * Experiments from a program, a notebook or a test: `meanwhile/experiments`. Browsers get `on-page.ts`.
+ * @module
+ */
+import { checkOptions } from '../../engine/index.ts'
+import type { Metrics } from '../../models/contract/metrics/metric.ts'
+import type { Parameters } from '../../models/contract/parameters/parameter.ts'
+import type { MetricName } from '../../models/contract/metrics/percentiles.ts'
+import type { Model } from '../../models/definition.ts'
+import { recordOf } from '../run/executor/execute-run.ts'
+import type { Executor } from '../run/executor/executor.ts'
+import { loadStudy } from '../study/files/load-study.ts'
+import { onDisk } from '../study/files/library.ts'
+import { namedModel } from '../study/files/named-model.ts'
+import type { Study } from '../study/study.ts'
+import { holding, studyOfObject } from '../study/study-object.ts'
+import { validate as validateNames, type ClaimResult } from '../checks/validate/validate.ts'
+import {
+  checkSweep,
+  experiment,
+  inThisThread,
+  type Options,
+  type ReplicateOptions,
+  stopped,
+  type StudyObject,
+  studyOfSetting,
+} from './experiment.ts'
+import type { MeasuredReader, Results } from './results.ts'
+
+export type { RunRecord, StudyDescription } from '../../analysis/record.ts'
+export type { SummaryRow } from '../../analysis/summary.ts'
+export { simulate, type RunOptions, type ResponsesOf } from '../../models/run-model.ts'
+export type { ClaimResult } from '../checks/validate/validate.ts'
+export type { ModuleFunction, StudyInput } from '../study/schema.ts'
+export type { Options, ReplicateOptions, StudyObject } from './experiment.ts'
+export type { PlanAnswer, SizesAnswer } from '../questions/plan/plan-answer.ts'
+export { plan, type PlanQuestion } from './plan.ts'
+export type { RareAnswer, RareValue } from '../questions/rare/asking/answer.ts'
+export { rare, type RareOptions } from './rare.ts'
+export type { MeasuredInput } from '../study/measured-schema.ts'
+export { Chart, type ChartOptions, Results } from './results.ts'
+
+/**
+ * Loads a model by name (bundled, or in the project's `models/`) or by file path.
+ * @throws when there is no such model
+ */
+export async function loadModel(nameOrPath: string): Promise<Model> {
+  return await namedModel(nameOrPath)
+}
+
+/**
+ * Runs a study: the path of its file, the name of a bundled one, or an object. Nothing is written.
+ * @example
+ * const results = await sweep({ model, vary: { servers: [1, 2, 4] } })
+ * results.estimate('meanWait', { servers: 4 }) // { estimate, low, high, ... }
+ * @throws when the study cannot be used, or the signal stopped it
+ */
+export async function sweep<P extends Parameters, M extends Metrics>(
+  given: string | StudyObject<P, M>,
+  options: Options = {},
+): Promise<Results<MetricName<M>>> {
+  const { jobs = 1 } = options
+  checkSweep(options, typeof given === 'object' && typeof given.model === 'object')
+  const study = typeof given === 'string' ? await loadStudy(given) : await readObject(given)
+  const measured = await measuredReader(study)
+  const executor = jobs === 1 ? inThisThread((spec) => recordOf(async () => study.model, spec)) : await threads(jobs)
+  return await experiment(study, executor, options, measured)
+}
+
+/**
+ * Runs independent replications of a model with one set of parameter values.
+ * @example
+ * const results = await replicate(model, { parameters: { servers: 3 }, replications: 20 })
+ * results.estimate('meanWait').high
+ * @throws when a setting cannot be used, or the signal stopped it
+ */
+export async function replicate<P extends Parameters, M extends Metrics>(
+  model: string | Model<P, M>,
+  options: ReplicateOptions<P> = {},
+): Promise<Results<MetricName<M>>> {
+  return await sweep(...studyOfSetting(model, options))
+}
+
+/**
+ * Validates models against their claims.
+ * @param models names or paths
+ * @returns a verdict for each expected value
+ */
+export async function validate(
+  models: string | readonly string[],
+  options: Omit<Options, 'onRun'> & { readonly seed?: string } = {},
+): Promise<ClaimResult[]> {
+  checkOptions('validate', options, { jobs: true, signal: true, seed: true })
+  const { jobs = 1, signal, seed } = options
+  const executor = await threads(jobs)
+  try {
+    const results = await validateNames([models].flat(), { executor, signal, seed })
+    if (results === undefined) throw stopped(signal)
+    return results
+  } finally {
+    await executor.close?.()
+  }
+}
+
+async function readObject<P extends Parameters, M extends Metrics>(given: StudyObject<P, M>): Promise<Study> {
+  const model = given.model as string | Model | undefined
+  const disk = onDisk('.')
+  const library = typeof model === 'object' ? holding(model, disk.readText) : disk
+  return await studyOfObject({ ...given, model }, library)
+}
+
+/** Reads the study's own measurements at once, so that a mistake in them shows before any run. */
+async function measuredReader(study: Study): Promise<MeasuredReader> {
+  const own =
+    study.content.measured === undefined
+      ? { points: [], notes: [] }
+      : (await import('../study/measured/load-overlay.ts')).overlayOfStudy(study, { isForAnyChart: true })
+  return async (chart, given) => {
+    if (given === undefined) return own
+    const { overlayOf } = await import('../study/measured/overlay-of-results.ts')
+    const description = { ...study.description, charts: [chart] }
+    return overlayOf({ ...study, description, windows: study.rules.series?.intervals }, given)
+  }
+}
+
+async function threads(jobs: number): Promise<Executor> {
+  const { threadExecutor } = await import('../run/executor/threads.ts')
+  return threadExecutor({ jobs })
+}

@@ -1,0 +1,59 @@
+/**
+ * The browser build of `meanwhile/experiments`: everything that needs neither files nor threads.
+ * @module
+ */
+import type { Metrics } from '../../models/contract/metrics/metric.ts'
+import type { Parameters } from '../../models/contract/parameters/parameter.ts'
+import type { MetricName } from '../../models/contract/metrics/percentiles.ts'
+import type { Model } from '../../models/definition.ts'
+import { failedRun, runSpec } from '../run/executor/run-spec.ts'
+import { holding, studyOfObject } from '../study/study-object.ts'
+import {
+  checkSweep,
+  experiment,
+  inThisThread,
+  type Options,
+  type ReplicateOptions,
+  type StudyObject,
+  studyOfSetting,
+} from './experiment.ts'
+import type { Results } from './results.ts'
+
+export { simulate } from '../../models/run-model.ts'
+export { Chart, Results } from './results.ts'
+
+/**
+ * Runs a study whose model is an object.
+ * @throws when the study cannot be used, or the signal stopped it
+ */
+export async function sweep<P extends Parameters, M extends Metrics>(
+  given: string | StudyObject<P, M>,
+  options: Options = {},
+): Promise<Results<MetricName<M>>> {
+  const model = typeof given === 'string' ? given : (given.model as string | Model)
+  if (typeof model === 'string')
+    throw new Error(
+      `"${model}" is a name, which a browser cannot look up: pass the model object, such as one imported from "meanwhile/models/queueing/mmc".`,
+    )
+  checkSweep(options, true)
+  const study = await studyOfObject({ ...(given as object), model }, holding(model))
+  const executor = inThisThread((spec) => {
+    try {
+      return runSpec(model, spec)
+    } catch (error) {
+      return failedRun(spec, error instanceof Error ? error.message : String(error))
+    }
+  })
+  return await experiment(study, executor, options)
+}
+
+/**
+ * Replications of one setting of a model.
+ * @throws when a setting cannot be used, or the signal stopped it
+ */
+export async function replicate<P extends Parameters, M extends Metrics>(
+  model: Model<P, M>,
+  options: ReplicateOptions<P> = {},
+): Promise<Results<MetricName<M>>> {
+  return await sweep(...studyOfSetting(model, options))
+}

@@ -1,0 +1,163 @@
+import type { MeasuredPoint } from '../../analysis/csv/measured.ts'
+import { runRow } from '../../analysis/csv/run-row.ts'
+import { runsText } from '../../analysis/csv/runs-text.ts'
+import { seriesText } from '../../analysis/csv/series.ts'
+import { summaryText } from '../../analysis/csv/summary-text.ts'
+import { theoryText } from '../../analysis/csv/theory.ts'
+import { summaryTable } from '../../analysis/report/tables.ts'
+import { chartKeys, type ChartSpec } from '../../analysis/chart/chart-spec.ts'
+import type { RunRecord, StudyDescription } from '../../analysis/record.ts'
+import type { SummaryRow } from '../../analysis/summary.ts'
+import { checkOptions, type OptionNames } from '../../engine/index.ts'
+import { howToMeasure } from '../../models/contract/metrics/percentile-hints.ts'
+import { didYouMean } from '../../models/contract/values/suggest.ts'
+import type { MeasuredInput } from '../study/measured-schema.ts'
+import type { Findings } from '../run/sweep/findings.ts'
+import { type Forms, Shown } from './shown.ts'
+
+/** Maximum number of rows that a notebook displays, and where to find the rest. */
+const shownRows = { most: 100, all: 'csv()' }
+
+const chartOptions = Object.fromEntries(chartKeys.map((key) => [key, true])) as OptionNames<ChartSpec>
+
+/** Options of `Results.chart`. */
+export interface ChartOptions {
+  /** Measurements to show in place of the study's own, written like its key `measured`; paths start at the current folder. */
+  readonly measured?: MeasuredInput
+}
+
+/** Finds the measurements for a chart, with what was left out or assumed. @param given default: those of the study */
+export type MeasuredReader = (
+  chart: ChartSpec,
+  given: MeasuredInput | undefined,
+) => Promise<{ readonly points: readonly MeasuredPoint[]; readonly notes: readonly string[] }>
+
+const withoutFiles: MeasuredReader = async (_, given) => {
+  if (given !== undefined) throw new Error('"measured" names files, which cannot be read here.')
+  return { points: [], notes: [] }
+}
+
+/** A chart as SVG text; notebooks display it inline. */
+export class Chart extends Shown {
+  readonly title: string
+  readonly caption: string
+  readonly svg: string
+  /** Warnings about what makes the chart hard to read or misleading. */
+  readonly warnings: readonly string[]
+
+  constructor({ title, caption, svg, warnings }: Pick<Chart, 'title' | 'caption' | 'svg' | 'warnings'>) {
+    super()
+    this.title = title
+    this.caption = caption
+    this.svg = svg
+    this.warnings = warnings
+  }
+
+  override toString(): string {
+    return this.svg
+  }
+
+  html(): string {
+    return this.svg
+  }
+
+  protected forms(): Forms {
+    return { 'image/svg+xml': this.svg, 'text/plain': this.caption }
+  }
+}
+
+/** The results of a sweep: runs, estimates with confidence intervals, and charts. */
+export class Results<Metric extends string = string> extends Shown {
+  readonly description: StudyDescription
+  /** All runs, ordered by design point, then by replication. */
+  readonly runs: readonly RunRecord[]
+  /** The rows of `summary.csv`: one per design point and metric, plus one for each closed-form value. */
+  readonly summary: readonly (SummaryRow & { readonly metric: Metric })[]
+  readonly #theory: Findings['theory']
+  readonly #series: NonNullable<Findings['series']>
+  readonly #measured: MeasuredReader
+
+  constructor({ description, runs, summary, theory, series = [] }: Findings, measured: MeasuredReader = withoutFiles) {
+    super()
+    this.description = description
+    this.runs = runs
+    this.summary = summary as Results<Metric>['summary']
+    this.#theory = theory
+    this.#series = series
+    this.#measured = measured
+  }
+
+  /**
+   * The estimate of a metric.
+   * @param at levels that identify the design point, such as `{ servers: 4 }`; not needed without factors
+   * @throws unless exactly one design point has these levels
+   */
+  estimate(metric: Metric, at: SummaryRow['factors'] = {}): SummaryRow {
+    for (const [name, there, what] of [
+      [metric, this.description.metrics, 'metric'],
+      ...Object.keys(at).map((factor) => [factor, this.description.factors, 'factor'] as const),
+    ] as const) {
+      const names = there.map((each) => each.name)
+      if (names.includes(name)) continue
+      const has = names.length === 0 ? 'none' : names.join(', ')
+      const hint = howToMeasure(this.description.metrics, name) || didYouMean(name, names)
+      throw new Error(`The results have no ${what} "${name}".${hint} They have: ${has}.`)
+    }
+    const rows = this.summary.filter(
+      ({ method, factors, ...row }) =>
+        row.metric === metric &&
+        method !== 'theory' &&
+        Object.entries(at).every(([factor, level]) => factors[factor] === level),
+    )
+    if (rows.length === 1) return rows[0]!
+    const asked = `${metric}${Object.keys(at).length > 0 ? ` at ${JSON.stringify(at)}` : ''}`
+    throw new Error(`There are ${rows.length} estimates of ${asked}; expected the levels of one design point.`)
+  }
+
+  /** A table as CSV text, identical to the file of the same name that `meanwhile sweep` writes. */
+  csv(table: 'summary' | 'runs' | 'theory' | 'series' = 'summary'): string {
+    if (table === 'runs') return runsText(this.description, this.runs)
+    if (table === 'theory') return theoryText(this.description, this.#theory)
+    if (table === 'series') return seriesText(this.description, this.#series)
+    if (table === 'summary') return summaryText(this.description, this.summary)
+    throw new Error(`There is no table "${String(table)}"; expected summary, runs, theory or series.`)
+  }
+
+  /**
+   * Draws a chart, with the measurements that the study names under `measured`.
+   * @param chart the `id` of one of the study's charts, or a chart specification; default: the study's first chart
+   * @throws when there is no such chart, or it cannot be drawn
+   */
+  async chart(
+    chart?: string | (Omit<ChartSpec, 'id'> & { readonly id?: string }),
+    options: ChartOptions = {},
+  ): Promise<Chart> {
+    checkOptions('chart', options, { measured: true })
+    if (typeof chart === 'object') checkOptions('chart', chart as ChartSpec, chartOptions)
+    const { charts } = this.description
+    const spec = typeof chart === 'object' ? { id: 'chart', ...chart } : charts.find(({ id }) => id === (chart ?? id))
+    if (spec === undefined) {
+      const there = charts.length === 0 ? 'the study has none' : `it has: ${charts.map(({ id }) => id).join(', ')}`
+      throw new Error(`There is no chart${chart === undefined ? '' : ` "${String(chart)}"`} in the study; ${there}.`)
+    }
+    const rows = this.runs.map((run) => runRow(this.description, run))
+    const { points, notes } = await this.#measured(spec, options.measured)
+    const sources = { theory: () => this.#theory, runs: () => rows, series: () => this.#series, measured: () => points }
+    const { drawChart } = await import('../../analysis/chart/draw-chart.ts')
+    const drawing = await drawChart(this.description, spec, this.summary, sources)
+    return new Chart({ ...drawing, warnings: [...notes, ...drawing.warnings] })
+  }
+
+  /** The estimates as a table. */
+  html(): string {
+    return summaryTable(this.description.factors, this.summary, shownRows).text
+  }
+
+  protected forms(): Forms {
+    const lines = this.csv().trimEnd().split('\n')
+    const rest = lines.length - shownRows.most - 1
+    const text =
+      rest > 0 ? [...lines.slice(0, shownRows.most + 1), `${rest} more rows are in ${shownRows.all}.`] : lines
+    return { 'text/html': this.html(), 'text/plain': text.join('\n') }
+  }
+}

@@ -1,0 +1,43 @@
+import type { Idle } from '../../../models/contract/parameters/dependencies.ts'
+import { idleSettings } from '../../../models/contract/model/idle-settings.ts'
+import { placeInSystem } from '../../study/part-values.ts'
+import type { SingleRunStudy } from '../../study/single-run.ts'
+import type { Study } from '../../study/study.ts'
+import type { LintRule } from './rule.ts'
+
+const codeOf = ({ trait }: Idle): string => (trait === 'key' ? 'one-key' : 'no-effect')
+
+const found =
+  (code: string): LintRule['find'] =>
+  ({ study }, report) => {
+    for (const idle of idleSettings(study.model, study.points))
+      if (codeOf(idle) === code) report(pathOf(study, idle.name), idle.text)
+  }
+
+/** Warnings about settings of a run that have no effect, except those that its study accepts. */
+export function idleInRun({ model, values, accepted = [] }: SingleRunStudy): string[] {
+  return idleSettings(model, [values]).flatMap((idle) => (accepted.includes(codeOf(idle)) ? [] : [idle.text]))
+}
+
+/** Rules about settings that have no effect. */
+export const idleRules: readonly LintRule[] = [
+  {
+    code: 'one-key',
+    severity: 'warning',
+    why: 'Cache hit ratios and sharding depend on the number of keys and their popularity; here all requests use one key.',
+    find: found('one-key'),
+  },
+  {
+    code: 'no-effect',
+    severity: 'warning',
+    why: 'A parameter that is set but has no effect misleads readers about what was simulated.',
+    find: found('no-effect'),
+  },
+]
+
+/** Where a study says something of a parameter, or of a part of its system. */
+export function pathOf({ content, description }: Study, name: string): string[] {
+  if (description.factors.some((factor) => factor.name === name)) return ['vary', name]
+  if (Object.hasOwn(content.fix ?? {}, name)) return ['fix', name]
+  return content.system === undefined ? [] : (placeInSystem(content.system, name) ?? ['system', ...name.split('.')])
+}

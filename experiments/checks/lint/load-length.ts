@@ -1,0 +1,70 @@
+import { groupBy } from '../../../analysis/group-by.ts'
+import { type ArrivalPattern, isPattern } from '../../../models/contract/arrivals/arrival-kinds.ts'
+import type { PlainValue } from '../../../models/contract/parameters/parameter.ts'
+import { isChanging, mostClients } from '../../../models/contract/arrivals/population.ts'
+import { roundedQuantity } from '../../../models/contract/values/quantity.ts'
+import { resolveParameters } from '../../../models/contract/model/resolve.ts'
+import type { SingleRunStudy } from '../../study/single-run.ts'
+import { pathOf } from './idle-rules.ts'
+import type { LintRule } from './rule.ts'
+
+const code = 'load-length'
+/** Share of a run that may be left when a log has ended: the last requests take their time. */
+const restOfRun = 0.2
+
+/** Arrivals that are meant for another length than that of the run, by the names of their parameters. */
+function found(
+  model: SingleRunStudy['model'],
+  values: Readonly<Record<string, PlainValue>>,
+  horizon: number,
+): { name: string; text: string }[] {
+  if (horizon === Infinity) return []
+  return Object.entries(resolveParameters(model, values).resolved).flatMap(([name, value]) => {
+    const text = isPattern(value) ? textOf(name, value, horizon) : ofPopulation(name, value, horizon)
+    return text === undefined ? [] : [{ name, text }]
+  })
+}
+
+/** The same for a number of clients that changes. */
+function ofPopulation(name: string, value: unknown, horizon: number): string | undefined {
+  if (!isChanging(value)) return undefined
+  const { clients, saidUntil = Infinity } = value
+  if (saidUntil < horizon)
+    return `${name} is defined for ${time(saidUntil)} and then stays at its last number, because the run lasts until ${time(horizon)}: add "repeat" or "hold" at its end, or shorten the horizon.`
+  const most = mostClients(value)
+  const [from] = clients.changes.find(([, number]) => number === most)!
+  // The end of a ramp is often the end of the run.
+  if (from <= horizon) return undefined
+  return `The run ends at ${time(horizon)}, before ${name} peaks: there are ${most} clients from ${time(from)}. Use a longer horizon.`
+}
+
+const time = (seconds: number): string => roundedQuantity(seconds, 's', 4)
+
+function textOf(name: string, pattern: ArrivalPattern, horizon: number): string | undefined {
+  const rate = (perSecond: number): string => roundedQuantity(perSecond, '1/s')
+  const { end, saidUntil = Infinity, rates, isDrawn = false } = pattern
+  if (end < (1 - restOfRun) * horizon)
+    return `The log of ${name} ends at ${time(end)} and arrivals stop, but the run lasts until ${time(horizon)}: shorten the horizon.`
+  if (saidUntil < horizon) {
+    const after = rates.period < Infinity ? 'repeats' : 'stays at its last rate'
+    return `${name} is defined for ${time(saidUntil)} and then ${after}, because the run lasts until ${time(horizon)}: add "repeat" or "hold" at its end, or shorten the horizon.`
+  }
+  const [whole, seen] = [pattern.peak(), pattern.peak(horizon)]
+  if (isDrawn || whole.rate <= seen.rate) return undefined
+  return `The run ends at ${time(horizon)}, before ${name} peaks: the rate is ${rate(whole.rate)} from ${time(whole.from)}, but at most ${rate(seen.rate)} during the run. Use a longer horizon.`
+}
+
+/** What a run does not show of its load, or adds to it, but for what its study accepts. */
+export function loadLengthInRun({ model, values, description, accepted = [] }: SingleRunStudy): string[] {
+  return accepted.includes(code) ? [] : found(model, values, description.horizon).map(({ text }) => text)
+}
+
+export const loadLength: LintRule = {
+  code,
+  severity: 'warning',
+  why: 'If the run is shorter or longer than its load profile or log, the results do not reflect the intended load.',
+  find({ study }, report) {
+    const all = study.points.flatMap((point) => found(study.model, point, study.description.horizon))
+    for (const [name, [first]] of groupBy(all, (one) => one.name)) report(pathOf(study, name), first!.text)
+  },
+}

@@ -1,0 +1,100 @@
+import { many } from '../../../analysis/methods/words.ts'
+import type { StudyDescription } from '../../../analysis/record.ts'
+import { studentQuantile } from '../../../analysis/statistics/student-quantile.ts'
+import type { SummaryRow } from '../../../analysis/summary.ts'
+import { roundedQuantity } from '../../../models/contract/values/quantity.ts'
+import type { Formulas } from '../../../models/solver/answer.ts'
+import { answerText } from '../../study/design/formula-words.ts'
+import { formulasAt } from '../../study/design/formulas.ts'
+import { hasFormulas } from '../../study/design/has-formulas.ts'
+import { pointId } from '../../study/design/run-id.ts'
+import { addedSince } from '../../run/store/stored-ids.ts'
+import type { PlannedStudy } from '../../study/planned.ts'
+import { fewOf, type LintRule, pointText, runPath } from './rule.ts'
+
+/** Probability that chance alone lets this rule speak, among all estimates of a study. */
+const byChance = 0.01
+/** Relative distance below which a closed form is as good as met: many leave out what hardly matters. */
+const near = 0.05
+
+/** The value that a formula gives, and the ends of its stated error. */
+type Expected = Pick<Formulas['values'][string], 'value' | 'low' | 'high'>
+
+/** Estimates that are farther from their closed form than chance takes them. */
+export function missedTheory(summary: readonly SummaryRow[]): SummaryRow[] {
+  const key = ({ point, metric }: SummaryRow): string => `${point} ${metric}`
+  const forms = summary.filter(({ method }) => method === 'theory')
+  const expected = new Map(
+    forms.map((row) => [key(row), { value: row.estimate, low: row.estimate, high: row.estimate }]),
+  )
+  return missed(summary, (row) => expected.get(key(row)))
+}
+
+function missed(summary: readonly SummaryRow[], expected: (row: SummaryRow) => Expected | undefined): SummaryRow[] {
+  const compared = summary.filter(
+    (row) => row.method !== 'theory' && row.low < row.high && Number.isFinite(expected(row)?.value ?? NaN),
+  )
+  return compared.filter((row) => {
+    const { low, high, estimate, confidence, replications } = row
+    const stated = expected(row)!
+    const nearest = Math.min(stated.high, Math.max(stated.low, estimate))
+    const isNear = Math.abs(stated.value - estimate) <= near * Math.abs(stated.value)
+    if ((nearest >= low && nearest <= high) || isNear) return false
+    const reach = (probability: number): number => studentQuantile(1 - probability / 2, replications - 1)
+    // The interval that all of them would keep together (Bonferroni).
+    const wider = reach(byChance / compared.length) / reach(1 - confidence)
+    return Math.abs(nearest - estimate) > wider * (nearest < low ? estimate - low : high - estimate)
+  })
+}
+
+/** Flags of an interval that is too narrow to judge by. */
+const isRough = (flag: string): boolean => /^FEW(TAIL|-EVENTS)/.test(flag)
+
+/**
+ * A warning of the estimates of a system that are farther from their formula than chance and its stated error take them.
+ * @param made the study as it was when the results were made; those of other parts or values are not judged
+ */
+export function missedFormulas(
+  study: PlannedStudy,
+  summary: readonly SummaryRow[],
+  made: StudyDescription = study.description,
+): string | undefined {
+  const isSame = JSON.stringify(made.parts) === JSON.stringify(study.description.parts)
+  if (!hasFormulas(study.model) || made.real === true || !isSame) return undefined
+  const added = made === study.description ? made.added : addedSince(study.model, made)
+  const points = new Map(study.points.map((parameters) => [pointId(parameters, added), parameters]))
+  const formulasOf = ({ point }: SummaryRow): Formulas | undefined =>
+    points.has(point) ? formulasAt(study, points.get(point)!) : undefined
+  const valueOf = (row: SummaryRow): Formulas['values'][string] | undefined => formulasOf(row)?.values[row.metric]
+  const rows = missed(summary, (row) => (row.flags.some(isRough) ? undefined : valueOf(row)))
+  const [first] = rows
+  if (first === undefined) return undefined
+  const { metric, unit, estimate, low, high } = first
+  const where = study.points.length === 1 ? '' : ` at ${pointText(study, points.get(first.point)!)}`
+  const found = `${roundedQuantity(estimate, unit)} ± ${roundedQuantity((high - low) / 2, unit, 2)}`
+  const others = fewOf([...new Set(rows.slice(1).map((row) => row.metric))])
+  const more = rows.length === 1 ? '' : ` The same holds for ${many(rows.length - 1, 'other estimate')} (${others}).`
+  const cause = rows.every((row) => valueOf(row)!.isExact)
+    ? 'The runs have not reached steady state: use a longer warm-up and horizon.'
+    : 'Use a longer warm-up and horizon; if the difference stays, the approximation does not fit this system, so trust the simulation.'
+  return `${metric} is ${found}${where}, and by formula ${answerText(formulasOf(first), metric, unit)}.${more} ${cause}`
+}
+
+export const missedTheoryRule: LintRule = {
+  code: 'missed-theory',
+  severity: 'warning',
+  why: 'A mean far from the closed-form value suggests that the run ends before steady state; more replications do not remove this bias.',
+  find({ study, results }, report) {
+    if (results === undefined) return
+    if (hasFormulas(study.model)) {
+      const text = missedFormulas(study, results.summary, results.description)
+      if (text !== undefined)
+        return report(runPath(study, 'horizon'), text, 'More replications do not remove this difference.')
+    }
+    const rows = missedTheory(results.summary)
+    const points = new Set(rows.map(({ point }) => point)).size
+    const metrics = fewOf([...new Set(rows.map(({ metric }) => metric))])
+    const text = `The closed form lies outside the interval at ${many(points, 'point')}: the runs are too short for ${metrics}. Use a longer horizon, unless the formula is an approximation.`
+    if (points > 0) report(runPath(study, 'horizon'), text)
+  },
+}

@@ -1,0 +1,51 @@
+import { groupBy } from '../../../analysis/group-by.ts'
+import type { Overload } from '../../../models/contract/model/load.ts'
+import { resolveParameters } from '../../../models/contract/model/resolve.ts'
+import { tellOverload } from '../../../models/systems/capacity/tell-overload.ts'
+import type { PlainValue } from '../../../models/contract/parameters/parameter.ts'
+import type { SingleRunStudy } from '../../study/single-run.ts'
+import type { Study } from '../../study/study.ts'
+import { pointText, resolvedPoint, type LintRule } from './rule.ts'
+
+type Found = Overload & { readonly point: Readonly<Record<string, PlainValue>> }
+
+export const overloadedPart: LintRule = {
+  code: 'overloaded-part',
+  severity: 'warning',
+  why: 'Above capacity the queue never settles, so results depend on the length of the run.',
+  find({ study, results }, report) {
+    const { horizon } = study.description
+    const found = study.points.flatMap((point) =>
+      (study.model.overloads?.(resolvedPoint(study, point), horizon) ?? []).map((one): Found => ({ point, ...one })),
+    )
+    const known = groupBy(found, ({ part }) => part)
+    for (const [part, points] of known) {
+      const worst = points.reduce((a, b) => (b.enough > a.enough ? b : a))
+      const where = {
+        points: ` at ${points.length} of ${study.points.length} design points`,
+        worst: ` at ${pointText(study, worst.point)}`,
+      }
+      report(pathOf(study, part), tellOverload(worst, worst.point, study.points.length === 1 ? undefined : where))
+    }
+    for (const { part, points, text, causes } of results?.overloaded ?? []) {
+      if (causes.every((cause) => known.has(cause))) continue
+      const isLimiter = study.model.system?.parts[part]?.part === 'rate-limiter'
+      const why = isLimiter ? 'A request fails if its retries are rejected too.' : undefined
+      report(pathOf(study, part), `${text} (Seen at ${points} of ${study.points.length} design points.)`, why)
+    }
+  },
+}
+
+type Setting = Pick<SingleRunStudy, 'model' | 'values' | 'description' | 'accepted'>
+
+/** What is known beforehand of the parts that are overloaded in a run, but for what its study accepts. */
+export function overloadsInRun({ model, values, description, accepted = [] }: Setting): string[] {
+  if (model.overloads === undefined || accepted.includes(overloadedPart.code)) return []
+  const { resolved } = resolveParameters(model, values)
+  return model.overloads(resolved, description.horizon).map((one) => tellOverload(one, values))
+}
+
+/** Where a study says something of a part. */
+function pathOf({ content }: Study, part: string): string[] {
+  return content.system === undefined ? [] : ['system', part]
+}

@@ -1,0 +1,36 @@
+import { readdirSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, it } from 'vitest'
+import type { Manifest } from '../../../analysis/manifest.ts'
+import { addedTo } from '../../../models/systems/parts/presets.ts'
+import { loadModel } from '../../../models/catalogue/registry.ts'
+import { partKinds } from '../../../models/parts/index.ts'
+import { packageRoot } from '../../package-root.ts'
+
+const published = join(packageRoot, 'results', 'published')
+const studies = readdirSync(published, { recursive: true, encoding: 'utf8' })
+  .filter((path) => path.endsWith('manifest.json'))
+  .map((path) => (JSON.parse(readFileSync(join(published, path), 'utf8')) as Manifest).study)
+
+/** Parameters of a model or part that published results do not have, and that it does not declare as added. */
+function undeclared(
+  { parameters, added = {} }: { readonly parameters: object; readonly added?: object },
+  known: ReadonlySet<string>,
+  before = '',
+): string[] {
+  return Object.keys(parameters).filter((name) => !known.has(before + name) && !Object.hasOwn(added, name))
+}
+
+it('a parameter that came after the published results stands under "added", so that ids stay as they are', async () => {
+  const found = new Set<string>()
+  for (const { model, parts, parameters } of studies) {
+    const known = new Set(parameters.map(({ name }) => name))
+    if (parts === undefined) for (const name of undeclared(await loadModel(model), known)) found.add(`${model} ${name}`)
+    for (const { name: called, kind } of parts ?? []) {
+      const part = { ...partKinds.get(kind)!, added: addedTo(partKinds.get(kind)!) }
+      for (const name of undeclared(part, known, `${called}.`)) found.add(`part ${kind} ${name}`)
+    }
+  }
+  expect(studies.length).toBeGreaterThan(100)
+  expect([...found]).toEqual([])
+})

@@ -1,0 +1,58 @@
+import { existsSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { writeWholeFile } from '../../../analysis/atomic-file.ts'
+import { readRecords } from '../../../analysis/csv/files/read-tables.ts'
+import { fromJson, toJson } from '../../../analysis/json.ts'
+import { readManifest } from '../../../analysis/manifest.ts'
+import { recordsOf } from '../../run/executor/executor.ts'
+import { serialExecutor } from '../../run/executor/serial.ts'
+import { modelOfResults } from '../../run/store/input-files.ts'
+import { runsOfRows } from '../../run/store/runs-of-rows.ts'
+import { sampleOf } from '../../study/design/sample.ts'
+
+/** File beside the results that keeps what was measured, so that packing twice gives equal bytes. */
+export const costFile = 'cost.json'
+
+/** Enough runs to sample both cheap and expensive ones. */
+const measured = 8
+
+/**
+ * Single-core minutes for all runs of a results folder, extrapolated by event count from a few repeated runs. Measured
+ * once and saved in `cost.json`.
+ * @throws when the folder has no valid results, or a repeated run differs
+ */
+export async function runMinutes(results: string): Promise<number> {
+  const file = join(results, costFile)
+  if (existsSync(file)) {
+    const { minutes } = fromJson(readFileSync(file, 'utf8')) as { minutes?: unknown }
+    if (typeof minutes === 'number' && minutes >= 0) return minutes
+    throw new Error(`${file} has no "minutes"; delete the file, and it will be measured again.`)
+  }
+  const manifest = readManifest(results)
+  const records = readRecords(join(results, 'runs.csv'), manifest.study)
+  const specs = runsOfRows(
+    await modelOfResults(results, manifest.study.model),
+    manifest,
+    records,
+    join(results, 'runs.csv'),
+  )
+  const ids = specs.map(({ id }) => id)
+  const chosen = sampleOf(ids, { runs: measured }, 'cost')
+  let events = 0
+  let seconds = 0
+  for (const position of chosen) {
+    const start = performance.now()
+    const [record] = await recordsOf(serialExecutor(), [specs[position]!])
+    const before = records[position]!
+    if (record!.fingerprint !== before.fingerprint)
+      throw new Error(
+        `${results}: replication ${before.replication} of point ${before.point} differs from runs.csv (fingerprint ${before.fingerprint || 'none'}, now ${record!.fingerprint || 'none'}). Pack with the version that produced the results, or run the study again.`,
+      )
+    events += record!.events
+    seconds += (performance.now() - start) / 1000
+  }
+  const total = records.reduce((sum, record) => sum + record.events, 0)
+  const minutes = events === 0 ? 0 : (seconds * total) / events / 60
+  writeWholeFile(file, `${toJson({ minutes, measuredRuns: chosen.length, node: process.versions.node })}\n`)
+  return minutes
+}

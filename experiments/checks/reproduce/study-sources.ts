@@ -1,0 +1,105 @@
+import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { dirname, extname, isAbsolute, join, relative, resolve, sep } from 'node:path'
+import type { Settings } from '../../../analysis/command-line.ts'
+import { textOfFile } from '../../../analysis/text-of-file.ts'
+import { compileModule } from '../../inputs/user-model/compile.ts'
+import { projectOf } from '../../inputs/user-model/register-model.ts'
+import { packageRoot } from '../../package-root.ts'
+import { loadStudy } from '../../study/files/load-study.ts'
+import { isModule } from '../../study/files/module.ts'
+import type { Study } from '../../study/study.ts'
+
+/** A study and the files that it reads, by their paths in a pack: they lie to one another as they did. */
+export interface StudySources {
+  readonly study: Study
+  /** Path of the study file in the pack. */
+  readonly name: string
+  /** Contents as they are on disk, the study's among them. */
+  readonly files: ReadonlyMap<string, Uint8Array>
+  /** Paths in the pack, with what they are. */
+  readonly contents: readonly (readonly [path: string, what: string])[]
+  /** Files that the study names by a path which is there on this machine alone. */
+  readonly unreachable: readonly string[]
+}
+
+/**
+ * Loads a study and gathers the files that it takes to run it elsewhere: data, designs, models and parts of the user, and
+ * what these import.
+ * @param set what `sweep --set` gave to parameters
+ */
+export async function sourcesOf(given: string, set: Settings = {}): Promise<StudySources> {
+  const read = new Set<string>()
+  const study = await loadStudy(given, set, read)
+  // Only compiling a JavaScript study reveals its imports.
+  if (isModule(study.file)) await compileModule(resolve(study.file), { inPlace: true, read })
+  const own = resolve(study.file)
+  const written = textOfFile(readFileSync(own), (_, problem) => new Error(problem))
+  const text = [written, ...Object.values(set)].join('\n')
+  const others = [...read].sort().filter((file) => file !== own && existsSync(file))
+  const unreachable = others.filter((file) => isAbsolute(file) && text.includes(file))
+  const reached = others.filter((file) => !unreachable.includes(file))
+  const project = projectOf(dirname(own))
+  const models = join(project, 'models') + sep
+  const named = reached.some((file) => file.startsWith(models)) ? [project] : []
+  const root = commonFolder([...named, dirname(own), ...reached.map((file) => dirname(file))])
+  const inPack = (file: string): string => relative(root, file).split(sep).join('/')
+  const name = inPack(join(dirname(own), `study${extname(own)}`))
+  return {
+    study,
+    name,
+    files: new Map([[name, bytesOf(own)], ...reached.map((file) => [inPack(file), bytesOf(file)] as const)]),
+    contents: reached.map((file) => [inPack(file), 'read by the study'] as const),
+    unreachable,
+  }
+}
+
+/** What lies around a study, by path in a pack. */
+export interface Surroundings extends Pick<StudySources, 'files' | 'contents'> {
+  /** The package of Meanwhile that the project was installed from, where it is a file of the project. */
+  readonly program: { readonly name: string; readonly bytes: Uint8Array } | undefined
+}
+
+/** The source of a model and the versions of packages, as far as they are here. */
+export function surroundingsOf({ model, file }: Study): Surroundings {
+  // An installed package has no lock file of its own, and a model of the user is in their project.
+  const isOwn = model.program !== undefined || !existsSync(join(packageRoot, 'package-lock.json'))
+  const root = isOwn ? projectOf(dirname(file)) : packageRoot
+  const files = new Map<string, Uint8Array>()
+  const contents: (readonly [string, string])[] = []
+  const add = (path: string, what?: string): void => {
+    if (!existsSync(join(root, path))) return
+    files.set(path.split(sep).join('/'), bytesOf(join(root, path)))
+    if (what !== undefined) contents.push([path, what])
+  }
+  add('package.json', isOwn ? "the model's project" : 'the package that produced the results')
+  add('package-lock.json', 'exact versions of all dependencies')
+  const folder = join('models', ...model.name.split('/'))
+  const program = isOwn ? installedFrom(root) : undefined
+  if (!existsSync(join(root, folder))) return { files, contents, program }
+  for (const entry of readdirSync(join(root, folder), { recursive: true, withFileTypes: true }))
+    if (entry.isFile()) add(relative(root, join(entry.parentPath, entry.name)))
+  return { files, contents: [...contents, [`${folder.split(sep).join('/')}/`, 'the source of the model']], program }
+}
+
+function installedFrom(root: string): Surroundings['program'] {
+  const file = join(root, 'package.json')
+  if (!existsSync(file)) return undefined
+  const { dependencies, devDependencies } = JSON.parse(readFileSync(file, 'utf8')) as Record<
+    string,
+    Record<string, string>
+  >
+  const [, name] =
+    /^file:(?:\.\/)?(.+\.t(?:ar\.)?gz)$/.exec((dependencies ?? devDependencies)?.['meanwhile'] ?? '') ?? []
+  if (name === undefined || name.split('/').includes('..') || isAbsolute(name)) return undefined
+  return existsSync(join(root, name)) ? { name, bytes: bytesOf(join(root, name)) } : undefined
+}
+
+function commonFolder([first = '.', ...others]: readonly string[]): string {
+  let folder = first
+  const holds = (path: string): boolean =>
+    path === folder || path.startsWith(folder.endsWith(sep) ? folder : folder + sep)
+  while (!others.every((path) => holds(path)) && folder !== dirname(folder)) folder = dirname(folder)
+  return folder
+}
+
+const bytesOf = (file: string): Uint8Array => new Uint8Array(readFileSync(file))

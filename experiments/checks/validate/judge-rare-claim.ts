@@ -1,0 +1,52 @@
+import type { Claim, RareEvent } from '../../../models/claim.ts'
+import type { Model } from '../../../models/definition.ts'
+import { claimConfidence } from '../../../models/verdict.ts'
+import { questionOf } from '../../questions/rare/levels/question-of.ts'
+import { estimateOf } from '../../questions/rare/splitting/estimate.ts'
+import { pilot } from '../../questions/rare/splitting/pilot.ts'
+import { type Repetition, splittingDefaults } from '../../questions/rare/splitting/question.ts'
+import { repetition } from '../../questions/rare/splitting/repetition.ts'
+import { type ClaimResult, findingOf } from './judge-claim.ts'
+
+/** Relative half-width up to which the interval of a rare event counts as narrow when its claim does not say. */
+const defaultPrecision = 0.25
+/** Repetitions between two looks at the verdict, and at most. */
+const [round, most] = [30, 3000]
+
+/**
+ * Estimates the probability of a rare event by splitting, in this thread, and judges the claim.
+ * @returns undefined when the signal stopped it
+ */
+export async function judgeRareClaim(
+  model: Model,
+  claim: Claim & { readonly rare: RareEvent },
+  { seed = splittingDefaults.seed, signal }: { seed?: string | undefined; signal?: AbortSignal | undefined },
+): Promise<ClaimResult | undefined> {
+  const { rare, parameters, precision = defaultPrecision } = claim
+  const expected = claim.expected['probability']!
+  const about = { model: model.name, claim: claim.claim, source: claim.source, metric: 'probability', expected }
+  const found: Repetition[] = []
+  try {
+    const question = questionOf(model, { ...rare, parameters })
+    const plan = pilot(question, { ...splittingDefaults, seed })
+    for (;;) {
+      // Lets the signal arrive.
+      await new Promise((resolve) => setTimeout(resolve))
+      if (signal?.aborted === true) return undefined
+      if (found.push(repetition(question, plan, found.length)) % round !== 0) continue
+      const { probability: mean, interval } = estimateOf(plan, found, claimConfidence)
+      // The interval is not symmetric: what counts is its half on the side of the expected value.
+      const halfWidth = interval === undefined ? NaN : Math.abs(interval[expected < mean ? 0 : 1] - mean)
+      const { excess: _, ...finding } = findingOf({ ...claim, precision }, 'probability', true, {
+        mean,
+        halfWidth,
+        interval,
+      })
+      if (finding.verdict !== 'undecided' || found.length >= most)
+        return { ...about, ...finding, replications: found.length }
+    }
+  } catch (error) {
+    const reason = error instanceof Error ? error.message : String(error)
+    return { ...about, mean: null, halfWidth: null, replications: found.length, verdict: 'undecided', error: reason }
+  }
+}

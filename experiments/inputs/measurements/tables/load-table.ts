@@ -1,0 +1,177 @@
+import { unitIn, valuesOf } from '../../../../models/contract/data/data-column.ts'
+import type { Column } from '../../../../models/contract/data/input-texts.ts'
+import { dimensions } from '../../../../models/contract/values/units.ts'
+import { caught } from '../../../../models/contract/values/value-problem.ts'
+import type { MeasuredLoad, Measurements } from '../measured-load.ts'
+import { MeasurementError } from '../measurement-error.ts'
+import { isLatency, latencyMetric, type Role, roleOf, wordsOf } from './column-roles.ts'
+import { lacksUnit, missingUnit, nameOf, numbersByLine } from './table-columns.ts'
+
+/** Numbers by the line of their row. */
+type Numbers = ReadonlyMap<number, number>
+
+interface Table {
+  readonly path: string
+  /** By role or metric. */
+  readonly columns: ReadonlyMap<string, Column>
+  readonly notes: string[]
+}
+
+const example = 'rate (1/s), throughput (1/s), mean (ms), p99 (ms)'
+
+/** A table with a row for each load, and columns such as `users`, `throughput` and `p99 (ms)`. */
+export function readLoadTable(path: string, all: readonly Column[]): Measurements {
+  const table: Table = { path, columns: byMeaning(path, all), notes: [] }
+  const { columns, notes } = table
+  if (!['rate', 'clients', 'throughput'].some((key) => columns.has(key))) {
+    const found = `no column says the load, among ${all
+      .slice(0, 12)
+      .map(({ name }) => `"${name}"`)
+      .join(', ')}`
+    throw new MeasurementError(`${path}:${all[0]!.line}`, `${found}; expected "rate" or "users", as in: ${example}`)
+  }
+  const numbers = new Map([...columns].map(([key, column]) => [key, numbersIn(table, key, column)]))
+  const load = columns.get('rate')
+  if (load !== undefined && wordsOf(load.name) === 'load' && lacksUnit(load, path, '1/s'))
+    notes.push(`"${load.name}" is read as requests per second; call it "users" if it counts concurrent users.`)
+  if (load !== undefined && columns.has('clients'))
+    notes.push(
+      `"${load.name}" is read as the offered load; call it "throughput" if "${columns.get('clients')!.name}" set the load.`,
+    )
+  if (load === undefined && !columns.has('clients'))
+    notes.push('No column says the offered load, so it is taken to be the rate of finished requests.')
+  const loads = all[0]!.cells.map(({ line }) => loadOf(table, numbers, line))
+  const above = loads.find(
+    ({ rate = NaN, metrics }) => metrics.throughput !== undefined && metrics.throughput.value > 1.5 * rate,
+  )
+  if (above !== undefined && lacksUnit(load!, path, '1/s') && wordsOf(load!.name) === 'load')
+    throw new MeasurementError(
+      above.place,
+      `the throughput is far above "${load!.name}": call that column "users", or give its unit`,
+    )
+  const measured = loads.filter(({ metrics }) => Object.keys(metrics).length > 0)
+  if (measured.length === 0)
+    throw new MeasurementError(path, `has loads but nothing measured at them; expected columns such as: ${example}`)
+  for (const { place } of loads.filter((one) => !measured.includes(one)))
+    notes.push(`${place} has no measured value and is left out.`)
+  return { format: 'table of loads', loads: measured, notes }
+}
+
+function byMeaning(path: string, all: readonly Column[]): Map<string, Column> {
+  // The threads of wrk share its connections.
+  const hasConnections = all.some(({ name }) => /^conn/i.test(name))
+  const filled = all.filter(
+    (column) => valuesOf(column).length > 0 && !(hasConnections && /^threads$/i.test(column.name)),
+  )
+  const keys = filled.map((column) => latencyMetric(column.name) ?? roleOf(column.name) ?? nameOf(column))
+  // `rps` is what was offered, unless another column says that.
+  const open: Role = keys.includes('rate') || keys.includes('clients') ? 'throughput' : 'rate'
+  const columns = new Map<string, Column>()
+  for (const [i, column] of filled.entries()) {
+    const key = keys[i] === 'perSecond' ? (open === 'throughput' && keys.includes(open) ? 'rate' : open) : keys[i]!
+    const other = columns.get(key)
+    if (key === 'ignored' || key === '') continue
+    if (other === undefined) columns.set(key, column)
+    // A count and a share of the same requests agree.
+    else if (key !== 'failures' && key !== 'success') {
+      const problem = `the columns "${other.name}" and "${column.name}" both read as ${key}: rename or remove one`
+      throw new MeasurementError(`${path}:${column.line}`, problem)
+    } else if (isShare(column)) columns.set(key, column)
+  }
+  return columns
+}
+
+function numbersIn(table: Table, key: string, column: Column): Numbers {
+  const numbers = knownNumbers(table, key, column)
+  if (numbers === undefined) return otherNumbers(table, column)
+  const most = key === 'success' || key === 'failures' ? 1 : Infinity
+  const wrong = column.cells.find(({ line }) => numbers.get(line)! < 0 || numbers.get(line)! > most)
+  if (wrong === undefined) return numbers
+  const expected = most === 1 ? 'a share from 0 to 100 %' : 'a number >= 0'
+  throw new MeasurementError(`${table.path}:${wrong.line}`, `"${column.name}" is ${wrong.text}; expected ${expected}`)
+}
+
+function knownNumbers(table: Table, key: string, column: Column): Numbers | undefined {
+  const { path } = table
+  if (isLatency(key)) return numbersByLine(column, path, 's', latencyUnit(table, key, column))
+  if (key === 'rate' || key === 'throughput') return numbersByLine(column, path, '1/s')
+  if (key === 'clients' || key === 'requests') return numbersByLine(column, path, '')
+  if (key === 'success' || key === 'failures') return shares(table, column)
+  if (key !== 'duration') return undefined
+  if (lacksUnit(column, path, 's')) table.notes.push(`"${column.name}" has no unit and is read as seconds.`)
+  return numbersByLine(column, path, 's')
+}
+
+/** The unit of latencies that state none: that of the other latencies, or seconds under the name of a metric. */
+function latencyUnit({ path, columns, notes }: Table, key: string, column: Column): string | undefined {
+  if (!lacksUnit(column, path, 's')) return undefined
+  const others = [...columns].flatMap(([name, other]) => (isLatency(name) ? (unitIn(other, path, 's') ?? []) : []))
+  const isMetric = column.name.replace(/^clients\./, '') === key
+  const unit = new Set(others).size === 1 ? others[0] : isMetric && others.length === 0 ? 's' : undefined
+  if (unit === undefined) throw missingUnit(path, column)
+  notes.push(
+    `"${column.name}" has no unit and is read in ${unit}${others.length > 0 ? ', like the other latencies' : ''}.`,
+  )
+  return unit
+}
+
+function isShare({ name, cells }: Column): boolean {
+  return (
+    /%|rat(?:e|io)|pct|percent|fraction|share|availab/i.test(name) ||
+    cells.some(({ text }) => /%|\.\d*[1-9]/.test(text))
+  )
+}
+
+/** Shares of the requests, from percentages, fractions, counts or rates. */
+function shares({ path, columns, notes }: Table, column: Column): Numbers {
+  const { name } = column
+  const isRate = /\/ ?s|per s/.test(wordsOf(name))
+  const isPercent = /%|pct|percent/i.test(name) || column.cells.some(({ text }) => text.includes('%'))
+  const cells = column.cells.map(({ text, line }) => ({ text: text.replace(/\s*%$/, ''), line }))
+  const numbers = numbersByLine({ ...column, cells }, path, '')
+  const divided = (by: (line: number) => number): Numbers =>
+    new Map([...numbers].map(([line, value]) => [line, value === 0 ? 0 : value / by(line)]))
+  const values = [...numbers.values()]
+  if (isPercent || values.every((value) => value === 0)) return divided(() => 100)
+  if (!isRate && values.every((value) => value <= 1) && (isShare(column) || /^success$/i.test(name))) {
+    if (!/fraction|ratio|^(?:clients\.)?success$/i.test(name))
+      notes.push(`"${name}" is read as a fraction (0.01 is 1 %); call it "${name} (%)" if it holds percentages.`)
+    return numbers
+  }
+  const total = isRate ? columns.get('rate') : isShare(column) ? undefined : columns.get('requests')
+  if (total === undefined) {
+    const remedy = `call it "${name} (%)" if it holds percentages, or add a column "${isRate ? 'rate' : 'requests'}" with the total`
+    throw new MeasurementError(`${path}:${column.line}`, `"${name}" cannot be read as a share of requests: ${remedy}`)
+  }
+  const totals = numbersByLine(total, path, isRate ? '1/s' : '')
+  return divided((line) => totals.get(line) ?? NaN)
+}
+
+/** A further column, in the base unit of what it holds; none of it where it holds text. */
+function otherNumbers({ path }: Table, column: Column): Numbers {
+  for (const base of ['1', ...Object.keys(dimensions)]) {
+    const numbers = caught(RangeError, () => numbersByLine(column, path, base))
+    if (numbers instanceof Map) return numbers
+  }
+  return new Map()
+}
+
+function loadOf({ path, columns }: Table, numbers: ReadonlyMap<string, Numbers>, line: number): MeasuredLoad {
+  const place = `${path}:${line}`
+  const row = [...numbers].flatMap(([key, column]) =>
+    column.get(line)! >= -Infinity ? [[key, column.get(line)!] as const] : [],
+  )
+  const { rate: offered, clients, duration, requests, failures, ...values } = Object.fromEntries(row)
+  if (failures !== undefined) values.success ??= 1 - failures
+  const saysLoad = columns.has('rate') || columns.has('clients')
+  const rate = saysLoad ? offered : values.throughput! / (values.success || 1)
+  if (!(rate! > 0 || clients! > 0)) throw new MeasurementError(place, 'the row has no load; expected a number above 0')
+  return {
+    // At a given rate, the number of connections is only a limit.
+    ...(rate! > 0 ? { rate: rate! } : { clients: clients! }),
+    ...(duration !== undefined && { duration }),
+    ...(requests !== undefined && { requests }),
+    metrics: Object.fromEntries(Object.entries(values).map(([name, value]) => [name, { value }])),
+    place,
+  }
+}

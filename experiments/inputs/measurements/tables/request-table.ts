@@ -1,0 +1,46 @@
+import type { Column } from '../../../../models/contract/data/input-texts.ts'
+import { secondsSince1970 } from '../../../../models/contract/data/time-scale.ts'
+import { withSeconds } from '../../table/date-times.ts'
+import { logFields } from '../logs/log-fields.ts'
+import { isFailure, LogBuilder, type RequestLog } from '../logs/request-log.ts'
+import { latencyMetric, roleOf } from './column-roles.ts'
+import { lacksUnit, missingUnit, numbersByLine } from './table-columns.ts'
+
+/** Whether a column belongs to a summary of many requests. */
+function sumsUp({ name }: Column): boolean {
+  const isLoad = /^(?:rate|throughput|perSecond|requests)$/.test(roleOf(name) ?? '')
+  return (
+    isLoad ||
+    latencyMetric(name)?.startsWith('p') === true ||
+    /^(?:users|vus|clients|concurrency|connections)$/i.test(name)
+  )
+}
+
+/** A table with a row for each request, with its time and its latency; undefined for other tables. */
+export function readRequestTable(path: string, columns: readonly Column[]): RequestLog | undefined {
+  const fields = logFields(columns.map(({ name }) => name))
+  const [time, latency] = [columns[fields.time], columns[fields.latency]]
+  if (time === undefined || latency === undefined || columns.some(sumsUp)) return undefined
+  const log = new LogBuilder(path)
+  const isOha = time.name === 'request-start' && latency.name === 'request-duration'
+  const dated = { ...time, cells: withSeconds(time.cells, path) }
+  const times = numbersByLine(dated, path, 's')
+  const isSince1970 = secondsSince1970(times.values().next().value ?? NaN) > 0
+  const unknown = isOha
+    ? undefined
+    : (isSince1970 ? [latency] : [latency, dated]).find((one) => lacksUnit(one, path, 's'))
+  if (unknown !== undefined) throw missingUnit(path, unknown)
+  const latencies = numbersByLine(latency, path, 's')
+  for (const [i, { text, line }] of time.cells.entries()) {
+    const [status = '', success = ''] = [fields.status, fields.success].map((place) => columns[place]?.cells[i]!.text)
+    const succeeded =
+      !isFailure(status) && !/^(?:false|0|no)$/i.test(success) && !/^(?:err|fail|time.?out|ko)/i.test(status)
+    const request = { time: times.get(line) ?? NaN, latency: latencies.get(line) ?? NaN }
+    if (Number.isNaN(request.time) || request.latency < 0) log.skip(text, line)
+    else log.requests.push({ ...request, users: NaN, succeeded, status, name: '', bytes: NaN, line })
+  }
+  const isEnd = /^end/i.test(time.name)
+  if (!isEnd && !/start|arrival/i.test(time.name))
+    log.notes.push(`${path}: "${time.name}" is read as the start of each request; call it "end" if it is the end.`)
+  return log.finish(isOha ? 'oha CSV' : 'table of requests', isEnd ? 'end' : 'start')
+}

@@ -1,0 +1,77 @@
+import { type TableRow, tableRows } from '../../../analysis/csv/table.ts'
+import type { Fail } from '../../../analysis/text-of-file.ts'
+import { columnName } from '../../../models/contract/data/column-name.ts'
+import { dimensions, readingOf } from '../../../models/contract/values/units.ts'
+import { isDateTime } from './date-times.ts'
+
+/** The rows of a table, separated by commas or the like, or by spaces; skips the index column of pandas and R. */
+export function studyRows(text: string, fail: Fail): TableRow[] {
+  const spaced = betweenSpaces(text.replace(/\r\n?/g, '\n'))
+  return withoutIndex(tableRows(spaced ?? text, fail, { comments: true, spaces: spaced !== undefined }))
+}
+
+/** Whether a cell is a number, with a unit or without, a date or a time: no name of a column. */
+export function isValue(cell: string): boolean {
+  const [, unit] = /^[-+\u2212]?(?:\d+\.?\d*|\.\d+)(?:e[-+]?\d+)?\s*(.*)$/i.exec(cell) ?? []
+  const isQuantity = unit === '' || Object.keys(dimensions).some((base) => unit && readingOf(unit, base) !== undefined)
+  return isQuantity || isDateTime(cell)
+}
+
+/** What is one cell although it has spaces: `[05/Jan/2026:09:00:00 +0000]`, a date with its time, `latency (ms)`. */
+const joined: readonly (readonly [RegExp, string])[] = [
+  [/(^| )\[([^\]"\n]*)\](?= |$)/gm, '$1"$2"'],
+  [/(\d{1,4}([-/.])\d\d?\2\d{1,4}) (?=\d\d?:\d\d)/g, '$1T'],
+  [/(\S) +(?=\([^()\s\d]*\)(?: |$))/gm, '$1'],
+]
+
+/** The text as a table whose cells are parted by spaces; undefined unless its first rows have equally many. */
+function betweenSpaces(text: string): string | undefined {
+  const first: string[] = []
+  for (const [line] of text.matchAll(/^(?!\s*#).*\S.*$/gm)) if (first.push(line.trim()) === 20) break
+  const isParted = first.every((line) => / /.test(line) && !/[,;\t]/.test(line.replace(/"[^"]*"/g, '')))
+  if (!isParted || first.length < 2 || first.slice(0, 2).some(isValue)) return undefined
+  const withJoined = (part: string): string =>
+    joined.reduce((written, [form, cell]) => written.replace(form, cell), part)
+  const sizes = first.map(
+    (line) =>
+      withJoined(line)
+        .replace(/"[^"]*"/g, '""')
+        .split(/ +/).length,
+  )
+  return sizes[0]! > 1 && sizes.every((size) => size === sizes[0]) ? withJoined(text) : undefined
+}
+
+function withoutIndex(rows: TableRow[]): TableRow[] {
+  const [header, ...others] = rows
+  if (header === undefined || header.cells.length < 2 || !/^(?:Unnamed: 0)?$/.test(header.cells[0]!)) return rows
+  const isIndex = others.every(
+    ({ cells: [number = ''] }, i) =>
+      /^\d+$/.test(number) && (i === 0 || Number(number) > Number(others[i - 1]!.cells[0])),
+  )
+  return isIndex ? rows.map(({ cells, line }) => ({ cells: cells.slice(1), line })) : rows
+}
+
+/** The names of columns that a comment above the numbers has, as in `# latency (ms)`, and its line; undefined without one. */
+export function namesInComment(text: string, { cells, line }: TableRow): TableRow | undefined {
+  const above = text.split(/\r\n?|\n/, line - 1)
+  const comments = above.flatMap((written, i) => {
+    const [, said] = /^\s*#+\s*(.*\S)/.exec(written) ?? []
+    return said === undefined || isValue(said) ? [] : [{ said, line: i + 1 }]
+  })
+  if (cells.length === 1) {
+    // A sentence is no name, unless it ends in the unit.
+    const names = comments.filter(({ said }) => said.split(/\s+/).length <= 4 || /\bin \S+$/.test(said))
+    const named = names.findLast(({ said }) => saysUnit(said)) ?? names.at(-1)
+    return named && { cells: [named.said], line: named.line }
+  }
+  const parted = comments.map((comment) => ({ cells: comment.said.split(/ *[,;\t] *| +(?![([])/), line: comment.line }))
+  return parted.findLast((row) => row.cells.length === cells.length)
+}
+
+function saysUnit(name: string): boolean {
+  try {
+    return columnName(name).unit !== undefined
+  } catch {
+    return true
+  }
+}

@@ -1,0 +1,116 @@
+import type { OptionNames } from '../../../engine/index.ts'
+import type { TableRow } from '../../../analysis/csv/table.ts'
+import { columnName } from '../../../models/contract/data/column-name.ts'
+import { didYouMean } from '../../../models/contract/values/suggest.ts'
+import { isValue, namesInComment } from '../table/study-table.ts'
+import {
+  checkReader,
+  readQuantity,
+  readRows,
+  readText,
+  TopologyFileError,
+  unitInName,
+  type FileUnits,
+} from './file-place.ts'
+
+/** Options of `readLatencyMatrix`. */
+export interface LatencyMatrixOptions {
+  /** The file's name, for messages. */
+  file: string
+  /** Unit of bare numbers, `{ latency: 'ms' }`. Default: the unit in the first cell, such as `from (ms)`, or else s. */
+  units?: Pick<FileUnits, 'latency'>
+  /** Shorthand for `units.latency`. */
+  unit?: string
+}
+
+const known: OptionNames<LatencyMatrixOptions> = { file: true, units: true, unit: true }
+
+/** Measured latencies: what `latencies.matrix(rows, { names })` takes. */
+export interface LatencyMatrix {
+  /** Names of the rows and columns. */
+  readonly names: readonly string[]
+  /** `rows[i][j]` is the latency from i to j, seconds; NaN on the diagonal where it is missing. */
+  readonly rows: readonly Float64Array[]
+}
+
+/**
+ * Reads a matrix of measured latencies from CSV. The first line names the columns, after an ignored corner cell; each
+ * further line has a row name and the latencies from that host to each column's host. The matrix may be asymmetric, and
+ * only the diagonal may be empty. A matrix without names gets the names 0, 1, 2 and so on.
+ * @throws TopologyFileError naming file, line, row and column of a missing or invalid entry
+ */
+export function readLatencyMatrix(content: string | Uint8Array, options: LatencyMatrixOptions): LatencyMatrix {
+  checkReader('readLatencyMatrix', options, known)
+  const { file, units, unit = units?.latency } = options
+  const text = readText(content, file)
+  const [header, ...lines] = withNames(readRows(text, file, { spaces: true }), file)
+  if (header === undefined || header.cells.length < 2)
+    throw new TopologyFileError(`${file}: expected a header with the names of the columns, then a line for each row.`)
+  const names = header.cells.slice(1)
+  const bareUnit =
+    unit ?? unitAbove(text, header) ?? unitInName(header.cells[0]!, 's', [], `${file}, line ${header.line}`)
+  const columns = new Map<string, number>()
+  for (const [column, name] of names.entries()) {
+    if (name === '') throw new TopologyFileError(`${file}, line ${header.line}: column ${column + 2} has no name.`)
+    if (columns.has(name)) throw new TopologyFileError(`${file}, line ${header.line}: column "${name}" appears twice.`)
+    columns.set(name, column)
+  }
+  const rows: Float64Array[] = []
+  for (const { cells, line } of lines) {
+    const [name = '', ...entries] = cells
+    const where = `${file}, line ${line}, row "${name}"`
+    const index = columns.get(name)
+    if (index === undefined)
+      throw new TopologyFileError(
+        `${where}: there is no column of that name.${didYouMean(name, names)} ` +
+          'Expected the names of the columns again in the first cells of the rows.',
+      )
+    if (rows[index] !== undefined) throw new TopologyFileError(`${where}: the row appears twice.`)
+    if (entries.length > names.length)
+      throw new TopologyFileError(
+        `${where}: ${entries.length} entries, expected one for each of ${names.length} columns.`,
+      )
+    rows[index] = Float64Array.from(names, (column, j) => {
+      const entry = entries[j] ?? ''
+      const place = `${where}, column "${column}"`
+      if (entry !== '') {
+        const value = readQuantity(entry, 's', bareUnit, place)
+        if (value >= 0) return value
+        throw new TopologyFileError(`${place}: a latency of ${value} s, expected a number >= 0.`)
+      }
+      if (j === index) return NaN
+      throw new TopologyFileError(`${place}: the entry is missing. Measure it, or leave that place out.`)
+    })
+  }
+  const absent = names.find((_, index) => rows[index] === undefined)
+  if (absent !== undefined)
+    throw new TopologyFileError(`${file}: row "${absent}" is missing, expected a row for each column.`)
+  return { names, rows }
+}
+
+/** A matrix without names is one of numbers alone, its first row too. */
+function withNames(table: TableRow[], file: string): TableRow[] {
+  const [first] = table
+  if (first === undefined || first.cells.length < 2 || !first.cells.every(isValue)) return table
+  const names = first.cells.map((_, index) => String(index))
+  if (table.length !== names.length)
+    throw new TopologyFileError(
+      `${file}: ${table.length} rows of numbers and ${names.length} columns, expected a square matrix, or row and column names.`,
+    )
+  return [
+    { cells: ['', ...names], line: first.line },
+    ...table.map(({ cells, line }, index) => ({ cells: [names[index]!, ...cells], line })),
+  ]
+}
+
+/** The unit in a comment above the table, `# latency (ms)`, whose first cell says none. */
+function unitAbove(text: string, { cells: [corner = ''], line }: TableRow): string | undefined {
+  const comment = namesInComment(text, { cells: [''], line })?.cells[0]
+  try {
+    if (comment === undefined || columnName(corner, 's').unit !== undefined) return undefined
+    return columnName(comment, 's').unit
+  } catch {
+    // A comment need not be a name; a bad corner cell is reported where it is read.
+    return undefined
+  }
+}

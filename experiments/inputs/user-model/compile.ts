@@ -1,0 +1,73 @@
+import { dirname, relative, resolve } from 'node:path'
+import { pathToFileURL } from 'node:url'
+import type { Message, Plugin } from 'esbuild'
+import { withSourceExcerpt } from '../../../analysis/source-excerpt.ts'
+import { ownCopy } from '../../../models/catalogue/import-program.ts'
+import { mendUsing } from '../../../runtime/bundle/mend-using.ts'
+
+/** Collects the absolute paths of the user's files that are read, for callers that must copy them. */
+export type FilesRead = Set<string> | undefined
+
+/** A model or study whose file does not compile: the message shows each place. */
+export class ModuleFileError extends Error {
+  override name = 'ModuleFileError'
+}
+
+/** `meanwhile` in a model is the copy that runs it, not the one that is installed beside the model. */
+const thisCopy: Plugin = {
+  name: 'meanwhile',
+  setup(build) {
+    build.onResolve({ filter: /^meanwhile(\/|$)/ }, ({ path }) => ({
+      path: ownCopy + path.slice('meanwhile'.length),
+      external: true,
+    }))
+  },
+}
+
+/**
+ * Makes one module of a file in TypeScript or JavaScript and all that it imports, as Node 20 can run it. Types are not checked:
+ * an editor does that. Data can be imported too: JSON as a value, `.csv` and `.txt` as text.
+ * @param options.text what stands in the file, where there is none
+ * @param options.inPlace it runs where it lies, and may read files by `import.meta.url`; otherwise it is to run anywhere
+ * @throws {ModuleFileError} when it does not compile
+ */
+export async function compileModule(
+  file: string,
+  options: { readonly inPlace?: boolean; readonly text?: string; readonly read?: FilesRead } = {},
+): Promise<string> {
+  const { build } = await import('esbuild')
+  try {
+    const { outputFiles, metafile } = await build({
+      ...(options.text === undefined
+        ? { entryPoints: [file] }
+        : { stdin: { contents: options.text, resolveDir: dirname(file), sourcefile: file } }),
+      absWorkingDir: dirname(file),
+      bundle: true,
+      write: false,
+      outdir: dirname(file),
+      format: 'esm',
+      platform: 'node',
+      target: 'node20',
+      loader: { '.csv': 'text', '.txt': 'text' },
+      sourcemap: 'inline',
+      sourcesContent: false,
+      logLevel: 'silent',
+      metafile: true,
+      plugins: [thisCopy],
+      ...(options.inPlace === true && { define: { 'import.meta.url': JSON.stringify(pathToFileURL(file).href) } }),
+    })
+    for (const input of Object.keys(metafile.inputs))
+      if (!/[\\/]node_modules[\\/]/.test(`/${input}`)) options.read?.add(resolve(dirname(file), input))
+    return mendUsing(outputFiles[0]!.text)
+  } catch (error) {
+    const { errors = [] } = error as { errors?: readonly Message[] }
+    if (errors.length === 0) throw error
+    throw new ModuleFileError(errors.map((message) => describe(message, dirname(file))).join('\n'))
+  }
+}
+
+function describe({ text, location }: Message, folder: string): string {
+  if (location === null) return text
+  const { file, line, column, lineText } = location
+  return withSourceExcerpt(relative(process.cwd(), `${folder}/${file}`), line, column + 1, text, lineText)
+}

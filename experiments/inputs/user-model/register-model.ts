@@ -1,0 +1,129 @@
+import { existsSync, readdirSync, statSync } from 'node:fs'
+import { dirname, join, relative, resolve } from 'node:path'
+import type { Claims } from '../../../models/claim.ts'
+import type { Model } from '../../../models/definition.ts'
+import { importProgram } from '../../../models/catalogue/import-program.ts'
+import { programValue } from '../../../models/contract/parameters/programs.ts'
+import { isBundled, loadClaims, loadModel, unknownModel } from '../../../models/catalogue/registry.ts'
+import { packageRoot } from '../../package-root.ts'
+import { compileModule, type FilesRead } from './compile.ts'
+
+const extensions = ['.ts', '.mts', '.js', '.mjs']
+const looksLikePath = /^\.{0,2}[\\/]|^\.{1,2}$|^[a-z]:[\\/]|\.m?[jt]s$/i
+
+/** A model of the package or of the user. */
+export interface KnownModel {
+  readonly model: Model
+  /** Absent for one of the package. */
+  readonly file?: string
+  claims(): Promise<Claims>
+}
+
+/** The last model of each name that was loaded by its path: a program may call it by that name afterwards, where no other has it. */
+const loadedByPath = new Map<string, KnownModel>()
+
+/** Lets a program call a model by its name that it has loaded from a file. */
+export function remembered(known: KnownModel): KnownModel {
+  loadedByPath.set(known.model.name, known)
+  return known
+}
+
+/**
+ * Loads a model by what the user calls it: the path of its file or folder, or `area/name` of one in `models/` of the project, or of one that
+ * comes with Meanwhile. One of the user is compiled as it is now.
+ * @param folder from which paths count, and in or above which the project is
+ * @throws {UnknownModelError} when there is none, with a suggestion and the list
+ */
+export async function registerModel(given: string, folder = '.', read?: FilesRead): Promise<KnownModel> {
+  const file = fileOf(given, folder)
+  if (file !== undefined) return remembered(await knowFile(file, read))
+  if (isBundled(given)) return { model: await loadModel(given), claims: () => loadClaims(given) }
+  const known = loadedByPath.get(given)
+  if (known === undefined) throw unknownModel(given, [...projectModels(folder).keys()])
+  return known
+}
+
+/** The models of the project in which a folder lies: `area/name` and their files, by name. */
+export function projectModels(folder = '.'): ReadonlyMap<string, string> {
+  const models = join(projectOf(folder), 'models')
+  const found = new Map<string, string>()
+  if (models === join(packageRoot, 'models')) return found
+  for (const area of foldersIn(models)) {
+    for (const name of foldersIn(join(models, area))) {
+      const file = moduleIn(join(models, area, name))
+      if (file !== undefined) found.set(`${area}/${name}`, file)
+    }
+  }
+  return found
+}
+
+function fileOf(given: string, folder: string): string | undefined {
+  const path = resolve(folder, given)
+  if (looksLikePath.test(given)) {
+    const file = isFolder(path) ? moduleIn(path) : path
+    if (file !== undefined && existsSync(file)) return file
+    throw new Error(
+      `There is no model file "${given}"${file === undefined ? ': the folder has no model.ts or model.js' : ''}.`,
+    )
+  }
+  if (isBundled(given)) return undefined
+  return projectModels(folder).get(given) ?? (isFolder(path) ? moduleIn(path) : undefined)
+}
+
+async function knowFile(file: string, read: FilesRead): Promise<KnownModel> {
+  const shown = relative(process.cwd(), file)
+  const text = await compileModule(file, { read })
+  const { default: model, claims } = await importModule(shown, text)
+  const name = (model as Model | undefined)?.name
+  if (typeof name !== 'string' || !('build' in (model as object)))
+    throw new Error(`${shown}: expected a default export, "export default defineModel({ ... })".`)
+  if (isBundled(name))
+    throw new Error(`${shown} names its model "${name}", which is the name of a bundled model: choose another name.`)
+  return {
+    model: { ...(model as Model), program: programValue(name, text) },
+    file,
+    claims: async () => (claims as Claims | undefined) ?? (await claimsBeside(file)),
+  }
+}
+
+async function claimsBeside(file: string): Promise<Claims> {
+  const validation = extensions.map((extension) => join(dirname(file), `validation${extension}`)).find(existsSync)
+  if (validation === undefined) return []
+  const module = await importModule(relative(process.cwd(), validation), await compileModule(validation))
+  return (module['default'] ?? []) as Claims
+}
+
+/** @param shown what the file is called in messages */
+export async function importModule(shown: string, text: string): Promise<Readonly<Record<string, unknown>>> {
+  try {
+    return await importProgram(text, packageRoot)
+  } catch (error) {
+    const readsFiles = /\bimport\.meta\b|\b__(dir|file)name\b/.test(text)
+    const hint = readsFiles
+      ? '. Models are bundled and cannot read files from disk: import data (.json, .csv, .txt) instead'
+      : ''
+    throw new Error(`${shown} cannot be loaded: ${(error as Error).message}${hint}`, { cause: error })
+  }
+}
+
+/** The nearest folder with a package.json or a folder `models`, itself included. */
+export function projectOf(folder: string): string {
+  const start = resolve(folder)
+  for (let at = start; ; at = dirname(at)) {
+    if (existsSync(join(at, 'package.json')) || isFolder(join(at, 'models'))) return at
+    if (at === dirname(at)) return start
+  }
+}
+
+function moduleIn(folder: string): string | undefined {
+  return extensions.map((extension) => join(folder, `model${extension}`)).find(existsSync)
+}
+
+function isFolder(path: string): boolean {
+  return statSync(path, { throwIfNoEntry: false })?.isDirectory() ?? false
+}
+
+function foldersIn(folder: string): string[] {
+  if (!isFolder(folder)) return []
+  return readdirSync(folder, { withFileTypes: true }).flatMap((entry) => (entry.isDirectory() ? [entry.name] : []))
+}

@@ -1,0 +1,199 @@
+import type { MeasuredLoad } from '../../inputs/measurements/measured-load.ts'
+import { uncachedPromptsHint } from '../../inputs/measurements/uncached-prompts.ts'
+import type { Calibrated } from '../../study/calibrated-schema.ts'
+import { measuringPercentiles } from '../../study/planned.ts'
+import type { Study } from '../../study/study.ts'
+import { calibratedKey } from './calibrated-key.ts'
+import { type Undetermined, undeterminedOf } from './doubts.ts'
+import { type Estimate, estimatesOf, isUnbounded, plausibleValues } from './intervals.ts'
+import { descend, type Fit, residualsAt, slopesAt, stepOf } from './least-squares.ts'
+import { predictLeftOut } from './left-out.ts'
+import { maxNorm, sum, type Vector } from './matrix.ts'
+import { type LoadNoise, noiseOf, type Posterior, posteriorOf } from './noise.ts'
+import { type RunOptions, Runs } from './runs.ts'
+import { lowest, roughFits, walkIntegers } from './search.ts'
+import { type Problem, settingAt, Simulator } from './simulator.ts'
+import { subjectOf, type SubjectOptions } from './subject.ts'
+import { loadsOf } from './targets.ts'
+import { moved, readUnknowns, type Values, valuesOfPoint } from './unknowns.ts'
+import { judgeFit } from './verdict.ts'
+
+export interface CalibrationOptions extends SubjectOptions, RunOptions {
+  readonly unknowns: readonly string[]
+  /** Simulated requests per load, for each setting near the answer. Default: 200 000, shared among the loads. */
+  readonly requests?: number | undefined
+}
+
+/** A measured value beside the simulated ones, in base units. */
+export interface Comparison {
+  readonly load: number
+  readonly place: string
+  readonly metric: string
+  readonly unit: string
+  readonly measured: number
+  /** With the calibrated values; NaN where the runs failed. */
+  readonly simulated: number
+  /** With values that were fitted without this load; absent with a single load. */
+  readonly predicted?: number
+  /** See `Target.isTrivial`. */
+  readonly isTrivial: boolean
+}
+
+export interface Calibration {
+  readonly problem: Problem
+  readonly estimates: readonly Estimate[]
+  /** The calibrated parameters. */
+  readonly values: Values
+  readonly comparisons: readonly Comparison[]
+  /** The mean absolute relative error of the predictions, and the worst of them; absent with a single load. */
+  readonly leftOut?: { readonly meanError: number; readonly worst: Comparison }
+  readonly undetermined: readonly Undetermined[]
+  /** What a study with these values records of them. */
+  readonly calibrated: Calibrated
+  readonly warnings: readonly string[]
+  readonly notes: readonly string[]
+  readonly runs: number
+  /** Runs that were saved already. */
+  readonly reused: number
+}
+
+/** The relative error of a simulated value; infinite where there is none. */
+export function errorOf({ measured }: Comparison, value: number): number {
+  return value === measured ? 0 : Number.isNaN(value) ? Infinity : value / measured - 1
+}
+
+/**
+ * Finds the values of some parameters at which a study reproduces measurements, by weighted least squares on logarithms.
+ * @throws when the measurements or the unknowns do not suit the study, or all runs fail; the reason of the signal if it is aborted
+ */
+export async function calibrate(
+  study: Study,
+  measured: readonly MeasuredLoad[],
+  options: CalibrationOptions,
+): Promise<Calibration> {
+  const subject = await subjectOf(study, measured, options)
+  const { loads, notes } = loadsOf(measured, subject)
+  if (options.unknowns.includes(subject.load))
+    throw new Error(`--unknown ${subject.load}: this is the load, which the measurements give.`)
+  const unknowns = readUnknowns(options.unknowns, subject.study.model, subject.study.points[0]!)
+  const metrics = loads.flatMap(({ targets }) => targets.map(({ metric }) => metric))
+  const problem = { subject: { ...subject, study: measuringPercentiles(subject.study, metrics) }, loads, unknowns }
+  const runs = new Runs(problem.subject.study, metrics, options)
+  try {
+    const found = await solve(problem, runs, options)
+    return { ...found, notes: [...subject.notes, ...notes], runs: runs.ids.size, reused: runs.reused }
+  } finally {
+    runs.close()
+  }
+}
+
+async function solve(
+  problem: Problem,
+  runs: Runs,
+  options: CalibrationOptions,
+): Promise<Omit<Calibration, 'notes' | 'runs' | 'reused'>> {
+  const { subject, loads, unknowns } = problem
+  const start = subject.study.points[0]!
+  const { notice } = options
+  const { requests = Math.min(50_000, Math.max(12_000, 200_000 / loads.length)) } = options
+
+  notice?.('Searching with short runs ...')
+  const short = new Simulator(problem, { requests: Math.max(1200, requests / 20), replications: 1 }, runs)
+  const rough = await roughFits(short)
+
+  notice?.('Refining with long runs ...')
+  // Enough to estimate the noise, and few enough that each is long against its warm-up.
+  const replications = Math.min(16, Math.max(8, Math.floor(requests / 4000)))
+  const simulator = new Simulator(problem, { requests, replications }, runs)
+  const { fits, posterior, noise } = await refine(simulator, rough)
+  const fit = chosen(problem, fits, posterior)
+  const { by } = stepOf(fit, posterior.weights)
+  // The last, small step is taken on trust: the gain is less than the roughness of the simulation.
+  const point = maxNorm(by) < 0.05 ? moved(unknowns, fit.point, by) : fit.point
+  const simulated = (await simulator.all([point]))[0]!
+  const { estimates, correlations } = estimatesOf(unknowns, point, fits, posterior.components)
+
+  notice?.('Predicting each load from the others ...')
+  const predicted = await predictLeftOut(simulator, fits, noise)
+  const comparisons = loads.flatMap(({ level: load, place, targets }, l) =>
+    targets.map(({ metric, unit, value, isTrivial }, t): Comparison => {
+      const values = { simulated: simulated[l]!.values[t]!, ...(predicted && { predicted: predicted[l]!.values[t]! }) }
+      return { load, place, metric, unit, measured: value, ...values, isTrivial }
+    }),
+  )
+  const leftOut = predicted && leftOutOf(comparisons)
+
+  notice?.('Checking the fit ...')
+  const { verdict, warning } = await judgeFit(simulator, point, noise)
+  const setting = settingAt(problem, point, loads.at(-1)!.level)
+  const hint = uncachedPromptsHint(comparisons.map((one) => ({ ...one, setting: start })))
+  return {
+    problem,
+    estimates,
+    values: valuesOfPoint(unknowns, point, start),
+    comparisons,
+    ...(leftOut && { leftOut }),
+    undetermined: undeterminedOf(problem, estimates, correlations),
+    calibrated: calibratedKey(problem, setting, verdict, leftOut?.meanError),
+    warnings: [warning, hint].filter((text) => text !== undefined),
+  }
+}
+
+/** The weights depend on the fit, and the fit on the weights, so both are found in turns. */
+async function refine(
+  simulator: Simulator,
+  rough: readonly Fit[],
+): Promise<{ fits: Fit[]; posterior: Posterior; noise: LoadNoise[] }> {
+  const { problem } = simulator
+  let best: Fit = { ...rough[0]!, residuals: await residualsAt(simulator, rough[0]!.point) }
+  for (let round = 1; ; round++) {
+    const noise = noiseOf(problem.loads, (await simulator.all([best.point]))[0]!)
+    const { point } = await descend(simulator, best.point, posteriorOf(noise, [best]).weights, { slopes: best.slopes })
+    const from = {
+      point,
+      residuals: await residualsAt(simulator, point),
+      slopes: await slopesAt(simulator, point, true),
+    }
+    const { weights } = posteriorOf(noise, [from])
+    const hints = round === 1 ? rough : []
+    const fits = await walkIntegers(simulator, from, weights, { firstStep: 0.03, margin: 12, hints })
+    const posterior = posteriorOf(noise, fits)
+    best = likeliest(fits, posterior)
+    const isSettled = best === from && maxNorm(stepOf(from, posterior.weights).by) < 0.05
+    if (isSettled || round === 3) return { fits, posterior, noise }
+  }
+}
+
+/** The most probable combination of the integers; the first fit, unless another is clearly better. */
+function likeliest(fits: readonly Fit[], { components }: Posterior): Fit {
+  const shareOf = (fit: Fit): number => sum(components.map((one) => (one.fit === fit ? one.share : 0)))
+  return lowest(fits, (fit) => -shareOf(fit) * (fit === fits[0] ? 1.2 : 1))
+}
+
+/**
+ * Where an integer has no upper limit, its likeliest value is a matter of noise. The smallest one is taken at which the other unknowns
+ * are within 3 % of what they are with the largest: for a number of servers, the fewest at which requests hardly wait.
+ */
+function chosen({ unknowns }: Problem, fits: readonly Fit[], posterior: Posterior): Fit {
+  const { components, weights } = posterior
+  const i = unknowns.findIndex(({ kind }, j) => kind === 'integer' && isUnbounded(plausibleValues(components, j)))
+  if (i < 0) return likeliest(fits, posterior)
+  const values = plausibleValues(components, i)
+  const withValue = (value: number): Fit =>
+    likeliest(
+      fits.filter(({ point }) => point[i] === value),
+      posterior,
+    )
+  const all = values.toSorted((a, b) => a - b).map(withValue)
+  const points = all.map((fit) => moved(unknowns, fit.point, stepOf(fit, weights).by))
+  const isAlike = (point: Vector): boolean =>
+    point.every((value, j) => j === i || Math.abs(value / points.at(-1)![j]! - 1) < 0.03)
+  return all[points.findIndex(isAlike)]!
+}
+
+function leftOutOf(comparisons: readonly Comparison[]): NonNullable<Calibration['leftOut']> {
+  const telling = comparisons.filter(({ isTrivial, measured }) => !isTrivial && measured > 0)
+  const off = (one: Comparison): number => Math.abs(errorOf(one, one.predicted!))
+  const counted = telling.length > 0 ? telling : comparisons
+  return { meanError: sum(counted.map(off)) / counted.length, worst: lowest(counted, (one) => -off(one)) }
+}

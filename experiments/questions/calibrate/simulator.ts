@@ -1,0 +1,173 @@
+import type { RunRecord, RunWindow } from '../../../analysis/record.ts'
+import { average } from '../../../analysis/statistics/moments.ts'
+import { parseSketch, quantileReplicates } from '../../../analysis/statistics/sketch.ts'
+import { math } from '../../../engine/index.ts'
+import { metricNamed } from '../../../models/contract/metrics/percentiles.ts'
+import { planSettings, type RunSpec, specOf } from '../../study/design/plan.ts'
+import { pointId } from '../../study/design/run-id.ts'
+import { valuesAt } from '../../study/setting.ts'
+import type { Matrix, Vector } from './matrix.ts'
+import type { Runs } from './runs.ts'
+import type { Subject } from './subject.ts'
+import type { Load, Target } from './targets.ts'
+import { type Unknown, type Values, valuesOfPoint } from './unknowns.ts'
+
+export interface Problem {
+  readonly subject: Subject
+  readonly loads: readonly Load[]
+  readonly unknowns: readonly Unknown[]
+}
+
+/** What the simulation gives at one load, for each of its targets. */
+export interface Simulated {
+  /** NaN where a run failed, or none observed the metric. */
+  readonly values: Vector
+  /** The logarithm of simulated over measured. */
+  readonly residuals: Vector
+  /** For each target, the relative deviation of each replication from the value. */
+  readonly replicates: Matrix
+  readonly error: string | undefined
+  /** About how many were simulated, in all replications. */
+  readonly requests: number
+}
+
+export interface Effort {
+  /** Per load, all replications together. */
+  readonly requests: number
+  readonly replications: number
+}
+
+/** The runs at one load. */
+export interface RunLength extends RunWindow {
+  readonly replications: number
+}
+
+/** The residual of a missing value: worse than any real one, so that the search moves away. */
+export const missing = 12
+
+/** Parts that reach their steady state as soon as the queues do. */
+const quickParts = /^(open-clients|closed-clients|station|balancer|retry|bulkhead|remote|fan-out|hedge|fallback)$/
+
+/**
+ * The length of each run at a load. Parts with a memory, such as caches, get the study's warm-up. Faults happen at certain times, so
+ * with them it is the study's run length.
+ */
+export function windowAt({ study, isClosed, window, hasFaults }: Subject, load: Load, requests: number): RunWindow {
+  if (hasFaults && window !== undefined) return window
+  const cycle = isClosed ? load.level / load.rate : load.latency
+  const length = Math.max(requests / load.rate, 10 * cycle)
+  const parts = Object.values(study.model.system?.parts ?? {})
+  const isQuick = parts.length > 0 && parts.every(({ part }) => quickParts.test(part))
+  const warmUp = Math.max(length / 5, 5 * cycle, isQuick ? 0 : study.description.warmUp)
+  return { warmUp: Number(warmUp.toPrecision(3)), horizon: Number((warmUp + length).toPrecision(3)) }
+}
+
+export const requestsIn = ({ rate }: Load, { warmUp, horizon, replications }: RunLength): number =>
+  rate * (horizon - warmUp) * replications
+
+/**
+ * Every parameter at a point of the search and a load, with what the study derives from them.
+ * @throws when the study or the model does not allow these values
+ */
+export function settingAt({ subject: { study, load }, unknowns }: Problem, point: Vector, level: number): Values {
+  return valuesAt(study, { ...valuesOfPoint(unknowns, point, study.points[0]!), [load]: level })
+}
+
+/** @param load its index @throws as `settingAt` */
+export function specsAt(
+  problem: Problem,
+  point: Vector,
+  load: number,
+  { replications, ...window }: RunLength,
+): RunSpec[] {
+  const { windows: _windows, ...settings } = planSettings(problem.subject.study)
+  const parameters = settingAt(problem, point, problem.loads[load]!.level)
+  const at = { id: pointId(parameters, settings.added), parameters }
+  // Each load has its own replications, so that the errors of the loads are independent.
+  return Array.from({ length: replications }, (_, i) => specOf({ ...settings, ...window }, at, load * replications + i))
+}
+
+/** Simulates the measured loads at points of the search, all with the same random numbers, and each only once. */
+export class Simulator {
+  readonly problem: Problem
+  readonly effort: Effort
+  readonly runs: Runs
+  private readonly known = new Map<string, Simulated>()
+
+  constructor(problem: Problem, effort: Effort, runs: Runs) {
+    this.problem = problem
+    this.effort = effort
+    this.runs = runs
+  }
+
+  /** @returns for each point, what each load gives */
+  async all(points: readonly Vector[]): Promise<Simulated[][]> {
+    const { loads } = this.problem
+    const flat = await this.each(points.flatMap((point) => loads.map((_, load) => ({ point, load }))))
+    return points.map((_, i) => flat.slice(i * loads.length, (i + 1) * loads.length))
+  }
+
+  /** Simulates single loads, by their index, in one batch of runs. */
+  async each(wanted: readonly { point: Vector; load: number }[]): Promise<Simulated[]> {
+    const keys = wanted.map(({ point, load }) => `${load} ${point.join()}`)
+    const fresh = [...new Map(keys.map((key, i) => [key, wanted[i]!]))].filter(([key]) => !this.known.has(key))
+    const batches = fresh.flatMap(([key, { point, load }]) => {
+      try {
+        return { key, load, specs: specsAt(this.problem, point, load, this.lengthAt(load)) }
+      } catch (refusal) {
+        // The search moves away from values that cannot be run, as from those at which runs fail.
+        this.known.set(key, this.summarise(load, [], (refusal as Error).message))
+        return []
+      }
+    })
+    const records = await this.runs.recordsOf(batches.flatMap(({ specs }) => specs))
+    const { replications } = this.effort
+    for (const [i, { key, load }] of batches.entries()) {
+      const runs = records.slice(i * replications, (i + 1) * replications)
+      this.known.set(key, this.summarise(load, runs, runs.find(({ stop }) => stop === 'error')?.error))
+    }
+    return keys.map((key) => this.known.get(key)!)
+  }
+
+  private lengthAt(load: number): RunLength {
+    const { subject, loads } = this.problem
+    const { requests, replications } = this.effort
+    return { ...windowAt(subject, loads[load]!, requests / replications), replications }
+  }
+
+  private summarise(load: number, runs: readonly RunRecord[], error: string | undefined): Simulated {
+    const { targets } = this.problem.loads[load]!
+    const each = targets.map(({ metric }) => this.replicatesOf(metric, runs))
+    const values = each.map((all) => {
+      const seen = all.filter(Number.isFinite)
+      return error !== undefined || seen.length === 0 ? NaN : average(seen)
+    })
+    const relative = (value: number, t: number): number => (value - values[t]!) / (values[t]! + offsetOf(targets[t]!))
+    return {
+      values,
+      residuals: targets.map((target, t) => residual(target, values[t]!)),
+      replicates: each.map((all, t) => all.map((value) => relative(value, t) || 0)),
+      error,
+      requests: requestsIn(this.problem.loads[load]!, this.lengthAt(load)),
+    }
+  }
+
+  /** Of a percentile, pseudo-values whose mean is that of all runs together: those of short runs are too low on average. */
+  private replicatesOf(metric: string, runs: readonly RunRecord[]): Vector {
+    const { quantile, of = metric } = metricNamed(this.problem.subject.study.model.metrics, metric)!
+    const own = runs.map(({ responses }) => responses[metric] ?? NaN)
+    if (quantile === undefined || runs.length <= 1 || !own.every(Number.isFinite)) return own
+    const sketches = runs.flatMap((run) => run.sketches?.[of] ?? []).map(parseSketch)
+    const pooled = sketches.length === runs.length ? quantileReplicates(sketches, quantile) : 'too few'
+    return typeof pooled === 'string' ? own : pooled
+  }
+}
+
+/** Added to a value before its logarithm is taken, because a fraction can be 0. */
+export const offsetOf = ({ unit, value }: Target): number => (unit === '1' ? 0.02 : 1e-4 * value)
+
+function residual(target: Target, value: number): number {
+  const offset = offsetOf(target)
+  const found = math.ln((value + offset) / (target.value + offset))
+  return Number.isFinite(found) ? found : missing
+}

@@ -1,0 +1,50 @@
+import type { RunRecord } from '../../../analysis/record.ts'
+import type { RunSpec } from '../../study/design/plan.ts'
+import { runStudy, type StudyOptions, type StudyRuns } from '../../run/sweep/run-study.ts'
+import type { Question } from './question.ts'
+import { Search } from './search.ts'
+import type { Criterion, Steps } from './sequential-test.ts'
+
+/** The searches of a question and their runs. If runs are missing, the user has stopped it, and the searches are unfinished. */
+export interface Cheapest extends StudyRuns {
+  readonly searches: readonly Search[]
+}
+
+type Options = Omit<StudyOptions, 'sampler'>
+
+/** Finds the cheapest design that meets an objective, in each space of a question. */
+export async function findCheapest(question: Question, options: Options): Promise<Cheapest> {
+  const searches = question.spaces.map((space) => new Search(question, space))
+  const steps = searches.map((search) => search.run())
+  return { searches, ...(await runSteps(question, steps, options)) }
+}
+
+/**
+ * Does the runs that some computations ask for. They proceed side by side, so that workers have more to do in each round.
+ * @returns the result of each too; undefined if the signal has stopped it
+ */
+export async function runSteps<T>(
+  { study }: Pick<Criterion, 'study'>,
+  all: readonly Steps<T>[],
+  options: Options,
+): Promise<StudyRuns & { readonly results: readonly (T | undefined)[] }> {
+  const byId = new Map<string, RunRecord>()
+  const asked = all.map((steps) => steps.next())
+  const more = (records: readonly RunRecord[]): RunSpec[] => {
+    for (const record of records.slice(byId.size)) byId.set(record.id, record)
+    const wanted = all.flatMap((steps, i) => {
+      for (let step = asked[i]!; step.done !== true; step = asked[i]!) {
+        // Designs can be the same design point, where `derive` undoes their difference.
+        const missing = step.value.filter(({ id }) => !byId.has(id))
+        if (missing.length > 0) return missing
+        asked[i] = steps.next(step.value.map(({ id }) => byId.get(id)!))
+      }
+      return []
+    })
+    return [...new Map(wanted.map((spec) => [spec.id, spec])).values()]
+  }
+  // Time series are for the charts of a sweep.
+  const searched = { ...study, rules: { ...study.rules, series: undefined } }
+  const made = await runStudy(searched, { ...options, sampler: { more } })
+  return { ...made, results: asked.map((step) => (step.done === true ? step.value : undefined)) }
+}

@@ -1,0 +1,194 @@
+import type { Condition, Range } from '../../../analysis/judge.ts'
+import type { MetricDescription, RunRecord } from '../../../analysis/record.ts'
+import { callsOf } from '../../../models/contract/model/description.ts'
+import { metricNamed } from '../../../models/contract/metrics/percentiles.ts'
+import { parseQuantity } from '../../../models/contract/values/quantity.ts'
+import { caught, ValueProblem } from '../../../models/contract/values/value-problem.ts'
+import type { Model } from '../../../models/definition.ts'
+import { readTree, type Tree } from '../../study/expression/expression-tree.ts'
+import { compile, type Expression, namesIn, type Run } from '../../study/expression/expression.ts'
+import { readObjective } from '../../study/read-objective.ts'
+import { asRange, rangeOf } from './ranges.ts'
+
+/** Values of metrics by name. */
+export type Values = Readonly<Record<string, number>>
+
+/** One comparison of an objective: `lesser` must not exceed `greater`. */
+interface Constraint {
+  readonly lesser: Tree
+  readonly greater: Tree
+  readonly isStrict: boolean
+  readonly sides: readonly [Run, Run]
+  /** What a relative tolerance refers to. */
+  scale(values: Values): number
+  /** The tolerance in the unit of the sides. */
+  tolerance(values: Values): number
+}
+
+/** Constraints, by their index, joined by `and` or `or`. */
+type Logic = number | { readonly all: boolean; readonly of: readonly Logic[] }
+
+/** A part with a lower utilisation and a shorter mean queue keeps up, though some jobs happen to wait for it when the run ends. */
+const keepingUp = { utilisation: 0.5, queueLength: 10 }
+
+/** What a design must achieve: comparisons of metrics, each with a tolerance. */
+export class Objective implements Condition {
+  readonly expression: Expression
+  readonly metrics: readonly MetricDescription[]
+  /** The tolerance as it was given. */
+  readonly within: string
+  readonly #constraints: Constraint[] = []
+  readonly #logic: Logic
+  /** The parts of a system that it neither names nor calls. */
+  readonly #others: ReadonlySet<string>
+  /** Those of them that send no load to the rest. */
+  readonly #unrelated: ReadonlySet<string>
+
+  /**
+   * @param within a percentage of each threshold, a difference in the unit of the metrics, or `none`
+   * @throws when the condition or the tolerance cannot be used
+   */
+  constructor(text: string, within: string, model: Pick<Model, 'metrics' | 'system'>) {
+    this.expression = readObjective(text, model)
+    const { names } = this.expression
+    this.metrics = names.map((name) => ({ name, ...metricNamed(model.metrics, name)! }))
+    this.within = within
+    this.#logic = this.#read(readTree(text, names), false)
+    const { parts = {} } = model.system ?? {}
+    const behind = new Set(names.map((name) => name.split('.')[0]!))
+    // The set grows while it is gone through.
+    for (const part of behind)
+      for (const { to } of Object.hasOwn(parts, part) ? callsOf(parts[part]!) : []) behind.add(to)
+    this.#others = new Set(Object.keys(parts).filter((part) => !behind.has(part)))
+    for (const part of behind)
+      for (const [name, caller] of Object.entries(parts))
+        if (callsOf(caller).some(({ to }) => to === part)) behind.add(name)
+    this.#unrelated = new Set(Object.keys(parts).filter((part) => !behind.has(part)))
+  }
+
+  /** Whether it depends on a part, or on the load that the part sends. */
+  feels(name: string): boolean {
+    return !this.#unrelated.has(name.split('.')[0]!)
+  }
+
+  /** Whether it depends on a part, or on something else with a name: it does on all but the parts that it neither names nor calls. */
+  concerns(name: string): boolean {
+    return !this.#others.has(name.split('.')[0]!)
+  }
+
+  /** What a run says of a queue that does not settle, among the parts that it depends on. */
+  backlogOf({ soFar, error, remarks = [], responses }: RunRecord): string | undefined {
+    if (soFar !== undefined) return error
+    const keepsUp = (part: string): boolean =>
+      Object.entries(keepingUp).every(([metric, most]) => (responses[`${part}.${metric}`] ?? Infinity) < most)
+    return remarks.find(
+      ({ kind, subject }) =>
+        this.concerns(subject) && (kind === 'unstable' || (kind === 'censored' && !keepsUp(subject))),
+    )?.text
+  }
+
+  /** By how much each constraint is missed, relative to its threshold: at most 0 where it holds, Infinity without a value. */
+  excesses(values: Values): number[] {
+    return this.#constraints.map((constraint) => {
+      const excess = differenceOf(constraint, values)
+      if (excess === 0) return constraint.isStrict ? Number.EPSILON : 0
+      return Number.isNaN(excess) ? Infinity : excess / (constraint.scale(values) || 1)
+    })
+  }
+
+  /** By how much the objective is missed: the excess of the constraint that decides; Infinity without values. */
+  excessOf(values: Values | undefined): number {
+    const excesses = values && this.excesses(values)
+    return excesses === undefined ? Infinity : excesses[this.deciding(excesses)]!
+  }
+
+  /** The index of the constraint that decides: under `and` the one that is missed most, under `or` the one that is missed least. */
+  deciding(excesses: readonly number[], logic: Logic = this.#logic): number {
+    if (typeof logic === 'number') return logic
+    const isAhead = (a: number, b: number): boolean => (logic.all ? a > b : a < b)
+    return logic.of
+      .map((one) => this.deciding(excesses, one))
+      .reduce((a, b) => (isAhead(excesses[b]!, excesses[a]!) ? b : a))
+  }
+
+  /**
+   * Whether the objective holds; undefined while the intervals are too wide to tell. A constraint holds if it does for the estimates, and
+   * within the tolerance for the whole intervals. It fails if it does for the estimates, and the intervals exclude that it holds with the
+   * tolerance to spare.
+   * @source The tolerance level of Andradóttir and Kim, Fully sequential procedures for comparing constrained systems via simulation, Naval
+   *   Research Logistics 57 (2010); for several constraints, Batur and Kim, ACM TOMACS 20(3) (2010)
+   */
+  holds(values: Values, intervals: Readonly<Record<string, Range>>): boolean | undefined {
+    const range = (side: Tree): Range => asRange(rangeOf(side, (name) => intervals[name]!))
+    const misses = this.excesses(values).map((excess, i) => {
+      const constraint = this.#constraints[i]!
+      const [lesser, greater] = [range(constraint.lesser), range(constraint.greater)]
+      const tolerance = constraint.tolerance(values)
+      if (excess <= 0) return lesser.high - greater.low <= tolerance ? -1 : 0
+      return lesser.low - greater.high >= -tolerance ? 1 : 0
+    })
+    const miss = misses[this.deciding(misses)]!
+    return miss === 0 ? undefined : miss < 0
+  }
+
+  #read(tree: Tree, isNegated: boolean): Logic {
+    const { token, operands } = tree
+    const sign = String(token.value)
+    const [left, right] = operands as [Tree, Tree]
+    if (sign === 'not' || sign === '!') return this.#read(left, !isNegated)
+    if (sign === '?') {
+      const branch = (isElse: boolean, result: Tree): Logic => ({
+        all: true,
+        of: [this.#read(left, isElse), this.#read(result, isNegated)],
+      })
+      return { all: false, of: [branch(false, right), branch(true, operands[2]!)] }
+    }
+    if (sign === '&&' || sign === '||')
+      return { all: (sign === '&&') !== isNegated, of: operands.map((one) => this.#read(one, isNegated)) }
+    if (/^[=!]==?$/.test(sign)) {
+      const differ = sign.startsWith('!') !== isNegated
+      return { all: !differ, of: [this.#add(left, right, differ), this.#add(right, left, differ)] }
+    }
+    if (!/^[<>]=?$/.test(sign))
+      throw new Error(
+        `The objective cannot be used: expected comparisons joined by and, or and not, in place of "${token.text}".`,
+      )
+    const isStrict = (sign.length === 1) !== isNegated
+    return sign.startsWith('<') === isNegated ? this.#add(right, left, isStrict) : this.#add(left, right, isStrict)
+  }
+
+  #add(lesser: Tree, greater: Tree, isStrict: boolean): number {
+    const { names } = this.expression
+    const sides = [compile(lesser, { names }), compile(greater, { names })] as const
+    const threshold = sides[namesIn(lesser).length === 0 ? 0 : 1]
+    const units = [lesser, greater].flatMap(namesIn).map((name) => this.metrics[names.indexOf(name)]!.unit)
+    const scale = (values: Values): number => {
+      const size = Math.abs(Number(threshold(values)))
+      // Of a success rate of 99.9 % it is the remaining 0.1 % that counts.
+      return units.every((unit) => unit === '1') && size > 0.5 && size <= 1 ? 1 - size : size
+    }
+    const isRelative = /%\s*$/.test(this.within)
+    const amount = this.within === 'none' ? 0 : readTolerance(this.within, isRelative, isRelative ? ['1'] : units)
+    const tolerance = (values: Values): number => (isRelative ? amount * scale(values) : amount)
+    const constraint = { lesser, greater, isStrict, sides, scale, tolerance }
+    // A comparison with a text fails here, before any run.
+    differenceOf(constraint, Object.fromEntries(names.map((name) => [name, 1])))
+    return this.#constraints.push(constraint) - 1
+  }
+}
+
+function differenceOf({ sides }: Constraint, values: Values): number {
+  const [lesser, greater] = sides.map((side) => side(values))
+  if (typeof lesser === 'number' && typeof greater === 'number') return lesser - greater
+  throw new Error('The objective cannot be used: expected numbers on both sides of each comparison.')
+}
+
+function readTolerance(text: string, isRelative: boolean, units: readonly string[]): number {
+  const amounts = units.map((unit) => caught(ValueProblem, () => parseQuantity(text, unit)))
+  const isSound = (amount: unknown): boolean =>
+    typeof amount === 'number' && amount > 0 && amount < (isRelative ? 1 : Infinity)
+  if (amounts.every(isSound)) return Number(amounts[0] ?? 0)
+  throw new Error(
+    `--within ${text}: expected a tolerance above 0: a percentage of each threshold, such as 5%, or a difference in the unit of all metrics of the objective.`,
+  )
+}

@@ -1,0 +1,64 @@
+import { ParameterError } from '../../../models/contract/model/resolve.ts'
+import type { Assignment } from '../../study/design.ts'
+import { measuringPercentiles } from '../../study/planned.ts'
+import type { SingleRunStudy } from '../../study/single-run.ts'
+import { StudyError } from '../../study/study-error.ts'
+import type { Axis } from './axis.ts'
+import { Cost } from './cost.ts'
+import { Objective } from './objective.ts'
+import { type Criterion, defaultAtMost, fewestForAnswer } from './sequential-test.ts'
+import { Space } from './space.ts'
+
+/** A search for the cheapest design, checked and ready to run once. */
+export interface Question extends Criterion {
+  readonly cost: Cost
+  /** One for each combination of the factors that the cost does not depend on. */
+  readonly spaces: readonly Space[]
+}
+
+/** What somebody asks of each setting, in the words of the command line. */
+export interface CriterionWords {
+  readonly until: string
+  /** Tolerance at the boundary of the objective; default 5%. */
+  readonly within?: string | undefined
+  /** Default: that of the study. */
+  readonly confidence?: number | undefined
+  /** Replications of one setting after which it is left undecided; default 1000. */
+  readonly atMost?: number | undefined
+}
+
+/** @throws when the objective, the tolerance or the budget cannot be used */
+export function criterionOf<S extends Criterion['study']>(
+  study: S,
+  statesWindow: boolean,
+  { until, within = '5%', confidence = study.description.confidence, atMost = defaultAtMost }: CriterionWords,
+): Criterion & { readonly study: S } {
+  const objective = new Objective(until, within, study.model)
+  if (atMost < fewestForAnswer)
+    throw new Error(`--at-most ${atMost}: expected at least ${fewestForAnswer}, to estimate the variance.`)
+  return { study: measuringPercentiles(study, objective.expression.names), statesWindow, objective, confidence, atMost }
+}
+
+/** Every parameter of a setting, or a sentence that says why the model or the study does not allow it. */
+export function allowed(values: () => Assignment | string): Assignment | string {
+  try {
+    return values()
+  } catch (problem) {
+    if (problem instanceof ParameterError) return problem.message.replace(/^Model "[^"]*"[:,] | Given: .*$/gs, '')
+    if (problem instanceof StudyError) return problem.message.split('\n')[0]!
+    throw problem
+  }
+}
+
+/** The search for the cheapest change of one setting along some axes. */
+export function questionAbout(
+  setting: SingleRunStudy,
+  criterion: Criterion,
+  minimise: string,
+  axes: readonly Axis[],
+): Question {
+  const cost = new Cost(minimise, setting.model, {})
+  const scopeOf = (row: Assignment): Assignment => ({ ...setting.values, ...row })
+  const parametersOf = (row: Assignment): Assignment | string => allowed(() => setting.at(row).values)
+  return { ...criterion, cost, spaces: [new Space({ cost, constantsOf: scopeOf, scopeOf, parametersOf }, {}, axes)] }
+}

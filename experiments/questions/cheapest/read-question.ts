@@ -1,0 +1,133 @@
+import type { Settings } from '../../../analysis/command-line.ts'
+import { withDefaults } from '../../../models/contract/parameters/defaults.ts'
+import { withFiles } from '../../../models/contract/data/input-texts.ts'
+import { resolveParameters } from '../../../models/contract/model/resolve.ts'
+import { pointFilter } from '../../study/conditions.ts'
+import { type Assignment, readDesign } from '../../study/design.ts'
+import { inputReader } from '../../study/input-reader.ts'
+import { Place } from '../../study/place.ts'
+import { statesWindow } from '../../study/default-windows.ts'
+import { readAxes, type StudyPoints } from '../../study/points.ts'
+import { readStudy, type Study } from '../../study/study.ts'
+import { readValues } from '../../study/values.ts'
+import { type Overrides, withOverrides } from '../../study/with-overrides.ts'
+import { defaultAxis, givenAxis } from './axis.ts'
+import { Cost } from './cost.ts'
+import { allowed, criterionOf, type CriterionWords, type Question } from './question.ts'
+import { type Opened, searchedStudy } from './searched-study.ts'
+import { type Rules, Space } from './space.ts'
+
+/** The question of `best --minimise`. */
+export interface CheapestQuestion extends Question {
+  /** It has no design points. */
+  readonly study: Study
+  readonly set: Settings
+}
+
+/** What somebody asks for, in the words of the command line. */
+export interface CheapestWords extends CriterionWords, Partial<Overrides> {
+  readonly minimise: string
+  /** Whether to assume nothing, and try every design that costs less than the answer. */
+  readonly exhaustive?: boolean | undefined
+}
+
+/** With more designs, the probability of error that is left for each is below what a double can subtract from 1. */
+const mostDesigns = 1e11
+const mostScenarios = 1000
+
+const noPoints: StudyPoints = {
+  points: [],
+  factors: [],
+  design: { kind: 'full', axes: [], candidates: 0, excluded: 0, skipped: 0, added: 0, repeated: 0 },
+}
+
+/**
+ * Reads a study, or takes a model with its defaults, and decides what is searched.
+ * @throws in one sentence, for what cannot be asked of it
+ */
+export async function readQuestion(given: string, words: CheapestWords): Promise<CheapestQuestion> {
+  return questionOf(await searchedStudy(given), words)
+}
+
+/** See `readQuestion`. */
+export async function questionOf(
+  { name, source: written, library }: Opened,
+  words: CheapestWords,
+): Promise<CheapestQuestion> {
+  const { set = {}, vary = {}, run = {} } = words
+  const source = withOverrides(written, { set, vary, run })
+  const read = await readStudy(name, source, library, () => noPoints)
+  const criterion = criterionOf(read, statesWindow(read), words)
+  const { study } = criterion
+  const { cost, spaces } = withFiles(inputReader(library.readText), () => readSpaces(study, words.minimise, set))
+  if (words.exhaustive === true) for (const space of spaces) space.isOrdered.fill(false)
+  const size = spaces.length * spaces[0]!.size
+  if (size > mostDesigns)
+    throw new Error(
+      `There are ${size.toPrecision(2)} designs; expected at most ${mostDesigns.toExponential()}. Narrow the ranges with --vary, or give them a step.`,
+    )
+  return { ...criterion, set, cost, spaces }
+}
+
+function readSpaces(
+  { source, content, model, fixed }: Study,
+  minimise: string,
+  set: Settings,
+): Pick<CheapestQuestion, 'cost' | 'spaces'> {
+  const root = new Place(source)
+  if (readDesign(root.at('design'), content).kind !== 'full')
+    throw root.at('design').keyError('--minimise searches all combinations of the levels under "vary"; remove "design"')
+  if (content.also !== undefined)
+    throw root
+      .at('also')
+      .keyError('--minimise searches all combinations of the levels under "vary"; move the levels of "also" there')
+  const varied = readAxes(root, content, model, false)
+  const filter = pointFilter(root, content, model, fixed)
+  const skipped = (content.skip ?? []).map((pattern, i) => readValues(root.at('skip', i), pattern, model))
+  const cost = new Cost(minimise, model, content)
+  const present = withDefaults(model.parameters, fixed)
+  const others = new Set(varied)
+  const axes = cost.parameters.flatMap((name) => {
+    const group = varied.find((factors) => factors.some((factor) => factor.name === name))
+    if (group !== undefined)
+      return others.delete(group)
+        ? givenAxis(group.toSorted((a, b) => Number(b.name === name) - Number(a.name === name)))
+        : []
+    const parameter = model.parameters[name]!
+    return parameter.kind === 'integer' && !Object.hasOwn(set, name) ? defaultAxis(name, parameter, present[name]!) : []
+  })
+  if (axes.length === 0)
+    throw new Error(
+      `The cost leaves nothing to search: it depends on ${cost.parameters.join(', ') || 'no parameter'}. Expected an integer parameter that is not under --set, or levels from --vary name=1,2,4.`,
+    )
+  const count = [...others].reduce((product, [factor]) => product * factor!.levels.length, 1)
+  if (count > mostScenarios)
+    throw new Error(
+      `The factors that are not in the cost have ${count} combinations, and each needs a search; expected at most ${mostScenarios}. Hold some with --set.`,
+    )
+  const scenarios = [...others].reduce<Assignment[]>(
+    (rows, factors) =>
+      rows.flatMap((row) =>
+        factors[0]!.levels.map((_, i) => ({
+          ...row,
+          ...Object.fromEntries(factors.map(({ name, levels }) => [name, levels[i]!])),
+        })),
+      ),
+    [{}],
+  )
+  const rules: Rules = {
+    cost,
+    constantsOf: (row) => withDefaults(model.parameters, { ...fixed, ...row }),
+    scopeOf: (row) => filter.scopeOf(row),
+    parametersOf: (row) =>
+      allowed(() => {
+        if (!filter.keeps(row)) return 'The condition under "where" excludes it.'
+        const { values } = resolveParameters(model, filter.given(row))
+        const isSkipped = skipped.some((pattern) =>
+          Object.entries(pattern).every(([name, level]) => values[name] === level),
+        )
+        return isSkipped ? 'It is listed under "skip".' : values
+      }),
+  }
+  return { cost, spaces: scenarios.map((scenario) => new Space(rules, scenario, axes)) }
+}

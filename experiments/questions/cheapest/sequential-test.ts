@@ -1,0 +1,428 @@
+/**
+ * Whether one setting meets an objective. It makes replications until the judge decides, or the budget is used up. Every search tests its
+ * settings here, so that `best`, `limit`, `plan` and the explorer agree on what "meets" means.
+ *
+ * A setting without a steady state meets nothing. Only the parts that the objective names, and those that they call, count for that.
+ * A default run is made longer where it is too short to decide; a stated one never is.
+ */
+import { type Evidence, judge, type Judgement, numberIn, type Range, withSkew } from '../../../analysis/judge.ts'
+import type { RunRecord, RunRemark, RunWindow, TheoryValue } from '../../../analysis/record.ts'
+import { average } from '../../../analysis/statistics/moments.ts'
+import { type PointNote, summarise, type SummaryRow } from '../../../analysis/summary.ts'
+import { defaultWindows } from '../../../models/contract/model/default-window.ts'
+import { resolveParameters } from '../../../models/contract/model/resolve.ts'
+import type { SlowTime } from '../../../models/contract/run-length/slow-times.ts'
+import {
+  isBiased,
+  isShort as isShortFor,
+  replicationsFor,
+  type Need,
+  needOfRun,
+  sufficientWindow,
+} from '../../../models/contract/run-length/sufficient-window.ts'
+import { withExactValues } from '../../study/design/formulas.ts'
+import { type DesignPoint, planSettings, type PlanSettings, type RunSpec, specOf } from '../../study/design/plan.ts'
+import { pointId } from '../../study/design/run-id.ts'
+import { theoryValues } from '../../study/design/theory.ts'
+import { chooseWarmUp } from '../../run/precision/choose-warm-up.ts'
+import { pilotSpecs } from '../../run/precision/pilot-runs.ts'
+import type { PlannedStudy } from '../../study/planned.ts'
+import { type Overload, overloadOf } from './forecast.ts'
+import type { Objective, Values } from './objective.ts'
+
+/** A computation that asks for runs, and receives their records in the same order. */
+export type Steps<T = void> = Generator<readonly RunSpec[], T, readonly RunRecord[]>
+
+/** What is asked of every setting of a search. */
+export interface Criterion {
+  /** How settings are run; its own design points do not count. */
+  readonly study: PlannedStudy
+  /** Whether the warm-up or the horizon was given. */
+  readonly statesWindow: boolean
+  /** Set if a default run is never lengthened. */
+  readonly keepsLength?: true
+  readonly objective: Objective
+  /** Probability that all decisions of the search are right. */
+  readonly confidence: number
+  /** Replications of one setting after which it is left undecided. */
+  readonly atMost: number
+}
+
+/** Estimate of a metric in the objective, with its confidence interval. */
+export interface Figure {
+  readonly metric: string
+  readonly unit: string
+  /** NaN where no run has a value. */
+  readonly estimate: number
+  readonly low: number
+  readonly high: number
+}
+
+/**
+ * `open`: not decided yet; `overloaded`: it has no steady state; `refused`: the model or the study does not allow it; `error`: a run failed;
+ * `undecided`: the allowed replications, or the length of the runs, are not enough.
+ */
+export type Standing = 'open' | 'meets' | 'misses' | 'overloaded' | 'refused' | 'error' | 'undecided'
+
+/** Replications of a design before it is given as the answer: with fewer, a rare bad run is too easily missed. */
+export const fewestForAnswer = 10
+export const defaultAtMost = 1000
+
+/** Replications at the first looks; each later look has 30 % more. */
+const firstLooks = [3, 4, 6, 8, fewestForAnswer]
+
+/** The share of a setting's probability of error that is left before a look, counted from 0. */
+const leftBefore = (look: number): number => 5 / (look + 5)
+
+/** A setting is given up once it seems to need so many times the budget. */
+const hopeless = 20
+/** Events to which a default run is lengthened at most: to let it settle, and to save replications. */
+const longestRun = { settled: 2e6, larger: 5e4 }
+/** Replications that lengthened runs should need. */
+const aimedAt = 20
+
+export class SequentialTest {
+  /** Undefined if it is refused. */
+  readonly point: DesignPoint | undefined
+  readonly overload: Overload | undefined
+  /** In the order of their replications. */
+  readonly runs: RunRecord[] = []
+  verdict: Standing = 'open'
+  /** Why it is refused, overloaded or not decided, the error of its run, or what limits its verdict. */
+  reason: string | undefined
+  /** Replications at the latest look, the estimates then, and what the judge said. */
+  looked: { readonly count: number; readonly values: Values; readonly judgement: Judgement } | undefined
+  #looks = 0
+  #settings: PlanSettings | undefined
+  #notes: readonly PointNote[] = []
+  #theory: readonly TheoryValue[] | undefined
+  readonly #criterion: Criterion
+  readonly #error: number
+
+  /**
+   * @param parameters every parameter of the model, or a sentence that says why the setting cannot be run
+   * @param share of this setting in the probability of error of the search
+   */
+  constructor(criterion: Criterion, parameters: DesignPoint['parameters'] | string, share = 1) {
+    const { study, objective, confidence } = criterion
+    this.#criterion = criterion
+    this.#error = ((1 - confidence) * share) / objective.metrics.length
+    if (typeof parameters === 'string') {
+      this.#decide('refused', parameters)
+      return
+    }
+    this.point = { id: pointId(parameters, study.description.added), parameters }
+    this.overload = overloadOf(study.model, parameters, objective)
+    if (this.overload?.isCertain === true) this.verdict = 'overloaded'
+  }
+
+  /** Whether it is shown not to meet the objective. */
+  get fails(): boolean {
+    return this.verdict === 'misses' || this.verdict === 'overloaded'
+  }
+
+  /** Whether it meets the objective, and has the runs to be an answer. */
+  get isConfirmed(): boolean {
+    const fewest = Math.max(fewestForAnswer, this.#criterion.study.description.replications)
+    return this.verdict === 'meets' && this.looked!.count >= Math.min(fewest, this.#criterion.atMost)
+  }
+
+  /** Whether it has runs, or can get some. */
+  get canRun(): boolean {
+    return this.verdict !== 'refused' && this.verdict !== 'error' && this.overload?.isCertain !== true
+  }
+
+  /** When its runs are measured. */
+  get window(): RunWindow {
+    const { study, statesWindow } = this.#criterion
+    const isDefault = this.#settings === undefined && !statesWindow && this.point !== undefined
+    const { warmUp, horizon, turn }: RunWindow = isDefault
+      ? defaultWindows(study.model, [this.point!.parameters])[0]!
+      : (this.#settings ?? study.description)
+    return { warmUp, horizon, ...(turn !== undefined && { turn }) }
+  }
+
+  /** Makes sure that it has at least so many runs. */
+  *run(count: number): Steps {
+    if (this.canRun) yield* this.sample(count)
+  }
+
+  /** The same even if it is known to be overloaded, for its figures. */
+  *sample(count: number): Steps {
+    const made = this.runs.length
+    if (made >= count || this.point === undefined) return
+    const settings = (this.#settings ??= yield* this.#firstSettings())
+    const records = yield Array.from({ length: count - made }, (_, i) => specOf(settings, this.point!, made + i))
+    for (const record of records) this.runs.push(record)
+    if (made === 0 && this.overload !== undefined && this.#backlog(records[0]!) !== undefined)
+      this.verdict = 'overloaded'
+    const failed = records.find((record) => record.stop === 'error')
+    // A run that was ended early with partial results has filled the memory with waiting jobs.
+    if (failed !== undefined && this.verdict !== 'overloaded')
+      this.#decide(failed.soFar === undefined ? 'error' : 'overloaded', failed.error)
+  }
+
+  /** Takes the next look, with more runs. */
+  *advance(): Steps {
+    const count = firstLooks[this.#looks] ?? Math.round(1.3 * this.looked!.count)
+    // Once it meets the objective, only the replications of the study are missing.
+    const { study, atMost } = this.#criterion
+    const wanted = Math.max(
+      count,
+      this.verdict === 'meets' && count > fewestForAnswer ? study.description.replications : 0,
+    )
+    const left = leftBefore(this.#looks++)
+    // The last look spends all that is left.
+    yield* this.look(wanted, wanted >= atMost ? left : left - leftBefore(this.#looks))
+  }
+
+  /** Takes looks until it is decided, or cannot be. */
+  *decide(): Steps {
+    while (this.verdict === 'open' || (this.verdict === 'meets' && !this.isConfirmed)) yield* this.advance()
+  }
+
+  /**
+   * Judges up to so many replications, and fewer where those decide or the others would not.
+   * @param share of these looks in the probability of error of the setting
+   */
+  *lookUpTo(most: number, share: number): Steps {
+    if (most <= 2 * fewestForAnswer) return yield* this.look(most, share)
+    let count = Math.max(fewestForAnswer, Math.min(most, this.runs.length))
+    for (const isLast of [false, false, true]) {
+      yield* this.look(isLast ? most : count, share / 3)
+      const { wants, needed = Infinity, isBounded = false } = this.looked?.judgement ?? {}
+      if (this.fails || wants !== 'more runs' || (isBounded && needed > 1.5 * most)) return
+      count = Math.min(most, Math.max(2 * count, Math.ceil(1.2 * needed)))
+    }
+  }
+
+  /** Judges so many replications. @param share of this look in the probability of error of the setting */
+  *look(replications: number, share: number): Steps {
+    const { study, atMost } = this.#criterion
+    const wanted = Math.min(atMost, replications)
+    const count = study.description.pairs === undefined ? wanted : wanted + (wanted % 2)
+    // Where the analysis expects an overload, one run can confirm it.
+    if (this.overload !== undefined) yield* this.run(1)
+    if (!this.fails) yield* this.run(count)
+    if (this.fails || !this.canRun) return
+    const runs = this.runs.slice(0, count)
+    const evidence = this.#evidence(runs, 1 - Math.max(1e-15, this.#error * share))
+    const judgement = this.#judge(evidence, count)
+    const { verdict, reason, wants, needed = Infinity } = judgement
+    const values = Object.fromEntries(evidence.map(({ metric, estimate }) => [metric, estimate]))
+    this.looked = { count, values, judgement }
+    const backlogs = runs.flatMap((run) => this.#backlog(run) ?? [])
+    const isMostlyUnsettled = 2 * backlogs.length > count
+    const isEnough = count >= fewestForAnswer
+    if (backlogs.length === count || (isMostlyUnsettled && isEnough)) return this.#decide('overloaded', backlogs[0])
+    if (verdict === 'fails') return this.#decide('misses', reason)
+    if (verdict === 'holds' && !isMostlyUnsettled) return this.#decide('meets', reason)
+    const longer = wants === 'longer runs' ? this.#settledWindow() : isEnough ? this.#largerWindow(needed) : undefined
+    if (longer !== undefined) {
+      this.#settings = { ...this.#settings!, ...longer }
+      this.runs.length = 0
+      return yield* this.look(replications, share)
+    }
+    const missing = evidence.find(({ estimate }) => Number.isNaN(estimate))
+    if (missing !== undefined && isEnough) return this.#decide('undecided', `no run has a value of ${missing.metric}`)
+    const isInVain = wants === 'longer runs' || needed > (judgement.isBounded ? 2 : hopeless) * atMost
+    // It is given up only where that saves many runs.
+    this.#decide(count >= atMost || (isInVain && isEnough && 2 * count <= atMost) ? 'undecided' : 'open', reason)
+  }
+
+  /** Plain means over some of its runs; undefined if most of these end with a backlog. */
+  means(from = 0, to = this.runs.length): Values | undefined {
+    const runs = this.runs.slice(from, to)
+    if (2 * runs.filter((run) => this.#backlog(run) !== undefined).length > runs.length) return undefined
+    return Object.fromEntries(this.#criterion.objective.expression.names.map((name) => [name, meanOf(name, runs)]))
+  }
+
+  /** The estimates from all its runs, with ordinary confidence intervals, or the bound of what no run has seen. */
+  figures(): Figure[] {
+    const seen = this.runs.flatMap((run): RunRecord[] => {
+      const responses = run.stop === 'error' ? run.soFar?.responses : run.responses
+      return responses === undefined ? [] : [{ ...run, responses, stop: 'horizon' }]
+    })
+    return this.#evidence(seen, this.#criterion.confidence).map(({ metric, unit, estimate, low, high, flags }) => {
+      return {
+        metric,
+        unit,
+        estimate,
+        low: numberIn(flags, 'AT-LEAST') ?? low,
+        high: numberIn(flags, 'AT-MOST') ?? high,
+      }
+    })
+  }
+
+  /** What would decide it, as a sentence; empty unless it is left undecided. */
+  get remedy(): string {
+    const { wants, needed } = this.looked?.judgement ?? {}
+    if (this.verdict !== 'undecided' && this.verdict !== 'open') return ''
+    const need = this.#need()
+    if (wants === 'longer runs' && need !== undefined && isBiased(need, this.window)) {
+      const { warmUp, horizon } = sufficientWindow(need)
+      if (this.#followsScript())
+        return `The system takes ${warmUp} s to settle: give it that warm-up, and move its faults and changes of load behind it.`
+      return `Longer runs would decide it: --warm-up ${warmUp}s --horizon ${horizon}s.`
+    }
+    if (wants !== 'more runs' || needed === undefined) return 'Longer runs (--horizon) may decide it.'
+    const others = needed > 1e5 ? 'longer runs (--horizon), or meanwhile rare' : 'longer runs (--horizon)'
+    // The need is itself an estimate, and further looks use up some of the probability of error.
+    return `About ${Number((2 * needed).toPrecision(2))} replications would decide it (--at-most), or ${others}.`
+  }
+
+  /** What limits its verdict, a sentence each. */
+  get caveats(): string[] {
+    const need = this.#anyNeed()
+    const remark = this.runs[0]?.remarks?.find(({ kind }) => kind === 'short')?.text
+    // More replications have made up for a run that is only short in what it measures.
+    const isUnsettled = need !== undefined && isShortFor({ ...need, measure: 0 }, this.window)
+    return [
+      ...(this.verdict === 'meets' && this.reason !== undefined ? [`At the answer, ${this.reason}.`] : []),
+      ...(isUnsettled && remark !== undefined ? [remark] : []),
+    ]
+  }
+
+  #decide(verdict: Standing, reason?: string): void {
+    this.verdict = verdict
+    this.reason = reason === '' ? undefined : reason
+  }
+
+  #judge(evidence: readonly Evidence[], count: number): Judgement {
+    const need = this.#need()
+    const isUnsettled = need !== undefined && isBiased(need, this.window)
+    const { metrics } = this.#criterion.objective
+    const flagged = evidence.map((one, i) => ({
+      ...one,
+      ...(metrics[i]!.proportion !== true && withSkew(one)),
+      flags: isUnsettled ? [...one.flags, 'SHORT'] : one.flags,
+    }))
+    const judgement = judge(this.#criterion.objective, flagged)
+    const needed = need === undefined || isUnsettled ? 0 : replicationsFor(need, this.window)
+    if (judgement.verdict !== 'holds' || count >= needed) return judgement
+    return { verdict: 'undecided', reason: 'the runs are short, and too few for that', wants: 'more runs', needed }
+  }
+
+  /** The summary of some runs. Remarks on other parts, and on the length of the runs, are left out: `#need` tells of that. */
+  #evidence(runs: readonly RunRecord[], confidence: number): Evidence[] {
+    const { study, objective } = this.#criterion
+    const { metrics } = objective
+    const { simultaneous: _, ...description } = study.description
+    const counts = (run: RunRecord, remark: RunRemark): boolean =>
+      remark.kind === 'unrecovered' ||
+      (remark.kind === 'censored' && objective.backlogOf({ ...run, remarks: [remark] }) !== undefined)
+    const own = runs.map((run) => ({ ...run, remarks: run.remarks?.filter((remark) => counts(run, remark)) ?? [] }))
+    const theory = (this.#theory ??= this.#exactValues())
+    const rows = summarise({ ...description, metrics, confidence }, own, theory, this.#notes)
+    return metrics.map(({ name, unit, quantile, best }) => {
+      const row: SummaryRow | undefined = rows.find(({ metric }) => metric === name)
+      const { estimate = NaN, low = NaN, high = NaN, replications = 0, flags = [] } = row ?? {}
+      const mean = meanOf(name, runs)
+      const ends = Math.abs(mean) === Infinity ? { low: mean, high: mean } : possible({ low, high }, name, unit, runs)
+      const closedForm = theory.find(({ metric }) => metric === name)?.value
+      const byFormula = study.model.system === undefined ? undefined : closedForm
+      const known = { metric: name, unit, confidence, replications, flags, closedForm, byFormula, quantile, best }
+      return { ...known, estimate: Number.isNaN(estimate) ? mean : estimate, ...ends }
+    })
+  }
+
+  #exactValues(): TheoryValue[] {
+    const { study, objective } = this.#criterion
+    if (this.point === undefined) return []
+    const { model, description } = study
+    const { control = [] } = description
+    const ofObjective = theoryValues(withExactValues(model, objective.expression.names), [this.point])
+    const ofControls = control.length === 0 ? [] : theoryValues(model, [this.point], control)
+    return [...ofObjective, ...ofControls]
+  }
+
+  /** As a sweep has them at this point, so that they share their runs. */
+  *#firstSettings(): Steps<PlanSettings> {
+    const { study, objective } = this.#criterion
+    const { windows: _, ...ofStudy } = planSettings(study)
+    const settings = { ...ofStudy, ...this.window }
+    if (study.rules.warmUp.rule === 'fixed') return settings
+    const { percentiles: _further, ...declared } = settings
+    const pilots = yield pilotSpecs(declared, [this.point!])
+    const { warmUp, notes } = chooseWarmUp({ metrics: objective.metrics, warmUp: study.rules.warmUp, settings }, pilots)
+    this.#notes = notes
+    return { ...settings, warmUp }
+  }
+
+  /** How long its runs have to be; undefined if nothing is slow, or no length is enough. */
+  #need(): Need | undefined {
+    const need = this.#anyNeed()
+    return need?.settle === Infinity ? undefined : need
+  }
+
+  #anyNeed(): Need | undefined {
+    const { study, objective } = this.#criterion
+    const { laws = {} } = study.model
+    if (this.point === undefined) return undefined
+    const { resolved } = resolveParameters(study.model, this.point.parameters)
+    // A time of a part is called `the queue of web`.
+    const concerning =
+      (times: readonly SlowTime[] = []) =>
+      (): SlowTime[] =>
+        times.filter(({ what }) => objective.feels(what.split(' of ').at(-1)!))
+    const [slow, jobTimes] = [concerning(laws.slow?.(resolved)), concerning(laws.jobTimes?.(resolved))]
+    return needOfRun({ ...laws, slow, jobTimes }, resolved)
+  }
+
+  /** Whether it is about a fault that comes and goes, or a load that does not repeat. Other times of the run would miss that. */
+  #followsScript(): boolean {
+    const { model } = this.#criterion.study
+    const { steadyRate } = model.laws ?? {}
+    return (
+      steadyRate !== undefined && steadyRate(resolveParameters(model, this.point!.parameters).resolved) === undefined
+    )
+  }
+
+  #mayLengthen(): boolean {
+    const { statesWindow, keepsLength = false } = this.#criterion
+    return !statesWindow && !keepsLength && !this.#followsScript()
+  }
+
+  /** A window in which a default run settles, as far as that can be afforded; undefined if the present one is all there is. */
+  #settledWindow(): RunWindow | undefined {
+    const need = this.#need()
+    if (!this.#mayLengthen() || need === undefined) return undefined
+    const { horizon } = this.window
+    const longer = sufficientWindow(need, (horizon * longestRun.settled) / Math.max(1, this.runs[0]!.events))
+    return longer.horizon < 2 * horizon ? undefined : longer
+  }
+
+  /**
+   * A longer window for a default run of few jobs in a steady state. Many such runs would cost more than a few long ones, and their
+   * interval would be narrower than the bias that a share or a mean has in so small a sample.
+   */
+  #largerWindow(needed: number): RunWindow | undefined {
+    const { warmUp, horizon } = this.window
+    const isSystem = this.#criterion.study.model.system !== undefined
+    if (!isSystem || !this.#mayLengthen() || this.runs[0]!.stop !== 'horizon') return undefined
+    const most = Math.min(needed / aimedAt, longestRun.larger / Math.max(1, this.runs[0]!.events))
+    // Powers of two, so that similar settings have the same window.
+    const times = 1 << Math.floor(Math.log2(Math.max(1, most)))
+    return times < 4 ? undefined : { warmUp, horizon: warmUp + times * (horizon - warmUp) }
+  }
+
+  #backlog(run: RunRecord): string | undefined {
+    return this.#criterion.objective.backlogOf(run)
+  }
+}
+
+const valuesOf = (name: string, runs: readonly RunRecord[]): number[] =>
+  runs.map(({ responses }) => responses[name] ?? NaN).filter((value) => !Number.isNaN(value))
+
+function meanOf(name: string, runs: readonly RunRecord[]): number {
+  const values = valuesOf(name, runs)
+  return values.find((value) => !Number.isFinite(value)) ?? (values.length === 0 ? NaN : average(values))
+}
+
+/** The part of an interval in which the metric can lie, as far as its values tell: from 0 on, and shares up to 1. */
+function possible({ low, high }: Range, name: string, unit: string, runs: readonly RunRecord[]): Range {
+  const values = valuesOf(name, runs)
+  const isPositive = values.every((value) => value >= 0)
+  const isShare = isPositive && unit === '1' && values.every((value) => value <= 1)
+  return { low: isPositive ? Math.max(0, low) : low, high: isShare ? Math.min(1, high) : high }
+}

@@ -1,0 +1,110 @@
+import { largest } from '../../../analysis/extremes.ts'
+import { openWindows, type RandomStream, type Schedule, Simulation, streamLabels } from '../../../engine/index.ts'
+import type { ArrivalPattern } from '../../../models/contract/arrivals/arrival-kinds.ts'
+import type { PartFault } from '../../../models/contract/faults/part-faults.ts'
+import { isChanging } from '../../../models/contract/arrivals/population.ts'
+import type { Model } from '../../../models/definition.ts'
+import type { RunSpec } from '../../study/design/plan.ts'
+import { faultsAt } from './faults.ts'
+
+/** A stretch of time, s; `until` is Infinity where it lasts to the end of the run. */
+export interface Window {
+  readonly from: number
+  readonly until: number
+}
+
+/** More load than the run began with: steps, ramps and bursts. */
+export interface Rise {
+  readonly kind: 'rise'
+  readonly parts: readonly [clients: string]
+  /** The peak within the run. */
+  readonly to: number
+  readonly unit: '1/s' | 'clients'
+}
+
+/** A fault or a rise of load, and when it is in effect in one run. */
+export interface Disturbance {
+  readonly cause: PartFault | Rise
+  readonly windows: readonly Window[]
+  /** It comes and goes within its one window: too often to list, or for each copy at other times. */
+  readonly isIntermittent: boolean
+}
+
+/** Windows that are listed one by one. */
+const most = 60
+
+/**
+ * What disturbs one run of a system, in order of time. Random times are those of the run: each comes from a named stream of its own, so it
+ * can be drawn again without the run.
+ */
+export function disturbancesOf(model: Model, spec: RunSpec): Disturbance[] {
+  const { parameters, seed, replication, twinOf, horizon } = spec
+  const newRun = (): Simulation =>
+    new Simulation({ seed: `${seed}/${twinOf ?? replication}`, antithetic: twinOf !== undefined })
+  const intensity = Number(parameters['intensity'] ?? 1)
+  const faults = intensity === 0 ? [] : faultsAt(model, parameters)
+  const labels = streamLabels(faults)
+  const all = [
+    ...faults.map((cause, i) => ({ cause, windows: windowsOfFault(cause, labels[i]!, newRun(), intensity, horizon) })),
+    ...Object.keys(model.system?.parts ?? {}).flatMap((part) => riseOf(part, model, spec, newRun)),
+  ]
+  return all
+    .map(({ cause, windows }): Disturbance => {
+      const listed = windows.length > most ? [{ from: windows[0]!.from, until: Infinity }] : windows
+      return {
+        cause,
+        windows: listed
+          .filter(({ from }) => from < horizon)
+          .map(({ from, until }) => ({ from, until: until < horizon ? until : Infinity })),
+        isIntermittent: windows.length > most || cause.kind === 'churn',
+      }
+    })
+    .filter(({ windows }) => windows.length > 0)
+    .toSorted((a, b) => a.windows[0]!.from - b.windows[0]!.from)
+}
+
+function windowsOfFault(fault: PartFault, label: string, sim: Simulation, intensity: number, end: number): Window[] {
+  const { at = 0 } = fault
+  if (fault.kind === 'churn') return [{ from: at, until: at + (fault.for ?? Infinity) }]
+  const windows: { from: number; until: number }[] = []
+  const effect = {
+    begin: () => void (windows.push({ from: sim.now, until: Infinity }) > most && sim.stop()),
+    end: () => void (windows.at(-1)!.until = sim.now),
+  }
+  openWindows(sim, effect, fault, { at, intensity, stream: sim.stream(`faults.${label}`) })
+  sim.run(end)
+  return windows
+}
+
+function riseOf(part: string, model: Model, { parameters, horizon }: RunSpec, newRun: () => Simulation) {
+  const resolved = (name: string): unknown =>
+    model.parameters[`${part}.${name}`]?.resolve(parameters[`${part}.${name}`]!)
+  const [number, rate] = [resolved('number'), resolved('rate') as Partial<ArrivalPattern> | undefined]
+  const schedule = isChanging(number) ? number.clients : rate?.rates
+  // The rate of a log is never even.
+  if (schedule === undefined || (rate?.end ?? Infinity) < Infinity) return []
+  const changes = changesOf(schedule, horizon, rate?.isDrawn ? newRun().stream(`${part}.arrivals.bursts`) : undefined)
+  const first = changes[0]![1]
+  const windows: { from: number; until: number }[] = []
+  for (const [time, level] of changes) {
+    const isRaised = windows.at(-1)?.until === Infinity
+    if (level > first && !isRaised) windows.push({ from: time, until: Infinity })
+    else if (level <= first && isRaised) windows.at(-1)!.until = time
+  }
+  const to = largest(changes.map(([, level]) => level)) * Number(parameters[`${part}.pace`] ?? 1)
+  const cause: Rise = { kind: 'rise', parts: [part], to, unit: isChanging(number) ? 'clients' : '1/s' }
+  return [{ cause, windows }]
+}
+
+/** The levels of a run, each with its start. @param turns draws how long each lasts, where the schedule has only the means */
+function changesOf({ changes, period }: Schedule, horizon: number, turns?: RandomStream): [number, number][] {
+  const found: [number, number][] = []
+  let time = 0
+  for (let i = 0; time < horizon && i <= changes.length * (most + 1); i++) {
+    const [from, level] = changes[i % changes.length]!
+    found.push([time, level])
+    const length = (changes[(i % changes.length) + 1]?.[0] ?? period) - from
+    time += turns?.exponential(length) ?? length
+  }
+  return found
+}

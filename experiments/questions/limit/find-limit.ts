@@ -1,0 +1,225 @@
+/**
+ * How far one parameter can go while an objective holds. The smallest whole number, such as the fewest servers, is the cheapest design
+ * with that number as its cost, and is found as `best --minimise` finds it. Any other limit is a boundary.
+ */
+import { timesPattern } from '../../../models/contract/arrivals/arrival-pattern.ts'
+import { defaultAxis } from '../cheapest/axis.ts'
+import { type BoundaryQuestion, findBoundary, type Probe } from '../cheapest/boundary.ts'
+import { runSteps } from '../cheapest/find-cheapest.ts'
+import { allowed, criterionOf, type CriterionWords, questionAbout } from '../cheapest/question.ts'
+import { Search } from '../cheapest/search.ts'
+import { type Criterion, fewestForAnswer, type Steps } from '../cheapest/sequential-test.ts'
+import type { Assignment } from '../../study/design.ts'
+import type { SingleRunStudy } from '../../study/single-run.ts'
+import type { StudyOptions } from '../../run/sweep/run-study.ts'
+import { changesNothing, otherLimits } from './other-limits.ts'
+
+export interface LimitQuestion extends CriterionWords {
+  /** Name of the parameter: a real, an integer, or a pattern of arrivals, of which a factor is searched. */
+  readonly vary: string
+  /** Whether the objective holds above the limit and not below it, as for a number of servers. */
+  readonly smallest: boolean
+  /** Smallest step of the bisection, relative to the limit. */
+  readonly precision: number
+}
+
+/** Where the objective ends to hold: a value of the parameter, or a factor of its pattern of arrivals. */
+export interface Limit {
+  /** `none`: the objective is shown to hold, or to fail, wherever it was tried. */
+  readonly verdict: 'found' | 'undecided' | 'none'
+  /** The estimate; NaN without one. */
+  readonly mean: number
+  /** Its distance to the farther of `holdsAt` and `failsAt`; of a whole number, to the farthest that is undecided. */
+  readonly halfWidth: number
+  /** The values next to the limit that are shown to meet the objective, and to miss it. */
+  readonly holdsAt?: number
+  readonly failsAt?: number
+  /** The tolerance around each threshold, or `none`. */
+  readonly within: string
+  /** For each of the first replications, ten at most, the farthest value tried at which its own run meets the objective. */
+  readonly each: readonly (number | undefined)[]
+  /** Of the value that is shown to hold, or else of the one with most. */
+  readonly replications: number
+  readonly runs: number
+  /** Why it is undecided and what would decide it, and whatever else limits the answer; a sentence each. */
+  readonly doubts: readonly string[]
+  /** Present if no value meets the objective: the known bottlenecks, one sentence each. */
+  readonly limitedBy?: readonly string[]
+  /** The values that count, from the side that holds to the side that fails. */
+  readonly probes: readonly Probe[]
+}
+
+/** How a search is run, followed and bounded. */
+export interface LimitOptions
+  extends Omit<StudyOptions, 'sampler'>, Partial<Pick<BoundaryQuestion, 'onProbe' | 'isLast' | 'events'>> {}
+
+/** Events of a round of the bisection, unless `atMost` is given: a few minutes. */
+export const eventsOfRound = 1e9
+/** Events of a run beyond which a load that holds is not doubled again. */
+export const eventsOfRun = 2e7
+/** Events of a run below which a load is not halved again. */
+const fewestEvents = 10
+/** Steps without effect on a failing objective after which the search gives up. */
+const mostInVain = 3
+/** The same for an objective that holds. */
+const mostWithoutEffect = 12
+
+/** @throws when the objective cannot be used, a run fails, or the signal has stopped the search */
+export async function findLimit(study: SingleRunStudy, question: LimitQuestion, options: LimitOptions): Promise<Limit> {
+  const isWhole = study.model.parameters[question.vary]!.kind === 'integer'
+  // The interval of a real limit is that of the threshold itself.
+  const within = question.within ?? (isWhole ? undefined : 'none')
+  const criterion = criterionOf(study, study.statesWindow, { ...question, within })
+  const steps =
+    isWhole && question.smallest ? fewest(study, criterion, question) : bisected(study, criterion, question, options)
+  const { results, total: runs } = await runSteps(criterion, [steps], options)
+  options.signal?.throwIfAborted()
+  const { isDecided, mean, good, bad, probes } = results[0]!
+  const open = probes.filter(({ test }) => test.verdict === 'open' || test.verdict === 'undecided')
+  const isNowhere = Number.isNaN(mean) && (probes[0]?.test.fails === true || probes.at(-1)?.test.verdict === 'meets')
+  const ends = isWhole ? [good, ...open] : [good, bad]
+  const { objective } = criterion
+  const meetsIn = ({ test }: Probe, i: number): boolean =>
+    i < test.runs.length && objective.excessOf(test.means(i, i + 1)) <= 0
+  const doubts = [
+    ...(isDecided || isNowhere ? [] : whyUndecided(open, good !== undefined, bad !== undefined)),
+    ...(good?.test.caveats ?? []),
+    ...(good?.test.runs[0]?.remarks ?? [])
+      .filter(({ kind, subject }) => kind === 'censored' && !objective.concerns(subject))
+      .slice(0, 1)
+      .map(({ subject }) => `At that value ${subject} does not keep up, which the objective does not ask for.`),
+  ]
+  return {
+    verdict: isDecided ? 'found' : isNowhere ? 'none' : 'undecided',
+    mean,
+    halfWidth: ends.reduce((most, end) => Math.max(most, Math.abs((end?.value ?? NaN) - mean)), 0),
+    ...(good && { holdsAt: good.value }),
+    ...(bad && { failsAt: bad.value }),
+    within: objective.within,
+    each: Array.from({ length: Math.min(fewestForAnswer, study.description.replications) }, (_, i) =>
+      Number.isNaN(mean) ? undefined : probes.findLast((probe) => meetsIn(probe, i))?.value,
+    ),
+    replications: good?.test.runs.length ?? probes.reduce((most, { test }) => Math.max(most, test.runs.length), 0),
+    runs,
+    doubts,
+    ...(isNowhere && good === undefined && { limitedBy: otherLimits(study.model, probes[0]!.test, objective) }),
+    probes,
+  }
+}
+
+/**
+ * The first of some changes with which a setting meets an objective, given that the later ones then do too.
+ * @returns its index, and whether that is shown or only estimated; undefined if none seems to
+ * @throws when the objective cannot be used, or the signal has stopped the search
+ */
+export async function findFirst(
+  study: SingleRunStudy,
+  changes: readonly Assignment[],
+  words: CriterionWords,
+  options: LimitOptions & { readonly events: number },
+): Promise<{ index: number; isShown: boolean } | undefined> {
+  const criterion = criterionOf(study, study.statesWindow, words)
+  const all = changes.map((change) => allowed(() => study.at(change).values))
+  const start = all.findLastIndex((values) => typeof values === 'object') + 1
+  if (start === 0) return undefined
+  const steps = findBoundary({
+    ...criterion,
+    start,
+    holdsAbove: true,
+    isWhole: true,
+    parametersAt: (number) => all[number - 1] ?? 'There is no such change.',
+    precision: 0,
+    replications: study.description.replications,
+    events: options.events,
+    isLast: ({ value, holds }) => value === start && !holds,
+  })
+  const { results } = await runSteps(criterion, [steps], options)
+  options.signal?.throwIfAborted()
+  const { good, probes } = results[0]!
+  const first = good ?? probes.findLast((_, i) => probes.slice(0, i + 1).every(({ holds }) => holds))
+  return first && { index: first.value - 1, isShown: good !== undefined }
+}
+
+function whyUndecided(open: readonly Probe[], hasGood: boolean, hasBad: boolean): string[] {
+  const side = hasGood && hasBad ? open : open.filter(({ holds }) => holds !== hasGood)
+  const needs = ({ test }: Probe): number => test.looked?.judgement.needed ?? Number.MAX_VALUE
+  const [easiest] = (side.length > 0 ? side : open).toSorted((a, b) => needs(a) - needs(b))
+  const what =
+    hasGood && hasBad
+      ? 'Values next to the limit are undecided'
+      : `No value is shown to ${hasGood ? 'miss' : 'meet'} the objective`
+  return [easiest === undefined ? `${what}.` : `${what}: ${easiest.test.reason}. ${easiest.test.remedy}`]
+}
+
+interface Found {
+  readonly isDecided: boolean
+  readonly mean: number
+  readonly good: Probe | undefined
+  readonly bad: Probe | undefined
+  readonly probes: readonly Probe[]
+}
+
+function* fewest(study: SingleRunStudy, criterion: Criterion, { vary }: LimitQuestion): Steps<Found> {
+  const axis = defaultAxis(vary, study.model.parameters[vary]!, study.values[vary]!)
+  const question = questionAbout(study, criterion, vary, [axis])
+  const search = new Search(question, question.spaces[0]!)
+  yield* search.run()
+  const { answer, evidence, leftOpen } = search
+  const failed = leftOpen.find(({ verdict }) => verdict === 'error')
+  if (failed !== undefined) throw new Error(failed.reason)
+  const probes = search.trials
+    .filter((trial) => trial === answer || trial.fails || leftOpen.includes(trial))
+    .map((test) => ({ value: test.cost, test, holds: test === answer || evidence.excess(test) <= 0 }))
+    .sort((a, b) => b.value - a.value)
+  const good = probes.find(({ test }) => test === answer)
+  const bad = probes.find(({ test, value }) => test.fails && value < (answer?.cost ?? Infinity))
+  return { isDecided: search.isSettled, mean: answer?.cost ?? NaN, good, bad, probes }
+}
+
+function* bisected(
+  study: SingleRunStudy,
+  criterion: Criterion,
+  { vary, smallest, precision, atMost }: LimitQuestion,
+  { onProbe, isLast, events = atMost === undefined ? eventsOfRound : Infinity }: LimitOptions,
+): Steps<Found> {
+  const { model, description } = study
+  const given = study.values[vary]!
+  const start = typeof given === 'string' ? 1 : Number(given)
+  const changeAt = (value: number): Assignment => ({
+    [vary]: typeof given === 'string' ? timesPattern(value, given) : value,
+  })
+  const isInVain = (probes: readonly Probe[]): boolean =>
+    probes.length > mostInVain &&
+    probes.every(
+      ({ holds, test }, i) =>
+        !holds && test.fails && (i === 0 || changesNothing(model, probes[0]!.test, test, criterion.objective)),
+    )
+  /** A run that ends with a backlog elsewhere gets slower with every doubling. */
+  const isIdle = (probes: readonly Probe[]): boolean => {
+    const isJammed = probes.at(-1)!.test.runs[0]?.remarks?.some(({ kind }) => kind === 'censored') === true
+    const steps = isJammed ? mostInVain : mostWithoutEffect
+    const last = probes.slice(-steps - 1)
+    const [first, ...others] = last.map(({ test }) => criterion.objective.excessOf(test.means()))
+    const isSame = (excess: number): boolean => Math.abs(excess - first!) <= (isJammed ? 0.05 : 0)
+    return last.length > steps && last.every(({ test }) => test.verdict === 'meets') && others.every(isSame)
+  }
+  const { estimate: mean, ...found } = yield* findBoundary({
+    ...criterion,
+    start,
+    holdsAbove: smallest,
+    isWhole: model.parameters[vary]!.kind === 'integer',
+    parametersAt: (value) => allowed(() => study.at(changeAt(value)).values),
+    precision,
+    replications: description.replications,
+    events,
+    onProbe,
+    isLast: (probe, before) =>
+      isLast?.(probe, before) === true ||
+      // So few requests show nothing.
+      (!smallest && probe.value < start && (probe.test.runs[0]?.events ?? Infinity) < fewestEvents) ||
+      (probe.holds && (probe.test.runs[0]?.events ?? 0) > eventsOfRun && probe.test.verdict === 'meets') ||
+      isIdle([...before, probe]) ||
+      isInVain([...before, probe].slice(-mostInVain - 1)),
+  })
+  return { ...found, mean }
+}

@@ -1,0 +1,51 @@
+import { resolveParameters } from '../../../models/contract/model/resolve.ts'
+import { timesPattern } from '../../../models/contract/arrivals/arrival-pattern.ts'
+import { isSizedByCopies } from '../../../models/systems/parts/system-parts.ts'
+import type { Scenario } from './scenario.ts'
+import type { PartLimit, Sizes } from './plan-answer.ts'
+
+/** Highest multiple of the planned load at which a saturating part is reported. */
+const most = 100
+
+/**
+ * The parts in the order in which a growing load saturates them, assuming unlimited capacity upstream, by the traffic equations.
+ * @param sizes those that differ from the present ones
+ */
+export function limitsOf({ usual, kinds, clients, load }: Scenario, sizes: Sizes = {}): PartLimit[] {
+  // The equations below scale all clients alike.
+  if (clients.some((name) => !load.of.includes(name))) return []
+  const { model, values } = usual.at(sizes)
+  const times = most * Math.max(1, load.by)
+  const rates = clients.flatMap((name) => {
+    const rate = values[`${name}.rate`]
+    const hasRate = typeof rate === 'number' || (typeof rate === 'string' && rate !== 'none')
+    return hasRate ? [[`${name}.rate`, timesPattern(times, rate)]] : []
+  })
+  if (rates.length === 0) return []
+  const { resolved } = resolveParameters(model, {
+    ...values,
+    ...('faults' in values && { faults: 'none' }),
+    ...Object.fromEntries(rates),
+  })
+  return model.overloads!(resolved, load.until)
+    .map(({ part, comes, does, needs, places }) => {
+      const kind = kinds.get(model.system!.parts[part]!.part)!
+      const ofEach = `${part}.${kind.places}`
+      // Of a part whose copies another one adds, these are what it needs more of.
+      const others = places.startsWith(`${part}.`) ? values[`${part}.copies`] : values[ofEach]
+      const held = (needs * (isSizedByCopies({ kind }) ? 1 : Number(others ?? 1))) / comes
+      return { part, fullAt: (times * does) / comes, comes: comes / times, does, held, places: does * held }
+    })
+    .toSorted((a, b) => a.fullAt - b.fullAt)
+}
+
+/**
+ * Time from the begin of a load until a part is full, s: servers that are busy without limit come to their new mean exponentially.
+ * @param by how many times the usual load it is
+ * @source Transient M/M/infinity: Gross and Harris, Fundamentals of Queueing Theory (1998), section 2.6
+ */
+export function timeToFill({ fullAt, places, held }: PartLimit, by: number): number {
+  const usual = places / fullAt
+  if (usual >= places) return 0
+  return held * Math.log((by * usual - usual) / (by * usual - places))
+}

@@ -1,0 +1,120 @@
+import { largest, smallest } from '../../../analysis/extremes.ts'
+import type { PartFault } from '../../../models/contract/faults/part-faults.ts'
+import type { Window } from '../../../models/contract/run-length/sufficient-window.ts'
+import type { AskedLoad } from './load-option.ts'
+
+/** When a load comes, and what else happens. */
+export interface Load {
+  /** Each with the time that it really lasts: see `lastingLonger`. */
+  readonly faults: readonly PartFault[]
+  /** From when until when it lasts, s: the objective is measured over this time. */
+  readonly at: number
+  readonly until: number
+  /** Peak load as a multiple of the usual one. */
+  readonly by: number
+  /** The clients that have that peak. */
+  readonly of: readonly string[]
+  /** Whether it is over some time, and all is as usual again. */
+  readonly ends: boolean
+  /** Whether it is there all the time. It is then no fault, and not among `faults`. */
+  readonly isPermanent: boolean
+}
+
+/** What the load is made of. */
+interface Given {
+  readonly load?: AskedLoad | undefined
+  /** How long it lasts, s. */
+  readonly lasts?: number | undefined
+  readonly clients: readonly string[]
+  /** When the runs of the study are measured, s. */
+  readonly window: Window
+  /** As far as the study or an option says that. */
+  readonly stated: Partial<Window>
+  /** Requests per second without the extra load; undefined for closed-loop clients. */
+  readonly usualRate: number | undefined
+}
+
+/**
+ * The load that is asked for, in place of the one among some faults; without one it is that of these faults, or the usual one.
+ * @throws when a rate, or how long it lasts, says nothing here
+ */
+export function loadOfFaults(faults: readonly PartFault[], given: Given): Load {
+  const { load, lasts, clients, window, usualRate } = given
+  const there = faults.filter(({ kind }) => kind === 'load')
+  const others = faults.filter(({ kind }) => kind !== 'load')
+  if (load === undefined) {
+    if (lasts === undefined)
+      return {
+        faults,
+        ...timeOf(there, given),
+        ...highestOf(there, clients),
+        ends: there.length > 0 && there.every(endsOnce),
+        isPermanent: there.length === 0,
+      }
+    if (there.length !== 1)
+      throw new Error(`--for sets the duration of one load, but the study has ${there.length}: give --load too.`)
+    const [one] = there as [PartFault]
+    const at = one.at ?? 0
+    const lasting = [...others, { ...one, for: lasts } as PartFault]
+    return { faults: lasting, at, until: at + lasts, ...highestOf(there, clients), ends: true, isPermanent: false }
+  }
+  if ('rate' in load && usualRate === undefined)
+    throw new Error('--load: closed-loop clients have no fixed rate: give a factor, such as 3x.')
+  const by = 'by' in load ? load.by : load.rate / usualRate!
+  const before = there.length === 0 ? undefined : timeOf(there, given)
+  const time = lasts ?? (before === undefined ? undefined : before.until - before.at)
+  if (time === undefined)
+    return { faults, at: window.warmUp, until: window.horizon, by, of: clients, ends: false, isPermanent: true }
+  const at = before?.at ?? window.warmUp
+  const asked: PartFault = { kind: 'load', parts: clients, by, at, for: time }
+  return { faults: [...others, asked], at, until: at + time, by, of: clients, ends: true, isPermanent: false }
+}
+
+/** From the first to the last moment of some loads. One that is drawn, comes again or never ends is measured for as long as a run is. */
+function timeOf(loads: readonly PartFault[], { window, stated }: Given): { at: number; until: number } {
+  const { warmUp, horizon } = window
+  const late = loads.find(({ at = 0 }) => at >= (stated.horizon ?? Infinity))
+  if (late !== undefined)
+    throw new Error(
+      `The load of the study begins at ${late.at} s, and its runs end at ${horizon} s. Give a longer --horizon.`,
+    )
+  const spans = loads.map((fault) => {
+    const { at = 0, for: lasts } = fault
+    const from = Math.max(at, warmUp)
+    return endsOnce(fault) ? [at, at + Number(lasts)] : [from, from + horizon - warmUp]
+  })
+  const at = Math.max(stated.warmUp ?? 0, smallest(spans.map(([from]) => from!)))
+  const until = Math.min(stated.horizon ?? Infinity, largest(spans.map(([, to]) => to!)))
+  return spans.length > 0 && until > at ? { at, until } : { at: warmUp, until: horizon }
+}
+
+/** The same faults, of which those that come once last so many times as long, as the `intensity` of a system makes them. */
+export function lastingLonger(faults: readonly PartFault[], times: number): PartFault[] {
+  return faults.map((fault) =>
+    fault.kind !== 'churn' && endsOnce(fault) ? { ...fault, for: times * Number(fault.for) } : fault,
+  )
+}
+
+function highestOf(loads: readonly PartFault[], clients: readonly string[]): Pick<Load, 'by' | 'of'> {
+  const struck = [...new Set([...clients, ...loads.flatMap(({ parts }) => parts)])]
+  const peaks = struck.map((name) => peakOf(loads, name))
+  const by = largest(peaks)
+  return { by, of: by === 1 ? clients : struck.filter((_, i) => peaks[i] === by) }
+}
+
+const endsOnce = (fault: PartFault): boolean =>
+  typeof fault.for === 'number' && !('every' in fault && fault.every !== undefined)
+
+/** How many times their usual load some clients send when most of their faults last at a time. */
+export function peakOf(faults: readonly PartFault[], clients: string): number {
+  const loads = faults.filter(({ kind, parts }) => kind === 'load' && parts.includes(clients))
+  const lastAt = (time: number): PartFault[] =>
+    loads.filter(({ at = 0, ...rest }) => {
+      const lasts = 'for' in rest && typeof rest.for === 'number' ? rest.for : Infinity
+      return at <= time && time < at + lasts
+    })
+  const products = loads.map(({ at = 0 }) =>
+    lastAt(at).reduce((product, fault) => product * ('by' in fault ? Number(fault.by) : 1), 1),
+  )
+  return largest([1, ...products])
+}

@@ -1,0 +1,120 @@
+import { groupBy } from '../../../analysis/group-by.ts'
+import { flowGraph, sharesJobs } from '../../../models/systems/capacity/flow.ts'
+import { isPulled } from '../../../models/systems/parts/pulled-queues.ts'
+import { isSizedByCopies, partsOf } from '../../../models/systems/parts/system-parts.ts'
+import { resolveParameters } from '../../../models/contract/model/resolve.ts'
+import { allowed } from '../cheapest/question.ts'
+import { parseExpression } from '../../study/expression/expression.ts'
+import type { Assignment as Values } from '../../study/design.ts'
+import type { Scenario } from './scenario.ts'
+import type { Sizes } from './plan-answer.ts'
+
+/** A number that says how much a part can do at a time: its servers, connections or copies. */
+export interface Size {
+  readonly part: string
+  /** `postgres.servers`. */
+  readonly parameter: string
+  /** What one more costs. */
+  readonly price: number
+  /** Whether that price was given. */
+  readonly isPriced: boolean
+  /** Whether the study derives it from another size, so that it is not searched. */
+  readonly isDerived: boolean
+  /** Present where another part adds and removes copies: the parameter for how many at most, which has to be as large. */
+  readonly atMost?: string
+  /** Other parameters that have to be as large, with their present values: the partitions of a queue for its consumers. */
+  readonly boundedBy?: Readonly<Record<string, number>>
+}
+
+/**
+ * The sizes of a system that can be raised.
+ * @param prices of one more, by parameter; one without a price costs as much as it adds places
+ * @throws for a price of something else
+ */
+export function sizesOf({ study, kinds, setting }: Scenario, prices: Sizes = {}): Size[] {
+  const { values } = setting
+  const { resolved } = resolveParameters(study.model, values)
+  const graph = flowGraph(partsOf(study.model.system!, kinds), resolved)
+  const sizes = [...graph].flatMap(([part, node]): Omit<Size, 'isPriced' | 'isDerived'>[] => {
+    const { given, kind, scaling, flow } = node
+    const { places } = kind
+    if (places === undefined || isPulled(node, resolved)) return []
+    const bounds = Object.entries(flow.boundedBy ?? {}).map(([key, value]) => [`${part}.${key}`, value] as const)
+    const servers = { part, parameter: `${part}.${places}`, boundedBy: Object.fromEntries(bounds) }
+    const many = { part, parameter: scaling?.least ?? `${part}.copies`, ...(scaling && { atMost: scaling.most }) }
+    if (isSizedByCopies(node) && flow.places === undefined) return []
+    if (flow.tightest !== undefined && given.copies === undefined)
+      throw new Error(
+        `plan sizes ${part} by its copies, and it has none. Give it copies: 1, and call it through a balancer.`,
+      )
+    if (isSizedByCopies(node)) return [{ ...many, price: prices[many.parameter] ?? 1 }]
+    const count = Number(values[many.parameter] ?? 1)
+    const each = Number(values[servers.parameter])
+    if (!Number.isFinite(each)) return []
+    const isRaised = given.copies !== undefined && count > 0 && sharesJobs(graph, resolved, part)
+    const all = [{ ...servers, adds: Math.max(1, count) }, ...(isRaised ? [{ ...many, adds: each }] : [])]
+    return all.map(({ adds, ...size }) => ({ ...size, price: prices[size.parameter] ?? adds }))
+  })
+  const names = sizes.map(({ parameter }) => parameter)
+  const unknown = Object.keys(prices).find((name) => !names.includes(name))
+  if (unknown !== undefined)
+    throw new Error(
+      `--price ${unknown}: expected one of the sizes of the system: ${names.join(', ') || 'it has none'}.`,
+    )
+  const grown = (study.content.derive === undefined ? [] : names).map((name) => ({
+    name,
+    doubled: allowed(() => setting.at({ [name]: 2 * Number(values[name]) }).values),
+  }))
+  const follows = (size: string): boolean =>
+    grown.some(({ name, doubled }) => name !== size && typeof doubled === 'object' && doubled[size] !== values[size])
+  return sizes.map((size) => ({ ...size, isPriced: size.parameter in prices, isDerived: follows(size.parameter) }))
+}
+
+/** Sizes with as many copies at most as there have to be at least, and with their bounds raised as far as they need. */
+export function withMost(sizes: readonly Size[], base: Values, chosen: Sizes): Sizes {
+  const most = sizes.flatMap(({ parameter, atMost }) => {
+    const least = chosen[parameter] ?? 0
+    return atMost !== undefined && least > (chosen[atMost] ?? Number(base[atMost])) ? [[atMost, least] as const] : []
+  })
+  const all: Record<string, number> = { ...chosen, ...Object.fromEntries(most) }
+  for (const { parameter, boundedBy = {} } of sizes)
+    for (const [bound, now] of Object.entries(boundedBy)) {
+      if ((chosen[parameter] ?? 0) > now) all[bound] = chosen[parameter]!
+      else delete all[bound]
+    }
+  return all
+}
+
+/** What sizes cost beyond those that there are, as an expression. A part without a price costs the slots that it gains over all its copies. */
+export function costText(sizes: readonly Size[], base: Values): string {
+  const ofParts = [...groupBy(sizes, ({ part }) => part)].flatMap(([part, own]) =>
+    own.length > 1 && !own.some(({ isPriced }) => isPriced)
+      ? `(${own.map(({ parameter }) => parameter).join(' * ')} - ${placesOf(sizes, base, part)})`
+      : own.map(({ parameter, price }) => `${price} * (${parameter} - ${base[parameter]})`),
+  )
+  return ofParts.join(' + ')
+}
+
+export function costOf(sizes: readonly Size[], base: Values, chosen: Sizes): number {
+  const names = sizes.map(({ parameter }) => parameter)
+  return sizes.length === 0 ? 0 : Number(parseExpression(costText(sizes, base), names).evaluate({ ...base, ...chosen }))
+}
+
+/** Places of a part, over all its copies. */
+export function placesOf(sizes: readonly Size[], values: Values, part: string): number {
+  return sizes.reduce((all, size) => (size.part === part ? all * Number(values[size.parameter]) : all), 1)
+}
+
+/** The ways to give a part at least this capacity by changing a single size, cheapest first. */
+export function waysTo(sizes: readonly Size[], values: Values, part: string, places: number): Sizes[] {
+  const own = sizes.filter((size) => size.part === part)
+  const now = placesOf(sizes, values, part)
+  return own
+    .map(({ parameter, price }) => {
+      const value = Number(values[parameter])
+      const needed = Math.max(value, Math.ceil((places * value) / now - 1e-9))
+      return { parameter, needed, cost: (needed - value) * price }
+    })
+    .toSorted((a, b) => a.cost - b.cost)
+    .map(({ parameter, needed }) => ({ [parameter]: needed }))
+}

@@ -1,0 +1,112 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { pathToFileURL } from 'node:url'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { meanWait } from '../../../models/queueing/mmc/theory.ts'
+import { compiledRoot } from '../../package-root.ts'
+import type * as serial from '../../run/executor/serial.ts'
+import type * as planning from './plan.ts'
+import type * as scenarios from './scenario.ts'
+
+// A system is a program itself, which gets the compiled engine: so has to be who runs it.
+const compiled = async <T>(path: string): Promise<T> =>
+  (await import(/* @vite-ignore */ pathToFileURL(join(compiledRoot, 'experiments', path)).href)) as T
+
+let folder: string
+beforeAll(() => void (folder = mkdtempSync(join(tmpdir(), 'plan-'))))
+afterAll(() => rmSync(folder, { recursive: true }))
+
+async function planOf(
+  system: string,
+  options: Omit<planning.PlanOptions, 'executor'> & scenarios.ScenarioOptions,
+): Promise<planning.Plan> {
+  const file = join(folder, 'study.yaml')
+  writeFileSync(file, `title: A test\nrun: { warmUp: 10s, horizon: 310s }\nsystem:\n${system}`)
+  const [{ plan }, { scenarioOf }, { serialExecutor }] = await Promise.all([
+    compiled<typeof planning>('questions/plan/plan.js'),
+    compiled<typeof scenarios>('questions/plan/scenario.js'),
+    compiled<typeof serial>('run/executor/serial.js'),
+  ])
+  return plan(await scenarioOf(file, options), { ...options, executor: serialExecutor() })
+}
+
+const counter = (servers: number): string => `
+  clients: { part: open-clients, rate: 10/s, calls: desk }
+  desk: { part: station, servers: ${servers}, work: exponential(100ms) }
+`
+
+describe('a plan', () => {
+  it('has as many servers as the formula of Erlang asks for', async () => {
+    const objective = 0.115
+    const { enough, limits } = await planOf(counter(2), {
+      load: { by: 3 },
+      until: `clients.meanLatency <= ${objective}`,
+    })
+    const latency = (servers: number): number =>
+      0.1 + (meanWait({ arrivalRate: 30, serviceRate: 10, servers }) ?? Infinity)
+    const needed = [4, 5, 6, 7].find((servers) => latency(servers) <= objective)
+    expect(enough[0]!.sizes).toEqual({ 'desk.servers': needed })
+    // Two servers do 20/s, twice the usual load.
+    expect(limits).toMatchObject([{ part: 'desk', fullAt: expect.closeTo(2, 6), does: 20 }])
+  })
+
+  it('says that no size is enough where the work alone takes too long', async () => {
+    const { ample, enough } = await planOf(counter(2), { until: 'clients.meanLatency <= 50ms' })
+    expect(enough).toEqual([])
+    expect(ample!.test.figures()[0]!.estimate).toBeCloseTo(0.1, 2)
+  })
+
+  it.each(['partitions: 2, consumers: 2', 'partitions: 2, consumers: 3'])(
+    'raises the partitions of a queue together with its consumers, from %s',
+    async (sizes) => {
+      const { enough } = await planOf(
+        `
+  clients: { part: open-clients, rate: 3.5/s, calls: topic }
+  topic: { part: queue, ${sizes}, calls: worker }
+  worker: { part: station, servers: unlimited, work: 1s }
+`,
+        { until: 'topic.meanWait <= 2s' },
+      )
+      // M/D/1 in each partition: a wait of 3.5 s with four, and 1.17 s with five.
+      expect(enough[0]!.sizes).toEqual({ 'topic.consumers': 5, 'topic.partitions': 5 })
+    },
+  )
+
+  it('leaves no queue to grow that the objective does not notice', async () => {
+    // Three consumers do as much as comes, and their queue grows like that of a random walk.
+    const { enough } = await planOf(
+      `
+  clients: { part: open-clients, rate: 20/s, calls: mails }
+  mails: { part: queue, consumers: 2, calls: smtp }
+  smtp: { part: station, servers: 10, work: exponential(150ms) }
+`,
+      { until: 'clients.success >= 99%', replications: 2 },
+    )
+    expect(enough[0]!.sizes).toEqual({ 'mails.consumers': 4 })
+  })
+
+  it('says that an objective fails because of faults, not of sizes', async () => {
+    const { enough, failsByFaults } = await planOf(
+      `${counter(4)}faults: [{ kind: crash, part: desk, at: 100s, for: 30s }]\n`,
+      {
+        until: 'clients.success >= 99%',
+        replications: 2,
+      },
+    )
+    expect([enough, failsByFaults]).toEqual([[], true])
+  })
+
+  it('draws success over time where several parts have to be larger', async () => {
+    const { enough, chart } = await planOf(
+      `
+  clients: { part: open-clients, rate: 10/s, calls: desk }
+  desk: { part: station, work: exponential(150ms), calls: till }
+  till: { part: station, work: exponential(150ms) }
+`,
+      { until: 'clients.meanLatency <= 1s', replications: 2, draws: true },
+    )
+    expect(Object.keys(enough[0]!.sizes)).toEqual(['desk.servers', 'till.servers'])
+    expect(chart).toContain('<svg')
+  })
+})

@@ -1,0 +1,192 @@
+/**
+ * A capacity plan: which part saturates first under a load, the cheapest sizes that meet an objective (`sizing.ts`), the load up to which
+ * they do, and how the present system recovers after a peak (`retries.ts`). `scenario.ts` puts the study under that load.
+ */
+import { list } from '../../../analysis/methods/words.ts'
+import { formatQuantity } from '../../../models/contract/values/quantity.ts'
+import { findBoundary } from '../cheapest/boundary.ts'
+import { runSteps } from '../cheapest/find-cheapest.ts'
+import type { Objective } from '../cheapest/objective.ts'
+import { allowed, criterionOf, type CriterionWords } from '../cheapest/question.ts'
+import type { Steps } from '../cheapest/sequential-test.ts'
+import { calibrationDoubts } from '../../study/calibrated.ts'
+import { doubtsAt } from '../../study/doubts.ts'
+import type { StudyOptions } from '../../run/sweep/run-study.ts'
+import { limitsOf } from './limits.ts'
+import { sizesOf } from './places.ts'
+import type { PlanAnswer, Sizes } from './plan-answer.ts'
+import { compareRetries, NoSeries, type RetryOutcome } from './retries.ts'
+import { type Scenario, underLoad } from './scenario.ts'
+import { findSizes, type Sizing, type SizingQuestion, type Tried } from './sizing.ts'
+import { drawStory, storySeries } from './story.ts'
+
+/** What a plan is asked for. The objective is to hold over the time of the load. */
+export interface PlanOptions extends CriterionWords, Omit<StudyOptions, 'sampler'> {
+  /** What one more of a size costs, by parameter; default: the slots that it adds. */
+  readonly prices?: Sizes
+  /** Whether the chart of success over time is drawn. */
+  readonly draws?: boolean
+  /** Called at the start of each step. */
+  readonly onStep?: ((step: string) => void) | undefined
+}
+
+/** The load at which sizes are no longer enough, in times of the usual one. */
+export interface Margin {
+  /** The highest load that is shown to be met, and the lowest that is shown to be missed; Infinity where none is. */
+  readonly holdsAt: number
+  readonly failsAt: number
+}
+
+/** What breaks first, and what would be enough. */
+export interface Plan extends Sizing, Pick<PlanAnswer, 'verdict' | 'doubts' | 'limits' | 'runs'> {
+  readonly scenario: Scenario
+  readonly objective: Objective
+  readonly confidence: number
+  /** Why its runs, or the measurements behind a calibrated study, do not support it; these are the first of its doubts. */
+  readonly unsupported: readonly string[]
+  /** Of the cheapest sizes; absent where the measurements do not reach that far. */
+  readonly margin?: Margin
+  /** What comes after the load with the sizes that there are; empty where it does not end. */
+  readonly retries: readonly RetryOutcome[]
+  /** How long the load lasted in the runs that tell that, s. */
+  readonly retriesUnder: number
+  /** SVG of success over time; present when it was asked for. */
+  readonly chart?: string
+  /** Why it could not be drawn. */
+  readonly noChart?: string
+}
+
+/** Requests of a run that compares retry settings, from the start of the load. */
+const requestsToRetry = 60_000
+
+/**
+ * Says what of a system is full first under a load, and which sizes and retries are enough for it.
+ * @throws when the objective or a price cannot be used, a run fails, or the signal has stopped it
+ */
+export async function plan(scenario: Scenario, options: PlanOptions): Promise<Plan> {
+  const { setting, load, usualRate, study } = scenario
+  const { onStep = () => {} } = options
+  const criterion = criterionOf(setting, setting.statesWindow, options)
+  const { objective, confidence } = criterion
+  const sizes = sizesOf(scenario, options.prices).filter(({ part }) => objective.concerns(part))
+  const limits = limitsOf(scenario).filter(({ part }) => objective.concerns(part))
+  const question: SizingQuestion = { scenario, criterion, sizes, limits }
+  const retriesUnder = Math.min(load.until - load.at, requestsToRetry / ((usualRate ?? 0) * load.by))
+  function* steps() {
+    const sizing = yield* findSizes(question, onStep)
+    const [cheapest] = sizing.enough
+    const { parameters } = (cheapest ?? sizing.now).test.point!
+    const unsupported = [...doubtsAt(study, parameters, setting.stated), ...scenario.missedPeaks]
+    if (cheapest !== undefined && unsupported.length === 0) onStep('Finding the highest sustainable load')
+    const margin = cheapest !== undefined && unsupported.length === 0 ? yield* marginOf(question, cheapest) : undefined
+    const isAfter = load.ends && sizing.now.test.fails
+    if (isAfter) onStep('Simulating recovery after the load')
+    const retries = isAfter ? yield* compareRetries(scenario, retriesUnder) : []
+    const found = {
+      scenario,
+      objective,
+      confidence,
+      limits,
+      ...sizing,
+      unsupported,
+      ...(margin && { margin }),
+      retries,
+      retriesUnder,
+    }
+    if (options.draws !== true) return { found }
+    onStep('Simulating the time series for the chart')
+    try {
+      return { found, series: yield* storySeries(found) }
+    } catch (problem) {
+      // An overloaded system may run out of memory before the load ends: the answer is valid without a chart.
+      if (!(problem instanceof NoSeries)) throw problem
+      return { found: { ...found, noChart: problem.message } }
+    }
+  }
+  const { results, total: runs } = await runSteps(criterion, [steps()], options)
+  options.signal?.throwIfAborted()
+  const { found, series } = results[0]!
+  const isOpen = found.unsupported.length > 0 || found.undecided.length > 0 || found.stoppedAt !== undefined
+  return {
+    ...found,
+    verdict: isOpen ? 'undecided' : found.enough.length > 0 ? 'enough' : 'none',
+    doubts: [...found.unsupported, ...doubtsOf(found, found)],
+    ...(series && { chart: await drawStory(found, series) }),
+    runs,
+  }
+}
+
+/** `web.servers=8 db.copies=3`; empty for the sizes that there are. */
+export const sizesText = ({ sizes }: Tried): string =>
+  Object.entries(sizes)
+    .map(([name, value]) => `${name}=${value}`)
+    .join(' ')
+
+function doubtsOf(sizing: Sizing, { scenario, margin }: { scenario: Scenario; margin?: Margin }): string[] {
+  const { study, usual, setting, load, leftOut } = scenario
+  const { enough, undecided, stoppedAt } = sizing
+  const [[cheapest], [open]] = [enough, undecided]
+  const time = (seconds: number): string => formatQuantity(seconds, 's')
+  const atMargin = margin && setting.at({ ...cheapest!.sizes, ...underLoad(scenario, margin.holdsAt) })
+  const derived = sizesOf(scenario).filter(({ parameter }) => setting.values[parameter] !== usual.values[parameter])
+  return [
+    ...derived.map(
+      ({ parameter }) =>
+        `The study derives ${parameter} from the load, so the current sizes have ${setting.values[parameter]} of them in place of ${usual.values[parameter]}. To keep it: --set ${parameter}=${usual.values[parameter]}.`,
+    ),
+    ...(load.by === 1 ? [] : followingRate(scenario)).map(
+      (name) =>
+        `${name} is derived from the usual rate, and keeps that value under the planned load. To derive it again, give the rate with --set in place of --load.`,
+    ),
+    ...leftOut.map(
+      ({ kind, parts, at = 0 }) =>
+        `The ${kind} fault of ${list(parts)} at ${time(at)} is left out: the plan covers only the load, from ${time(load.at)} to ${time(load.until)}. Move the fault into that time, or omit --for.`,
+    ),
+    ...(open === undefined
+      ? []
+      : [
+          `It is undecided whether ${sizesText(open) || 'the current sizes'} would do: ${open.test.reason}. ${open.test.remedy}`,
+        ]),
+    ...(stoppedAt === undefined || open !== undefined
+      ? []
+      : [
+          `The search reached its limit, and sizes that cost ${stoppedAt} or more are not ruled out. Enlarge some parts with --set first.`,
+        ]),
+    ...(cheapest?.test.caveats ?? []),
+    ...(atMargin && calibrationDoubts(study, atMargin.values).length > 0
+      ? ['The headroom lies beyond what was measured for the calibration, and holds for the model alone.']
+      : []),
+  ]
+}
+
+/** What a study derives from the rate of some clients. A load multiplies their arrivals, and leaves that parameter as it is. */
+function followingRate({ study, usual, clients }: Scenario): string[] {
+  const derived = Object.entries(study.content.derive ?? {})
+  const rates = clients.map((part) => `${part}.rate`).filter((name) => name in usual.values)
+  return derived.flatMap(([name, text]) => (rates.some((rate) => JSON.stringify(text).includes(rate)) ? name : []))
+}
+
+/** How closely the headroom is searched, the highest multiple of the planned load that is tried, and the most replications of a load. */
+const headroom = { precision: 0.03, highest: 16, replications: 30 }
+
+function* marginOf({ scenario, criterion }: SizingQuestion, { sizes, test }: Tried): Steps<Margin> {
+  const { setting, load } = scenario
+  // Beyond what fills a part nothing settles, and runs are slow.
+  const first = limitsOf(scenario, sizes).find(({ part }) => criterion.objective.concerns(part))
+  const { good, bad } = yield* findBoundary({
+    ...criterion,
+    keepsLength: true,
+    precision: headroom.precision,
+    // One round is enough: what it leaves undecided lies between the two loads that are reported.
+    events: 0,
+    start: load.by,
+    stride: Math.min(2, Math.max(1.1, (first?.fullAt ?? Infinity) / load.by)),
+    holdsAbove: false,
+    isWhole: false,
+    parametersAt: (by) => allowed(() => setting.at({ ...sizes, ...underLoad(scenario, by) }).values),
+    replications: Math.min(headroom.replications, Math.ceil(test.runs.length / 2)),
+    isLast: ({ value }) => value >= headroom.highest * load.by,
+    known: { value: load.by, test, holds: true },
+  })
+  return { holdsAt: good?.value ?? load.by, failsAt: bad?.value ?? Infinity }
+}

@@ -1,0 +1,145 @@
+import { smallest } from '../../../analysis/extremes.ts'
+import { average } from '../../../analysis/statistics/moments.ts'
+import type { PlainValue } from '../../../models/contract/parameters/parameter.ts'
+import type { RunRecord } from '../../../analysis/record.ts'
+import type { Steps } from '../cheapest/sequential-test.ts'
+import { planSettings, pointsOf } from '../../study/design/plan.ts'
+import { pilotSpecs } from '../../run/precision/pilot-runs.ts'
+import type { Assignment } from '../../study/design.ts'
+import { faultsValue, type Scenario } from './scenario.ts'
+
+/** How the system does after the load with some retry settings. */
+export interface RetryOutcome {
+  /** What differs from the settings that it has, by parameter; empty: as it is. */
+  readonly set: Readonly<Record<string, PlainValue>>
+  /** Share of the requests that succeeded while the load lasted. */
+  readonly success: number
+  /** Time from the end of the load until requests succeed as before, s; Infinity: never. */
+  readonly recovers: number
+  /** Whether that time is worked out from how fast the backlog went down, for it is longer than the run. */
+  readonly isWorkedOut: boolean
+}
+
+/** Settings to compare, of each retry in the system, each where it would be a change. */
+const changes: readonly { readonly set: Readonly<Record<string, PlainValue>>; readonly isLess?: true }[] = [
+  { set: { attempts: 1 }, isLess: true },
+  { set: { attempts: 2 }, isLess: true },
+  { set: { backoff: 'exponential', jitter: 'full', backoffBase: 1 } },
+  { set: { budget: 0.1 }, isLess: true },
+  { set: { cancels: 'queued' } },
+]
+
+/** The settings of retries that are compared: as they are, if there are any, and what would be a change of them. */
+export function retrySettings({ study, setting: { values } }: Scenario): Readonly<Record<string, PlainValue>>[] {
+  const retries = Object.entries(study.model.system!.parts).flatMap(([name, { part }]) =>
+    part === 'retry' ? name : [],
+  )
+  const others = changes.flatMap(({ set, isLess = false }) => {
+    const differs = retries.flatMap((name) =>
+      Object.entries(set).flatMap(([key, value]) => {
+        const now = values[`${name}.${key}`]!
+        const isChange = isLess ? !(Number(now) <= Number(value)) : now !== value
+        return isChange ? [[`${name}.${key}`, value] as const] : []
+      }),
+    )
+    return differs.length === 0 ? [] : [Object.fromEntries(differs)]
+  })
+  return [{}, ...others]
+}
+
+/** Equal intervals in which the runs are observed. */
+export const intervals = 60
+
+/** Each metric of a run in those intervals. */
+export type Series = NonNullable<RunRecord['series']>
+
+/** A time-series run failed or was aborted. */
+export class NoSeries extends Error {
+  override readonly name = 'NoSeries'
+}
+
+/** One run with each of some changes, as a time series from 0 to `until`. */
+export function* overTime({ setting }: Scenario, changes: readonly Assignment[], until: number): Steps<Series[]> {
+  const { windows: _, ...settings } = planSettings(setting)
+  const points = changes.flatMap((change) => pointsOf(setting.at(change)))
+  const records = yield pilotSpecs({ ...settings, warmUp: 0, horizon: until }, points, { replications: 1, intervals })
+  const failed = records.find(({ stop }) => stop === 'error')
+  if (failed !== undefined) throw new NoSeries(failed.error)
+  return records.map(({ series }) => series!)
+}
+
+/**
+ * Runs the system as it is through the load and a while after it, with each of some settings of its retries.
+ * @param lasts how long the load lasts in these runs, s
+ */
+export function* compareRetries(scenario: Scenario, lasts: number): Steps<RetryOutcome[]> {
+  const { usual, load, clients } = scenario
+  const settings = retrySettings(scenario)
+  const after = Math.max(lasts, 20)
+  const faults = faultsValue(
+    usual,
+    load.faults.map((fault) => (fault.kind === 'load' ? { ...fault, for: Math.min(lasts, Number(fault.for)) } : fault)),
+  )
+  const end = load.at + lasts
+  const runs = yield* overTime(
+    scenario,
+    settings.map((set) => ({ ...set, faults })),
+    end + after,
+  )
+  const observed = { from: load.at, end, horizon: end + after, lasts: load.until - load.at, clients }
+  return settings.map((set, i) => ({ set, ...recoveryOf(runs[i]!, observed) }))
+}
+
+interface Observed {
+  /** The load, and the run, s. */
+  readonly from: number
+  readonly end: number
+  readonly horizon: number
+  /** How long the load lasts that is planned for, s. */
+  readonly lasts: number
+  readonly clients: readonly string[]
+}
+
+/** Share by which success may be lower than before the load, and times by which answers may take longer, of a system that has recovered. */
+const asBefore = { success: 0.02, latency: 3 }
+
+/** Reads from the course of a run when it was as before the load again. */
+export function recoveryOf(
+  series: Series,
+  { from, end, horizon, lasts, clients }: Observed,
+): Omit<RetryOutcome, 'set'> {
+  const count = Object.values(series)[0]!.length
+  const length = horizon / count
+  const [first, last] = [Math.ceil(from / length), Math.floor(end / length)]
+  const over = (name: string, begin: number, until: number): number =>
+    average(series[name]!.slice(begin, until).filter((value) => value !== null))
+  const usual = clients.map((name) => ({
+    name,
+    success: over(`${name}.success`, Math.floor(first / 2), first),
+    latency: over(`${name}.meanLatency`, Math.floor(first / 2), first),
+  }))
+  const queues = Object.keys(series).filter((name) => name.endsWith('.queueLength'))
+  const waiting = (i: number): number => queues.reduce((sum, name) => sum + (series[name]![i] ?? 0), 0)
+  const usuallyWaiting = queues.reduce((sum, name) => sum + over(name, Math.floor(first / 2), first), 0)
+  const isWell = (i: number): boolean =>
+    usual.every(({ name, success, latency }) => {
+      const now = series[`${name}.success`]![i] ?? null
+      // No request has ended: none was sent, or they are stuck.
+      if (now === null) return waiting(i) <= asBefore.latency * Math.max(1, usuallyWaiting)
+      return now >= success - asBefore.success && (series[`${name}.meanLatency`]![i] ?? 0) <= asBefore.latency * latency
+    })
+  const success = smallest(clients.map((name) => over(`${name}.success`, first, last)))
+  // A queue that still grows at the end of this load grows on for as long as the real one lasts, and takes longer to go down.
+  const half = Math.floor((first + last) / 2)
+  const growth = Math.max(0, waiting(last - 1) - waiting(half)) / (last - 1 - half)
+  const longest = waiting(last - 1) + (growth * (lasts - (end - from))) / length
+  const times = waiting(last - 1) > 0 ? longest / waiting(last - 1) : 1
+  let well = count
+  while (well > last && isWell(well - 1)) well--
+  if (well < count) return { success, recovers: times * Math.max(0, well * length - end), isWorkedOut: times > 1 }
+  const middle = Math.floor((last + count) / 2)
+  const drained = (waiting(middle) - waiting(count - 1)) / ((count - 1 - middle) * length)
+  // What goes down by less than a hundredth in half of the time after the load does not go down.
+  const isDrained = drained * (count - middle) * length > 0.01 * waiting(middle)
+  return { success, recovers: isDrained ? longest / drained : Infinity, isWorkedOut: true }
+}

@@ -1,0 +1,208 @@
+import { dirname } from 'node:path'
+import type { Settings } from '../../../analysis/command-line.ts'
+import type { PartFault } from '../../../models/contract/faults/part-faults.ts'
+import { withFiles } from '../../../models/contract/data/input-texts.ts'
+import type { PlainValue } from '../../../models/contract/parameters/parameter.ts'
+import { activeFaults } from '../../../models/systems/parts/faults-of-system.ts'
+import type { Values } from '../../../models/contract/model/load.ts'
+import type { PartKind } from '../../../models/systems/parts/part.ts'
+import { resolveParameters } from '../../../models/contract/model/resolve.ts'
+import { isCodeBox } from '../../study/code-box.ts'
+import type { Assignment } from '../../study/design.ts'
+import { changingLoads, isMeasured } from '../../study/doubts.ts'
+import { onDisk } from '../../study/files/library.ts'
+import { loadStudy } from '../../study/files/load-study.ts'
+import { inputReader } from '../../study/input-reader.ts'
+import { Place } from '../../study/place.ts'
+import { settingOfStudy } from '../../study/setting.ts'
+import type { SingleRunOptions, SingleRunStudy } from '../../study/single-run.ts'
+import { readStudy, type Study, systemsFor } from '../../study/study.ts'
+import type { StudySource } from '../../study/text.ts'
+import type { AskedLoad } from './load-option.ts'
+import { lastingLonger, type Load, loadOfFaults, peakOf } from './load-time.ts'
+
+/** What a system is planned for. */
+export interface Scenario {
+  readonly study: Study
+  readonly kinds: ReadonlyMap<string, PartKind>
+  /** Parts that a load can be of. */
+  readonly clients: readonly string[]
+  /** The system as it is, under its usual load. */
+  readonly usual: SingleRunStudy
+  /** Total request rate of all clients then, at the peak of each; undefined if some are closed-loop. */
+  readonly usualRate: number | undefined
+  /** The same under the load that is planned for, measured while that lasts. */
+  readonly setting: SingleRunStudy
+  readonly load: Load
+  /** What the load changes, in words. */
+  readonly scaled: readonly string[]
+  /** Faults of the study that do not happen while the load lasts. */
+  readonly leftOut: readonly PartFault[]
+  /** Peaks of the usual load that do not come while it lasts, a sentence each. */
+  readonly missedPeaks: readonly string[]
+  /** Paths of all files that the study reads, its own among them. */
+  readonly files: readonly string[]
+}
+
+/** What may be said of the load, of parameters and of the runs. */
+export interface ScenarioOptions extends Omit<SingleRunOptions, 'parameters' | 'measure'> {
+  readonly load?: AskedLoad | undefined
+  /** How long it lasts, s. */
+  readonly lasts?: number | undefined
+  readonly set?: Settings
+}
+
+/**
+ * Reads a study with a system and puts it under the load that is planned for, in place of that in its file. A permanent load multiplies
+ * the rate of open-loop clients and the number of closed-loop ones. One that comes and goes is a fault of the kind `load`.
+ * @throws when it has no system, or nobody whose load can change
+ */
+export async function scenarioOf(file: string, options: ScenarioOptions): Promise<Scenario> {
+  const { set = {}, seed, replications, warmUp, horizon } = options
+  const read = new Set<string>()
+  let study = await loadStudy(file, {}, read)
+  const { content, name } = study
+  if (content.system === undefined)
+    throw new Error(
+      `A plan needs a system of parts, but ${file} uses the model ${study.model.name}. To find a model's highest load: meanwhile limit ${study.model.name} --vary PARAMETER --until CONDITION`,
+    )
+  const library = onDisk(dirname(study.file), read)
+  const { kinds } = await systemsFor(new Place(study.source, ['system']), library)
+  const { parts } = study.model.system!
+  const clients = Object.keys(parts).filter((part) => kinds.get(parts[part]!.part)!.suffers?.includes('load'))
+  if (clients.length === 0) throw new Error(`${file}: the system has no client part whose load could change.`)
+  const reader = inputReader(
+    (path, mayBeLog) => library.readText(path, mayBeLog) ?? onDisk('.').readText(path, mayBeLog),
+  )
+  const settingWith = (window: Pick<SingleRunOptions, 'warmUp' | 'horizon'>): SingleRunStudy =>
+    withFiles(reader, () => settingOfStudy(study, { parameters: set, seed, replications, ...window }))
+  const readWith = async (more: object): Promise<void> => {
+    study = await readStudy(name, changed(study.source, { ...(study.source.content as object), ...more }), library)
+  }
+  if (Object.values(content.system).some(isCodeBox)) await readWith({ system: withCopies(content.system) })
+  let usual = settingWith({ warmUp, horizon })
+  const needsFault = options.lasts !== undefined || clients.some((part) => scaleOf(usual, part) === undefined)
+  if (needsFault && content.faults === undefined) {
+    await readWith({ faults: 'none' })
+    usual = settingWith({ warmUp, horizon })
+  }
+  const { resolved } = resolveParameters(study.model, usual.values)
+  const { faults: written, intensity } = activeFaults(resolved)
+  if (needsFault && intensity === 0)
+    throw new Error(
+      'This load is injected as a fault, and intensity 0 turns faults off: use --set faults=none in its place.',
+    )
+  const faults = lastingLonger(written, intensity)
+  const usualRate = rateOf(usual, kinds)
+  const { stated, description: window } = usual
+  const asked = loadOfFaults(faults, { ...options, clients, window, stated, usualRate })
+  const known = { study, kinds, clients, usual, usualRate, load: asked, files: [...read].sort() }
+  const measured = asked.isPermanent ? usual : settingWith({ warmUp: `${asked.at}s`, horizon: `${asked.until}s` })
+  const setting = measured.at(underLoad(known, asked.by))
+  const load = { ...asked, at: setting.description.warmUp, until: setting.description.horizon }
+  const isOutside = ({ at = 0, ...fault }: PartFault, from: number, to: number): boolean =>
+    at >= to || (typeof fault.for === 'number' && !('every' in fault) && at + fault.for <= from)
+  const leftOut = faults.filter(
+    (one) =>
+      one.kind !== 'load' &&
+      isOutside(one, load.at, load.until) &&
+      !load.isPermanent &&
+      !isOutside(one, stated.warmUp ?? 0, stated.horizon ?? Infinity),
+  )
+  const isTimedByStudy = faults.some(({ kind }) => kind === 'load')
+  const loaded = load.isPermanent
+    ? clients
+    : [...new Set([...clients, ...load.of])].filter((part) => peakOf(load.faults, part) !== 1 || load.of.includes(part))
+  return {
+    ...known,
+    setting,
+    load,
+    leftOut,
+    missedPeaks: load.isPermanent || isTimedByStudy ? [] : missedPeaks(resolved, load, stated.horizon),
+    scaled: load.by === 1 ? [] : loaded.map((part) => scaledText(known, setting, part)),
+  }
+}
+
+/** The peaks of the usual load that the planned one does not coincide with. @param horizon after which the study asks for nothing, s */
+function missedPeaks(resolved: Values, { at, until }: Load, horizon = Infinity): string[] {
+  return changingLoads(resolved).flatMap(({ name, period, highest, peaks }) => {
+    const start = period < Infinity ? at % period : at
+    const cycles = period < Infinity ? [start, start - period] : [start]
+    const isMet = cycles.some((warmUp) =>
+      peaks.some((peak) => isMeasured(peak, { warmUp, horizon: warmUp + until - at })),
+    )
+    if (isMet || period <= until - at || peaks[0]!.from >= horizon) return []
+    return `The planned load does not coincide with ${peaks[0]!.what}. To plan for both together: --set ${name}=${Number(highest.toPrecision(4))}.`
+  })
+}
+
+/** The value of the parameter `faults` with which these faults last as long as they say. */
+export function faultsValue({ model, values }: SingleRunStudy, faults: readonly PartFault[]): PlainValue {
+  const written = lastingLonger(faults, 1 / Number(values['intensity']))
+  return model.parameters['faults']!.parse(faults.length === 0 ? 'none' : written)
+}
+
+/** The parameter of some clients that a permanent load multiplies; undefined if only a fault can change their load. */
+function scaleOf({ values }: SingleRunStudy, part: string): string | undefined {
+  const keys = values[`${part}.rate`] === 'none' ? ['agents'] : ['pace', 'number']
+  return keys.map((key) => `${part}.${key}`).find((name) => typeof values[name] === 'number')
+}
+
+type Loaded = Pick<Scenario, 'usual' | 'load' | 'clients'>
+
+/** The parameters that change under a multiple of the usual load, for as long as the planned load lasts. */
+export function underLoad({ usual, load, clients }: Loaded, by: number): Assignment {
+  const { values } = usual
+  const scales = clients.flatMap((part) => (load.isPermanent && by !== 1 ? (scaleOf(usual, part) ?? []) : []))
+  const times = (name: string): number =>
+    name.endsWith('.pace') ? by * Number(values[name]) : Math.ceil(by * Number(values[name]) - 1e-9)
+  const scaled = Object.fromEntries(scales.map((name) => [name, times(name)]))
+  const parts = load.of.filter((part) => !load.isPermanent || scaleOf(usual, part) === undefined)
+  if (parts.length === 0) return scaled
+  const more = load.isPermanent ? { by, at: 0 } : { by: by / load.by, at: load.at, for: load.until - load.at }
+  const faults = [...load.faults, ...(more.by === 1 ? [] : [{ kind: 'load' as const, parts, ...more }])]
+  return { ...scaled, faults: faultsValue(usual, faults) }
+}
+
+function scaledText({ usual, load }: Loaded, { values }: SingleRunStudy, part: string): string {
+  const scale = scaleOf(usual, part)
+  const by = Number((load.of.includes(part) ? load.by : peakOf(load.faults, part)).toPrecision(3))
+  if (scale?.endsWith('.pace') === true) return `the arrival rate of ${part} is multiplied by ${by}`
+  if (load.isPermanent && scale !== undefined) return `${scale} is ${values[scale]} in place of ${usual.values[scale]}`
+  if (`${part}.number` in values) return `the think time of ${part} is divided by ${by}, and their number stays`
+  return `the load of ${part} is multiplied by ${by}`
+}
+
+/** The size of a box of code is the number of its copies, also where the study gives none. */
+const withCopies = (system: Readonly<Record<string, unknown>>): object =>
+  Object.fromEntries(
+    Object.entries(system).map(([name, part]) => [name, isCodeBox(part) ? { copies: 1, ...(part as object) } : part]),
+  )
+
+/** The same file with other content: what is wrong is still shown at its place. */
+function changed(source: StudySource, content: unknown): StudySource {
+  return {
+    file: source.file,
+    content,
+    error: (path, message, at, offset) => source.error(path, message, at, offset),
+    place: (path, at) => source.place(path, at),
+  }
+}
+
+function rateOf(
+  { model, values, description }: SingleRunStudy,
+  kinds: ReadonlyMap<string, PartKind>,
+): number | undefined {
+  const { resolved } = resolveParameters(model, values)
+  let sum = 0
+  for (const [name, { part }] of Object.entries(model.system!.parts)) {
+    const { suffers, flow, parameters } = kinds.get(part)!
+    if (suffers?.includes('load') !== true) continue
+    const own = Object.keys(parameters).map((key) => [key, resolved[`${name}.${key}`]] as const)
+    const { begins, pattern } = flow?.(Object.fromEntries(own)) ?? {}
+    if (begins === undefined) return undefined
+    const toPeak = pattern === undefined ? 1 : pattern.peak(description.horizon).rate / pattern.rate
+    sum += begins * toPeak * Number(values[`${name}.copies`] ?? 1)
+  }
+  return sum
+}

@@ -1,0 +1,148 @@
+import { drawChart } from '../../../analysis/chart/draw-chart.ts'
+import type { ChartSpec } from '../../../analysis/record.ts'
+import { type FlowValue, readFlow } from '../../../models/contract/faults/flow-text.ts'
+import type { Objective } from '../cheapest/objective.ts'
+import type { Steps } from '../cheapest/sequential-test.ts'
+import { missedByDefault } from '../../study/doubts.ts'
+import { intervals, overTime, type Series } from './retries.ts'
+import type { Sizes } from './plan-answer.ts'
+import { type Scenario, underLoad } from './scenario.ts'
+import type { Tried } from './sizing.ts'
+
+/** How much longer than the load a story goes on, as a share of it. */
+const after = 0.3
+
+/** What is shown of a plan. */
+interface Shown {
+  readonly scenario: Scenario
+  readonly objective: Objective
+  /** Sizes that are enough, the cheapest first. */
+  readonly enough: readonly Tried[]
+  readonly unsupported: readonly string[]
+}
+
+/** The sizes whose change a plan shows, each as it is and as it would be enough. */
+function changesOf({ scenario, enough }: Shown): [parameter: string, now: number, then: number][] {
+  return Object.entries(enough[0]?.sizes ?? {}).map(([name, then]) => [
+    name,
+    Number(scenario.setting.values[name]),
+    then,
+  ])
+}
+
+function successChart(plan: Shown): ChartSpec {
+  const [first] = changesOf(plan)
+  const metrics = plan.scenario.clients.map((name) => `${name}.success`)
+  const by = first === undefined ? {} : metrics.length === 1 ? { by: first[0] } : { facet: first[0] }
+  const y = metrics.length === 1 ? metrics[0]! : metrics
+  return { id: 'success', kind: 'timeseries', x: 'time', y, ...by, yLabel: 'Requests that succeed' }
+}
+
+/** The sizes that there are, and those that are enough if they are others. */
+function settingsOf(plan: Shown): Sizes[] {
+  const changes = changesOf(plan)
+  const sides = changes.length === 0 ? [0] : [0, 1]
+  return sides.map((i) => Object.fromEntries(changes.map(([name, ...both]) => [name, both[i]!])))
+}
+
+const endOf = ({ scenario: { load } }: Shown): number => load.until + (load.ends ? after * (load.until - load.at) : 0)
+
+/** Their runs through the load and a while after it. */
+export const storySeries = (plan: Shown): Steps<Series[]> => overTime(plan.scenario, settingsOf(plan), endOf(plan))
+
+/**
+ * Success over time in those runs.
+ * @returns text of SVG
+ */
+export async function drawStory(plan: Shown, runs: readonly Series[]): Promise<string> {
+  const { model, description } = plan.scenario.study
+  const [changes, settings, end] = [changesOf(plan), settingsOf(plan), endOf(plan)]
+  const chart = successChart(plan)
+  const rows = runs.flatMap((series, run) =>
+    [chart.y!].flat().flatMap((name) =>
+      series[name]!.map((value, i) => ({
+        point: String(run),
+        factors: settings[run]!,
+        replication: 0,
+        series: name,
+        unit: '1',
+        time: (end * (i + 1)) / intervals,
+        value: value ?? NaN,
+      })),
+    ),
+  )
+  const factors = changes.map(([name, ...levels], i) => ({
+    name,
+    unit: model.parameters[name]!.unit,
+    levels,
+    ...(i > 0 && { follows: changes[0]![0] }),
+  }))
+  const drawn = { ...description, factors, horizon: end, warmUp: 0, replications: 1, doubts: plan.unsupported }
+  return (await drawChart(drawn, chart, [], { series: () => rows })).svg
+}
+
+/** A study that shows what a plan has found: the sizes that there are beside those that are enough, under the load. */
+export function studyOfPlan(plan: Shown): Record<string, unknown> {
+  const { scenario, objective } = plan
+  const { study, load, setting, clients } = scenario
+  const { values, given, model } = setting
+  const { title, system, calibrated } = study.content
+  const changes = changesOf(plan)
+  const written = (name: string): string => model.parameters[name]!.format(values[name]!)
+  const faults = 'faults' in values ? written('faults') : 'none'
+  const held = [...study.description.factors.map(({ name }) => name), ...Object.keys(underLoad(scenario, load.by))]
+  const without = (map: object | undefined, names: readonly string[]): object =>
+    Object.fromEntries(Object.entries(map ?? {}).filter(([name]) => name !== 'faults' && !names.includes(name)))
+  const varied = changes.map(([name]) => name)
+  const set = {
+    ...given,
+    ...Object.fromEntries(
+      held
+        .filter((name) => !(name in given) || values[name] !== scenario.usual.values[name])
+        .map((name) => [name, withNumbers(written(name))]),
+    ),
+  }
+  const fix = without({ ...study.content.fix, ...set }, varied)
+  const derive = without(study.content.derive, [...varied, ...Object.keys(set)])
+  const time = (seconds: number): string => `${seconds}s`
+  const { replications, seed, confidence } = setting.description
+  const { warmUp, horizon } = plan.enough[0]?.test.window ?? setting.description
+  const { pairs, limits, budget } = study.content.run ?? {}
+  // Stated, a default that misses a fault would no longer be doubted.
+  const isWritten = (key: 'warmUp' | 'horizon'): boolean =>
+    key in setting.stated || missedByDefault(model, values, setting.stated).length === 0
+  const measured = new Set([...objective.expression.names, ...clients.map((name) => `${name}.success`)])
+  return {
+    title,
+    question: `What is enough for ${objective.expression.text}?`,
+    system,
+    ...(faults !== 'none' && { faults: withNumbers(readFlow(faults)) }),
+    ...(calibrated && { calibrated }),
+    ...(Object.keys(fix).length > 0 && { fix }),
+    ...(Object.keys(derive).length > 0 && { derive }),
+    ...(changes.length > 0 && { vary: Object.fromEntries(changes.map(([name, ...levels]) => [name, levels])) }),
+    ...(changes.length > 1 && { together: [changes.map(([name]) => name)] }),
+    run: {
+      ...(isWritten('warmUp') && { warmUp: time(warmUp) }),
+      ...(isWritten('horizon') && { horizon: time(horizon) }),
+      ...Object.fromEntries(Object.entries({ pairs, limits, budget }).filter(([, value]) => value !== undefined)),
+      replications,
+      seed,
+      confidence,
+      series: { intervals, replications: 1 },
+    },
+    measure: [...measured],
+    charts: [successChart(plan)],
+    accept: {
+      'overloaded-part': 'the undersized configuration is included for comparison',
+      'long-warm-up': 'the time before the load is not measured',
+    },
+  }
+}
+
+/** Numbers as such, where a text on one line has only text. */
+function withNumbers(value: FlowValue): unknown {
+  if (typeof value === 'string') return value !== '' && Number.isFinite(Number(value)) ? Number(value) : value
+  if (Array.isArray(value)) return value.map(withNumbers)
+  return Object.fromEntries(Object.entries(value).map(([key, one]) => [key, withNumbers(one as FlowValue)]))
+}

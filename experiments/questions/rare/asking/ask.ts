@@ -1,0 +1,151 @@
+import { windowOf } from '../../../../analysis/record.ts'
+import { shortHash } from '../../../../models/contract/values/hash.ts'
+import { canonicalJson } from '../../../study/design/canonical.ts'
+import { type DesignPoint, planSettings, pointsOf, specOf } from '../../../study/design/plan.ts'
+import { calibrationDoubts } from '../../../study/calibrated.ts'
+import type { PlannedStudy } from '../../../study/planned.ts'
+import type { Framed } from '../framing/frame.ts'
+import type { Words } from '../framing/words.ts'
+import { shownStage } from '../levels/shown.ts'
+import { estimateOf, type RareEstimate } from '../splitting/estimate.ts'
+import type { Repetition } from '../splitting/question.ts'
+import { answerOf, openAnswer, type RareAnswer } from './answer.ts'
+import type { GivenSettings, Outcome, Steps, Task } from './task.ts'
+import type { Performer } from './workers.ts'
+
+/** A question, and how much to spend on it at each design point. */
+export interface Request {
+  readonly words: Words
+  readonly settings: GivenSettings
+  /** With a precision, the least number. */
+  readonly replications: number
+  /** The relative half-width of the interval at which to stop; 0: go on until stopped. */
+  readonly precision?: number | undefined
+}
+
+/** The results of finished tasks, by a key that stands for all that they depend on but the code. */
+export interface Memory {
+  get(key: string): unknown
+  set(key: string, found: unknown): void
+}
+
+/** Where the work is done, and who hears of it. */
+export interface Surroundings {
+  readonly performer: Performer
+  readonly memory?: Memory
+  /** Ends the work; the answers are then made of what is finished. */
+  readonly signal?: AbortSignal | undefined
+  /** Called with the numbers of replications that are finished and that are wanted so far. */
+  readonly onProgress?: (done: number, wanted: number) => void
+  /** Called when the defaults of a design point have been chosen, with its index. */
+  readonly onFramed?: (framed: Framed, point: number) => void
+}
+
+/** At one design point: in all, and in one round. */
+export const mostReplications = 100_000
+const largestRound = 200
+
+/**
+ * Answers a question at each design point of a study. The answers depend neither on the number of workers nor on what was in memory.
+ */
+export async function ask(study: PlannedStudy, request: Request, around: Surroundings): Promise<RareAnswer[]> {
+  const { description } = study
+  const { performer, signal, onProgress } = around
+  const end = (): void => void performer.close()
+  signal?.addEventListener('abort', end)
+  let [done, wanted] = [0, 0]
+  const count = (finished: number, added: number): void => onProgress?.((done += finished), (wanted += added))
+  try {
+    return await Promise.all(
+      pointsOf(study).map(async (point, index) => {
+        const onFramed = (framed: Framed): void => around.onFramed?.(framed, index)
+        const answer = await askAt(study, point, request, { ...around, onFramed }, count)
+        return {
+          factors: Object.fromEntries(description.factors.map(({ name }) => [name, point.parameters[name]!])),
+          ...answer,
+          warnings: [...calibrationDoubts(study, point.parameters), ...answer.warnings],
+        }
+      }),
+    )
+  } finally {
+    signal?.removeEventListener('abort', end)
+    await performer.close()
+  }
+}
+
+async function askAt(
+  study: PlannedStudy,
+  point: DesignPoint,
+  request: Request,
+  around: Omit<Surroundings, 'onFramed'> & { readonly onFramed: (framed: Framed) => void },
+  count: (finished: number, added: number) => void,
+): Promise<Omit<RareAnswer, 'factors'>> {
+  const { words, settings, replications } = request
+  const { confidence } = study.description
+  const step = stepsAt(study, point, around)
+  const fail = (framed: Framed | undefined, outcome: { readonly problem: string } | undefined) => ({
+    ...openAnswer(framed),
+    problem: outcome?.problem ?? 'Time ran out before the first replication was finished. Give a larger --budget.',
+  })
+  count(0, replications)
+  const usual = { seed: settings.seed, confidence, ...windowOf(study.description, point.id, 0) }
+  const framed = await step('frame', { words, usual })
+  if (framed === undefined || 'problem' in framed) return (count(0, -replications), fail(undefined, framed))
+  around.onFramed(framed.found)
+  const { framing } = framed.found
+  const planned = await step('pilot', { framing, settings })
+  if (planned === undefined || 'problem' in planned) return (count(0, -replications), fail(framed.found, planned))
+  const plan = planned.found
+  const repetitions: Repetition[] = []
+  const shown = shownStage(framing.falls, framed.found.subject.unit)
+  const estimate = (): RareEstimate => estimateOf(plan, repetitions, confidence, shown)
+  for (let more = replications; more > 0; count(0, more)) {
+    const outcomes = await Promise.all(
+      Array.from({ length: Math.min(more, largestRound) }, (_, i) =>
+        step('repetition', { framing, plan, index: repetitions.length + i }).finally(() => count(1, 0)),
+      ),
+    )
+    // Only those before the first gap count: of the others, the short ones would be the first to finish.
+    for (const outcome of outcomes) {
+      if (outcome !== undefined && 'problem' in outcome) return fail(framed.found, outcome)
+      if (outcome === undefined && repetitions.length === 0) return fail(framed.found, undefined)
+      if (outcome === undefined) return answerOf(framed.found, estimate())
+      repetitions.push(outcome.found)
+    }
+    count(0, outcomes.length - more)
+    more = Math.max(replications - repetitions.length, stillNeeded(estimate(), request))
+  }
+  return answerOf(framed.found, estimate())
+}
+
+/** Replications to add for a precision, by the interval so far. */
+function stillNeeded({ probability, interval, repetitions }: RareEstimate, { precision }: Request): number {
+  if (precision === undefined || probability === 0) return 0
+  const width = interval === undefined ? Infinity : (interval[1] - interval[0]) / (2 * probability)
+  if (width <= precision) return 0
+  const needed = Math.ceil(repetitions * (width / precision) * (width / precision))
+  return Math.min(Math.max(needed - repetitions, 2), repetitions, largestRound, mostReplications - repetitions)
+}
+
+/** Does the steps of one design point, unless memory has them. @returns undefined for one that was stopped */
+function stepsAt(study: PlannedStudy, point: DesignPoint, { performer, memory, signal }: Surroundings) {
+  const spec = specOf(planSettings(study), point, 0)
+  const { model, data } = study.description
+  return async <S extends keyof Steps>(
+    step: S,
+    given: Steps[S]['given'],
+  ): Promise<Outcome<Steps[S]['found']> | undefined> => {
+    const key = shortHash(canonicalJson({ model, data, parameters: point.parameters, step, given }), 16)
+    const known = memory?.get(key) as Steps[S]['found'] | undefined
+    if (known !== undefined) return { found: known }
+    try {
+      signal?.throwIfAborted()
+      const outcome = (await performer.perform({ spec, step, given } as Task)) as Outcome<Steps[S]['found']>
+      if ('found' in outcome) memory?.set(key, outcome.found)
+      return outcome
+    } catch (error) {
+      if (signal?.aborted === true) return undefined
+      throw error
+    }
+  }
+}

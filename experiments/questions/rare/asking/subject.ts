@@ -1,0 +1,43 @@
+import { dirname } from 'node:path'
+import type { Settings } from '../../../../analysis/command-line.ts'
+import { isBundled } from '../../../../models/catalogue/registry.ts'
+import { projectModels } from '../../../inputs/user-model/register-model.ts'
+import { bundledStudies } from '../../../study/files/bundled.ts'
+import { onDisk } from '../../../study/files/library.ts'
+import { loadStudy } from '../../../study/files/load-study.ts'
+import { singleRun } from '../../../study/files/named-model.ts'
+import type { PlannedStudy } from '../../../study/planned.ts'
+import { readStudy, type Study } from '../../../study/study.ts'
+import { withOverrides } from '../../../study/with-overrides.ts'
+
+/** The design points that a question is asked of. */
+export interface Subject extends PlannedStudy, Partial<Pick<Study, 'content'>> {
+  /** Of the study, or of the model. */
+  readonly name: string
+}
+
+/**
+ * Loads a study by its path or bundled name, or a model by its name or path.
+ * @param set values of parameters; one that the study varies is no factor then
+ * @param isStudy whether a name that a model and a study share means the study
+ * @throws when there is neither, or a setting cannot be used
+ */
+export async function loadSubject(given: string, set: Settings, isStudy = false): Promise<Subject> {
+  const isModel = isBundled(given) || projectModels().has(given)
+  if (isStudy || /\.ya?ml$/i.test(given) || (!isModel && bundledStudies().some(({ name }) => name === given)))
+    return await pinned(await loadStudy(given), set)
+  try {
+    const study = await singleRun(given, { parameters: set })
+    return { ...study, name: study.model.name }
+  } catch (problem) {
+    // A module may be a model or a study.
+    if (!/expected a default export/.test((problem as Error).message)) throw problem
+    return await pinned(await loadStudy(given), set)
+  }
+}
+
+async function pinned(study: Study, set: Settings): Promise<Study> {
+  if (Object.keys(set).length === 0) return study
+  const { name, file, source } = study
+  return await readStudy(name, withOverrides(source, { set, vary: {}, run: {} }), onDisk(dirname(file)))
+}

@@ -1,0 +1,63 @@
+import type { RunSpec } from '../../../study/design/plan.ts'
+import { describeFailure, modelOf, outsidePromises } from '../../../run/executor/execute-run.ts'
+import { frame, type Framed } from '../framing/frame.ts'
+import type { Usual, Words } from '../framing/words.ts'
+import { readAmount } from '../levels/amounts.ts'
+import { readFormula } from '../levels/formula.ts'
+import { framedQuestion, type Framing } from '../levels/question-of.ts'
+import { type Vocabulary, vocabularyOf } from '../levels/vocabulary.ts'
+import { pilot } from '../splitting/pilot.ts'
+import type { Repetition, SplittingPlan, SplittingSettings } from '../splitting/question.ts'
+import { repetition } from '../splitting/repetition.ts'
+
+/** The settings of splitting, with levels as the user gives them. */
+export type GivenSettings = Omit<SplittingSettings, 'levels'> & {
+  readonly levels?: readonly (string | number)[] | undefined
+}
+
+/** The steps of an estimate: what each is given, and what it finds. Both are plain data. */
+export interface Steps {
+  readonly frame: { given: { readonly words: Words; readonly usual: Usual }; found: Framed }
+  readonly pilot: { given: { readonly framing: Framing; readonly settings: GivenSettings }; found: SplittingPlan }
+  readonly repetition: {
+    given: { readonly framing: Framing; readonly plan: SplittingPlan; readonly index: number }
+    found: Repetition
+  }
+}
+
+/** One step at the design point of a run. */
+export type Task = { [S in keyof Steps]: { readonly step: S; readonly given: Steps[S]['given'] } }[keyof Steps] & {
+  readonly spec: RunSpec
+}
+
+/** What a task has found, or in sentences why it has not. */
+export type Outcome<T = unknown> = { readonly found: T } | { readonly problem: string }
+
+/** Does a task in this thread. Never rejects. */
+export async function perform(task: Task): Promise<Outcome> {
+  try {
+    const model = await modelOf(task.spec)
+    return { found: await outsidePromises(model, () => stepOf(vocabularyOf(model, task.spec.parameters), task)) }
+  } catch (error) {
+    return { problem: describeFailure(error) }
+  }
+}
+
+function stepOf(vocabulary: Vocabulary, { step, given }: Task): unknown {
+  if (step === 'frame') return frame(vocabulary, given.words, given.usual)
+  const question = framedQuestion(vocabulary, given.framing)
+  if (step === 'repetition') return repetition(question, given.plan, given.index)
+  const { levels, ...settings } = given.settings
+  return pilot(question, { ...settings, ...(levels && { levels: readLevels(vocabulary, given.framing, levels) }) })
+}
+
+/** @returns them as the algorithms see levels, which always rise */
+function readLevels(vocabulary: Vocabulary, framing: Framing, given: readonly (string | number)[]): number[] {
+  const level = readFormula('--level', framing.level, 'number', vocabulary)
+  const sign = framing.falls ? -1 : 1
+  const levels = given.map((one) => sign * readAmount('--levels', one, level, vocabulary))
+  const [start, target] = [sign * (framing.excursion?.from ?? -sign * Infinity), sign * framing.target]
+  if (levels.every((one, i) => one > (levels[i - 1] ?? start) && one <= target)) return levels
+  const from = framing.excursion === undefined ? '' : ` from ${framing.excursion.from}`
+  throw new Error(`--levels ${given.join(',')}: expected values in order, on the way${from} to ${framing.target}.`)
+}

@@ -1,0 +1,46 @@
+import { join } from 'node:path'
+import { shareOfMachine } from '../../../run/executor/machine.ts'
+import { WorkerPool } from '../../../run/executor/worker-pool.ts'
+import { compiledRoot } from '../../../package-root.ts'
+import type { Outcome, Task } from './task.ts'
+
+/** Where tasks are done. */
+export interface Performer {
+  /** Rejects once it has been closed. */
+  perform(task: Task): Promise<Outcome>
+  /** Ends the tasks under way. */
+  close(): Promise<void>
+}
+
+/** The compiled program of a worker. */
+export const workerFile: string = join(compiledRoot, 'experiments', 'questions', 'rare', 'asking', 'worker.js')
+
+/** MiB of one thread. */
+const memory = { least: 64, most: 4096, young: 48 }
+
+/** Does tasks in so many threads. */
+export function workers(jobs: number): Performer {
+  const share = Math.floor(((shareOfMachine().memory / 1_048_576) * 0.75) / jobs)
+  const limit = Math.min(memory.most, Math.max(memory.least, share))
+  const pool = new WorkerPool(workerFile, jobs, {
+    maxOldGenerationSizeMb: limit,
+    maxYoungGenerationSizeMb: memory.young,
+  })
+  let isClosed = false
+  return {
+    async perform(task) {
+      try {
+        return await pool.ask<Task, Outcome>(task)
+      } catch (error) {
+        if (isClosed) throw error
+        const { message } = error as Error
+        const advice = `ran out of memory (${limit} MiB). Try a lower --effort, or fewer --jobs.`
+        return { problem: `A worker ${/memory/i.test(message) ? advice : `failed: ${message}.`}` }
+      }
+    },
+    async close() {
+      isClosed = true
+      await pool.close()
+    },
+  }
+}

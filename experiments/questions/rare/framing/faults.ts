@@ -1,0 +1,202 @@
+/**
+ * Splitting clones the paths that it has, so it misses a cause that none of them meets. A fault that can change the level must
+ * therefore be met by enough paths; otherwise the question is refused.
+ */
+import { largest, smallest } from '../../../../analysis/extremes.ts'
+import { type Duration, RandomStream } from '../../../../engine/index.ts'
+import { meanTime } from '../../../../models/contract/values/durations.ts'
+import type { PartFault } from '../../../../models/contract/faults/part-faults.ts'
+import { getOrInsert } from '../../../../models/contract/values/maps.ts'
+import { callsOf } from '../../../../models/contract/model/description.ts'
+import { activeFaults } from '../../../../models/systems/parts/faults-of-system.ts'
+import { poolOf } from '../../../../models/systems/calls/seen.ts'
+import { copiesOf } from '../../../../models/systems/parts/system-parts.ts'
+import { showTo } from '../../../../models/systems/parts/spectator.ts'
+import type { Formula } from '../levels/formula.ts'
+import type { Built } from '../levels/quantity.ts'
+import { type Framing, withoutCounts } from '../levels/question-of.ts'
+import { shownDuration, shownLevel } from '../levels/shown.ts'
+import type { Vocabulary } from '../levels/vocabulary.ts'
+import type { Rate } from './excursions.ts'
+import { survey } from './survey.ts'
+import type { ReadWords } from './words.ts'
+
+/** The share of the paths that have to meet a fault: five in a replication of the default effort. */
+export const leastShare = 0.05
+/** A plain run that sees a fault less often does not measure the rate of excursions. */
+export const fewestOccurrences = 10
+/** Events to wait for the condition that ends a path. */
+const patience = 1_000_000
+
+/** Where the paths of a question begin and end: see `Framed`. */
+interface Paths {
+  readonly framing: Framing
+  readonly excursions?: Rate & { readonly count: number }
+  readonly unsteady?: string
+  readonly events: number
+}
+
+/** A fault that occurs again and again. */
+interface Recurring {
+  readonly fault: PartFault
+  /** The time before each occurrence, at an intensity of 1. */
+  readonly gap: Duration
+  readonly duration: Duration
+  /** The copies that suffer it independently. */
+  readonly copies: number
+  /** Mean time between two occurrences at any of them, s. */
+  readonly cycle: number
+}
+
+/**
+ * The same question, with paths that meet recurring faults at a random point of their cycle.
+ * @throws when a fault can change the level, and too few paths would meet it
+ */
+export function followFaults<P extends Paths>(vocabulary: Vocabulary, words: ReadWords, framed: P, seed: string): P {
+  const { framing, excursions, unsteady } = framed
+  const { excursion, warmUp, within = 0 } = framing
+  const isSteady = excursion !== undefined && excursion.skipped > 0
+  const faults = faultsAffecting(words.level, vocabulary)
+  const late = faults.find(({ at = 0 }) => (isSteady ? at > warmUp : unsteady !== undefined && at >= warmUp + within))
+  if (late !== undefined)
+    throw new Error(
+      `The fault ${textOf([late], vocabulary)} begins after the ${isSteady ? 'warm-up' : 'run'}, so no path would meet it. Give a ${isSteady ? '--warm-up' : '--within'} above ${shownLevel(late.at!, 's')}.`,
+    )
+  const recurring = faults.flatMap((fault) => recurringOf(fault, vocabulary) ?? [])
+  if (recurring.length === 0) return framed
+  const cycles = recurring.map(({ cycle }) => cycle)
+  const shareOf = countsCrashes(words.level)
+    ? ({ cycle }: Recurring) => smallest(cycles) / cycle
+    : isSteady
+      ? shareOfExcursions(vocabulary, words.level, framed, seed)
+      : shareOfPaths(vocabulary, warmUp, endOfPath(vocabulary, words, framed, seed))
+  const missed = recurring.filter((one) => shareOf(one) < leastShare)
+  if (missed.length > 0) throw new Error(refusalOf(missed, vocabulary))
+  if (!isSteady) return framed
+  const skipped = Math.max(excursion.skipped, Math.round(largest(cycles) * excursions!.perSecond))
+  return { ...framed, framing: { ...framing, excursion: { ...excursion, skipped } } }
+}
+
+/** Whether every step of a level is a crash or a repair, so that every path meets one. */
+const countsCrashes = ({ quantities }: Formula): boolean => quantities.every(({ name }) => /\.(down|up)$/.test(name))
+
+/** The faults that can change a level. Those of hosts have the same times as those of parts. */
+function faultsAffecting(level: Formula, { model, resolved }: Vocabulary): readonly PartFault[] {
+  if (model.parameters['faults']?.kind !== 'faults') return []
+  const isCount = countsCrashes(level)
+  const faults = activeFaults(resolved).faults.filter(({ kind }) => !isCount || kind === 'crash' || kind === 'churn')
+  const parts = model.system?.parts ?? {}
+  const linked = new Set(level.quantities.map(({ name }) => name.split('.')[0]!))
+  if (![...linked].every((name) => Object.hasOwn(parts, name))) return faults
+  const groups = Object.entries(parts).map(([name, part]) => [name, ...callsOf(part).map(({ to }) => to)])
+  // A controller calls nothing: it names the parts that it watches in other ways.
+  const isCalled = (name: string): boolean => groups.some((group) => group.length > 1 && group.includes(name))
+  if (!isCount && !Object.keys(parts).every(isCalled)) return faults
+  for (const name of isCount ? [] : linked)
+    for (const group of groups) if (group.includes(name)) for (const other of group) linked.add(other)
+  return faults.filter((fault) => fault.parts.some((part) => linked.has(poolOf(part))))
+}
+
+function recurringOf(fault: PartFault, { resolved }: Vocabulary): Recurring | undefined {
+  const [gap, duration = 0] = fault.kind === 'churn' ? [fault.up, fault.down] : [fault.every, fault.for]
+  if (gap === undefined) return undefined
+  const { parts, hosts }: { readonly parts?: readonly string[]; readonly hosts?: readonly number[] | 'all' } = fault
+  const targets =
+    parts?.reduce((sum, part) => sum + copiesOf(part, resolved), 0) ??
+    (hosts === 'all' ? Number(resolved['hosts'] ?? 1) : hosts?.length)
+  const copies = fault.kind === 'churn' ? targets! : 1
+  const cycle = (meanTime(gap) / activeFaults(resolved).intensity + meanTime(duration)) / copies
+  return { fault, gap, duration, copies, cycle }
+}
+
+/** The share of the excursions of a plain run that begin during a fault, or that it interrupts. */
+function shareOfExcursions(
+  vocabulary: Vocabulary,
+  level: Formula,
+  { framing: { falls, warmUp, excursion }, excursions, events }: Paths,
+  seed: string,
+): (one: Recurring) => number {
+  const { count, perSecond } = excursions!
+  const seen = new Map<PartFault, { active: number; excursions: number }>()
+  let total = 0
+  const bind = (built: Built): (() => number) => {
+    showTo(built.sim, {
+      fault(_, fault) {
+        const counts = getOrInsert(seen, fault, () => ({ active: 0, excursions: 0 }))
+        counts.active++
+        return () => counts.active--
+      },
+    })
+    const read = withoutCounts(level, built)
+    let isAway = true
+    return () => {
+      const wasAway = isAway
+      isAway = falls ? read() < excursion!.from : read() > excursion!.from
+      if (isAway && !wasAway) {
+        total++
+        for (const counts of seen.values()) if (counts.active > 0) counts.excursions++
+      }
+      return 0
+    }
+  }
+  survey(vocabulary, { seed, warmUp, bind, isEnough: (done) => done >= events })
+  const during = new Map(Array.from(seen, ([fault, counts]) => [textOf([fault], vocabulary), counts.excursions]))
+  return ({ fault, cycle }) =>
+    count / perSecond < fewestOccurrences * cycle
+      ? 0
+      : (during.get(textOf([fault], vocabulary)) ?? 0) / total + 1 / (cycle * perSecond)
+}
+
+/** About when a path ends that begins at a fixed time, s. */
+function endOfPath(
+  vocabulary: Vocabulary,
+  { before }: ReadWords,
+  { framing, excursions }: Paths,
+  seed: string,
+): number {
+  const { warmUp, within = Infinity } = framing
+  if (before === undefined) return warmUp + (excursions === undefined ? within : 1 / excursions.perSecond)
+  const isEnough = (events: number, values: readonly number[]): boolean =>
+    values.lastIndexOf(1) > 0 || events > patience
+  return Math.min(warmUp + within, survey(vocabulary, { seed, warmUp, bind: before.bind, isEnough }).end)
+}
+
+/** The share of the paths between two times that meet a fault. A periodic one begins alike in all paths, so none misses it. */
+function shareOfPaths({ resolved }: Vocabulary, start: number, end: number): (one: Recurring) => number {
+  const stream = new RandomStream('1', 'first faults')
+  const paths = 1000
+  return ({ fault, gap, duration, copies, cycle }) => {
+    const { at = 0 } = fault
+    if (typeof gap === 'number' || at >= end) return 1
+    const last = fault.kind === 'churn' ? Math.min(end, at + (fault.for ?? Infinity)) : end
+    const firsts = Array.from({ length: paths * copies }, () => gap.sample(stream))
+    const begun = firsts.filter((first) => at + first / activeFaults(resolved).intensity < last).length / paths
+    return Math.min(begun, (last - start + meanTime(duration)) / cycle)
+  }
+}
+
+function textOf(faults: readonly object[], { model }: Vocabulary): string {
+  const parameter = model.parameters['faults']!
+  return parameter.format(parameter.parse(faults))
+}
+
+/** Says how to estimate each cause by itself. */
+function refusalOf(missed: readonly Recurring[], vocabulary: Vocabulary): string {
+  const { faults, intensity } = activeFaults(vocabulary.resolved)
+  const others = faults.filter((fault) => !missed.some((one) => one.fault === fault))
+  const option = (list: readonly object[]): string => `--set 'faults=${textOf(list, vocabulary)}'`
+  const each = missed.map(({ fault, duration, cycle }) => {
+    const at = Number(meanTime(duration).toPrecision(2))
+    const fields = Object.entries(fault).filter(([key]) => !['every', 'up', 'down'].includes(key))
+    const kind = fault.kind === 'churn' && { kind: 'crash', pick: 1 }
+    const once = option([...others, { ...Object.fromEntries(fields), ...kind, at, for: duration }])
+    const within = `${intensity === 1 ? '' : ' intensity=1'} --within ${shownLevel(10 * at, 's')}`
+    return `  one ${fault.kind} fault, which occurs once in ${shownDuration(cycle)} (divide the probability by that time): ${once}${within}`
+  })
+  const which = missed.length === 1 ? 'a fault' : `${missed.length} faults`
+  return [
+    `Too few paths would meet ${which} of the study, so the estimate would leave out a cause of the event. Ask about each cause by itself, and add their rates:`,
+    `  all other causes: ${option(others)}`,
+    ...each,
+  ].join('\n')
+}

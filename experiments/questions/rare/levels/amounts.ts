@@ -1,0 +1,46 @@
+import { parseQuantity } from '../../../../models/contract/values/quantity.ts'
+import { ValueProblem } from '../../../../models/contract/values/value-problem.ts'
+import { ExpressionProblem, parseExpression } from '../../../study/expression/expression.ts'
+import type { Formula } from './formula.ts'
+import type { Vocabulary } from './vocabulary.ts'
+
+/**
+ * Reads a value of a level: a number with or without a unit, or an expression of parameters.
+ * @throws with the option and what is wrong
+ */
+export function readAmount(option: string, given: string | number, level: Formula, { values }: Vocabulary): number {
+  const text = String(given).trim()
+  const unit = level.only?.unit
+  try {
+    if (unit !== undefined && /^[-+]?[\d.]+\s*[\p{L}%]+$/u.test(text)) return parseQuantity(text, unit)
+    const value = parseExpression(text, Object.keys(values)).evaluate(values)
+    if (typeof value === 'number') return value
+    throw new ExpressionProblem(`it is ${value}; expected a number`, 0)
+  } catch (problem) {
+    if (problem instanceof ValueProblem) throw new Error(`${option} ${problem.message}.`, { cause: problem })
+    if (!(problem instanceof ExpressionProblem)) throw problem
+    const reason = problem.message.replace(/ Names: .*/s, ' Expected a number, or an expression of parameters')
+    throw new Error(`${option} ${text || '""'}: ${reason}.`, { cause: problem })
+  }
+}
+
+/** Seconds. */
+export const year = 365 * 86_400
+
+/**
+ * Reads a duration, which may be in years (of 365 days) or months (a twelfth of that).
+ * @throws with the option and what is wrong
+ */
+export function readDuration(option: string, given: string | number): number {
+  const text = String(given).trim()
+  const [, digits, unit = ''] = /^([\d.]+(?:e\d+)?)\s*(y|yrs?|years?|months?)$/i.exec(text) ?? []
+  try {
+    const seconds =
+      digits === undefined ? parseQuantity(text, 's') : (Number(digits) * year) / (/^m/i.test(unit) ? 12 : 1)
+    if (seconds >= 0 && seconds < Infinity) return seconds
+  } catch (problem) {
+    if (!(problem instanceof ValueProblem)) throw problem
+    throw new Error(`${option} ${problem.message}.`, { cause: problem })
+  }
+  throw new Error(`${option} ${text}: expected a duration >= 0, such as 10min or 1y.`)
+}

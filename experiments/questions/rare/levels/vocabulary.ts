@@ -1,0 +1,68 @@
+import { Quantiles, Simulation } from '../../../../engine/index.ts'
+import { resolveParameters } from '../../../../models/contract/model/resolve.ts'
+import { closeRun } from '../../../../models/contract/metrics/run-end.ts'
+import { showTo } from '../../../../models/systems/parts/spectator.ts'
+import type { Model, PlainValue } from '../../../../models/definition.ts'
+import { ofMonitors } from './of-monitors.ts'
+import { ofParts } from './of-parts.ts'
+import type { Built, Quantity } from './quantity.ts'
+
+/** What the names in an expression can stand for, at one design point of a model. */
+export interface Vocabulary {
+  readonly model: Model
+  /** Every parameter. */
+  readonly values: Readonly<Record<string, PlainValue>>
+  /** The same as `build` receives them. */
+  readonly resolved: Parameters<Model['build']>[1]
+  readonly quantities: readonly Quantity[]
+}
+
+/** A plain run in which a model behaves as in a path of splitting, where it may show steps that it otherwise skips. */
+export class SurveySimulation extends Simulation {
+  override get isSplit(): boolean {
+    return true
+  }
+}
+
+/** Events after which a model is taken to have made its monitors: some are made by a process, not by `build`. */
+const firstEvents = 500
+
+/** Finds what can be a level. Where two have one name, a part comes before a monitor, and that before a metric. */
+export function vocabularyOf(model: Model, parameters: Readonly<Record<string, PlainValue>>): Vocabulary {
+  const { values, resolved } = resolveParameters(model, parameters)
+  const sim = new SurveySimulation({ seed: 'names' })
+  try {
+    const builtOf = watchParts(model, sim)
+    const built = builtOf(model.build(sim, resolved))
+    const ofSystem = ofParts(model, values, built)
+    while (sim.executed < firstEvents && sim.runInstant(Infinity) === undefined) continue
+    const byName = new Map<string, Quantity>()
+    for (const one of [...ofSystem, ...ofMonitors(built), ...ofMetrics(model)])
+      if (!byName.has(one.name)) byName.set(one.name, one)
+    return { model, values, resolved, quantities: [...byName.values()] }
+  } finally {
+    closeRun(sim)
+  }
+}
+
+/** To be called before a model is built. @returns what completes it with the result of `build` */
+export function watchParts(model: Model, sim: Simulation): (read: Built['read']) => Built {
+  let parts: Built['parts'] = []
+  if (model.system !== undefined) showTo(sim, { parts: (made) => (parts = made) })
+  return (read) => ({ sim, parts, read })
+}
+
+function ofMetrics({ metrics }: Model): Quantity[] {
+  return Object.entries(metrics).map(([name, { unit, quantile }]) => ({
+    name,
+    doc: 'the value of the metric so far',
+    kind: 'metric',
+    unit,
+    bind:
+      ({ read }) =>
+      () => {
+        const value = read()[name]
+        return value instanceof Quantiles ? value.quantile(quantile!) : (value ?? NaN)
+      },
+  }))
+}

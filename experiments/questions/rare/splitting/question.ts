@@ -1,0 +1,114 @@
+import type { Simulation } from '../../../../engine/index.ts'
+import type { Model } from '../../../../models/contract/model/declaration.ts'
+import type { PlainValue } from '../../../../models/contract/parameters/parameter.ts'
+
+/** What is read of one simulation, at its start and after each instant. It must not change the simulation. */
+export interface Gauge {
+  /** How close the state is to the rare event (the importance function); NaN while there is no value. */
+  level(): number
+  /** The stop condition. A path ends when it is true after it has been false. */
+  stops?(): boolean
+}
+
+/** How likely is it that the level reaches the target before the path ends? */
+export interface RareQuestion {
+  readonly model: Model
+  /** Those that differ from the defaults of the model. */
+  readonly parameters: Readonly<Record<string, PlainValue>>
+  /** Time from which the level counts, s. Every replay repeats the warm-up. */
+  readonly warmUp: number
+  /** Time at which a path ends at the latest, counted from 0, s; Infinity for none. */
+  readonly horizon: number
+  /** The rare event is `level() >= target`. */
+  readonly target: number
+  /** A level as messages write it. Default: `shownLevel`. */
+  readonly shown?: ((level: number) => string) | undefined
+  /** Receives each simulation before the model is built into it. */
+  begins?(sim: Simulation): void
+  /** Makes the gauge of a simulation, once the model is built. @param read what `build` has returned */
+  observe(sim: Simulation, read: ReturnType<Model['build']>): Gauge
+}
+
+/** A level with up to four digits. */
+export const shownLevel = (level: number): string =>
+  String(Number.isInteger(level) ? level : Number(level.toPrecision(4)))
+
+/** How a probability is estimated. */
+export interface SplittingSettings {
+  /** `fixed-effort` starts a fixed number of paths at each of some levels; `adaptive` splits at every value of the level. */
+  readonly method: 'fixed-effort' | 'adaptive'
+  /** Paths in one repetition. With fixed effort this many start at each level, and more where few reach the next. */
+  readonly effort: number
+  /** Ascending levels below the target, for fixed effort. Default: a pilot finds them. */
+  readonly levels?: readonly number[] | undefined
+  /** Whether fixed effort may use importance sampling for a step between two levels that is rare in itself. Default true. */
+  readonly biasing?: boolean | undefined
+  readonly seed: string
+  /** Most events in one path. */
+  readonly maxEvents: number
+}
+
+/** The settings of `meanwhile rare`, of claims and of `npm run bench:rare`, unless others are given. */
+export const splittingDefaults = {
+  method: 'fixed-effort',
+  effort: 100,
+  seed: '1',
+  maxEvents: 10_000_000,
+  repetitions: 10,
+  confidence: 0.95,
+} as const
+
+/** From one level to the next. */
+export interface Stage {
+  /** The level at which it ends; that of the last stage is the target. */
+  readonly level: number
+  /** Paths that start in it, with fixed effort. */
+  readonly paths: number
+  /** Present if it uses importance sampling. */
+  readonly biases?: readonly Bias[]
+}
+
+/** A way to push one hidden variate of a clone into a tail of its distribution. */
+export interface Bias {
+  /** The variates of which one is chosen: stream, sampler and order of magnitude. */
+  readonly family: string
+  readonly tail: 'low' | 'high'
+  /** Multiplies the odds of its quantile, counted from the tail; above 0 and up to 1. */
+  readonly odds: number
+  /** Share of the clones that are drawn this way. */
+  readonly share: number
+}
+
+/** What the pilot has found, as plain data: all that a repetition needs beside the question. */
+export interface SplittingPlan {
+  readonly settings: SplittingSettings
+  readonly stages: readonly Stage[]
+  /** The groups of draws that are not redrawn at a split, because the past depends on them: see `draws.ts`. */
+  readonly barred: readonly string[]
+  /** Mean number of events in a path that is not split. */
+  readonly eventsPerRun: number
+  /** Events of the pilot. */
+  readonly events: number
+}
+
+/** One independent, unbiased estimate, as plain data. */
+export interface Repetition {
+  /** Probability of reaching the level of each stage. The last is the estimate; it is 0 if all paths ended before. */
+  readonly reached: readonly number[]
+  /** Variance of the logarithm of the estimate, if all states at a level had the same chance to reach the next. */
+  readonly idealVariance: number
+  /** Share of the clones whose redrawn variates changed the past, and had to be given up. */
+  readonly rejected: number
+  /** Events, those of replays included. */
+  readonly events: number
+  /** Simulations that were built. */
+  readonly simulations: number
+}
+
+/** Is called every few thousand events, with the events of this pilot or repetition so far. If it throws, that ends. */
+export type Look = (events: number) => void
+
+/** A question that splitting cannot answer; the message says why, and what to do. */
+export class SplittingError extends Error {
+  override readonly name = 'SplittingError'
+}

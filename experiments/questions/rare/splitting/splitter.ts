@@ -1,0 +1,209 @@
+import { RandomStream } from '../../../../engine/index.ts'
+import { hasCode } from '../../../../models/contract/model/description.ts'
+import { resolveAgain } from '../../../../models/contract/model/same-point.ts'
+import { LiveRuns } from './live-runs.ts'
+import { type Path, PathRun } from './path-run.ts'
+import { type Look, type RareQuestion, SplittingError, type SplittingPlan } from './question.ts'
+import { propose, type Redraw, redrawer } from './redraw.ts'
+import { Sites } from './split-simulation.ts'
+
+/** A point on a path. */
+export interface State {
+  readonly path: Path
+  readonly steps: number
+  readonly signature: number
+  /** The highest level up to here. */
+  readonly level: number
+  readonly isOver: boolean
+  /** Indices of the variates that it has in common with another path, and that are therefore never redrawn. */
+  readonly shared: ReadonlySet<number>
+  /** The same for what goes on from here: a clone may have had to take over some more. */
+  sharedLater: ReadonlySet<number>
+  /** See `redrawsOf`. */
+  redraws: readonly Redraw[] | undefined
+}
+
+/** Bytes that the simulations which stand at states may take together; the other states are replayed. */
+const MEMORY = 256e6
+/** Proposals for one clone, before it takes over the hidden variates as they are. */
+const PROPOSALS = 3
+/** Steps between two looks; building a simulation counts as `BUILD_STEPS`. */
+const LOOK_STEPS = 4096
+const BUILD_STEPS = 256
+/** For simulations of fewer events the heap is the faster event list, since a ladder takes long to make. */
+const FEW_EVENTS = 100
+
+const none: ReadonlySet<number> = new Set()
+
+/** Starts, continues and clones the paths of one pilot or repetition, and counts the cost. */
+export class Splitter {
+  readonly random: RandomStream
+  events = 0
+  simulations = 0
+  /** Clones, and those whose first two proposals changed the past: a blind bias alone can, by a time too short for the clock. */
+  clones = 0
+  rejected = 0
+  /** Is told of each proposal, and whether it left the past as it was. */
+  onProposal: ((state: State, isAccepted: boolean) => void) | undefined = undefined
+  private readonly question: RareQuestion
+  private readonly maxEvents: number
+  private readonly sites: Sites
+  private readonly look: Look | undefined
+  private readonly live: LiveRuns<State>
+  private readonly redrawOf: ReturnType<typeof redrawer>
+  private readonly uniform = (): number => this.random.uniform01()
+  /** The run that has been built or continued last, unless it is kept. */
+  private current: PathRun | undefined = undefined
+  private untilLook = LOOK_STEPS
+
+  /** @param name makes its random numbers differ from those of others with the same seed */
+  constructor(
+    question: RareQuestion,
+    { settings, barred }: Pick<SplittingPlan, 'settings' | 'barred'>,
+    name: string,
+    { look, memory = MEMORY }: { readonly look?: Look | undefined; readonly memory?: number } = {},
+  ) {
+    this.question = { ...question, parameters: resolveAgain(question.model, question.parameters).values }
+    this.random = new RandomStream(settings.seed, name)
+    this.maxEvents = settings.maxEvents
+    this.sites = new Sites(barred)
+    this.look = look
+    this.live = new LiveRuns(memory, hasCode(question.model.system) ? 4e6 : 2e4)
+    this.redrawOf = redrawer(this.random)
+  }
+
+  /** The beginning of a new path, after the events at time 0, in which many models draw their first times. */
+  start(): State {
+    const seed = this.uniform()
+    const name = `${this.random.path}/${seed * 9_007_199_254_740_992}`
+    const path = { name, seeds: [{ step: 0, seed }], replacements: [] }
+    const run = this.replay(path, 0)
+    if (run.sim.nextEventTime === 0) this.step(run)
+    return this.keep(run, path, none)
+  }
+
+  /**
+   * Continues a path until it reaches a level or ends. The result does not depend on whether a simulation still stands at the state.
+   * @param floor it also stops when it has fallen below this level and is back
+   */
+  advance(state: State, level: number, floor = -Infinity): State {
+    if (state.isOver || state.level >= level) return state
+    const run = this.take(state)
+    for (let isBelow = run.present < floor; !run.isOver && run.level < level;) {
+      this.step(run)
+      if (run.present < floor) isBelow = true
+      else if (isBelow) break
+    }
+    return this.keep(run, state.path, state.sharedLater)
+  }
+
+  /** Continues a path until it exceeds its highest level or ends. */
+  exceed(state: State): State {
+    if (state.isOver) return state
+    const run = this.take(state)
+    while (!run.isOver && run.level === state.level) this.step(run)
+    return this.keep(run, state.path, state.sharedLater)
+  }
+
+  /**
+   * A state with the same past and an independent future: it has a new seed, and its hidden variates are redrawn.
+   * @param uniforms for the first proposal, one for each of `redrawsOf(state)`; default: independent ones
+   */
+  clone(state: State, uniforms?: readonly number[]): State {
+    if (state.isOver || state.level >= this.question.target) return state
+    const redraws = this.redrawsOf(state)
+    const { name } = state.path
+    this.clones++
+    const seeds = [...state.path.seeds, { step: state.steps, seed: this.uniform() }]
+    for (let i = 0; i < PROPOSALS && redraws.length > 0; i++) {
+      const uniformOf = i === 0 && uniforms !== undefined ? (at: number): number => uniforms[at]! : this.uniform
+      const { replacements, missing } = propose(state.path.replacements, redraws, uniformOf)
+      const path = { name, seeds, replacements }
+      const run = this.replay(path, state.steps)
+      const clone = run.signature === state.signature ? this.keep(run, path, share(state, missing)) : undefined
+      this.onProposal?.(state, clone !== undefined)
+      if (clone !== undefined) return clone
+      if (i === 1) this.rejected++
+    }
+    const path = { name, seeds, replacements: state.path.replacements }
+    return this.keep(this.revive(state, path), path, share(state, redraws))
+  }
+
+  /** What the clones of a state redraw. The first call costs a replay unless a simulation stands there. */
+  redrawsOf(state: State): readonly Redraw[] {
+    return (state.redraws ??= (this.live.at(state) ?? this.revive(state)).sim.draws
+      .hidden()
+      .filter(({ draw }) => !state.shared.has(draw.index))
+      .map(this.redrawOf))
+  }
+
+  /** Whether the past of a state stays the same when some of its hidden variates are redrawn. */
+  tolerates(state: State, redraws: readonly Redraw[]): boolean {
+    const { replacements } = propose(state.path.replacements, redraws, this.uniform)
+    return this.replay({ ...state.path, replacements }, state.steps).signature === state.signature
+  }
+
+  /** Replays a path up to a state. @throws SplittingError unless it arrives there */
+  revive(state: State, path = state.path): PathRun {
+    const run = this.replay(path, state.steps)
+    if (run.signature === state.signature) return run
+    throw new SplittingError(
+      `Model "${this.question.model.name}" ran differently when it was replayed with the same seeds, so it cannot be split. Take every random number from sim.stream (not Math.random or the time of day), and keep all state inside build (not in variables of a module).`,
+    )
+  }
+
+  /** Ends the simulation that stands at a state. The state can still be used, at the cost of a replay. */
+  release(state: State): void {
+    this.live.take(state)?.close()
+  }
+
+  /** Ends all simulations. */
+  close(): void {
+    this.current?.close()
+    this.live.close()
+  }
+
+  private take(state: State): PathRun {
+    this.current?.close()
+    return (this.current = this.live.take(state) ?? this.revive(state))
+  }
+
+  private keep(run: PathRun, path: Path, shared: ReadonlySet<number>): State {
+    const { steps, signature, level, isOver } = run
+    const state = { path, steps, signature, level, isOver, shared, sharedLater: shared, redraws: undefined }
+    if (!isOver && level < this.question.target && this.live.add(state, run)) this.current = undefined
+    return state
+  }
+
+  private replay(path: Path, steps: number): PathRun {
+    this.current?.close()
+    this.untilLook -= BUILD_STEPS
+    const eventList = this.events <= FEW_EVENTS * this.simulations++ ? 'heap' : 'ladder'
+    const run = (this.current = new PathRun(this.question, this.sites, path, eventList))
+    while (run.steps < steps && !run.isOver) this.step(run)
+    return run
+  }
+
+  private step(run: PathRun): void {
+    const before = run.sim.executed
+    run.step()
+    const { executed, now } = run.sim
+    this.events += executed - before
+    if (executed > this.maxEvents) {
+      throw new SplittingError(
+        `A path of model "${this.question.model.name}" has not ended after ${this.maxEvents} events, at t=${Number(now.toPrecision(4))} s. Give a stop condition that comes true sooner, or a shorter time limit.`,
+      )
+    }
+    if (--this.untilLook > 0) return
+    this.untilLook = LOOK_STEPS
+    this.look?.(this.events)
+  }
+}
+
+/** Notes that a clone has taken over some variates of a state. @returns `shared` of the clone */
+function share(state: State, taken: readonly Redraw[]): ReadonlySet<number> {
+  if (taken.length === 0) return state.shared
+  const indices = taken.map(({ hidden }) => hidden.draw.index)
+  state.sharedLater = new Set([...state.sharedLater, ...indices])
+  return new Set([...state.shared, ...indices])
+}

@@ -1,0 +1,241 @@
+import { Queue, QueueEvents } from 'bullmq'
+import type { RunRecord } from '../../../../analysis/record.ts'
+import { runCode } from '../../store/code-hash.ts'
+import { packageVersion } from '../../../package-root.ts'
+import { allFiles } from '../../../../models/contract/data/input-texts.ts'
+import type { RunSpec } from '../../../study/design/plan.ts'
+import { failedRun } from '../run-spec.ts'
+import { type Executor, type Limits, takeBatch } from '../executor.ts'
+import { absence, connect } from './connection.ts'
+import { publicUrl } from './public-url.ts'
+import { lastingRefusal, listenForRefusals, mayPass } from './refusals.ts'
+import {
+  batchId,
+  decodeRecord,
+  queueName,
+  refusal,
+  resultKey,
+  resultLife,
+  type JobData,
+  type JobResult,
+} from './protocol.ts'
+import { SharedFiles } from './shared-files.ts'
+import { encodeSpecs } from '../specs-text.ts'
+
+export interface BullmqOptions extends Limits {
+  /** `redis://[user:password@]host[:port]`. */
+  readonly redis: string
+  /** Do not take results that Redis still holds from an earlier sweep. */
+  readonly fresh?: boolean
+  /** Receives status messages for the user. */
+  readonly notice?: (text: string) => void
+}
+
+/** Milliseconds of work in a batch: enough to hide the way to Redis and back, little enough to lose. */
+const targetTime = 400
+/** Batches under way at once: work for some thirty workers, and no more than a restart would have to look for. */
+const window = 64
+/** Milliseconds without news after which all is asked for: an event may have been lost. */
+const patience = 3000
+
+/** Where Redis holds the result of a run. */
+const keyOf = (spec: RunSpec): string => resultKey(runCode(spec).hash, spec.id)
+
+interface Batch {
+  readonly specs: readonly RunSpec[]
+  /** Whether its runs have been lost with a worker before. */
+  readonly second: boolean
+}
+
+/**
+ * Executes runs on workers (`meanwhile worker --redis URL`) through a BullMQ queue. Redis keeps results by run id, so a
+ * killed sweep can resume. A dead worker's jobs go to another; a run lost twice is recorded as failed.
+ */
+export function bullmqExecutor(options: BullmqOptions): Executor {
+  return { execute: (specs, signal) => submit(options, specs[Symbol.iterator](), signal) }
+}
+
+async function* submit(
+  options: BullmqOptions,
+  source: Iterator<RunSpec>,
+  signal: AbortSignal | undefined,
+): AsyncGenerator<RunRecord> {
+  const { redis: url, notice = () => {} } = options
+  const redis = await connect(url, notice, signal)
+  const underWay = new Map<string, Batch>()
+  /** Batches to be handed out once more, before any other. */
+  const again: Batch[] = []
+  /** Jobs of which there is news, with the reason when they failed. */
+  const news = new Map<string, string | undefined>()
+  let wake = (): void => {}
+  let timePerRun = 40
+  let lonely = false
+  let refused: string | undefined
+  /** Why nothing more can come. */
+  let broken: Error | undefined
+  const shared = new SharedFiles(redis)
+  const queue = new Queue(queueName, { connection: redis })
+  const events = new QueueEvents(queueName, { connection: redis })
+  const refusals = listenForRefusals(url, notice, (error) => {
+    broken ??= error
+    wake()
+  })
+  queue.on('error', refusals.hear)
+  events.on('error', refusals.hear)
+  events.on('completed', ({ jobId, returnvalue }) => completed(jobId, returnvalue as unknown))
+  events.on('failed', ({ jobId, failedReason }) => tell(jobId, failedReason))
+
+  const isStopped = (): boolean => signal?.aborted === true
+  const next = (): RunSpec | undefined => source.next().value as RunSpec | undefined
+  const stop = (): void => {
+    wake()
+    void absence(redis).then(() => redis.disconnect())
+  }
+  try {
+    await events.waitUntilReady()
+    signal?.addEventListener('abort', stop)
+    for (;;) {
+      yield* handOut()
+      if ((underWay.size === 0 && again.length === 0) || isStopped()) return
+      if (news.size === 0) await wait()
+      if (broken !== undefined) throw broken
+      if (news.size === 0) yield* askForAll()
+      for (const [id, failure] of news) {
+        news.delete(id)
+        yield* collect(id, failure)
+      }
+    }
+  } catch (error) {
+    // A Redis that is away when the user wants to leave is no failure: the workers keep what they have for the next time.
+    if (!isStopped() || redis.status === 'ready') throw lastingRefusal(error, url) ?? error
+  } finally {
+    signal?.removeEventListener('abort', stop)
+    // Takes back the jobs that nobody has begun.
+    for (const id of underWay.keys()) await queue.remove(id).catch(() => 0)
+    await shared.release()
+    await Promise.allSettled([events.close(), queue.close()])
+    redis.disconnect()
+  }
+
+  async function* handOut(): AsyncGenerator<RunRecord> {
+    while (underWay.size < window && !isStopped()) {
+      const batch = again.shift() ?? { specs: takeBatch(next, targetTime / timePerRun), second: false }
+      if (batch.specs.length === 0) return
+      const { found, missing } = await look(batch.specs, options.fresh === true || batch.second)
+      yield* claim(found, batch.specs)
+      if (missing.length > 0 && !(await add({ specs: missing, second: batch.second }))) return
+    }
+  }
+
+  /** @returns whether Redis has taken the batch; where not, its turn comes again */
+  async function add({ specs, second }: Batch): Promise<boolean> {
+    const limits: Limits = { time: options.time, memory: options.memory }
+    const code = runCode(specs[0]!).hash
+    const id = batchId(code, specs)
+    underWay.set(id, { specs, second })
+    const needed = allFiles(specs.map((spec) => spec.files))
+    const files = Object.keys(needed)
+    const data: JobData = { specs: encodeSpecs(specs, {}), files, code, version: packageVersion(), limits }
+    try {
+      await shared.send(needed)
+      // Results are kept under the ids of the runs; a job that is over may be asked for again.
+      await queue.add('runs', data, { jobId: id, removeOnComplete: true, removeOnFail: true })
+    } catch (error) {
+      if (!mayPass(error, url)) throw error
+      refusals.hear(error)
+      underWay.delete(id)
+      again.unshift({ specs, second })
+      return false
+    }
+    refusals.over()
+    return true
+  }
+
+  /** What Redis holds of some runs. A failure of an earlier sweep is forgotten: the run is to be tried again. */
+  async function look(specs: readonly RunSpec[], forget: boolean): Promise<{ found: RunRecord[]; missing: RunSpec[] }> {
+    const found: RunRecord[] = []
+    const missing: RunSpec[] = []
+    for (const [index, text] of (await redis.mget(specs.map(keyOf))).entries()) {
+      const record = text === null ? undefined : decodeRecord(text)
+      if (record === undefined || forget || record.stop === 'error') missing.push(specs[index]!)
+      else found.push(record)
+    }
+    if (missing.length > 0) await redis.del(missing.map(keyOf))
+    return { found, missing }
+  }
+
+  /** Hands over records; when the caller comes back for the next one, it has saved them. */
+  async function* claim(records: readonly RunRecord[], specs: readonly RunSpec[]): AsyncGenerator<RunRecord> {
+    yield* records
+    const pipeline = redis.pipeline()
+    // A record does not tell the program of its model, on which the key depends.
+    const saved = new Set(records.map(({ id }) => id))
+    for (const spec of specs) if (saved.has(spec.id)) pipeline.expire(keyOf(spec), resultLife.claimed)
+    await pipeline.exec()
+  }
+
+  async function* collect(id: string, failure: string | undefined): AsyncGenerator<RunRecord> {
+    const batch = underWay.get(id)
+    if (batch === undefined) return
+    underWay.delete(id)
+    const texts = await redis.mget(batch.specs.map(keyOf))
+    const records = texts.flatMap((text) => (text === null ? [] : [decodeRecord(text)]))
+    yield* claim(records, batch.specs)
+    const left = batch.specs.filter((_, index) => texts[index] === null)
+    if (left.length === 0) return
+    if (failure === undefined) await add({ specs: left, second: batch.second })
+    else if (failure.startsWith(refusal)) await retryElsewhere(left, batch.second, failure)
+    else if (batch.second) {
+      for (const spec of left) yield failedRun(spec, `No worker could finish the run in two attempts: ${failure}.`)
+    } else for (const spec of left) again.push({ specs: [spec], second: true })
+  }
+
+  async function retryElsewhere(specs: readonly RunSpec[], second: boolean, failure: string): Promise<void> {
+    const text = failure.slice(refusal.length)
+    // Workers that refuse leave; when none is left that agrees, there is nobody to wait for.
+    if ((await queue.getWorkersCount()) === 0) throw new Error(text)
+    if (refused !== text) notice(text)
+    refused = text
+    await add({ specs, second })
+  }
+
+  async function wait(): Promise<void> {
+    if (isStopped() || broken !== undefined) return
+    let timer: NodeJS.Timeout | undefined
+    await new Promise<void>((resolve) => {
+      wake = resolve
+      timer = setTimeout(resolve, patience)
+    })
+    clearTimeout(timer)
+  }
+
+  /** Polls every job, in case an event was lost or Redis has dropped the job. */
+  async function* askForAll(): AsyncGenerator<RunRecord> {
+    if (isStopped()) return
+    const workers = await queue.getWorkersCount()
+    if (workers === 0 && refused !== undefined) throw new Error(refused)
+    if (workers === 0 && !lonely) {
+      const shown = publicUrl(url)
+      notice(`No worker is connected to ${shown}. Start some: meanwhile worker --redis ${shown}`)
+    }
+    lonely = workers === 0
+    for (const id of underWay.keys()) {
+      if ((await queue.getJob(id)) === undefined) yield* collect(id, undefined)
+    }
+  }
+
+  function completed(id: string, told: unknown): void {
+    const result = (typeof told === 'string' ? JSON.parse(told) : told) as JobResult | undefined
+    if (result !== undefined && result.runs > 0 && underWay.has(id)) {
+      const perRun = (result.elapsed * result.jobs) / result.runs
+      timePerRun = Math.max(0.01, 0.7 * timePerRun + 0.3 * perRun)
+    }
+    tell(id, undefined)
+  }
+
+  function tell(id: string, failure: string | undefined): void {
+    if (!underWay.has(id)) return
+    news.set(id, failure)
+    wake()
+  }
+}

@@ -1,0 +1,135 @@
+import { relative } from 'node:path'
+import { setImmediate as inNextTask } from 'node:timers'
+import { setImmediate } from 'node:timers/promises'
+import { fileURLToPath } from 'node:url'
+import type { RunRecord } from '../../../analysis/record.ts'
+import type { EventListKind, Simulation } from '../../../engine/index.ts'
+import type { Model } from '../../../models/definition.ts'
+import { takeFiles } from '../../../models/contract/data/input-texts.ts'
+import { placeInProgram } from '../../../models/catalogue/import-program.ts'
+import { loadModel } from '../../../models/catalogue/registry.ts'
+import { packageRoot } from '../../package-root.ts'
+import type { RunSpec } from '../../study/design/plan.ts'
+import { EndedEarly, type RunObserver } from '../../../models/simulate.ts'
+import { hasCode } from '../../../models/contract/model/description.ts'
+import { lookAtTime, type TimeOfPart, type TimeSpent } from '../../../models/systems/parts/time-spent.ts'
+import { plainSystem } from './plain-system.ts'
+import { failedRun, runInStretches, runSpec } from './run-spec.ts'
+import { type Listener, watched } from './run-watch.ts'
+
+/** By name; those from outside by their program, for a worker may get another version. */
+const models = new Map<string, Promise<Model>>()
+
+/**
+ * Executes one run in this thread. Never rejects: a run that throws gives a record with `stop: 'error'`.
+ * @param listener receives progress reports
+ */
+export async function executeRun(spec: RunSpec, eventList?: EventListKind, listener?: Listener): Promise<RunRecord> {
+  return await recordOf(() => modelOf(spec), spec, eventList, listener)
+}
+
+/** The model of a run, which may have come along with it. */
+export async function modelOf(spec: RunSpec): Promise<Model> {
+  takeFiles(spec.files)
+  const key = spec.program ?? spec.model
+  let loading = models.get(key)
+  if (loading === undefined) models.set(key, (loading = firstLoad(spec)))
+  return await loading
+}
+
+async function firstLoad({ model, program }: RunSpec): Promise<Model> {
+  return (program === undefined ? undefined : await plainSystem(program)) ?? (await loadModel(model, program))
+}
+
+/** The same with a model that is to be had somehow. */
+export async function recordOf(
+  load: () => Promise<Model>,
+  spec: RunSpec,
+  eventList?: EventListKind,
+  listener?: Listener,
+): Promise<RunRecord> {
+  try {
+    const model = await load()
+    const watch = listener && watched(model, spec, listener)
+    const run = spec.followsRequests === true ? following : runSpec
+    return await outsidePromises(model, () => run(model, spec, eventList, watch))
+  } catch (error) {
+    return failureOf(spec, error)
+  }
+}
+
+/** Like `executeRun`, but yields to the event loop at each progress report. */
+export async function executeInTurns(
+  spec: RunSpec,
+  listener: Listener,
+  eventList?: EventListKind,
+  observer?: RunObserver,
+): Promise<RunRecord> {
+  try {
+    const model = await modelOf(spec)
+    const { look } = watched(model, spec, listener, (sim) => sim.pause())
+    const stretches = runInStretches(model, spec, eventList, { ...observer, ...(look && { look }) })
+    for (;;) {
+      const { done, value } = await outsidePromises(model, () => stretches.next())
+      if (done) return value
+      await setImmediate()
+    }
+  } catch (error) {
+    return failureOf(spec, error)
+  }
+}
+
+/** The promises of the user's code can be settled within an event only from a task of the event loop, not from the continuation of an `await`. */
+export function outsidePromises<T>({ system }: Model, work: () => T): T | Promise<T> {
+  if (!hasCode(system)) return work()
+  return new Promise((resolve, reject) =>
+    inNextTask(() => {
+      try {
+        resolve(work())
+      } catch (error) {
+        reject(error)
+      }
+    }),
+  )
+}
+
+/** The record of a run that has thrown. */
+export function failureOf(spec: RunSpec, error: unknown): RunRecord {
+  return failedRun(spec, error instanceof EndedEarly ? error : describeFailure(error))
+}
+
+/** A run record with a latency breakdown. */
+export interface FollowedRun extends RunRecord {
+  readonly timeSpent: { readonly parts: readonly TimeOfPart[]; readonly basis: TimeSpent['basis'] }
+}
+
+function following(model: Model, spec: RunSpec, eventList?: EventListKind, watch: RunObserver = {}): FollowedRun {
+  let looker: TimeSpent | undefined
+  const begins = (sim: Simulation): void => {
+    watch.begins?.(sim)
+    looker = lookAtTime(sim, spec.warmUp)
+  }
+  const record = runSpec(model, spec, eventList, { ...watch, begins })
+  return { ...record, timeSpent: { parts: looker!.table(), basis: looker!.basis } }
+}
+
+export function describeFailure(error: unknown): string {
+  if (!(error instanceof Error)) return `The model threw ${String(error)}, which is not an Error.`
+  // Our own errors say where they happened; those of JavaScript (TypeError, ...) need their place in the code.
+  let origin = error
+  while (origin.cause instanceof Error) origin = origin.cause
+  const builtIn = /^(Error|TypeError|RangeError|ReferenceError|SyntaxError)$/.test(origin.name)
+  const place = builtIn ? placeInModel(origin) : undefined
+  return place === undefined ? error.message : `${error.message} (${place})`
+}
+
+function placeInModel({ stack = '' }: Error): string | undefined {
+  for (const line of stack.split('\n')) {
+    const ofProgram = placeInProgram(line)
+    if (ofProgram !== undefined) return ofProgram
+    const [, url, file, place] = /(file:\/\/)?(\/[^()]*\/models\/[^/]+\/[^()]*?):(\d+:\d+)\)?$/.exec(line) ?? []
+    if (file !== undefined)
+      return `${relative(packageRoot, url === undefined ? file : fileURLToPath(`file://${file}`))}:${place}`
+  }
+  return undefined
+}

@@ -1,0 +1,75 @@
+import { withPercentiles } from '../../../analysis/percentiles.ts'
+import type { RunLimits, RunRecord } from '../../../analysis/record.ts'
+import type { RunSpec } from '../../study/design/plan.ts'
+
+/** Turns run specs into run records, here or elsewhere. */
+export interface Executor {
+  /**
+   * Executes the runs, yielding one record per spec in order of completion. A failed run is a record with `stop:
+   * 'error'`; it never stops the others.
+   * @param signal when aborted, no new run starts, those in progress stop, and the iteration ends with the finished
+   * ones
+   * @param unfinished receives the partial results of the runs that the signal stopped
+   * @throws when the runs cannot be executed at all; finished records have been yielded by then
+   */
+  execute(
+    specs: Iterable<RunSpec>,
+    signal?: AbortSignal,
+    unfinished?: (record: RunRecord) => void,
+  ): AsyncIterable<RunRecord>
+  /** How far it is within the runs under way; absent where they are made elsewhere. */
+  readonly underWay?: UnderWay
+  /** Ends workers and connections; nothing is executed afterwards. */
+  close?(): Promise<void>
+}
+
+/** Does some runs. @returns their records in the order of the runs; those that the signal has ended are not among them */
+export async function recordsOf(
+  executor: Pick<Executor, 'execute'>,
+  specs: readonly RunSpec[],
+  signal?: AbortSignal,
+): Promise<RunRecord[]> {
+  const records = new Map<string, RunRecord>()
+  for await (const record of executor.execute(specs, signal)) records.set(record.id, record)
+  return specs.flatMap(({ id, percentiles }) => (records.has(id) ? withPercentiles(records.get(id)!, percentiles) : []))
+}
+
+/** Maximum number of runs in a batch. */
+const largestBatch = 500
+
+/** Takes runs for one batch. @param wanted how many would take the time that a batch is to take */
+export function takeBatch(next: () => RunSpec | undefined, wanted: number): RunSpec[] {
+  const batch: RunSpec[] = []
+  const size = Math.min(largestBatch, Math.max(1, Math.round(wanted)))
+  while (batch.length < size) {
+    const spec = next()
+    if (spec === undefined) break
+    batch.push(spec)
+  }
+  return batch
+}
+
+/** What there is to tell of runs while they are made. */
+export interface UnderWay {
+  /** How many are done of those that have not been handed over, each counted by the share of its simulated time. */
+  readonly done: number
+  /** A warning about an overloaded run in progress, if any. */
+  readonly notice: string | undefined
+}
+
+/** Limits per run; a run that exceeds one is aborted and recorded as failed. */
+export interface Limits {
+  /** Wall-clock seconds, above 0. */
+  readonly time?: number | undefined
+  /** What it may keep in memory, in MiB, an integer >= 1; default: its share of the machine. */
+  readonly memory?: number | undefined
+}
+
+/** The limits of a run: those of the options, else those of the study. */
+export function limitsOf(
+  options: { timeLimit?: number | undefined; memory?: number | undefined },
+  study: RunLimits,
+): Limits {
+  const mebibytes = study.memory === undefined ? undefined : Math.max(1, Math.round(study.memory / 1_048_576))
+  return { time: options.timeLimit ?? study.time, memory: options.memory ?? mebibytes }
+}

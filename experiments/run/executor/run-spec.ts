@@ -1,0 +1,64 @@
+import type { RunRecord, RunRemark } from '../../../analysis/record.ts'
+import type { EventListKind } from '../../../engine/index.ts'
+import type { Model } from '../../../models/definition.ts'
+import { takeFiles } from '../../../models/contract/data/input-texts.ts'
+import { EndedEarly, type RunObserver, type RunOfStudy, simulateInStretches } from '../../../models/simulate.ts'
+import { type RunSpec, withoutFiles } from '../../study/design/plan.ts'
+import { notingUnseeded } from './unseeded.ts'
+
+/**
+ * Does one run of a model.
+ * @throws whatever `simulate` throws
+ */
+export function runSpec(model: Model, spec: RunSpec, eventList?: EventListKind, observer?: RunObserver): RunRecord {
+  const stretches = runInStretches(model, spec, eventList, observer)
+  for (;;) {
+    const { done, value } = stretches.next()
+    if (done) return value
+  }
+}
+
+/** The same run, which stands still wherever its observer has paused it, until the next stretch is asked for. */
+export function* runInStretches(
+  model: Model,
+  spec: RunSpec,
+  eventList?: EventListKind,
+  observer: RunObserver = {},
+): Generator<void, RunRecord, void> {
+  takeFiles(spec.files)
+  const stretches = simulateInStretches(model, runOf(spec, eventList), observer)
+  const unseeded = new Map<string, RunRemark>()
+  for (;;) {
+    const { result: stretch, remarks } = notingUnseeded(() => stretches.next())
+    for (const remark of remarks) unseeded.set(remark.subject, remark)
+    if (stretch.done) {
+      const { value } = stretch
+      const all = [...(value.remarks ?? []), ...unseeded.values()]
+      return { ...withoutFiles(spec), ...value, ...(all.length > 0 && { remarks: all }) }
+    }
+    yield
+  }
+}
+
+/** The options of `simulate` for a run. */
+export function runOf(spec: RunSpec, eventList?: EventListKind): RunOfStudy {
+  const { parameters, seed, replication, twinOf, warmUp, horizon, intervals, percentiles } = spec
+  return {
+    parameters,
+    seed,
+    replication,
+    warmUp,
+    horizon,
+    ...(twinOf !== undefined && { twinOf }),
+    ...(eventList && { eventList }),
+    ...(intervals !== undefined && { intervals }),
+    ...(percentiles && { percentiles }),
+  }
+}
+
+/** The record of a failed run. @param error its message, or an error that carries partial results */
+export function failedRun(spec: RunSpec, error: string | EndedEarly): RunRecord {
+  const failed = { ...withoutFiles(spec), responses: {}, events: 0, stop: 'error', fingerprint: '' } as const
+  if (typeof error === 'string') return { ...failed, error }
+  return { ...failed, error: error.message, ...(error.soFar && { soFar: error.soFar }) }
+}

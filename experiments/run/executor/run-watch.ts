@@ -1,0 +1,72 @@
+import type { Simulation } from '../../../engine/index.ts'
+import type { Model } from '../../../models/definition.ts'
+import { type Drowning, moment } from '../../../models/contract/metrics/growing-queues.ts'
+import type { Overload } from '../../../models/contract/model/load.ts'
+import { resolveParameters } from '../../../models/contract/model/resolve.ts'
+import { EndedEarly, type RunObserver } from '../../../models/simulate.ts'
+import type { RunSpec } from '../../study/design/plan.ts'
+
+/** Receives the progress of a run, and may stop it. */
+export interface Listener {
+  /** Share of the simulated time that is done; 0 where it has no end. */
+  share: number
+  /** A warning about the run in progress. */
+  notice: string
+  /** Whether the run is to end now. */
+  readonly isStopped: boolean
+  /**
+   * Why the run may not go on, as a whole sentence; undefined while it may.
+   * @param waiting how many wait in the longest queue that goes on growing; 0 where there is none
+   */
+  readonly exceeds?: (waiting: number) => string | undefined
+}
+
+// The original clock: during a run, `notingUnseeded` records calls of `performance.now`.
+const { now: clockOfMachine } = performance
+const clock = (): number => clockOfMachine.call(performance)
+
+/** Milliseconds between two reports. */
+const pace = 50
+
+/**
+ * Reports a run's progress to a listener, and stops the run on request. It does not affect the results.
+ * @param told called after each report
+ */
+export function watched(
+  model: Model,
+  { horizon, parameters }: RunSpec,
+  listener: Listener,
+  told: (sim: Simulation) => void = () => {},
+): RunObserver {
+  let toldAt = clock()
+  let overloads: readonly Overload[] | undefined
+  const inWords = (drowning: Drowning): string => {
+    overloads ??= model.overloads?.(resolveParameters(model, parameters).resolved, horizon) ?? []
+    return whereItDrowns(drowning, overloads)
+  }
+  return {
+    look(sim, drowning) {
+      const { now } = sim
+      if (clock() - toldAt < pace) return
+      listener.share = horizon === Infinity ? 0 : now / horizon
+      if (drowning !== undefined) listener.notice = inWords(drowning)
+      if (listener.isStopped) throw new EndedEarly(`Stopped at t=${moment(now)}.`)
+      const problem = listener.exceeds?.(drowning?.waiting ?? 0)
+      if (problem !== undefined) {
+        const cause = drowning === undefined ? 'Does the model leak memory?' : inWords(drowning)
+        throw new EndedEarly(`Ended at t=${moment(now)}: ${problem} ${cause}`)
+      }
+      told(sim)
+      toldAt = clock()
+    },
+  }
+}
+
+/** Which queue is growing and since when, and the sizes needed. @param overloads saturated parts, and the next ones */
+function whereItDrowns({ where, since, waiting }: Drowning, overloads: readonly Overload[]): string {
+  const queue = `the queue at ${where} has been growing since t=${moment(since)}, to ${waiting} now`
+  const full = overloads.flatMap(({ part, isHidden, isClosed }) => (isHidden || isClosed ? [] : part))
+  if (full.length === 0) return `${queue[0]!.toUpperCase()}${queue.slice(1)}.`
+  const enough = overloads.map(({ places, enough: count }) => `${places}=${count}`)
+  return `${full.join(' and ')} ${full.length === 1 ? 'is' : 'are'} overloaded: ${queue}. It needs ${enough.join(' and ')}.`
+}

@@ -1,0 +1,53 @@
+import { existsSync, mkdirSync, readdirSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { writeWholeFile } from '../../../../analysis/atomic-file.ts'
+import { fromJson, toJson } from '../../../../analysis/json.ts'
+import type { RunRecord } from '../../../../analysis/record.ts'
+import { decodeRecord, JournalFile, uniqueName } from '../../store/journal-file.ts'
+import type { RunSpec } from '../../../study/design/plan.ts'
+import type { Limits } from '../executor.ts'
+import { decodeSpecs, encodeSpecs } from '../specs-text.ts'
+
+/** What the tasks of a job array are given, and how their results come back: files in a folder that all nodes see. */
+export interface TaskOrder {
+  readonly specs: readonly RunSpec[]
+  /** Hash of the code of each model, where the sweep was started. */
+  readonly code: Readonly<Record<string, string>>
+  readonly version: string
+  readonly limits: Limits
+}
+
+const resultName = /^results\..+\.ndjson$/
+
+export function writeOrder(file: string, order: TaskOrder): void {
+  writeWholeFile(file, `${toJson({ ...order, specs: encodeSpecs(order.specs) }, 0)}\n`)
+}
+
+/** @throws when there is no such file, or it is something else */
+export function readOrder(file: string): TaskOrder {
+  const order = fromJson(readFileSync(file, 'utf8')) as Omit<TaskOrder, 'specs'> & { readonly specs: string }
+  if (typeof order?.specs !== 'string') throw new Error(`${file} is not a list of runs written by a sweep.`)
+  return { ...order, specs: decodeSpecs(order.specs) }
+}
+
+/**
+ * Reads what tasks have finished; each call of the function gives what is new since the last.
+ * @param code hash of the code whose results count
+ */
+export function taskResults(folder: string, code: string): () => Generator<RunRecord> {
+  const files = new Map<string, JournalFile>()
+  return function* () {
+    for (const name of existsSync(folder) ? readdirSync(folder).sort() : []) {
+      if (!resultName.test(name)) continue
+      if (!files.has(name)) files.set(name, JournalFile.read(join(folder, name)))
+      for (const entry of files.get(name)!.news())
+        if (entry.kind === 'run' && entry.code === code) yield decodeRecord(entry.bytes)
+    }
+  }
+}
+
+/** Where one task saves its results: a file that no other process has had, so that a task that runs twice does no harm. */
+export function openTaskResults(folder: string, task: number): JournalFile {
+  mkdirSync(folder, { recursive: true })
+  return JournalFile.write(join(folder, `results.${task}.${uniqueName()}.ndjson`))
+}

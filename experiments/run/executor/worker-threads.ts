@@ -1,0 +1,165 @@
+import { join } from 'node:path'
+import type { RunRecord } from '../../../analysis/record.ts'
+import type { EventListKind } from '../../../engine/index.ts'
+import { compiledRoot } from '../../package-root.ts'
+import { allFiles } from '../../../models/contract/data/input-texts.ts'
+import type { RunSpec } from '../../study/design/plan.ts'
+import { failedRun } from './run-spec.ts'
+import type { Limits } from './executor.ts'
+import { shareOfMachine } from './machine.ts'
+import { RunClock } from './run-clock.ts'
+import { NoWorker, WorkerPool } from './worker-pool.ts'
+import type { Batch, BatchResult } from './worker.ts'
+
+/** The outcome of a batch. */
+export interface Outcome {
+  readonly records: readonly RunRecord[]
+  /** Runs of the batch to be done again, by whichever worker. */
+  readonly remaining: readonly RunSpec[]
+  /** The worker died of one of these: do each alone. */
+  readonly suspects: readonly RunSpec[]
+  /** Partial results of the run in progress when the batch was stopped. */
+  readonly unfinished?: RunRecord
+  /** Milliseconds that the worker spent; absent where it died. */
+  readonly elapsed?: number
+}
+
+/** MiB; beyond this a runaway model keeps a machine busy for minutes before it fails. A thread with less than the least hardly starts. */
+const largestMemory = 4096
+const leastMemory = 64
+/** V8's heap limit, which kills a thread, as a multiple of the run's limit, which ends it with partial results. */
+const slack = 1.25
+/**
+ * MiB of young generation. Most objects live for a time-out's seconds, so more room means less copying. A third may be
+ * promoted at once: above Node's 16 MiB of slack per thread, running out of memory would kill the process.
+ */
+const youngMemory = 48
+/** After this many milliseconds a worker returns what it has, however wrong the estimate of the batch was. */
+const budget = 250
+/** Milliseconds that the first run of all is taken to last. */
+const firstGuess = 40
+
+/** The worker threads of an executor. A thread that dies is replaced. */
+export class WorkerThreads {
+  readonly jobs: number
+  readonly #eventList: EventListKind | undefined
+  /** MiB. */
+  readonly #memory: number
+  /** Milliseconds. */
+  readonly #timeLimit: number | undefined
+  readonly #pool: WorkerPool
+  /** Of the batches under way. */
+  readonly #clocks = new Set<RunClock>()
+  /** Estimate in milliseconds. */
+  timePerRun = firstGuess
+  /** Milliseconds that the threads have spent on runs, added up over all of them. */
+  busy = 0
+
+  constructor({ jobs, eventList, memory, time }: Limits & { jobs: number; eventList?: EventListKind | undefined }) {
+    this.jobs = jobs
+    this.#eventList = eventList
+    const share = Math.floor(((shareOfMachine().memory / 1_048_576) * 0.75) / jobs)
+    this.#memory = memory ?? Math.min(largestMemory, Math.max(leastMemory, share))
+    this.#timeLimit = time === undefined ? undefined : time * 1000
+    const file = join(compiledRoot, 'experiments', 'run', 'executor', 'worker.js')
+    this.#pool = new WorkerPool(file, jobs, {
+      maxOldGenerationSizeMb: slack * this.#memory,
+      maxYoungGenerationSizeMb: youngMemory,
+    })
+  }
+
+  /** How many runs are done in the batches under way, those that are being made by their shares. */
+  get underWay(): number {
+    return [...this.#clocks].reduce((sum, { done }) => sum + done, 0)
+  }
+
+  /** The first warning about a run in progress, if any. */
+  get notice(): string | undefined {
+    return [...this.#clocks].map(({ notice }) => notice).find((text) => text !== '')
+  }
+
+  /** Has the batches under way end at once, with what they have. */
+  stop(): void {
+    for (const clock of this.#clocks) clock.stop()
+  }
+
+  /**
+   * Does a batch.
+   * @param second the runs have killed a worker before; if they do so again they are recorded as failed
+   * @throws when no worker can be started
+   */
+  async run(batch: readonly RunSpec[], second: boolean): Promise<Outcome> {
+    const clock = new RunClock()
+    this.#clocks.add(clock)
+    const { signal, overran, forget } = this.#watch(clock)
+    try {
+      const message: Batch = {
+        specs: batch.map(({ files: _, ...spec }) => spec),
+        files: allFiles(batch.map(({ files }) => files)),
+        budget,
+        clock: clock.buffer,
+        memory: this.#memory,
+        eventList: this.#eventList,
+      }
+      const result = await this.#pool.ask<Batch, BatchResult>(message, signal)
+      const { records, elapsed } = result
+      this.busy += elapsed
+      this.timePerRun = 0.7 * this.timePerRun + (0.3 * elapsed) / Math.max(1, records.length)
+      return { ...result, remaining: batch.slice(records.length), suspects: [] }
+    } catch (error) {
+      if (error instanceof NoWorker) throw new Error(noWorkers(error.message, this.#memory), { cause: error })
+      // The records of the batch died with the worker; only the run it was at is to blame.
+      const blamed = overran() ?? clock.current ?? 0
+      const remaining = batch.filter((_, index) => index !== blamed)
+      const culprit = batch[blamed]!
+      if (overran() !== undefined) return { records: [failedRun(culprit, this.#tooLong())], remaining, suspects: [] }
+      if (!second) return { records: [], remaining, suspects: [culprit] }
+      return { records: [failedRun(culprit, causeOfDeath(error, this.#memory))], remaining, suspects: [] }
+    } finally {
+      this.#clocks.delete(clock)
+      forget()
+    }
+  }
+
+  /** Ends the threads at once, busy or not. */
+  async close(): Promise<void> {
+    await this.#pool.close()
+  }
+
+  #watch(clock: RunClock): { signal?: AbortSignal; overran: () => number | undefined; forget: () => void } {
+    const limit = this.#timeLimit
+    if (limit === undefined) return { overran: () => undefined, forget: () => {} }
+    const controller = new AbortController()
+    let overran: number | undefined
+    const timer = setInterval(
+      () => {
+        if (clock.elapsed <= limit || overran !== undefined) return
+        overran = clock.current
+        if (overran !== undefined) controller.abort()
+      },
+      Math.min(500, Math.max(5, limit / 10)),
+    )
+    return { signal: controller.signal, overran: () => overran, forget: () => clearInterval(timer) }
+  }
+
+  #tooLong(): string {
+    return `The run exceeded its time limit of ${this.#timeLimit! / 1000} s (see --time-limit). Is the horizon too long, or is the model in an infinite loop?`
+  }
+}
+
+function causeOfDeath(error: unknown, limit: number): string {
+  const message = error instanceof Error ? error.message : String(error)
+  if (/memory/i.test(message)) {
+    return `The worker ran out of memory (its limit is ${limit} MiB; see --memory). Does the model leak memory?`
+  }
+  const code = /exited with code:? (\d+)/.exec(message)?.[1]
+  if (code !== undefined) return `The worker exited during a run (exit code ${code}). Does the model call process.exit?`
+  return `The worker crashed during a run: ${message}`
+}
+
+function noWorkers(message: string, limit: number): string {
+  const advice = /memory/i.test(message)
+    ? `its limit of ${limit} MiB is too low. Give it more, such as --memory 512MiB, or limits: { memory: 512MiB } in the study`
+    : `${message}. Try fewer threads, such as --jobs 1`
+  return `No worker thread can start: ${advice}. Finished runs are saved.`
+}

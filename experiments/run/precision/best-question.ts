@@ -1,0 +1,68 @@
+import type { PrecisionTarget } from '../../../analysis/record.ts'
+import { noSuchMetric, percentileAdvice } from '../../../models/contract/metrics/percentile-hints.ts'
+import { parseQuantity } from '../../../models/contract/values/quantity.ts'
+import { didYouMean } from '../../../models/contract/values/suggest.ts'
+import { pointsOf } from '../../study/design/plan.ts'
+import type { Study } from '../../study/study.ts'
+import { theoryValues } from '../../study/design/theory.ts'
+import { type BestSearch, firstOfBest } from './until-best.ts'
+
+/** What somebody asks of a study, in the words of the command line. */
+export interface BestWords {
+  readonly metric: string
+  /** Difference that does not matter: `5%` of the best mean, or a value such as `2ms`. */
+  readonly within: string
+  /** Absent: as the model says. */
+  readonly extreme?: 'smallest' | 'largest' | undefined
+  /** Absent: that of the study. */
+  readonly confidence?: number | undefined
+  readonly atMost: number
+}
+
+/**
+ * The search for the best design point of a study.
+ * @throws in one sentence, for what cannot be asked of it
+ */
+export function bestSearch(study: Study, { metric: name, within, extreme, confidence, atMost }: BestWords): BestSearch {
+  const { description, model, points } = study
+  if (points.length < 2)
+    throw new Error(`${study.file} has only one design point: add levels under "vary" to choose from.`)
+  const metric = description.metrics.find((one) => one.name === name)
+  if (metric === undefined) {
+    const names = description.metrics.map((one) => one.name)
+    if (percentileAdvice(model.metrics, name) !== undefined)
+      throw new Error(`--metric ${name}: ${noSuchMetric(model.metrics, name)}.`)
+    const reason = Object.hasOwn(model.metrics, name)
+      ? 'it is not in the study\'s "measure" list.'
+      : `there is no such metric.${didYouMean(name, names)}`
+    throw new Error(`--metric ${name}: ${reason} The study measures ${names.join(', ')}.`)
+  }
+  if (metric.proportion === true) throw new Error(`--metric ${name}: it is a proportion of runs; best compares means.`)
+  const best = extreme ?? model.metrics[metric.of ?? name]!.best ?? (metric.unit === 's' ? 'smallest' : undefined)
+  if (best === undefined)
+    throw new Error(`--metric ${name}: the model does not say which value is best; add --smallest or --largest.`)
+  if (atMost < firstOfBest)
+    throw new Error(`--at-most ${atMost}: expected at least ${firstOfBest}, to estimate the variance.`)
+  const forms = theoryValues(model, pointsOf({ description, points })).filter((one) => one.metric === name)
+  return {
+    metric,
+    isLargest: best === 'largest',
+    within: readZone(within, metric.unit),
+    confidence: confidence ?? description.confidence,
+    atMost,
+    closedForms: new Map(forms.map(({ point, value }) => [point, value])),
+  }
+}
+
+function readZone(given: string, unit: string): PrecisionTarget {
+  const isShare = /%\s*$/.test(given)
+  const example = unit === '1' ? '0.01' : `2${unit === 's' ? 'ms' : unit}`
+  let value = NaN
+  try {
+    value = parseQuantity(given, isShare ? '1' : unit)
+  } catch {
+    // Whatever is wrong with it, the message is the same.
+  }
+  if (value > 0 && value < (isShare ? 1 : Infinity)) return isShare ? { relative: value } : { absolute: value }
+  throw new Error(`--within ${given}: expected a tolerance above 0, such as 5% of the best mean, or ${example}.`)
+}

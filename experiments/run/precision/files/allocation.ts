@@ -1,0 +1,58 @@
+import { readFileSync, rmSync } from 'node:fs'
+import { dirname, join } from 'node:path'
+import { writeWholeFile } from '../../../../analysis/atomic-file.ts'
+import { fromJson, toJson } from '../../../../analysis/json.ts'
+import { withStoredIds } from '../../store/stored-ids.ts'
+import type { Study } from '../../../study/study.ts'
+import type { AllocatedStudy } from '../study-sampler.ts'
+
+/** File in a results folder that holds the number of replications of each design point. */
+const allocationFile = 'allocation.json'
+
+/** Writes how many replications each design point has got, so that they can be repeated without a clock, or a search. */
+export function writeAllocation(out: string, allocation: Readonly<Record<string, number>>): void {
+  writeWholeFile(join(out, allocationFile), `${toJson(allocation)}\n`)
+}
+
+/** Removes what an earlier sweep of another kind has written there. */
+export function removeAllocation(out: string): void {
+  rmSync(join(out, allocationFile), { force: true })
+}
+
+/** What a command may say about the number of replications. */
+export interface Spending {
+  /** Wall-clock seconds. */
+  readonly budget?: number
+  /** Path of the allocation of an earlier sweep, or of its results folder. */
+  readonly allocation?: string
+}
+
+/**
+ * The study with another budget, or with the numbers of replications that an earlier sweep with a budget arrived at.
+ * @throws when the allocation cannot be read
+ */
+export function withSpending(study: Study, { budget, allocation }: Spending): AllocatedStudy {
+  if (allocation !== undefined) {
+    const file = allocation.endsWith('.json') ? allocation : join(allocation, allocationFile)
+    // It calls the design points as the results beside it do.
+    return { ...withStoredIds(study, undefined, [dirname(file)]), allocation: readAllocation(file) }
+  }
+  if (budget === undefined) return study
+  return { ...study, description: { ...study.description, budget }, rules: { ...study.rules, budget } }
+}
+
+function readAllocation(file: string): Record<string, number> {
+  let content: unknown
+  try {
+    content = fromJson(readFileSync(file, 'utf8'))
+  } catch (error) {
+    throw new Error(`The allocation "${file}" cannot be read: ${(error as Error).message}`, { cause: error })
+  }
+  const counts = typeof content === 'object' && content !== null ? Object.values(content) : []
+  if (counts.length > 0 && counts.every((count) => Number.isSafeInteger(count) && count >= 0)) {
+    return content as Record<string, number>
+  }
+  throw new Error(
+    `"${file}" is not an allocation file: expected the number of replications of each design point, as a sweep with a budget writes it.`,
+  )
+}

@@ -1,0 +1,62 @@
+import { join } from 'node:path'
+import { readRecords } from '../../../../analysis/csv/files/read-tables.ts'
+import { readManifest } from '../../../../analysis/manifest.ts'
+import { planSettings } from '../../../study/design/plan.ts'
+import { runCode } from '../../store/code-hash.ts'
+import { idRuleOf } from '../../store/id-rule.ts'
+import { Journal } from '../../store/journal.ts'
+import { runsOfRows } from '../../store/runs-of-rows.ts'
+import { withStoredIds } from '../../store/stored-ids.ts'
+import type { Study } from '../../../study/study.ts'
+import { type AllocatedStudy, samplerOf } from '../study-sampler.ts'
+
+/**
+ * A study with more replications of each design point than its results folder holds; those that it holds are the first
+ * of them and stay as they are.
+ * @param more replications to add to every design point, an integer >= 1
+ * @param sameCode the runs may be of other code: the sweep will compare
+ * @throws when the folder holds no finished results, or those of other code, parameters or run length: then nothing could
+ *   be added to, and everything would be run again
+ */
+export function extendedStudy(asked: Study, out: string, more: number, sameCode = false): AllocatedStudy {
+  const study = withStoredIds(asked, out)
+  const manifest = readManifest(out)
+  const file = join(out, 'runs.csv')
+  const rows = runsOfRows(study.model, manifest, readRecords(file, manifest.study), file)
+  const allocation = new Map<string, number>()
+  for (const { point } of rows) allocation.set(point, (allocation.get(point) ?? 0) + 1)
+  const reason = otherRuns(study, out, rows, allocation) ?? (sameCode ? undefined : otherCode(study, out, rows))
+  if (reason !== undefined) throw new Error(`${reason} Run "meanwhile sweep" first to complete the missing runs.`)
+  const extended = [...allocation].map(([point, count]): [string, number] => [point, count + more])
+  const fewest = extended.reduce((least, [, count]) => Math.min(least, count), Infinity)
+  return {
+    ...study,
+    description: { ...study.description, replications: fewest },
+    allocation: Object.fromEntries(extended),
+  }
+}
+
+type Runs = readonly { readonly id: string }[]
+
+/** Why the runs of the folder are not those that the study makes now; undefined when they are. */
+function otherRuns(study: Study, out: string, rows: Runs, counts: ReadonlyMap<string, number>): string | undefined {
+  const { points, rules } = study
+  if (counts.size !== points.length)
+    return `The results in "${out}" have ${counts.size} design points, the study has ${points.length}: nothing can be added.`
+  // A warm-up that was found decides the ids, and is found again only from the pilot runs.
+  if (rules.warmUp.rule !== 'fixed') return undefined
+  const sampler = samplerOf({ ...study, allocation: Object.fromEntries(counts) })
+  const planned = new Set(sampler.more([]).map(({ id }) => id))
+  const other = rows.filter(({ id }) => !planned.has(id)).length
+  return other === 0
+    ? undefined
+    : `${other} of ${rows.length} runs in "${out}" no longer match this study: parameters, data, seed, warm-up or horizon have changed.`
+}
+
+function otherCode(study: Study, out: string, rows: Runs): string | undefined {
+  const current = Journal.savedIds(out, runCode(planSettings(study)), idRuleOf(study))
+  const other = rows.filter(({ id }) => !current.has(id)).length
+  return other === 0
+    ? undefined
+    : `${other} of ${rows.length} runs in "${out}" are out of date because the code has changed: --same-code keeps them if a sample of them gives the same results.`
+}

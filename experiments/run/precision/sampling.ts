@@ -1,0 +1,41 @@
+import type { MetricDescription, ReplicationRule, RunRecord, WarmUpRule } from '../../../analysis/record.ts'
+import type { Reduction } from '../../../analysis/reduction.ts'
+import type { PointNote } from '../../../analysis/summary.ts'
+import type { DesignPoint, PlanSettings } from '../../study/design/plan.ts'
+
+/** What a sampler needs to know of a study. */
+export interface Sampling {
+  /** `replications` is not looked at, and `warmUp` only when the rule does not say otherwise. */
+  readonly settings: PlanSettings
+  readonly points: readonly DesignPoint[]
+  readonly metrics: readonly MetricDescription[]
+  /** Of each interval; above 0 and below 1. */
+  readonly confidence: number
+  /** What is done for narrower intervals, by design point; absent where nothing is. */
+  readonly reductions?: ReadonlyMap<string, Reduction>
+  /** Finite values of the closed forms, by design point and metric: `${point} ${metric}`. */
+  readonly closedForms?: ReadonlyMap<string, number>
+  readonly replications: ReplicationRule
+  readonly warmUp: WarmUpRule
+  /**
+   * Present where time decides how many replications there are: tells whether it is over. Looked at between two rounds.
+   */
+  readonly timeIsOver?: () => boolean
+  /**
+   * Present where something else than precision, time or a fixed number decides how many replications there are.
+   * @param notes tells what the search for the warm-up found out, once the first replications are there
+   */
+  readonly allocate?: (sampling: Sampling, notes: () => readonly PointNote[]) => Allocation
+  /** Replications of each design point, by its id, as an earlier sampler has allocated them: they are repeated. */
+  readonly allocation?: Readonly<Record<string, number>>
+}
+
+/**
+ * How many replications each design point is to have in the stage after those that are complete, in the order of the
+ * points; equal to the present numbers when the allocation has come to its end.
+ * @param recordsOf records of the first n replications of a design point
+ */
+export type Allocation = (
+  counts: readonly number[],
+  recordsOf: (point: number, replications: number) => readonly RunRecord[],
+) => number[]

@@ -1,0 +1,106 @@
+import type { MetricDescription, PrecisionTarget, RunRecord } from '../../../analysis/record.ts'
+import { whyNoMean, type PointNote } from '../../../analysis/summary.ts'
+import { compareWithBest, type Standing } from '../../../analysis/statistics/compare-with-best.ts'
+import { average } from '../../../analysis/statistics/moments.ts'
+import type { Allocation, Sampling } from './sampling.ts'
+import { increment } from './until-precise.ts'
+import { largest, smallest } from '../../../analysis/extremes.ts'
+
+/** Replications of every design point before any is compared: from them the spread of each difference is learnt. */
+export const firstOfBest = 10
+
+/** Which design point is asked for. */
+export interface BestSearch {
+  readonly metric: MetricDescription
+  /** Whether the largest mean is the best; else the smallest. */
+  readonly isLargest: boolean
+  /** Difference that does not matter: `relative` to the mean that is best after the first replications, or `absolute`. */
+  readonly within: PrecisionTarget
+  /** Probability of a right answer, above 0 and below 1. */
+  readonly confidence: number
+  /** Replications of a design point after which the search is given up, an integer >= `firstOfBest`. */
+  readonly atMost: number
+  /** Value of the closed form of the metric, by design point, where there is one. */
+  readonly closedForms: ReadonlyMap<string, number>
+}
+
+/** How a design point stands. */
+export interface PointStanding extends Standing {
+  readonly point: string
+  /** Why it has no mean that could be compared. */
+  readonly noMean?: 'UNSTABLE' | 'INFINITE' | 'MISSING'
+}
+
+/** What is known of the best. */
+export interface Judgement {
+  /** Difference that does not matter, in the unit of the metric. */
+  readonly zone: number
+  /** In the order of the design points. */
+  readonly standings: readonly PointStanding[]
+  /** That with the best mean of those that are known to be within the zone of the best; undefined as long as there is none. */
+  readonly best: PointStanding | undefined
+}
+
+/**
+ * Replications until it is known which design point is best, or as good as the best: ten of each, then five more at a
+ * time of those that may still be it.
+ * @param judged called with the standings after each stage; the last call has the result
+ * @throws while runs are asked for, when the zone is a share of 0
+ */
+export function untilBest(search: BestSearch, judged: (judgement: Judgement) => void) {
+  return ({ points }: Sampling, notes: () => readonly PointNote[]): Allocation =>
+    (counts, recordsOf) => {
+      const most = largest(counts)
+      if (most === 0) return counts.map(() => firstOfBest)
+      const records = points.map(({ id }, i) => ({ point: id, records: recordsOf(i, counts[i]!) }))
+      const judgement = judge(search, records, notes())
+      judged(judgement)
+      const candidates = judgement.standings.filter(({ isOut }) => !isOut)
+      if (judgement.best !== undefined || candidates.length === 0 || most >= search.atMost) return [...counts]
+      const next = Math.min(search.atMost, most + increment)
+      return counts.map((count, i) => (judgement.standings[i]!.isOut ? count : next))
+    }
+}
+
+function judge(
+  { metric, isLargest, within, confidence, closedForms }: BestSearch,
+  points: readonly { readonly point: string; readonly records: readonly RunRecord[] }[],
+  notes: readonly PointNote[],
+): Judgement {
+  const sign = isLargest ? -1 : 1
+  const systems = points.map(({ records }) =>
+    records.map(({ stop, responses }) => (stop === 'error' ? NaN : sign * (responses[metric.name] ?? NaN))),
+  )
+  const reasons = points.map(({ point, records }, i) => {
+    const isGrowing = notes.some(
+      (note) => note.flag === 'UNSTABLE' && note.point === point && note.metric === metric.name,
+    )
+    const finished = records.filter(({ stop }) => stop !== 'error')
+    const isThere = systems[i]!.slice(0, firstOfBest).filter(Number.isFinite).length > firstOfBest / 2
+    return whyNoMean(finished, closedForms.get(point), isGrowing) ?? (isThere ? undefined : 'MISSING')
+  })
+  const most = systems.reduce((longest, { length }) => Math.max(longest, length), 0)
+  // Those that are out got no more replications.
+  const outs = new Set(systems.flatMap(({ length }, i) => (length < most || reasons[i] !== undefined ? [i] : [])))
+  const firstMeans = systems.flatMap((values, i) =>
+    reasons[i] === undefined ? [average(values.slice(0, firstOfBest).filter(Number.isFinite))] : [],
+  )
+  const zone = zoneOf(within, firstMeans)
+  const found = compareWithBest(systems, { first: firstOfBest, zone, confidence }, outs)
+  const standings = found.map((standing, i): PointStanding => {
+    const noMean = reasons[i]
+    return { ...standing, mean: sign * standing.mean, point: points[i]!.point, ...(noMean && { noMean }) }
+  })
+  const [chosen] = standings
+    .filter(({ isOut, behind }) => !isOut && behind <= zone)
+    .toSorted((a, b) => sign * (a.mean - b.mean))
+  return { zone, standings, best: chosen }
+}
+
+/** The zone is settled by the first replications and stays: were it to follow the mean, the search might never end. */
+function zoneOf({ relative = 0, absolute = 0 }: PrecisionTarget, means: readonly number[]): number {
+  if (means.length === 0) return 1
+  const zone = Math.max(absolute, relative * Math.abs(smallest(means)))
+  if (zone > 0) return zone
+  throw new Error('The best mean is 0, so a relative tolerance is meaningless: give an absolute one.')
+}

@@ -1,0 +1,118 @@
+// The process of one copy of a box. It runs the bundle with Node's own timers, clocks and sockets.
+import { subscribe } from 'node:diagnostics_channel'
+import { rmSync } from 'node:fs'
+import { Script } from 'node:vm'
+import type { Job } from '../../../../models/systems/calls/job.ts'
+import { type Handler, needsListen, ofExport, servedBy } from '../../../../runtime/box/handlers.ts'
+import type { Exports } from '../../../../runtime/box/start-code.ts'
+import { hooks } from '../../../../runtime/bundle/bundle.ts'
+import { scriptName, stackHere } from '../../../../runtime/bundle/places.ts'
+import { responseOf } from '../../../../runtime/network/message.ts'
+import { type FromChild, packed, type Question, type Result, type ToChild } from '../messages.ts'
+import { CycleMeter, reportUtilisation } from './meter.ts'
+import { unpack } from './modules.ts'
+import { redirectConnections, redirectServers } from './sockets.ts'
+
+/** What the code gets of real time for its start before the first request, ms: in a simulated run it takes none. */
+const settling = 30
+
+const send = process.send!.bind(process)
+const tell = (message: FromChild): void => void send(message, () => {})
+// Code that finds it takes its parent for a process manager.
+delete process.send
+
+const parent = process.ppid
+const [temporary = ''] = process.argv.splice(2)
+/** The process of the parts has been killed. This one leads a group, with all that the code has started. */
+function endAll(): void {
+  try {
+    rmSync(temporary, { recursive: true, force: true })
+  } finally {
+    process.kill(process.platform === 'win32' ? process.pid : -process.pid, 'SIGKILL')
+  }
+}
+process.on('disconnect', endAll)
+
+let steps = 0
+/** An endless loop would never hear of that. */
+function step(): void {
+  if ((++steps & 0xffffff) === 0 && process.ppid !== parent) endAll()
+}
+
+function refuse(what: string, remedy: string): never {
+  tell({ kind: 'refused', what, remedy, stack: stackHere() })
+  throw new Error(`The code ${what}.`)
+}
+
+let served: Exports = {}
+let responders: Exports = {}
+let meter: CycleMeter | undefined
+const handlers = new Map<string, Handler>()
+
+function handOver(exports: Exports): void {
+  served = servedBy(exports)
+  const kinds = Object.entries(served).map(([name, one]) => [name, needsListen(one)])
+  // After the news of any server that is about to listen.
+  setImmediate(() => tell({ kind: 'exports', needsListen: Object.fromEntries(kinds) }))
+}
+
+function respond(exports: Exports): void {
+  responders = { ...(exports['default'] as object), ...exports }
+  tell({ kind: 'responders', names: Object.keys(responders).filter((name) => typeof responders[name] === 'function') })
+}
+
+function start({ bundle, port, isMetered }: Extract<ToChild, { kind: 'start' }>): void {
+  redirectConnections(port)
+  redirectServers(tell)
+  if (isMetered) subscribe('http.server.request.start', (meter = new CycleMeter()).begin)
+  // Node loads its `fetch` when it is first used, which would delay the first requests.
+  void new Response()
+  const given = {
+    require: unpack(bundle, refuse),
+    [hooks.step]: step,
+    [hooks.bind]: (callback: unknown) => callback,
+    [hooks.handOver]: handOver,
+    [hooks.respond]: respond,
+  }
+  const text = `(async function (${Object.keys(given).join(', ')}) { 'use strict'\n${bundle.text}\n})`
+  const script = new Script(text, { filename: scriptName(bundle), lineOffset: -1 })
+  const run = script.runInThisContext() as (...all: unknown[]) => Promise<void>
+  run(...Object.values(given)).catch((error: unknown) => tell({ kind: 'failed', how: 'start', thrown: packed(error) }))
+  setTimeout(() => {
+    tell({ kind: 'ready' })
+    if (!isMetered) reportUtilisation((level) => tell({ kind: 'utilisation', level }))
+  }, settling)
+}
+
+async function answer(question: Question): Promise<Result> {
+  if (question.kind === 'cycles') return { value: meter!.cycles }
+  const { name } = question
+  if (question.kind === 'listen') {
+    await (served[name] as { listen(port: number): unknown }).listen(3000)
+    return {}
+  }
+  if (question.kind === 'respond') {
+    const value = await (responders[name] as (request: object) => unknown)(question.request)
+    if (value instanceof Response) return { response: await responseOf(value) }
+    return value instanceof Error ? { value: new Error(value.message) } : { value }
+  }
+  meter?.begin()
+  const { request, isSent } = question
+  const job = { ...question.job, payload: isSent ? { request } : undefined } as Job
+  if (!handlers.has(name)) handlers.set(name, ofExport(served[name]))
+  return await new Promise((resolve, fail) =>
+    handlers.get(name)!(job, () => request, { answer: (response) => resolve({ response }), fail }),
+  )
+}
+
+process.on('message', (message: ToChild) => {
+  if (message.kind === 'start') return start(message)
+  const reply = (result: Result): void => tell({ kind: 'result', id: message.id, ...result })
+  answer(message)
+    .then(reply)
+    .catch((error: unknown) => reply({ thrown: packed(error) }))
+})
+
+process.on('uncaughtException', (error, how) => {
+  if (process.listenerCount('uncaughtException') === 1) tell({ kind: 'failed', how, thrown: packed(error) })
+})

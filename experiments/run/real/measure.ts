@@ -1,0 +1,174 @@
+import { type ProcessBody, Simulation } from '../../../engine/index.ts'
+import { callsOf, isCodeKind, type System } from '../../../models/contract/model/description.ts'
+import { Job } from '../../../models/systems/calls/job.ts'
+import type { Outcome, Service } from '../../../models/systems/calls/service.ts'
+import { closeRun, remarksOfParts } from '../../../models/contract/metrics/run-end.ts'
+import type { Model } from '../../../models/definition.ts'
+import type { RunSpec } from '../../study/design/plan.ts'
+import { CodeService } from '../../../runtime/box/code-service.ts'
+import { runners } from '../../../runtime/box/runner.ts'
+import { type BoxRequests, requestsOfBoxes } from './box-requests.ts'
+import type { Cycle } from './messages.ts'
+import { Pacer } from './pacer.ts'
+import { RealCopy } from './real-copy.ts'
+
+/** Real time that one request may take, s. */
+const longestCall = 30
+
+export interface MeasureOptions {
+  /** Requests to each box that are measured. As many warm it up. */
+  readonly calls: number
+  /** Real time after which the warm-up of a box ends, and its measurement too, s. */
+  readonly timeLimit: number
+  readonly signal?: AbortSignal | undefined
+}
+
+/** One request to a box, after the warm-up. */
+export interface MeasuredCall {
+  /** Processor time of the event loop, s. */
+  readonly work: number
+  /** Empty without classes. */
+  readonly class: string
+  readonly failed: boolean
+}
+
+export interface MeasuredWork {
+  /** By the name of the box; no calls for one that gets no requests. */
+  readonly boxes: ReadonlyMap<string, readonly MeasuredCall[]>
+  /** Boxes that have had fewer than half of the requests of their warm-up. */
+  readonly cutShort: readonly string[]
+  readonly warnings: readonly string[]
+}
+
+/**
+ * Runs one copy of each box for real, with one request at a time and parts that answer at once. The requests are those of a simulated run.
+ * @returns undefined when the signal has stopped it
+ * @throws {CodeError} for what also ends a run
+ */
+export async function measureWork(
+  model: Model,
+  spec: RunSpec,
+  options: MeasureOptions,
+): Promise<MeasuredWork | undefined> {
+  const boxes = await requestsOfBoxes(model, spec, 10 * options.calls)
+  const sim = new Simulation({ seed: spec.seed })
+  const pacer = new Pacer(sim)
+  const copies = new Map<string, RealCopy>()
+  runners.set(sim, {
+    start: (host, setting, started) =>
+      copies.set(host.name, new RealCopy(host, setting, { pacer, started })).get(host.name)!,
+  })
+  const bench = new Bench(sim, model.system!, boxes)
+  let found: MeasuredWork | undefined
+  function* measure(): ProcessBody<void> {
+    for (const [name, { requests }] of boxes) if (requests.length > 0) yield* bench.drive(name, requests, options)
+    const measured = new Map<string, MeasuredCall[]>()
+    for (const [name, copy] of copies) {
+      const cycles = sim.once<Cycle[]>()
+      copy.ask({ kind: 'cycles' }, ({ value }) => cycles.succeed(value as Cycle[]))
+      measured.set(name, bench.callsTo(name, workIn(yield* cycles)))
+    }
+    found = { boxes: measured, cutShort: bench.cutShort, warnings: remarksOfParts(sim).map(({ text }) => text) }
+    sim.stop()
+  }
+  function* stretches(): Generator<void, void, void> {
+    try {
+      // After the events that start the code.
+      sim.schedule(0, () => sim.spawn(measure()))
+      while (sim.run() === 'stopped' && sim.isPaused) yield
+    } catch (error) {
+      throw (error as Error).name === 'ProcessFailed' ? (error as Error).cause : error
+    } finally {
+      closeRun(sim)
+    }
+  }
+  const stop = (): void => pacer.report(() => sim.stop())
+  if (options.signal?.aborted === true) return undefined
+  options.signal?.addEventListener('abort', stop)
+  try {
+    await pacer.run(stretches())
+    return found
+  } finally {
+    options.signal?.removeEventListener('abort', stop)
+    await Promise.all([...copies.values()].map(({ gone }) => gone))
+  }
+}
+
+/**
+ * Each clock gives an upper bound: processor time includes the threads of the compiler and the garbage collector, and active time includes
+ * waits for a core. Where processor time comes in coarse ticks, as on Windows, only the second is of use.
+ */
+export function workIn(cycles: readonly Cycle[]): number[] {
+  const isCoarse = cycles.filter(([processor]) => processor === 0).length > cycles.length / 20
+  return cycles.map(([processor, active]) => (isCoarse || processor === 0 ? active : Math.min(processor, active)))
+}
+
+/** The boxes of a system without its other parts. */
+class Bench {
+  readonly cutShort: string[] = []
+  private readonly sim: Simulation
+  private readonly services = new Map<string, CodeService>()
+  /** Every request to each box, in order. */
+  private readonly sent = new Map<string, { class: string; failed: boolean; counts: boolean }[]>()
+  private isWarm = false
+
+  constructor(sim: Simulation, system: System, boxes: ReadonlyMap<string, BoxRequests>) {
+    this.sim = sim
+    const standIn = ({ name }: Service): Service => {
+      const behind = boxesBehind(system, name).filter((box) => boxes.has(box))
+      return { name, inside: 0, call: (job) => this.send(behind, job) }
+    }
+    for (const [name, { setting }] of boxes) {
+      this.services.set(name, new CodeService(sim, name, { ...setting, services: setting.services.map(standIn) }))
+      this.sent.set(name, [])
+    }
+  }
+
+  private *send(boxes: readonly string[], job: Job): ProcessBody<Outcome> {
+    for (const name of boxes) {
+      const call = { class: job.kind, failed: false, counts: this.isWarm }
+      this.sent.get(name)!.push(call)
+      const outcome = yield* this.services.get(name)!.call(job)
+      call.failed = outcome !== undefined
+      if (call.failed) return outcome
+    }
+    return undefined
+  }
+
+  /** Sends some requests to a box over and over: first to warm it up, then to measure, and a last one that ends the one before. */
+  *drive(name: string, requests: BoxRequests['requests'], { calls, timeLimit }: MeasureOptions): ProcessBody<void> {
+    const { sim } = this
+    let number = 0
+    for (const [count, isWarm] of [
+      [calls, false],
+      [calls, true],
+      [1, false],
+    ] as const) {
+      this.isWarm = isWarm
+      if (isWarm && number < calls / 2) this.cutShort.push(name)
+      for (let i = 0, end = sim.now + timeLimit; i < count && sim.now < end; i++) {
+        const job = Object.assign(new Job(number, sim.now), requests[number++ % requests.length])
+        const { index } = yield* sim.anyOf(this.send([name], job), sim.delay(longestCall))
+        if (index === 0) continue
+        throw new Error(
+          `${name} has not answered request ${job.number} within ${longestCall} s. It gets one request at a time here: check that it serves requests, and does not wait for further ones.`,
+        )
+      }
+    }
+  }
+
+  /** @param work of each request to the box but the last */
+  callsTo(name: string, work: readonly number[]): MeasuredCall[] {
+    return this.sent
+      .get(name)!
+      .flatMap(({ counts, ...call }, i) => (counts && i < work.length ? [{ work: work[i]!, ...call }] : []))
+  }
+}
+
+/** The boxes at which calls of a part arrive first: itself, if it is one. */
+function boxesBehind({ parts }: System, name: string): string[] {
+  const reached = new Set([name])
+  const isBox = (one: string): boolean => isCodeKind(parts[one]?.part ?? '')
+  for (const one of reached) if (one in parts && !isBox(one)) for (const { to } of callsOf(parts[one]!)) reached.add(to)
+  return [...reached].filter(isBox)
+}

@@ -1,0 +1,77 @@
+import type { CodeBundle } from '../../../runtime/bundle/bundle.ts'
+import type { HttpRequest, HttpResponse } from '../../../runtime/network/message.ts'
+import type { Job } from '../../../models/systems/calls/job.ts'
+import { thrownText, Unavailable } from '../../../runtime/node/code-error.ts'
+
+// What the process of a copy and the process of the parts tell each other, besides the bytes of the code's own sockets.
+
+export const loopback = '127.0.0.1'
+
+/** The first line of each connection of the code, as JSON: where it was meant to go. */
+export interface Destination {
+  readonly host: string
+  /** Empty for a Unix socket. */
+  readonly port: number | string
+  readonly stack: string
+}
+
+/** What was thrown, as plain data: a structured clone would lose the name and the code of an error. */
+export type Thrown = { readonly error: Readonly<Record<string, unknown>> } | { readonly value: string }
+
+/** How a call has ended. */
+export interface Result {
+  readonly value?: unknown
+  readonly response?: HttpResponse | undefined
+  readonly thrown?: Thrown
+}
+
+/** The time for which the event loop worked from one request to the next, s, by two clocks. */
+export type Cycle = readonly [processor: number, active: number]
+
+/** Calls that are answered with a `Result`. */
+export type Question =
+  | {
+      readonly kind: 'request'
+      readonly name: string
+      readonly job: Pick<Job, 'number' | 'key' | 'size' | 'kind' | 'write'>
+      readonly request: HttpRequest
+      /** Whether other code has sent it. */
+      readonly isSent: boolean
+    }
+  | { readonly kind: 'respond'; readonly name: string; readonly request: object }
+  | { readonly kind: 'listen'; readonly name: string }
+  | { readonly kind: 'cycles' }
+
+export type ToChild =
+  | { readonly kind: 'start'; readonly bundle: CodeBundle; readonly port: number; readonly isMetered: boolean }
+  | (Question & { readonly id: number })
+
+export type FromChild =
+  /** The top level of the code has run as far as it can without the parts. */
+  | { readonly kind: 'ready' }
+  /** For each export that can serve requests, whether it has to listen for that. */
+  | { readonly kind: 'exports'; readonly needsListen: Readonly<Record<string, boolean>> }
+  | { readonly kind: 'responders'; readonly names: readonly string[] }
+  | { readonly kind: 'listening'; readonly port: number; readonly asked: number; readonly speaksHttp: boolean }
+  | { readonly kind: 'utilisation'; readonly level: number }
+  | {
+      readonly kind: 'failed'
+      readonly how: 'start' | 'uncaughtException' | 'unhandledRejection'
+      readonly thrown: Thrown
+    }
+  | { readonly kind: 'refused'; readonly what: string; readonly remedy: string; readonly stack: string }
+  | (Result & { readonly kind: 'result'; readonly id: number })
+
+export function packed(thrown: unknown): Thrown {
+  if (!(thrown instanceof Error)) return { value: typeof thrown === 'string' ? thrown : thrownText(thrown) }
+  const plain = Object.entries(thrown).filter(([, value]) => ['string', 'number', 'boolean'].includes(typeof value))
+  return { error: { ...Object.fromEntries(plain), name: thrown.name, message: thrown.message, stack: thrown.stack } }
+}
+
+export function unpacked(thrown: Thrown): unknown {
+  if ('value' in thrown) return thrown.value
+  const { error } = thrown
+  // These tell a mistake in the code from a failure.
+  const Class = [TypeError, ReferenceError, SyntaxError].find(({ name }) => name === error['name']) ?? Error
+  return Object.assign('remedy' in error ? new Unavailable('', '', '') : new Class(), error)
+}

@@ -1,0 +1,30 @@
+import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs'
+import { join } from 'node:path'
+import { writeWholeFile } from '../../../analysis/atomic-file.ts'
+import { allFiles, takeFiles } from '../../../models/contract/data/input-texts.ts'
+import { filesOfRun, modelOfProgram } from '../../../models/contract/parameters/programs.ts'
+import { loadModel } from '../../../models/catalogue/registry.ts'
+import type { Model } from '../../../models/definition.ts'
+import type { DesignPoint } from '../../study/design/plan.ts'
+import { registerModel } from '../../inputs/user-model/register-model.ts'
+
+/** Folder in results that keeps the files that parameters named, and a model from outside, so that every row can be made again. */
+export const inputsFolder = 'inputs'
+
+/** Keeps the files that some design points name beside their results, and of the programs of their model the present one. */
+export function saveInputs(results: string, model: Model, points: readonly Pick<DesignPoint, 'parameters'>[]): void {
+  const files = allFiles(points.map(({ parameters }) => filesOfRun(parameters, model.program)))
+  const folder = join(results, inputsFolder)
+  for (const [value, text] of Object.entries(files)) writeWholeFile(join(folder, value), text)
+  for (const value of existsSync(folder) ? readdirSync(folder) : [])
+    if (modelOfProgram(value) === model.name && !Object.hasOwn(files, value)) rmSync(join(folder, value))
+}
+
+/** Loads the model of some results (their saved program, else by name) and registers their input files. */
+export async function modelOfResults(results: string, name: string): Promise<Model> {
+  const folder = join(results, inputsFolder)
+  const values = existsSync(folder) ? readdirSync(folder) : []
+  takeFiles(Object.fromEntries(values.map((value) => [value, readFileSync(join(folder, value), 'utf8')])))
+  const program = values.findLast((value) => modelOfProgram(value) === name)
+  return program === undefined ? (await registerModel(name)).model : await loadModel(name, program)
+}

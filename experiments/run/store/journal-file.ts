@@ -1,0 +1,238 @@
+import { closeSync, constants, fdatasyncSync, fstatSync, ftruncateSync, openSync, readSync, writeSync } from 'node:fs'
+import { hostname } from 'node:os'
+import type { Settings } from '../../../analysis/command-line.ts'
+import { fileError } from '../../../analysis/errors.ts'
+import { fromJson, toJson } from '../../../analysis/json.ts'
+import type { RunRecord } from '../../../analysis/record.ts'
+import { runId } from '../../study/design/run-id.ts'
+import type { RunCode } from './code-hash.ts'
+import { type IdRule, renaming } from './id-rule.ts'
+import { completeLines } from './line-file.ts'
+
+/** Whose results a folder holds. */
+export interface JournalIdentity {
+  readonly study: string
+  readonly model: string
+  /** What `sweep --set` gave to parameters; absent when it gave nothing. */
+  readonly set?: Settings | undefined
+  /** Present where its runs are real ones. */
+  readonly real?: true | undefined
+}
+
+/** Two versions of the code, by their hashes, that gave the same results in a sample of runs. */
+export type SameCode = readonly [before: string, now: string]
+
+/** A line of a journal: its first, a change of code, what was found out about two versions of it, or a run. */
+export type Entry =
+  | { readonly kind: 'header'; readonly identity: Partial<JournalIdentity> | undefined }
+  | { readonly kind: 'code'; readonly code: RunCode }
+  | { readonly kind: 'same'; readonly codes: SameCode }
+  | {
+      readonly kind: 'run'
+      readonly id: string
+      /** The id that its record has: another where ids were made otherwise, see `IdRule`. */
+      readonly writtenId: string
+      /** Hash of the code that made it; undefined in journals that do not tell. */
+      readonly code: string | undefined
+      readonly ok: boolean
+      readonly offset: number
+      readonly length: number
+      /** The record as JSON, to be read before the next entry is asked for. */
+      readonly bytes: Buffer
+    }
+
+/** The journal format written. Format 1 included the code in run ids; those are mapped to input-based ids. */
+const format = 2
+const closingBrace = 0x7d
+/** Milliseconds of work that a power cut may cost; a killed process loses nothing that was appended. */
+const syncInterval = 1000
+
+/** An append-only file: a header, then a line per run and per change of code. One writer, concurrent readers. */
+export class JournalFile {
+  readonly path: string
+  /** Absent for a file of others: there may be more of those than a process can have open. */
+  readonly #fd: number | undefined
+  #end = 0
+  #unsynced = false
+  #lastSync = performance.now()
+  #code: string | undefined
+  /** The reader's rule for run ids; undefined: use them as written. */
+  readonly #rule: IdRule | undefined
+  /** Makes the ids of the runs to come; undefined where they are as written. */
+  #idOf: ((run: RunRecord) => string) | undefined
+  /** Whether that has to be found out, from the next run: each version of the code may have had other parameters. */
+  #asksForNames = false
+  #idsHaveCode = false
+
+  private constructor(path: string, rule?: IdRule, fd?: number) {
+    this.path = path
+    this.#rule = rule
+    this.#fd = fd
+  }
+
+  /** Opens a file, made when there is none, for reading and writing: one for appending cannot be cut on Windows. */
+  static write(path: string, rule?: IdRule): JournalFile {
+    return new JournalFile(path, rule, openSync(path, constants.O_RDWR | constants.O_CREAT))
+  }
+
+  /** Names a file of another writer. */
+  static read(path: string, rule?: IdRule): JournalFile {
+    return new JournalFile(path, rule)
+  }
+
+  /** The entries since the last call. Damaged lines are skipped, so their runs are repeated. */
+  *news(): Generator<Entry> {
+    const fd = this.#fd ?? openSync(this.path, 'r')
+    try {
+      yield* this.#newsFrom(fd)
+    } finally {
+      if (this.#fd === undefined) closeSync(fd)
+    }
+  }
+
+  *#newsFrom(fd: number): Generator<Entry> {
+    for (const { bytes, offset, length } of completeLines(fd, this.#end)) {
+      this.#end = offset + length + 1
+      const plain = this.#asksForNames || this.#idOf !== undefined ? undefined : plainRun(bytes)
+      if (plain !== undefined) {
+        yield { kind: 'run', id: plain, writtenId: plain, code: this.#code, ok: true, offset, length, bytes }
+        continue
+      }
+      const data = tryParse(bytes.toString())
+      if (offset === 0) {
+        this.#idsHaveCode = data?.['journal'] === 1
+        if (this.#idsHaveCode) this.#idOf = (run) => runId({ ...run, added: this.#rule?.added })
+        this.#asksForNames = this.#rule !== undefined && !this.#idsHaveCode
+        yield { kind: 'header', identity: data as Partial<JournalIdentity> | undefined }
+      } else if (typeof data?.['id'] === 'string') {
+        const writtenId = data['id']
+        const id = this.#nameOf(writtenId, bytes)
+        yield { kind: 'run', id, writtenId, code: this.#code, ok: data['stop'] !== 'error', offset, length, bytes }
+      } else if (isCode(data?.['code'])) {
+        this.#code = data['code'].hash
+        this.#asksForNames = this.#rule !== undefined && !this.#idsHaveCode
+        yield { kind: 'code', code: data['code'] }
+      } else if (Array.isArray(data?.['same'])) yield { kind: 'same', codes: data['same'] as unknown as SameCode }
+    }
+  }
+
+  #nameOf(writtenId: string, bytes: Buffer): string {
+    if (!this.#asksForNames && this.#idOf === undefined) return writtenId
+    const record = decodeRecord(bytes)
+    if (this.#asksForNames) this.#idOf = renaming(record, this.#rule!)
+    this.#asksForNames = false
+    return this.#idOf?.(record) ?? writtenId
+  }
+
+  /** Cuts off what a crash left behind the last whole line; to be called by the writer when all has been read. */
+  cutTorn(): void {
+    const fd = this.#writable()
+    if (fstatSync(fd).size > this.#end) ftruncateSync(fd, this.#end)
+  }
+
+  /** Whether nothing has been read or written. */
+  get empty(): boolean {
+    return this.#end === 0
+  }
+
+  writeHeader({ study, model, set, real }: JournalIdentity): void {
+    this.#write(JSON.stringify({ journal: format, study, model, set, real }))
+  }
+
+  /** Saves a finished run with a single write, and before it, once, the code that made it. */
+  append(record: RunRecord, code: RunCode | undefined): { offset: number; length: number } {
+    if (code !== undefined && code.hash !== this.#code) {
+      this.#write(JSON.stringify({ code }))
+      this.#code = code.hash
+    }
+    const place = this.#write(toJson(record, 0))
+    if (performance.now() - this.#lastSync > syncInterval) this.sync()
+    return place
+  }
+
+  /** Notes that two versions of the code give the same results. */
+  appendSame(codes: SameCode): void {
+    this.#write(JSON.stringify({ same: codes }))
+  }
+
+  record({ offset, length }: { offset: number; length: number }): RunRecord {
+    const buffer = Buffer.allocUnsafe(length)
+    const fd = this.#fd ?? openSync(this.path, 'r')
+    try {
+      readSync(fd, buffer, 0, length, offset)
+    } finally {
+      if (this.#fd === undefined) closeSync(fd)
+    }
+    return decodeRecord(buffer)
+  }
+
+  /** Waits until all that was appended is on the disk. */
+  sync(): void {
+    if (this.#unsynced) fdatasyncSync(this.#writable())
+    this.#unsynced = false
+    this.#lastSync = performance.now()
+  }
+
+  close(): void {
+    try {
+      this.sync()
+    } finally {
+      if (this.#fd !== undefined) closeSync(this.#fd)
+    }
+  }
+
+  #writable(): number {
+    if (this.#fd === undefined) throw new Error(`${this.path} belongs to another writer.`)
+    return this.#fd
+  }
+
+  #write(line: string): { offset: number; length: number } {
+    const bytes = Buffer.from(`${line}\n`)
+    const fd = this.#writable()
+    try {
+      if (writeSync(fd, bytes, 0, bytes.length, this.#end) < bytes.length) {
+        // A part of a line, were anything written behind it, would make a damaged one of both.
+        ftruncateSync(fd, this.#end)
+        throw Object.assign(new Error('the write was incomplete'), { code: 'ENOSPC' })
+      }
+    } catch (error) {
+      throw fileError(`Cannot save a run in ${this.path}`, error)
+    }
+    const offset = this.#end
+    this.#end += bytes.length
+    this.#unsynced = true
+    return { offset, length: bytes.length - 1 }
+  }
+}
+
+/** The id in a complete line of a successful run, else undefined. Avoids parsing, which would dominate a resume. */
+function plainRun(bytes: Buffer): string | undefined {
+  const [, id] = /^\{"id":"([0-9a-f]+)",/.exec(bytes.toString('latin1', 0, 32)) ?? []
+  // Two beginnings are a line that was cut off and another behind it.
+  const whole = bytes.at(-1) === closingBrace && bytes.indexOf('{"id":', 1) < 0 && bytes.indexOf('"error"') < 0
+  return whole ? id : undefined
+}
+
+/** A part of a file name that no other process has had: such files need no locks, which network file systems do not keep well. */
+export function uniqueName(): string {
+  return `${hostname().replace(/[^\w-]/g, '_')}.${process.pid}.${Date.now().toString(36)}`
+}
+
+export function decodeRecord(line: Buffer): RunRecord {
+  const text = line.toString()
+  // Looking at every value for the texts that stand for infinities takes five times as long as reading the rest.
+  return (/"(?:-?Infinity|NaN)"/.test(text) ? fromJson(text) : JSON.parse(text)) as RunRecord
+}
+
+function tryParse(text: string): Record<string, unknown> | undefined {
+  try {
+    const data = JSON.parse(text) as unknown
+    return typeof data === 'object' && data !== null ? (data as Record<string, unknown>) : undefined
+  } catch {
+    return undefined
+  }
+}
+
+function isCode(data: unknown): data is RunCode {
+  return typeof data === 'object' && data !== null && 'hash' in data && 'parts' in data
+}

@@ -1,0 +1,351 @@
+import { existsSync, mkdirSync, readdirSync, rmSync, statSync } from 'node:fs'
+import { join } from 'node:path'
+import { commandLine, settingWords } from '../../../analysis/command-line.ts'
+import { fileError } from '../../../analysis/errors.ts'
+import type { RunRecord } from '../../../analysis/record.ts'
+import type { RunCode } from './code-hash.ts'
+import type { IdRule } from './id-rule.ts'
+import {
+  decodeRecord,
+  JournalFile,
+  type Entry,
+  type JournalIdentity,
+  type SameCode,
+  uniqueName,
+} from './journal-file.ts'
+import { lockFolder } from './lock.ts'
+import type { Shard } from './shard.ts'
+
+export type { JournalIdentity } from './journal-file.ts'
+
+export interface JournalOptions {
+  /** Forget what the folder holds, its charts and tables included. */
+  readonly fresh?: boolean
+  /** This process does a part of the study; others may write to the same folder, each to a file of its own. */
+  readonly shard?: Shard | undefined
+  /** The code that the runs to come are made with; noted with them. Default: runs count whatever code has made them. */
+  readonly code?: RunCode | undefined
+  /** Other results folders whose runs are used as if they were in this one. */
+  readonly reuse?: readonly string[]
+  /** How the runs are called that are asked for; default: as the journals call them. */
+  readonly ids?: IdRule | undefined
+}
+
+interface Place {
+  readonly file: JournalFile
+  readonly offset: number
+  readonly length: number
+  readonly ok: boolean
+  /** Hash of the code that made it; undefined where that is not known. */
+  readonly code: string | undefined
+}
+
+/** What the tables and charts of a results folder are called; `fresh` deletes them. */
+const products = [
+  'runs.csv',
+  'summary.csv',
+  'theory.csv',
+  'formulas.csv',
+  'series.csv',
+  'effects.csv',
+  'best.csv',
+  'designs.csv',
+  'report.html',
+  'manifest.json',
+  'charts',
+  'slurm',
+  'inputs',
+]
+const journalName = /^journal(\.[\w.-]+)?\.ndjson$/
+
+/**
+ * The finished runs of a results folder: the append-only `journal.ndjson`, plus one file per shard process. A line torn
+ * by a crash is ignored and its run repeated. Only the offsets of records are kept in memory.
+ */
+export class Journal {
+  /** File name within the results folder. */
+  static readonly fileName = 'journal.ndjson'
+
+  readonly #folder: string
+  /** Undefined when whatever study may be there. */
+  readonly #identity: JournalIdentity | undefined
+  readonly #options: JournalOptions
+  #unlock = (): void => {}
+  readonly #files = new Map<string, JournalFile>()
+  /** Runs that count. */
+  readonly #places = new Map<string, Place>()
+  /** Runs that other code has made, and that did not fail. */
+  readonly #ofOtherCode = new Map<string, Place>()
+  readonly #same: SameCode[] = []
+  readonly #codes = new Map<string | undefined, RunCode>()
+  /** Hashes of the code whose runs count. */
+  #accepted: ReadonlySet<string | undefined>
+  #own: JournalFile | undefined
+
+  private constructor(folder: string, identity: JournalIdentity | undefined, options: JournalOptions) {
+    this.#folder = folder
+    this.#identity = identity
+    this.#options = options
+    this.#accepted = new Set([options.code?.hash])
+  }
+
+  /**
+   * Opens the journal of a results folder, creating both when needed. Without a shard it locks the folder.
+   * @throws when the folder cannot be written, is in use, or holds another study
+   */
+  static open(folder: string, identity: JournalIdentity, options: JournalOptions = {}): Journal {
+    const journal = new Journal(folder, identity, options)
+    try {
+      mkdirSync(folder, { recursive: true })
+      if (options.shard === undefined) journal.#unlock = lockFolder(folder)
+      if (options.fresh === true) deleteResults(folder)
+      if (options.shard === undefined) journal.#ownFile()
+      journal.refresh()
+      return journal
+    } catch (error) {
+      journal.close()
+      const isFileError = error instanceof Error && 'syscall' in error
+      throw isFileError ? fileError(`Cannot write the results folder "${folder}"`, error) : error
+    }
+  }
+
+  /** The runs of a results folder that count with this code, or all; none when there is no such folder. Takes no lock. */
+  static savedIds(folder: string, code?: RunCode, ids?: IdRule): Set<string> {
+    const journal = new Journal(folder, undefined, { code, ids })
+    journal.refresh()
+    return new Set([...journal.#places.keys()].filter((id) => journal.has(id)))
+  }
+
+  /** The runs of a results folder to read, whatever code has made them; none when there is no journal. Takes no lock. */
+  static reader(folder: string): Pick<Journal, 'read' | 'close'> {
+    const journal = new Journal(folder, undefined, {})
+    journal.refresh()
+    return journal
+  }
+
+  /** All that the journals of a results folder hold, file by file. Takes no lock. */
+  static *entries(folder: string, ids?: IdRule): Generator<Entry> {
+    for (const path of journalFiles(folder)) yield* JournalFile.read(path, ids).news()
+  }
+
+  /** Whether the run is saved and did not fail. */
+  has(id: string): boolean {
+    return this.#places.get(id)?.ok === true
+  }
+
+  /** Whether there is a record of the run, be it of a failure. */
+  knows(id: string): boolean {
+    return this.#places.has(id)
+  }
+
+  /** Saves a finished run with a single write; a later record of the same run takes the place of the earlier one. */
+  append(record: RunRecord): void {
+    const own = this.#ownFile()
+    const place = own.append(record, this.#options.code)
+    this.#places.set(record.id, { file: own, ...place, ok: record.stop !== 'error', code: this.#options.code?.hash })
+  }
+
+  /** Hash of the outdated code that produced a run (one per set of equivalent versions); null without such a run. */
+  otherCodeOf(id: string): string | undefined | null {
+    const place = this.#ofOtherCode.get(id)
+    if (place === undefined) return null
+    return this.#same.length === 0 ? place.code : [...this.#equalTo(place.code)].sort()[0]
+  }
+
+  /** The record of a run that other code has made. */
+  readOther(id: string): RunRecord | undefined {
+    const place = this.#ofOtherCode.get(id)
+    return place?.file.record(place)
+  }
+
+  /** Of which files some code that has made runs was; undefined in journals that do not tell. */
+  codeOf(hash: string | undefined): RunCode | undefined {
+    return this.#codes.get(hash)
+  }
+
+  /** Has the runs of other code count from now on, because it gives the same results. */
+  acceptCode(other: string): void {
+    const codes: SameCode = [other, this.#options.code!.hash]
+    this.#ownFile().appendSame(codes)
+    this.#same.push(codes)
+    this.#promote()
+  }
+
+  /** Hash of the code that has made a run that counts. */
+  makerOf(id: string): string | undefined {
+    return this.#places.get(id)?.code
+  }
+
+  /** Has a run count no longer, so that it can be done again. */
+  forget(id: string): void {
+    this.#places.delete(id)
+  }
+
+  /** Hashes of the code that has made some runs that count, one of those that give the same results; undefined is code that is not known. */
+  codesOf(ids: Iterable<string>): Set<string | undefined> {
+    const codes = new Set<string | undefined>()
+    for (const id of ids) codes.add(this.#places.get(id)?.code)
+    const [first, ...others] = codes
+    const equal = this.#equalTo(first)
+    return new Set([first, ...others.filter((code) => !equal.has(code))])
+  }
+
+  /** Waits until all that was appended is on the disk. */
+  sync(): void {
+    this.#own?.sync()
+  }
+
+  /** The record of a run, failed ones included; undefined when there is none. */
+  read(id: string): RunRecord | undefined {
+    const place = this.#places.get(id)
+    return place?.file.record(place)
+  }
+
+  /**
+   * Takes in what other processes have written since.
+   * @throws when two records of one run differ
+   */
+  refresh(): void {
+    const folders = [this.#folder, ...(this.#options.reuse ?? [])]
+    for (const path of folders.flatMap(journalFiles)) {
+      if (path === this.#own?.path) continue
+      let file = this.#files.get(path)
+      if (file === undefined) this.#files.set(path, (file = JournalFile.read(path, this.#options.ids)))
+      this.#take(file)
+    }
+  }
+
+  /** Syncs, closes the files and unlocks the folder. */
+  close(): void {
+    try {
+      this.#own?.close()
+    } finally {
+      this.#unlock()
+    }
+  }
+
+  /** The file that this process writes; that of a shard is made when there is something to write. */
+  #ownFile(): JournalFile {
+    if (this.#own !== undefined) return this.#own
+    const { shard, ids } = this.#options
+    const name = shard ? `journal.${shard.index}-of-${shard.count}.${uniqueName()}.ndjson` : Journal.fileName
+    const own = JournalFile.write(join(this.#folder, name), ids)
+    this.#own = own
+    this.#take(own)
+    own.cutTorn()
+    if (own.empty) own.writeHeader(this.#identity!)
+    return own
+  }
+
+  #take(file: JournalFile): void {
+    const inFolder = !(this.#options.reuse ?? []).some((folder) => file.path.startsWith(join(folder, 'journal')))
+    for (const entry of file.news()) {
+      if (entry.kind === 'header' && inFolder && this.#identity !== undefined) {
+        const problem = problemOfHeader(this.#folder, entry.identity, this.#identity)
+        if (problem !== undefined) throw new Error(problem)
+      }
+      if (entry.kind === 'code') this.#codes.set(entry.code.hash, entry.code)
+      if (entry.kind === 'same') this.#same.push(entry.codes)
+      if (entry.kind !== 'run') continue
+      const { id, ok, offset, length, code } = entry
+      const place = { file, offset, length, ok, code }
+      if (this.#options.code === undefined || this.#accepted.has(code)) this.#count(id, place)
+      else if (ok) this.#ofOtherCode.set(id, place)
+    }
+    this.#promote()
+  }
+
+  #count(id: string, place: Place): void {
+    const known = this.#places.get(id)
+    if (known?.ok === true && known.file !== place.file) {
+      if (place.ok && known.code === place.code) refuseContradiction(known, place)
+      return
+    }
+    this.#places.set(id, place)
+  }
+
+  /** Hashes of the code that gives the same results as some of these, themselves included. */
+  #equalTo(...codes: (string | undefined)[]): Set<string | undefined> {
+    const equal = new Set(codes)
+    for (let size = 0; size < equal.size;) {
+      size = equal.size
+      for (const pair of this.#same) if (pair.some((code) => equal.has(code))) pair.forEach((code) => equal.add(code))
+    }
+    return equal
+  }
+
+  /** Counts the runs of code that has been found to give the same results. */
+  #promote(): void {
+    const accepted = this.#equalTo(...this.#accepted)
+    if (accepted.size === this.#accepted.size) return
+    this.#accepted = accepted
+    for (const [id, place] of this.#ofOtherCode) {
+      if (!accepted.has(place.code)) continue
+      this.#ofOtherCode.delete(id)
+      if (!this.has(id)) this.#count(id, place)
+    }
+  }
+}
+
+/** The first run in each journal of a results folder. */
+export function firstRecords(folder: string): RunRecord[] {
+  return journalFiles(folder).flatMap((path) => {
+    for (const entry of JournalFile.read(path).news()) if (entry.kind === 'run') return [decodeRecord(entry.bytes)]
+    return []
+  })
+}
+
+/** The journals of a folder, its own first; none when there is no such folder. */
+function journalFiles(folder: string): string[] {
+  if (!existsSync(folder) || !statSync(folder).isDirectory()) return []
+  const names = readdirSync(folder).filter((name) => journalName.test(name))
+  const order = (name: string): string => (name === Journal.fileName ? '' : name)
+  return names.sort((a, b) => (order(a) < order(b) ? -1 : 1)).map((name) => join(folder, name))
+}
+
+/** Only a folder with a journal is one of ours; anything else that lies in the way is not for us to delete. */
+function deleteResults(folder: string): void {
+  const journals = journalFiles(folder)
+  if (journals.length === 0) return
+  for (const name of products) rmSync(join(folder, name), { recursive: true, force: true })
+  for (const file of journals) rmSync(file, { force: true })
+}
+
+/** Why a study cannot go on in a results folder: it holds those of another, or with other settings; undefined where it can. */
+export function otherResults(folder: string, wanted: JournalIdentity): string | undefined {
+  const path = join(folder, Journal.fileName)
+  if (!existsSync(path)) return undefined
+  for (const entry of JournalFile.read(path).news())
+    return entry.kind === 'header' ? problemOfHeader(folder, entry.identity, wanted) : undefined
+  return undefined
+}
+
+function problemOfHeader(
+  folder: string,
+  found: Partial<JournalIdentity> | undefined,
+  wanted: JournalIdentity,
+): string | undefined {
+  const named = ({ study, model, set, real }: Partial<JournalIdentity>): string =>
+    [`study "${study}" (model "${model}")`, commandLine([...settingWords(set), ...(real ? ['--real'] : [])])]
+      .filter((text) => text !== '')
+      .join(' with ')
+  if (found !== undefined && named(found) === named(wanted)) return undefined
+  const holds = typeof found?.study === 'string' ? named(found) : `an unrelated ${Journal.fileName}`
+  return (
+    `The results folder "${folder}" holds ${holds}; this is ${named(wanted)}. ` +
+    'Choose another folder with --out, or give --fresh to delete those results.'
+  )
+}
+
+/** Two records of one run must be equal: a run is a pure function of what its id is made of. */
+function refuseContradiction(one: Place, other: Place): void {
+  const [a, b] = [one, other].map(({ file, ...place }) => file.record(place)) as [RunRecord, RunRecord]
+  const outcome = ({ responses, events, stop, fingerprint }: RunRecord): string =>
+    JSON.stringify([responses, events, stop, fingerprint])
+  if (outcome(a) === outcome(b)) return
+  throw new Error(
+    `Run ${a.id} has two results: ${one.file.path} says ${outcome(a)}, ${other.file.path} says ${outcome(b)}. ` +
+      'Identical runs must give identical results: does the model use something that differs between machines ' +
+      '(Math.random, Math.pow, the time)? Remove one of the two files to continue.',
+  )
+}

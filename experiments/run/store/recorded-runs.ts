@@ -1,0 +1,56 @@
+import { join } from 'node:path'
+import { readSummary } from '../../../analysis/csv/files/read-tables.ts'
+import type { Manifest } from '../../../analysis/manifest.ts'
+import type { PlainValue } from '../../../analysis/record.ts'
+import type { Model } from '../../../models/definition.ts'
+import { resolveParameters } from '../../../models/contract/model/resolve.ts'
+import { makePlan, planSettings, type RunSpec } from '../../study/design/plan.ts'
+import { addedSince } from './stored-ids.ts'
+
+/** A design point of finished results. */
+export interface RecordedPoint {
+  readonly id: string
+  /** Every parameter of the model. */
+  readonly parameters: Readonly<Record<string, PlainValue>>
+  readonly replications: number
+}
+
+/**
+ * The design points of a results folder without rows of single runs, by its summary and manifest.
+ * @throws when they do not tell all parameters
+ */
+export function recordedPoints(folder: string, { study, design }: Manifest): RecordedPoint[] {
+  const { fixed, derived = {} } = design
+  if (fixed === undefined)
+    throw new Error(`${folder} has no runs.csv, and its manifest is too old to record all parameters.`)
+  const points = new Map<string, RecordedPoint>()
+  for (const { point: id, factors, replications } of readSummary(join(folder, 'summary.csv'), { study })) {
+    // A metric counts the runs that had a value; where precision did not decide, there are as many as the study says or more.
+    const counted = Math.max(replications || 0, points.get(id)?.replications ?? 0)
+    const count =
+      study.replicationRule === undefined && study.budget === undefined
+        ? Math.max(study.replications, counted)
+        : counted
+    const values = { ...fixed, ...factors, ...derived[id] }
+    const parameters = Object.fromEntries(study.parameters.map(({ name }) => [name, values[name]!]))
+    points.set(id, { id, parameters, replications: count })
+  }
+  return [...points.values()]
+}
+
+/**
+ * The runs of some recorded design points.
+ * @throws when the model cannot take their parameters, or they are those of another point
+ */
+export function recordedRuns(model: Model, { study }: Manifest, points: readonly RecordedPoint[]): RunSpec[] {
+  const added = addedSince(model, study)
+  const settings = { ...planSettings({ description: study, model }), ...(added && { added }) }
+  return points.flatMap(({ id, parameters, replications }) => {
+    const { values } = resolveParameters(model, { ...added, ...parameters })
+    const { specs } = makePlan({ ...settings, replications }, [values])
+    if (specs.every(({ point }) => point === id)) return specs
+    throw new Error(
+      `Study "${study.name}", point ${id}: its parameters are those of point ${specs[0]?.point ?? 'none'}. The files were changed.`,
+    )
+  })
+}

@@ -1,0 +1,56 @@
+import { existsSync, readdirSync } from 'node:fs'
+import { join } from 'node:path'
+import type { RunRecord } from '../../../analysis/record.ts'
+import { hasManifest } from '../../../analysis/manifest.ts'
+import { pointId } from '../../study/design/run-id.ts'
+import type { RunCode } from './code-hash.ts'
+import { decodeRecord } from './journal-file.ts'
+import type { IdRule } from './id-rule.ts'
+import { Journal } from './journal.ts'
+
+export interface SavedRun {
+  readonly record: RunRecord
+  /** The code that made it; undefined in journals that do not tell. */
+  readonly code: RunCode | undefined
+  /** The id that its record has: another where the code was still a part of it. */
+  readonly writtenId: string
+}
+
+/** How deep below a folder results folders are looked for: results/area/name, and one more. */
+const depth = 4
+
+/** The runs of one results folder, with the code that made them. */
+export function* savedRuns(
+  folder: string,
+  wanted: (id: string) => boolean = () => true,
+  ids?: IdRule,
+): Generator<SavedRun> {
+  let code: RunCode | undefined
+  for (const entry of Journal.entries(folder, ids)) {
+    if (entry.kind === 'header') code = undefined
+    else if (entry.kind === 'code') code = entry.code
+    else if (entry.kind === 'run') {
+      const { id, writtenId, bytes } = entry
+      if (!wanted(id) && !wanted(writtenId)) continue
+      const record = { ...decodeRecord(bytes), id }
+      yield { record: ids?.added === undefined ? record : completed(record, ids.added), writtenId, code }
+    }
+  }
+}
+
+/** A run with the parameters that there were none of when it was made, and the design point that it belongs to now. */
+function completed(record: RunRecord, added: NonNullable<IdRule['added']>): RunRecord {
+  const parameters = { ...added, ...record.parameters }
+  return { ...record, parameters, point: pointId(parameters, added) }
+}
+
+/** The results folders at or below a folder: those with a journal or a manifest. Sorted. */
+export function resultsFolders(root: string, levels = depth): string[] {
+  if (!existsSync(root)) return []
+  const entries = readdirSync(root, { withFileTypes: true })
+  const isOne = hasManifest(root) || entries.some(({ name }) => /^journal(\..+)?\.ndjson$/.test(name))
+  // Hidden folders hold the runs of searches, which have no tables.
+  const folders = entries.filter((entry) => entry.isDirectory() && !entry.name.startsWith('.'))
+  const below = levels === 0 ? [] : folders.map(({ name }) => join(root, name))
+  return [...(isOne ? [root] : []), ...below.sort().flatMap((folder) => resultsFolders(folder, levels - 1))]
+}

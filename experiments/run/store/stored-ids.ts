@@ -1,0 +1,78 @@
+import { existsSync } from 'node:fs'
+import { join } from 'node:path'
+import { type Manifest, readManifest } from '../../../analysis/manifest.ts'
+import type { PlainValue, StudyDescription } from '../../../analysis/record.ts'
+import { missingParameters } from '../../../models/contract/model/added.ts'
+import type { Model } from '../../../models/definition.ts'
+import { pointId } from '../../study/design/run-id.ts'
+import type { Study } from '../../study/study.ts'
+import { firstRecords } from './journal.ts'
+
+type Values = Readonly<Record<string, PlainValue>>
+
+/** The parameters that the model of some results has gained since: see `StudyDescription.added`. */
+export function addedSince(model: Model, { parameters, metrics, added }: StudyDescription): Values | undefined {
+  const known = [...parameters, ...metrics].map(({ name }) => name)
+  return orNothing({ ...missingParameters(model, known), ...added })
+}
+
+/**
+ * A study whose runs have the ids that they have in some results folders, though these were made when the model had fewer parameters.
+ * @param out results folder of the study; undefined where what it holds does not count
+ * @param others whose runs are to be used too
+ */
+export function withStoredIds<S extends Study>(study: S, out: string | undefined, others: readonly string[] = []): S {
+  const { model, description } = study
+  // The folder of the study has its rule already, whatever the model has come to say since.
+  const own = out === undefined ? undefined : manifestOf(out, model.name)
+  const isNamed = (name: string): boolean => own?.study.parameters.some((one) => one.name === name) ?? false
+  const added: Record<string, PlainValue> = { ...(own === undefined ? description.added : own.study.added) }
+  for (const folder of [...(out === undefined ? [] : [out]), ...others]) {
+    const manifest = manifestOf(folder, model.name)
+    const ofRuns = firstRecords(folder)
+      .filter((record) => record.model === model.name)
+      .map(({ parameters, responses }) => missingParameters(model, Object.keys({ ...parameters, ...responses })))
+    for (const found of [manifest && addedSince(model, manifest.study), ...ofRuns])
+      for (const [name, value] of Object.entries(found ?? {})) if (!isNamed(name)) added[name] ??= value
+  }
+  return named(study, orNothing(added))
+}
+
+/** A study as it was when its `runs.csv` with these columns was written: parameters and metrics that came later are left out. */
+export function withTableIds<S extends Study>(study: S, columns: readonly string[]): S {
+  const { model, description } = study
+  const then = named(study, orNothing({ ...description.added, ...missingParameters(model, columns) }))
+  const isThere = ({ name }: { readonly name: string }): boolean => columns.includes(name)
+  const { parameters, metrics } = then.description
+  return {
+    ...then,
+    description: { ...then.description, parameters: parameters.filter(isThere), metrics: metrics.filter(isThere) },
+  }
+}
+
+function named<S extends Study>(study: S, added: Values | undefined): S {
+  const { added: before, windows, ...description } = study.description
+  if (JSON.stringify(before) === JSON.stringify(added)) return study
+  const moved = study.points.flatMap((point) => {
+    const window = windows?.[pointId(point, before)]
+    return window === undefined ? [] : [[pointId(point, added), window] as const]
+  })
+  return {
+    ...study,
+    description: { ...description, ...(added && { added }), ...(windows && { windows: Object.fromEntries(moved) }) },
+  }
+}
+
+const orNothing = (values: Values): Values | undefined => (Object.keys(values).length === 0 ? undefined : values)
+
+/** The manifest of a results folder; undefined where there is none of this model that can be read. */
+function manifestOf(folder: string, model: string): Manifest | undefined {
+  if (!existsSync(join(folder, 'manifest.json'))) return undefined
+  try {
+    const manifest = readManifest(folder)
+    return manifest.study.model === model ? manifest : undefined
+  } catch {
+    // A sweep rewrites it.
+    return undefined
+  }
+}

@@ -1,0 +1,16 @@
+import { existsSync } from 'node:fs'
+import { checkRoomForMeasurements } from '../../../analysis/csv/files/saved-measurements.ts'
+import type { Overlay } from '../../study/measured/load-overlay.ts'
+import type { Study } from '../../study/study.ts'
+
+/**
+ * The measurements that a sweep into a folder shows in its charts. Their readers are loaded only for a study that has some.
+ * @throws when a file under `measured` cannot be read, or fits no chart
+ */
+export async function measuredOfSweep(study: Study, out: string): Promise<Overlay> {
+  if (study.content.measured === undefined) return { points: [], notes: [] }
+  checkRoomForMeasurements(out, study.description)
+  const { overlayOfStudy } = await import('../../study/measured/load-overlay.ts')
+  // A pack has the points among its results, and not the original files.
+  return overlayOfStudy(study, { saved: [out, ...(existsSync('pack.json') ? ['results'] : [])] })
+}

@@ -1,0 +1,39 @@
+import { groupBy } from '../../../analysis/group-by.ts'
+import type { RunRecord, RunRemark } from '../../../analysis/record.ts'
+
+/** An overloaded part of a system. */
+export interface OverloadedPart {
+  readonly part: string
+  /** Those that are full by themselves: itself, or others for which it waits. */
+  readonly causes: readonly string[]
+  /** Design points at which most of the runs show it. */
+  readonly points: number
+  /** What the first of these runs says. */
+  readonly text: string
+}
+
+/**
+ * Parts before which jobs still waited at the end of most runs of a design point, or that refused many: one for all that wait for the same.
+ * @param records runs of a system
+ */
+export function overloadedParts(records: readonly RunRecord[]): OverloadedPart[] {
+  const found = new Map<string, OverloadedPart>()
+  for (const runs of groupBy(records, ({ point }) => point).values()) {
+    const remarks = runs.flatMap((run) => [...new Map(remarksOf(run)).entries()])
+    for (const [cause, of] of groupBy(remarks, ([key]) => key)) {
+      if (2 * of.length <= runs.length) continue
+      const [[, { subject, causes = [subject], text }]] = of as [(typeof of)[0], ...typeof of]
+      const { points, ...before } = found.get(cause) ?? { part: subject, causes, text, points: 0 }
+      found.set(cause, { ...before, points: points + 1 })
+    }
+  }
+  return [...found.values()]
+}
+
+/** Remarks of a run on parts that are overloaded, the first for each cause last. */
+function remarksOf({ remarks = [] }: RunRecord): [string, RunRemark][] {
+  return remarks
+    .filter(({ kind }) => kind === 'censored' || kind === 'overloaded')
+    .map((remark): [string, RunRemark] => [(remark.causes ?? [remark.subject]).join(' '), remark])
+    .reverse()
+}

@@ -1,0 +1,180 @@
+import { withPercentiles } from '../../../analysis/percentiles.ts'
+import type { RunRecord, TheoryValue } from '../../../analysis/record.ts'
+import { planSettings, pointsOf, type RunSpec, withoutFiles } from '../../study/design/plan.ts'
+import { theoryValues } from '../../study/design/theory.ts'
+import type { Executor } from '../executor/executor.ts'
+import { pilotSpecs } from '../precision/pilot-runs.ts'
+import { type Sampler, StudySampler } from '../precision/sampler.ts'
+import { samplerOf } from '../precision/study-sampler.ts'
+import type { Journal } from '../store/journal.ts'
+import { isOfShard, type Shard } from '../store/shard.ts'
+import { seriesRows } from '../../study/series-runs.ts'
+import { type Findings, findingsOf } from './findings.ts'
+
+/** Where the records of runs are kept: the journal of a folder, or memory. */
+export type RunStore = Pick<Journal, 'has' | 'knows' | 'read' | 'append' | 'refresh'>
+
+export interface Progress {
+  /** Runs that are finished, those saved by an earlier command included. */
+  readonly done: number
+  readonly total: number
+  /** Runs among `done` that failed. */
+  readonly failed: number
+}
+
+/** How the runs of a study are made. */
+export interface StudyOptions {
+  readonly executor: Pick<Executor, 'execute'>
+  /** Runs that it holds are not made again. Default: memory. */
+  readonly store?: RunStore
+  /** Aborted when the user wants to stop; what is finished is in the store. */
+  readonly signal?: AbortSignal | undefined
+  readonly onProgress?: ((progress: Progress) => void) | undefined
+  /** Called after each run that the estimates may need. */
+  readonly onRun?: ((run: RunRecord, done: number, total: number) => void) | undefined
+  /** Run only one shard; the findings come from merging the shards. */
+  readonly shard?: Shard | undefined
+  /** The runs that others have saved as failed count as done. */
+  readonly merging?: boolean
+  /** Asked for more runs whenever all are done, until it wants none. Default: that of the study. */
+  readonly sampler?: Sampler
+  /** The closed forms at its design points, where they are known. */
+  readonly theory?: readonly TheoryValue[]
+  /** Sees what is wanted here before it is looked up in the store. */
+  readonly look?: (wanted: readonly RunSpec[]) => Promise<void>
+}
+
+/** The outcome of a study's runs. */
+export interface StudyRuns {
+  readonly total: number
+  /** Runs that the store had already. */
+  readonly reused: number
+  /** Runs that are neither saved nor failed, those of other parts included. */
+  readonly missing: number
+  /** Runs that were left when the user stopped, those of other parts not counted. */
+  readonly left: number
+  readonly failures: readonly RunRecord[]
+  /** Replications of each design point by its id; absent with the findings. */
+  readonly allocation?: Readonly<Record<string, number>>
+  /** Absent when runs are missing, a part was asked for, or the runs were those of a sampler that draws its own conclusions. */
+  readonly findings?: Findings
+}
+
+/**
+ * Does the runs of a study that its store does not hold yet, as its sampler asks for them round by round.
+ * @throws when a closed form has a mistake, before any run
+ */
+export async function runStudy(study: Parameters<typeof samplerOf>[0], options: StudyOptions): Promise<StudyRuns> {
+  const { series: overTime } = study.rules
+  const points = pointsOf(study)
+  const { sampler = samplerOf(study) } = options
+  const estimated = sampler instanceof StudySampler ? sampler : undefined
+  const theory = options.theory ?? (estimated && theoryValues(study.model, points, study.description.control))
+  const series = overTime === undefined ? [] : pilotSpecs(planSettings(study), points, overTime)
+  const rounds = new Rounds(options)
+  const isComplete = (await rounds.all(sampler)) && (await rounds.also(series)) && options.shard === undefined
+  const made = rounds.counts()
+  if (!isComplete || estimated === undefined) return made
+  const found = { ...made, allocation: estimated.allocation }
+  const { warmUp, notes } = estimated.choice!
+  const description = { ...study.description, warmUp }
+  const findings = findingsOf(study, rounds.records(estimated.chosen()), { description, notes, theory: theory! })
+  if (overTime === undefined) return { ...found, findings }
+  return { ...found, findings: { ...findings, series: seriesRows(description, rounds.records(series)) } }
+}
+
+export function memoryStore(): RunStore {
+  const records = new Map<string, RunRecord>()
+  const has = (id: string): boolean => records.has(id)
+  const append = (record: RunRecord): void => void records.set(record.id, record)
+  return { has, knows: has, read: (id) => records.get(id), append, refresh() {} }
+}
+
+class Rounds {
+  readonly #store: RunStore
+  readonly #options: StudyOptions
+  /** Every run that was asked for. */
+  readonly #specs: RunSpec[] = []
+  readonly #records = new Map<string, RunRecord>()
+  /** Runs that failed here: they are done, and tried again the next time. */
+  readonly #failed = new Set<string>()
+  #reused = 0
+  #done = 0
+  /** Those that were to be done here in the present round. */
+  #own: readonly RunSpec[] = []
+
+  constructor(options: StudyOptions) {
+    this.#store = options.store ?? memoryStore()
+    this.#options = options
+  }
+
+  counts(): StudyRuns {
+    const { merging = false } = this.#options
+    const hasFailed = ({ id }: RunSpec): boolean => this.#failed.has(id) || (merging && !this.#store.has(id))
+    const open = (specs: readonly RunSpec[]): number => specs.filter(({ id }) => !this.#isDone(id)).length
+    return {
+      total: this.#specs.length,
+      reused: this.#reused,
+      missing: open(this.#specs),
+      left: open(this.#own),
+      failures: this.records(this.#specs.filter(hasFailed)),
+    }
+  }
+
+  /** @returns whether every run that the sampler wants is done */
+  async all(sampler: Sampler): Promise<boolean> {
+    for (;;) {
+      const round = sampler.more(this.records(this.#specs))
+      if (round.length === 0) return true
+      if (!(await this.also(round, this.#options.onRun))) return false
+    }
+  }
+
+  /** Does runs of which the sampler need not know. @returns whether all are done */
+  async also(round: readonly RunSpec[], onRun?: StudyOptions['onRun']): Promise<boolean> {
+    const { executor, shard, signal, onProgress, look } = this.#options
+    const isOwn = (spec: RunSpec): boolean => isOfShard(spec, shard)
+    // A call takes no more than some 100 000 arguments.
+    for (const spec of round) this.#specs.push(spec)
+    await look?.(round.filter(isOwn))
+    const missing = round.filter(({ id }) => !this.#store.has(id))
+    this.#own = missing.filter(isOwn)
+    this.#reused += round.length - missing.length
+    this.#done += round.length - missing.length
+    const total = this.#specs.length - (missing.length - this.#own.length)
+    const tell = (): void => onProgress?.({ done: this.#done, total, failed: this.#failed.size })
+    tell()
+    for await (const record of this.#own.length === 0 ? [] : executor.execute(this.#own, signal)) {
+      this.#store.append(record)
+      this.#done++
+      if (record.stop === 'error') this.#failed.add(record.id)
+      tell()
+      onRun?.(withPercentiles(record, round[0]!.percentiles), this.#done, total)
+    }
+    // What is wanted next depends on all runs so far, those of the other parts included.
+    if (shard !== undefined) this.#store.refresh()
+    return round.every(({ id }) => this.#isDone(id))
+  }
+
+  /** The records of some runs in the same order; those that are not there are left out. */
+  records(specs: readonly RunSpec[]): RunRecord[] {
+    return specs.flatMap((spec) => this.#records.get(spec.id) ?? this.#read(spec) ?? [])
+  }
+
+  #read(spec: RunSpec): RunRecord | undefined {
+    const saved = this.#store.read(spec.id)
+    if (saved === undefined) return undefined
+    // What the spec says holds: a reused run belongs to this study, and one parameters object per design point
+    // instead of one per run keeps large studies small.
+    const record = withPercentiles({ ...saved, ...withoutFiles(spec) }, spec.percentiles)
+    this.#records.set(spec.id, record)
+    return record
+  }
+
+  #isDone(id: string): boolean {
+    const { shard, merging = false } = this.#options
+    // A run that failed in another part is a result; it is not tried again here.
+    const elsewhere = (shard !== undefined || merging) && this.#store.knows(id)
+    return this.#store.has(id) || this.#failed.has(id) || elsewhere
+  }
+}

@@ -1,0 +1,201 @@
+import { existsSync, readdirSync, rmSync } from 'node:fs'
+import { join } from 'node:path'
+import { writeWholeFile } from '../../../analysis/atomic-file.ts'
+import { saveMeasurements } from '../../../analysis/csv/files/saved-measurements.ts'
+import { type FormulaRow, formulasText } from '../../../analysis/csv/formulas-text.ts'
+import { runsText } from '../../../analysis/csv/runs-text.ts'
+import { summaryText } from '../../../analysis/csv/summary-text.ts'
+import { seriesText } from '../../../analysis/csv/series.ts'
+import { theoryText } from '../../../analysis/csv/theory.ts'
+import { buildManifest, codeState, writeManifest } from '../../../analysis/manifest.ts'
+import type { RunRecord, StudyDescription } from '../../../analysis/record.ts'
+import type { SummaryRow } from '../../../analysis/summary.ts'
+import { formulaRows } from '../../study/design/formulas.ts'
+import { planSettings, pointsOf } from '../../study/design/plan.ts'
+import { theoryValues } from '../../study/design/theory.ts'
+import type { Executor } from '../executor/executor.ts'
+import { unseededIn } from '../executor/unseeded.ts'
+import { packageRoot, packageVersion } from '../../package-root.ts'
+import { removeAllocation, writeAllocation } from '../precision/files/allocation.ts'
+import { bestFile } from '../precision/files/best-table.ts'
+import type { AllocatedStudy } from '../precision/study-sampler.ts'
+import { runCode } from '../store/code-hash.ts'
+import { idRuleOf } from '../store/id-rule.ts'
+import { saveInputs } from '../store/input-files.ts'
+import { Journal } from '../store/journal.ts'
+import type { Shard } from '../store/shard.ts'
+import { withStoredIds } from '../store/stored-ids.ts'
+import { studyDoubts } from '../../study/doubts.ts'
+import { controlHint } from './control-hint.ts'
+import type { Findings } from './findings.ts'
+import { measuredOfSweep } from './measured-of-sweep.ts'
+import { type OverloadedPart, overloadedParts } from './overloaded-parts.ts'
+import { runStudy, type StudyOptions, type StudyRuns } from './run-study.ts'
+import { lookForOtherCode } from './runs-of-other-code.ts'
+
+export interface SweepOptions extends Omit<StudyOptions, 'store' | 'onRun' | 'look' | 'theory'> {
+  /** Results folder; made when it does not exist. */
+  readonly out: string
+  readonly executor: Executor
+  /** The command line, for the manifest. */
+  readonly command: string
+  /** Delete what the folder holds instead of going on from there. */
+  readonly fresh?: boolean | undefined
+  /** Other results folders whose runs are used where they are the same. */
+  readonly reuse?: readonly string[] | undefined
+  /** Use saved runs of other code too, once a sample of them has been done again and has given the same results. */
+  readonly sameCode?: boolean | undefined
+  /** Receives messages for the user before the runs start. */
+  readonly notice?: (text: string) => void
+}
+
+export interface SweepResult extends Omit<StudyRuns, 'allocation' | 'findings'> {
+  readonly out: string
+  readonly description: StudyDescription
+  readonly points: number
+  /** Runs that are saved and did not fail. */
+  readonly saved: number
+  /** The part that was asked for, when it was not the whole. */
+  readonly shard?: Shard
+  /** False when the user stopped the sweep, or did a part; tables and charts are then those of an earlier command, if there are any. */
+  readonly complete: boolean
+  /** Rows of summary.csv; empty when the sweep was stopped. */
+  readonly summary: readonly SummaryRow[]
+  /** Of a system; empty when the sweep was stopped. */
+  readonly overloaded: readonly OverloadedPart[]
+  /** What makes results that cannot be made again, and charts hard to read or easy to misread. */
+  readonly warnings: readonly string[]
+  /** Whether there is a formulas.csv. */
+  readonly hasFormulas?: boolean
+  /** What would give narrower intervals from the same runs; absent if nothing is known to. */
+  readonly hint?: string | undefined
+}
+
+/** Milliseconds after which the workers have started and have their first runs. */
+const chartDelay = 200
+
+/**
+ * Does the runs of a study that its results folder does not hold yet, saving each as soon as it is finished; then
+ * writes runs.csv, summary.csv, manifest.json and the charts.
+ * @throws when the folder cannot be used
+ */
+export async function sweep(asked: AllocatedStudy, options: SweepOptions): Promise<SweepResult> {
+  const { out, fresh = false, shard, reuse = [], merging = false } = options
+  const study = withStoredIds(withDoubts(asked), fresh ? undefined : out, reuse)
+  const { description } = study
+  const points = pointsOf(study)
+  // Before the folder is touched: a closed form with a mistake should show at once.
+  const theory = theoryValues(study.model, points, description.control)
+  const measured = await measuredOfSweep(study, out)
+  for (const note of measured.notes) options.notice?.(note)
+  const identity = { study: study.name, model: description.model, set: description.set, real: description.real }
+  // Merging accepts runs from any code.
+  const code = merging ? undefined : runCode(planSettings(study))
+  const journal = Journal.open(out, identity, { fresh, shard, reuse, ids: idRuleOf(study), code })
+  // Real runs are paced by this thread, which therefore must not block.
+  const loadsAhead = description.charts.length > 0 && shard === undefined && !description.real
+  const loading = loadsAhead ? setTimeout(prepareCharts, chartDelay) : undefined
+  try {
+    // Runs of a sweep that is stopped can be made again too; finished results keep theirs until there are others.
+    if (!existsSync(join(out, 'manifest.json'))) saveInputs(out, study.model, points)
+    // Nobody does runs again while parts are merged.
+    const metrics = merging ? [] : description.metrics
+    const look = lookForOtherCode(journal, { ...options, metrics })
+    const { findings, allocation = {}, ...runs } = await runStudy(study, { ...options, store: journal, look, theory })
+    journal.sync()
+    const counts = { points: points.length, ...runs, saved: runs.total - runs.missing - runs.failures.length }
+    if (findings === undefined) {
+      const nothing = { complete: false, summary: [], overloaded: [], warnings: [] }
+      return { out, description, ...counts, ...nothing, ...(shard && { shard }) }
+    }
+    if (study.rules.budget !== undefined || study.allocate !== undefined) writeAllocation(out, allocation)
+    else if (study.allocation === undefined) removeAllocation(out)
+    const codeHash = oneCode(journal, findings.runs, out)
+    saveInputs(out, study.model, findings.runs)
+    saveMeasurements(out, findings.description, measured.points)
+    const formulas = formulaRows(study, points)
+    const warnings = await writeResults(findings, formulas, codeHash, options)
+    const byFormula = { hasFormulas: formulas.length > 0, hint: controlHint(study, findings) }
+    const overloaded = study.model.system === undefined ? [] : overloadedParts(findings.runs)
+    const { description: settled, summary } = findings
+    return { out, description: settled, ...counts, complete: true, summary, overloaded, warnings, ...byFormula }
+  } finally {
+    clearTimeout(loading)
+    journal.close()
+  }
+}
+
+/** In its description, the doubts about a study reach the manifest and the captions of the charts. */
+function withDoubts(study: AllocatedStudy): AllocatedStudy {
+  const doubts = studyDoubts(study)
+  return doubts.length === 0 ? study : { ...study, description: { ...study.description, doubts } }
+}
+
+/** Loads what draws the charts while the workers are busy; afterwards all cores but one would be idle. */
+function prepareCharts(): void {
+  import('../../../analysis/chart/files/draw-charts.ts')
+    .then(({ loadLibraries }) => loadLibraries())
+    // A library that cannot be loaded is reported when the chart is drawn.
+    .catch(() => {})
+}
+
+/** @throws when runs of several versions of the code would be mixed */
+function oneCode(journal: Journal, records: readonly RunRecord[], out: string): string | undefined {
+  const [code, ...others] = journal.codesOf(records.map(({ id }) => id))
+  if (others.length === 0) return code
+  throw new Error(
+    `The runs of ${out} and its shards were produced by ${others.length + 1} versions of the code, which may give ` +
+      'different results. Run meanwhile sweep to repeat the outdated ones, or add --same-code to reuse them.',
+  )
+}
+
+/** @returns what the user should know of them */
+async function writeResults(
+  { description: study, runs, summary, theory, series }: Findings,
+  formulas: readonly FormulaRow[],
+  codeHash: string | undefined,
+  { out, command }: SweepOptions,
+): Promise<string[]> {
+  writeWholeFile(join(out, 'runs.csv'), runsText(study, runs))
+  writeWholeFile(join(out, 'summary.csv'), summaryText(study, summary))
+  if (theory.length > 0) writeWholeFile(join(out, 'theory.csv'), theoryText(study, theory))
+  else rmSync(join(out, 'theory.csv'), { force: true })
+  if (formulas.length > 0) writeWholeFile(join(out, 'formulas.csv'), formulasText(study, formulas))
+  else rmSync(join(out, 'formulas.csv'), { force: true })
+  if (series !== undefined) writeWholeFile(join(out, 'series.csv'), seriesText(study, series))
+  else rmSync(join(out, 'series.csv'), { force: true })
+  // Of another command, which writes it after its runs.
+  rmSync(join(out, bestFile), { force: true })
+  writeManifest(
+    out,
+    buildManifest({
+      command,
+      version: packageVersion(),
+      study,
+      records: runs,
+      code: { ...codeState(packageRoot), ...(codeHash !== undefined && { hash: codeHash }) },
+    }),
+  )
+  removeParts(out)
+  const doubts = [...unseededIn(runs), ...lateIn(runs)]
+  if (study.charts.length === 0) return doubts
+  const { drawCharts } = await import('../../../analysis/chart/files/draw-charts.ts')
+  return [...doubts, ...(await drawCharts(out)).flatMap(({ warnings }) => warnings)]
+}
+
+/** One warning for all real runs in which the parts fell behind. */
+function lateIn(runs: readonly RunRecord[]): string[] {
+  const late = runs.flatMap(({ id, remarks = [] }) =>
+    remarks.flatMap(({ kind, text }) => (kind === 'late' ? [{ id, text }] : [])),
+  )
+  const [first] = late
+  return first === undefined
+    ? []
+    : [`${first.text} (Run ${first.id}; seen in ${late.length} of ${runs.length}. --fresh measures all again.)`]
+}
+
+/** Removes half-written tables of sweeps that were killed; the folder is locked, so that nobody is writing one. */
+function removeParts(folder: string): void {
+  for (const name of readdirSync(folder))
+    if (/^\..+\.\d+\.part$/.test(name)) rmSync(join(folder, name), { force: true })
+}

@@ -1,0 +1,100 @@
+import type { FormulaRow } from '../../../analysis/csv/formulas-text.ts'
+import type { StudyDescription } from '../../../analysis/record.ts'
+import type { Values } from '../../../models/contract/model/load.ts'
+import type { Model } from '../../../models/definition.ts'
+import type { Formulas, FormulaValue } from '../../../models/solver/answer.ts'
+import { solveSystem } from '../../../models/solver/solve.ts'
+import { hasFormulas } from './has-formulas.ts'
+import type { DesignPoint } from './plan.ts'
+
+/** A model and the metrics that are asked of it, such as a study. */
+export interface Asked {
+  readonly model: Model
+  readonly description: Pick<StudyDescription, 'metrics'>
+}
+
+/** The tables, the charts and the checks of a sweep all ask for the same points. */
+const solved = new WeakMap<
+  object,
+  { readonly model: Model; readonly key: string; readonly formulas: Formulas | undefined }
+>()
+
+const lastResolved = new WeakMap<Model, { readonly parameters: DesignPoint['parameters']; readonly resolved: Values }>()
+
+/** Design points are checked already, and differ in few of their parameters: to read them all again takes as long as to solve. */
+function resolvedAt(model: Model, parameters: DesignPoint['parameters']): Values {
+  const last = lastResolved.get(model)
+  const resolved: Record<string, unknown> = {}
+  for (const [name, value] of Object.entries(parameters))
+    resolved[name] = last?.parameters[name] === value ? last.resolved[name] : model.parameters[name]!.resolve(value)
+  lastResolved.set(model, { parameters, resolved })
+  return resolved
+}
+
+/** What formulas say of a system at a design point; undefined for any other model, and for one with its own `theory`. */
+export function formulasAt({ model, description }: Asked, parameters: DesignPoint['parameters']): Formulas | undefined {
+  if (!hasFormulas(model)) return undefined
+  const percentiles = description.metrics.map(({ name }) => name).filter((name) => !Object.hasOwn(model.metrics, name))
+  const [known, key] = [solved.get(parameters), percentiles.join()]
+  if (known?.model === model && known.key === key) return known.formulas
+  const formulas = solveSystem(model, resolvedAt(model, parameters), { percentiles })
+  solved.set(parameters, { model, key, formulas })
+  return formulas
+}
+
+/** A value as it goes into a file: without the last digits, which depend on the order of a solver's arithmetic. */
+const stored = (value: number): number => Number(value.toPrecision(12))
+
+/** The rows of `formulas.csv`: the values of the metrics of a study; none unless it is a system. */
+export function formulaRows(
+  study: Asked & { readonly description: StudyDescription },
+  points: readonly DesignPoint[],
+): FormulaRow[] {
+  const { factors: varied, metrics } = study.description
+  return points.flatMap(({ id: point, parameters }) => {
+    const values = formulasAt(study, parameters)?.values ?? {}
+    const factors = Object.fromEntries(varied.map(({ name }) => [name, parameters[name] ?? '']))
+    return metrics.flatMap(({ name: metric, unit }) => {
+      if (!Object.hasOwn(values, metric)) return []
+      const { value, low, high, isExact, method } = values[metric]!
+      return {
+        point,
+        factors,
+        metric,
+        unit,
+        value: stored(value),
+        low: stored(low),
+        high: stored(high),
+        isExact,
+        method,
+      }
+    })
+  })
+}
+
+/**
+ * A system with the exact values of some metrics as its `theory`. An approximation is never theory.
+ * @param kind `isControl` for those alone that can be control variates
+ */
+export function withExactValues(
+  model: Model,
+  metrics: readonly string[],
+  kind: keyof FormulaValue & ('isExact' | 'isControl') = 'isExact',
+): Model {
+  if (!hasFormulas(model) || metrics.length === 0) return model
+  // The formula of each metric is given the same parameters.
+  let last: { readonly p: Values; readonly values: Formulas['values'] } | undefined
+  const solve = (p: Values): Formulas['values'] => {
+    if (last?.p !== p) last = { p, values: solveSystem(model, p, { percentiles: metrics })!.values }
+    return last.values
+  }
+  const exact = (found: FormulaValue | undefined): number | undefined =>
+    found?.[kind] === true ? stored(found.value) : undefined
+  return { ...model, theory: Object.fromEntries(metrics.map((name) => [name, (p: Values) => exact(solve(p)[name])])) }
+}
+
+/** At most `most` items, evenly spread from the first to the last. @param most at least 2 */
+export function spread<T>(items: readonly T[], most: number): readonly T[] {
+  if (items.length <= most) return items
+  return Array.from({ length: most }, (_, i) => items[Math.round((i * (items.length - 1)) / (most - 1))]!)
+}

@@ -1,0 +1,157 @@
+import { type RunRecord, type StudyDescription, windowOf } from '../../../analysis/record.ts'
+import { twinOf } from '../../../analysis/reduction.ts'
+import type { PlainValue } from '../../../models/contract/parameters/parameter.ts'
+import type { FurtherPercentile } from '../../../models/contract/metrics/percentiles.ts'
+import { filesOfRun } from '../../../models/contract/parameters/programs.ts'
+import { pointId, runId } from './run-id.ts'
+
+/** What a run is asked to be, which its record says again. */
+type Asked =
+  | 'id'
+  | 'study'
+  | 'model'
+  | 'point'
+  | 'replication'
+  | 'twinOf'
+  | 'real'
+  | 'seed'
+  | 'warmUp'
+  | 'horizon'
+  | 'parameters'
+
+/** One run to be done: plain data, so that it can travel to a worker. */
+export interface RunSpec extends Pick<RunRecord, Asked> {
+  /** See `Model.program`; absent for a model of the package. */
+  readonly program?: string | undefined
+  /** Texts of the files that parameters stand for, and of a model from outside, by value; absent when there are none. */
+  readonly files?: Readonly<Record<string, string>>
+  /** Present in a pilot run, whose record has a time series: its number of equal intervals. */
+  readonly intervals?: number
+  /** Further percentiles that its study measures; absent when there are none. */
+  readonly percentiles?: readonly FurtherPercentile[]
+  /** Present where the run is to tell where the time of its requests goes, which it then does more slowly and with the same results. */
+  readonly followsRequests?: true
+}
+
+/** One combination of factor levels. */
+export interface DesignPoint {
+  /** Short hash of the parameters. */
+  readonly id: string
+  /** Every parameter of the model. */
+  readonly parameters: Readonly<Record<string, PlainValue>>
+}
+
+/** What makes up a plan, apart from the design points. */
+export interface PlanSettings extends Pick<
+  StudyDescription,
+  'model' | 'data' | 'seed' | 'replications' | 'warmUp' | 'horizon' | 'windows' | 'pairs' | 'real'
+> {
+  readonly study: string
+  /** See `StudyDescription.added`. */
+  readonly added?: StudyDescription['added']
+  /** See `Model.program`. */
+  readonly program?: string | undefined
+  /** See `RunSpec.percentiles`. */
+  readonly percentiles?: RunSpec['percentiles']
+}
+
+/** A study, as far as its runs are concerned. */
+interface Described {
+  readonly description: StudyDescription
+  readonly model: { readonly program?: string }
+}
+
+/** The settings of the plan that a study describes. */
+export function planSettings({ description, model: { program } }: Described): PlanSettings {
+  const { name: study, model, data, added, seed, replications, warmUp, horizon, windows, pairs, real } = description
+  const optional = {
+    ...(data && { data }),
+    ...(added && { added }),
+    ...(windows && { windows }),
+    ...(pairs && { pairs }),
+    ...(real && { real }),
+    ...percentilesOf(description),
+  }
+  return { study, model, program, seed, replications, warmUp, horizon, ...optional }
+}
+
+/** The further percentiles that a study measures, as a key of its plan; no key where there are none. */
+export function percentilesOf({ metrics }: StudyDescription): Pick<RunSpec, 'percentiles'> {
+  const percentiles = metrics.flatMap(({ name, of, quantile }) =>
+    of === undefined ? [] : { name, of, quantile: quantile! },
+  )
+  return percentiles.length === 0 ? {} : { percentiles }
+}
+
+/** The runs of a study. */
+export interface Plan {
+  readonly points: readonly DesignPoint[]
+  /** Design points in the order of the factors, replications inside. */
+  readonly specs: readonly RunSpec[]
+}
+
+/** More runs than this are not planned at once: their records would not fit into memory. */
+export const largestPlan = 2_000_000
+
+/**
+ * The number of runs of a plan.
+ * @throws when they are too many
+ */
+export function countRuns({ replications }: PlanSettings, points: readonly unknown[]): number {
+  const runs = points.length * replications
+  if (runs <= largestPlan) return runs
+  throw new Error(`The plan has ${runs} runs; expected at most ${largestPlan}. Split the study.`)
+}
+
+/** The design points of a study, each with its id. */
+export function pointsOf(study: {
+  readonly description: Pick<PlanSettings, 'added'>
+  readonly points: readonly DesignPoint['parameters'][]
+}): DesignPoint[] {
+  const { description, points } = study
+  return points.map((parameters) => ({ id: pointId(parameters, description.added), parameters }))
+}
+
+/**
+ * Makes the plan of some design points. Each point must hold every parameter of the model.
+ * @throws when it would have too many runs
+ */
+export function makePlan(settings: PlanSettings, points: readonly Readonly<Record<string, PlainValue>>[]): Plan {
+  countRuns(settings, points)
+  const designPoints = pointsOf({ description: settings, points })
+  const specs = designPoints.flatMap((point) =>
+    Array.from({ length: settings.replications }, (_, replication) => specOf(settings, point, replication)),
+  )
+  return { points: designPoints, specs }
+}
+
+/** The runs of a study, where it has as many replications of each design point. */
+export function planOf(study: Described & { readonly points: readonly DesignPoint['parameters'][] }): Plan {
+  return makePlan(planSettings(study), study.points)
+}
+
+/** One replication of one design point. */
+export function specOf(settings: PlanSettings, { id: point, parameters }: DesignPoint, replication: number): RunSpec {
+  const { study, model, program, seed, percentiles, real } = settings
+  const { warmUp, horizon } = windowOf(settings, point, replication)
+  const mirrored = settings.pairs === undefined ? undefined : twinOf(replication)
+  const twin = mirrored === undefined ? {} : { twinOf: mirrored }
+  const id = runId({ ...settings, warmUp, horizon, parameters, replication, ...twin })
+  const files = filesOfRun(parameters, program)
+  const along = {
+    ...(real && { real }),
+    ...(program !== undefined && { program }),
+    ...(files && { files }),
+    ...(percentiles && { percentiles }),
+  }
+  return { id, study, model, point, replication, ...twin, seed, warmUp, horizon, parameters, ...along }
+}
+
+/** Any replication of the first design point of a study, also one beyond those that it plans. */
+export const replicationOf = (study: Parameters<typeof planOf>[0], replication: number): RunSpec =>
+  specOf(planSettings(study), pointsOf(study)[0]!, replication)
+
+/** A run spec without its files and program, as its record holds it. */
+export function withoutFiles({ files: _files, program: _program, ...named }: RunSpec): RunSpec {
+  return named
+}

@@ -1,0 +1,47 @@
+import type { RunRecord } from '../../../analysis/record.ts'
+import { shortHash } from '../../../models/contract/values/hash.ts'
+import type { PlainValue } from '../../../models/contract/parameters/parameter.ts'
+import { canonicalJson } from './canonical.ts'
+
+type Values = Readonly<Record<string, PlainValue>>
+
+/** Identity of a design point: 12 hexadecimal digits. @param added see `StudyDescription.added` */
+export function pointId(parameters: Values, added?: Values): string {
+  return shortHash(canonicalJson(named(parameters, added)), 12)
+}
+
+/** The parameters that an id is made of. */
+function named(parameters: Values, added?: Values): Values {
+  if (added === undefined) return parameters
+  const kept: Record<string, PlainValue> = {}
+  for (const name of Object.keys(parameters))
+    if (!Object.hasOwn(added, name) || added[name] !== parameters[name]) kept[name] = parameters[name]!
+  return kept
+}
+
+/** All that the result of a run depends on, but for the code. */
+export interface RunInputs extends Pick<
+  RunRecord,
+  'model' | 'parameters' | 'seed' | 'replication' | 'twinOf' | 'real' | 'warmUp' | 'horizon'
+> {
+  /** Hash of each data file in the model's folder, by its name; absent when there are none. */
+  readonly data?: Readonly<Record<string, string>>
+  /** See `StudyDescription.added`. */
+  readonly added?: Values | undefined
+  /** Of a pilot run: it is another run than that without a time series. */
+  readonly intervals?: number
+  /** They count only in a time series, which has no sketches from which others could be read. */
+  readonly percentiles?: readonly { readonly name: string }[] | undefined
+}
+
+/** Identity of a run: 16 hexadecimal digits of a hash of its inputs. */
+export function runId(run: RunInputs): string {
+  const { model, data, added, seed, replication, twinOf, warmUp, horizon, intervals, percentiles = [] } = run
+  const parameters = named(run.parameters, added)
+  // Without data files there is no such key, rather than one without a value; nor without a twin.
+  const twin = twinOf === undefined ? {} : { twinOf }
+  const inputs = { model, ...(data && { data }), parameters, seed, replication, ...twin, warmUp, horizon }
+  const id = shortHash(canonicalJson(run.real ? { ...inputs, real: true } : inputs), 16)
+  if (intervals === undefined) return id
+  return shortHash(['series', intervals, id, ...percentiles.map(({ name }) => name)].join('/'), 16)
+}

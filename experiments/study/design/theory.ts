@@ -1,0 +1,37 @@
+import type { TheoryValue } from '../../../analysis/record.ts'
+import type { Model } from '../../../models/definition.ts'
+import { describeParameters, resolveParameters } from '../../../models/contract/model/resolve.ts'
+import { withExactValues } from './formulas.ts'
+import type { DesignPoint } from './plan.ts'
+
+/**
+ * A model's closed-form values (possibly infinite) and constant metrics at some design points.
+ * @param control the control variates of the study: of a system, their exact means are closed forms too
+ */
+export function theoryValues(
+  model: Model,
+  points: readonly DesignPoint[],
+  control: readonly string[] = [],
+): TheoryValue[] {
+  const formulas = Object.entries(withExactValues(model, control, 'isControl').theory ?? {})
+  if (formulas.length === 0 && model.always === undefined) return []
+  return points.flatMap(({ id, parameters }) => {
+    const { resolved } = resolveParameters(model, parameters)
+    const always = model.always?.(resolved) ?? {}
+    const constant = Object.entries(always).map(([metric, value]) => ({ point: id, metric, value: value! }))
+    const expected = formulas.flatMap(([metric, formula]) => {
+      const value = evaluated(model, metric, parameters, () => formula?.(resolved))
+      return value === undefined || Number.isNaN(value) ? [] : [{ point: id, metric, value }]
+    })
+    return [...expected, ...constant]
+  })
+}
+
+function evaluated<T>(model: Model, metric: string, parameters: DesignPoint['parameters'], formula: () => T): T {
+  try {
+    return formula()
+  } catch (cause) {
+    const where = `Model "${model.name}", closed form of "${metric}" at ${describeParameters(model, parameters)}`
+    throw new Error(`${where}: ${cause instanceof Error ? cause.message : String(cause)}`, { cause })
+  }
+}

@@ -1,0 +1,160 @@
+import { basename, dirname, resolve } from 'node:path'
+import { placeMeasurements, some } from '../../../analysis/chart/measured-places.ts'
+import { mostMeasuredLabels } from '../../../analysis/chart/palette.ts'
+import { savedMeasurements } from '../../../analysis/csv/files/saved-measurements.ts'
+import type { MeasuredPoint } from '../../../analysis/csv/measured.ts'
+import { AnalysisError } from '../../../analysis/errors.ts'
+import { list } from '../../../analysis/methods/words.ts'
+import type { Quantity } from '../../../analysis/record.ts'
+import { caught } from '../../../models/contract/values/value-problem.ts'
+import { matchingPaths } from '../../inputs/measurements/files/matching-paths.ts'
+import type { MeasuredEntry, MeasuredInput } from '../measured-schema.ts'
+import { Place } from '../place.ts'
+import type { Study } from '../study.ts'
+import { inDesign } from './in-design.ts'
+import { quantityNamed } from './named-columns.ts'
+import type { ObservedFile } from './observation.ts'
+import { observeFiles } from './observe-file.ts'
+import { type OverlayTarget, type Setting, valueOf } from './overlay-target.ts'
+
+const defaultLabel = 'measured'
+
+/** The measurements for the charts of a study. */
+export interface Overlay {
+  readonly points: readonly MeasuredPoint[]
+  /** What was left out or assumed, a sentence each. */
+  readonly notes: readonly string[]
+}
+
+export interface OverlayOptions {
+  /** Where relative paths start. */
+  readonly folder: string
+  /** Results folders whose `measured.csv` stands in for a file that is gone. */
+  readonly saved?: readonly string[] | undefined
+  /** Whether charts may follow that the study does not declare, as in a program. */
+  readonly isForAnyChart?: boolean | undefined
+}
+
+/**
+ * Reads the files under `measured` of a study. They are no input of its runs, so only what draws charts reads them.
+ * @throws {StudyError} when one cannot be read, or fits no chart
+ */
+export function overlayOfStudy(study: Study, options: Omit<OverlayOptions, 'folder'> = {}): Overlay {
+  const isOverTime =
+    options.isForAnyChart === true || study.description.charts.some(({ kind }) => kind === 'timeseries')
+  const target = { ...study, windows: isOverTime ? study.rules.series?.intervals : undefined }
+  const place = new Place(study.source).at('measured')
+  return loadOverlay(target, place, { ...options, folder: dirname(study.file) })
+}
+
+/**
+ * Reads the measurements that are named at a place, whose shape has been checked.
+ * @throws the error of that place when a file cannot be read, or fits no chart
+ */
+export function loadOverlay(target: OverlayTarget, place: Place, options: OverlayOptions): Overlay {
+  const given = place.value as MeasuredInput
+  const places = Array.isArray(given) ? given.map((_, i) => place.at(i)) : [place]
+  const paths = [given].flat().filter((one) => typeof one === 'string')
+  const plain: Entry = { label: defaultLabel, columns: new Map(), at: {} }
+  const all = [
+    ...(paths.length > 0 ? readFiles(target, place, paths, plain, options) : []),
+    ...places.flatMap((at) => (typeof at.value === 'string' ? [] : readEntry(target, at, options))),
+  ]
+  const isOnlyOverTime =
+    options.isForAnyChart !== true && target.description.charts.every(({ kind }) => kind === 'timeseries')
+  const points = all
+    .flatMap((one) => one.points)
+    .filter(({ metrics, time }) => Object.keys(metrics).length > 0 && !(isOnlyOverTime && time === undefined))
+  const labels = new Set(points.map(({ label }) => label))
+  if (labels.size > mostMeasuredLabels)
+    throw place.error(
+      `there are ${labels.size} labels; a chart has marks for ${mostMeasuredLabels}. Give several files the same label.`,
+    )
+  return { points, notes: all.flatMap(({ notes }) => notes) }
+}
+
+/** What an entry says of all its files. */
+interface Entry {
+  readonly label: string
+  readonly columns: ReadonlyMap<Quantity, string>
+  readonly at: Setting
+}
+
+function readEntry(target: OverlayTarget, place: Place, options: OverlayOptions): Overlay[] {
+  const { parameters, metrics } = target.description
+  const { file, label = '', columns = {}, at = {} } = place.value as MeasuredEntry
+  const named = (key: string, name: string, among: readonly Quantity[]): Quantity => {
+    const found = caught(RangeError, () => quantityNamed(target, name, among))
+    if (found instanceof Error) throw place.at(key, name).keyError(found.message)
+    return found
+  }
+  const values = Object.entries(at).map(([key, value]) => {
+    const { name } = named('at', key, parameters)
+    return [name, place.at('at', key).checked(() => valueOf(target, name, value))] as const
+  })
+  const entry: Entry = {
+    label: label.replace(/\s+/g, ' ').trim() || defaultLabel,
+    columns: new Map(
+      Object.entries(columns).map(([key, name]) => [named('columns', key, [...parameters, ...metrics]), String(name)]),
+    ),
+    at: Object.fromEntries(values),
+  }
+  return readFiles(target, place.at('file'), [file].flat(), entry, options)
+}
+
+/** @throws the error of the place when a file cannot be read, or fits no chart */
+function readFiles(
+  target: OverlayTarget,
+  place: Place,
+  given: readonly string[],
+  { label, columns, at }: Entry,
+  options: OverlayOptions,
+): Overlay[] {
+  const { folder } = options
+  const origin = { label, file: some(given.map((path) => basename(resolve(folder, path)))) }
+  try {
+    const missing = given.find((path) => matchingPaths(path, folder).length === 0)
+    if (missing !== undefined) return [savedInstead(target, missing, origin, options)]
+    const paths = [...new Set(given.flatMap((path) => matchingPaths(path, folder)))]
+    return observeFiles(target, paths, folder, columns).map((observed) => {
+      const { points, notes } = inDesign(target, observed, at)
+      const overlay = { points: points.map((point) => ({ ...origin, ...point })), notes }
+      if (target.description.charts.length > 0 || options.isForAnyChart !== true)
+        checkFit(target, observed, overlay.points)
+      return overlay
+    })
+  } catch (problem) {
+    throw problem instanceof RangeError || problem instanceof AnalysisError ? place.error(problem.message) : problem
+  }
+}
+
+/** @throws RangeError unless a chart has a place for one of the points */
+function checkFit(
+  { description }: OverlayTarget,
+  { source, names }: ObservedFile,
+  points: readonly MeasuredPoint[],
+): void {
+  const placed = description.charts.map((chart) => ({ id: chart.id, ...placeMeasurements(description, chart, points) }))
+  if (placed.some((one) => one.points.length > 0)) return
+  const reasons = placed.flatMap(({ id, notes }) => notes.map((note) => `\n  Chart "${id}" ${note}.`))
+  const why = placed.length === 0 ? ': the study has none.' : `.${reasons.join('')}`
+  const remedy = 'Chart one of these, name its columns under "columns", or give the values of factors under "at".'
+  throw new RangeError(`${source} fits no chart${why}\nIt has ${list(names)}. ${remedy}`)
+}
+
+/** The points that an earlier sweep has saved of a file, as in a pack, which leaves the original out. */
+function savedInstead(
+  { description }: OverlayTarget,
+  path: string,
+  { label, file }: Pick<MeasuredPoint, 'label' | 'file'>,
+  { folder, saved = [] }: OverlayOptions,
+): Overlay {
+  for (const results of saved) {
+    const all = caught(AnalysisError, () => savedMeasurements(results, description))
+    const points = all instanceof AnalysisError ? [] : all.filter((one) => one.file === file && one.label === label)
+    if (points.length > 0) return { points, notes: [`${path} is missing; using its points as saved in ${results}.`] }
+  }
+  const isMetric = description.metrics.some(({ name }) => name === path)
+  const hint = isMetric ? 'Metrics belong under "measure".' : `Paths start at ${resolve(folder)}.`
+  throw new RangeError(`there is no file or folder "${path}". ${hint}`)
+}

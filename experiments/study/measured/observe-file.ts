@@ -1,0 +1,73 @@
+import { statSync } from 'node:fs'
+import { resolve } from 'node:path'
+import { some } from '../../../analysis/chart/measured-places.ts'
+import { hasManifest } from '../../../analysis/manifest.ts'
+import type { Quantity } from '../../../analysis/record.ts'
+import type { Column } from '../../../models/contract/data/input-texts.ts'
+import { caught } from '../../../models/contract/values/value-problem.ts'
+import { dataFiles, dataText } from '../../inputs/measurements/files/data-texts.ts'
+import { loadMeasurements } from '../../inputs/measurements/files/load-measurements.ts'
+import type { Measurements } from '../../inputs/measurements/measured-load.ts'
+import { MeasurementError } from '../../inputs/measurements/measurement-error.ts'
+import { resultRows } from '../../inputs/measurements/tables/result-rows.ts'
+import { columnsOf } from '../../inputs/measurements/tables/table-columns.ts'
+import { namedColumns } from './named-columns.ts'
+import { namesIn, type Observed, type ObservedFile, observationOf } from './observation.ts'
+import { type OverlayTarget, varies } from './overlay-target.ts'
+import { requestWindows } from './request-windows.ts'
+import { readResultsFolder } from './results-folder.ts'
+import { readStudyTable } from './study-table.ts'
+
+/** A larger file is no table of results, B. */
+const largestTable = 10e6
+
+/**
+ * What some files hold, in the terms of a study. Logs and the files of load testers are read together, since one may continue another;
+ * tables and results folders are read one by one.
+ * @param paths of files and folders that exist
+ * @param folder where they start
+ * @param columns the column of a table for each of some parameters and metrics
+ * @throws RangeError that says where, what and what to do
+ */
+export function observeFiles(
+  target: OverlayTarget,
+  paths: readonly string[],
+  folder: string,
+  columns: ReadonlyMap<Quantity, string>,
+): ObservedFile[] {
+  const source = some(paths)
+  const read = caught(RangeError, () => loadMeasurements(paths, folder))
+  // Only the study knows what columns such as `policy` or `database.utilisation` are.
+  const mayBeTable = read instanceof Error || read.format.includes('table of loads')
+  if (mayBeTable && paths.length > 1) return paths.flatMap((path) => observeFiles(target, [path], folder, columns))
+  const file = resolve(folder, paths[0]!)
+  if (hasManifest(file)) return [{ source, ...readResultsFolder(target, file) }]
+  const all = mayBeTable ? tableIn(file, source) : undefined
+  const named = all === undefined ? [] : namedColumns(target, source, all, columns)
+  if (named.length > 0) return [{ source, ...readStudyTable(target, source, all!, named) }]
+  if (read instanceof Error) throw read
+  if (columns.size > 0)
+    throw new MeasurementError(source, `"columns" applies to plain tables; remove it for ${read.format}`)
+  return [{ source, ...ofLoadTest(target, read) }]
+}
+
+function ofLoadTest(target: OverlayTarget, { loads, requests, notes }: Measurements): Observed {
+  const steady = loads.map((load) => observationOf(target, load))
+  // A file with one load says to which curve its time series belongs.
+  const ofLoad = Object.entries(steady.length === 1 ? steady[0]!.setting : {})
+  const setting = Object.fromEntries(ofLoad.filter(([name]) => varies(target, name)))
+  const windows = requests === undefined ? [] : requestWindows(target, requests)
+  return { observations: [...steady, ...windows.map((one) => ({ ...one, setting }))], names: namesIn(loads), notes }
+}
+
+/** Undefined for what is not one table; the reader of load tests says why. */
+function tableIn(file: string, path: string): Column[] | undefined {
+  const fail = (line: number, problem: string): Error => new MeasurementError(`${path}:${line}`, problem)
+  const columns = caught(Error, () => {
+    const [only, ...others] = statSync(file).size > largestTable ? [] : dataFiles(file)
+    if (only === undefined || others.length > 0 || only.bytes.length > largestTable) return undefined
+    const [header, ...rows] = resultRows(path, dataText(only.bytes, fail))
+    return rows.length === 0 ? undefined : columnsOf(header!, rows)
+  })
+  return columns instanceof Error ? undefined : columns
+}

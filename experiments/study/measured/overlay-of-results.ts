@@ -1,0 +1,36 @@
+import { existsSync } from 'node:fs'
+import { join } from 'node:path'
+import { readSeries, readSummary } from '../../../analysis/csv/files/read-tables.ts'
+import { groupBy } from '../../../analysis/group-by.ts'
+import type { Results } from '../../../analysis/manifest.ts'
+import { firstProblem } from '../check-shape.ts'
+import { type MeasuredInput, measuredSchema } from '../measured-schema.ts'
+import { Place } from '../place.ts'
+import { StudyError } from '../study-error.ts'
+import { loadOverlay, type Overlay } from './load-overlay.ts'
+import type { OverlayTarget } from './overlay-target.ts'
+import { settingIn } from './results-folder.ts'
+
+/**
+ * Reads measurements that are named outside a study file, with paths from the current folder.
+ * @throws {StudyError} when a file cannot be read, or fits no chart
+ */
+export function overlayOf(target: OverlayTarget, measured: MeasuredInput): Overlay {
+  const error = (_: unknown, message: string): StudyError => new StudyError(message, 'measured')
+  const place = new Place({ file: 'measured', content: { measured }, error, place: () => undefined }).at('measured')
+  const issues = measuredSchema.safeParse(measured).error?.issues
+  if (issues !== undefined) throw firstProblem(place, issues)
+  return loadOverlay(target, place, { folder: '.' })
+}
+
+/** The study of a results folder, as far as measurements are matched with it. */
+export function targetOfResults({ folder, manifest }: Results): OverlayTarget {
+  const { study } = manifest
+  const rows = groupBy(readSummary(join(folder, 'summary.csv'), { study }), ({ point }) => point)
+  const points = [...rows.values()].map(([row]) => settingIn(manifest, row!))
+  const file = join(folder, 'series.csv')
+  const samples =
+    study.charts.some(({ kind }) => kind === 'timeseries') && existsSync(file) ? readSeries(file, { study }) : []
+  const windows = new Set(samples.filter(({ point }) => point === samples[0]!.point).map(({ time }) => time)).size
+  return { description: study, points, windows: windows || undefined }
+}

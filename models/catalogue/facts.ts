@@ -1,0 +1,58 @@
+import type { Claims } from '../claim.ts'
+import type { Model } from '../contract/model/declaration.ts'
+import { isOrder } from '../contract/model/order.ts'
+import { drawSystem } from '../systems/parts/drawing.ts'
+import { otherPercentiles } from '../contract/metrics/percentile-hints.ts'
+import { formatQuantity } from '../contract/values/quantity.ts'
+import { expectation, parameterRows } from './readme.ts'
+
+/** What is known about a model without running it, as plain data. */
+export interface ModelFacts {
+  readonly title: string
+  readonly source: string
+  /** Who calls whom, where it is a system of parts. */
+  readonly system?: string
+  /** Name, default, what is accepted, meaning. */
+  readonly parameters: readonly string[][]
+  /** Name, unit, whether there is theory, meaning. */
+  readonly metrics: readonly string[][]
+  /** How to get other percentiles than those among them; absent where there are none. */
+  readonly percentiles?: string | undefined
+  /** How long it runs unless told otherwise. */
+  readonly run: string
+  readonly claims: readonly ClaimFacts[]
+}
+
+export interface ClaimFacts {
+  readonly claim: string
+  /** Where the sentence alone does not say it. */
+  readonly expected?: string | undefined
+  readonly source?: string | undefined
+}
+
+/** @param run how long it runs, where that is not the model's own */
+export function factsOf(model: Model, claims: Claims, run: Model['run'] = model.run): ModelFacts {
+  const { title, source, metrics, theory = {}, controls = [] } = model
+  const { warmUp = 0, horizon, replications } = run
+  const time = (seconds: number): string =>
+    seconds === Infinity ? 'until it ends by itself' : formatQuantity(seconds, 's')
+  return {
+    title,
+    source,
+    ...(model.system !== undefined && { system: drawSystem(model.system, model.parameters) }),
+    parameters: parameterRows(model),
+    metrics: Object.entries(metrics).map(([name, { unit, doc }]) => [
+      name,
+      unit,
+      controls.includes(name) ? 'yes, control' : Object.hasOwn(theory, name) ? 'yes' : '-',
+      doc,
+    ]),
+    percentiles: otherPercentiles(metrics),
+    run: `warm-up ${time(warmUp)}, horizon ${time(horizon)}, ${replications} replications`,
+    claims: claims.map((claim) => ({
+      claim: claim.claim,
+      ...(isOrder(claim) && { expected: expectation(model, claim) }),
+      source: claim.source,
+    })),
+  }
+}

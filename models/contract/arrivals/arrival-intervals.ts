@@ -1,0 +1,106 @@
+import { countedArrivals } from './counted-arrivals.ts'
+import {
+  isReadColumn,
+  type NamedColumn,
+  namedColumn,
+  numbersOf,
+  unitIn,
+  valueOfNumbers,
+  valuesOf,
+} from '../data/data-column.ts'
+import { type EvenRows, evenRows } from '../data/even-rows.ts'
+import { cutEnds, filledCounts, type IntervalCount } from '../data/gap-filling.ts'
+import { tellOfFile } from '../data/input-texts.ts'
+import { formatQuantity, isBare } from '../values/quantity.ts'
+
+/** Rates of equal intervals, read from a column of a file. */
+export interface IntervalColumn {
+  /** What stands for them, in 1/s, in the value of a parameter. */
+  readonly value: string
+  /** Length of the intervals, s. */
+  readonly interval: number
+}
+
+/** Largest fraction of the intervals that may lack a count. */
+const mostUnknown = 0.1
+
+/**
+ * Reads a rate, or a count, for each interval from a column: `requests.csv requests`.
+ * @param areCounts whether numbers without a unit are counts in an interval; else they are rates per second
+ * @param given length of the intervals, s; default: by the column of times beside it
+ * @throws RangeError with what is wrong
+ */
+export function intervalColumn(text: string, areCounts: boolean, given?: number): IntervalColumn {
+  if (isReadColumn(text) && given !== undefined) return { value: text, interval: given }
+  const named = namedColumn(text, '1/s')
+  const { path, unit, column } = named
+  if (column.areArrivals) {
+    const { rates, interval } = countedArrivals(named, given)
+    return { value: valueOfNumbers(named, rates), interval }
+  }
+  const rows = evenRows(named, given)
+  const { interval, cells } = rows
+  const bareUnit = areCounts ? `/${Math.round(1e9 * interval)}ns` : undefined
+  const { numbers } = numbersOf({ ...column, cells }, path, '1/s', unit, bareUnit)
+  const saysNoUnit =
+    (unit ?? unitIn(column, path, '1/s')) === undefined && valuesOf(column).every((cell) => isBare(cell.text))
+  if (saysNoUnit && areCounts) doubtCounts(text, named, numbers, interval)
+  if (saysNoUnit && !areCounts) doubtRates(text, named)
+  return { value: valueOfNumbers(named, ratesOfAll(named, rows, numbers, areCounts)), interval }
+}
+
+const saysRate = /(?<![a-z])(?:rates?|throughput|frequency|load|lambda|[rqt]ps|speed)(?![a-z])|Rate(?![a-z])/i
+
+function doubtRates(text: string, { path, column }: NamedColumn): void {
+  if (saysRate.test(column.name)) return
+  tellOfFile(
+    `${path}: "${column.name || text}" is read as a rate per second; for counts, give the interval, as in profile(${text}, 1h).`,
+  )
+}
+
+function doubtCounts(text: string, { path, column }: NamedColumn, rates: readonly number[], interval: number): void {
+  const counts = rates.map((rate) => rate * interval)
+  const length = formatQuantity(interval, 's')
+  if (saysRate.test(column.name) || counts.some((count) => Math.abs(count - Math.round(count)) > 1e-6 * count))
+    tellOfFile(
+      `${path}: "${column.name || text}" is read as counts per ${length}; for rates per second write ${text} (1/s).`,
+    )
+}
+
+/** The rates of all intervals, also of those without a row or a value. @param rates of the cells that have one */
+function ratesOfAll(
+  { path, column }: NamedColumn,
+  { cells, interval, missing }: EvenRows,
+  rates: readonly number[],
+  mayBeCut: boolean,
+): readonly number[] {
+  const withValue = new Set(valuesOf(column).map(({ line }) => line))
+  let next = 0
+  const all = cells.flatMap(({ line }, i): IntervalCount[] => [
+    ...Array.from({ length: missing.get(i) ?? 0 }, () => ({ count: undefined, hasRow: false })),
+    { count: withValue.has(line) ? rates[next++]! * interval : undefined, hasRow: true },
+  ])
+  const cut: readonly boolean[] = mayBeCut ? cutEnds(all.map(({ count }) => count)) : []
+  for (const [i, place] of [0, all.length - 1].entries()) {
+    if (cut[i] !== true) continue
+    const count = Math.round(all[place]!.count!)
+    tellOfFile(
+      `${path}: the ${i === 0 ? 'first' : 'last'} interval has only ${count} and looks incomplete; the value of its neighbour is used instead.`,
+    )
+    all[place] = { count: undefined, hasRow: true }
+  }
+  if (all.length === rates.length && !cut.includes(true)) return rates
+  const { counts, empty, between } = filledCounts(all)
+  const unknown = between - cut.filter((isCut) => isCut).length
+  if (unknown > mostUnknown * all.length)
+    throw new RangeError(
+      `${path} has no data for ${unknown} of its ${all.length} intervals; add the values, or 0 where nothing arrived`,
+    )
+  if (unknown > 0)
+    tellOfFile(
+      `${path}: ${unknown} of ${all.length} intervals have no value and are interpolated from their neighbours.`,
+    )
+  if (empty > 0)
+    tellOfFile(`${path}: ${empty} of ${all.length} intervals have no row and are read as having no arrivals.`)
+  return counts.map((count) => count / interval)
+}

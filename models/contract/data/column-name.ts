@@ -1,0 +1,156 @@
+import { isUnit, unitAmongWords } from './column-unit.ts'
+import { unitProblem } from '../values/quantity.ts'
+import { dimensions, isThing, readingOf } from '../values/units.ts'
+import { ValueProblem } from '../values/value-problem.ts'
+
+/** The name of a column as people write it, in its parts. */
+export interface ColumnName {
+  /** Without the unit, and without remarks in brackets: `latency` of `latency (ms)`, `latency_ms` and `latencyMs`. */
+  readonly name: string
+  /** As `parseQuantity` takes it behind a number; undefined where the name says none. */
+  readonly unit: string | undefined
+}
+
+const brackets = /\s*(?:\(([^()]*)\)|\[([^[\]]*)\]|\{([^{}]*)\}|<([^<>]*)>|【([^】]*)】|〔([^〕]*)〕)\s*/g
+const statistics = /(?:^|[\s_.([-]|(?<=[a-z])(?=[A-Z]))(?:max|maximum|avg|average|mean|med|median|p\d+)(?![a-z])/i
+
+/**
+ * Takes the name of a column apart: `latency (ms)`, `latency_ms`, `latencyMs`, `RTT in ms`, `requests per hour`.
+ * @param base what the column is read as: `s`, `B`, `bit/s`, `1/s`, `1`, or a noun that counts things; undefined for
+ *   whatever it holds
+ * @param header the names of all columns: where a maximum stands beside it, `latency_min` is a minimum, not minutes
+ * @throws {ValueProblem} when its unit is unknown, of another dimension, or can mean two things
+ */
+export function columnName(written: string, base?: string, header: readonly string[] = []): ColumnName {
+  const { problem, ...parts } = partsOf(written, base, header)
+  if (problem !== undefined) throw problem
+  return parts
+}
+
+function partsOf(
+  written: string,
+  base: string | undefined,
+  header: readonly string[],
+): ColumnName & { readonly problem?: ValueProblem | undefined } {
+  const plain = plainName(written)
+  const inside = Array.from(plain.matchAll(brackets), (match) => match.slice(1).join('').trim())
+  const outside = plain.replace(brackets, ' ').trim()
+  if (base === '') return { name: outside, unit: undefined }
+  const besideStatistics = [plain, ...header].some((name) => statistics.test(name))
+  const unitInside = inside.map((text) => inBrackets(text, base, besideStatistics)).find((unit) => unit !== undefined)
+  const { unit, rest: name } =
+    unitInside === undefined
+      ? (unitAmongWords(outside, base, besideStatistics) ?? { unit: undefined, rest: outside })
+      : { unit: unitInside, rest: outside }
+  // A minimum, or the fourth of several series.
+  const mayBeWord = unitInside === undefined && /^(?:min|d)$/i.test(unit ?? '')
+  const found = mayBeWord ? `ends in "${unit}", which could be a unit or an ordinary word` : doubt(unit, base)
+  return {
+    name: name || outside,
+    unit,
+    problem: found === undefined ? undefined : problemOf(written, found, name, base, mayBeWord ? unit : ''),
+  }
+}
+
+/**
+ * The place of a column in the header of a table, by its name as it is written there or without its unit; -1 for none.
+ * @throws RangeError when several columns are called so
+ */
+export function findColumn(header: readonly string[], name: string, base?: string): number {
+  const wanted = plainName(name)
+  const places = (nameOf: (cell: string) => string): number[] =>
+    header.flatMap((cell, i) => (nameOf(cell) === wanted ? [i] : []))
+  const written = places(plainName)
+  const named = written.length > 0 ? written : places((cell) => partsOf(cell, base, header).name)
+  const found = named.length > 0 ? named : alike(header, wanted, base)
+  if (found.length < 2) return found[0] ?? -1
+  if (written.length > 0) throw new RangeError(`there are ${found.length} columns "${name}": rename all but one`)
+  const choice = found.map((i) => `"${header[i]}"`).join(' or ')
+  throw new RangeError(`"${name}" can be the column ${choice}: give its whole name`)
+}
+
+/** Columns called so but for capitals and what parts the words: `Arrival Rate` for `arrivalRate`. */
+function alike(header: readonly string[], name: string, base: string | undefined): number[] {
+  const bare = (text: string): string => text.toLowerCase().replace(/[\s_.-]+/g, '')
+  return header.flatMap((cell, i) =>
+    [cell, partsOf(cell, base, header).name].some((one) => bare(one) === bare(name)) ? [i] : [],
+  )
+}
+
+/** What columns are called in messages: their names without units, or whole where two would be equal. */
+export function shownNames(header: readonly string[]): string {
+  const names = header.map((cell) => partsOf(cell, undefined, header).name)
+  return names.map((name, i) => (names.indexOf(name) === names.lastIndexOf(name) ? name : header[i])).join(', ')
+}
+
+/**
+ * A cell with the unit that the name of its column says: `8` below `latency (ms)` is `8 ms`. A cell with a unit of its own says more.
+ * @throws {ValueProblem} for a distribution such as uniform(1, 2), of which not every number is a time
+ */
+export function withUnitOf({ unit }: Pick<ColumnName, 'unit'>, cell: string): string {
+  if (unit === undefined) return cell
+  if (/^[-+\u2212]?(?:\d+\.?\d*|\.\d+)(?:e[-+]?\d+)?$/i.test(cell)) return `${cell} ${unit}`
+  if (!/[(,]\s*[-+.\de]+\s*[,)]/i.test(cell)) return cell
+  throw new ValueProblem(cell, 'units within it, and none in the name of the column', `has numbers without a unit`)
+}
+
+const calls =
+  /^(?:avg|average|mean|median|min|max|sum|total|count|std(?:dev)?\w*|p\d+|quantile|percentile\w*|any_value|first|last)$/i
+
+/** A name however its letters are composed, its spaces made and its plurals shown: `minute(s)`. */
+function plainName(written: string): string {
+  const text = written
+    .normalize('NFKC')
+    .replace(/\s+/g, ' ')
+    .trim()
+    .replace(/(?<![a-z])(m|milli|micro|nano)[ _-](sec(?:ond)?s?)(?![a-z])/gi, '$1$2')
+    // What databases call the column of avg(wait_ms), and labels as in {le="0.1"}.
+    .replace(/^(\w+)\(([^()]*)\)$/, (whole, call: string, name: string) =>
+      calls.test(call) ? `${name} ${call.replace(/^min$/i, 'minimum')}` : whole,
+    )
+    .replace(/\{[^{}]*=[^{}]*\}/g, '')
+  return text.replace(/(\p{L}+)\(s\)/gu, (whole, word: string) =>
+    isThing(word) || (word.length > 2 && readingOf(word, 's') !== undefined) ? `${word}s` : whole,
+  )
+}
+
+/** What is said in brackets of a column and is no unit: how it was measured, its time zone, the form of its dates. */
+const remarks = [
+  /^(?:[#n-]|no\.?|count|number|value|avg\.?|average|mean|med(?:ian)?|max(?:imum)?|minimum|std(?:dev)?|sum|total|p\d+|[\d.]+ ?%)$/i,
+  /^(?:actual|client|server|end|estimated?|expected|inbound|incoming|local|measured|observed|outbound|outgoing|peak|raw|sent|received|start|wall|cpu)$/i,
+  /^(?:(?:UTC|GMT)(?: ?[+-][\d:]+)?|Z|[A-Z]{2,3}T|unix|epoch|ISO[- ]?\d*|RFC ?\d+|[A-Z]\w+\/\w+)$/i,
+  /^(?=.*[-:/. ])(?:y+|m+|d+|h+|s+|[-:/. T])+$/i,
+  // Several words: `one-way`, `as seen by clients`.
+  /^\p{L}{2,}(?:[\s-]+\p{L}{2,})+$/u,
+]
+
+/** The unit that brackets hold, or all of their text where it is neither a unit nor a remark. */
+function inBrackets(text: string, base: string | undefined, besideStatistics: boolean): string | undefined {
+  const said = text
+    .replace(/^(?:in|units?:?)\s+/i, '')
+    .replace(/^(\S+) (?:since|from|after) .*$/i, '$1')
+    .replace(/^(\S+?) ?(?:\/|per ) ?(\w+)$/i, (whole, unit: string, thing: string) =>
+      base === 's' && isThing(thing) ? unit : whole,
+    )
+  if (said === '' || (/^min$/i.test(said) && besideStatistics)) return undefined
+  const whole = [said, said.toLowerCase()].find((one, i) => isUnit(one, base) && (i === 0 || isUnit(one, 's')))
+  const unit = whole ?? unitAmongWords(said, base, besideStatistics)?.unit
+  // Requests of the `last hour` are a number per hour.
+  const saysTime = said.split(/[\s-]+/).some((word) => word.length > 1 && isUnit(word, 's'))
+  return unit ?? (!saysTime && remarks.some((remark) => remark.test(said)) ? undefined : said)
+}
+
+function doubt(unit: string | undefined, base: string | undefined): string | undefined {
+  const problem = unit === undefined ? undefined : unitProblem(unit, base)
+  return problem && `says "${unit}", which ${problem.startsWith('has the unknown') ? 'is not a known unit' : problem}`
+}
+
+const examples: Readonly<Record<string, string>> = { s: 'ms', B: 'KiB', 'bit/s': 'Mbps', '1/s': '1/min', '1': '%' }
+
+/** @param like a unit that the name may mean */
+function problemOf(written: string, found: string, name: string, base: string | undefined, like = ''): ValueProblem {
+  const example = isUnit(like, base) ? like : examples[base ?? 's']
+  const what = base === undefined ? 'a unit' : `the unit of ${dimensions[base]?.phrase ?? `a number (${base})`}`
+  const shown = example === undefined ? '' : `, as in "${name || 'value'} (${example})"`
+  return new ValueProblem(written, `${what} in brackets${shown}, or a name without a unit`, found)
+}

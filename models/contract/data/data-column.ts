@@ -1,0 +1,159 @@
+import { columnName } from './column-name.ts'
+import { type ColumnReference, columnReference } from './column-reference.ts'
+import { type Column, fileValue, readColumn, tellOfFile, textOfValue } from './input-texts.ts'
+import { isBare, parseQuantity, quantitiesOfOneKind } from '../values/quantity.ts'
+import { unitOfLargeTimes } from './time-scale.ts'
+import { caught, ValueProblem } from '../values/value-problem.ts'
+
+/** What stands for the numbers of a column once they have been read. */
+const read = /^[^\s(),]+@[0-9a-f]{16}$/
+/** What programs write where they have no value. */
+const noValue =
+  /^(?:[-\u2013\u2014.?]*|#(?:div\/0!|value!|ref!|num!|name\?|null!)|#?n\/?a|<na>|nan|null|\(null\)|nil|none|undefined|missing|\\n)$/i
+
+/** Whether a text names a column of a file. */
+export function namesColumn(text: string): boolean {
+  return read.test(text) || columnReference(text, '1') !== undefined
+}
+
+/** The numbers of a column, in base units. */
+export interface ColumnNumbers {
+  readonly numbers: number[]
+  /** Cells without a value, which are left out. */
+  readonly missing: number
+}
+
+/** The cells of a column that have a value. */
+export function valuesOf({ cells }: Column): Column['cells'] {
+  return cells.filter(({ text }) => !noValue.test(text))
+}
+
+/**
+ * The numbers of a column in the base unit. A cell with a unit of its own says more than the head of its column.
+ * @param path for messages
+ * @param given unit of bare numbers where the file does not say it
+ * @param otherwise their unit where nobody says it; default: the base unit
+ * @throws RangeError that names file and line
+ */
+export function numbersOf(
+  column: Column,
+  path: string,
+  base: string,
+  given?: string,
+  otherwise?: string,
+): ColumnNumbers {
+  const cells = valuesOf(column)
+  if (cells.length === 0) throw new RangeError(`${path} has no ${column.cells.length === 0 ? 'rows' : 'values'}`)
+  const said = unitIn(column, path, base, given !== undefined)
+  if (given !== undefined && said !== undefined && !isSame(given, said, base))
+    throw new RangeError(`${path} says that the column is in ${said}, and not in ${given}`)
+  const unit = given ?? said ?? otherwise
+  if (unit === undefined && column.unitWarning !== undefined) tellOfFile(column.unitWarning)
+  const exponent = exponentOf(unit, base)
+  const read = unit === undefined ? quantitiesOfOneKind(base) : (text: string) => parseQuantity(text, base)
+  // One number without a unit stands for all of them.
+  let isBareKnown = unit !== undefined
+  const numbers = cells.map(({ text, line }) => {
+    const isNumber = isBare(text)
+    // The digits are moved as parseQuantity moves them, of millions of numbers in a moment.
+    if (isNumber && isBareKnown && exponent !== undefined && !/e/i.test(text)) return Number(`${text}e${exponent}`)
+    try {
+      const value = read(isNumber && unit !== undefined ? `${text} ${unit}` : text)
+      isBareKnown ||= isNumber && value !== 0
+      return value
+    } catch (problem) {
+      throw new RangeError(`${path}:${line}: ${(problem as Error).message}`, { cause: problem })
+    }
+  })
+  return { numbers, missing: column.cells.length - cells.length }
+}
+
+/**
+ * The unit that the name of a column says.
+ * @param base of what is read; undefined for a unit of any kind
+ * @param isKnown whether a unit that is not understood does not matter
+ * @throws RangeError that names file and line
+ */
+export function unitIn(column: Column, path: string, base?: string, isKnown = false): string | undefined {
+  const { name, header, line } = column
+  try {
+    const { unit } = columnName(name, base, header)
+    const mayBeTime = !isKnown && (base === undefined || base === 's')
+    return unit ?? (mayBeTime ? unitOfLargeTimes(valuesOf(column), name, path, base) : undefined)
+  } catch (problem) {
+    if (isKnown) return undefined
+    if (!(problem instanceof ValueProblem)) throw problem
+    throw new RangeError(`${path}:${line}: ${problem.message}`, { cause: problem })
+  }
+}
+
+/** The power of ten of a unit in the base unit; undefined where it is none, or no such unit. */
+function exponentOf(unit: string | undefined, base: string): number | undefined {
+  if (unit === undefined) return 0
+  const one = caught(ValueProblem, () => parseQuantity(`1 ${unit}`, base).toExponential())
+  return typeof one === 'string' && /^1e[-+]\d+$/.test(one) ? Number(one.slice(2)) : undefined
+}
+
+/** A column of a file that a text names. */
+export interface NamedColumn extends Pick<ColumnReference, 'name' | 'unit'> {
+  readonly path: string
+  readonly column: Column
+}
+
+/** Finds the column that a text names: `waits.csv service`. @throws RangeError with what is wrong */
+export function namedColumn(text: string, base: string, areArrivals = false): NamedColumn {
+  const { path, name, unit } = columnReference(text, base)!
+  const column = columnOf({ path, name, unit }, base, areArrivals)
+  if (column === undefined) throw new RangeError(`there is no file "${path}"`)
+  return { path, name, unit, column }
+}
+
+/**
+ * Reads a column of a file, in the base unit: `waits.csv service`. Its numbers become an input of the run, and nothing else of the file.
+ * @param areArrivals see `FileReader`
+ * @returns what stands for them in the value of a parameter, such as `waits.csv-service@0123456789abcdef`
+ * @throws RangeError with what is wrong
+ */
+export function columnValue(text: string, base: string, areArrivals = false): string {
+  if (isReadColumn(text)) return text
+  const named = namedColumn(text, base, areArrivals)
+  const { path, unit, column } = named
+  const { numbers, missing } = numbersOf(column, path, base, unit)
+  if (missing > 0)
+    tellOfFile(
+      `${path}: ${missing} of ${column.cells.length} cells of "${column.name}" have no value and are left out.`,
+    )
+  return valueOfNumbers(named, numbers)
+}
+
+/** Whether the text stands for a column that has been read. */
+export function isReadColumn(text: string): boolean {
+  return read.test(text)
+}
+
+/** What stands for the numbers of a column in the value of a parameter. */
+export function valueOfNumbers({ path, name }: NamedColumn, numbers: readonly number[]): string {
+  const called = [path.replace(/^.*[/\\]/, ''), ...(name === undefined ? [] : [name])].join('-')
+  return fileValue({ name: called.replace(/[^\p{L}\p{N}._-]+/gu, '-'), text: numbers.join('\n') })
+}
+
+/** A column that is called so, or one whose name has the unit as well, where there are several: `latency (ms)` beside `latency (s)`. */
+function columnOf({ path, name, unit }: ColumnReference, base: string, areArrivals: boolean): Column | undefined {
+  const column = caught(Error, () => readColumn(path, name, base, areArrivals))
+  if (!(column instanceof Error)) return column
+  if (name === undefined || unit === undefined) throw column
+  const withUnit = caught(Error, () => readColumn(path, `${name} (${unit})`, base))
+  if (withUnit instanceof Error) throw column
+  return withUnit
+}
+
+function isSame(unit: string, other: string, base: string): boolean {
+  return parseQuantity(`1 ${unit}`, base) === parseQuantity(`1 ${other}`, base)
+}
+
+/** @throws when the numbers are not at hand */
+export function columnNumbers(value: string): number[] {
+  const text = textOfValue(value)
+  if (text === undefined) throw new Error(`The data of "${value}" is not available: give the path of its file again.`)
+  return text.split('\n').map(Number)
+}

@@ -1,0 +1,111 @@
+import { type NamedColumn } from './data-column.ts'
+import { smallest } from '../values/extremes.ts'
+import { tellOfFile } from './input-texts.ts'
+import { roundedQuantity } from '../values/quantity.ts'
+import { rowTimes, type RowTimes } from './row-times.ts'
+
+type Cells = NamedColumn['column']['cells']
+
+/** Rows of equal intervals in the order of time. */
+export interface EvenRows {
+  readonly cells: Cells
+  /** Length of the intervals, s. */
+  readonly interval: number
+  /** How many rows are missing before some of these, by their places. */
+  readonly missing: ReadonlyMap<number, number>
+}
+
+/** Share of an interval by which the times of rows may be off. */
+const slack = 0.25
+
+const time = (seconds: number): string => roundedQuantity(seconds, 's')
+
+/**
+ * Puts the rows of a column in the order of the times beside it, which also say how long the intervals are.
+ * @param given length of the intervals, s, where the user says it
+ * @throws RangeError where nobody says the length, the table says another one, or its rows are not evenly apart
+ */
+export function evenRows(named: NamedColumn, given?: number): EvenRows {
+  const { path, name = '', column } = named
+  if (column.cells.length === 0) throw new RangeError(`${path} has no rows`)
+  const times = timesOf(named, / where .*$/i.exec(name)?.[0] ?? '', given)
+  if (times === undefined || column.cells.length < 2)
+    return { cells: column.cells, interval: given ?? refuse(), missing: new Map() }
+  const rows = column.cells.map((cell) => {
+    const at = times.at.get(cell.line)
+    if (at === undefined)
+      throw new RangeError(`${path}:${cell.line}: there is no value in "${times.name}"; expected a time in each row`)
+    return { ...cell, at }
+  })
+  const { whole, step } = wholeOnes(
+    rows.toSorted((a, b) => a.at - b.at),
+    path,
+  )
+  const interval = given ?? (times.isKnown ? rounded(step) : refuse(times.name))
+  if (times.isKnown && Math.abs(step - interval) > slack * interval)
+    throw new RangeError(
+      `${path} has a row every ${time(step)} by its column "${times.name}", not every ${time(interval)}: write profile(${path} ${name || column.name}), which takes the interval from that column`,
+    )
+  return { cells: whole, interval, missing: missingIn(whole, step, path) }
+}
+
+function timesOf({ path, column }: NamedColumn, condition: string, given?: number): RowTimes | undefined {
+  try {
+    return rowTimes(path, column, condition)
+  } catch (problem) {
+    if (!(problem instanceof RangeError) || given === undefined) throw problem
+    tellOfFile(`${problem.message}. Its rows are assumed to be ${time(given)} apart.`)
+    return undefined
+  }
+}
+
+function refuse(name?: string): never {
+  const why = name === undefined ? '' : `, as the column "${name}" has no unit`
+  throw new RangeError(`it needs the interval length as its last argument${why}`)
+}
+
+interface Row {
+  readonly text: string
+  readonly line: number
+  readonly at: number
+}
+
+/** Without a first and a last row that are nearer to the next one than others: their intervals were cut. */
+function wholeOnes(rows: readonly Row[], path: string): { whole: readonly Row[]; step: number } {
+  const steps = rows.slice(1).map(({ at }, i) => at - rows[i]!.at)
+  const same = steps.indexOf(0)
+  if (same >= 0)
+    throw new RangeError(
+      `${path}:${rows[same + 1]!.line}: this row has the same time as line ${rows[same]!.line}; to select rows, write for example "requests where host = a"`,
+    )
+  // The first and the last may be cut, and rows may be missing anywhere.
+  const inner = steps.length > 2 ? steps.slice(1, -1) : steps
+  const most = (1 + slack) * smallest(inner)
+  const like = inner.filter((length) => length < most).toSorted((a, b) => a - b)
+  const step = like[like.length >> 1]!
+  const isCut = (length: number): boolean => length < (1 - slack) * step
+  const [from, to] = [isCut(steps[0]!) ? 1 : 0, isCut(steps.at(-1)!) ? -1 : rows.length]
+  for (const { line } of [...rows.slice(0, from), ...rows.slice(to).slice(0, 1)])
+    tellOfFile(`${path}:${line}: the interval of this row is shorter than the others, and is left out.`)
+  return { whole: rows.slice(from, to), step }
+}
+
+function missingIn(rows: readonly Row[], step: number, path: string): Map<number, number> {
+  const missing = new Map<number, number>()
+  for (const [i, { at, line }] of rows.entries()) {
+    const times = i === 0 ? 1 : (at - rows[i - 1]!.at) / step
+    const whole = Math.round(times)
+    if (whole < 1 || Math.abs(times - whole) > slack)
+      throw new RangeError(
+        `${path}:${line}: this row is ${time(times * step)} after the one before it; expected ${time(step)}, as between the other rows`,
+      )
+    if (whole > 1) missing.set(i, whole - 1)
+  }
+  return missing
+}
+
+/** Times that are written down as a clock showed them are not exactly as far apart as they should be. */
+function rounded(seconds: number): number {
+  const whole = Math.round(seconds)
+  return Math.abs(seconds - whole) < 0.01 * seconds ? whole : seconds
+}

@@ -1,0 +1,107 @@
+import { TimeWeighted, type Simulation } from '../../../engine/index.ts'
+import { getOrInsert } from '../values/maps.ts'
+import { roundedQuantity } from '../values/quantity.ts'
+import type { Remark } from './remarks.ts'
+
+/** Time-weighted statistics that are queue lengths: those of resources, and those that parts and models name so. */
+const ofQueue = /^(.*?)(?:\.\d+)?[. ]?(?:queue|putQueue|waiting|backlog)$/
+/** Shortest queue that counts as a runaway: shorter ones cost neither time nor memory. */
+const many = 2000
+/** Looks between two counts of those who wait, for each thousand queues. */
+const looksPerCount = 4
+/** What a queue grows by at least while its age doubles if it goes on growing; at a constant rate it is 2. */
+const growth = 1.5
+
+/** A queue, or those of all copies of a part. */
+interface Queue {
+  readonly where: string
+  /** Simulated time at which it was first seen after it had been empty, s: what has filled it came no later. */
+  since: number
+  waiting: number
+  /** Counts since then. */
+  counts: number
+  /** Length when the number of counts was last a power of two. */
+  earlier: number
+  isGrowing: boolean
+}
+
+const afterEmpty = { counts: 0, earlier: 0, isGrowing: false }
+
+/** A queue that keeps growing. */
+export type Drowning = Pick<Queue, 'where' | 'since' | 'waiting'>
+
+/**
+ * Finds queues that keep growing. They are measured at fixed event counts, so that what is found depends on the run alone, not on how fast
+ * the machine is.
+ */
+export class GrowingQueues {
+  readonly #sim: Simulation
+  readonly #queues = new Map<string, Queue>()
+  readonly #levels: { readonly level: TimeWeighted; readonly queue: Queue }[] = []
+  /** Statistics of the run that have been looked through for queues. */
+  #known = 0
+  #looksLeft = 0
+
+  constructor(sim: Simulation) {
+    this.#sim = sim
+  }
+
+  /** To be called at each look at the run. */
+  look(): void {
+    if (this.#looksLeft-- > 0) return
+    this.#findNew()
+    this.#count()
+    this.#looksLeft = looksPerCount * Math.ceil(this.#levels.length / 1000)
+  }
+
+  /** The longest of the queues that go on growing; undefined where there is none. */
+  get longest(): Drowning | undefined {
+    let found: Drowning | undefined
+    for (const queue of this.#queues.values())
+      if (queue.isGrowing && queue.waiting >= many && queue.waiting > (found?.waiting ?? 0)) found = queue
+    return found
+  }
+
+  /** Adds to a warning about unfinished waits the time since which the queue has grown. */
+  date(remark: Remark): Remark {
+    const { longest } = this
+    const { kind, subject, text } = remark
+    if (longest === undefined || kind !== 'censored' || !`${subject}.`.startsWith(`${longest.where}.`)) return remark
+    return { ...remark, text: `${text} The queue has grown since t=${moment(longest.since)}.` }
+  }
+
+  #findNew(): void {
+    const { monitors, now } = this.#sim
+    for (; this.#known < monitors.length; this.#known++) {
+      const level = monitors[this.#known]!
+      const where = level instanceof TimeWeighted ? ofQueue.exec(level.name)?.[1] : undefined
+      if (where === undefined) continue
+      const queue = getOrInsert(this.#queues, where, () => ({ where, since: now, waiting: 0, ...afterEmpty }))
+      this.#levels.push({ level: level as TimeWeighted, queue })
+    }
+  }
+
+  #count(): void {
+    const { now } = this.#sim
+    for (const queue of this.#queues.values()) queue.waiting = 0
+    for (const { level, queue } of this.#levels) queue.waiting += level.level
+    for (const queue of this.#queues.values()) {
+      if (queue.waiting === 0) Object.assign(queue, afterEmpty)
+      else {
+        if (queue.counts === 0) queue.since = now
+        judge(queue)
+      }
+    }
+  }
+}
+
+/** A simulated time in few digits. */
+export const moment = (seconds: number): string => roundedQuantity(seconds, 's')
+
+/** Compares a queue with what it was at half its age, whenever that has doubled. */
+function judge(queue: Queue): void {
+  queue.counts++
+  if ((queue.counts & (queue.counts - 1)) !== 0) return
+  queue.isGrowing = queue.waiting > growth * queue.earlier
+  queue.earlier = queue.waiting
+}

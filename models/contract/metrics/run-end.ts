@@ -1,0 +1,25 @@
+import type { Simulation } from '../../../engine/index.ts'
+import type { Remark } from './remarks.ts'
+
+/** What a part does at the end of a run. */
+export interface RunEnd {
+  /** Its warnings about a run that has come to its end. It may throw, and the run then fails. */
+  remarks?(): readonly Remark[]
+  /** Releases what the garbage collector would not, however the run has ended. */
+  close?(): void
+}
+
+const ends = new WeakMap<Simulation, RunEnd[]>()
+
+export function onRunEnd(sim: Simulation, end: RunEnd): void {
+  if (!ends.has(sim)) ends.set(sim, [])
+  ends.get(sim)!.push(end)
+}
+
+export const remarksOfParts = (sim: Simulation): Remark[] =>
+  (ends.get(sim) ?? []).flatMap((end) => end.remarks?.() ?? [])
+
+export function closeRun(sim: Simulation): void {
+  for (const end of ends.get(sim) ?? []) end.close?.()
+  ends.delete(sim)
+}

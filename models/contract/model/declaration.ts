@@ -1,0 +1,94 @@
+import type { Quantiles, Simulation } from '../../../engine/index.ts'
+import type { Laws } from './laws.ts'
+import type { Metrics } from '../metrics/metric.ts'
+import type { Dependencies, EachFor, Idle } from '../parameters/dependencies.ts'
+import type { Parameter, Parameters, PlainValue } from '../parameters/parameter.ts'
+import type { Overload, Shown } from './load.ts'
+import type { Remark } from '../metrics/remarks.ts'
+import type { System } from './description.ts'
+import type { Signs } from '../metrics/sign.ts'
+import type { RunLength } from '../run-length/run-length.ts'
+
+/** The parameters as `build` receives them, each with the type of its declaration. */
+export type Resolved<P extends Parameters> = { readonly [K in keyof P]: P[K] extends Parameter<infer T> ? T : never }
+
+/** See `Model.added`. */
+export type AddedParameters<P extends Parameters> = { readonly [K in keyof P]?: PlainValue }
+
+/**
+ * The responses of one run by metric; undefined or NaN where the run has none (nobody arrived). That of a metric with a
+ * `quantile` is the `Quantiles` that its observations were recorded in.
+ */
+export type Responses<M extends Metrics> = { readonly [K in keyof M]: number | Quantiles | undefined }
+
+/** A response, or the statistic that it is read from: a tally and a level over time stand for their mean, a counter for its rate. */
+export type Observed = Responses<Metrics>[string] | { readonly mean: number } | { readonly rate: number | undefined }
+
+/** What `defineModel` takes: a model whose `build` may return statistics in place of responses. */
+export type ModelDeclaration<P extends Parameters, M extends Metrics> = Omit<Model<P, M>, 'build'> & {
+  /** See `Model.build`. */
+  build(sim: Simulation, p: Resolved<P>): () => { readonly [K in keyof M]: Observed }
+}
+
+/** A system as it is declared: what goes in, what comes out, and how it is wired. */
+export interface Model<P extends Parameters = Parameters, M extends Metrics = Metrics> {
+  /** `area/name`, equal to the folder of the model below models/. */
+  readonly name: string
+  /** What readers call it, used as a heading. */
+  readonly title: string
+  /** The publication that defines the system. */
+  readonly source: string
+  readonly parameters: P
+  /**
+   * Parameters that the model has gained since results of it were stored, each with the value under which it does what it did without.
+   * At that value a parameter is no part of an id, so that runs keep the ids that they had before; the default may be another value.
+   */
+  readonly added?: AddedParameters<P>
+  readonly metrics: M
+  /** Parameters that have an effect only with certain other settings; setting one without them gives a warning. */
+  readonly dependsOn?: Dependencies<P>
+  /** List parameters with one entry per item of something else. */
+  readonly eachFor?: EachFor<P>
+  /** Default run length: long enough to be meaningful, short enough to wait for. */
+  readonly run: RunLength
+  /** Closed forms by metric: the long-run mean, or undefined where the formula does not apply. Charts draw them. */
+  readonly theory?: Theory<P, M>
+  /** Fractions that are exactly 0, or 1, in every run with these parameters, and so need no confidence bound. */
+  always?(p: Resolved<P>): { readonly [K in keyof M]?: 0 | 1 }
+  /**
+   * Metrics with a closed form that follows from what comes in alone, such as the utilisation of an open queue, so that it holds for runs of any
+   * length after the warm-up: a study may correct the means of other metrics by them (control variates).
+   */
+  readonly controls?: readonly (keyof M & string)[]
+  /** Relations that the responses of every run must fulfil; a run that does not gets a warning. */
+  readonly laws?: Laws<Resolved<P>, keyof M & string>
+  /** Symptoms in time series that `meanwhile explain` looks for. */
+  readonly signs?: Signs<keyof M & string>
+  /** The parts that it is built from, if any. */
+  readonly system?: System
+  /** Set by the loader of a user's model: identifies the text of its module, which other threads load. */
+  readonly program?: string
+  /**
+   * Parts of a system whose load exceeds their capacity, always or for a time, as far as the parameters tell.
+   * @param horizon end of the run, s; without it, overloads at any time are reported
+   */
+  overloads?(p: Resolved<P>, horizon?: number): readonly Overload[]
+  /** Settings of a system that have no effect: see `idle-settings.ts`. @param values canonical, of all parameters */
+  idle?(values: Readonly<Record<string, PlainValue>>): readonly Idle[]
+  /** Names of the parameters of a system that say nothing of its time scales: see `looksOf`. @param values canonical, of all parameters */
+  timeless?(values: Readonly<Record<string, PlainValue>>): readonly string[]
+  /** Warnings about waits still in progress at the end of a run, for a model that knows more than the name of each queue. */
+  ofWaits?(shown: Shown): readonly Remark[]
+  /** A sentence saying what is wrong with this combination of parameters, or undefined when it is sound. */
+  check?(p: Resolved<P>): string | undefined
+  /**
+   * Wires one run and returns the function that reads its responses at the horizon.
+   * Everything random comes from `sim.stream`. A model that ends by itself calls `sim.stop()` or runs dry.
+   */
+  build(sim: Simulation, p: Resolved<P>): () => Responses<M>
+}
+
+/** See `Model.theory`. Written with method types so that a precise model can be used wherever any model can. */
+export type Theory<P extends Parameters, M extends Metrics> = {
+  readonly [K in keyof M]?: { formula(p: Resolved<P>): number | undefined }['formula'] | undefined
+}

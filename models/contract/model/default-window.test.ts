@@ -1,0 +1,43 @@
+import { describe, expect, it } from 'vitest'
+import mmc from '../../queueing/mmc/model.ts'
+import { defaultWindows } from './default-window.ts'
+import { shortRun } from './laws.ts'
+import { fading, failures, keptFor } from '../run-length/slow-times.ts'
+import { isShort, needOf, sufficientWindow } from '../run-length/sufficient-window.ts'
+
+describe('a window', () => {
+  it('that is sufficient is not short, in round numbers, and ends where it has to', () => {
+    const need = { settle: 2468, measure: 49_360 }
+    const window = sufficientWindow(need)
+    expect(window).toEqual({ warmUp: 2500, horizon: 52_500 })
+    expect(isShort(need, window)).toBe(false)
+    expect(isShort(need, sufficientWindow(need, 20_000))).toBe(true)
+    expect(sufficientWindow(need, 20_000).horizon).toBe(20_000)
+  })
+
+  it('is as the model declares it where that is enough, else longer, up to ten times the customers', () => {
+    const at = (arrivalRate: number) => defaultWindows(mmc, [{ arrivalRate, serviceRate: 1, servers: 1 }])[0]!
+    const { warmUp = 0, horizon } = mmc.run
+    expect(at(0.5)).toEqual({ warmUp, horizon })
+    expect(at(0.97).horizon).toBeGreaterThan(10 * horizon)
+    // By default eight customers arrive a second, here one.
+    expect(at(0.999).horizon).toBeLessThanOrEqual(10 * 8 * horizon * 1.01)
+  })
+
+  it('covers twenty failures where they come seldom, and begins when a long time to live is over', () => {
+    const disks = failures('failures', { up: 3540, down: 60 })
+    expect(needOf({ slow: () => [disks] }, {})).toMatchObject({ settle: 177, measure: 72_000 })
+    expect(needOf({ slow: () => [disks, keptFor('a time to live', 1000)] }, {})).toMatchObject({
+      settle: 1500,
+      measure: 72_000,
+    })
+    expect(needOf({ slow: () => [failures('failures', { up: Infinity, down: 60 })] }, {})).toBeUndefined()
+  })
+
+  it('is remarked on where a run is too short for what is slow in it, with what would be enough', () => {
+    const laws = { slow: () => [fading('a habit', 600)] }
+    const [remark] = shortRun(laws, {}, { warmUp: 0, horizon: 1000 })
+    expect(remark).toMatchObject({ kind: 'short', text: expect.stringContaining('a horizon of 13800 s') })
+    expect(shortRun(laws, {}, { warmUp: 1800, horizon: 13_800 })).toEqual([])
+  })
+})

@@ -1,0 +1,54 @@
+import type { Model } from './declaration.ts'
+import { customers } from '../run-length/open-queue.ts'
+import type { PlainValue } from '../parameters/parameter.ts'
+import { ParameterError, resolveParameters } from './resolve.ts'
+import { steadyRun, untilDone } from '../run-length/run-length.ts'
+import { isShort, needOf, needOfRun, sufficientWindow, type Window } from '../run-length/sufficient-window.ts'
+import { caught } from '../values/value-problem.ts'
+
+/**
+ * By default a run has at most this many times the customers of a run at the model's defaults, or this many times its length
+ * where the model has no open queue.
+ */
+const mostTimes = 10
+/** A system whose jobs are few may run for longer than that, until this many have started. */
+const mostJobs = 100_000
+
+/**
+ * The default measurement window of each design point: as the model
+ * declares, and for longer where its queues, or whatever else is slow in it, take longer to settle.
+ * @param points every parameter of the model
+ */
+export function defaultWindows(model: Model, points: readonly Readonly<Record<string, PlainValue>>[]): Window[] {
+  const { laws = {}, run } = model
+  const declared: Window = { warmUp: run.warmUp ?? 0, horizon: run.horizon }
+  if ((laws.queues === undefined && laws.slow === undefined) || run.horizon === Infinity)
+    return points.map(() => declared)
+  // A model need not accept its own defaults together.
+  const atDefaults = caught(ParameterError, () => laws.queues?.(resolveParameters(model, {}).resolved) ?? [])
+  const usual = atDefaults instanceof ParameterError ? 0 : customers(atDefaults)
+  return points.map((values) => {
+    const { resolved } = resolveParameters(model, values)
+    const ends = laws.ends?.(resolved) === true
+    if (ends && declared.warmUp > 0) return { warmUp: untilDone.warmUp, horizon: untilDone.horizon }
+    if (!ends && run === untilDone) return { warmUp: steadyRun.warmUp, horizon: steadyRun.horizon }
+    const rate = laws.steadyRate?.(resolved)
+    // A longer warm-up could hide the fault or the peak that a script is about.
+    let need = rate === undefined ? needOf(laws, resolved) : needOfRun(laws, resolved)
+    if (need === undefined || !isShort(need, declared)) return declared
+    const now = customers(laws.queues?.(resolved) ?? [])
+    const scaled = (mostTimes * run.horizon) / (usual > 0 && now > 0 ? now / usual : 1)
+    const most = Math.max(scaled, rate ? mostJobs / rate : 0)
+    // A run that would still be far too short is no better for being longer: it covers only its jobs.
+    if (need.measure > mostTimes * most && need.slow !== undefined) {
+      const ofJobs = rate === undefined ? [] : (laws.jobTimes?.(resolved) ?? [])
+      need = needOf({ slow: () => ofJobs.filter(({ measure }) => measure <= most) }, resolved)
+      if (need === undefined || !isShort(need, declared)) return declared
+    }
+    const { warmUp, horizon, ...turn } = sufficientWindow(need, Math.max(most, run.horizon))
+    // Never less than declared, neither of the warm-up nor of what comes after.
+    const start = Math.max(declared.warmUp, warmUp)
+    const end = Math.max(declared.horizon - declared.warmUp + start, horizon - warmUp + start)
+    return { warmUp: start, horizon: end, ...turn }
+  })
+}

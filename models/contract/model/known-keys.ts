@@ -1,0 +1,57 @@
+import type { OptionNames } from '../../../engine/index.ts'
+import type { Metric } from '../metrics/metric.ts'
+import type { Model } from './declaration.ts'
+import type { RunLength } from '../run-length/run-length.ts'
+import { whatItHas } from '../values/suggest.ts'
+
+const ofModel: OptionNames<Model> = {
+  name: true,
+  title: true,
+  source: true,
+  parameters: true,
+  added: true,
+  metrics: true,
+  dependsOn: true,
+  eachFor: true,
+  run: true,
+  theory: true,
+  controls: true,
+  laws: true,
+  signs: true,
+  system: true,
+  program: true,
+  always: true,
+  overloads: true,
+  idle: true,
+  timeless: true,
+  ofWaits: true,
+  check: true,
+  build: true,
+}
+const ofMetric: OptionNames<Metric> = {
+  unit: true,
+  doc: true,
+  quantile: true,
+  proportion: true,
+  ratio: true,
+  best: true,
+}
+const ofRun: OptionNames<RunLength> = { warmUp: true, horizon: true, replications: true, seed: true, confidence: true }
+
+/** Problems with unknown keys of a model, such as misspelt ones. */
+export function unknownKeys(model: Model): string[] {
+  const metrics = Object.entries(model.metrics)
+  return [
+    ...keyProblems('the model', model, ofModel),
+    ...keyProblems('run', model.run, ofRun),
+    ...metrics.flatMap(([name, metric]) => keyProblems(`metric "${name}"`, metric, ofMetric)),
+  ]
+}
+
+/** One sentence for each unknown key of an object. */
+export function keyProblems(where: string, given: object, known: object): string[] {
+  const names = Object.keys(known)
+  return Object.keys(given)
+    .filter((key) => !names.includes(key))
+    .map((key) => `${where} has no "${key}".${whatItHas(key, names)}.`)
+}

@@ -1,0 +1,170 @@
+import type { Metrics } from '../metrics/metric.ts'
+import type { Remark } from '../metrics/remarks.ts'
+import { largest } from '../values/extremes.ts'
+import { customers } from '../run-length/open-queue.ts'
+import {
+  isBiased,
+  isShort,
+  needOfRun,
+  type Pace,
+  replicationsFor,
+  sufficientWindow,
+  type Window,
+} from '../run-length/sufficient-window.ts'
+
+/**
+ * Relations between the responses of a run that hold whatever its arrivals and services look like, as long as what
+ * arrives also leaves. A model names the metrics that they relate; every run is then checked against them.
+ */
+export interface Laws<P, Name extends string> extends Pace<P> {
+  /**
+   * Offered load, arriving work over capacity: at 1 and above there is no steady state, and steady-state metrics have no value.
+   * Default: that of the `queues`.
+   */
+  load?(p: P): number
+  /** Whether the model does a fixed amount of work at these parameters, and then ends: all of such a run should be measured. */
+  ends?(p: P): boolean
+  /** Little's law: number = rate x time, all of the same customers. */
+  readonly little?: readonly {
+    /** Time-average number of customers at some place. */
+    readonly number: Name
+    /** Customers per second through that place, 1/s. */
+    readonly rate: Name
+    /** Mean time of a customer there, s. */
+    readonly time: Name
+  }[]
+  /** Utilisation law: busy fraction = rate x mean service time / servers. */
+  readonly utilisation?: readonly {
+    /** Time-average fraction of busy servers, from 0 to 1; `utilisation` unless given. */
+    readonly utilisation?: Name
+    /** Services per second, 1/s; `throughput` unless given. */
+    readonly rate?: Name
+    /** Mean service time, s, of a distribution whose standard deviation is at most its mean. */
+    serviceTime(p: P): number
+    /** Number of servers. */
+    servers(p: P): number
+  }[]
+  /** Flow balance: as many leave as arrive. */
+  readonly flow?: readonly {
+    /** Arrivals per second, 1/s. */
+    arrivals(p: P): number
+    /** Departures per second, 1/s. */
+    readonly departures: Name
+  }[]
+}
+
+/** Part of a law's value by which a run may miss it without any reason. */
+const slack = 0.02
+/** Standard errors of a count or of a mean service time that chance may take. */
+const errors = 5
+/** Mean times in the system's place, relative to the window, that customers at its two ends may be off by. */
+const ends = 10
+
+type Values = Readonly<Record<string, number | null>>
+
+/** The offered load, as declared or derived from the queues; undefined if neither is known. */
+export function offeredLoad<P>({ load, queues }: Laws<P, string>, p: P): number | undefined {
+  if (load !== undefined) return load(p)
+  const loads = (queues?.(p) ?? []).map(({ rate, service, servers }) => (rate * service.mean) / servers)
+  return loads.length === 0 ? undefined : largest(loads)
+}
+
+/**
+ * Remarks on a run that breaks the laws of its model. A run of finite length keeps a law only nearly: customers who are
+ * there at an end of the window count on one side of it alone, and services and arrivals are a sample. A law is broken
+ * when its sides differ by more than 2 % + 5 / sqrt(customers) + 10 x (mean time / window) of the larger; a run with
+ * few customers can therefore break none.
+ * @param window measured time, s
+ * @source Little, A proof for the queuing formula L = lambda W, Operations Research 9 (1961); Denning and Buzen, The
+ *   operational analysis of queueing network models, ACM Computing Surveys 10 (1978), for the utilisation law and flow balance.
+ */
+export function brokenLaws<P>(laws: Laws<P, string>, p: P, responses: Values, window: number): Remark[] {
+  const load = offeredLoad(laws, p)
+  if (load !== undefined && load >= 1) return [unstable(load)]
+  const { little = [], utilisation = [], flow = [] } = laws
+  const value = (name: string): number => responses[name] ?? NaN
+  const remarks: (Remark | undefined)[] = [
+    ...little.map(({ number, rate, time }) => {
+      const tolerance = slack + errors / Math.sqrt(value(rate) * window) + (ends * value(time)) / window
+      return breach(
+        "Little's law",
+        `${number} = ${rate} x ${time}`,
+        [value(number), value(rate) * value(time)],
+        tolerance,
+      )
+    }),
+    ...utilisation.map(({ utilisation: share = 'utilisation', rate = 'throughput', serviceTime, servers }) => {
+      const busy = (value(rate) * serviceTime(p)) / servers(p)
+      const tolerance = slack + errors / Math.sqrt(value(rate) * window)
+      const text = `${share} = ${rate} x service time / servers`
+      return breach('utilisation law', text, [value(share), busy], tolerance)
+    }),
+    ...flow.map(({ arrivals, departures }) => {
+      const rate = arrivals(p)
+      const tolerance = slack + errors / Math.sqrt(rate * window)
+      return breach('flow balance', `${departures} = arrivals`, [value(departures), rate], tolerance)
+    }),
+  ]
+  return remarks.filter((remark) => remark !== undefined)
+}
+
+/** No run of more jobs than this is advised. */
+const mostAdvisedJobs = 1e9
+
+/** A warning about a run that is too short for the relaxation time of its model. */
+export function shortRun<P>(laws: Laws<P, string>, p: P, window: Window): Remark[] {
+  const need = needOfRun(laws, p)
+  if (need === undefined || !isShort(need, window)) return []
+  const { settle } = need
+  const measured = window.horizon - window.warmUp
+  const slow = measured < need.measure ? need.slow : need.lastToSettle
+  const { warmUp, horizon } = sufficientWindow({ ...need, measure: Math.max(need.measure, measured) })
+  const rate = laws.steadyRate?.(p) ?? customers(laws.queues?.(p) ?? [])
+  const advice =
+    rate < Infinity && rate * horizon > mostAdvisedJobs
+      ? 'No run of a practical length is long enough.'
+      : `Use a warm-up of ${warmUp} s and a horizon of ${horizon} s.`
+  const enough = `so confidence intervals may miss the true value. ${advice}`
+  const text =
+    settle === Infinity
+      ? 'The service time has no finite variance: however long the run, confidence intervals may miss the true value.'
+      : slow === undefined
+        ? `The run is short for its load: the relaxation time of the queue is ${short(settle / 2)} s, ${enough}`
+        : `The run is short for ${slow.what}, ${enough}`
+  const replications = isBiased(need, window) ? {} : { replications: replicationsFor(need, window) }
+  return [{ kind: 'short', subject: 'run length', text, ...replications }]
+}
+
+/** What is wrong with the names in the laws of a model. */
+export function lawProblems(laws: Laws<never, string>, metrics: Metrics): string[] {
+  const { little = [], utilisation = [], flow = [] } = laws
+  const used = {
+    little: little.flatMap(({ number, rate, time }) => [number, rate, time]),
+    utilisation: utilisation.flatMap(({ utilisation: share = 'utilisation', rate = 'throughput' }) => [share, rate]),
+    flow: flow.map(({ departures }) => departures),
+  }
+  return Object.entries(used).flatMap(([law, names]) =>
+    names.filter((name) => !Object.hasOwn(metrics, name)).map((name) => `laws.${law}: there is no metric "${name}".`),
+  )
+}
+
+function breach(law: string, text: string, [left, right]: [number, number], tolerance: number): Remark | undefined {
+  const difference = Math.abs(left - right)
+  // A missing response is NaN, and NaN breaks no law.
+  if (!(difference > tolerance * Math.max(Math.abs(left), Math.abs(right)))) return undefined
+  const figures = `${short(left)} against ${short(right)}, more than ${short(100 * tolerance)} % apart`
+  return {
+    kind: 'law',
+    subject: `${law} ${text}`,
+    text: `The run breaks the ${law}, ${text}: ${figures}. Is it too short, still warming up or overloaded, or is a statistic wrong?`,
+  }
+}
+
+function unstable(load: number): Remark {
+  const text = `The offered load is ${short(load)}: at 1 and above more arrives than can be served, and no steady state exists. Metrics that grow without bound have no estimate.`
+  return { kind: 'unstable', subject: 'offered load', text }
+}
+
+function short(value: number): string {
+  return String(Number(value.toPrecision(4)))
+}

@@ -1,0 +1,72 @@
+import { Quantiles } from '../../../engine/index.ts'
+import type { Metrics } from '../metrics/metric.ts'
+import type { Model, Observed, Responses } from './declaration.ts'
+import type { FurtherPercentile } from '../metrics/percentiles.ts'
+import { sketchText } from '../metrics/sketch.ts'
+import { didYouMean } from '../values/suggest.ts'
+
+/** What a model returns at the end of a run. */
+export type Given = Responses<Metrics>
+
+/**
+ * The numbers of a run by metric, and the observations of those metrics that are quantiles.
+ * @param percentiles get a number too
+ * @throws when they are not what the model declares
+ */
+export function checkResponses(
+  model: Model,
+  given: Given,
+  percentiles: readonly FurtherPercentile[] = [],
+): { responses: Record<string, number | null>; sketches: Record<string, string> } {
+  const names = Object.keys(model.metrics)
+  const unknown = Object.keys(given).find((name) => !Object.hasOwn(model.metrics, name))
+  if (unknown !== undefined) {
+    const hint = didYouMean(unknown, names)
+    throw new Error(
+      `build returned a response "${unknown}", which is not a metric.${hint} Metrics: ${names.join(', ')}.`,
+    )
+  }
+  const sketches: Record<string, string> = {}
+  const responses: Record<string, number | null> = {}
+  for (const name of names) {
+    if (!Object.hasOwn(given, name))
+      throw new Error(`build returned no response "${name}"; return undefined where a run has no value.`)
+    const { quantile } = model.metrics[name]!
+    const observations = given[name]
+    if (observations instanceof Quantiles && quantile !== undefined) sketches[name] = sketchText(observations)
+    responses[name] = checkValue(name, valueOf(name, quantile, observations))
+  }
+  for (const { name, of, quantile } of percentiles) responses[name] = checkValue(name, valueOf(of, quantile, given[of]))
+  return { responses, sketches }
+}
+
+/** The number that a response stands for. */
+function valueOf(name: string, quantile: number | undefined, given: Given[string]): number | undefined {
+  if (given instanceof Quantiles) {
+    if (quantile !== undefined) return given.quantile(quantile)
+    throw new Error(`response "${name}" is a Quantiles, but the metric declares no quantile; expected a number.`)
+  }
+  if (quantile === undefined || given === undefined) return given
+  throw new Error(
+    `response "${name}" is ${given}; expected the Quantiles of its observations, because the metric declares a quantile.`,
+  )
+}
+
+/** The responses that some statistics stand for. What is none of them is left for `checkResponses` to refuse. */
+export function responsesOf(observed: Readonly<Record<string, Observed>>): Given {
+  const read = (one: Observed): Given[string] => {
+    if (typeof one !== 'object' || one === null || one instanceof Quantiles) return one
+    return 'mean' in one ? one.mean : 'rate' in one ? one.rate : one
+  }
+  const given: Record<string, Given[string]> = {}
+  for (const name of Object.keys(observed)) given[name] = read(observed[name])
+  return given
+}
+
+function checkValue(name: string, value: number | undefined): number | null {
+  if (value === undefined || Number.isNaN(value)) return null
+  if (Number.isFinite(value)) return value
+  throw new Error(
+    `response "${name}" is ${String(value)}; expected a finite number, or undefined where a run has no value.`,
+  )
+}

@@ -1,0 +1,53 @@
+import { define, type Parameter } from './parameter.ts'
+import { parseQuantity } from '../values/quantity.ts'
+import { caught, ValueProblem } from '../values/value-problem.ts'
+
+/** A class of requests, and its fraction of the requests of some clients. */
+export interface ClassShare {
+  readonly name: string
+  readonly share: number
+}
+
+const NONE = 'none'
+const expects = `the name of a class, or several with their fractions, such as "read 90%, write 10%", or ${NONE}`
+
+/** Reads `read`, `read 90%, write 10%`, or the same as a map: `{ read: 90%, write: 10% }`. */
+function readMix(input: unknown): ClassShare[] {
+  if (input === NONE) return []
+  const refuse = (found: string): never => {
+    throw new ValueProblem(input, expects, found)
+  }
+  const entries = entriesOf(input)
+  const mix = entries.map(([name = '', given, more]): ClassShare => {
+    if (!/^[a-z][a-zA-Z0-9]*$/.test(name) || name === NONE || more !== undefined)
+      refuse(`has "${name}", and a name is letters and digits that begin in lower case`)
+    if (given === undefined) return entries.length === 1 ? { name, share: 1 } : refuse(`has no fraction for ${name}`)
+    const share = caught(ValueProblem, () => parseQuantity(given, '1'))
+    return typeof share === 'number' && share >= 0 ? { name, share } : refuse(`has "${given}" for ${name}`)
+  })
+  const twice = mix.find(({ name }, i) => mix.findIndex((other) => other.name === name) < i)
+  if (twice !== undefined) refuse(`has ${twice.name} twice`)
+  const total = mix.reduce((sum, { share }) => sum + share, 0)
+  // Thirds are written 33.3%.
+  if (Math.abs(total - 1) > 0.002) refuse(`adds up to ${percent(total)}, not 100%`)
+  return mix
+}
+
+function entriesOf(input: unknown): string[][] {
+  if (typeof input === 'string') return input.split(',').map((one) => one.trim().split(/\s*:\s*|\s+(?!%)/))
+  if (typeof input !== 'object' || input === null || Array.isArray(input)) throw new ValueProblem(input, expects)
+  return Object.entries(input).map(([name, share]) => [name, String(share)])
+}
+
+const percent = (share: number): string => `${Number((100 * share).toPrecision(12))}%`
+
+function mixText(mix: readonly ClassShare[]): string {
+  if (mix.length <= 1) return mix[0]?.name ?? NONE
+  return mix.map(({ name, share }) => `${name} ${percent(share)}`).join(', ')
+}
+
+/** The classes of the requests of some clients: none, one, or a mix. */
+export function classMix(doc: string): Parameter<readonly ClassShare[]> {
+  const parse = (input: unknown): string => mixText(readMix(input))
+  return define('text', { doc, default: NONE, unit: '' }, expects, parse, readMix, String)
+}

@@ -1,0 +1,67 @@
+import { durationProblem } from '../values/durations.ts'
+import { integer, law, type Limit, type OpenRange, type Parameter, type Range, real } from './parameter.ts'
+import type { Law } from '../../../engine/index.ts'
+
+// The quantities that most models ask for, each with its unit and the range that it has by nature.
+
+/** Replaces the usual range at the ends that it names. */
+type Bounds = OpenRange & Limit
+
+/** A duration in s, >= 0. */
+export function duration(value: number | string, doc: string, bounds: Bounds = {}): Parameter<number> {
+  return real({ default: value, unit: 's', doc, ...within(bounds, { min: 0 }) })
+}
+
+/** A distribution of durations in s, such as `exponential(10ms)`. */
+export function durations(value: string, doc: string): Parameter<Law> {
+  return law({ default: value, unit: 's', doc })
+}
+
+/** A distribution of durations in s that is never negative and has a finite mean; with `above: 0`, a positive one. */
+export function times(value: string, doc: string, { above }: { readonly above?: 0 } = {}): Parameter<Law> {
+  const problem = (law: Law, name: string): string | undefined =>
+    law.mean === above ? `${name} is 0: expected a duration > 0.` : durationProblem({ [name]: law })
+  return { ...durations(value, doc), problem }
+}
+
+/** A rate in 1/s, > 0; >= 0 if the default is 0. */
+export function rate(value: number | string, doc: string, bounds: Bounds = {}): Parameter<number> {
+  return real({ default: value, unit: '1/s', doc, ...within(bounds, value === 0 ? { min: 0 } : { above: 0 }) })
+}
+
+/** A fraction or probability, 0 to 1; `50%` is accepted too. */
+export function share(value: number | string, doc: string, bounds: OpenRange = {}): Parameter<number> {
+  return real({ default: value, unit: '1', doc, ...within(bounds, { min: 0 }, { max: 1 }) })
+}
+
+/** Bits per second in bit/s, more than 0. */
+export function bandwidth(value: number | string, doc: string, bounds: Bounds = {}): Parameter<number> {
+  return real({ default: value, unit: 'bit/s', doc, ...within(bounds, { above: 0 }) })
+}
+
+/** A size in whole bytes, 0 or more. */
+export function bytes(value: number | string, doc: string, bounds: Range & Limit = {}): Parameter<number> {
+  return integer({ default: value, unit: 'B', doc, ...within(bounds, { min: 0 }) })
+}
+
+/** A whole number of `unit` (`servers`), >= 1; >= 0 if the default is 0. */
+export function count(
+  value: number | string,
+  unit: string,
+  doc: string,
+  bounds: Range & Limit = {},
+): Parameter<number> {
+  return integer({ default: value, unit, doc, ...within(bounds, { min: value === 0 ? 0 : 1 }) })
+}
+
+/** A real amount of `unit` (`servers`, or `1` for a factor), >= 0. */
+export function amount(value: number | string, unit: string, doc: string, bounds: Bounds = {}): Parameter<number> {
+  return real({ default: value, unit, doc, ...within(bounds, { min: 0 }) })
+}
+
+/** The bounds given, and at an end where none is given the usual one. */
+function within(given: Bounds, lower: OpenRange, upper: OpenRange = {}): Bounds {
+  const fromBelow = given.min === undefined && given.above === undefined
+  const fromAbove = given.max === undefined && given.below === undefined
+  return { ...given, ...(fromBelow ? lower : {}), ...(fromAbove ? upper : {}) }
+}

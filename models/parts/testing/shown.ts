@@ -1,0 +1,44 @@
+import type { Simulation } from '../../../engine/index.ts'
+import type { Model, PlainValue } from '../../definition.ts'
+import { simulate } from '../../simulate.ts'
+import { type Nodes, showTo, type Workers } from '../../systems/parts/spectator.ts'
+
+type Given = Readonly<Record<string, PlainValue>>
+
+const runOf = (parameters: Given, horizon: number) =>
+  ({ parameters, seed: 'shown', replication: 0, warmUp: 0, horizon }) as const
+
+/** Looks at a world before it shows its nodes. @returns these nodes, once they are shown */
+export function watchNodes(sim: Simulation): () => Nodes {
+  let shown: Nodes | undefined
+  showTo(sim, { nodes: (nodes) => (shown = nodes) })
+  return () => {
+    if (shown === undefined) throw new Error('No nodes are shown.')
+    return shown
+  }
+}
+
+/** What a run that ends by itself has shown of the nodes of its overlay, as they were at its end; and its responses. */
+export function shownBy(model: Model, parameters: Given) {
+  let nodes: (() => Nodes) | undefined
+  const begins = (sim: Simulation): void => void (nodes = watchNodes(sim))
+  const { responses } = simulate(model, runOf(parameters, Infinity), { begins })
+  return { nodes: nodes!(), responses }
+}
+
+/** The state of a node, by its word. */
+export const stateOf = (nodes: Nodes, node: number): string => nodes.states[nodes.state(node)]!
+
+/** Nodes that are in a state, by its word. */
+export const nodesIn = (state: string, nodes: Nodes): number[] =>
+  [...nodes.present()].filter((node) => stateOf(nodes, node) === state)
+
+/** What each of those workers does in a run at a time, s. @param name what they are, such as `threads` */
+export function doneAt(horizon: number, name: string, model: Model, parameters: Given): string[] {
+  const shown: Workers[] = []
+  const begins = (sim: Simulation): void => showTo(sim, { workers: (workers) => void shown.push(workers) })
+  simulate(model, runOf(parameters, horizon), { begins })
+  const workers = shown.find((all) => all.name === name)
+  if (workers === undefined) throw new Error(`${model.name} shows no ${name}.`)
+  return Array.from({ length: workers.count }, (_, worker) => workers.doing(worker))
+}

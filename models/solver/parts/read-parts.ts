@@ -1,0 +1,107 @@
+import type { ClassShare } from '../../contract/parameters/class-mix.ts'
+import { isCodeKind } from '../../contract/model/description.ts'
+import type { FlowGraph, FlowNode } from '../../systems/capacity/flow.ts'
+import type { Values } from '../../contract/model/load.ts'
+import { ownValues, valuesByClass } from '../../systems/parts/system-parts.ts'
+import { unknownSetting } from './known-parameters.ts'
+import type { Request, Role } from './role.ts'
+import { roles } from './roles.ts'
+
+/** The parts of a system as the formulas see them. */
+export interface Reading {
+  readonly graph: FlowGraph
+  readonly p: Values
+  readonly requests: readonly Request[]
+  /** For each part, the parts that call it, directly or through others. */
+  readonly callers: ReadonlyMap<string, ReadonlySet<string>>
+  /** For each part with a formula, its role for each kind of request that can reach it. */
+  readonly roles: ReadonlyMap<string, ReadonlyMap<Request, Role>>
+  /** For each other part, why it has none. */
+  readonly reasons: ReadonlyMap<string, string>
+}
+
+export function readParts(graph: FlowGraph, p: Values): Reading {
+  const parts = [...graph.values()]
+  const requests = parts.flatMap((part) => requestsOf(part, p))
+  const callers = new Map(parts.map(({ name }) => [name, new Set<string>()]))
+  for (const { name, calls } of parts) {
+    const reached = new Set(calls.map(({ to }) => to))
+    for (const called of reached) {
+      callers.get(called)!.add(name)
+      for (const { to } of graph.get(called)!.calls) reached.add(to)
+    }
+  }
+  const reasons = new Map<string, string>()
+  const found = new Map<string, Map<Request, Role>>()
+  for (const part of parts) {
+    const above = callers.get(part.name)!
+    const reaching = requests.filter(({ clients }) => clients === part.name || above.has(clients))
+    const read = rolesOf(
+      part,
+      reaching,
+      Array.from(above, (name) => graph.get(name)!),
+      p,
+    )
+    if (typeof read === 'string') reasons.set(part.name, read)
+    else found.set(part.name, read)
+  }
+  for (const { name, kind, given } of parts)
+    for (const word of Object.keys(kind.refersTo ?? {}))
+      if (!reasons.has(String(given[word]))) reasons.set(String(given[word]), `it depends on ${name}`)
+  return { graph, p, requests, callers, roles: found, reasons }
+}
+
+function requestsOf(part: FlowNode, p: Values): Request[] {
+  if (part.kind.isCalled !== false) return []
+  const [own, byClass] = [ownValues(part, p), valuesByClass(part, p)]
+  const mix = (Array.isArray(own['class']) ? (own['class'] as readonly ClassShare[]) : []).filter(
+    ({ share }) => share > 0,
+  )
+  // The last class gets what the shares leave, as in a run.
+  const before = mix.slice(0, -1).reduce((total, { share }) => total + share, 0)
+  return (mix.length === 0 ? [{ name: '', share: 1 }] : mix).map(({ name, share }, i) => ({
+    clients: part.name,
+    className: name,
+    share: i < mix.length - 1 ? share : Math.max(1 - before, 1e-12),
+    values: { ...own, ...byClass[name] },
+  }))
+}
+
+function rolesOf(
+  part: FlowNode,
+  requests: readonly Request[],
+  callers: readonly FlowNode[],
+  p: Values,
+): Map<Request, Role> | string {
+  const { kind, given, name } = part
+  if (isCodeKind(kind.name)) return 'it runs code'
+  const [usual, byClass] = [ownValues(part, p), valuesByClass(part, p)]
+  const unknown = [{}, ...Object.values(byClass)]
+    .map((values) => unknownSetting(kind, { ...usual, ...values }))
+    .find(Boolean)
+  if (unknown !== undefined) return unknown
+  if (given.only !== undefined) return 'its copies differ'
+  const found = new Map<Request, Role>()
+  for (const request of requests) {
+    // Clients without a formula, such as agents, do not say what their requests are like.
+    if (!Object.hasOwn(request.values, 'writes')) continue
+    const role = roles[kind.name]!({
+      part,
+      own: { ...usual, ...byClass[request.className] },
+      request,
+      p,
+      requests,
+      callers,
+    })
+    if (typeof role === 'string') return role
+    found.set(request, role)
+  }
+  const all = [...found.values()]
+  const pools = new Set(all.map(({ pool }) => `${pool?.servers} ${pool?.room}`))
+  if (pools.size > 1 || Object.values(byClass).some((values) => 'size' in values && kind.name === 'bulkhead'))
+    return 'its limits differ by class'
+  const holds = all.some(({ pool, fork }) => fork !== undefined || (pool?.holds === true && pool.servers < Infinity))
+  if ((holds || given.together === true) && callers.some((caller) => caller.name === name))
+    return 'it waits for calls that come back to it'
+  return found
+}

@@ -1,0 +1,103 @@
+import type { Model } from '../contract/model/declaration.ts'
+import { activeFaults } from '../systems/parts/faults-of-system.ts'
+import { flowsOf } from '../systems/capacity/flows-of-model.ts'
+import type { Values } from '../contract/model/load.ts'
+import type { FormulaOptions, Formulas, PartNote } from './answer.ts'
+import { type Reading, readParts } from './parts/read-parts.ts'
+import { isPassive } from './parts/role.ts'
+import { boundsOf } from './results/bounds.ts'
+import type { Solved } from './results/errors.ts'
+import { outOfScope } from './results/scope.ts'
+import { type Sight, valuesOf } from './results/values.ts'
+import { behind, NoFormula, offeredLoadOf } from './system/network.ts'
+import { overloadBehind, solveNetwork } from './system/solve-network.ts'
+import { type Unknown, unknownFrom } from './system/unknown.ts'
+
+/** Larger systems take too long. */
+const mostParts = 300
+
+const nothing: Formulas = { values: {}, bounds: {}, assumptions: [], withoutFormula: [], overloaded: [] }
+
+/**
+ * The long-run metrics of a system by formula; undefined for a model that is not a system of parts.
+ * @param p resolved parameters, as `build` receives them
+ */
+export function solveSystem(model: Model, p: Values, { percentiles = [] }: FormulaOptions = {}): Formulas | undefined {
+  if (model.system === undefined) return undefined
+  const names = Object.keys(model.system.parts)
+  if (activeFaults(p).faults.length > 0)
+    return {
+      ...nothing,
+      withoutFormula: [
+        { part: 'faults', text: 'the formulas do not cover faults; set intensity to 0 to leave them out' },
+      ],
+    }
+  if (names.length > mostParts)
+    return {
+      ...nothing,
+      withoutFormula: [{ part: names[mostParts]!, text: `the formulas cover systems of up to ${mostParts} parts` }],
+    }
+  const reading = readParts(flowsOf(model, p), p)
+  const { solved, unknown, reasons, beyond, loads } = solveWhatHasFormulas(reading)
+  const sight: Sight = (visit) => {
+    const { name } = visit.part
+    if (unknown.load.has(name)) return 'nothing'
+    return unknown.response.has(name) ? 'own' : overloadBehind(visit) === undefined ? 'all' : 'stalled'
+  }
+  const values = valuesOf(solved, sight, unknownFrom(reading, beyond.keys(), []), model.metrics, percentiles)
+  const assumed = new Map(Array.from(solved.checks, ([{ part }, { text }]) => [part.name, text]))
+  const notes = (texts: ReadonlyMap<string, string>): PartNote[] =>
+    names.flatMap((part) => (texts.has(part) ? { part, text: texts.get(part)! } : []))
+  return {
+    values,
+    bounds: Object.fromEntries(
+      Object.entries(boundsOf(reading.graph, p)).filter(([name]) => values[name] === undefined),
+    ),
+    assumptions: notes(assumed),
+    withoutFormula: notes(new Map([...beyond, ...reasons])),
+    overloaded: names.flatMap((part) => (loads.has(part) ? { part, load: loads.get(part)! } : [])),
+  }
+}
+
+interface Outcome {
+  readonly solved: Solved
+  readonly unknown: Unknown
+  readonly reasons: ReadonlyMap<string, string>
+  /** The queues outside the scope of the approximations, with the reasons. */
+  readonly beyond: ReadonlyMap<string, string>
+  /** Of the overloaded parts. */
+  readonly loads: ReadonlyMap<string, number>
+}
+
+/** Whether a time-out acts shows only in the solution. Each part that turns out to have no formula is taken out, and the rest solved again. */
+function solveWhatHasFormulas(reading: Reading): Outcome {
+  const reasons = new Map(reading.reasons)
+  const loads = new Map<string, number>()
+  const passive = new Set<string>()
+  for (;;) {
+    const unknown = unknownFrom(
+      reading,
+      [...reasons.keys()].filter((part) => !passive.has(part)),
+      passive,
+    )
+    try {
+      const solved = solveNetwork(reading, unknown)
+      const acting = [...solved.checks].filter(([, { isNegligible }]) => !isNegligible)
+      // Behind a part that rejects or cancels calls the load is less than it seems.
+      const spared = acting.flatMap(([visit]) => (visit.role.guard!.sheds === true ? [...behind(visit)] : []))
+      for (const queue of solved.network.queues)
+        if (queue.isOverloaded && !spared.some(({ inflow }) => inflow?.queue === queue))
+          loads.set(queue.name, offeredLoadOf(queue))
+      for (const [{ part }, { text }] of acting) {
+        reasons.set(part.name, text)
+        if ([...reading.roles.get(part.name)!.values()].every(({ guard }) => isPassive(guard!))) passive.add(part.name)
+      }
+      if (acting.length === 0) return { solved, unknown, reasons, beyond: outOfScope(solved), loads }
+    } catch (error) {
+      if (!(error instanceof NoFormula) || unknown.load.has(error.part)) throw error
+      passive.delete(error.part)
+      reasons.set(error.part, error.message)
+      if (error.load !== undefined) loads.set(error.part, error.load)
+    }
+  }
+}

@@ -1,0 +1,37 @@
+import type { Simulation } from '../../../engine/index.ts'
+import { getOrInsert } from '../../contract/values/maps.ts'
+
+const bySimulation = new WeakMap<Simulation, Map<string, unknown>>()
+
+/** `web` for `web.3`: copies share what they draw from and what they observe. */
+export function poolOf(name: string): string {
+  return name.replace(/\.\d+$/, '')
+}
+
+/** What the copies of a part share, made by the first of them. @param name of one of them */
+export function sharedBy<T>(sim: Simulation, name: string, make: (pool: string) => T): T {
+  const all = bySimulation.get(sim) ?? new Map<string, unknown>()
+  bySimulation.set(sim, all)
+  const pool = poolOf(name)
+  return getOrInsert(all, pool, () => make(pool)) as T
+}
+
+/**
+ * Declares what the copies of a part have seen together: their statistics, and the metrics as numbers, each worked out when it is read.
+ * @param statistics makes them for the copies of one name
+ */
+export function observations<T extends object, M>(
+  statistics: (sim: Simulation, pool: string) => T,
+  metrics: { readonly [K in keyof M]: (seen: T) => M[K] },
+): (sim: Simulation, name: string) => T & Readonly<M> {
+  const read = {}
+  for (const [metric, value] of Object.entries<(seen: T) => unknown>(metrics))
+    Object.defineProperty(read, metric, {
+      get(this: T) {
+        return value(this)
+      },
+    })
+  // As a prototype, for with getters of its own each would have a shape of its own, which is slow to read.
+  const make = (sim: Simulation, pool: string): T => Object.setPrototypeOf(statistics(sim, pool), read) as T
+  return (sim, name) => sharedBy(sim, name, (pool) => make(sim, pool) as T & Readonly<M>)
+}

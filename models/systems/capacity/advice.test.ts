@@ -1,0 +1,52 @@
+import { describe, expect, it } from 'vitest'
+import type { Model } from '../../definition.ts'
+import { system } from '../../parts/index.ts'
+import { simulate } from '../../simulate.ts'
+import { resolveParameters } from '../../contract/model/resolve.ts'
+import { randomSystem, withTooSmall } from '../../parts/testing/random-system.ts'
+import type { System } from '../../contract/model/description.ts'
+import { tellOverload } from './tell-overload.ts'
+
+type Settings = Readonly<Record<string, number>>
+
+const run = (model: Model, parameters: Settings) =>
+  simulate(model, { parameters, seed: 'advice', replication: 0, warmUp: 0, horizon: 30 })
+
+function toldBefore(model: Model, settings: Settings): string[] {
+  const { resolved } = resolveParameters(model, settings)
+  return model.overloads!(resolved).map((one) => tellOverload(one, resolved))
+}
+const toldAfter = (model: Model, settings: Settings): string[] =>
+  (run(model, settings).remarks ?? []).map(({ text }) => text)
+
+/** The settings that some texts name, such as `postgres.servers=2`: of `web.servers=4 or web.copies=8` the first. */
+function settingsIn(texts: readonly string[]): Settings {
+  const all = texts.flatMap((text) => [...text.matchAll(/(?<! or )\b([\w-]+\.\w+)=(\d+)/g)])
+  return Object.fromEntries(all.map(([, parameter, enough]) => [parameter, Number(enough)]))
+}
+
+/** The same requests at the highest load, which comes for ten seconds and is three times the usual one. */
+function withSurge(parts: System['parts']): Pick<System, 'parts' | 'faults'> {
+  const [part, clients] = Object.entries(parts)[0]!
+  const usual = { ...clients, rate: Number(clients['rate']) / 3 }
+  return { parts: { ...parts, [part]: usual }, faults: [{ kind: 'load', part, by: 3, at: '10s', for: '10s' }] }
+}
+
+const seeds = Array.from({ length: 30 }, (_, i) => `${i}`)
+const cases = seeds.flatMap((seed) => withTooSmall(randomSystem(seed), seed) ?? []).slice(0, 20)
+
+describe.each([
+  { when: 'before a run', told: toldBefore, loaded: (parts: System['parts']) => ({ parts }) },
+  { when: 'before a run in which the load triples for a while', told: toldBefore, loaded: withSurge },
+  { when: 'after a run', told: toldAfter, loaded: (parts: System['parts']) => ({ parts }) },
+])('what is told $when', ({ told, loaded }) => {
+  it.each(cases)('is enough for a system in which only $parameter is too small', ({ parts, taken }) => {
+    const model = system({ name: 'test/advice', title: 'Advice', ...loaded(parts) })
+    const once = settingsIn(told(model, {}))
+    const twice = { ...once, ...settingsIn(told(model, once)) }
+    const { resolved } = resolveParameters(model, twice)
+    expect([...taken].filter(([parameter, jobs]) => Number(resolved[parameter]) <= jobs)).toEqual([])
+    const [clients] = Object.keys(parts)
+    expect(run(model, twice).responses[`${clients}.success`]).toBeGreaterThan(0.99)
+  })
+})

@@ -1,0 +1,89 @@
+import { smallest } from '../../contract/values/extremes.ts'
+import { type FlowGraph, timesBehind } from './flow.ts'
+import type { Overload, Shown } from '../../contract/model/load.ts'
+import { mostOffered, overloads } from './overload.ts'
+import { copiesOf, isSizedByCopies, placesOfCopy } from '../parts/system-parts.ts'
+
+/** What a run of a system has shown, beside what was known before it. */
+export interface Findings extends Shown {
+  readonly graph: FlowGraph
+  /** By the traffic equations. */
+  readonly known: readonly Overload[]
+  /** See `bottlenecks`. */
+  readonly limiting: (part: string) => string[]
+}
+
+/** Utilisation from which a part counts as always full. */
+const always = 0.98
+/** Success rate from which clients count as getting their answers. */
+const seldomFails = 0.95
+
+/**
+ * Finds the bottlenecks of a part: the parts saturated by their own work, not those whose slots are held by jobs waiting
+ * for others. A job counts for the time that it would hold its slot without downstream queueing.
+ * @source Bottleneck law: Denning and Buzen, The operational analysis of queueing network models, ACM Computing Surveys 10(3), 1978
+ */
+export function bottlenecks(
+  graph: FlowGraph,
+  { p, responses }: Pick<Shown, 'p' | 'responses'>,
+  known: readonly Overload[] = overloads(graph, p),
+): Findings['limiting'] {
+  const behind = timesBehind(graph)
+  const overloaded = new Set(known.flatMap(({ part, isHidden }) => (isHidden ? [] : part)))
+  const isFull = (name: string): boolean =>
+    overloaded.has(name) ||
+    ((graph.get(name)!.flow.places ?? Infinity) < Infinity && (responses[`${name}.utilisation`] ?? 0) >= always)
+  const waitsFor = (name: string): string[] =>
+    graph.get(name)!.calls.flatMap(({ to }) => (graph.get(to)!.flow.patience === 0 ? [] : [to]))
+
+  /** The full parts furthest downstream, which are why their callers are full. */
+  const fullFrom = (name: string, seen = new Set<string>()): string[] => {
+    if (seen.has(name)) return []
+    seen.add(name)
+    const others = waitsFor(name).flatMap((to) => fullFrom(to, seen))
+    return overloaded.has(name) || (others.length === 0 && isFull(name)) ? [name, ...others] : others
+  }
+  const allFrom = (name: string, seen = new Set<string>()): Set<string> => {
+    if (!seen.has(name)) for (const to of waitsFor(name)) allFrom(to, seen.add(name))
+    return seen.add(name)
+  }
+  /** Its utilisation from its own work and from its calls without queueing. */
+  const ownLoad = (name: string): number => {
+    const places = graph.get(name)!.kind.places
+    const { work = 0, holds = true, places: present = Infinity } = graph.get(name)!.flow
+    if (places === undefined || present === Infinity) return 0
+    const all = (isSizedByCopies(graph.get(name)!) ? present : placesOfCopy(graph.get(name)!, p)) * copiesOf(name, p)
+    const rate = responses[`${name}.calls`] ?? responses[`${name}.done`] ?? 0
+    const own = responses[`${name}.working`] ?? (rate * work) / all
+    return own + (holds ? (rate * behind.get(name)!) / all : 0)
+  }
+  return (name) => {
+    const full = fullFrom(name)
+    // Full on average, or only for a part of the run: then the one that comes nearest to it by itself.
+    if (full.some((one) => one !== name || overloaded.has(one))) return full
+    return [[...allFrom(name)].reduce((most, one) => (ownLoad(one) > ownLoad(most) ? one : most), name)]
+  }
+}
+
+/**
+ * Whether clients without think time keep a part saturated, as they are meant to. Its queue is then bounded by their number, unless
+ * other clients overload it, or these leave jobs behind: in a message queue, or after a time-out.
+ */
+export function isSaturatedOnPurpose(part: string, { graph, p, known, responses }: Findings): boolean {
+  const upstream = new Set([graph.get(part)!])
+  // The set grows while it is gone through.
+  for (const { name } of upstream)
+    for (const node of graph.values()) if (node.to.some(({ to }) => to === name)) upstream.add(node)
+  const sources = [...upstream].filter(({ kind }) => kind.isCalled === false)
+  if (!sources.some(({ flow }) => flow.clients?.think === 0) || known.some((one) => one.part === part)) return false
+  const patience = smallest([...upstream].map(({ flow }) => flow.patience ?? Infinity))
+  const givesUp = patience < Infinity && sources.some(({ name }) => (responses[`${name}.success`] ?? 0) < seldomFails)
+  if (patience === 0 || givesUp) return false
+  return sources.every(({ flow }) => flow.clients !== undefined) || mostOffered(graph, p, part) > 0
+}
+
+/** `web is overloaded, because database is`. @param causes its bottlenecks */
+export function overloadedBy(part: string, causes: readonly string[]): string {
+  if (causes.includes(part)) return `${part} is overloaded`
+  return `${part} is overloaded, because ${causes.join(' and ')} ${causes.length === 1 ? 'is' : 'are'}`
+}

@@ -1,0 +1,165 @@
+import { largest, smallest } from '../../contract/values/extremes.ts'
+import { classMixes, flowOfClasses } from './class-flow.ts'
+import type { Choice, Flow, MeanTokens, Values } from '../../contract/model/load.ts'
+import { isPulled } from '../parts/pulled-queues.ts'
+import { copiesOf, ownValues, servicesOf, type SystemPart } from '../parts/system-parts.ts'
+import { tokensAsked } from './token-flow.ts'
+
+/** The calls that a part makes for each job that it forwards. */
+interface Route {
+  /** Mean number of calls to each part, and how many of these overlap; default 1. */
+  readonly to: readonly { readonly to: string; readonly calls: number; readonly atOnce?: number }[]
+  /** What the job waits for: all calls in sequence, or one of several parallel calls. */
+  readonly waitsFor: 'all' | Choice['waitsFor']
+}
+
+/** A part at one design point: how jobs flow through it, and where they go next. */
+export interface FlowNode extends SystemPart, Route {
+  readonly flow: Flow
+}
+
+/** The parts of a system at one design point, by name. */
+export type FlowGraph = ReadonlyMap<string, FlowNode>
+
+/** Nothing is known of what is behind a part that declares no flow, or that chooses among several without saying how. */
+export function flowGraph(parts: readonly SystemPart[], p: Values): FlowGraph {
+  const graph = graphOf(parts, p, new Map())
+  if ([...graph.values()].every(({ flow, given }) => (flow.sends ?? given.byClass) === undefined)) return graph
+  const asked = tokensAsked(nodesInOrder(graph), p)
+  return asked.size === 0 ? graph : graphOf(parts, p, asked)
+}
+
+export const nodesInOrder = (graph: FlowGraph): FlowNode[] => callersFirst(graph).map((name) => graph.get(name)!)
+
+function graphOf(parts: readonly SystemPart[], p: Values, asked: ReadonlyMap<string, MeanTokens>): FlowGraph {
+  const nodes = parts.map((part): FlowNode => {
+    // The copies that pull from a queue limit its throughput, in place of its consumers.
+    const values = ownValues(part, p)
+    if (isPulled(part, p)) values['consumers'] = Infinity
+    const flow = part.kind.flow?.(values, asked.get(part.name)) ?? { passes: 0 }
+    const choice = flow.chooses?.(servicesOf(part, p))
+    const hasChoice = part.kind.calls === 'choice' && (flow.chooses !== undefined || part.calls.length > 1)
+    return {
+      ...part,
+      ...(flow.sizedBy !== undefined && { kind: { ...part.kind, places: flow.sizedBy } }),
+      ...routeOf(part, flow, choice),
+      flow: hasChoice && choice === undefined ? { ...flow, passes: 0 } : flow,
+    }
+  })
+  const graph = new Map(nodes.map((node) => [node.name, node]))
+  if (parts.every(({ given }) => given.byClass === undefined)) return graph
+  const mixes = classMixes(nodesInOrder(graph), p)
+  return withFlows(graph, (node) => flowOfClasses(node, mixes.get(node.name), p, asked.get(node.name)))
+}
+
+/** The same graph with other flows. */
+export function withFlows(graph: FlowGraph, flowOf: (node: FlowNode) => Flow): FlowGraph {
+  return new Map([...graph].map(([name, node]) => [name, { ...node, flow: flowOf(node) }]))
+}
+
+function routeOf({ calls, given }: SystemPart, { sends }: Flow, choice: Choice | undefined): Route {
+  if (choice === undefined) {
+    const to = calls.map(({ to: called, times = 1, share = 1 }, place) => {
+      const sent = sends?.(place).calls ?? 1
+      return { to: called, calls: times * share * sent, ...(sent > 1 && { atOnce: sent }) }
+    })
+    return { to, waitsFor: given.together === true ? 'slowest' : 'all' }
+  }
+  const all = choice.calls.reduce((sum, each) => sum + each, 0)
+  const to = calls.map((call, i) => ({ to: call.to, calls: calls.length === 1 ? all : choice.calls[i]! }))
+  return { to, waitsFor: choice.waitsFor }
+}
+
+/** The parts in topological order, callers first; those in or behind a cycle are left out. */
+export function callersFirst(graph: FlowGraph): string[] {
+  const callers = new Map<string, number>()
+  for (const { to: called } of graph.values()) for (const { to } of called) callers.set(to, (callers.get(to) ?? 0) + 1)
+  const order = [...graph.keys()].filter((name) => !callers.has(name))
+  // The list grows while it is gone through.
+  for (const name of order)
+    for (const { to } of graph.get(name)!.to) {
+      const left = callers.get(to)! - 1
+      callers.set(to, left)
+      if (left === 0) order.push(to)
+    }
+  return order
+}
+
+/** Whether the response time of a part without queueing is known, which needs the calls of all parts that it waits for. */
+export function isTimeKnown(part: string, graph: FlowGraph, seen = new Set<string>()): boolean {
+  if (seen.has(part)) return true
+  seen.add(part)
+  return graph.get(part)!.to.every(({ to }) => {
+    const { passes = 1, patience = Infinity } = graph.get(to)!.flow
+    if (patience === 0 || graph.get(to)!.to.length === 0) return true
+    return passes > 0 && isTimeKnown(to, graph, seen)
+  })
+}
+
+/**
+ * Lower bound on the mean time that each part waits for its calls, s. Computed from the leaves up; cycles are iterated
+ * once per part in them.
+ * @param waitFor the wait for a slot in a part, given the time that the part waits for its own calls, s; default 0
+ */
+export function timesBehind(
+  graph: FlowGraph,
+  waitFor: (part: string, behind: number) => number = () => 0,
+): ReadonlyMap<string, number> {
+  const inOrder = new Set([...callersFirst(graph)].reverse())
+  const inCircles = [...graph.keys()].filter((name) => !inOrder.has(name)).reverse()
+  const behind = new Map([...graph.keys()].map((name) => [name, 0]))
+  const settle = (name: string): boolean => {
+    const { to, waitsFor } = graph.get(name)!
+    const times = to.map(({ to: called, calls, atOnce = 1 }) => {
+      const { work = 0, passes = 1, patience = Infinity } = graph.get(called)!.flow
+      const after = behind.get(called)!
+      const time = Math.min(patience, waitFor(called, after) + work + passes * after)
+      if (waitsFor === 'fastest') return time
+      return (waitsFor === 'slowest' ? Math.min(1, calls) : calls / atOnce) * time
+    })
+    const time = waited(times, waitsFor)
+    const isNew = time !== behind.get(name)
+    behind.set(name, time)
+    return isNew
+  }
+  for (let round = 0; round <= inCircles.length && inCircles.filter(settle).length > 0;) round++
+  for (const name of inOrder) settle(name)
+  return behind
+}
+
+function waited(times: readonly number[], waitsFor: Route['waitsFor']): number {
+  if (times.length === 0) return 0
+  if (waitsFor === 'slowest') return largest(times)
+  return waitsFor === 'fastest' ? smallest(times) : times.reduce((sum, each) => sum + each, 0)
+}
+
+/** Whether more copies of a part would leave less to do for each: not where every job goes to all of them, as in a search over shards. */
+export function sharesJobs(graph: FlowGraph, p: Values, part: string): boolean {
+  if (p[`${part}.copies`] === undefined) return true
+  const callers = [...graph.values()].filter(({ to: called }) => called.some(({ to }) => to === part))
+  const callsWith = (copies: number): number =>
+    callers
+      .flatMap((node) => {
+        const services = node.calls.length === 1 ? copies : node.calls.length
+        return routeOf(node, node.flow, node.flow.chooses?.(services)).to
+      })
+      .reduce((sum, { to, calls }) => (to === part ? sum + calls : sum), 0)
+  return callsWith(2 * copiesOf(part, p)) < 2 * callsWith(copiesOf(part, p))
+}
+
+/**
+ * The slack of each part: how much queueing delay its callers tolerate before they time out, s; Infinity without a time-out, or if
+ * the service time alone exceeds it.
+ */
+export function sparesOf(graph: FlowGraph): ReadonlyMap<string, number> {
+  const behind = timesBehind(graph)
+  const spares = new Map<string, number>()
+  for (const part of callersFirst(graph)) {
+    const { patience = Infinity } = graph.get(part)!.flow
+    const own = patience - behind.get(part)!
+    // Nobody waits for what is behind a part that answers at once.
+    const spare = patience === 0 ? Infinity : Math.min(spares.get(part) ?? Infinity, own > 0 ? own : Infinity)
+    for (const { to } of graph.get(part)!.to) spares.set(to, Math.min(spares.get(to) ?? Infinity, spare))
+  }
+  return spares
+}

@@ -1,0 +1,182 @@
+import { withoutEffect } from '../../contract/parameters/dependencies.ts'
+import { meanTime } from '../../contract/values/durations.ts'
+import { largest } from '../../contract/values/extremes.ts'
+import { relaxationTime, relaxationWithin } from '../../contract/run-length/open-queue.ts'
+import type { PlainValue } from '../../contract/parameters/parameter.ts'
+import { fading, failures, goneAfter, queueing, type SlowTime } from '../../contract/run-length/slow-times.ts'
+import { classMixes } from './class-flow.ts'
+import { activeFaults } from '../parts/faults-of-system.ts'
+import { type FlowGraph, type FlowNode, flowGraph, nodesInOrder, sparesOf, timesBehind, withFlows } from './flow.ts'
+import type { Flow, Values } from '../../contract/model/load.ts'
+import { copiesOf, ownValues, type SystemPart, valuesByClass } from '../parts/system-parts.ts'
+import { type Demand, reaches, traffic } from './traffic.ts'
+
+/**
+ * A lower bound on the flow: a part that rejects has no unbounded queue, the parts behind it may get nothing, and closed-loop
+ * clients may send almost nothing.
+ */
+const atLeast = ({ flow: { clients: _, ...flow } }: FlowNode): Flow =>
+  flow.isLimited ? { ...flow, places: Infinity, passes: 0 } : flow
+
+/**
+ * The slow time scales of a system: the queues of its parts where their load is known, those that parts declare, and parts that
+ * fail and are repaired. Holding times are assumed to be exponential.
+ */
+export function slowTimes(parts: readonly SystemPart[], p: Values): SlowTime[] {
+  const demands = traffic(withFlows(flowGraph(parts, p), atLeast), p)
+  const queues = demands().flatMap(({ part, rate, capacity, held, copies, places }) => {
+    if (rate === 0 || capacity === Infinity || reaches(rate, capacity)) return []
+    const service = { mean: held, variance: held * held }
+    return queueing(`the queue of ${part}`, { rate: rate / copies, service, servers: places, copies })
+  })
+  const ofParts = parts.flatMap((part) => part.kind.slow?.(ownValues(part, p)) ?? [])
+  const { faults, intensity } = activeFaults(p)
+  const ofChurn = faults.flatMap((fault) => {
+    if (fault.kind !== 'churn') return []
+    const of = fault.parts.reduce((sum, part) => sum + copiesOf(part, p), 0)
+    const times = { up: meanTime(fault.up) / intensity, down: meanTime(fault.down), of }
+    return failures(`failures of ${fault.parts.join(', ')}`, times)
+  })
+  return [...queues, ...ofParts, ...ofChurn]
+}
+
+/**
+ * The times that jobs take, whatever is known of the load: service times, rounds of closed-loop clients, sessions, time-outs that lost
+ * messages run into, bounded queues, bursts, and the time between two arrivals.
+ */
+export function jobTimes(graph: FlowGraph, p: Values): SlowTime[] {
+  const behind = timesBehind(graph)
+  const spares = sparesOf(graph)
+  const losesMessages = [...graph.keys()].some((name) => Number(p[`${name}.loss`]) > 0)
+  const ofParts = [...graph.values()].flatMap((node) => {
+    const { name, flow } = node
+    const { work = 0, patience = Infinity, clients, session, pattern } = flow
+    const times = [{ ...fading(`the service time of ${name}`, work), measure: (10 * work) / copiesOf(name, p) }]
+    for (const time of timesOfClasses(node, graph, p)) times.push(time)
+    if (pattern?.isDrawn === true && !pattern.isPoisson) {
+      const [calm] = pattern.rates.changes[1]!
+      times.push(failures(`the bursts of ${name}`, { up: calm, down: pattern.rates.period - calm }))
+    }
+    const response = behind.get(name)!
+    if (clients !== undefined) {
+      // Where all clients start at once, that first burst is what a run is about.
+      const think = p[`${name}.starts`] === 'calling' ? 0 : clients.think
+      const round = Math.max(think + response, clients.number * bottleneckDemand(graph, p, name))
+      // Each round has a request of every client, so a few rounds are enough for many clients.
+      const measure = round * Math.max(4, 20 / Math.max(1, clients.number))
+      times.push({ what: `the cycle time of ${name}`, lasts: round, settle: 2 * round, measure })
+    }
+    if (session !== undefined)
+      times.push(fading(`the sessions of ${name}`, (session.requests - 1) * (session.think + response)))
+    if (losesMessages) times.push(goneAfter(`the time-out of ${name}`, patience))
+    return times
+  })
+  const ofQueues = traffic(graph, p)().flatMap((demand) => boundedQueue(demand, graph, spares.get(demand.part)))
+  return [
+    ...ofParts,
+    ...ofQueues,
+    ...recurringFaults(p),
+    fading('the time between arrivals', 0, 1 / startRate(graph, p)),
+  ]
+}
+
+/** A class with this share of the work of a part shapes its waits, however few its jobs are. */
+const notableWork = 0.05
+
+/** The service time of each class at a part. The mean work hides a rare class of long jobs, of which a run has to see many. */
+function timesOfClasses(node: FlowNode, graph: FlowGraph, p: Values): SlowTime[] {
+  if (node.given.byClass === undefined) return []
+  const mixes = classMixes(nodesInOrder(graph), p)
+  const total = (name: string): number => [...(mixes.get(name)?.values() ?? [])].reduce((sum, rate) => sum + rate, 0)
+  // The rates of a mix are relative to those of the clients.
+  const started = [...graph.values()].reduce(
+    (sum, { name, kind }) => sum + (kind.isCalled === false ? total(name) : 0),
+    0,
+  )
+  return Object.entries(valuesByClass(node, p)).map(([one, values]) => {
+    const work = node.kind.flow?.({ ...ownValues(node, p), ...values }).work ?? 0
+    const rate = mixes.get(node.name)?.get(one) ?? 0
+    const isNotable = rate * work > notableWork * total(node.name) * (node.flow.work ?? 0)
+    const every = isNotable ? started / (rate * startRate(graph, p)) : 0
+    return { ...fading(`the service time of ${node.name}`, work, every), settle: work }
+  })
+}
+
+/** Faults that come again and again. A run has to see many of those that come at random, and two that come by the clock. */
+function recurringFaults(p: Values): SlowTime[] {
+  const { faults, intensity } = activeFaults(p)
+  return faults.flatMap((fault) => {
+    if (fault.kind === 'churn' || fault.every === undefined) return []
+    const what = `the faults of ${fault.parts.join(', ')}`
+    const every = meanTime(fault.every) / intensity
+    if (typeof fault.every === 'number') return { what, lasts: every, settle: 0, measure: 2 * every }
+    return failures(what, { up: every, down: meanTime(fault.for ?? 0) })
+  })
+}
+
+/** The longest time that one job of each copy of some clients takes from a part as a whole, s. */
+function bottleneckDemand(graph: FlowGraph, p: Values, clients: string): number {
+  const alone = withFlows(graph, (node) => ({ ...atLeast(node), begins: Number(node.name === clients) }))
+  return largest(traffic(alone, p)().map(({ wanted, capacity }) => (wanted > 0 ? wanted / capacity : 0)))
+}
+
+/**
+ * The time scale of a queue of open-loop jobs that its room or a time-out bounds: it fills up if it is overloaded, and otherwise settles
+ * no slower than an unbounded one.
+ * @param spare the longest wait that callers tolerate, s
+ */
+function boundedQueue(demand: Demand, graph: FlowGraph, spare = Infinity): SlowTime[] {
+  const { part, rate, capacity, closed, held, copies, places } = demand
+  const { room = Infinity, queueLimit = Infinity, waits = Infinity } = graph.get(part)!.flow
+  const [arrivals, services] = [rate / copies, capacity / copies]
+  const longest = Math.min(room - places, queueLimit, services * Math.min(waits, spare))
+  if (closed > 0 || !(rate > 0 && capacity < Infinity && longest < Infinity)) return []
+  const open = relaxationTime([{ rate: arrivals, service: { mean: held, variance: held * held }, servers: places }])
+  const relaxation = Math.min(open ?? Infinity, relaxationWithin(longest + 1, arrivals, services))
+  const toFill = arrivals > services ? Math.min(longest / (arrivals - services), (longest * longest) / services) : 0
+  return [
+    fading(`the queue of ${part}`, relaxation, (2 * relaxation) / copies),
+    goneAfter(`the queue of ${part}`, toFill),
+  ]
+}
+
+/** Jobs that start per second, those of closed-loop clients without queueing; Infinity if some clients do not say. */
+function startRate(graph: FlowGraph, p: Values): number {
+  const behind = timesBehind(graph)
+  return [...graph.values()].reduce((sum, { name, kind, calls, flow: { begins, clients } }) => {
+    if (kind.isCalled !== false || calls.length === 0) return sum
+    const rate = clients === undefined ? (begins ?? Infinity) : clients.number / (clients.think + behind.get(name)!)
+    return sum + rate * copiesOf(name, p)
+  }, 0)
+}
+
+/** The same rate; undefined if the system follows a script: a fault that comes and goes once, or a load that does not repeat. */
+export function steadyRate(graph: FlowGraph, p: Values): number | undefined {
+  const hasEpisode = activeFaults(p).faults.some(
+    (fault) => fault.for !== undefined && (fault.kind === 'churn' || fault.every === undefined),
+  )
+  const hasStages = [...graph.values()].some(({ flow: { pattern, clients } }) => {
+    const load = clients?.numbers ?? pattern?.rates
+    return load !== undefined && load.changes.length > 1 && load.period === Infinity
+  })
+  return hasEpisode || hasStages ? undefined : startRate(graph, p)
+}
+
+/**
+ * The parameters that set no time scale of a system: those without effect, such as the `keepAlive` of a pool that never grows, and the
+ * rates of parts other than clients, which are limits.
+ * @param values canonical, of all parameters
+ */
+export function timelessParameters(
+  parts: readonly SystemPart[],
+  values: Readonly<Record<string, PlainValue>>,
+): string[] {
+  return parts.flatMap((part) => {
+    const { name, kind } = part
+    const own = ownValues(part, values)
+    const ofClasses = Object.values(valuesByClass(part, values)).map((one) => withoutEffect(kind, { ...own, ...one }))
+    const idle = withoutEffect(kind, own).filter((key) => ofClasses.every((keys) => keys.includes(key)))
+    const limits = Object.keys(own).filter((key) => kind.isCalled !== false && kind.parameters[key]?.unit === '1/s')
+    return [...idle, ...limits].map((key) => `${name}.${key}`)
+  })
+}

@@ -1,0 +1,53 @@
+import { roundedQuantity } from '../../contract/values/quantity.ts'
+import type { EnoughOf } from './enough-seen.ts'
+import type { Overload, Values } from '../../contract/model/load.ts'
+
+/**
+ * Describes an overloaded part and the size that would be enough, in the same words for every command.
+ * @param p of the design point
+ * @param where the design points concerned and the one that is described, if there are several
+ */
+export function tellOverload(
+  overload: Overload,
+  p: Values,
+  where: { readonly points: string; readonly worst: string } = { points: '', worst: '' },
+): string {
+  const { part, comes, does, places, down, isHidden, isClosed } = overload
+  const state = isClosed ? 'saturated' : 'overloaded'
+  const is = isHidden ? `would be the next to be ${state}` : `is ${state}`
+  const arrive = isClosed ? 'would arrive without queueing' : 'arrive'
+  const has = [places, ...(overload.tightest === undefined ? [] : [overload.tightest.parameter])]
+    .map((name) => `${name.startsWith(`${part}.`) ? name.slice(part.length + 1) : name}: ${String(p[name] ?? 1)}`)
+    .join(', ')
+  const others =
+    down === undefined
+      ? ''
+      : ` with ${down} of ${String(p[`${part}.copies`])} copies down, a load of ${Math.round((100 * comes) / does)} % on the others`
+  return `${part} ${is}${timeOf(overload)}${where.points}: ${roundedQuantity(comes, '1/s')} ${arrive}${where.worst}, and it handles ${roundedQuantity(does, '1/s')} (${has})${others}. ${tellEnough([overload], p)}`
+}
+
+/** Settings that give some parts enough capacity, as they would be typed. */
+export function tellEnough(parts: readonly EnoughOf[], p: Values): string {
+  const settings = parts.map(({ places, enough, room, others, tightest, down = 0, isForAll = false }) => {
+    const part = places.slice(0, places.lastIndexOf('.'))
+    const copies = `${part}.copies`
+    const further = Object.entries({ ...others, ...(room !== undefined && { room }) })
+    const also = further.map(([name, value]) => `${part}.${name}=${value}`).join(' and ')
+    const wider = `${places}=${enough}${also === '' ? '' : ` with ${also}`}`
+    if (tightest !== undefined) {
+      const more = p[copies] === undefined ? `${wider} behind a balancer` : wider
+      return tightest.enough === undefined ? more : `${tightest.parameter}=${tightest.enough} or ${more}`
+    }
+    if (isForAll || places === copies || p[copies] === undefined) return wider
+    return `${wider} or ${copies}=${down + Math.ceil(((Number(p[copies]) - down) * enough) / Number(p[places]))}`
+  })
+  return `${settings.join(', and ')} would be enough.`
+}
+
+function timeOf({ from, until, lasts }: Pick<Overload, 'from' | 'until' | 'lasts'>): string {
+  const begins = from === undefined ? '' : ` from ${roundedQuantity(from, 's')}${until === undefined ? ' on' : ''}`
+  const ends = until === undefined ? '' : `${from === undefined ? ' until' : ' to'} ${roundedQuantity(until, 's')}`
+  return lasts === undefined
+    ? `${begins}${ends}`
+    : `${begins}${ends} during peaks, which last ${roundedQuantity(lasts, 's')} on average`
+}

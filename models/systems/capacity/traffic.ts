@@ -1,0 +1,103 @@
+import { callersFirst, type FlowGraph, type FlowNode, isTimeKnown, timesBehind, withFlows } from './flow.ts'
+import type { Values } from '../../contract/model/load.ts'
+import { copiesOf } from '../parts/system-parts.ts'
+
+/** Arrival rates at all copies of a part, 1/s. */
+interface ArrivalRates {
+  readonly rate: number
+  /** The rate if no upstream part were a bottleneck. */
+  readonly wanted: number
+  /** The part of `wanted` from closed-loop clients, at their rate without queueing. */
+  readonly closed: number
+  /** `closed`, weighted by the fraction of time that each client waits for responses. */
+  readonly awaited: number
+}
+
+const none: ArrivalRates = { rate: 0, wanted: 0, closed: 0, awaited: 0 }
+
+/** The load and the capacity of a part. */
+export interface Demand extends ArrivalRates {
+  readonly part: string
+  /** Highest throughput of all copies, 1/s; Infinity if unknown. */
+  readonly capacity: number
+  /** Mean time that a job holds a slot, s. */
+  readonly held: number
+  /** As many as there are, or can be where another part adds them. */
+  readonly copies: number
+  /** Of each copy. */
+  readonly places: number
+}
+
+/** Whether a rate is as high as a capacity, rounding errors apart: a queue at a load of 1 has no steady state. */
+export const reaches = (rate: number, capacity: number): boolean => rate * (1 + 1e-9) > capacity
+
+/** A job whose mean time is a third of the time-out rarely times out: 5 % of exponential times are longer. */
+const seldomGivenUp = 3
+
+/**
+ * The load of each part by the traffic equations, which follow each job along its calls. Cache hits, rejections by a
+ * limiter and cycles of calls are not known in advance, so nothing is said of the parts behind them. Closed-loop clients
+ * are taken at their highest rate, that without queueing.
+ * @returns a function of `paceOf`, the arrival rate of a client part relative to its mean, and of the time, s, for clients whose number changes
+ * @source Traffic equations: Kleinrock, Queueing Systems vol. 1 (1975), section 4.8
+ * @source Asymptotic bounds: Denning and Buzen, The operational analysis of queueing network models, ACM Computing Surveys 10(3), 1978
+ */
+export function traffic(graph: FlowGraph, p: Values): (paceOf?: (part: string) => number, time?: number) => Demand[] {
+  const nodes = callersFirst(graph).map((part) => graph.get(part)!)
+  const timeBehind = timesBehind(graph)
+  return (paceOf = () => 1, time) => {
+    const arrivals = new Map<string, ArrivalRates>()
+    return nodes.map((node) => {
+      const { name: part, given, scaling } = node
+      const { places = Infinity, work = 0, holds = true, passes = 1, isLimited, patience = Infinity } = node.flow
+      const present = copiesOf(part, p)
+      const copies = scaling === undefined ? present : Number(p[scaling.most])
+      const behind = timeBehind.get(part)!
+      const rates = sum(arrivals.get(part), beginning(node, graph, behind, paceOf(part), time), present)
+      const givesUp = isLimited === true && behind * seldomGivenUp > patience
+      const held = work + (holds ? behind : 0)
+      const capacity = held === 0 || given.only !== undefined ? Infinity : (copies * places) / held
+      for (const { to, calls } of node.to) {
+        const each = givesUp ? 0 : passes * calls
+        arrivals.set(to, sum(arrivals.get(to), { ...rates, rate: Math.min(rates.rate, capacity) }, each))
+      }
+      return { part, ...rates, capacity, held, copies, places }
+    })
+  }
+}
+
+/** Jobs that start at one copy of a part. @param behind their response time without queueing, s */
+function beginning(
+  { name, flow }: FlowNode,
+  graph: FlowGraph,
+  behind: number,
+  pace: number,
+  time?: number,
+): ArrivalRates {
+  const { begins = 0, clients } = flow
+  // Clients without think time are meant to saturate a system, so they overload nothing.
+  if (clients === undefined || clients.think === 0 || !isTimeKnown(name, graph)) {
+    const rate = begins === 0 ? 0 : begins * pace
+    return { ...none, rate, wanted: rate }
+  }
+  const [more, faster] = clients.multiply === true ? [pace, 1] : [1, pace]
+  const round = clients.think / faster + behind
+  const rate = (more * (time === undefined ? clients.number : (clients.numbers?.at(time) ?? clients.number))) / round
+  return { rate, wanted: rate, closed: rate, awaited: (rate * behind) / round }
+}
+
+const sum = (before: ArrivalRates = none, more: ArrivalRates, times: number): ArrivalRates => ({
+  rate: before.rate + more.rate * times,
+  wanted: before.wanted + more.wanted * times,
+  closed: before.closed + more.closed * times,
+  awaited: before.awaited + more.awaited * times,
+})
+
+/** The flows with some parts slowed down. Parts that reject or time out then shield their callers from the slowdown. */
+export function slowed(graph: FlowGraph, slowness: ReadonlyMap<string, number>): FlowGraph {
+  if (slowness.size === 0) return graph
+  return withFlows(graph, ({ name, flow }) => {
+    const work = (flow.work ?? 0) * (slowness.get(name) ?? 1)
+    return { ...flow, work, ...(flow.isLimited && { passes: 0 }) }
+  })
+}

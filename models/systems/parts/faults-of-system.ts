@@ -1,0 +1,80 @@
+import type { Simulation } from '../../../engine/index.ts'
+import { faultsIn } from '../../contract/faults/parameter.ts'
+import { type FaultList, ofAnyCalled, ofParts, type PartFault } from '../../contract/faults/part-faults.ts'
+import type { Metric } from '../../contract/metrics/metric.ts'
+import type { Parameter } from '../../contract/parameters/parameter.ts'
+import { amount } from '../../contract/parameters/quantities.ts'
+import type { Remark } from '../../contract/metrics/remarks.ts'
+import { onRunEnd } from '../../contract/metrics/run-end.ts'
+import type { Copies } from '../calls/copies.ts'
+import { Faults, type Faulty } from './faults.ts'
+import type { Values } from '../../contract/model/load.ts'
+import type { SystemPart } from './system-parts.ts'
+
+/**
+ * The faults of a system as a parameter. Its `parse` reads and checks a list from a study file, or text on one line.
+ * @param given what happens unless something else is asked for
+ */
+export function faultsOf(parts: readonly SystemPart[], list: FaultList = 'none'): Parameter<readonly PartFault[]> {
+  const sufferers = parts.map(({ name, given: { copies }, kind: { isCalled = true, suffers = [] } }) => {
+    return [name, { kinds: [...(isCalled ? ofAnyCalled : []), ...suffers], hasCopies: copies !== undefined }] as const
+  })
+  return faultsIn(ofParts(new Map(sufferers)), {
+    default: typeof list === 'string' ? list : JSON.stringify(list),
+    doc: 'Faults to inject into the parts (crashes, slowdowns, load spikes and so on), and when.',
+  })
+}
+
+const intensity = amount(
+  1,
+  '1',
+  'Fault intensity: multiplies the duration of scheduled faults and the frequency of recurring ones; 0: no faults.',
+)
+
+const recovery: Metric = {
+  unit: 's',
+  doc: 'Time that this component needs to clear its backlog after the last injected fault ends: until it has no more requests in progress than before the first fault. If it never does, the time until the run ends.',
+}
+
+/** The faults that happen at a design point: none at intensity 0. */
+export function activeFaults(p: Values): { readonly faults: readonly PartFault[]; readonly intensity: number } {
+  const intensity = Number(p['intensity'] ?? 1)
+  return { faults: intensity === 0 ? [] : ((p['faults'] ?? []) as readonly PartFault[]), intensity }
+}
+
+/** What faults add to the model of a system. @param list those of its description */
+export function addedByFaults(parts: readonly SystemPart[], list: FaultList) {
+  // Controllers have no jobs.
+  const measured = parts.flatMap(({ name, kind }) => (kind.isCalled !== false || kind.calls !== 'nobody' ? name : []))
+  return {
+    parameters: { faults: faultsOf(parts, list), intensity },
+    metrics: Object.fromEntries(measured.map((name) => [`${name}.recovery`, recovery])),
+    check: (p: Values) => missingCopy(p['faults'] as readonly PartFault[], parts, p),
+    /** Injects them into a run. @returns a function that reads the metrics */
+    begin(sim: Simulation, made: readonly (Faulty | Copies)[], p: Values): () => Record<string, number | undefined> {
+      const happening = new Faults(sim, made)
+      happening.install(p['faults'] as readonly PartFault[], { intensity: p['intensity'] as number })
+      const remarks = (): Remark[] =>
+        measured.flatMap((name) => (happening.isRecovering(name) ? unrecovered(name, happening.recovery(name)!) : []))
+      onRunEnd(sim, { remarks })
+      return () => Object.fromEntries(measured.map((name) => [`${name}.recovery`, happening.recovery(name)]))
+    },
+  }
+}
+
+/** @param since the time from the end of the last fault to that of the run, s */
+function unrecovered(part: string, since: number): Remark {
+  const text = `${part} has not recovered by the end of the run: its recovery takes more than ${Number(since.toPrecision(3))} s, if it happens at all.`
+  return { kind: 'unrecovered', subject: `${part}.recovery`, text }
+}
+
+/** What is wrong with faults of copies by number, once it is known how many there are. */
+function missingCopy(faults: readonly PartFault[], parts: readonly SystemPart[], p: Values): string | undefined {
+  for (const name of faults.flatMap((fault) => fault.parts)) {
+    const [, pool = '', copy] = /^(.*)\.(\d+)$/.exec(name) ?? []
+    const copies = p[`${pool}.copies`] as number
+    const mayGrow = parts.some(({ given }) => given['scales'] === pool)
+    if (Number(copy) > copies && !mayGrow) return `A fault names ${name}, but ${pool}.copies = ${copies}.`
+  }
+  return undefined
+}

@@ -1,0 +1,217 @@
+import {
+  type Duration,
+  type FaultEffect,
+  openWindows,
+  type RandomStream,
+  type Simulation,
+  streamLabels,
+} from '../../../engine/index.ts'
+import {
+  type FaultList,
+  ofAnyCalled,
+  ofParts,
+  type PartFault,
+  type Sufferer,
+} from '../../contract/faults/part-faults.ts'
+import { readFaults } from '../../contract/faults/read-faults.ts'
+import { getOrInsert } from '../../contract/values/maps.ts'
+import { spectatorOf } from './spectator.ts'
+import { caught, placeText, ValueProblem } from '../../contract/values/value-problem.ts'
+import { Copies } from '../calls/copies.ts'
+import { type Called, FaultGate } from '../calls/fault-gate.ts'
+import { type Measured, Recovery } from '../calls/recovery.ts'
+import { poolOf } from '../calls/seen.ts'
+
+/** What a part may have for faults to change. */
+interface Changed {
+  /** Multiplies the service times that start from now on. */
+  slowness: number
+  /** Multiplies the request rate of clients. */
+  pace: number
+  /** Share of the messages that get through. */
+  passes: number
+}
+
+export type Faulty = (Measured | Called) & Partial<Changed>
+
+/**
+ * Injects faults into parts, and measures their recovery.
+ * @example
+ * const faults = new Faults(sim, [clients, web])
+ * faults.install([{ kind: 'slow', part: 'web.3', by: 10, at: '1min', for: '20s' }])
+ */
+export class Faults {
+  private readonly sim: Simulation
+  private readonly parts: readonly (Faulty | Copies)[]
+  private readonly recoveries: Recovery
+  private readonly gates = new Map<Faulty, FaultGate>()
+  private readonly factors = new Map<Faulty, number[]>()
+
+  /** @param parts those that faults may name, and those whose recovery is of interest */
+  constructor(sim: Simulation, parts: readonly (Faulty | Copies)[]) {
+    this.sim = sim
+    this.parts = parts
+    this.recoveries = new Recovery(sim, parts)
+  }
+
+  /**
+   * Schedules faults.
+   * @param faults a list, or the same as text on one line
+   * @param options.intensity multiplies the frequency of recurring faults and the duration of scheduled ones; 0: no faults
+   * @throws RangeError that says which fault is invalid, and why
+   */
+  install(faults: FaultList, { intensity = 1 }: { readonly intensity?: number } = {}): void {
+    if (!(intensity >= 0 && intensity < Infinity))
+      throw new RangeError(`Faults of intensity ${intensity}: expected a finite number >= 0.`)
+    const list = caught(ValueProblem, () => readFaults(faults, ofParts(sufferers(this.parts))))
+    if (list instanceof ValueProblem)
+      throw new RangeError(`faults${placeText(list.at)} is ${list.message}.`, { cause: list })
+    const labels = streamLabels(list)
+    if (intensity > 0) for (const [i, fault] of list.entries()) this.begin(fault, `faults.${labels[i]!}`, intensity)
+  }
+
+  /**
+   * Time from the end of the last fault until a part held no more jobs than before the first, s; until now if it still does.
+   * @returns undefined while a fault lasts, and if there has been none
+   */
+  recovery(part: string): number | undefined {
+    return this.recoveries.of(part)
+  }
+
+  /** Whether the faults have ended and a part has not recovered yet, so that its `recovery` is only a lower bound. */
+  isRecovering(part: string): boolean {
+    return this.recoveries.isPending(part)
+  }
+
+  private begin(fault: PartFault, label: string, intensity: number): void {
+    const { sim } = this
+    const { at = sim.now } = fault
+    if (at < sim.now) throw new RangeError(`A fault (${fault.kind}) at ${at} s: expected a time >= ${sim.now} s.`)
+    const draws = sim.stream(`${label}.calls`)
+    const strike = (part: Faulty): (() => void) => {
+      const undo = this.strike(part, fault, draws)
+      const tellEnd = spectatorOf(sim)?.fault?.(part.name, fault)
+      return () => {
+        undo()
+        tellEnd?.()
+      }
+    }
+    if (fault.kind === 'churn') {
+      const { up: every, down } = fault
+      const until = at + (fault.for ?? Infinity)
+      this.forEach(fault, (part) => {
+        const effect = effectOf(this.recoveries, strike)
+        effect.join(part)
+        const stream = sim.stream(`${label}.${part.name}`)
+        openWindows(sim, effect, { every, for: down }, { at: Math.max(at, sim.now), until, intensity, stream })
+      })
+    } else {
+      const { pick } = fault
+      const choose = pick === undefined ? undefined : { pick, stream: sim.stream(`${label}.pick`) }
+      const effect = effectOf(this.recoveries, strike, choose)
+      this.forEach(fault, (part) => effect.join(part))
+      openWindows(sim, effect, fault, { at, intensity, stream: sim.stream(label) })
+    }
+  }
+
+  /** Calls back for each part that a fault names, those copies included that join later. */
+  private forEach({ kind, parts: names }: PartFault, tell: (part: Faulty) => void): void {
+    const prepared = (part: Faulty): void => {
+      if (kind === 'crash' || kind === 'churn' || kind === 'partition') this.gate(part).expect(kind !== 'partition')
+      // An observer has to stand before the gate to see the calls that end there, so the gate must exist first.
+      else if ((kind === 'fail' || kind === 'delay') && spectatorOf(this.sim)?.fault !== undefined) this.gate(part)
+      tell(part)
+    }
+    for (const name of names) {
+      const part = this.parts.find((one) => one.name === poolOf(name))!
+      if (!(part instanceof Copies)) prepared(part)
+      else part.forEach((copy) => (name === part.name || name === copy.name) && prepared(copy))
+    }
+  }
+
+  /** @returns a function that undoes it */
+  private strike(part: Faulty, fault: PartFault, draws: RandomStream): () => void {
+    switch (fault.kind) {
+      case 'slow':
+        return this.multiply(part, 'slowness', fault.by)
+      case 'load':
+        return this.multiply(part, 'pace', fault.by)
+      case 'loss':
+        return this.multiply(part, 'passes', 1 - fault.probability)
+      case 'crash':
+      case 'churn':
+        return this.gate(part).crash(fault.silent ?? false)
+      case 'partition':
+        return this.gate(part).cut()
+      case 'delay':
+        return this.gate(part).delay(() => draw(fault.by, draws))
+      case 'fail': {
+        const { share = 1, after = 0 } = fault
+        return this.gate(part).fail(() => (share >= 1 || draws.uniform01() < share ? draw(after, draws) : undefined))
+      }
+    }
+  }
+
+  private gate(part: Faulty): FaultGate {
+    return getOrInsert(this.gates, part, () => new FaultGate(this.sim, part as Called))
+  }
+
+  /** Several factors at a time are multiplied; without any the number is what it was. */
+  private multiply(part: Faulty, field: keyof Changed, by: number): () => void {
+    const present = getOrInsert(this.factors, part, () => [part[field]!])
+    const apply = (): void => void (part[field] = present.reduce((product, factor) => product * factor))
+    present.push(by)
+    apply()
+    return () => {
+      present.splice(present.lastIndexOf(by), 1)
+      apply()
+    }
+  }
+}
+
+/** What parts suffer while a fault lasts. */
+function effectOf(
+  recoveries: Recovery,
+  strike: (part: Faulty) => () => void,
+  choose?: { readonly pick: number; readonly stream: RandomStream },
+): FaultEffect & { join(part: Faulty): void } {
+  const parts: Faulty[] = []
+  /** Undefined while the fault does not last. */
+  let takeBack: (() => void)[] | undefined
+  return {
+    join(part) {
+      parts.push(part)
+      if (choose === undefined) takeBack?.push(strike(part))
+    },
+    begin() {
+      recoveries.begin()
+      const picked = choose?.stream.sampleIndices(parts.length, Math.min(choose.pick, parts.length))
+      takeBack = (picked?.map((i) => parts[i]!) ?? parts).map(strike)
+    },
+    end() {
+      const all = takeBack ?? []
+      takeBack = undefined
+      for (const each of all) each()
+      recoveries.end()
+    },
+  }
+}
+
+const draw = (duration: Duration, stream: RandomStream): number =>
+  typeof duration === 'number' ? duration : duration.sample(stream)
+
+/** What parts that were made can suffer. */
+function sufferers(parts: readonly (Faulty | Copies)[]): Map<string, Sufferer> {
+  return new Map(
+    parts.map((part) => {
+      const one = part instanceof Copies ? (part.members[0] as Faulty) : part
+      const kinds = [
+        ...('call' in one ? ofAnyCalled : []),
+        ...('slowness' in one ? (['slow'] as const) : []),
+        ...('pace' in one ? (['load'] as const) : []),
+        ...('passes' in one ? (['loss'] as const) : []),
+      ]
+      return [part.name, { kinds, hasCopies: part instanceof Copies }]
+    }),
+  )
+}

@@ -1,0 +1,108 @@
+import type { Law } from '../../../engine/index.ts'
+import { type Idle, idleParameters, surplusEntries, type Trait } from '../../contract/parameters/dependencies.ts'
+import type { PlainValue } from '../../contract/parameters/parameter.ts'
+import { idleConsumers } from './pulled-queues.ts'
+import { ownValues, servicesOf, type SystemPart, valuesByClass } from './system-parts.ts'
+
+/** Attributes of requests: the client parameter that sets each, its name, and advice for when all are equal. */
+const traits = {
+  key: {
+    said: 'keys',
+    noun: 'key',
+    alike: 'are for the same key',
+    advice: 'To spread them over many keys, set keys: "zipf(10000, 0.9)"',
+  },
+  priority: {
+    said: 'priority',
+    noun: 'priority',
+    alike: 'have the same priority',
+    advice: 'To make some less urgent than the default 0, set priority: 1',
+  },
+  size: { said: 'size', noun: 'size', alike: 'have no size', advice: 'To give them a size, set size: 1kB' },
+  write: { said: 'writes', noun: 'kind', alike: 'are reads', advice: 'To add writes, set writes: 10%' },
+} as const satisfies Record<Exclude<Trait, 'tokens'>, object>
+
+/** Settings of a system that have no effect, because they need another setting or a part that uses them. */
+export function idleInSystem(parts: readonly SystemPart[], values: Readonly<Record<string, PlainValue>>): Idle[] {
+  const all = parts.map((part) => {
+    const { name, kind } = part
+    const own = ownValues(part, values)
+    const called = part.callsScaled ? undefined : servicesOf(part, values)
+    // Its values for each class of requests that has some of its own.
+    const classes = Object.values(valuesByClass(part, values)).map((ofClass) => ({ ...own, ...ofClass }))
+    const resolved = [own, ...classes].map((one) =>
+      Object.fromEntries(Object.entries(one).map(([key, value]) => [key, kind.parameters[key]!.resolve(value)])),
+    )
+    const used = resolved.flatMap((p) => Object.entries(kind.looksAt?.(p) ?? {}))
+    const looksAt: Partial<Record<Trait, string | true>> | undefined = kind.looksAt && Object.fromEntries(used)
+    return { name, kind, own, classes, resolved, called, looksAt }
+  })
+  const clients = all.filter(({ own, kind }) => 'keys' in own || (kind.isCalled === false && 'priority' in own))
+  const isKnown = all.every(({ looksAt }) => looksAt !== undefined)
+  const ofTraits = (Object.keys(traits) as (keyof typeof traits)[]).flatMap((trait): Idle[] => {
+    const { said, noun, alike, advice } = traits[trait]
+    const concerned = all.filter(({ looksAt }) => looksAt?.[trait] !== undefined)
+    const asking = clients.filter(({ own }) => said in own)
+    if (concerned.length === 0 && isKnown)
+      return asking
+        .filter(({ own, classes, kind }) =>
+          [own, ...classes].some((one) => one[said] !== kind.parameters[said]!.default),
+        )
+        .map(({ name }) => ({
+          name: `${name}.${said}`,
+          text: `"${name}.${said}" has no effect: no part uses the ${noun} of a request.`,
+        }))
+    const asked = asking.flatMap(({ resolved }) => resolved.map((p) => p[said]))
+    // Clients without `keys` give each task a key of its own.
+    if (trait === 'key' && asking.length < clients.length) return []
+    if (asked.length === 0 || !areAlike(trait, asked)) return []
+    // The same priority in all clients would leave the requests alike.
+    const who = asking.map(({ name }) => name).join(trait === 'priority' ? ' or ' : ' and ')
+    return concerned.flatMap(({ name, looksAt }) => {
+      const so = looksAt![trait]!
+      return so === true ? [] : [{ name, trait, text: `All requests ${alike}, so ${name} ${so}. ${advice} in ${who}.` }]
+    })
+  })
+  // The user's code, of which nothing is known, states tokens too.
+  const statesTokens =
+    !isKnown ||
+    all.some(({ kind, resolved }) => kind.isCalled === false && resolved.some((p) => p['promptTokens'] !== undefined))
+  const ofTokens = all.flatMap(({ name, looksAt }): Idle[] => {
+    const so = looksAt?.tokens
+    if (statesTokens || typeof so !== 'string' || clients.length === 0) return []
+    const who = clients.map((one) => one.name).join(' and ')
+    return [
+      {
+        name,
+        trait: 'tokens',
+        text: `No request states its tokens, so ${name} ${so}. Set promptTokens: 1000 in ${who}.`,
+      },
+    ]
+  })
+  const ofParts = all.flatMap(({ name, kind, own, classes, called }) => {
+    const [usual = [], ...ofClasses] = [own, ...classes].map((one) => idleParameters(kind, one, `${name}.`))
+    const idle = usual.filter((one) => ofClasses.every((others) => others.some((other) => other.name === one.name)))
+    const isIdle = (one: Idle): boolean => idle.some((other) => other.name === one.name)
+    const surplus = surplusEntries(kind, own, `${name}.`, called)
+    return [...idle, ...surplus.filter((one) => !isIdle(one))]
+  })
+  return [...ofParts, ...parts.flatMap(repeatedInSequence), ...idleConsumers(parts, values), ...ofTraits, ...ofTokens]
+}
+
+/** `together` makes the entries of `calls` parallel, but not the repeats of one entry. */
+function repeatedInSequence({ name, given, calls }: SystemPart): Idle[] {
+  const { to, times } = calls.find((call) => (call.times ?? 1) > 1) ?? {}
+  if (given.together !== true || to === undefined) return []
+  const text = `"${name}.together" has no effect on "times: ${times}": these calls to ${to} are made in sequence. To make them in parallel, list ${to} ${times} times in calls.`
+  return [{ name: `${name}.together`, text }]
+}
+
+/** Whether all requests are equal in an attribute. @param said per client part: a distribution, or the write fraction */
+function areAlike(trait: Trait, said: readonly unknown[]): boolean {
+  if (trait === 'write') return said.every((share) => share === 0)
+  const laws = said as readonly Law[]
+  // Keys are rounded down, so that those of uniform(0, 1) are equal; and a few keys are found as surely as one.
+  if (trait === 'key') return laws.every(({ variance }) => variance <= 1 / 12)
+  if (!laws.every(({ variance }) => variance === 0)) return false
+  return laws.every(({ mean }) => mean === (trait === 'size' ? 0 : laws[0]!.mean))
+}

@@ -1,0 +1,76 @@
+import { defaultOf } from '../../contract/parameters/defaults.ts'
+import type { Parameter, Parameters, PlainValue } from '../../contract/parameters/parameter.ts'
+import type { Resolved } from '../../contract/model/declaration.ts'
+import { didYouMean } from '../../contract/values/suggest.ts'
+import { caught, ValueProblem } from '../../contract/values/value-problem.ts'
+import { presetProblem } from './presets.ts'
+
+/** What the constructor of a part takes: its parameters, as text with units or as what `build` of a model receives. */
+export type PartOptions<P extends Parameters> = {
+  readonly [K in keyof P]?: (P[K] extends Parameter<infer T> ? T : never) | PlainValue
+}
+
+/**
+ * The parameters of a part from what was given for them.
+ * @param name of the part, for messages @param check that of its kind
+ * @throws RangeError where one is misspelt, and one that names the part, the parameter, what was given and what was expected
+ */
+export function readOptions<P extends Parameters>(
+  name: string,
+  parameters: P,
+  given: PartOptions<P>,
+  check?: (p: Resolved<P>) => string | undefined,
+): Resolved<P> {
+  refuseMisspelt(name, parameters, given)
+  const values: Record<string, unknown> = {}
+  for (const key in parameters) {
+    const value: unknown = given[key] ?? defaultOf(parameters, key, given)
+    // An object is a law that a program has made, or one that its model was given.
+    values[key] = typeof value === 'object' ? value : resolved(name, key, parameters[key]!, value)
+  }
+  const problem = presetProblem(parameters, values) ?? check?.(values as Resolved<P>)
+  if (problem !== undefined) throw new RangeError(`${name}.${problem}`)
+  // V8 keeps an object that has grown to some twenty keys as a hash table, which is slow to read for every job; its copy has plain fields.
+  return { ...values } as Resolved<P>
+}
+
+/** A model hands all of its own parameters to a part, so that only names are refused which stand for one that is missing. */
+function refuseMisspelt(part: string, parameters: Parameters, given: Readonly<Record<string, unknown>>): void {
+  for (const option of Object.keys(given)) {
+    if (Object.hasOwn(parameters, option) || words.includes(option) || given[option] === undefined) continue
+    const names = Object.keys(parameters)
+    const missing = names.filter((name) => !Object.hasOwn(given, name))
+    if (missing.length === 0) return
+    const hint = didYouMean(option, missing)
+    if (hint !== '') throw new RangeError(`${part} has no "${option}".${hint} It has: ${names.join(', ')}.`)
+  }
+}
+
+/** What parts are given beside their parameters, such as `calls`, and what references are called. */
+const words = [
+  'name',
+  'calls',
+  'together',
+  'others',
+  'queues',
+  'classes',
+  'byClass',
+  'scales',
+  'watches',
+  'tells',
+  'ends',
+  'origin',
+]
+
+/** What each parameter was last given, where the result cannot be changed and depends on no file: short runs would mostly parse. */
+const latest = new WeakMap<Parameter, { readonly value: unknown; readonly read: unknown }>()
+
+function resolved(part: string, key: string, parameter: Parameter, value: unknown): unknown {
+  const last = latest.get(parameter)
+  if (last !== undefined && Object.is(last.value, value)) return last.read
+  const read = caught(ValueProblem, () => parameter.resolve(parameter.parse(value)))
+  if (read instanceof ValueProblem) throw new RangeError(`${part}.${key} is ${read.message}.`, { cause: read })
+  if (Object.isFrozen(read) && (typeof value !== 'string' || value === parameter.default))
+    latest.set(parameter, { value, read })
+  return read
+}

@@ -1,0 +1,141 @@
+import type { Simulation } from '../../../engine/index.ts'
+import type { Dependencies, EachFor, Trait } from '../../contract/parameters/dependencies.ts'
+import type { Signs } from '../../contract/metrics/sign.ts'
+import type { Metrics } from '../../contract/metrics/metric.ts'
+import type { AddedParameters, Resolved, Responses } from '../../contract/model/declaration.ts'
+import type { Parameters } from '../../contract/parameters/parameter.ts'
+import type { SlowTime } from '../../contract/run-length/slow-times.ts'
+import type { Calls } from '../calls/calls.ts'
+import type { Copies } from '../calls/copies.ts'
+import type { Flow, MeanTokens } from '../../contract/model/load.ts'
+import type { PartOptions } from './options.ts'
+import type { Service } from '../calls/service.ts'
+
+/** What a part calls: nothing, optional or required services, or a choice among several. */
+export type Wiring = 'nobody' | 'optional' | 'required' | 'choice'
+
+/** What a part is given besides its parameters. */
+export interface Connections {
+  /** Unique in its system; copies are called `web.1`, `web.2` and so on. */
+  readonly name: string
+  readonly calls?: Calls | Copies | undefined
+  /** Makes the calls in parallel instead of in sequence. */
+  readonly together?: boolean | undefined
+  /** Other parts that it watches or changes, by the words of `refersTo`. */
+  readonly others?: Readonly<Record<string, PartInstance | Copies>> | undefined
+  /** The queues from which the copies that it scales pull their jobs: see `Reference.pulls`. */
+  readonly queues?: readonly PartInstance[] | undefined
+  /** The classes of requests for which it keeps metrics. */
+  readonly classes?: readonly string[] | undefined
+  /** Options that differ for classes of requests, by the name of the class: see `readByClass`. */
+  readonly byClass?: Readonly<Record<string, Readonly<Record<string, unknown>>>> | undefined
+}
+
+/** An instance of a part. `seen` has its metrics, over all copies, since the end of the warm-up. */
+export interface PartInstance<M extends Metrics = Metrics> {
+  readonly name: string
+  readonly seen: Responses<M>
+  /** The metrics that its kind lists under `byClass`, for the requests of one of its `classes`. */
+  seenOf?(name: string): Partial<Responses<M>> | undefined
+  /** Set by the system if its kind `stops`. */
+  onDone?: (() => void) | undefined
+}
+
+/** What the other parts of a system may do to one. */
+export interface Around {
+  /** Some caller cancels queued work when it gives up. */
+  readonly dropsWaiting: boolean
+  /** Some part may leave a balancer without any server. */
+  readonly failsClosed: boolean
+  /** Copies of the parts that it calls are added and removed. */
+  readonly changesCopies: boolean
+}
+
+/** What a part watches or changes without calling it. */
+export interface Reference {
+  /** What it is, after `expected`: `the station to scale`. */
+  readonly doc: string
+  /** The kind that it has to be; undefined: any. */
+  readonly part?: string
+  /** Whether it has to have copies. */
+  readonly hasCopies?: boolean
+  /** Present if it scales the copies: its parameters for their minimum and maximum, and its metric for their mean. */
+  readonly keeps?: { readonly least: string; readonly most: string; readonly mean: string }
+  /** Its switch that makes the copies pull from the queues in front of them: while that is on, it sets the consumers of these. */
+  readonly pulls?: string
+}
+
+/** The declaration of a kind of part, like that of a model: the source of its options, its page and its use in study files. */
+export interface PartKind<P extends Parameters = Parameters, M extends Metrics = Metrics> {
+  /** In lower case with hyphens, equal to its folder below models/parts/. */
+  readonly name: string
+  /** What it is, in one sentence. */
+  readonly title: string
+  /** What a user has to know first; `describe` prints it below the title. */
+  readonly caution?: string
+  readonly parameters: P
+  /** See `Model.added`. */
+  readonly added?: AddedParameters<P>
+  readonly metrics: M
+  /** Its parameters that may differ by class of requests, and the metrics that it keeps for each class. */
+  readonly byClass?: {
+    readonly parameters?: readonly (keyof P & string)[]
+    readonly metrics?: readonly (keyof M & string)[]
+  }
+  /** See `Model.dependsOn`. */
+  readonly dependsOn?: Dependencies<P>
+  /** See `Model.eachFor`. */
+  readonly eachFor?: EachFor<P>
+  /**
+   * The attributes of a job that it uses: `true`, or what it does if all jobs are equal in one, as the words after its name:
+   * `{ key: 'nearly always hits' }`. Default: unknown.
+   */
+  looksAt?(p: Resolved<P>): { readonly [T in Trait]?: string | true }
+  /**
+   * See `Model.always`; whatever the other parts do.
+   * @param hasFaults whether faults may act on the system
+   * @param around what other parts of the system may do to it
+   */
+  always?(p: Resolved<P>, hasFaults: boolean, around: Around): { readonly [K in keyof M]?: 0 | 1 }
+  /** See `Model.signs`. */
+  readonly signs?: Signs<keyof M & string>
+  /**
+   * Why it has rejected many calls in a run and what would help, as sentences; undefined if it has nothing to say.
+   * @param of the value of one of its metrics in that run
+   */
+  tellRejections?(name: string, p: Resolved<P>, of: (metric: keyof M & string) => number): string | undefined
+  /** The parameter that limits its concurrent jobs: the one to raise when its `utilisation` is 1; `copies` if none sets the slots of a copy. */
+  readonly places?: (keyof P & string) | 'copies'
+  /**
+   * How jobs flow through it. Without this the load of the parts behind it is unknown.
+   * @param asked the tokens of the requests that reach it, if they state any
+   */
+  flow?(p: Resolved<P>, asked?: MeanTokens): Flow
+  /** For clients: whether they stop after a fixed amount of work, and then call their `onDone`. */
+  stops?(p: Resolved<P>): boolean
+  /** Its slow time scales, other than that of its queue: see `Pace`. */
+  slow?(p: Resolved<P>): readonly SlowTime[]
+  readonly calls: Wiring
+  /** False for parts that act on their own and cannot be called, such as clients. */
+  readonly isCalled?: boolean
+  /** Other parts that it watches or changes without calling them: words of a study file, such as `scales`. */
+  readonly refersTo?: Readonly<Record<string, Reference>>
+  /**
+   * Faults that it supports besides those of any callable part: `slow` sets the `slowness` of its work, `load` the `pace` of clients,
+   * `loss` the fraction of messages that it `passes`.
+   */
+  readonly suffers?: readonly ('slow' | 'load' | 'loss')[]
+  /**
+   * What is wrong with a combination of parameters, beginning with the name of one: `size is 3: expected ...`. The constructor should
+   * pass it to `readOptions` too.
+   * @param called kinds of the parts that it calls, in a system
+   */
+  check?(p: Resolved<P>, called?: readonly string[]): string | undefined
+  /** Creates an instance. */
+  make(sim: Simulation, options: PartOptions<P> & Connections): PartInstance<M> | (PartInstance<M> & Service)
+}
+
+/** Declares a kind of part. */
+export function definePart<const P extends Parameters, const M extends Metrics>(kind: PartKind<P, M>): PartKind<P, M> {
+  return kind
+}

@@ -1,0 +1,57 @@
+import type { Simulation } from '../../../engine/index.ts'
+import type { PartFault } from '../../contract/faults/part-faults.ts'
+import type { Copies } from '../calls/copies.ts'
+import type { PartInstance } from './part.ts'
+
+/** An observer of what the engine does not know about a run. Without one, a model reports nothing and pays nothing. */
+export interface ModelObserver {
+  /** Receives all parts of a system, once they are built. */
+  readonly parts?: (parts: readonly (PartInstance | Copies)[]) => void
+  /** Called when a fault strikes a part or one of its copies, such as `web.3`. @returns what is called when it ends */
+  readonly fault?: (part: string, fault: PartFault) => () => void
+  /** Receives the nodes of an overlay. */
+  readonly nodes?: (nodes: Nodes) => void
+  /** Called for each message between nodes. @param arrivesAt its arrival time, s */
+  readonly message?: (from: number, to: number, sentAt: number, arrivesAt: number) => void
+  /** Receives threads, cores or other workers that do one thing at a time. */
+  readonly workers?: (workers: Workers) => void
+}
+
+/** Nodes by number, and their positions. */
+export interface Nodes {
+  /** `ring`: the position is a fraction of the circle; `square`: it is x and y, from 0 to 1. */
+  readonly shape: 'ring' | 'square'
+  /** Numbers of the current nodes. */
+  present(): Iterable<number>
+  /** Where a node is drawn. */
+  place(node: number): readonly [x: number, y: number]
+  /** The possible states of a node, each in a word or two: `present`, `failed`. */
+  readonly states: readonly string[]
+  /** The state that a node is in. */
+  state(node: number): number
+  /** The neighbours of a node, if they are of interest. */
+  links?(node: number): readonly number[]
+  /** In a square, what belongs to each node: left, right, lower and upper edge. */
+  zone?(node: number): readonly [left: number, right: number, bottom: number, top: number]
+}
+
+/** A group of workers, each doing one thing at a time. */
+export interface Workers {
+  /** What they are: `threads`. */
+  readonly name: string
+  readonly count: number
+  /** What one of them does now, from 0: `computes`; empty where it has nothing to do. */
+  doing(worker: number): string
+}
+
+const spectators = new WeakMap<Simulation, ModelObserver>()
+
+/** Attaches an observer to a run, before its model is built. */
+export function showTo(sim: Simulation, spectator: ModelObserver): void {
+  spectators.set(sim, spectator)
+}
+
+/** The observer of a run, if it has one. */
+export function spectatorOf(sim: Simulation): ModelObserver | undefined {
+  return spectators.get(sim)
+}

@@ -1,0 +1,98 @@
+import type { ClassShare } from '../../contract/parameters/class-mix.ts'
+import { callsOf, type PartOf, type System } from '../../contract/model/description.ts'
+import type { PartKind, Reference } from './part.ts'
+import { type Puller, pullers } from './pulled-queues.ts'
+
+/** Where another part adds and removes the copies of one: the full names of its parameters and metric, such as `autoscaler.min`. */
+export type Scaling = NonNullable<Reference['keeps']>
+
+/** A part of a system with its kind: all that is known of it without the values of the parameters. */
+export interface SystemPart {
+  readonly name: string
+  readonly given: PartOf
+  readonly kind: PartKind
+  /** The full names of its parameters by their short ones: `web.servers` by `servers`. */
+  readonly fullNames: Readonly<Record<string, string>>
+  readonly calls: ReturnType<typeof callsOf>
+  readonly scaling: Scaling | undefined
+  /** Whether another part adds and removes copies of those that it calls. */
+  readonly callsScaled: boolean
+  /** Present for a queue whose consumers another part can set. */
+  readonly puller: Puller | undefined
+  /** The classes of requests: for clients their own, for other parts all of the system. */
+  readonly classes: readonly string[]
+}
+
+/** The parts of a system in their order. @param kinds by name */
+export function partsOf({ parts }: Pick<System, 'parts'>, kinds: ReadonlyMap<string, PartKind>): SystemPart[] {
+  const all = Object.entries(parts).map(([name, given]) => ({ name, given, kind: kinds.get(given.part)! }))
+  const scaled = new Set<unknown>()
+  const scalings = new Map<unknown, Scaling>()
+  for (const { name, given, kind } of all)
+    for (const [word, { keeps }] of Object.entries(kind.refersTo ?? {})) {
+      if (word === 'scales') scaled.add(given[word])
+      if (keeps === undefined) continue
+      const { least, most, mean } = keeps
+      scalings.set(given[word], { least: `${name}.${least}`, most: `${name}.${most}`, mean: `${name}.${mean}` })
+    }
+  const pullerOf = pullers(all)
+  const ofSystem = [...new Set(all.flatMap(classesSent))]
+  return all.map((part) => {
+    const calls = callsOf(part.given)
+    const classes = part.kind.isCalled === false ? classesSent(part) : ofSystem
+    const callsScaled = calls.some(({ to }) => scaled.has(to))
+    const fullNames = Object.fromEntries(Object.keys(part.kind.parameters).map((key) => [key, `${part.name}.${key}`]))
+    return {
+      ...part,
+      fullNames,
+      calls,
+      scaling: scalings.get(part.name),
+      callsScaled,
+      puller: pullerOf.get(part.name),
+      classes,
+    }
+  })
+}
+
+/** The classes that the `class` of some clients names. */
+function classesSent({ given, kind }: Pick<SystemPart, 'given' | 'kind'>): string[] {
+  const parameter = kind.parameters['class']
+  if (parameter === undefined || given['class'] === undefined) return []
+  const mix = parameter.resolve(parameter.parse(given['class']))
+  return Array.isArray(mix) ? (mix as readonly ClassShare[]).map(({ name }) => name) : []
+}
+
+/** The parameters of one part that differ by class, by class and short name. */
+export function valuesByClass<T>(
+  { name, given }: SystemPart,
+  p: Readonly<Record<string, T>>,
+): Record<string, Record<string, T>> {
+  const ofClass = (one: string, keys: readonly string[]): Record<string, T> =>
+    Object.fromEntries(keys.map((key) => [key, p[`${name}.${one}.${key}`]!]))
+  return Object.fromEntries(
+    Object.entries(given.byClass ?? {}).map(([one, values]) => [one, ofClass(one, Object.keys(values))]),
+  )
+}
+
+/** The parameters of one part among those of its system, by their short names: `servers` for `web.servers`. */
+export function ownValues<T>({ fullNames }: SystemPart, p: Readonly<Record<string, T>>): Record<string, T> {
+  // Overwriting a copy is several times as fast as adding the keys one by one.
+  const own: Record<string, unknown> = { ...fullNames }
+  for (const key of Object.keys(fullNames)) own[key] = p[fullNames[key]!]
+  return own as Record<string, T>
+}
+
+/** How many copies of a part there are at the beginning. */
+export const copiesOf = (part: string, p: Readonly<Record<string, unknown>>): number => Number(p[`${part}.copies`] ?? 1)
+
+/** The number of services among which a part chooses: those that it calls, or the copies of a single one. */
+export function servicesOf({ calls }: SystemPart, p: Readonly<Record<string, unknown>>): number {
+  return calls.length === 1 ? copiesOf(calls[0]!.to, p) : calls.length
+}
+
+/** Whether no parameter of a part sets its slots, so that its capacity is raised by more copies. */
+export const isSizedByCopies = ({ kind }: Pick<SystemPart, 'kind'>): boolean => kind.places === 'copies'
+
+/** The slots of each copy of a part, as its parameters say; NaN if it has none. */
+export const placesOfCopy = (part: SystemPart, p: Readonly<Record<string, unknown>>): number =>
+  isSizedByCopies(part) ? 1 : Number(p[`${part.name}.${part.kind.places}`])

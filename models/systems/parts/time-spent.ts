@@ -1,0 +1,195 @@
+import type { ProcessBody, Simulation } from '../../../engine/index.ts'
+import { showTo } from './spectator.ts'
+import { Copies } from '../calls/copies.ts'
+import type { Frame, Job } from '../calls/job.ts'
+import type { Outcome, Service } from '../calls/service.ts'
+
+/** Where the time of requests went, by part. */
+export interface TimeOfPart {
+  readonly part: string
+  /** Calls for each request. */
+  readonly visits: number
+  /** Seconds of the mean request that it waited there, or was worked on, without what the part called. */
+  readonly wait: number
+  readonly work: number
+  /** Share of the latency, of all requests and of the slowest 1 %. */
+  readonly share: number
+  readonly shareOfSlowest: number
+}
+
+/** Requests that are followed at a time: enough for some dozen slow ones. Beyond capacity each holds kilobytes for as long as its attempts wait. */
+const most = 4096
+
+/** 2^32. */
+const all = 0x1_0000_0000
+
+/** Spreads the numbers of requests evenly over [0, 2^32), so that no pattern in their order decides who is followed. */
+const spread = (number: number): number => Math.imul(number + 1, 0x9e3779b1) >>> 0
+
+/** A call of a job that lasts, and what it has spent in calls of its own. */
+interface Followed extends Frame {
+  /** Undefined until one of its calls has ended, and after it has been passed on to the caller. */
+  spent: Spent | undefined
+  /** Of the first call of a request, once that has succeeded. */
+  ended: Ended | undefined
+  /** When the calls that it has made began and ended, s. */
+  readonly calls: (readonly [since: number, until: number])[]
+}
+
+/** What has been spent in one part. */
+type InPart = Record<'visits' | 'waits' | 'own', number>
+
+/** What a call has spent, by the index of each part that it has reached. */
+type Spent = Map<number, InPart>
+
+/** A request that has succeeded, with what it has spent in each part. */
+interface Ended extends Readonly<Record<keyof InPart, Float64Array>> {
+  readonly latency: number
+  /** Where it stands among all, see `spread`. */
+  readonly place: number
+}
+
+/** What has been seen of the requests of a run. */
+export interface TimeSpent {
+  /** What the table rests on: requests that succeeded and were followed, and whether these are all that succeeded. */
+  readonly basis: { readonly requests: number; readonly isAll: boolean }
+  /** By part, the one with the largest share first. */
+  table(): TimeOfPart[]
+}
+
+/** Seconds in which at least one of some calls lasted. */
+function covered(calls: readonly (readonly [since: number, until: number])[]): number {
+  let [sum, end] = [0, -Infinity]
+  for (const [since, until] of calls.toSorted(([a], [b]) => a - b)) {
+    sum += Math.max(0, until - Math.max(since, end))
+    end = Math.max(end, until)
+  }
+  return sum
+}
+
+/**
+ * Follows requests through the parts of a system: all of them, or where they are many an even share, chosen by their numbers and so without
+ * any random number. It stands before the `call` of the parts, so that runs without it pay nothing. To be called before the system is built.
+ * @param from when requests begin to count, s
+ */
+export function lookAtTime(sim: Simulation, from: number): TimeSpent {
+  let names: readonly string[] = []
+  let requests: Ended[] = []
+  /** Requests whose place is below this are followed. Halved whenever there are too many. */
+  let below = all
+  /** How many of these have begun, about. */
+  let begun = 0
+
+  /** Whether a request is to be followed from here on. One that is not at its first call never is. */
+  function begins({ number, enteredAt }: Job): boolean {
+    if (spread(number) >= below || enteredAt < from) return false
+    if (++begun <= most) return true
+    below /= 2
+    begun /= 2
+    requests = requests.filter(({ place }) => place < below)
+    return spread(number) < below
+  }
+
+  function* follow(job: Job, index: number, call: Service['call']): ProcessBody<Outcome> {
+    const caller = job.frame as Followed | undefined
+    const since = sim.now
+    const frame: Followed = { spent: undefined, ended: undefined, calls: [], waited: 0 }
+    job.frame = frame
+    const outcome = yield* call(job)
+    const latency = sim.now - since
+    const spent = takeSpent(frame, index, latency)
+    job.frame = caller
+    // Wasted work belongs to no request.
+    if (job.isOver) return outcome
+    const place = spread(job.number)
+    if (caller !== undefined) {
+      caller.calls.push([since, sim.now])
+      if (caller.ended === undefined) caller.spent = merged(caller.spent, spent)
+      else addToRequest(caller.ended, spent)
+    } else if (outcome === undefined && since >= from && place < below) {
+      const zeros = (): Float64Array => new Float64Array(names.length)
+      frame.ended = { visits: zeros(), waits: zeros(), own: zeros(), latency, place }
+      addToRequest(frame.ended, spent)
+      requests.push(frame.ended)
+    }
+    return outcome
+  }
+
+  function standBefore(part: Service, index: number): void {
+    const call = part.call.bind(part)
+    part.call = (job) => (job.frame !== undefined || begins(job) ? follow(job, index, call) : call(job))
+  }
+
+  showTo(sim, {
+    parts(parts) {
+      const called = parts.filter((part) => part instanceof Copies || 'call' in part) as (Copies | Service)[]
+      names = called.map(({ name }) => name)
+      for (const [index, part] of called.entries()) {
+        if (part instanceof Copies) part.forEach((copy: Service) => standBefore(copy, index))
+        else standBefore(part, index)
+      }
+    },
+  })
+  return {
+    get basis() {
+      return { requests: requests.length, isAll: below === all }
+    },
+    table: () => tableOf(names, requests),
+  }
+}
+
+/** All that a call has spent, in its own part and behind it. @param lasted with the calls that it has made, s */
+function takeSpent(frame: Followed, index: number, lasted: number): Spent {
+  const { spent = new Map<number, InPart>(), calls, waited } = frame
+  frame.spent = undefined
+  // Calls that were made at once last together for less than their sum, and share what they took.
+  const below = covered(calls)
+  const sum = calls.reduce((total, [start, stop]) => total + stop - start, 0)
+  if (sum > below)
+    for (const inPart of spent.values()) {
+      inPart.waits *= below / sum
+      inPart.own *= below / sum
+    }
+  add(spent, index, { visits: 1, waits: waited, own: lasted - below })
+  return spent
+}
+
+function add(spent: Spent, index: number, more: InPart): void {
+  const inPart = spent.get(index)
+  if (inPart === undefined) return void spent.set(index, more)
+  inPart.visits += more.visits
+  inPart.waits += more.waits
+  inPart.own += more.own
+}
+
+/** The sum of both, which it uses up. The smaller is added to the larger, so that a call in a long chain costs no more than in a short one. */
+function merged(one: Spent | undefined, other: Spent): Spent {
+  if (one === undefined) return other
+  if (one.size < other.size) return merged(other, one)
+  for (const [index, inPart] of other) add(one, index, inPart)
+  return one
+}
+
+function addToRequest(request: Ended, spent: Spent): void {
+  for (const [index, { visits, waits, own }] of spent) {
+    request.visits[index]! += visits
+    request.waits[index]! += waits
+    request.own[index]! += own
+  }
+}
+
+function tableOf(names: readonly string[], requests: readonly Ended[]): TimeOfPart[] {
+  const slowest = requests.toSorted((a, b) => b.latency - a.latency).slice(0, Math.ceil(requests.length / 100))
+  const mean = (of: readonly Ended[], what: (one: Ended) => number): number =>
+    of.reduce((sum, one) => sum + what(one), 0) / of.length
+  const latency = mean(requests, (one) => one.latency)
+  const slow = mean(slowest, (one) => one.latency)
+  const rows = names.map((part, i) => {
+    const ofAll = (key: keyof InPart): number => mean(requests, (one) => one[key][i]!)
+    const own = ofAll('own')
+    const wait = Math.min(own, ofAll('waits'))
+    const shareOfSlowest = mean(slowest, (one) => one.own[i]!) / slow
+    return { part, visits: ofAll('visits'), wait, work: own - wait, share: own / latency, shareOfSlowest }
+  })
+  return rows.toSorted((a, b) => b.share - a.share)
+}

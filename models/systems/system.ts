@@ -1,0 +1,147 @@
+import { defineModel, type Model } from '../definition.ts'
+import type { Metric } from '../contract/metrics/metric.ts'
+import type { Observed } from '../contract/model/declaration.ts'
+import type { Parameter, PlainValue } from '../contract/parameters/parameter.ts'
+import { type RunLength, steadyRun, untilDone } from '../contract/run-length/run-length.ts'
+import { oncePerPoint } from '../contract/model/same-point.ts'
+import type { Sign } from '../contract/metrics/sign.ts'
+import { spectatorOf } from './parts/spectator.ts'
+import { bottlenecks, isSaturatedOnPurpose } from './capacity/bottleneck.ts'
+import { Copies } from './calls/copies.ts'
+import { metricsOf, parametersOf } from './parts/declarations.ts'
+import type { System } from '../contract/model/description.ts'
+import { endsByItself, stopWhenDone } from './parts/ending.ts'
+import { addedByFaults } from './parts/faults-of-system.ts'
+import { flowGraph } from './capacity/flow.ts'
+import { keepParts } from './capacity/flows-of-model.ts'
+import { partsFullAtTimes } from './capacity/full-at-times.ts'
+import { idleInSystem } from './parts/idle-in-system.ts'
+import type { Values } from '../contract/model/load.ts'
+import { overloads } from './capacity/overload.ts'
+import { jobTimes, slowTimes, steadyRate, timelessParameters } from './capacity/pace.ts'
+import type { PartInstance, PartKind } from './parts/part.ts'
+import { addedTo, presetProblem } from './parts/presets.ts'
+import { isPulled } from './parts/pulled-queues.ts'
+import { partsThatRefuse } from './capacity/refusals.ts'
+import { partsWithWaits } from './capacity/still-waiting.ts'
+import { ownValues, partsOf, type SystemPart, valuesByClass } from './parts/system-parts.ts'
+import { wire } from './wiring.ts'
+
+/**
+ * Makes a model of a system: its parameters are `web.servers`, `web.copies` and so on, its metrics `web.utilisation`. Where faults
+ * happen, `faults` and their `intensity` are parameters too, and each part measures its `recovery`.
+ * @param kinds by name
+ * @throws when a part cannot be made as it is described
+ */
+export function modelOfSystem(system: System, kinds: ReadonlyMap<string, PartKind>): Model {
+  const { name, title, faults, run } = system
+  const parts = partsOf(system, kinds)
+  keepParts(system, parts)
+  const parameters: Record<string, Parameter> = {}
+  const added: Record<string, PlainValue> = {}
+  const metrics: Record<string, Metric> = {}
+  const signs: Record<string, Sign> = {}
+  const measured = parts.map(metricsOf)
+  for (const { name: full, metric } of measured.flat()) metrics[full] = metric
+  for (const part of parts) {
+    const { name: called, kind } = part
+    Object.assign(parameters, parametersOf(part))
+    for (const [key, before] of Object.entries(addedTo(kind))) added[`${called}.${key}`] = before
+    for (const [key, sign] of Object.entries(kind.signs ?? {})) signs[`${called}.${key}`] = sign!
+  }
+  const ofFaults = faults === undefined ? undefined : addedByFaults(parts, faults)
+  const analysis = oncePerPoint((p: Values) => {
+    const graph = flowGraph(parts, p)
+    return { graph, known: overloads(graph, p) }
+  })
+  const ends = oncePerPoint((p: Values) => endsByItself(parts, p))
+  return defineModel({
+    name,
+    title,
+    source: 'Built from parts.',
+    system,
+    signs,
+    parameters: Object.assign(parameters, ofFaults?.parameters),
+    added,
+    metrics: Object.assign(metrics, ofFaults?.metrics),
+    run: run ?? defaultRun(parts, parameters),
+    check: (p) => problemOfParts(system, parts, p) ?? ofFaults?.check(p),
+    laws: {
+      ends,
+      slow: oncePerPoint((p: Values) => (ends(p) ? [] : slowTimes(parts, p))),
+      jobTimes: oncePerPoint((p: Values) => (ends(p) ? [] : jobTimes(flowGraph(parts, p), p))),
+      steadyRate: oncePerPoint((p: Values) => steadyRate(flowGraph(parts, p), p)),
+    },
+    overloads: (p, horizon) => overloads(flowGraph(parts, p), p, horizon),
+    always: (p) => alwaysInSystem(parts, p, faults !== undefined),
+    idle: (values) => idleInSystem(parts, values),
+    timeless: oncePerPoint((values) => timelessParameters(parts, values)),
+    ofWaits(shown) {
+      const { graph, known } = analysis(shown.p)
+      const findings = { ...shown, graph, known, limiting: bottlenecks(graph, shown, known) }
+      const remarks = [...partsWithWaits(findings), ...partsThatRefuse(findings), ...partsFullAtTimes(findings)]
+      return remarks.filter(({ causes }) => causes?.every((part) => isSaturatedOnPurpose(part, findings)) !== true)
+    },
+    build(sim, p) {
+      const made = wire(sim, parts, p)
+      if (ends(p)) stopWhenDone(sim, parts, made)
+      // Copies share what they observe, and the first one may be gone by the end.
+      const observers = parts.map(({ name: called }) => firstCopy(made.get(called)!))
+      const recoveries = ofFaults?.begin(sim, [...made.values()], p)
+      spectatorOf(sim)?.parts?.([...made.values()])
+      return () => {
+        const responses: Record<string, Observed> = {}
+        for (const [i, observer] of observers.entries())
+          for (const { name: full, key, of } of measured[i]!)
+            responses[full] = (of === undefined ? observer.seen : observer.seenOf?.(of))?.[key]
+        return Object.assign(responses, recoveries?.())
+      }
+    },
+  })
+}
+
+/** The run length of a system that states none, by the values in its description. */
+function defaultRun(parts: readonly SystemPart[], parameters: Readonly<Record<string, Parameter>>): RunLength {
+  const mayStop = parts.filter(({ kind }) => kind.stops !== undefined)
+  const values = mayStop.flatMap((part) =>
+    Object.entries(ownValues(part, parameters)).map(([key, one]) => [
+      `${part.name}.${key}`,
+      one.resolve(one.parse(one.default)),
+    ]),
+  )
+  return endsByItself(parts, Object.fromEntries(values)) ? untilDone : steadyRun
+}
+
+const firstCopy = (part: PartInstance | Copies): PartInstance =>
+  part instanceof Copies ? (part.members[0] as unknown as PartInstance) : part
+
+/** What the parts say of their parameters, with the name of the first that has a problem. */
+function problemOfParts(system: System, parts: readonly SystemPart[], p: Values): string | undefined {
+  const kindsCalled = ({ calls }: SystemPart): string[] => calls.map(({ to }) => system.parts[to]!.part)
+  for (const part of parts) {
+    const own = ownValues(part, p)
+    const problem = presetProblem(part.kind.parameters, own) ?? part.kind.check?.(own, kindsCalled(part))
+    if (problem !== undefined) return `${part.name}.${problem}`
+    for (const [name, values] of Object.entries(valuesByClass(part, p))) {
+      const ofClass = part.kind.check?.({ ...own, ...values }, kindsCalled(part))
+      if (ofClass !== undefined) return `${part.name}.${name}.${ofClass}`
+    }
+  }
+  return undefined
+}
+
+/** What the parts say of their shares, see `PartKind.always`; nothing of parts whose copies or classes differ. */
+function alwaysInSystem(parts: readonly SystemPart[], p: Values, hasFaults: boolean): Record<string, 0 | 1> {
+  const dropsWaiting = parts.some(({ name }) => p[`${name}.cancels`] === 'queued')
+  const failsClosed = parts.some(({ name }) => p[`${name}.failsOpen`] === false)
+  const known = parts.flatMap((part) => {
+    if ((part.given.only ?? part.given.byClass) !== undefined || isPulled(part, p)) return []
+    const shares = part.kind.always?.(ownValues(part, p), hasFaults, {
+      dropsWaiting,
+      failsClosed,
+      changesCopies: part.callsScaled,
+    })
+    return Object.entries(shares ?? {}).map(([key, value]) => [`${part.name}.${key}`, value])
+  })
+  return Object.fromEntries(known)
+}

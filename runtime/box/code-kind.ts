@@ -1,0 +1,86 @@
+import type { Simulation } from '../../engine/index.ts'
+import { define, type Parameter, type PlainValue } from '../../models/contract/parameters/parameter.ts'
+import { codeKindOf } from '../../models/contract/model/description.ts'
+import type { PartOptions } from '../../models/systems/parts/options.ts'
+import { type Connections, definePart, type PartKind } from '../../models/systems/parts/part.ts'
+import { ValueProblem } from '../../models/contract/values/value-problem.ts'
+import { count, durations } from '../../models/definition.ts'
+import station, { type Station } from '../../models/parts/station/part.ts'
+import { requestLine } from './request-line.ts'
+
+export const parameters = {
+  work: durations(
+    '0s',
+    'Processor time of a request, for which it holds the event loop of its copy before the code runs.',
+  ),
+  room: count('unlimited', 'jobs', 'Maximum number of requests in one copy; further requests are rejected.'),
+  request: requestLine('HTTP request that a server gets from clients; {id}, {key}, {size} and {class} are filled in.'),
+}
+
+const { meanWait, queueLength, meanTime, calls, failed } = station.metrics
+const metrics = {
+  utilisation: { unit: '1', doc: 'Time-average fraction of the event loops of the copies that are busy with work.' },
+  meanWait: { ...meanWait, doc: 'Mean time that a request waits for the event loop.' },
+  queueLength: { ...queueLength, doc: 'Time-average number of requests waiting for an event loop.' },
+  meanTime,
+  calls,
+  failed: {
+    ...failed,
+    doc: 'Fraction of requests that were rejected, threw an exception, or got a status of 400 or above.',
+  },
+  busiest: { unit: '1', doc: 'Utilisation of the event loop of the busiest copy.' },
+}
+
+export type Options = PartOptions<typeof parameters> & Connections
+
+/** An environment variable. Numbers stay numbers, so that a range of them can be varied. */
+function variable(name: string, usual: PlainValue): Parameter {
+  const expects = 'text, a number, true or false'
+  const parse = (input: unknown): PlainValue => {
+    if (typeof input === 'string')
+      return typeof usual === 'number' && String(Number(input)) === input ? Number(input) : input
+    if (typeof input === 'boolean' || Number.isFinite(input)) return input as PlainValue
+    throw new ValueProblem(input, expects)
+  }
+  const kind = typeof usual !== 'number' ? 'text' : Number.isInteger(usual) ? 'integer' : 'real'
+  const options = { doc: `Environment variable ${name} of the code.`, default: usual, unit: kind === 'text' ? '' : '1' }
+  return define(kind, options, expects, parse, String, String)
+}
+
+function cannotRun(): never {
+  throw new Error('code runs only in Node')
+}
+
+/**
+ * The parameters and metrics of a box of code. It needs nothing of Node, so that a page and the schema of study files can have it.
+ * @param make makes one copy; without it the kind only describes the box
+ */
+export function codeKind(
+  boxName: string,
+  file: string,
+  env: Readonly<Record<string, PlainValue>> = {},
+  make: (sim: Simulation, options: Options) => Station = cannotRun,
+): PartKind {
+  const variables = Object.entries(env).map(([name, usual]) => [`env.${name}`, variable(name, usual)])
+  return definePart({
+    name: codeKindOf(boxName),
+    title: `The code of ${file}`,
+    parameters: { ...parameters, ...(Object.fromEntries(variables) as object) },
+    metrics,
+    byClass: { parameters: ['work', 'request'] },
+    signs: { utilisation: { above: 0.98, says: 'the event loop is always busy' } },
+    places: 'copies',
+    // Only the code knows how often it calls each part.
+    flow: ({ work, room }) => ({
+      places: 1,
+      room,
+      work: work.mean,
+      holds: false,
+      passes: 0,
+      isLimited: room < Infinity,
+    }),
+    calls: 'optional',
+    suffers: ['slow'],
+    make,
+  }) as unknown as PartKind
+}

@@ -1,0 +1,94 @@
+import type { Simulation } from '../../engine/index.ts'
+import type { Resolved } from '../../models/contract/model/declaration.ts'
+import type { PlainValue } from '../../models/contract/parameters/parameter.ts'
+import { readByClass } from '../../models/systems/parts/classes.ts'
+import { readOptions } from '../../models/systems/parts/options.ts'
+import type { PartKind } from '../../models/systems/parts/part.ts'
+import type { Service } from '../../models/systems/calls/service.ts'
+import { Station } from '../../models/parts/station/part.ts'
+import type { CodeBundle } from '../bundle/bundle.ts'
+import type { AnswerTable } from '../network/answers.ts'
+import { codeKind, type Options, parameters } from './code-kind.ts'
+import { CodeService } from './code-service.ts'
+import { runners } from './runner.ts'
+
+/** A box of a system that runs the user's code, as plain data. */
+export interface CodeBox {
+  /** Its name in the system. */
+  readonly name: string
+  readonly bundle: CodeBundle
+  /** The export that serves requests. */
+  readonly run?: string | undefined
+  /** Environment variables; each is a parameter, such as `checkout.env.RETRIES`. */
+  readonly env?: Readonly<Record<string, PlainValue>> | undefined
+  /** Names of the parts that it calls, by the host names in the code. */
+  readonly hosts?: Readonly<Record<string, string>> | undefined
+  readonly respond?: AnswerTable | undefined
+}
+
+/** One copy of a box: a station with one server, the event loop, which hands each job to the code when its work is done. */
+class CodeCopy extends Station {
+  private readonly code: CodeService
+  private isLeaving = false
+
+  constructor(sim: Simulation, box: CodeBox, options: Options) {
+    const { name, classes, byClass, calls: called = [] } = options
+    const p = readOptions(name, parameters, options)
+    const ofClasses = readByClass(parameters, options)
+    const variables = Object.keys(box.env ?? {}).map((key) => [key, String(Reflect.get(options, `env.${key}`))])
+    const code = new CodeService(sim, name, {
+      bundle: box.bundle,
+      run: box.run,
+      env: Object.fromEntries(variables),
+      services: [called].flat().map((one) => ('to' in one ? one.to : one) as Service),
+      hosts: box.hosts ?? {},
+      respond: box.respond ?? {},
+      requestOf: ({ kind }) => (ofClasses?.get(kind) ?? p).request,
+    })
+    const workOf = ([one, { work }]: [string, Resolved<typeof parameters>]): [string, object] => [one, { work }]
+    const differing = [...(ofClasses ?? [])].filter(([one]) => byClass?.[one]?.['work'] !== undefined).map(workOf)
+    const own = {
+      name,
+      work: p.work,
+      room: p.room,
+      classes,
+      byClass: Object.fromEntries(differing) as Options['byClass'],
+    }
+    super(sim, { ...own, servers: 1, holds: false, calls: code })
+    this.code = code
+    runners.get(sim)?.adopt?.(this)
+  }
+
+  /** A fault has crashed it: its timers, connections and memory are gone. */
+  crashed(): void {
+    const { host } = this.code
+    if (host.isTraced) host.trace('crash', '')
+    host.end()
+  }
+
+  override restart(): void {
+    super.restart()
+    if (!this.isLeaving) this.code.start()
+  }
+
+  /** An autoscaler has removed it: its process ends with its last request, so that its timers call no part any more. */
+  override retire(): void {
+    super.retire()
+    this.isLeaving = true
+    this.endIfDone()
+  }
+
+  override left(): void {
+    super.left()
+    this.endIfDone()
+  }
+
+  private endIfDone(): void {
+    if (this.isLeaving && this.inside === 0) this.code.sim.schedule(0, () => this.code.host.end())
+  }
+}
+
+/** The kind of part of one box of code. */
+export function codePart(box: CodeBox): PartKind {
+  return codeKind(box.name, box.bundle.entry, box.env, (sim, options) => new CodeCopy(sim, box, options))
+}

@@ -1,0 +1,194 @@
+import { Procedure, type ProcessBody, type Simulation } from '../../engine/index.ts'
+import type { Job } from '../../models/systems/calls/job.ts'
+import { poolOf, sharedBy } from '../../models/systems/calls/seen.ts'
+import { type Failure, failure, type Outcome, type Service } from '../../models/systems/calls/service.ts'
+import type { Remark } from '../../models/contract/metrics/remarks.ts'
+import { onRunEnd } from '../../models/contract/metrics/run-end.ts'
+import type { HttpRequest, HttpResponse, Message } from '../network/message.ts'
+import { thrownText, Unavailable } from '../node/code-error.ts'
+import { CodeProcess } from '../node/code-process.ts'
+import { checkDraining } from '../node/drain.ts'
+import { Findings } from './findings.ts'
+import { type Ending, type Handler, handlerOf, servedBy, type Serving } from './handlers.ts'
+import { type BoxSetting, runners } from './runner.ts'
+import { type Exports, startCode } from './start-code.ts'
+
+/** The user's code as a service: each job is one request to it. */
+export class CodeService implements Service {
+  readonly name: string
+  readonly sim: Simulation
+  readonly findings: Findings
+  readonly failed: Failure
+  /** Requests that the code has been given and has not answered, oldest first. */
+  readonly open = new Set<CodeCall>()
+  host: CodeProcess
+  private readonly setting: BoxSetting
+  private network: Serving | undefined = undefined
+  private exports: Exports | undefined = undefined
+  private handler: Handler | undefined = undefined
+  /** Whether the handler was chosen while no server listened. */
+  private isServedByExport = false
+  /** Requests that have come before the code was ready for them. */
+  private early: CodeCall[] = []
+
+  constructor(sim: Simulation, name: string, setting: BoxSetting) {
+    this.name = name
+    this.sim = sim
+    this.setting = setting
+    this.failed = failure(name, 'failed')
+    this.findings = sharedBy(sim, `${poolOf(name)}.code`, () => new Findings(sim, poolOf(name), setting.bundle))
+    this.host = this.start()
+    onRunEnd(sim, { remarks: () => this.checkProgress(), close: () => this.host.end() })
+  }
+
+  get inside(): number {
+    return this.open.size
+  }
+
+  /** Starts a new process, in an event of its own: the parts that it calls may not exist yet. */
+  start(): CodeProcess {
+    const host = new CodeProcess(this.sim, this.name, this.setting.bundle)
+    this.network = this.exports = this.handler = undefined
+    this.isServedByExport = false
+    this.early = []
+    this.sim.schedule(0, () => {
+      checkDraining()
+      const start = runners.get(this.sim)?.start ?? startCode
+      this.network = start(host, this.setting, (exports) => {
+        this.exports ??= exports
+        if (exports === undefined) this.preferServer()
+        this.admitSoon()
+      })
+    })
+    return (this.host = host)
+  }
+
+  /** A server that begins to listen late takes the place of the export that was chosen for want of one. */
+  private preferServer(): void {
+    if (!this.isServedByExport || this.setting.run !== undefined) return
+    this.handler = undefined
+    this.isServedByExport = false
+    this.findings.lateServer ??= this.sim.now
+  }
+
+  private admitSoon(): void {
+    if (this.early.length > 0)
+      this.host.later(0, () => this.host.outside(() => this.early.splice(0).forEach((call) => this.admit(call))))
+  }
+
+  call(job: Job): ProcessBody<Outcome> {
+    return new CodeCall(this, job).wait
+  }
+
+  /** Gives a request to the code, or keeps it until the code is ready. */
+  admit(call: CodeCall): void {
+    const { host, network, exports, setting } = this
+    const { job } = call
+    if (network === undefined || (exports === undefined && network.listeners.length === 0))
+      return void this.early.push(call)
+    host.enter(job, () => {
+      const isFirst = this.handler === undefined
+      this.handler ??=
+        exports === undefined && setting.run !== undefined
+          ? undefined
+          : handlerOf(host, network, exports ?? {}, setting.run)
+      if (this.handler === undefined) return void this.early.push(call)
+      if (network.listeners.length === 0 && isFirst) this.isServedByExport = true
+      if (host.isTraced) host.trace('request', `key ${job.key}${job.kind === '' ? '' : `, class ${job.kind}`}`)
+      const request = (): HttpRequest =>
+        (job.payload as Message | undefined)?.request ?? setting.requestOf(job).of(job, poolOf(this.name))
+      const message = job.payload as Message | undefined
+      // An error that an earlier attempt has answered must not stand for an exception in this one.
+      if (message?.response !== undefined && message.response.status >= 400) message.response = undefined
+      this.handler(job, request, call)
+    })
+  }
+
+  /** At the end of the run. @throws {CodeError} if requests wait for what will never happen */
+  private checkProgress(): Remark[] {
+    const { host, sim, findings, exports } = this
+    const [oldest] = this.open
+    if (oldest === undefined || host.isOver) return []
+    const waited = sim.now - oldest.since
+    // Where no event is left, nothing can come of waiting longer.
+    if (sim.pending > 0 && (waited < sim.now / 4 || waited < 10 * findings.longest)) return []
+    const since = `request ${oldest.job.number} has waited since t=${Number(oldest.since.toPrecision(4))} s`
+    // Under overload a request can wait as long, but then the code is never idle.
+    if (sim.pending > 0 && host.waits > 0 && host.idleAt < oldest.since) {
+      if (findings.latestStart <= oldest.since) return []
+      const text = `In ${this.name}, ${since}, while later ones have ended: it starves in a queue of the code, or its promise never settles. Unfinished requests are missing from the latencies.`
+      return [{ kind: 'code', subject: poolOf(this.name), text }]
+    }
+    if (this.handler !== undefined)
+      host.refuse(
+        `has a promise that never settles: ${since}, also while the code had no timer or call to wait for`,
+        'Settle the promise, or end the response, on every path through the code; simulateCode shows what the request did last',
+        '',
+      )
+    if (exports === undefined)
+      return host.refuse(`never finishes its start: ${since}`, 'Check what it awaits at its top level', '')
+    const names = Object.keys(servedBy(exports)).join(', ')
+    const remedy =
+      names === ''
+        ? 'Export a function, or start a server with listen()'
+        : `Name one of its exports with "run": ${names}`
+    return host.refuse('has nothing that serves requests', remedy, '')
+  }
+}
+
+/** One request in the code. */
+class CodeCall extends Procedure<Outcome> implements Ending {
+  readonly job: Job
+  readonly since: number
+  private readonly service: CodeService
+  private readonly host: CodeProcess
+
+  constructor(service: CodeService, job: Job) {
+    super()
+    this.job = job
+    this.since = service.sim.now
+    this.service = service
+    this.host = service.host
+  }
+
+  get scheduler(): Simulation['scheduler'] {
+    return this.service.sim.scheduler
+  }
+
+  describe(): string {
+    return `the code of "${this.service.name}"`
+  }
+
+  protected start(): void {
+    this.service.open.add(this)
+    this.service.admit(this)
+  }
+
+  protected resume(): void {}
+
+  /** Code cannot be cancelled: it goes on, and nobody gets its answer. */
+  protected giveUp(): void {
+    this.service.open.delete(this)
+  }
+
+  readonly answer = (response: HttpResponse | undefined): void => {
+    const message = this.job.payload as Message | undefined
+    if (message !== undefined && response !== undefined && !this.job.isOver) message.response = response
+    const status = response?.status ?? 200
+    this.finish(status < 400 ? undefined : status, response === undefined ? 'ok' : String(status))
+  }
+
+  readonly fail = (error: unknown): void => {
+    if (error instanceof Unavailable) this.host.fail(error.what, error.remedy, error.stack)
+    else this.finish({ error }, this.host.isTraced ? thrownText(error) : '')
+  }
+
+  private finish(problem: number | { error: unknown } | undefined, text: string): void {
+    const { service, host } = this
+    if (this.done || host.isOver) return
+    if (host.isTraced) host.trace('response', text, undefined, this.job)
+    service.open.delete(this)
+    service.findings.count(this.since, service.sim.now, problem)
+    host.outside(() => this.done || this.end(problem === undefined ? undefined : service.failed))
+  }
+}

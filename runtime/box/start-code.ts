@@ -1,0 +1,156 @@
+import { Script } from 'node:vm'
+import perfHooks from 'node:perf_hooks'
+import { type CodeBundle, hooks } from '../bundle/bundle.ts'
+import { scriptName } from '../bundle/places.ts'
+import { Answers, type AnswerTable } from '../network/answers.ts'
+import { withDispatchers } from '../network/dispatchers.ts'
+import { fetchOf } from '../network/fetch.ts'
+import { Hosts, type Reachable } from '../network/hosts.ts'
+import { httpOf } from '../network/http.ts'
+import { netOf, type Network } from '../network/net.ts'
+import { protocols } from '../protocols/index.ts'
+import { type Modules, requireOf } from '../node/builtins.ts'
+import { changed } from '../node/changed.ts'
+import { clocksOf } from '../node/clock.ts'
+import { insteadOfAddOn, thrownText } from '../node/code-error.ts'
+import type { CodeProcess } from '../node/code-process.ts'
+import { cryptoOf } from '../node/crypto.ts'
+import { fsOf } from '../node/files.ts'
+import { globalObjectOf, languageGlobals } from '../node/globals.ts'
+import { consoleOf, outputOf, processOf } from '../node/node-process.ts'
+import { lendSharedState } from '../node/shared-state.ts'
+import { zlibOf } from '../node/thread-pool.ts'
+import { Timers } from '../node/timers.ts'
+
+export type Exports = Readonly<Record<string, unknown>>
+
+/** What a process is started with. */
+export interface CodeSetting extends Reachable {
+  readonly env: Readonly<Record<string, string>>
+  readonly respond: AnswerTable
+}
+
+/** Each bundle is compiled once. Its function takes the simulated globals as parameters, so that the real ones stay as they are. */
+const compiled = new WeakMap<CodeBundle, (...globals: unknown[]) => () => Promise<void>>()
+
+/**
+ * Evaluates the bundle of a process anew, with timers, clocks, random numbers and a network of its own.
+ * @param started is called when a server begins to listen, and with the exports once the top level of the code has run; either may be in a later event
+ */
+export function startCode(host: CodeProcess, setting: CodeSetting, started: (exports?: Exports) => void): Network {
+  const { bundle } = host
+  lendSharedState(host)
+  const timers = new Timers(host)
+  const answers = new Answers(setting.respond)
+  const network: Network = {
+    timers,
+    hosts: new Hosts(host, setting),
+    answers,
+    protocols,
+    listeners: [],
+    onListening: started,
+  }
+  const globals = {
+    ...globalsOf(network, setting.env),
+    [hooks.step]: host.step,
+    [hooks.bind]:
+      (callback: (...given: unknown[]) => unknown, request = host.request) =>
+      (...given: unknown[]) =>
+        host.onBehalfOf(request, () => callback(...given)),
+    [hooks.handOver]: started,
+    [hooks.respond](responders: Exports): void {
+      answers.functions = { ...(responders['default'] as object), ...responders }
+      checkAnswered(host, setting, answers)
+    },
+  }
+  if (!compiled.has(bundle)) {
+    const text = `(function (${Object.keys(globals).join(', ')}) { return async function () { 'use strict'\n${bundle.text}\n} })`
+    compiled.set(bundle, new Script(text, { filename: scriptName(bundle), lineOffset: -1 }).runInThisContext())
+  }
+  host.enter(undefined, () => {
+    const run = compiled.get(bundle)!(...Object.values(globals))
+    run().catch((error: unknown) => host.failWith('fails while it starts', error, remedyAtStart(host, error)))
+  })
+  return network
+}
+
+/** Ends the run unless the module of responses answers for some part. */
+export function checkAnswered(host: CodeProcess, setting: CodeSetting, answers: Answers): void {
+  const parts = setting.services.map(({ name }) => name)
+  const isAnswered = (name: string): boolean => typeof answers.functions[name] === 'function' || name in setting.respond
+  if (parts.length > 0 && !parts.some(isAnswered))
+    host.refuse(
+      'has a module under "respond" that answers for no part that it calls',
+      `Export a function with the name of a part: ${parts.join(', ')}`,
+      '',
+    )
+}
+
+export function remedyAtStart({ addOn }: CodeProcess, error: unknown): string {
+  // Some packages catch the error of their add-on, and throw one of their own.
+  if (addOn !== undefined && thrownText(error).includes(addOn))
+    return `${addOn} has a native add-on, which cannot run in simulated time. ${insteadOfAddOn}`
+  if (thrownText(error).includes('transport target')) return 'pino runs a transport in a worker thread: log without one'
+  if (error instanceof ReferenceError) return 'All code runs in strict mode, where a variable has to be declared'
+  return 'If it starts in Node, check "env" and "files" of the box: it has no other environment variables and files'
+}
+
+/** A function that makes its value when it is first called. */
+function once<T>(make: () => T): () => T {
+  let made: T | undefined
+  return () => (made ??= make())
+}
+
+function globalsOf(network: Network, env: CodeSetting['env']): Record<string, unknown> {
+  const { timers } = network
+  const { host } = timers
+  const clocks = clocksOf(host.sim)
+  const { promises, ...timing } = timers.module
+  const output = outputOf(host)
+  const crypto = cryptoOf(host, timers, host.sim.stream(`${host.name}.crypto`))
+  const sockets = once(() => netOf(network))
+  const web = once(() => httpOf(network, sockets()))
+  const files = once(() => fsOf(host, timers))
+  const modules: Modules = {
+    timers: () => timers.module,
+    'timers/promises': () => promises,
+    crypto: () => crypto,
+    process: () => members.process,
+    console: () => members.console,
+    perf_hooks: () => perfHooksOf(clocks.performance),
+    zlib: () => zlibOf(timers),
+    fs: files,
+    'fs/promises': () => files().promises,
+    net: () => sockets().net,
+    tls: () => sockets().tls,
+    dns: () => sockets().dns,
+    'dns/promises': () => sockets().dns.promises,
+    http: () => web().http,
+    https: () => web().https,
+  }
+  const require = requireOf(host, timers, modules)
+  const members = {
+    ...timing,
+    ...languageGlobals(host, timers),
+    Date: clocks.Date,
+    Intl: clocks.Intl,
+    performance: clocks.performance,
+    crypto: crypto.webcrypto,
+    fetch: withDispatchers(fetchOf(network), (): object => global),
+    console: consoleOf(host, output),
+    process: processOf(host, { env, clocks, output, require }),
+  }
+  const global = globalObjectOf(host, members)
+  return { ...members, global, globalThis: global, require }
+}
+
+/** Code takes no simulated time, so that monitors of the event loop see no delay. */
+function perfHooksOf(performance: object): object {
+  const monitorEventLoopDelay = (): object =>
+    Object.assign(perfHooks.createHistogram(), { enable: () => true, disable: () => true })
+  class PerformanceObserver {
+    observe(): void {}
+    disconnect(): void {}
+  }
+  return changed(perfHooks, { performance, monitorEventLoopDelay, PerformanceObserver })
+}

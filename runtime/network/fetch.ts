@@ -1,0 +1,194 @@
+import { STATUS_CODES } from 'node:http'
+import { systemError } from '../node/code-error.ts'
+import { abortableOf } from '../node/timeout-signal.ts'
+import { callHttp, type HttpCall, type Outgoing } from './http-call.ts'
+import { type HttpRequest, type HttpResponse, noBytes } from './message.ts'
+
+const RealResponse = Response
+const redirects = new Set([301, 302, 303, 307, 308])
+
+/** A `Response` that makes a real one only for what is seldom asked: that takes longer than all the rest of a call. */
+class FetchedResponse {
+  readonly #answer: HttpResponse
+  readonly #url: string
+  readonly #isRedirected: boolean
+  #headers: Headers | undefined
+  #real: Response | undefined
+  #isRead = false
+
+  constructor(answer: HttpResponse, url: string, isRedirected: boolean) {
+    this.#answer = answer
+    this.#isRedirected = isRedirected
+    this.#url = url
+  }
+
+  get status(): number {
+    return this.#answer.status
+  }
+
+  get statusText(): string {
+    return STATUS_CODES[this.status] ?? ''
+  }
+
+  get ok(): boolean {
+    return this.status >= 200 && this.status < 300
+  }
+
+  get url(): string {
+    return this.#url
+  }
+
+  get redirected(): boolean {
+    return this.#isRedirected
+  }
+
+  get headers(): Headers {
+    return (this.#headers ??= new Headers(this.#answer.headers))
+  }
+
+  get bodyUsed(): boolean {
+    return this.#isRead || (this.#real?.bodyUsed ?? false)
+  }
+
+  async text(): Promise<string> {
+    if (this.#real !== undefined) return await this.#real.text()
+    if (this.#isRead) throw new TypeError('Body is unusable: Body has already been read')
+    this.#isRead = true
+    return this.#answer.body.toString()
+  }
+
+  async json(): Promise<unknown> {
+    return JSON.parse(await this.text())
+  }
+
+  clone(): FetchedResponse {
+    if (this.bodyUsed) throw new TypeError('Response.clone: Body has already been consumed.')
+    return new FetchedResponse(this.#answer, this.#url, this.#isRedirected)
+  }
+
+  static {
+    const real = (one: FetchedResponse): Response => {
+      if (one.#real !== undefined) return one.#real
+      const { status, headers, body } = one.#answer
+      one.#real = new RealResponse([204, 205, 304].includes(status) ? null : (body as Uint8Array<ArrayBuffer>), {
+        status,
+        headers,
+      })
+      if (one.#isRead) void one.#real.body?.cancel()
+      return one.#real
+    }
+    for (const name of ['body', 'type', 'arrayBuffer', 'blob', 'bytes', 'formData'])
+      Object.defineProperty(this.prototype, name, {
+        get(this: FetchedResponse) {
+          const member = Reflect.get(real(this), name) as unknown
+          return typeof member === 'function' ? member.bind(real(this)) : member
+        },
+      })
+    Object.setPrototypeOf(this.prototype, RealResponse.prototype)
+  }
+}
+
+interface StreamedBody {
+  readonly stream: ReadableStream<Uint8Array>
+  fail(error: unknown): void
+}
+
+/** A body that is still being made, as `fetch` gives it. @param ended is called when no more of it will come */
+function streamedBody(rest: NonNullable<HttpResponse['rest']>, call: HttpCall, ended: () => void): StreamedBody {
+  let controller: ReadableStreamDefaultController<Uint8Array> | undefined
+  const end = (): void => ((controller = undefined), ended())
+  const fail = (error: unknown): void => (controller?.error(error), end())
+  const stream = new ReadableStream<Uint8Array>({
+    start: (given) => void (controller = given),
+    cancel: () => (end(), call.giveUp()),
+  })
+  rest.read({
+    receive: (bytes) => controller?.enqueue(new Uint8Array(bytes)),
+    finish: () => (controller?.close(), end()),
+    reset: () => fail(new TypeError('terminated', { cause: systemError('ECONNRESET', 'read ECONNRESET') })),
+  })
+  return { stream, fail }
+}
+
+/** The `fetch` of a process. A request is one job, without bytes or connections: `fetch` has no limit on those. */
+export function fetchOf(outgoing: Outgoing): typeof fetch {
+  const send = (url: URL, request: HttpRequest, init: RequestInit, redirected = 0): Promise<Response> =>
+    new Promise((resolve, reject) => {
+      const { redirect = 'follow' } = init
+      const signal = abortableOf(init.signal)
+      if (signal?.aborted) return reject(signal.reason)
+      const service = outgoing.hosts.find(url.hostname, url.port || (url.protocol === 'https:' ? 443 : 80))
+      let rest: StreamedBody | undefined
+      const abort = (): void => {
+        call.giveUp()
+        rest?.fail(signal!.reason)
+        reject(signal!.reason)
+      }
+      const forget = (): void => signal?.removeEventListener('abort', abort)
+      const call = callHttp(outgoing, service, request, (answer) => {
+        if (signal?.aborted) return
+        if (answer?.rest !== undefined) {
+          rest = streamedBody(answer.rest, call, forget)
+          const response = new RealResponse(rest.stream, { status: answer.status, headers: answer.headers })
+          return resolve(Object.defineProperty(response, 'url', { value: url.href }))
+        }
+        forget()
+        if (answer === undefined)
+          return reject(
+            new TypeError('fetch failed', { cause: systemError('ECONNRESET', `read ECONNRESET from ${url.host}`) }),
+          )
+        const location = redirects.has(answer.status) && redirect !== 'manual' ? answer.headers['location'] : undefined
+        if (location === undefined)
+          return resolve(new FetchedResponse(answer, url.href, redirected > 0) as unknown as Response)
+        if (redirect === 'error' || redirected === 20)
+          return reject(new TypeError('fetch failed', { cause: new Error('redirect') }))
+        const next = new URL(location, url)
+        const becomesGet =
+          answer.status === 303 ? request.method !== 'HEAD' : answer.status < 303 && request.method === 'POST'
+        const { method, body } = becomesGet ? { method: 'GET', body: noBytes } : request
+        resolve(send(next, requestTo(next, method, request.headers, body), init, redirected + 1))
+      })
+      signal?.addEventListener('abort', abort)
+    })
+
+  async function sendAny(input: string | URL | Request, init: RequestInit): Promise<Response> {
+    const { method, headers, signal, redirect, url } = (input = new Request(input, init))
+    const body = Buffer.from(await input.arrayBuffer())
+    return await send(new URL(url), requestTo(new URL(url), method, Object.fromEntries(headers), body), {
+      signal,
+      redirect,
+    })
+  }
+
+  return function fetch(input, init = {}) {
+    const { method = 'GET', headers, body } = init
+    const text = typeof body === 'string' && method !== 'GET' ? body : undefined
+    // A `Request` is slow to make, and needed only for what is not plain text.
+    const url = typeof input === 'string' || input instanceof URL ? parsed(input) : undefined
+    if (url === undefined || (text === undefined && (body ?? undefined) !== undefined)) return sendAny(input, init)
+    const fields =
+      headers === undefined ? {} : Object.fromEntries(headers instanceof Headers ? headers : new Headers(headers))
+    if (text !== undefined) fields['content-type'] ??= 'text/plain;charset=UTF-8'
+    return send(
+      url,
+      requestTo(url, method.toUpperCase(), fields, text === undefined ? noBytes : Buffer.from(text)),
+      init,
+    )
+  }
+}
+
+function parsed(url: string | URL): URL | undefined {
+  try {
+    return new URL(url)
+  } catch {
+    return undefined
+  }
+}
+
+const requestTo = (url: URL, method: string, headers: HttpRequest['headers'], body: Buffer): HttpRequest => ({
+  method,
+  path: url.pathname + url.search,
+  // Node 20 takes a microsecond to add a key to what a spread has copied.
+  headers: Object.assign({}, headers, { host: url.host }),
+  body,
+})

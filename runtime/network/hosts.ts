@@ -1,0 +1,121 @@
+import { Job } from '../../models/systems/calls/job.ts'
+import type { Outcome, Reason, Service } from '../../models/systems/calls/service.ts'
+import type { Tokens } from '../../models/systems/calls/tokens.ts'
+import type { CodeProcess } from '../node/code-process.ts'
+import type { Message } from './message.ts'
+import { isProvider, providerAt } from './models.ts'
+
+/** What a box can reach. */
+export interface Reachable {
+  /** The parts under its `calls`. */
+  readonly services: readonly Service[]
+  /** Names of parts by host, or by `host:port`, where the code uses other names than theirs. */
+  readonly hosts: Readonly<Record<string, string>>
+}
+
+/** What a call of the code asks of a part. */
+export interface Asking {
+  /** In words, for the trace: `GET /users/7`. */
+  readonly text: string
+  readonly key: number
+  readonly write: boolean
+  /** Bytes. */
+  readonly size: number
+  readonly message?: Message
+  readonly tokens?: Tokens
+  /** Is given a function that ends the job at once, without a failure, and the work of the parts on it. */
+  readonly onBegun?: (cancel: () => void) => void
+}
+
+/** Failures that break the connection; the others are answered with an error. */
+export const breaksConnection = (reason: Reason): boolean => reason === 'down' || reason === 'lost'
+
+/** How the code of one process calls parts. */
+export class Hosts {
+  readonly host: CodeProcess
+  private readonly byName = new Map<string, Service>()
+  private readonly services: readonly Service[]
+  private readonly names: readonly string[]
+  /** Calls that belong to no request. */
+  private background = 0
+
+  constructor(host: CodeProcess, { services, hosts }: Reachable) {
+    this.host = host
+    this.services = services
+    this.names = services.map(({ name }) => name)
+    for (const service of services) this.byName.set(service.name.toLowerCase(), service)
+    for (const [name, part] of Object.entries(hosts))
+      this.byName.set(name.toLowerCase(), services[this.names.indexOf(part)]!)
+  }
+
+  /** The part that a host name stands for. The run ends if there is none. */
+  find(name: string, port: number | string, stack?: string): Service {
+    const known = name.toLowerCase()
+    const service = this.byName.get(`${known}:${port}`) ?? this.byName.get(known)
+    if (service !== undefined) return service
+    const provider = providerAt(known, this.services)
+    if (provider !== undefined) return (this.byName.set(known, provider), provider)
+    if (isProvider(known) && this.names.length > 1)
+      this.host.refuse(
+        `connects to ${name}, which could be any of the parts that it calls: ${this.names.join(', ')}`,
+        `Say which: hosts: { ${name}: ${this.names[0]} }`,
+        stack,
+      )
+    const address = port === '' ? name : `${name}:${port}`
+    const calls = this.names.length === 0 ? 'It calls no part' : `It calls ${this.names.join(', ')}`
+    return this.host.refuse(
+      `connects to ${address}, which is no part that it calls`,
+      `${calls}. Add a part for that host to its "calls" and, if the names differ, say which: hosts: { "${address}": ${this.names[0] ?? 'PART'} }`,
+      stack,
+    )
+  }
+
+  /**
+   * Sends a job to a part. If the code gives up, the part works on, as a real server does.
+   * @param done runs as code of the process, when the job has ended
+   * @param request on whose behalf; default: that for which the code runs now
+   * @returns the job; set its `isOver` when nobody waits for it any more
+   */
+  ask(service: Service, asking: Asking, done: (outcome: Outcome) => void, request = this.host.request): Job {
+    const { host } = this
+    const { sim } = host
+    // A time before the run keeps work in the background out of the breakdown of latencies.
+    const job = request === undefined ? new Job(this.background++, -1) : new Job(request.number, request.enteredAt)
+    if (request !== undefined) {
+      job.kind = request.kind
+      job.priority = request.priority
+      job.frame = request.frame
+    }
+    job.key = asking.key
+    job.write = asking.write
+    job.size = asking.size
+    job.payload = asking.message
+    if (asking.tokens !== undefined) job.tokens = asking.tokens
+    const wait = host.isTraced ? host.trace('call', `${service.name}: ${asking.text}`, undefined, request) : 0
+    host.waitsNoTime()
+    host.waits++
+    let success = 'ok'
+    const ended = (outcome: Outcome): void =>
+      host.enter(request, () => {
+        host.waits--
+        if (host.isTraced) {
+          const result =
+            asking.message?.response?.status ??
+            (outcome === undefined ? success : `${outcome.reason} at ${outcome.part}`)
+          host.trace('answer', `${service.name}: ${result}`, wait, request)
+        }
+        done(outcome)
+      })
+    host.outside(() => {
+      const begun = sim.begin(service.call(job), { ended })
+      asking.onBegun?.(() =>
+        host.outside(() => {
+          if (begun.done) return
+          success = 'cancelled'
+          begun.cancel()
+        }),
+      )
+    })
+    return job
+  }
+}

@@ -1,0 +1,76 @@
+import type { Failure, Reason, Service } from '../../models/systems/calls/service.ts'
+import type { Answers } from './answers.ts'
+import { breaksConnection, type Hosts } from './hosts.ts'
+import { type HttpRequest, keyOf, noBytes, plainResponse, responseOf } from './message.ts'
+import { type OnResponse, Sent } from './sent.ts'
+
+/** What the code of a process has to call parts with. */
+export interface Outgoing {
+  readonly hosts: Hosts
+  readonly answers: Answers
+  readonly protocols: { readonly apis: readonly HttpApi[] }
+}
+
+/** A request on its way. */
+export interface HttpCall {
+  /** Nobody waits for the response, or reads the rest of it, any more. */
+  giveUp(): void
+}
+
+/** An API on top of HTTP that parts know. @returns undefined for a request that is not to this API */
+export type HttpApi = (
+  outgoing: Outgoing,
+  service: Service,
+  request: HttpRequest,
+  done: OnResponse,
+) => HttpCall | undefined
+
+const statuses: Readonly<Partial<Record<Reason, number>>> = { refused: 503, open: 503, limited: 429, 'timed-out': 504 }
+const empty = plainResponse({})
+
+/** What a proxy would answer for a failure of a part. */
+export const statusOf = ({ reason }: Failure): number => statuses[reason] ?? 500
+
+/** The request as functions of the user get it: with its body as text, and as a value if that is JSON. */
+export function readable({ method, path, headers, body }: HttpRequest): object {
+  const text = body.toString()
+  const isJson = text !== '' && headers['content-type']?.includes('json') === true
+  try {
+    return { method, path, headers, body: isJson ? (JSON.parse(text) as unknown) : text }
+  } catch {
+    return { method, path, headers, body: text }
+  }
+}
+
+/** A whole number stays as it is, even with an error of rounding. */
+export const roundedUp = (value: number): number => Math.ceil(value * (1 - 1e-12))
+
+/** The fields that tell a caller when to try again. That of HTTP has whole seconds (RFC 9110, 10.2.3). */
+export const retryFields = ({ retryAfter }: Failure): Record<string, string> =>
+  retryAfter === undefined || retryAfter === Infinity
+    ? {}
+    : { 'retry-after': String(roundedUp(retryAfter)), 'retry-after-ms': String(roundedUp(1000 * retryAfter)) }
+
+/** Sends an HTTP request to a part as one job. Its key stands for the path, unless the request is to an API that parts know. */
+export function callHttp(outgoing: Outgoing, service: Service, request: HttpRequest, done: OnResponse): HttpCall {
+  for (const api of outgoing.protocols.apis) {
+    const call = api(outgoing, service, request, done)
+    if (call !== undefined) return call
+  }
+  const { method, path, body } = request
+  const onResponse: OnResponse =
+    method === 'HEAD' ? (response) => done(response && { ...response, body: noBytes }) : done
+  const message = new Sent(outgoing.hosts.host, request, onResponse)
+  const text = `${method} ${path}`
+  const asking = { text, key: keyOf(path), write: method !== 'GET' && method !== 'HEAD', size: body.length, message }
+  const job = outgoing.hosts.ask(service, asking, (outcome) => {
+    if (message.endsAtBox(outcome)) return
+    if (outcome !== undefined && breaksConnection(outcome.reason)) return onResponse(undefined)
+    if (outcome !== undefined)
+      return onResponse(plainResponse({ error: outcome.reason }, statusOf(outcome), retryFields(outcome)))
+    const declared = outgoing.answers.of(service.name, text, () => readable(request))
+    if (declared === undefined) return onResponse(empty)
+    void Promise.resolve(declared).then(responseOf).then(onResponse)
+  })
+  return { giveUp: () => void (job.isOver = message.isLeft = true) }
+}

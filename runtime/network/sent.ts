@@ -1,0 +1,67 @@
+import type { Job } from '../../models/systems/calls/job.ts'
+import type { Outcome } from '../../models/systems/calls/service.ts'
+import type { CodeProcess } from '../node/code-process.ts'
+import { BodyStream } from './body-stream.ts'
+import { type Head, type HttpRequest, type HttpResponse, type Message, noBytes, type Write } from './message.ts'
+
+/** Gets the response, within code of the process; undefined where the connection breaks. */
+export type OnResponse = (response: HttpResponse | undefined) => void
+
+/** A request of the code on its way. If a box of code answers it with server-sent events, they reach the caller as they are written. */
+export class Sent implements Message {
+  readonly request: HttpRequest
+  response: HttpResponse | undefined = undefined
+  /** Set when the caller has given up. */
+  isLeft = false
+  private readonly host: CodeProcess
+  private readonly onBehalfOf: Job | undefined
+  private readonly done: OnResponse
+  /** What the box has written, and the caller has not yet been given. Undefined unless it streams. */
+  private written: Buffer[] | undefined = undefined
+  private head: Head | undefined = undefined
+  private rest: BodyStream | undefined = undefined
+  private isComplete = false
+
+  constructor(host: CodeProcess, request: HttpRequest, done: OnResponse) {
+    this.host = host
+    this.request = request
+    this.onBehalfOf = host.request
+    this.done = done
+  }
+
+  streams(head: Head): Write | undefined {
+    if (this.written !== undefined || this.request.method === 'HEAD') return undefined
+    const written: Buffer[] = (this.written = [])
+    const { host } = this
+    this.head = head
+    const write: Write = (bytes) => {
+      if (bytes === undefined) this.isComplete = true
+      else if (written.push(bytes) === 1) host.sim.schedule(0, () => host.enter(this.onBehalfOf, () => this.pass()))
+      return !this.isLeft && !host.isOver
+    }
+    write(noBytes)
+    return write
+  }
+
+  /** The job has ended. @returns whether a box of code has answered, and the caller has been given that */
+  endsAtBox(outcome: Outcome): boolean {
+    const { response } = this
+    if (this.written !== undefined) {
+      this.pass()
+      this.isLeft = true
+      this.rest?.[this.isComplete && outcome === undefined ? 'finish' : 'reset']()
+      return true
+    }
+    // Behind a retry or a fallback, the response of a box can be that of an attempt that did not count.
+    if (response === undefined || !(response.status < 400 ? outcome === undefined : outcome?.reason === 'failed'))
+      return false
+    this.done(response)
+    return true
+  }
+
+  private pass(): void {
+    if (this.isLeft) return
+    if (this.rest === undefined) this.done({ ...this.head!, body: noBytes, rest: (this.rest = new BodyStream()) })
+    for (const bytes of this.written!.splice(0)) this.rest.receive(bytes)
+  }
+}

@@ -1,0 +1,98 @@
+import type { Simulation } from '../../engine/index.ts'
+import { changed } from './changed.ts'
+
+/** The date at which every run begins, in ms since 1970: 1 January 2026, midnight UTC. */
+export const epoch = Date.UTC(2026, 0, 1)
+/** Age of a process when it starts to run code, ms. Never 0 in Node, and libraries such as lru-cache take 0 for "no time". */
+const startUp = 100
+
+const RealDate = Date
+
+/** What tells the time in one process. */
+export interface Clocks {
+  readonly Date: DateConstructor
+  readonly Intl: object
+  readonly performance: object
+  readonly hrtime: NodeJS.HRTime
+  readonly uptime: () => number
+}
+
+/** The clocks of a process that starts now. */
+export function clocksOf(sim: Simulation): Clocks {
+  const startedAt = sim.now
+  // A sum of delays can fall short of a whole millisecond by a rounding error.
+  const now = (): number => epoch + Math.floor(sim.now * 1000 + 1e-6)
+  const age = (): number => startUp + (sim.now - startedAt) * 1000
+  function SimulatedDate(...given: unknown[]): unknown {
+    if (new.target === undefined) return new RealDate(now()).toString()
+    return Reflect.construct(
+      RealDate,
+      given.length === 0 ? [now()] : given,
+      new.target === SimulatedDate ? RealDate : new.target,
+    )
+  }
+  Object.defineProperty(SimulatedDate, 'name', { value: 'Date' })
+  Object.assign(SimulatedDate, { prototype: RealDate.prototype, now, parse: RealDate.parse, UTC: RealDate.UTC })
+  const nanoseconds = (): number => Math.round(age() * 1e6)
+  const hrtime = ([seconds, rest]: [number, number] = [0, 0]): [number, number] => {
+    const passed = nanoseconds() - seconds * 1e9 - rest
+    return [Math.floor(passed / 1e9), passed % 1e9]
+  }
+  return {
+    Date: SimulatedDate as unknown as DateConstructor,
+    Intl: intlAt(now),
+    performance: performanceAt(age, now() - startUp),
+    hrtime: Object.assign(hrtime, { bigint: () => BigInt(nanoseconds()) }),
+    uptime: () => age() / 1000,
+  }
+}
+
+/** A format that is given no date takes the present one. */
+function intlAt(now: () => number): object {
+  function DateTimeFormat(...given: ConstructorParameters<typeof Intl.DateTimeFormat>): Intl.DateTimeFormat {
+    const real = new Intl.DateTimeFormat(...given)
+    const { format, formatToParts } = real
+    return Object.defineProperties(real, {
+      format: { value: (date: Date | number = now()) => format(date) },
+      formatToParts: { value: (date: Date | number = now()) => formatToParts.call(real, date) },
+    })
+  }
+  const { prototype, supportedLocalesOf } = Intl.DateTimeFormat
+  return changed(Intl, { DateTimeFormat: Object.assign(DateTimeFormat, { prototype, supportedLocalesOf }) })
+}
+
+interface Entry {
+  readonly name: string
+  readonly entryType: string
+  readonly startTime: number
+  readonly duration: number
+}
+
+function performanceAt(now: () => number, timeOrigin: number): object {
+  let entries: Entry[] = []
+  const add = (name: string, entryType: string, startTime: number, end = startTime): Entry => {
+    entries.push({ name, entryType, startTime, duration: end - startTime })
+    return entries.at(-1)!
+  }
+  const timeOf = (mark: unknown, usual: number): number =>
+    typeof mark === 'number' ? mark : (entries.findLast(({ name }) => name === mark)?.startTime ?? usual)
+  const clear = (type: string) => (name?: string) =>
+    void (entries = entries.filter((one) => one.entryType !== type || (name !== undefined && one.name !== name)))
+  return {
+    now,
+    timeOrigin,
+    mark: (name: string) => add(name, 'mark', now()),
+    measure(name: string, from?: string | { start?: unknown; end?: unknown }, to?: string) {
+      const { start, end } = typeof from === 'object' ? from : { start: from, end: to }
+      return add(name, 'measure', timeOf(start, 0), timeOf(end, now()))
+    },
+    getEntries: () => [...entries],
+    getEntriesByName: (name: string) => entries.filter((one) => one.name === name),
+    getEntriesByType: (type: string) => entries.filter((one) => one.entryType === type),
+    clearMarks: clear('mark'),
+    clearMeasures: clear('measure'),
+    markResourceTiming() {},
+    timerify: <F>(timed: F): F => timed,
+    eventLoopUtilization: () => ({ idle: now(), active: 0, utilization: 0 }),
+  }
+}

@@ -1,0 +1,81 @@
+import { Socket } from 'node:net'
+import { runningCode } from '../../models/contract/model/running-code.ts'
+
+/** What happens in the user's code that Node would tell the whole process of. */
+export interface Surroundings {
+  /** An exception that nothing has caught. */
+  uncaught(error: unknown): void
+  /** A promise was rejected and has no handler. */
+  unhandled(reason: unknown, promise: Promise<unknown>): void
+  /** Code has got hold of a real socket, and tries to connect it. */
+  escaped(): never
+  /** The copy and the place in its code of the present call: `checkout.2 (checkout.ts:12)`. */
+  placeHere(): string
+}
+
+/** Runs the callbacks of `process.nextTick` and all promise jobs: see docs/decisions/0005. */
+const { _tickCallback: runJobs } = process as unknown as { _tickCallback?: () => void }
+const { nextTick } = process
+
+let current: Surroundings | undefined
+runningCode.placeHere = () => current?.placeHere()
+
+function catching(callback: (...given: unknown[]) => void, given: unknown[]): void {
+  try {
+    callback(...given)
+  } catch (error) {
+    current!.uncaught(error)
+  }
+}
+
+/** An exception that left Node's own queue would corrupt its stack of asynchronous contexts, and end the process. */
+function guardedNextTick(callback: (...given: unknown[]) => void, ...given: unknown[]): void {
+  if (typeof callback !== 'function') nextTick(callback)
+  nextTick(catching, callback, given)
+}
+
+/** Nothing of the user's code concerns the listeners of the real process, such as those of a test runner. */
+function emitInside(event: string, reason: unknown, promise: Promise<unknown>): boolean {
+  if (event === 'unhandledRejection') current!.unhandled(reason, promise)
+  return true
+}
+
+const refuseConnection = (): never => current!.escaped()
+
+/** Does something, and then all that it has left to promises and to `process.nextTick`. */
+export function drained(surroundings: Surroundings, action: () => void): void {
+  const { emit, nextTick: usual } = process
+  const { connect } = Socket.prototype
+  current = surroundings
+  process.nextTick = guardedNextTick as typeof nextTick
+  process.emit = emitInside as typeof emit
+  Socket.prototype.connect = refuseConnection
+  try {
+    try {
+      action()
+    } catch (error) {
+      surroundings.uncaught(error)
+    }
+    runJobs!()
+  } finally {
+    Socket.prototype.connect = connect
+    process.emit = emit
+    process.nextTick = usual
+    current = undefined
+  }
+}
+
+/**
+ * @throws unless promises can be settled here and now. V8 runs no promise job from inside another, which is where code is after an `await`.
+ */
+export function checkDraining(): void {
+  if (runJobs === undefined)
+    throw new Error(`code cannot be simulated on ${process.title} ${process.version}: it needs Node 20 to 26.`)
+  let isSettled = false
+  void Promise.resolve().then(() => (isSettled = true))
+  runJobs()
+  if (isSettled) return
+  throw new Error(
+    'a system with code cannot be simulated by a synchronous call from a module or an async function. Use "await simulateCode(...)" of meanwhile/code, or a study.',
+  )
+}

@@ -1,0 +1,236 @@
+import type { Job } from '../../../models/systems/calls/job.ts'
+import type { Failure, Outcome, Service } from '../../../models/systems/calls/service.ts'
+import type { Tokens } from '../../../models/systems/calls/tokens.ts'
+import { BodyStream } from '../../network/body-stream.ts'
+import { breaksConnection } from '../../network/hosts.ts'
+import { type HttpCall, type Outgoing } from '../../network/http-call.ts'
+import { type HttpRequest, noBytes, plainResponse, responseOf } from '../../network/message.ts'
+import { leadsToModel } from '../../network/models.ts'
+import { type OnResponse, Sent } from '../../network/sent.ts'
+import { epoch } from '../../node/clock.ts'
+import type { CodeProcess } from '../../node/code-process.ts'
+import type { Api, Events, Heading, Question } from './api.ts'
+import { saidIn } from './declared.ts'
+import { Draft } from './draft.ts'
+import { mixed } from './filler.ts'
+import type { Memory } from './memory.ts'
+import type { Fields } from './prompt.ts'
+
+/** Tokens of an answer that no server has generated. */
+const usualOutput = 100
+
+/** A request of the code to a model. */
+export interface Asked {
+  readonly outgoing: Outgoing
+  readonly service: Service
+  readonly request: HttpRequest
+  readonly done: OnResponse
+  readonly api: Api
+  readonly body: Fields
+  readonly question: Question
+  readonly memory: Memory
+  /** Tokens; Infinity without a limit. */
+  readonly maxOutput: number
+}
+
+/** Answers a request that is no job. */
+export function atOnce(host: CodeProcess, answer: () => void): HttpCall {
+  host.waits++
+  host.later(0, () => (host.waits--, answer()))
+  return { giveUp() {} }
+}
+
+/** One request to a model as a job, and its answer in the form of the API. */
+export class Exchange implements HttpCall {
+  private readonly asked: Asked
+  private readonly host: CodeProcess
+  private readonly heading: Heading
+  private readonly tokens: Tokens
+  private readonly message: Sent
+  private readonly job: Job | undefined
+  private readonly events: Events | undefined
+  private seed: number
+  private cancel: (() => void) | undefined = undefined
+  /** What the model says; `whole` where the study declares the body itself. Undefined until `respond` has told. */
+  private draft: Draft | { readonly whole: unknown } | undefined = undefined
+  private isAsking = false
+  private stream: BodyStream | undefined = undefined
+  /** Tokens of the attempt that has come furthest. */
+  private generated = 0
+  private isServed = false
+  private isOver = false
+
+  constructor(asked: Asked) {
+    const { outgoing, service, request, api, body, question, memory, maxOutput } = asked
+    const { tokens: prompt, prefix, hash: key } = question.prompt
+    const { host } = outgoing.hosts
+    this.asked = asked
+    this.host = host
+    this.seed = mixed(memory.seed, ++memory.requests)
+    const created = Math.floor(epoch / 1000 + host.sim.now)
+    this.heading = { id: String(memory.requests).padStart(8, '0'), request: body, created, prompt }
+    this.events = body['stream'] === true ? api.events?.(this.heading) : undefined
+    const onToken = this.events && this.tokenListener()
+    const output = api.work === 'generates' ? undefined : 0
+    this.tokens = { prompt, output, maxOutput: output ?? maxOutput, prefix, onToken, usage: undefined }
+    this.message = new Sent(host, request, asked.done)
+    if (api.work === 'counts') {
+      atOnce(host, () => this.ended(undefined))
+      return
+    }
+    const onBegun = (cancel: () => void): void => void (this.cancel = cancel)
+    const text = `POST ${request.path}, ${prompt} tokens`
+    // No write, so that a cache keeps the answer.
+    const asking = {
+      text,
+      key,
+      write: false,
+      size: request.body.length,
+      message: this.message,
+      tokens: this.tokens,
+      onBegun,
+    }
+    this.job = outgoing.hosts.ask(service, asking, (outcome) => this.ended(outcome))
+    host.held.add(this)
+  }
+
+  /** An `llm-server` sees the connection close, and stops generating. Other parts work on. */
+  giveUp(): void {
+    if (this.isOver) return
+    this.close()
+    if (this.job !== undefined) this.job.isOver = true
+    this.message.isLeft = true
+    if (leadsToModel(this.asked.service)) this.host.outside(() => this.cancel?.())
+  }
+
+  /** The process of the code has ended. */
+  release(): void {
+    this.giveUp()
+  }
+
+  private close(): void {
+    this.isOver = true
+    this.host.held.delete(this)
+  }
+
+  /** The code hears of tokens in an event of its own, so that it never runs inside a step of the server. */
+  private tokenListener(): Tokens['onToken'] {
+    const { host } = this
+    const { request } = host
+    const hear = (): void => host.enter(request, () => this.advance())
+    return (attempt, count) => {
+      if (count <= this.generated || this.isOver || (attempt as Job).isOver) return
+      this.generated = count
+      host.sim.schedule(0, hear)
+    }
+  }
+
+  private ended(outcome: Outcome): void {
+    if (this.isOver) return
+    if (this.stream === undefined && this.message.endsAtBox(outcome)) return this.close()
+    if (outcome !== undefined && breaksConnection(outcome.reason)) {
+      this.close()
+      return this.stream === undefined ? this.asked.done(undefined) : this.stream.reset()
+    }
+    if (outcome !== undefined) return this.fail(outcome)
+    this.isServed = true
+    if (this.tokens.usage === undefined) this.seed = this.earlier?.seed ?? this.seed
+    this.advance()
+  }
+
+  private get earlier(): ReturnType<Memory['generated']['get']> {
+    return this.asked.memory.generated.get(this.asked.question.prompt.hash)
+  }
+
+  private get fields(): Record<string, string> | undefined {
+    const { quota } = this.tokens
+    return quota && this.asked.api.provider.fieldsOf(quota, epoch + 1000 * this.host.sim.now)
+  }
+
+  private fail(failure: Failure): void {
+    const { api, done } = this.asked
+    const { status, body, fields } =
+      failure.maxContext === undefined
+        ? api.provider.failed(failure, this.tokens.quota)
+        : api.provider.tooLong(this.tokens, failure.maxContext)
+    this.close()
+    if (this.stream === undefined) return done(plainResponse(body, status, { ...this.fields, ...fields }))
+    this.send(this.events!.fail(body))
+    this.stream.finish()
+  }
+
+  /** Sends what there is to send. */
+  private advance(): void {
+    const { draft } = this
+    if (this.isOver) return
+    if (draft === undefined) return this.askStudy()
+    if (draft instanceof Draft) {
+      if (this.isServed) return this.finish(draft)
+      return this.sendText(draft.upTo(this.generated))
+    }
+    if (!this.isServed) return
+    this.close()
+    void responseOf(draft.whole).then(this.asked.done)
+  }
+
+  private askStudy(): void {
+    if (this.isAsking) return
+    this.isAsking = true
+    const { outgoing, service, request, api, body, question } = this.asked
+    const { round } = question.prompt
+    const take = (whole: unknown): void => {
+      const said = saidIn(whole, round)
+      if (typeof said === 'string')
+        this.host.refuse(
+          `has an answer of ${service.name} under "respond" with ${said}`,
+          'Give a text, { json: VALUE }, { toolCalls: [{ name: NAME, arguments: VALUE }] }, { toolRounds: NUMBER }, a list of these, or a whole body',
+          '',
+        )
+      this.draft =
+        said === undefined
+          ? { whole }
+          : new Draft(
+              api.work === 'generates' ? question : { prompt: question.prompt },
+              said,
+              this.heading.id,
+              this.seed,
+            )
+      this.advance()
+    }
+    const declared = outgoing.answers.of(service.name, `POST ${request.path}`, () => ({ ...request, body, round }))
+    if (declared === undefined) take(undefined)
+    else void Promise.resolve(declared).then(take)
+  }
+
+  private finish(draft: Draft): void {
+    const { api, question, memory, maxOutput, done } = this.asked
+    const { usage } = this.tokens
+    const known = usage?.output ?? this.earlier?.output
+    const output = Math.min(Math.max(known ?? usualOutput, this.generated), this.tokens.maxOutput)
+    const { piece, text, toolCalls, isCut } = draft.finish(output, known !== undefined && output === maxOutput)
+    const { id, request, created, prompt } = this.heading
+    const answer = { id, request, created, prompt, text, toolCalls, isCut, output, cached: usage?.cached ?? 0 }
+    if (usage !== undefined) memory.generated.set(question.prompt.hash, { seed: this.seed, output })
+    question.answered?.(answer, this.asked.request.body.length)
+    this.close()
+    if (this.events === undefined) return done(plainResponse(api.write(answer), 200, this.fields))
+    this.sendText(piece)
+    this.send(this.events.end(answer))
+    this.stream!.finish()
+  }
+
+  /** The response begins with the first token, so that an earlier failure still has its status. */
+  private sendText(piece: string): void {
+    if (this.stream === undefined) {
+      this.stream = new BodyStream()
+      this.send(this.events!.begin())
+      const headers = { 'content-type': 'text/event-stream; charset=utf-8', ...this.fields }
+      this.asked.done({ status: 200, headers, body: noBytes, rest: this.stream })
+    }
+    if (piece !== '') this.send(this.events!.text(piece))
+  }
+
+  private send(text: string): void {
+    this.stream!.receive(Buffer.from(text))
+  }
+}

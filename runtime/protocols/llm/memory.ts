@@ -1,0 +1,40 @@
+import type { Simulation } from '../../../engine/index.ts'
+import type { Fields } from './prompt.ts'
+
+/** A map that forgets old entries, so that a long run does not fill the memory. */
+export class Recent<K, V> {
+  private readonly least: number
+  private size = 0
+  private young = new Map<K, V>()
+  private old = new Map<K, V>()
+
+  /** @param least the size of the last entries that it has for certain */
+  constructor(least: number) {
+    this.least = least
+  }
+
+  get(key: K): V | undefined {
+    return this.young.get(key) ?? this.old.get(key)
+  }
+
+  set(key: K, value: V, size = 1): void {
+    if (this.size >= this.least) [this.old, this.young, this.size] = [this.young, new Map(), 0]
+    this.size += size
+    this.young.set(key, value)
+  }
+}
+
+/** What the providers of a run remember. */
+export class Memory {
+  /** Conversations and items of the Responses API, by their ids. Sizes are bytes. */
+  readonly stored = new Recent<string, readonly Fields[]>(100e6)
+  /** The last answer that a server has generated for each key: a cache gives it again. */
+  readonly generated = new Recent<number, { readonly seed: number; readonly output: number }>(100_000)
+  /** Of all filler text. */
+  readonly seed: number
+  requests = 0
+
+  constructor(sim: Simulation) {
+    this.seed = sim.stream('code.llm').integer(0, 0x7fff_ffff)
+  }
+}

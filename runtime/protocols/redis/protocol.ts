@@ -1,0 +1,34 @@
+import type { Simulation } from '../../../engine/index.ts'
+import { FaultGate } from '../../../models/systems/calls/fault-gate.ts'
+import type { Service } from '../../../models/systems/calls/service.ts'
+import type { Protocol } from '../../network/part-server.ts'
+import { epoch } from '../../node/clock.ts'
+import { Route } from '../route.ts'
+import { Server } from './server.ts'
+import { RedisSession } from './session.ts'
+
+const usualPort = 6379
+/** Parts are made anew for each run, and so are their data. */
+const servers = new WeakMap<Service, Server>()
+
+/** A server without persistence: a crash of its part empties it. */
+function startServer(sim: Simulation, part: Service): Server {
+  const server = new Server(() => epoch + sim.now * 1000, sim.stream(`${part.name}.redis`))
+  FaultGate.of(part)?.onCrash.add(() => server.clear())
+  servers.set(part, server)
+  return server
+}
+
+/** Any part is a Redis server for a client that speaks RESP to it. */
+export const redis: Protocol = {
+  begins: (bytes) => /^\*\d+\r\n/.test(bytes.toString('latin1', 0, 16)),
+  open(connection) {
+    const route = new Route(connection.service)
+    const server = servers.get(route.server) ?? startServer(connection.hosts.host.sim, route.server)
+    return new RedisSession(connection, route, server)
+  },
+  refuses(service, port) {
+    const { server, outage } = new Route(service)
+    return outage?.isSilent === false && (port === usualPort || servers.has(server))
+  },
+}
