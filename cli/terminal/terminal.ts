@@ -39,9 +39,14 @@ export function stop(text: string): void {
   process.exitCode = exitCodes.interrupted
 }
 
-/** Tells of an error in words; with MEANWHILE_DEBUG=1 also where it happened. */
+const mostErrors = 20
+
+/** Tells of an error in words, and of the `others` that it has; with MEANWHILE_DEBUG=1 also where it happened. */
 export function reportError(error: unknown): void {
   const message = error instanceof Error ? error.message : String(error)
-  note(`${colours.red('error:')} ${message}`)
+  const { others = [] } = Object(error) as { others?: readonly Error[] }
+  const shown = others.slice(0, mostErrors - 1)
+  for (const text of [message, ...shown.map((one) => one.message)]) note(`${colours.red('error:')} ${text}`)
+  if (shown.length < others.length) note(`... and ${others.length - shown.length} more errors.`)
   if (process.env['MEANWHILE_DEBUG'] === '1' && error instanceof Error) note(error.stack ?? '')
 }

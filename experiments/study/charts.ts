@@ -4,11 +4,12 @@ import type { Model, PlainValue } from '../../models/definition.ts'
 import { didYouMean } from '../../models/contract/values/suggest.ts'
 import { ValueProblem } from '../../models/contract/values/value-problem.ts'
 import type { Place } from './place.ts'
+import { readEach } from './study-error.ts'
 
 /**
  * Checks that the charts of a study name columns which the study has. Levels under `where` are replaced by what the
  * parameter reads (`10ms` by 0.01).
- * @throws {StudyError} for the first chart that cannot be drawn
+ * @throws {StudyError} for the charts that cannot be drawn
  */
 export function checkCharts(list: Place, study: StudyDescription, model: Model): void {
   const { charts, factors, design = 'full' } = study
@@ -24,7 +25,7 @@ export function checkCharts(list: Place, study: StudyDescription, model: Model):
     if (name === undefined || columns[kind]?.includes(name) !== false) return
     throw place.error(`${place.name}: ${unknownColumn(name, columns[kind], kind, model)}`)
   }
-  charts.forEach((chart, i) => {
+  readEach(charts, (chart, i) => {
     const place = list.at(i)
     checkId(place.at('id'), chart, charts)
     const kinds = chartColumns(chart.kind)

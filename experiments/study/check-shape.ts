@@ -1,9 +1,9 @@
 import type * as z from '../../analysis/zod.ts'
 import { didYouMean } from '../../models/contract/values/suggest.ts'
 import { show } from '../../models/contract/values/value-problem.ts'
-import { choices, type Place } from './place.ts'
+import { choices, isMap, type Place } from './place.ts'
 import { designKinds, keysAt, type StudyContent, studySchema } from './schema.ts'
-import type { StudyError } from './study-error.ts'
+import { inFileOrder, type StudyError, together } from './study-error.ts'
 import type { StudyPath } from './text.ts'
 
 /**
@@ -25,8 +25,19 @@ export function checkShape(study: Place): StudyContent {
   throw study.at('faults').keyError(`${problem}; a model's faults are a parameter under "fix"`)
 }
 
+/** A study without the keys whose shape is wrong, so that the rest can be checked too; undefined if that leaves no study. */
+export function wellShaped({ value }: Place): StudyContent | undefined {
+  const { issues = [] } = studySchema.safeParse(value, { jitless: true }).error ?? {}
+  const wrong = issues.flatMap((issue) => issue.path[0] ?? (issue.code === 'unrecognized_keys' ? issue.keys : []))
+  // Only the design says what the levels may be.
+  if (wrong.includes('design')) wrong.push('vary', 'together')
+  const rest = Object.entries(isMap(value) ? value : {}).filter(([key]) => !wrong.includes(key))
+  const { data } = studySchema.safeParse({ title: 'Study', ...Object.fromEntries(rest) }, { jitless: true })
+  return (data?.model === undefined) === (data?.system === undefined) ? undefined : data
+}
+
 /**
- * The first problem of shape from the top of the file. A key that is not known explains one that is missing beside it.
+ * The first problem of shape from the top of the file, with the others. A key that is not known explains one that is missing beside it.
  * @param checked what the paths of the issues begin at
  */
 export function firstProblem(checked: Place, issues: readonly z.core.$ZodIssue[]): StudyError {
@@ -37,8 +48,10 @@ export function firstProblem(checked: Place, issues: readonly z.core.$ZodIssue[]
       checked.at(...(path as StudyPath)).value !== undefined ||
       !explained.includes(path.slice(0, -1).join('.')),
   )
-  const errors = telling.map((issue) => explainIssue(checked, issue))
-  return errors.sort((a, b) => a.line - b.line || a.column - b.column)[0]!
+  const each = telling.flatMap((issue): z.core.$ZodIssue[] =>
+    issue.code === 'unrecognized_keys' ? issue.keys.map((key) => ({ ...issue, keys: [key] })) : [issue],
+  )
+  return together(each.map((issue) => explainIssue(checked, issue)).sort(inFileOrder))
 }
 
 /** The content with numbers in place of texts such as "10", where a text is what was found wrong. */

@@ -12,6 +12,7 @@ import { placeInSystem } from './part-values.ts'
 import type { Place } from './place.ts'
 import { designRows, type DesignRows } from './rows.ts'
 import type { StudyContent } from './schema.ts'
+import { readEach } from './study-error.ts'
 import type { StudyPath } from './text.ts'
 import { noFactor, parameterAt, readValues } from './values.ts'
 
@@ -99,7 +100,7 @@ export function readAxes(study: Place, content: StudyContent, model: Model, span
 }
 
 function readFactors(place: Place, { fix = {}, vary = {} }: StudyContent, model: Model, spans: boolean): Factors {
-  return Object.keys(vary).map((name) => {
+  return readEach(Object.keys(vary), (name) => {
     const parameter = parameterAt(place.at(name), model)
     if (!Object.hasOwn(fix, name)) return readFactor(place.at(name), parameter, spans)
     throw place.at(name).keyError(`"${name}" is varied here and also fixed under "fix"; remove one of the two`)

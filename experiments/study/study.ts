@@ -1,4 +1,4 @@
-import type { ChartSpec } from '../../analysis/record.ts'
+import type { ChartSpec, StudyDescription } from '../../analysis/record.ts'
 import { withFiles } from '../../models/contract/data/input-texts.ts'
 import type { System } from '../../models/contract/model/description.ts'
 import { faultsOf } from '../../models/systems/parts/faults-of-system.ts'
@@ -6,11 +6,12 @@ import { partsOf } from '../../models/systems/parts/system-parts.ts'
 import type { PartKind } from '../../models/systems/parts/part.ts'
 import { inModelOrder } from '../../models/contract/metrics/percentiles.ts'
 import { didYouMean, namesLike } from '../../models/contract/values/suggest.ts'
+import { caught } from '../../models/contract/values/value-problem.ts'
 import type { Model } from '../../models/definition.ts'
 import { hasFormulas } from './design/has-formulas.ts'
 import { checkCalibrated } from './calibrated-schema.ts'
 import { checkCharts } from './charts.ts'
-import { checkShape } from './check-shape.ts'
+import { checkShape, wellShaped } from './check-shape.ts'
 import { type BoxOfStudy, isCodeBox, readCodeBox } from './code-box.ts'
 import { defaultCharts, wantsDefaultCharts, withTitle } from './defaults.ts'
 import { pointsWithLongerWindows } from './default-windows.ts'
@@ -21,11 +22,12 @@ import { checkLesson } from './lesson.ts'
 import { namedPercentiles } from './named-percentiles.ts'
 import { choices, Place } from './place.ts'
 import { type FoundModel, type PlannedStudy, plannedStudy, withRatioParts } from './planned.ts'
-import { makePoints } from './points.ts'
+import { makePoints, readAxes } from './points.ts'
 import { checkContradictions } from './presets.ts'
 import { ClaimProblem, readClaim } from './read-claim.ts'
 import { readRun } from './run.ts'
 import type { StudyContent } from './schema.ts'
+import { readEach, StudyError, together } from './study-error.ts'
 import { readParts } from './system.ts'
 import type { StudySource } from './text.ts'
 import { readValues } from './values.ts'
@@ -84,7 +86,7 @@ export interface StudyLibrary {
  * Reads a study.
  * @param name `area/name` for a bundled study, any other word for another
  * @param pointsOf makes its design points; a search, which cannot list them, gives none
- * @throws {StudyError} for the first problem, with its place
+ * @throws {StudyError} for the first problem, with its place and the other problems
  */
 export async function readStudy(
   name: string,
@@ -93,10 +95,54 @@ export async function readStudy(
   pointsOf: typeof makePoints = makePoints,
 ): Promise<Study> {
   const root = new Place(withTitle(source, name))
-  const content = checkShape(root)
-  const found = await (content.system === undefined
-    ? findModel(root.at('model'), content.model!, library)
-    : findSystem(root, systemName(name), content, library))
+  const modelOf = (content: StudyContent): Promise<FoundModel> =>
+    content.system === undefined
+      ? findModel(root.at('model'), content.model!, library)
+      : findSystem(root, systemName(name), content, library)
+  const shaped = caught(StudyError, () => checkShape(root))
+  const problems = shaped instanceof StudyError ? [shaped] : []
+  const content = shaped instanceof StudyError ? wellShaped(root) : shaped
+  let found: FoundModel | undefined
+  try {
+    found = content && (await modelOf(content))
+    if (problems.length === 0) return await studyOf({ name, source, root, library, pointsOf }, content!, found!)
+  } catch (error) {
+    if (error instanceof StudyError) problems.push(error)
+    else if (problems.length === 0) throw error
+  }
+  const further = found && withFiles(inputReader(library.readText), () => problemsOfKeys(root, content!, found.model))
+  throw together([...problems, ...(further ?? [])])
+}
+
+/** What is wrong with the keys that need nothing but the model to be checked. */
+function problemsOfKeys(root: Place, content: StudyContent, model: Model): StudyError[] {
+  const checks = [
+    () => void readMeasure(root, content, model),
+    () =>
+      void readRun(root.at('run'), content.run ?? {}, model, [
+        ...Object.keys(model.metrics),
+        ...namedPercentiles(root, content, model),
+      ]),
+    () => void readValues(root.at('fix'), content.fix, model),
+    () => void readAxes(root, { ...content, together: [] }, model, content.design !== undefined),
+    () => void readValues(root.at('opening'), content.opening, model),
+  ]
+  return checks.map((check) => caught(StudyError, check)).filter((result) => result instanceof StudyError)
+}
+
+interface Reading {
+  readonly name: string
+  readonly source: StudySource
+  readonly root: Place
+  readonly library: StudyLibrary
+  readonly pointsOf: typeof makePoints
+}
+
+async function studyOf(
+  { name, source, root, library, pointsOf }: Reading,
+  content: StudyContent,
+  found: FoundModel,
+): Promise<Study> {
   const { model } = found
   const metrics = readMeasure(root, content, model)
   const run = readRun(root.at('run'), content.run ?? {}, model, metrics)
@@ -125,25 +171,28 @@ export async function readStudy(
       charts: (content.charts ?? []) as ChartSpec[],
       ...(content.claims !== undefined && { claims: content.claims }),
     })
-    checkCharts(root.at('charts'), study.description, model)
+    const { description } = study
+    readEach(
+      [() => checkCharts(root.at('charts'), description, model), () => checkClaims(root, content, description)],
+      (check) => check(),
+    )
     if (!wantsDefaultCharts(source)) return { ...study, design, fixed }
-    const description = { ...study.description, charts: defaultCharts(study.description) }
-    return { ...study, description, design, fixed }
+    return { ...study, description: { ...description, charts: defaultCharts(description) }, design, fixed }
   })
-  for (const [index, claim] of (content.claims ?? []).entries()) {
-    try {
-      readClaim(claim, planned.description)
-    } catch (error) {
-      if (!(error instanceof ClaimProblem)) throw error
-      const place = root.at('claims', index, error.key)
-      throw place.error(`${place.name}: ${error.problem.message}`, error.problem.offset)
-    }
-  }
   readValues(root.at('opening'), content.opening, model)
   if (content.lesson !== undefined) checkLesson(root.at('lesson'), content.lesson, model)
   if (content.calibrated !== undefined) checkCalibrated(root.at('calibrated'), content.calibrated, model)
   const question = content.question ?? content.description
   return { ...planned, name, file: source.file, question, design, content, source, readText: library.readText }
+}
+
+function checkClaims(root: Place, { claims = [] }: StudyContent, description: StudyDescription): void {
+  readEach(claims, (claim, index) => {
+    const read = caught(ClaimProblem, () => readClaim(claim, description))
+    if (!(read instanceof ClaimProblem)) return
+    const place = root.at('claims', index, read.key)
+    throw place.error(`${place.name}: ${read.problem.message}`, read.problem.offset)
+  })
 }
 
 async function findSystem(
@@ -218,7 +267,7 @@ function readMeasure(root: Place, content: StudyContent, model: Model): string[]
   const { measure } = content
   const further = namedPercentiles(root, content, model)
   const names = Object.keys(model.metrics)
-  measure?.forEach((name, i) => {
+  readEach(measure ?? [], (name, i) => {
     if (!names.includes(name) && !further.includes(name))
       throw root.at('measure', i).error(`model "${model.name}" has no metric "${name}".${choices(name, names)}`)
   })

@@ -16,6 +16,7 @@ import { hasInlineCode, isCodeBox, isInlineCode, keysOfCode } from './code-box.t
 import { readMap, withArticle, wrong } from './part-values.ts'
 import { choices, isMap, type Place, showGiven } from './place.ts'
 import { checkPreset } from './presets.ts'
+import { readEach } from './study-error.ts'
 
 type Given = Readonly<Record<string, unknown>>
 type Kinds = ReadonlyMap<string, PartKind>
@@ -27,13 +28,13 @@ const keysOfCall = ['to', 'times', 'share', 'optional']
 /**
  * Reads the parts of the system that a study describes.
  * @param kinds of parts that there are, by name
- * @throws {StudyError} at the first problem
+ * @throws {StudyError} for the problems of all parts, or else the first of how they call each other
  */
 export function readParts(place: Place, system: Given, kinds: Kinds): System['parts'] {
   const names = Object.keys(system)
   if (names.length === 0)
     throw place.error('the system has no parts; expected some, such as { clients: { part: open-clients } }')
-  const parts = Object.fromEntries(names.map((name) => [name, readPart(place.at(name), system, kinds)]))
+  const parts = Object.fromEntries(readEach(names, (name) => [name, readPart(place.at(name), system, kinds)]))
   checkCalls(place, parts, kinds)
   checkCircles(place, parts, kinds)
   checkClasses(place, parts, kinds)
@@ -61,9 +62,9 @@ function readPart(place: Place, system: Given, kinds: Kinds): PartOf {
     throw at.keyError(`${withArticle(kind.name)} has no "${at.key}".${choices(at.key, known)}${more}`)
   }
   const read: Record<string, unknown> = { part: kind.name }
-  for (const key of Object.keys(given)) {
+  readEach(Object.keys(given), (key) => {
     const at = place.at(key)
-    if (isCode && keysOfCode.includes(key)) continue
+    if (isCode && keysOfCode.includes(key)) return
     if (Object.hasOwn(parameters, key)) read[key] = parameter(at)
     else if (Object.hasOwn(refersTo, key)) read[key] = readReference(at, refersTo[key]!, system)
     else if (key === 'calls') read[key] = readCalls(at, kind, system)
@@ -73,7 +74,7 @@ function readPart(place: Place, system: Given, kinds: Kinds): PartOf {
     else if (key === 'byClass') read[key] = readByClass(at, kind, parameter)
     else if (key !== 'part')
       read[key] = parameter(at, [...Object.keys(refersTo), ...(isCode ? keysOfCode : []), ...keysOfPart])
-  }
+  })
   for (const [key, { doc }] of Object.entries(refersTo))
     if (given[key] === undefined) throw place.keyError(`"${key}" is missing; expected the name of ${doc}`)
   if (given['calls'] === undefined && (kind.calls === 'required' || kind.calls === 'choice'))

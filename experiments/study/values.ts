@@ -2,6 +2,7 @@ import type { Model, Parameter, PlainValue } from '../../models/definition.ts'
 import { toAddToBox } from '../../models/contract/model/description.ts'
 import { didYouMean } from '../../models/contract/values/suggest.ts'
 import { choices, type Place } from './place.ts'
+import { readEach } from './study-error.ts'
 
 /**
  * A map from parameters to one value each, such as `fix`, read by the parameters.
@@ -9,7 +10,7 @@ import { choices, type Place } from './place.ts'
  */
 export function readValues(map: Place, given: object | undefined, model: Model): Record<string, PlainValue> {
   const places = Object.keys(given ?? {}).map((name) => map.at(name))
-  return Object.fromEntries(places.map((place) => [place.key, place.readAs(parameterAt(place, model))]))
+  return Object.fromEntries(readEach(places, (place) => [place.key, place.readAs(parameterAt(place, model))]))
 }
 
 /** The parameter that a key names. @throws {StudyError} when the model has none of that name */

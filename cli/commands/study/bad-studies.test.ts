@@ -2,8 +2,10 @@ import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
+import { scratchFolder } from '../../../analysis/scratch-folder.ts'
 import { StudyError } from '../../../experiments/study/study-error.ts'
 import { makeProgram } from '../../program.ts'
+import { runHere } from '../../testing/run-here.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'meanwhile-bad-'))
 afterAll(() => rmSync(folder, { recursive: true }))
@@ -256,4 +258,28 @@ describe('a bad study file', () => {
   it('comes in sixty forms', () => {
     expect(bad.length).toBeGreaterThanOrEqual(60)
   })
+})
+
+it.each([
+  [
+    'of shape and of values',
+    'model: queueing/mmc\ntitel: A\nfix: { sever: 2, serviceRate: fast }\nvary: { arrivalRate: [1kg] }\nrun: { horizon: 10m }\nmesure: []\n',
+    [2, 3, 3, 4, 5, 6],
+  ],
+  [
+    'of parts',
+    'system:\n  clients: { part: open-clients, rate: many, calls: wbe }\n  web: { part: station, threads: 2 }\n  db: { part: stashion }\n',
+    [2, 2, 3, 4],
+  ],
+  [
+    'of charts and claims',
+    'model: queueing/mmc\ntitle: A\nvary: { servers: [9, 10] }\ncharts:\n  - { id: a, kind: line, x: server, y: meanWait }\n  - { id: b, kind: line, x: servers, y: wait }\nclaims: [{ claim: A, expect: wait < 1 }]\n',
+    [5, 6, 7],
+  ],
+])('tells all errors at once: %s', async (_, text, lines) => {
+  using folder = scratchFolder('errors')
+  writeFileSync(join(folder.path, 'bad.yaml'), text)
+  const { code, err } = await runHere('sweep', join(folder.path, 'bad.yaml'))
+  const told = Array.from(err.matchAll(/^error: .*?bad\.yaml:(\d+):/gm), ([, line]) => Number(line))
+  expect([code, told.toSorted((a, b) => a - b)]).toEqual([1, lines])
 })
