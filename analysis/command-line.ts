@@ -3,11 +3,20 @@ export function commandLine(words: readonly string[]): string {
   return words.map((word) => (/^[\w./:=@%+,-]+$/.test(word) ? word : `'${word.replaceAll("'", `'\\''`)}'`)).join(' ')
 }
 
-/** Values that a sweep gives to parameters in place of those of its study: texts by name. */
+/** The options that override a key under `run` in a study. */
+export const runOptions = {
+  seed: '--seed',
+  replications: '--replications',
+  warmUp: '--warm-up',
+  horizon: '--horizon',
+} as const
+
+/** Values that a sweep uses in place of those of its study: texts by the name of a parameter, or by one of `runOptions`. */
 export type Settings = Readonly<Record<string, string>>
 
 /** The words by which a command gives settings again, none where there are none. Equal settings have equal words. */
 export function settingWords(settings: Settings = {}): string[] {
-  const pairs = Object.entries(settings).map(([name, value]) => `${name}=${value}`)
-  return pairs.length === 0 ? [] : ['--set', ...pairs.sort()]
+  const pairs = Object.entries(settings).flatMap(([name, value]) => (name.startsWith('--') ? [] : `${name}=${value}`))
+  const ofRun = Object.values(runOptions).flatMap((flag) => (flag in settings ? [flag, settings[flag]!] : []))
+  return [...(pairs.length === 0 ? [] : ['--set', ...pairs.sort()]), ...ofRun]
 }

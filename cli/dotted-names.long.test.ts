@@ -111,7 +111,7 @@ describe('names with dots', () => {
     expect(read('results/site/runs.csv')).toMatch(/,8,2,exponential\(0\.1\),full,/)
   })
   it.each<[what: string, words: string[], told: RegExp]>([
-    ['describe', ['describe', 'MODEL'], /^web\.copies +2 +an integer/m],
+    ['describe', ['describe', 'MODEL', '--all'], /^web\.copies +2 +an integer/m],
     ['run', ['run', 'MODEL', '--set', 'web.copies=4'], /^web\.utilisation .* 0\.2$/m],
     ['warm-up', ['warm-up', 'MODEL', '--set', 'web.copies=4', '--replications', '5'], /^clients\.meanWait +\d/m],
     [

@@ -90,17 +90,31 @@ claims: [{ claim: The shop is quick., expect: clients.meanLatency < 1s }]
   })
 
   it('answers a query', async () =>
-    expect(await runHere('sql', 'select count(*) n from runs', 'results/shop', '--csv')).toBe('n\n5\n'))
+    expect(await runHere('sql', 'select count(*) n from runs', 'shop.yaml', '--csv')).toBe('n\n5\n'))
 
   it('exports results', async () => {
     await runHere('export', 'results/shop', '--long')
     expect(read('results/shop/long.csv')).toContain('clients.meanLatency')
   })
 
+  it.each([['chart'], ['methods'], ['export', '--dat'], ['compare', 'results/shop']])(
+    'takes a study for its results: %s',
+    async (command, ...more) => {
+      const [ofStudy, ofFolder] = [
+        await runHere(command, 'shop.yaml', ...more),
+        await runHere(command, 'results/shop', ...more),
+      ]
+      expect(ofStudy).toBe(ofFolder)
+      expect((await runInThisProcess(command, 'code.yaml', ...more)).err).toContain(
+        'Produce them with: meanwhile sweep code.yaml',
+      )
+    },
+  )
+
   it('packs results and reproduces them', () => {
     // A pack holds the files of the package, which take seconds to compress.
     copy.write('../package.json', JSON.stringify({ ...JSON.parse(read('../package.json')), files: [] }))
-    run('pack', 'results/shop', '--study', 'shop.yaml', '-o', 'shop.zip')
+    run('pack', 'shop.yaml', '--study', 'shop.yaml', '-o', 'shop.zip')
     expect(run('reproduce', 'shop.zip', '--jobs', '1')).toContain('3 of 3 rows, 1 of 1 estimates')
   })
 

@@ -210,7 +210,7 @@ describe('validate', () => {
 describe('the command', () => {
   it('lists models and describes them', () => {
     expect(copy.run('list').out).toMatch(/^queueing\/mmc +yes +M\/M\/c queue$/m)
-    expect(copy.run('describe', 'queueing/mmc').out).toMatch(
+    expect(copy.run('describe', 'queueing/mmc', '--all').out).toMatch(
       /^servers +10 +an integer >= 1 \(unit servers\) +Number of identical servers, c\.$/m,
     )
   })
@@ -221,7 +221,7 @@ describe('the command', () => {
     expect(out).toMatch(/^calls .*at least one/m)
     expect(out).not.toMatch(/^span /m)
     expect(copy.run('describe', 'statoin').err).toContain('Did you mean the part "station"?')
-    expect(copy.run('describe', 'autoscaler').out).toMatch(/^scales +the name of a part +Names the station/m)
+    expect(copy.run('describe', 'autoscaler', '--all').out).toMatch(/^scales +the name of a part +Names the station/m)
   })
 
   it('ends quietly when its reader has seen enough', async () => {

@@ -1,3 +1,4 @@
+import { Help } from 'commander'
 import type { FileListener } from '../models/contract/data/input-texts.ts'
 import { Command } from './options/command.ts'
 import { packageVersion } from '../experiments/package-root.ts'
@@ -40,44 +41,99 @@ import { addWhy } from './commands/evidence/why.ts'
 import { addWorker } from './commands/study/worker.ts'
 import { warn } from './terminal/terminal.ts'
 
-/** The commands as the help lists them: first the five that a newcomer needs. */
+/** The commands as `help --all` lists them. */
 const groups = {
-  'Start here': [addList, addDescribe, addRun, addSweep, addExplore],
-  Run: [addLimit, addPlan, addRare, addCalibrate, addExplain, addWarmUp, addLongRun, addQuickstart],
-  Study: [addLint, addBest, addExtend, addWorker, addMerge],
-  Results: [addChart, addReport, addMethods, addContrast, addSql, addExport],
-  Evidence: [addValidate, addCheck, addCompare, addWhy, addRerun, addRepeatable, addPack, addReproduce],
-  Project: [addInit, addNew, addFit, addMeasure, addCompletion],
+  'Models and studies': [
+    addList,
+    addDescribe,
+    addRun,
+    addSweep,
+    addExplore,
+    addLint,
+    addExtend,
+    addQuickstart,
+    addWorker,
+    addMerge,
+  ],
+  'Questions about a system': [addLimit, addPlan, addCalibrate, addBest, addExplain, addRare, addWarmUp, addLongRun],
+  Results: [addChart, addCheck, addCompare, addReport, addMethods, addContrast, addSql, addExport],
+  Trust: [addValidate, addWhy, addRerun, addRepeatable, addPack, addReproduce],
+  'Your own models and data': [addInit, addNew, addFit, addMeasure, addCompletion],
 }
+
+/** Those that most people need, which `--help` lists, each with what it does in a line. */
+const common: Readonly<Record<string, string>> = {
+  list: 'list the models and the bundled studies',
+  describe: 'show the parameters and metrics of a model or part',
+  run: 'simulate one setting, and print its metrics',
+  sweep: 'run a study, and write CSV files and charts',
+  explore: 'watch and change a system in the browser',
+  limit: 'find the highest load that meets an objective',
+  plan: 'find what breaks first under a load, and what is enough',
+  calibrate: 'find unknown parameters from a load test or a log',
+  chart: 'redraw the charts of a study, for a paper',
+  check: 'judge the claims of a study by its results',
+  compare: 'test whether two versions give different results',
+  validate: 'compare the models with theory and papers',
+}
+
+/** What people call some commands elsewhere. */
+const otherNames: Readonly<Record<string, string>> = { plot: 'chart', draw: 'chart', simulate: 'run', search: 'list' }
 
 /** The command with all its subcommands. Each loads what it needs when it is called, so that `list` stays quick. */
 export function makeProgram(): Command {
+  let showsAll = false
   const program = new Command('meanwhile')
     .description(
       'Discrete-event simulation of distributed systems: validated models, reproducible sweeps, CSV and charts.',
     )
     .version(packageVersion())
     .showHelpAfterError('(add --help for usage and examples)')
-    .configureHelp({ styleDescriptionText: (text) => text.replace(' (default: [])', '') })
+    .configureHelp({
+      styleDescriptionText: (text) => text.replace(' (default: [])', ''),
+      subcommandTerm: (command) => command.name(),
+      subcommandDescription: (command) => (showsAll ? undefined : common[command.name()]) ?? command.description(),
+      formatHelp(command, helper) {
+        if (command.parent === null && !showsAll)
+          helper.visibleCommands = ({ commands }) => commands.filter((one) => one.name() in common)
+        return Help.prototype.formatHelp.call(helper, command, helper)
+      },
+    })
+    .configureOutput({ outputError: (text, write) => write(withOtherName(text)) })
     .exitOverride()
+    .addHelpText('after', () => (showsAll ? '' : '\nAll commands: meanwhile help --all'))
     .examples([
-      ['meanwhile list', 'list the models and studies'],
-      ['meanwhile run queueing/mmc --set servers=12', 'simulate one configuration'],
-      ['meanwhile sweep queueing/mmc', 'run a study: CSV, summary, charts'],
-      ['meanwhile validate', 'compare every model with theory and papers'],
+      ['meanwhile run queueing/mmc --set servers=12', 'simulate one setting'],
+      ['meanwhile sweep queueing/mmc', 'run a study'],
+      ['meanwhile help sweep', 'options and examples'],
     ])
     .addHelpText(
       'after',
-      'Exit codes: 0 all good, 1 invalid usage or input, 2 some runs failed or a claim is undecided,\n3 a claim ' +
-        'disagrees or a comparison found a change, 4 a comparison is inconclusive,\n130 interrupted (finished runs ' +
+      'Exit codes: 0 all good, 1 invalid usage or input, 2 some runs failed or a\nverdict is undecided, 3 a claim ' +
+        'disagrees or a comparison found a change, 4 a\ncomparison is inconclusive, 130 interrupted (finished runs ' +
         'are saved).\nMEANWHILE_DEBUG=1 prints stack traces. NO_COLOR=1 disables colours.',
     )
   for (const [group, commands] of Object.entries(groups)) {
     program.commandsGroup(`${group}:`)
     for (const add of commands) add(program)
   }
-  program.helpCommand('help [command]', 'show the options and examples of a command')
+  program
+    .commandsGroup('Help:')
+    .command('help')
+    .description('show the options and examples of a command')
+    .argument('[command...]')
+    .option('--all', 'list all commands')
+    .action(async (words: string[], { all = false }: { all?: boolean }) => {
+      showsAll = all
+      const isKnown = words.length === 0 || program.commands.some((one) => one.name() === words[0])
+      await program.parseAsync(isKnown ? [...words, '--help'] : words.slice(0, 1), { from: 'user' })
+    })
   return tellingOfFiles(program).hook('postAction', keepSchemaFresh)
+}
+
+function withOtherName(error: string): string {
+  const [line, name = ''] = /^error: unknown command '(.*)'/.exec(error) ?? []
+  return Object.hasOwn(otherNames, name) ? `${line}\n(Did you mean ${otherNames[name]}?)\n` : error
 }
 
 /** Has each command warn at its end of what was left out of the files that it has read. */

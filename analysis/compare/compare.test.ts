@@ -156,7 +156,7 @@ describe('points', () => {
 
 describe('margins', () => {
   it.each(['2', '0%', '-1%', 'two', 'meanWait='])('refuse %s', (margin) => {
-    expect(() => compared(waits, { margins: [margin] })).toThrow(`--margin ${margin}: expected a percentage above 0`)
+    expect(() => compared(waits, { margins: [margin] })).toThrow(`--within ${margin}: expected a percentage above 0`)
   })
 
   it('name a metric of both sides', () => {

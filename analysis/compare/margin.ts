@@ -36,7 +36,7 @@ export function readMargins(texts: readonly string[], metrics: readonly string[]
     const name = text.slice(0, equals)
     if (!metrics.includes(name)) {
       throw new AnalysisError(
-        `--margin ${text}: there is no metric "${name}" on both sides. There are: ${metrics.join(', ')}.`,
+        `--within ${text}: there is no metric "${name}" on both sides. There are: ${metrics.join(', ')}.`,
       )
     }
     byMetric.set(name, margin)
@@ -53,6 +53,6 @@ function readMargin(given: string, text: string): Margin {
 
 function badMargin(given: string): AnalysisError {
   return new AnalysisError(
-    `--margin ${given}: expected a percentage above 0 for all metrics, such as 2%, or one metric with its own, such as meanWait=5% or lost=0.001 (in its unit).`,
+    `--within ${given}: expected a percentage above 0 for all metrics, such as 2%, or one metric with its own, such as meanWait=5% or lost=0.001 (in its unit).`,
   )
 }

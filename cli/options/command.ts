@@ -1,4 +1,4 @@
-import { Command as PlainCommand } from 'commander'
+import { Command as PlainCommand, Option } from 'commander'
 import { largest } from '../../analysis/extremes.ts'
 import { sharedOptions } from './options.ts'
 
@@ -12,6 +12,16 @@ export class Command extends PlainCommand {
   takes(...names: readonly (keyof typeof sharedOptions)[]): this {
     for (const name of names) this.addOption(sharedOptions[name]())
     return this
+  }
+
+  /** Keeps accepting an earlier name of the option that was added last. The help does not show it. */
+  formerly(flags: string): this {
+    const present = this.options.findLast(({ hidden }) => !hidden)!
+    const former = new Option(flags).hideHelp()
+    // Commander replaces a default that is a list only if it is that of the option given.
+    former.defaultValue = present.defaultValue
+    former.attributeName = () => present.attributeName()
+    return this.addOption(present.parseArg === undefined ? former : former.argParser(present.parseArg))
   }
 
   /** Puts commands that can be tried as they stand behind the options in the help. */

@@ -1,4 +1,5 @@
 import { InvalidArgumentError, Option } from 'commander'
+import { runOptions, type Settings } from '../../analysis/command-line.ts'
 import type { EventListKind } from '../../engine/index.ts'
 import { threadsOfMachine } from '../../experiments/run/executor/machine.ts'
 import { parseShard, type Shard } from '../../experiments/run/store/shard.ts'
@@ -17,6 +18,7 @@ let threads: number | undefined
 export const sharedOptions = {
   set: () => new Option('--set <name=value...>', 'set model parameters, such as servers=12').default([]),
   seed: () => new Option('--seed <text>', 'random seed'),
+  replications: () => new Option('--replications <n>', 'number of independent replications').argParser(positiveInteger),
   warmUp: () =>
     new Option(
       '--warm-up <duration>',
@@ -56,6 +58,15 @@ export interface SettingOptions extends Omit<SingleRunOptions, 'parameters'> {
   readonly set: readonly string[]
   /** A parameter that the command varies itself. */
   readonly vary?: string
+}
+
+/** What the options put in place of the values of a study that is swept. */
+export function overridesOf(options: Omit<SettingOptions, 'vary'>): Settings {
+  const ofRun = Object.entries(runOptions).flatMap(([key, flag]) => {
+    const value = options[key as keyof typeof runOptions]
+    return value === undefined ? [] : [[flag, String(value)] as const]
+  })
+  return { ...assignments(options.set), ...Object.fromEntries(ofRun) }
 }
 
 /** What the options say of the threads that make runs. */

@@ -26,6 +26,49 @@ export function table(columns: readonly (string | RightColumn)[], rows: readonly
   return lines.map(aligned).join('\n')
 }
 
+/** Columns of the terminal; those of a usual one where the output is no terminal. */
+const screenWidth = (): number => Math.max(60, process.stdout.columns ?? 120)
+
+/** Text in lines that fit the screen. @param indent columns that are taken already, by which further lines are indented */
+export function wrapped(text: string, indent = 0): string {
+  return text.replace(/.+/g, (line) => linesWithin(line, screenWidth() - indent).join(`\n${' '.repeat(indent)}`))
+}
+
+function linesWithin(text: string, width: number): string[] {
+  return Array.from(text.matchAll(new RegExp(`(\\S.{0,${width - 1}}|\\S+)(?: +|$)`, 'g')), ([, line]) =>
+    line!.trimEnd(),
+  )
+}
+
+/** A column takes at most this share of the screen, unless it is the last one or its words are longer. */
+const widestColumn = 0.25
+
+/**
+ * A table of texts that fits the screen. The first column is never shortened.
+ * @param long whether a long cell gets more lines, or is cut
+ */
+export function fittedTable(
+  columns: readonly string[],
+  rows: readonly (readonly string[])[],
+  long: 'wrap' | 'cut',
+): string {
+  const most = Math.floor(widestColumn * screenWidth())
+  const fitted = (cell: string, width: number): string => {
+    if (long === 'wrap') return linesWithin(cell, width).join('\n')
+    return cell.length <= width ? cell : `${cell.slice(0, width - 1).replace(/[\s,;:.]+\S*$/, '')}…`
+  }
+  const left = rows.map((row) => row.slice(0, -1).map((cell, i) => (i === 0 ? cell : fitted(cell, most))))
+  const taken = columns.slice(0, -1).reduce((sum, heading, i) => {
+    const lines = [heading, ...left.flatMap((row) => row[i]!.split('\n'))]
+    return sum + largest(lines.map(widthOf)) + gap.length
+  }, 0)
+  const last = Math.max(most, screenWidth() - taken)
+  return table(
+    columns,
+    rows.map((row, i) => [...left[i]!, fitted(row.at(-1)!, last)]),
+  )
+}
+
 /** Columns that a cell takes. Latin letters and signs take one each, and need no Unicode tables loaded. */
 function widthOf(cell: string): number {
   const plain = cell.includes('\u001B') ? stripVTControlCharacters(cell) : cell

@@ -87,6 +87,6 @@ function valueOf({ model }: Study, name: string, text: string): Assignment[strin
   if (!Object.hasOwn(model.parameters, name)) throw new Error(`${where}: ${noParameter(name, model)}`)
   return explaining(
     () => model.parameters[name]!.parse(text),
-    ({ expected }) => new Error(`${where}: expected ${expected}.`),
+    ({ expected, found }) => new Error(`${where}${found === undefined ? ':' : ` ${found};`} expected ${expected}.`),
   )
 }

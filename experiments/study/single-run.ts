@@ -69,7 +69,7 @@ export function studyOfRun(found: FoundModel, options: SingleRunOptions, written
   const { model } = found
   const { measure } = options
   const unknown = measure?.find((name) => metricNamed(model.metrics, name) === undefined)
-  if (unknown !== undefined) throw new Error(`--measure: ${noSuchMetric(model.metrics, unknown)}.`)
+  if (unknown !== undefined) throw new Error(`--metric: ${noSuchMetric(model.metrics, unknown)}.`)
   const run = runOf(model, options, written?.description)
   const stated = {
     ...written?.stated,

@@ -38,7 +38,7 @@ describe('rerun', () => {
     expect(readFileSync(join(copy.folder, 'one.log'), 'utf8').split('\n')).toHaveLength(10 + 1)
     const { code, err } = copy.run('rerun', '0000000000000000')
     expect(err).toBe(
-      'error: There is no run 0000000000000000: looked in results/again. Give the folder of its results with --in.\n',
+      'error: There is no run 0000000000000000: looked in results/again. Give the folder of its results with --results.\n',
     )
     expect(code).toBe(1)
   })

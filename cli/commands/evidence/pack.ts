@@ -1,10 +1,11 @@
 import type { Command } from '../../options/command.ts'
+import { resultsFolder } from '../results/open-results.ts'
 import type { PackOptions } from './pack-report.ts'
 
 export function addPack(program: Command): void {
   program
     .command('pack')
-    .argument('<results>', 'results folder written by sweep')
+    .argument('<results>', 'results folder, or the study whose results are in results/<study>')
     .description(
       'archive the results, the study and software versions in a zip file that others can verify with meanwhile reproduce',
     )
@@ -23,6 +24,6 @@ export function addPack(program: Command): void {
     ])
     .action(async (results: string, options: PackOptions) => {
       const { packAndReport } = await import('./pack-report.ts')
-      await packAndReport(results, options)
+      await packAndReport(await resultsFolder(results), options)
     })
 }

@@ -1,4 +1,5 @@
 import type { Command } from '../../options/command.ts'
+import { resultsFolder } from '../results/open-results.ts'
 import type { ReproduceCommandOptions } from './reproduce-report.ts'
 
 export function addReproduce(program: Command): void {
@@ -27,6 +28,6 @@ export function addReproduce(program: Command): void {
     ])
     .action(async (target: string, options: ReproduceCommandOptions) => {
       const { reproduceAndReport } = await import('./reproduce-report.ts')
-      await reproduceAndReport(target, options)
+      await reproduceAndReport(await resultsFolder(target), options)
     })
 }

@@ -9,20 +9,21 @@ export function addRerun(program: Command): void {
     .command('rerun')
     .argument('<run>', 'run id (first column of runs.csv), or a prefix of it')
     .description('repeat one run of a study, print its CSV row and check that it matches the saved row')
-    .option('--in <folder...>', 'folders to search for the run', ['results'])
+    .option('--results <folder...>', 'folders to search for the run', ['results'])
+    .formerly('--in <folder...>')
     .option('--trace <file>', 'write an event trace: .json for https://ui.perfetto.dev, .log for text')
     .examples([
       ['meanwhile rerun 3f9a12', 'find the run by a prefix of its id'],
       ['meanwhile rerun 3f9a12 --trace odd.json', 'also write an event trace'],
-      ['meanwhile rerun 3f9a12 --in results/published', 'search another folder'],
+      ['meanwhile rerun 3f9a12 --results results/published', 'search another folder'],
     ])
     .addHelpText('after', 'Exit code 3 when the row differs.\n')
     .action(rerun)
 }
 
-async function rerun(id: string, options: { in: string[]; trace?: string }): Promise<void> {
+async function rerun(id: string, options: { results: string[]; trace?: string }): Promise<void> {
   const { findRun } = await import('../../../experiments/run/store/find-run.ts')
-  const run = await findRun(id, options.in)
+  const run = await findRun(id, options.results)
   await tellChange(run)
   const record = await doAgain(run, options.trace)
   const { runsText } = await import('../../../analysis/csv/runs-text.ts')

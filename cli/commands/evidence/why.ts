@@ -4,8 +4,7 @@ import { print } from '../../terminal/terminal.ts'
 import { largest } from '../../../analysis/extremes.ts'
 
 interface WhyOptions {
-  out?: string
-  in: string[]
+  results?: string | string[]
 }
 
 export function addWhy(program: Command): void {
@@ -13,8 +12,12 @@ export function addWhy(program: Command): void {
     .command('why')
     .argument('<study|run>', 'study file, bundled study or run id')
     .description('show which runs a sweep would have to recompute and why, or whether one saved run is up to date')
-    .option('--out <folder>', 'results folder of the study (default: results/<study>)')
-    .option('--in <folder...>', 'folders to search for the run', ['results'])
+    .option(
+      '--results <folder...>',
+      'results folder of the study (default: results/<study>), or folders to search for the run (default: results)',
+    )
+    .formerly('--in <folder...>')
+    .formerly('--out <folder>')
     .examples([
       ['meanwhile why queueing/mmc', 'what has changed since the last sweep'],
       ['meanwhile why 3f9a12', 'check one run, given a prefix of its id'],
@@ -23,13 +26,15 @@ export function addWhy(program: Command): void {
 }
 
 async function why(given: string, options: WhyOptions): Promise<void> {
-  if (/^[0-9a-f]{4,16}$/.test(given)) return await whyRun(given, options.in)
+  const folders = [options.results ?? []].flat()
+  if (/^[0-9a-f]{4,16}$/.test(given)) return await whyRun(given, folders.length === 0 ? ['results'] : folders)
+  if (folders.length > 1) throw new Error(`--results ${folders.join(' ')}: a study has one results folder.`)
   const { studyOfFolder } = await import('../../../experiments/run/store/study-of-folder.ts')
   const { wantedRuns } = await import('../../../experiments/run/precision/files/wanted-runs.ts')
   const { explainPlan } = await import('../../../experiments/run/store/why.ts')
   const { withStoredIds } = await import('../../../experiments/run/store/stored-ids.ts')
   const { idRuleOf } = await import('../../../experiments/run/store/id-rule.ts')
-  const { study: named, out } = await studyOfFolder(given, options.out)
+  const { study: named, out } = await studyOfFolder(given, folders[0])
   const study = withStoredIds(named, out)
   const { total, saved, reasons } = explainPlan(wantedRuns(study, out), out, idRuleOf(study))
   print(`${out}: ${saved} of ${total} runs are saved and up to date, ${total - saved} to do.`)

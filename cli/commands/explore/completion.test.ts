@@ -12,7 +12,7 @@ it('completes commands, options, models and studies in bash', async () => {
   expect(completed('swee')).toEqual(['sweep'])
   expect(completed('run', 'queueing/mm')).toEqual(['queueing/mmc', 'queueing/mmck'])
   expect(completed('sweep', 'systems/autosc')).toContain('systems/autoscaler-misled')
-  expect(completed('fit', '--ga')).toEqual(['--gaps'])
+  expect(completed('fit', '--in')).toEqual(['--interarrival'])
 })
 
 it('knows fish, and refuses other shells', async () => {

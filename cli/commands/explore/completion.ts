@@ -43,7 +43,7 @@ interface CommandWords {
 function wordsOf(command: AnyCommand, models: readonly string[], studies: readonly string[]): CommandWords {
   const [first] = command.registeredArguments
   const names = /^models?$/.test(first?.name() ?? '') ? models : first?.name() === 'study' ? studies : []
-  const options = command.options.flatMap(({ long }) => (long == null ? [] : [long]))
+  const options = command.options.flatMap(({ long, hidden }) => (long == null || hidden ? [] : [long]))
   return { name: command.name(), about: command.description(), options: [...options, '--help'], names }
 }
 

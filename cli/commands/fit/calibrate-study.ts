@@ -24,10 +24,11 @@ export interface CalibrateOptions extends ThreadOptions {
   readonly measured: readonly string[]
   readonly unknown?: readonly string[]
   readonly servers?: number
-  readonly load?: string
+  readonly vary?: string
   readonly set: readonly string[]
   readonly out?: string
-  readonly chart?: string | boolean
+  readonly results?: string
+  readonly chart?: boolean
   readonly requests?: number
   readonly seed?: string
   readonly json?: boolean
@@ -49,7 +50,7 @@ const isYaml = (file: string): boolean => /\.ya?ml$/i.test(file)
 const [fewestRequests, mostRequests] = [2000, 100_000_000]
 
 export async function calibrateStudy(name: string | undefined, options: CalibrateOptions): Promise<void> {
-  const { out, load, seed, requests } = options
+  const { out, vary: load, seed, requests } = options
   checkOptions(name, options)
   const set = assignments(options.set)
   const measurements = loadMeasurements(options.measured)
@@ -58,7 +59,7 @@ export async function calibrateStudy(name: string | undefined, options: Calibrat
   const given = await (name === undefined ? starter(measurements, options) : own(name, measurements, options))
   const { limits } = given.study.rules
   const executor = await chosenExecutor(Infinity, { ...options, limits, expectsOverload: true })
-  const results = typeof options.chart === 'string' ? options.chart : join('results', `${given.study.name}-calibration`)
+  const results = options.results ?? join('results', `${given.study.name}-calibration`)
   const { signal, forget } = interruption()
   try {
     const running = { executor, signal, folder: join(results, '.search'), notice: note }

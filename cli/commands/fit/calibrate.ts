@@ -14,15 +14,17 @@ export function addCalibrate(program: Command): void {
     )
     .option('--servers <n>', 'without a study: the number of servers, workers or threads, if known', positiveInteger)
     .option(
-      '--load <name>',
+      '--vary <name>',
       'the clients, or the parameter of a model, that the measured load sets, if there are several',
     )
+    .formerly('--load <name>')
     .option('--set <name=value...>', 'override parameters of the study; of an unknown, its starting value', [])
     .option('--out <file>', 'write the study with the calibrated values')
     .option(
-      '--chart <folder>',
+      '--results <folder>',
       'results folder for the chart and the saved runs (default: results/<study>-calibration)',
     )
+    .formerly('--chart <folder>')
     .option('--no-chart', 'draw no chart')
     .option(
       '--requests <n>',

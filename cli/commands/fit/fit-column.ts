@@ -19,8 +19,8 @@ export async function fitColumn(
   name: string | undefined,
   options: FitCommandOptions,
 ): Promise<FittedColumn> {
-  const { gaps = false, unit, ends, above, below } = options
-  const isPlain = !gaps && [unit, ends, above, below].every((given) => given === undefined)
+  const { interarrival = false, unit, ends, above, below } = options
+  const isPlain = !interarrival && [unit, ends, above, below].every((given) => given === undefined)
   const load = isPlain ? loadColumn(file, name) : undefined
   if (load !== undefined) return load
   const column = recordedColumn(file, name, options)

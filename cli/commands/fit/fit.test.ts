@@ -60,7 +60,7 @@ describe('fit', () => {
   })
 
   it('makes a rate of arrivals out of their times', async () => {
-    const { out } = await run('fit', at('log.csv'), 'time', '--gaps')
+    const { out } = await run('fit', at('log.csv'), 'time', '--interarrival')
     expect(out).toMatch(/^gaps of time: 399 values from .*\n\n {2}fix: \{ arrivalRate: [45]\.\d+\/s \}\n/)
   })
 

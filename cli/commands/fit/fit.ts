@@ -10,7 +10,8 @@ export function addFit(program: Command): void {
     .argument('<file>', 'table of measurements, access log, or output of k6 or JMeter; may be gzip or zip')
     .argument('[column]', 'column to fit, such as service times; required if a table has several')
     .description('fit a probability distribution to measured values and print it as a line for a study file')
-    .option('--gaps', 'treat the column as arrival times and fit the interarrival times')
+    .option('--interarrival', 'treat the column as arrival times and fit the interarrival times')
+    .formerly('--gaps')
     .option('--unit <unit>', 'unit of the values, such as ms, if the file does not state it')
     .option('--above <value>', 'use only values above this threshold, such as 0')
     .option('--below <value>', 'use only values below this threshold, such as a time-out of 30s')
@@ -19,7 +20,7 @@ export function addFit(program: Command): void {
     .option('--json', 'print the fit as JSON, in base units')
     .examples([
       ['meanwhile fit requests.csv latency', 'fit the column "latency"'],
-      ['meanwhile fit requests.csv time --gaps', 'fit the interarrival times'],
+      ['meanwhile fit requests.csv time --interarrival', 'fit the interarrival times'],
       ['meanwhile fit access.log latency', 'fit the request times of nginx or Apache'],
       ['meanwhile fit requests.csv latency --unit ms --chart qq.svg', 'also write a Q-Q plot'],
     ])

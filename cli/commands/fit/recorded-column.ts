@@ -8,7 +8,7 @@ import { largest, smallest } from '../../../analysis/extremes.ts'
 
 /** What the user says of a column beside its name. */
 export interface ColumnOptions {
-  readonly gaps?: boolean
+  readonly interarrival?: boolean
   readonly unit?: string
   readonly ends?: Ends
   /** Only values above and below these are looked at. */
@@ -37,7 +37,7 @@ export interface RecordedColumn {
 
 /** @throws Error that says where, what and what to do */
 export function recordedColumn(file: string, column: string | undefined, options: ColumnOptions): RecordedColumn {
-  const areArrivals = options.gaps === true
+  const areArrivals = options.interarrival === true
   const found = columnValues(file, column, { given: options.unit, areArrivals })
   const { gaps: all, late } = areArrivals ? gapsBetween(found.numbers) : { gaps: found.numbers, late: 0 }
   const gaps = within(all, limitOf('above', options, found) ?? -Infinity, limitOf('below', options, found) ?? Infinity)

@@ -74,7 +74,7 @@ describe('a study with the line that fit prints', () => {
     const times = between.map((gap) => (now += gap))
     // As a log has them that is written when requests end.
     const rows = ['time', ...times.with(7, times[8]!).with(8, times[7]!).map(cell)]
-    const fix = await fixedBy(`${title.replaceAll(/\W+/g, '-')}.log`, rows, '--gaps', ...words)
+    const fix = await fixedBy(`${title.replaceAll(/\W+/g, '-')}.log`, rows, '--interarrival', ...words)
     const span = (times.at(-1)! - times[0]!) / 1000
     const results = await sweep({
       model: 'queueing/mmc',

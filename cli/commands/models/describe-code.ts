@@ -2,7 +2,7 @@ import { codeKind } from '../../../runtime/box/code-kind.ts'
 import { codeKeys } from '../../../experiments/study/code-keys.ts'
 import { byClassText } from '../../../models/systems/parts/preset-texts.ts'
 import { parameterRows } from '../../../models/catalogue/readme.ts'
-import { table } from '../../terminal/table.ts'
+import { fittedTable, wrapped } from '../../terminal/table.ts'
 import { print } from '../../terminal/terminal.ts'
 
 const wiring = [
@@ -16,8 +16,10 @@ export function describeCode(): void {
   const keys = Object.entries(codeKeys).map(([key, [accepts, doc]]) => [key, '', accepts, doc])
   const metrics = Object.entries(kind.metrics).map(([metric, { unit, doc }]) => [metric, unit, doc])
   print('code: A box that runs your own TypeScript or JavaScript in simulated time\n')
-  print(`${table(['Key', 'Default', 'Accepts', 'Meaning'], [...keys, ...parameterRows(kind), ...wiring])}\n`)
-  print(`${table(['Metric', 'Unit', 'Meaning'], metrics)}\n`)
-  print(`${byClassText(kind)}\n`)
+  print(
+    `${fittedTable(['Key', 'Default', 'Accepts', 'Meaning'], [...keys, ...parameterRows(kind), ...wiring], 'wrap')}\n`,
+  )
+  print(`${fittedTable(['Metric', 'Unit', 'Meaning'], metrics, 'wrap')}\n`)
+  print(`${wrapped(byClassText(kind)!)}\n`)
   print('In a system: { code: ./checkout.ts, copies: 4, work: 2ms, calls: payment }')
 }

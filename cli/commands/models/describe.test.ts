@@ -31,3 +31,22 @@ claims:
   expect(out).toContain('  - All are served. (clients.success > 99%)\n')
   expect(out).toContain(`or: meanwhile sweep ${file}`)
 })
+
+it.each(['threads/thread-pool', 'station', 'systems/retry-storm'])(
+  'fits %s on a screen, and keeps to its width in full',
+  async (name) => {
+    const [brief, full] = [await runHere('describe', name), await runHere('describe', name, '--all')]
+    expect(brief.out.split('\n').length).toBeLessThan(50)
+    expect(brief.out).toContain(`meanwhile describe ${name} --all`)
+    expect(full.out).toMatch(/^Parameter +Default +Accepts +Meaning$/m)
+    expect(`${brief.out}${full.out}`.split('\n').filter((line) => line.length > 120)).toEqual([])
+  },
+)
+
+it('says why --set cannot read a distribution', async () => {
+  const { err } = await runHere('describe', 'systems/retry-storm', '--set', 'database.work=uniform(2s, 1s)')
+  expect(err).toContain('--set database.work=uniform(2s, 1s) cannot be read')
+})
+
+it('is found by list under the name of an author', async () =>
+  expect((await runHere('list', 'stoica')).out).toMatch(/^p2p\/chord /m))

@@ -1,26 +1,30 @@
 import type { KnownModel } from '../../../experiments/inputs/user-model/register-model.ts'
 import type { StudyClaim } from '../../../analysis/claims/claim.ts'
+import { many } from '../../../analysis/methods/words.ts'
 import type { ClaimFacts } from '../../../models/catalogue/facts.ts'
 import { assignments } from '../../options/assignments.ts'
 import type { Command } from '../../options/command.ts'
 import type { Described } from './describe-formulas.ts'
-import { table } from '../../terminal/table.ts'
+import { fittedTable, wrapped } from '../../terminal/table.ts'
 import { print, warn } from '../../terminal/terminal.ts'
 
 export function addDescribe(program: Command): void {
   program
     .command('describe')
     .argument('<model>', 'model name (area/name), path of your own model or study, or kind of part, such as station')
-    .description(
-      'show the parameters, metrics and validation claims of a model or part, and the answer by formula of a system',
-    )
+    .description('show the parameters and metrics of a model or part, and the answer by formula of a system')
     .option(
       '--set <name=value...>',
       'for a system: parameter values for its answer, also of those that its study varies',
       [],
     )
+    .option(
+      '--all',
+      'show everything in full: accepted values, claims with their sources, presets, the parameters of a system',
+    )
     .examples([
       ['meanwhile describe queueing/mmc', 'parameters and metrics of a model'],
+      ['meanwhile describe queueing/mmc --all', 'also its claims, and the values that each parameter accepts'],
       ['meanwhile describe station', 'parameters and metrics of a part'],
       ['meanwhile describe code', 'keys and metrics of a box that runs your own code'],
       ['meanwhile describe my-system.yaml', 'how the parts of a system call each other, and its answer by formula'],
@@ -29,7 +33,8 @@ export function addDescribe(program: Command): void {
     .action(describe)
 }
 
-async function describe(given: string, options: { set: string[] }): Promise<void> {
+async function describe(given: string, options: { set: string[]; all?: boolean }): Promise<void> {
+  const { all = false } = options
   const set = assignments(options.set)
   const { notedFacts } = await import('../../../models/catalogue/facts-index.ts')
   const { isBundled } = await import('../../../models/catalogue/registry.ts')
@@ -42,7 +47,7 @@ async function describe(given: string, options: { set: string[] }): Promise<void
   }
   if (facts !== undefined && facts.system === undefined) {
     refuseSet()
-    return tell(given, given, facts)
+    return printModel({ given, all, name: given }, facts)
   }
   const { singleRun, studyWithSystem } = await import('../../../experiments/study/files/named-model.ts')
   const { registerModel } = await import('../../../experiments/inputs/user-model/register-model.ts')
@@ -56,7 +61,7 @@ async function describe(given: string, options: { set: string[] }): Promise<void
     const { studyDoubts } = await import('../../../experiments/study/doubts.ts')
     studyDoubts(asked).forEach(warn)
     const described = withFormulas(factsOf(study.model, [], study.description), asked)
-    return tell(given, study.model.name, described, study.content.claims ?? [])
+    return printModel({ given, all, name: study.model.name }, described, study.content.claims ?? [])
   }
   let known: KnownModel
   try {
@@ -64,23 +69,26 @@ async function describe(given: string, options: { set: string[] }): Promise<void
   } catch (error) {
     if (!(error instanceof UnknownModelError)) throw error
     refuseSet()
-    return given === 'code' ? (await import('./describe-code.ts')).describeCode() : describePart(given, error)
+    return given === 'code' ? (await import('./describe-code.ts')).describeCode() : describePart(given, all, error)
   }
   const own = facts ?? factsOf(known.model, await known.claims())
   const { hasFormulas } = await import('../../../experiments/study/design/has-formulas.ts')
   if (!hasFormulas(known.model)) {
     refuseSet()
-    return tell(given, known.model.name, own)
+    return printModel({ given, all, name: known.model.name }, own)
   }
   const { withFormulas } = await import('./describe-formulas.ts')
-  await tell(given, known.model.name, withFormulas(own, await singleRun(given, { parameters: set })))
+  await printModel(
+    { given, all, name: known.model.name },
+    withFormulas(own, await singleRun(given, { parameters: set })),
+  )
 }
 
 /**
  * What a part takes and measures, by the words of a study file.
  * @param noModel why there is no model of this name: a model of yours may have the name of a part, and comes first
  */
-async function describePart(given: string, noModel: Error): Promise<void> {
+async function describePart(given: string, all: boolean, noModel: Error): Promise<void> {
   const { partKinds } = await import('../../../models/parts/index.ts')
   const { suggest } = await import('../../../models/contract/values/suggest.ts')
   const { parameterRows } = await import('../../../models/catalogue/readme.ts')
@@ -96,27 +104,25 @@ async function describePart(given: string, noModel: Error): Promise<void> {
   const calls = kind.calls === 'nobody' ? [] : [['calls', '', 'names of parts', wiring[kind.calls]]]
   const rows = [...parameterRows(kind), ...others, ...calls]
   print(`${name}: ${title}\n`)
-  if (caution !== undefined) print(`${caution}\n`)
-  print(`${table(['Parameter', 'Default', 'Accepts', 'Meaning'], rows)}\n`)
+  if (caution !== undefined) print(`${wrapped(caution)}\n`)
+  printParameters(rows, all)
   const metrics = Object.entries(kind.metrics).map(([metric, { unit, doc }]) => [metric, unit, doc])
-  print(`${table(['Metric', 'Unit', 'Meaning'], metrics)}\n`)
+  printTable(['Metric', 'Unit', 'Meaning'], metrics, all)
   const percentiles = otherPercentiles(kind.metrics)
-  if (percentiles !== undefined) print(`${percentiles}\n`)
+  if (all && percentiles !== undefined) print(`${wrapped(percentiles)}\n`)
   const { byClassText, presetsOfPart } = await import('../../../models/systems/parts/preset-texts.ts')
   const classes = byClassText(kind)
-  if (classes !== undefined) print(`${classes}\n`)
-  for (const { like, heading, source, sets, options, omits } of presetsOfPart(kind)) {
-    print(`like: ${like}   ${heading}\n${source}\n`)
-    if (sets.length > 0)
-      print(
-        `${table(
-          ['Sets', 'To', 'Because'],
-          sets.map((row) => [row.key, row.value, row.doc]),
-        )}\n`,
-      )
-    if (options.length > 0) print(`${table(['For its setting', 'Write'], options)}\n`)
-    if (omits !== undefined) print(`Not modelled: ${omits}\n`)
+  if (all && classes !== undefined) print(`${wrapped(classes)}\n`)
+  const presets = presetsOfPart(kind)
+  if (!all && presets.length > 0) print(wrapped(`Products, for "like": ${presets.map(({ like }) => like).join(', ')}.`))
+  for (const { like, heading, source, sets, options, omits } of all ? presets : []) {
+    print(`like: ${like}   ${heading}\n${wrapped(source)}\n`)
+    const values = sets.map((row) => [row.key, row.value, row.doc])
+    if (values.length > 0) printTable(['Sets', 'To', 'Because'], values, all)
+    if (options.length > 0) printTable(['For its setting', 'Write'], options, all)
+    if (omits !== undefined) print(`${wrapped(`Not modelled: ${omits}`)}\n`)
   }
+  if (!all) print(`In full: meanwhile describe ${name} --all`)
   print(`In a system: { part: ${name}, ... }   Example model with claims: meanwhile describe parts/${name}`)
 }
 
@@ -126,36 +132,57 @@ const wiring = {
   choice: 'Downstream parts; one of them is chosen for each job.',
 }
 
-/**
- * @param given what the user calls the model
- * @param ofStudy claims of the study that describes it, where it is a system of one
- */
-async function tell(
-  given: string,
-  name: string,
+type Rows = readonly (readonly string[])[]
+
+function printTable(columns: readonly string[], rows: Rows, all: boolean): void {
+  print(`${fittedTable(columns, rows, all ? 'wrap' : 'cut')}\n`)
+}
+
+function printParameters(rows: Rows, all: boolean): void {
+  const shown = (row: readonly string[]): readonly string[] => (all ? row : row.toSpliced(2, 1))
+  printTable(shown(['Parameter', 'Default', 'Accepts', 'Meaning']), rows.map(shown), all)
+}
+
+interface Asked {
+  /** What the user calls the model. */
+  readonly given: string
+  readonly name: string
+  readonly all: boolean
+}
+
+/** @param ofStudy claims of the study that describes it, where it is a system of one */
+async function printModel(
+  { given, name, all }: Asked,
   { title, source, system, parameters, metrics, percentiles, run, claims, answer }: Described,
   ofStudy?: readonly StudyClaim[],
 ): Promise<void> {
   const { bundledStudies } = await import('../../../experiments/study/files/bundled.ts')
-  print(`${name}: ${title}\nSource: ${source}\n`)
+  print(`${wrapped(`${name}: ${title}\nSource: ${source}`)}\n`)
   if (system !== undefined) print(`${system}\n`)
-  print(`${table(['Parameter', 'Default', 'Accepts', 'Meaning'], parameters)}\n`)
-  print(`${table(['Metric', 'Unit', 'Theory', 'Meaning'], metrics)}\n`)
-  if (percentiles !== undefined) print(`${percentiles}\n`)
+  // Those of a system are those of its parts, a few dozen for each.
+  const hasTables = all || system === undefined
+  if (hasTables) printParameters(parameters, all)
+  if (hasTables) printTable(['Metric', 'Unit', 'Theory', 'Meaning'], metrics, all)
+  if (all && percentiles !== undefined) print(`${wrapped(percentiles)}\n`)
   if (answer !== undefined) print(`${answer}\n`)
   print(`Default run: ${run}.`)
   const more = (ofStudy ?? []).map(({ claim, expect, within, at, source: from }) => {
     const nearness = within === undefined ? '' : ` within ${within}`
     return { claim, expected: `${expect}${nearness}${at === undefined ? '' : `, where ${at}`}`, source: from }
   })
-  const lines = [...claims, ...more].map(claimLine)
-  print(lines.length === 0 ? 'Claims: none.' : `Claims:\n${lines.join('\n')}`)
+  const lines = [...(all ? claims : []), ...more].map(claimLine)
+  if (all || lines.length > 0) print(lines.length === 0 ? 'Claims: none.' : `Claims:\n${lines.join('\n')}`)
   if (more.length > 0) print(`Check them against the results: meanwhile check ${given}`)
+  const rest = [
+    hasTables ? 'Accepted values' : 'Parameters, metrics',
+    ...(claims.length > 0 ? [many(claims.length, 'claim')] : []),
+  ]
+  if (!all) print(`${rest.join(', ')} and full texts: meanwhile describe ${given} --all`)
   const swept = ofStudy === undefined ? bundledStudies().find((study) => study.name === name)?.name : given
   print(`Try: meanwhile run ${given}${swept === undefined ? '' : `   or: meanwhile sweep ${swept}`}`)
 }
 
 function claimLine({ claim, expected, source }: ClaimFacts): string {
   const more = [expected === undefined ? '' : ` (${expected})`, source === undefined ? '' : ` [${source}]`]
-  return `  - ${claim}${more.join('')}`
+  return `  - ${wrapped(`${claim}${more.join('')}`, 4)}`
 }

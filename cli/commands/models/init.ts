@@ -34,8 +34,7 @@ async function init(given: string, { model }: { model: string }): Promise<void> 
   // What npm init writes in place of a test only says that there is none.
   const own = Object.entries(before.scripts ?? {}).filter(([, command]) => !command.includes('no test specified'))
   const isThere = canResolve(createRequire(file))
-  const from = relative(folder, packageRoot)
-  const dependencies = isThere ? before.dependencies : { ...before.dependencies, meanwhile: `file:${from}` }
+  const dependencies = isThere ? before.dependencies : { ...before.dependencies, meanwhile: `file:${packageRoot}` }
   const after = { ...before, type: 'module', scripts: { ...scripts, ...Object.fromEntries(own) }, dependencies }
   writeFileSync(file, `${JSON.stringify(after, undefined, 2)}\n`)
   await writeSchema(folder)

@@ -5,7 +5,10 @@ import { exitCodes, print } from '../../terminal/terminal.ts'
 export function addList(program: Command): void {
   program
     .command('list')
-    .argument('[word]', 'list only models and studies with this word in their name or title, such as queueing')
+    .argument(
+      '[word]',
+      'list only models and studies with this word in their name, title or sources, such as queueing or Kleinrock',
+    )
     .description('list the models and the bundled studies')
     .examples([
       ['meanwhile list', 'names and titles'],
@@ -30,12 +33,17 @@ async function list(word = ''): Promise<void> {
     name,
     await titleOf(async () => (await registerModel(name)).model),
   ])
-  const has = (row: readonly string[]): boolean => row.join(' ').toLowerCase().includes(word.toLowerCase())
+  const sourcesOf = (name: string): string[] => {
+    const { source = '', claims = [] } = noted.get(name) ?? {}
+    return [source, ...claims.map((claim) => claim.source ?? '')]
+  }
+  const has = (row: readonly string[]): boolean =>
+    [...row, ...sourcesOf(row[0]!)].join(' ').toLowerCase().includes(word.toLowerCase())
   const shownOwn = (await Promise.all(own)).filter(has)
   const shown = (await Promise.all(rows)).filter(has)
   const others = studies.filter((study) => has([study]) && models.every(({ name }) => name !== study))
   if (shownOwn.length + shown.length + others.length === 0)
-    throw new Error(`No model or study has "${word}" in its name or title. "meanwhile list" shows all.`)
+    throw new Error(`No model or study has "${word}" in its name, title or sources. "meanwhile list" shows all.`)
   if (shownOwn.length > 0) print(`${table(['Your model', 'Title'], shownOwn)}\n`)
   if (shown.length > 0) print(table(['Model', 'Study', 'Title'], shown))
   if (others.length > 0) print(`\nOther studies:\n${others.join('\n')}`)

@@ -29,7 +29,7 @@ interface ChartCommandOptions {
 export function addChart(program: Command): void {
   program
     .command('chart')
-    .argument('<results>', 'results folder written by sweep')
+    .argument('<results>', 'results folder, or the study whose results are in results/<study>')
     .argument('[ids...]', 'ids of the charts to draw (default: all)')
     .description('redraw the charts of a results folder from its CSV files')
     .addOption(
@@ -72,16 +72,16 @@ async function measuredPoints(results: Results, files: string[]): Promise<readon
   return points
 }
 
-async function chart(folder: string, ids: string[], options: ChartCommandOptions): Promise<void> {
+async function chart(given: string, ids: string[], options: ChartCommandOptions): Promise<void> {
   const { theme, size, format, out } = options
   const { drawCharts } = await import('../../../analysis/chart/files/draw-charts.ts')
   const chosen = { ids: ids.length > 0 ? ids : undefined, theme, size, formats: format, out }
-  const results = await openResults(folder)
+  const results = await openResults(given)
   const measured = options.measured && (await measuredPoints(results, options.measured))
   const drawn = await drawCharts(results, { ...chosen, measured, readQuantity: parseQuantity })
   if (drawn.length === 0) warn('the study declares no charts.')
   for (const { files, warnings } of drawn) {
-    print(files.map((file) => join(out ?? folder, file)).join('\n'))
+    print(files.map((file) => join(out ?? results.folder, file)).join('\n'))
     warnings.forEach(warn)
   }
 }

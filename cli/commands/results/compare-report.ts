@@ -11,24 +11,24 @@ import { formatNumber, formatPoint, right, table } from '../../terminal/table.ts
 import { exitCodes, note, print, warn } from '../../terminal/terminal.ts'
 
 export interface CompareCommandOptions extends SidesOptions {
-  margin: string[]
+  within: string[]
   ignore: string[]
   all?: boolean
   json?: boolean
-  csv?: string
+  csvFile?: string
 }
 
-/** More rows than this are counted; --csv and --json have them all. */
+/** More rows than this are counted; --csv-file and --json have them all. */
 const listed = 200
 
 /** Compares two sides, prints the result and sets the exit code. */
 export async function compareAndReport(a: string, b: string, options: CompareCommandOptions): Promise<void> {
   const [sideA, sideB] = await findSides(a, b, options)
   const load = ({ results, name }: FoundSide): Side => loadSide(results, name, savedSketches)
-  const report = compareRuns(load(sideA), load(sideB), { margins: options.margin, ignore: options.ignore })
-  if (options.csv !== undefined) {
-    writeWholeFile(options.csv, comparisonCsv(report))
-    note(`Written: ${options.csv}`)
+  const report = compareRuns(load(sideA), load(sideB), { margins: options.within, ignore: options.ignore })
+  if (options.csvFile !== undefined) {
+    writeWholeFile(options.csvFile, comparisonCsv(report))
+    note(`Written: ${options.csvFile}`)
   }
   if (options.json === true) print(toJson(report))
   else print(comparisonTable(report, options.all === true))
@@ -69,7 +69,7 @@ export function comparisonTable(report: ComparisonReport, all: boolean): string 
     ...(rows.length === 0 ? [] : [table(columns, rows), '']),
     ...report.notes,
     ...(report.notes.length > 0 ? [''] : []),
-    ...(shown.length > listed ? [`... and ${shown.length - listed} more; --csv has them all.`, ''] : []),
+    ...(shown.length > listed ? [`... and ${shown.length - listed} more; --csv-file has them all.`, ''] : []),
     `${comparisons.length} comparisons: ${counts.join(', ') || 'none'}.`,
     pairs === 0
       ? 'No runs with equal seeds: the samples are independent.'

@@ -1,20 +1,26 @@
 import type { Command } from '../../options/command.ts'
 import { positiveInteger } from '../../options/options.ts'
 import type { CompareCommandOptions } from './compare-report.ts'
+import { resultsFolder } from './open-results.ts'
 
 export function addCompare(program: Command): void {
   program
     .command('compare')
-    .argument('<a>', 'baseline: a results folder, or with --study a git revision ("." is the working tree)')
+    .argument(
+      '<a>',
+      'baseline: a results folder or its study, or with --study a git revision ("." is the working tree)',
+    )
     .argument('<b>', 'results folder or git revision to compare with the baseline')
     .description('test whether results differ between two versions: IDENTICAL, EQUIVALENT, CHANGED or INCONCLUSIVE')
     .option('--study <study>', 'study file or bundled study to run on each git revision, with the same seeds')
     .option('--replications <n>', "number of replications, overriding the study's", positiveInteger)
-    .option('--margin <margin...>', 'largest difference that counts as equivalent: 2%, meanWait=5%, lost=0.001', [])
+    .option('--within <margin...>', 'largest difference that counts as equivalent: 2%, meanWait=5%, lost=0.001', [])
+    .formerly('--margin <margin...>')
     .option('--ignore <parameter...>', 'parameters that are allowed to differ between the two sets of results', [])
     .option('--all', 'also list metrics that are identical')
     .takes('json')
-    .option('--csv <file>', 'also write the comparison as CSV, one row per metric and design point')
+    .option('--csv-file <file>', 'also write the comparison as CSV, one row per metric and design point')
+    .formerly('--csv <file>')
     .option('--out <folder>', 'folder for the results of the git revisions (default: results/compare/<study>)')
     .takes('jobs')
     .addHelpText(
@@ -34,10 +40,13 @@ export function addCompare(program: Command): void {
     .examples([
       ['meanwhile compare results/old results/new', 'two results folders'],
       ['meanwhile compare main . --study queueing/mmc', 'the effect of uncommitted changes'],
-      ['meanwhile compare results/fifo results/lifo --ignore discipline --margin 5%', 'two settings'],
+      ['meanwhile compare results/fifo results/lifo --ignore discipline --within 5%', 'two settings'],
     ])
     .action(async (a: string, b: string, options: CompareCommandOptions) => {
+      // With --study, a side is a revision, whatever it looks like.
+      const side = async (given: string): Promise<string> =>
+        options.study === undefined ? resultsFolder(given) : given
       const { compareAndReport } = await import('./compare-report.ts')
-      await compareAndReport(a, b, options)
+      await compareAndReport(await side(a), await side(b), options)
     })
 }

@@ -16,7 +16,7 @@ interface ContrastOptions {
 export function addContrast(program: Command): void {
   program
     .command('contrast')
-    .argument('<folder>', 'results folder of a finished sweep')
+    .argument('<results>', 'results folder, or the study whose results are in results/<study>')
     .description('estimate paired differences between the levels of a factor, using common random numbers')
     .option('--factor <name>', "factor (varied parameter) whose levels are compared (default: the study's first)")
     .option('--baseline <level>', 'factor level to compare the others with (default: the first)')
@@ -28,10 +28,13 @@ export function addContrast(program: Command): void {
     .action(contrast)
 }
 
-async function contrast(folder: string, options: ContrastOptions): Promise<void> {
+async function contrast(given: string, options: ContrastOptions): Promise<void> {
   const { contrasts } = await import('../../../analysis/contrast.ts')
   const { readRuns } = await import('../../../analysis/csv/files/read-tables.ts')
-  const { study } = (await openResults(folder)).manifest
+  const {
+    folder,
+    manifest: { study },
+  } = await openResults(given)
   const factor = options.factor ?? study.factors[0]?.name
   if (factor === undefined) throw new Error(`${folder}: the study varies nothing, so there is nothing to compare.`)
   const metrics = metricNames(study, options.metric)

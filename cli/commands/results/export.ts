@@ -16,7 +16,7 @@ export function addExport(program: Command): void {
   const long = 'write long-format CSV, one row per run and metric: factors, metric, unit, value'
   program
     .command('export')
-    .argument('<results>', 'results folder written by sweep')
+    .argument('<results>', 'results folder, or the study whose results are in results/<study>')
     .description('export the runs of a results folder as long-format CSV, gnuplot data or Parquet')
     .addOption(new Option('--long', long).conflicts(['dat', 'parquet']))
     .addOption(new Option('--dat', "write space-separated columns, gnuplot's default format").conflicts('parquet'))
@@ -37,8 +37,9 @@ export function addExport(program: Command): void {
     .action(exportRuns)
 }
 
-async function exportRuns(folder: string, options: ExportOptions): Promise<void> {
-  const results = await openResults(folder)
+async function exportRuns(given: string, options: ExportOptions): Promise<void> {
+  const results = await openResults(given)
+  const { folder } = results
   const { study } = results.manifest
   if (options.parquet === true) {
     const { writeParquet } = await import('../../../analysis/query/query.ts')

@@ -9,7 +9,7 @@ const formats: readonly MethodsFormat[] = ['text', 'latex']
 export function addMethods(program: Command): void {
   program
     .command('methods')
-    .argument('<results>', 'results folder written by sweep')
+    .argument('<results>', 'results folder, or the study whose results are in results/<study>')
     .description('print a methods paragraph for a paper, describing how the results were produced')
     .addOption(new Option('--format <name>', 'output format: plain text or LaTeX').choices(formats).default('text'))
     .examples([

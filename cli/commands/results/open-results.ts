@@ -1,9 +1,26 @@
+import { existsSync, statSync } from 'node:fs'
 import type { Results } from '../../../analysis/manifest.ts'
 import { parseQuantity } from '../../../models/contract/values/quantity.ts'
 import { warn } from '../../terminal/terminal.ts'
 
-/** Opens a results folder, or tables saved from the explorer. Warns of deleted rows before anything is concluded from the rest. */
-export async function openResults(folder: string): Promise<Results> {
+/**
+ * The folder of some results, given as that folder or as their study.
+ * @throws when it is a study that has not been run
+ */
+export async function resultsFolder(given: string): Promise<string> {
+  const isThere = existsSync(given)
+  if (isThere && statSync(given).isDirectory()) return given
+  const { bundledStudies, findStudy } = await import('../../../experiments/study/files/bundled.ts')
+  if (!/\.(ya?ml|[cm]?[jt]s)$/.test(given) && bundledStudies().every(({ name }) => name !== given)) return given
+  const study = findStudy(given)
+  const folder = (await import('../study/own-folder.ts')).ownFolder(study, 'Give the folder of its results instead.')
+  if (existsSync(folder)) return folder
+  throw new Error(`No results of ${study.name} in ${folder}. Produce them with: meanwhile sweep ${given}`)
+}
+
+/** Opens a results folder, that of a study, or tables saved from the explorer. Warns of deleted rows before anything is concluded from the rest. */
+export async function openResults(given: string): Promise<Results> {
+  const folder = await resultsFolder(given)
   const { savedTables } = await import('../../../experiments/run/store/tables-of-study.ts')
   const { resultsOf } = await import('../../../analysis/manifest.ts')
   const { missingRows } = await import('../../../analysis/missing-rows.ts')

@@ -6,7 +6,7 @@ import { openResults } from './open-results.ts'
 export function addReport(program: Command): void {
   program
     .command('report')
-    .argument('<results>', 'results folder written by sweep')
+    .argument('<results>', 'results folder, or the study whose results are in results/<study>')
     .description('write a self-contained HTML report with interactive charts, estimates, methods and provenance')
     .option('--out <file>', 'file to write (default: report.html in the results folder)')
     .examples([['meanwhile report results/queueing/mmc', 'writes report.html, which works offline']])

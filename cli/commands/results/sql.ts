@@ -2,7 +2,7 @@ import { Option } from 'commander'
 import type { Command } from '../../options/command.ts'
 import { right, table } from '../../terminal/table.ts'
 import { note, print } from '../../terminal/terminal.ts'
-import { openResults } from './open-results.ts'
+import { openResults, resultsFolder } from './open-results.ts'
 
 interface SqlOptions {
   csv?: boolean
@@ -14,7 +14,7 @@ export function addSql(program: Command): void {
   program
     .command('sql')
     .argument('<query>', "query in DuckDB's SQL dialect, over the tables runs, summary and long")
-    .argument('<results...>', 'results folders, or folders that contain results folders')
+    .argument('<results...>', 'results folders, their studies, or folders that contain results folders')
     .description('run a read-only SQL query on results folders')
     .addOption(new Option('--csv', 'print the query result as CSV').conflicts(['json', 'parquet']))
     .addOption(new Option('--json', 'print a JSON array with one object per row').conflicts('parquet'))
@@ -38,7 +38,7 @@ export function addSql(program: Command): void {
 async function sql(query: string, results: readonly string[], options: SqlOptions): Promise<void> {
   const { queryResults, writeParquet } = await import('../../../analysis/query/query.ts')
   const { resultsFolders } = await import('../../../analysis/query/results-folders.ts')
-  const folders = [...new Set(results.flatMap(resultsFolders))]
+  const folders = [...new Set((await Promise.all(results.map(resultsFolder))).flatMap(resultsFolders))]
   for (const folder of folders) await openResults(folder)
   if (options.parquet !== undefined) {
     await writeParquet(options.parquet, query, folders)

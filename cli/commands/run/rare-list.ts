@@ -4,8 +4,8 @@ import { table } from '../../terminal/table.ts'
 const headings: Readonly<Record<Quantity['kind'], string>> = {
   state: 'Current values, which make the best levels:',
   observation: 'Latest observations:',
-  count: 'Counts since the start of a path; add one to a current value, or use --within or --before:',
-  metric: 'Metrics as measured so far, with --within or --before:',
+  count: 'Counts since the start of a path; add one to a current value, or use --period or --before:',
+  metric: 'Metrics as measured so far, with --period or --before:',
 }
 
 /** What can be a level. */

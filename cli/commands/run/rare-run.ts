@@ -23,9 +23,10 @@ import { levelList } from './rare-list.ts'
 import { reportAnswers, warnOfAnswers } from './rare-report.ts'
 
 /** What the options of `meanwhile rare` say. */
-export interface RareCommand extends RareChoices {
+export interface RareCommand extends Omit<RareChoices, 'within'> {
+  readonly period?: string
   readonly list?: boolean
-  readonly study?: boolean
+  readonly bundled?: boolean
   /** Wall-clock seconds. */
   readonly budget?: number
   readonly set: readonly string[]
@@ -36,11 +37,11 @@ export interface RareCommand extends RareChoices {
 }
 
 export async function rare(name: string, options: RareCommand): Promise<void> {
-  const subject = await loadSubject(name, assignments(options.set), options.study)
+  const subject = await loadSubject(name, assignments(options.set), options.bundled)
   const { model, points, description } = subject
   const vocabulary = await outsidePromises(model, () => vocabularyOf(model, points[0]!))
   if (options.list === true) return print(levelList(vocabulary.quantities, options.json === true))
-  const given = requestOf(subject, options)
+  const given = requestOf(subject, { ...options, within: options.period })
   readWords(vocabulary, given.words)
   if (subject.content?.run?.replications !== undefined && options.replications === undefined)
     note('The replications of the study are those of plain runs; --replications sets those of splitting.')

@@ -16,7 +16,8 @@ export function addRare(program: Command): void {
       '--from <value>',
       'value at which an excursion begins and ends (default: the value at rest, or a usual one)',
     )
-    .option('--within <duration>', 'ask for the probability within this simulated time, such as 10min or 1y')
+    .option('--period <duration>', 'ask for the probability within this simulated time, such as 10min or 1y')
+    .formerly('--within <duration>')
     .option('--before <condition>', "ask for the probability before a condition becomes true, such as 'db.inside == 0'")
     .option('--warm-up <duration>', 'simulated time before a path begins; 0 starts from the initial state')
     .addOption(
@@ -41,16 +42,17 @@ export function addRare(program: Command): void {
       wallTime('Expected a duration, such as 10min or 90s.'),
     )
     .option('--max-events <n>', 'maximum number of events in one path', positiveInteger)
-    .option('--study', 'take the bundled study, where a model has the same name')
+    .option('--bundled', 'take the bundled study, where a model has the same name')
+    .formerly('--study')
     .takes('set', 'seed', 'json', 'out', 'fresh', 'jobs')
     .examples([
       ['meanwhile rare queueing/mmc --level servers.inside --to 40', 'how often 40 customers are there'],
       ['meanwhile rare queueing/machine-repair --list', 'what can be a level'],
-      ['meanwhile rare shop.yaml --level database.inside --to 200 --within 1y', 'the risk in a year'],
+      ['meanwhile rare shop.yaml --level database.inside --to 200 --period 1y', 'the risk in a year'],
     ])
     .addHelpText(
       'after',
-      'Without --within or --before, the answer is the probability that the level reaches the target before it is back where it\n' +
+      'Without --period or --before, the answer is the probability that the level reaches the target before it is back where it\n' +
         'started (one excursion), and the mean time between episodes: excursions that reach it. An interrupted command resumes.\n',
     )
     .action(async (name: string, options: RareCommand) => (await import('./rare-run.ts')).rare(name, options))

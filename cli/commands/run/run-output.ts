@@ -179,7 +179,7 @@ function commands({ model, called, given, measure, values, description }: Single
         `${name}=${fileHash.test(String(value)) ? given[name] : model.parameters[name]!.format(value)}`,
     )
   const { seed, replications, warmUp, horizon, windows } = description
-  const measured = measure === undefined ? [] : ['--measure', ...measure]
+  const measured = measure === undefined ? [] : ['--metric', ...measure]
   const setting = [called, ...(changed.length > 0 ? ['--set', ...changed] : [])]
   const run = ['--seed', seed, '--replications', String(replications)]
   // What is not the same in each replication follows from the model.

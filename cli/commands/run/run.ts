@@ -20,6 +20,7 @@ import { Interrupted } from '../../terminal/interrupt.ts'
 import { exitCodes, note, print, stop, warn } from '../../terminal/terminal.ts'
 
 interface RunOptions extends SettingOptions, ThreadOptions {
+  metric?: string[]
   json?: boolean
   csv?: boolean
   trace?: string
@@ -36,12 +37,11 @@ export function addRun(program: Command): void {
     .description('simulate a model with one set of parameter values and print its metrics')
     .option('--set <name=value...>', 'set model parameters; values may have units (10ms, 1Gbps, 64KiB)', [])
     .option(
-      '--measure <metric...>',
+      '--metric <metric...>',
       'metrics to show (default: all); any percentile can replace a declared one, as in p95Wait',
     )
-    .takes('seed')
-    .option('--replications <n>', 'number of independent replications', positiveInteger)
-    .takes('warmUp', 'horizon')
+    .formerly('--measure <metric...>')
+    .takes('seed', 'replications', 'warmUp', 'horizon')
     .addOption(new Option('--json', 'print the results as a JSON object').conflicts('csv'))
     .option('--csv', 'print CSV with one row per replication, in the format of runs.csv')
     .takes('eventList', 'jobs', 'memory')
@@ -66,7 +66,7 @@ export function addRun(program: Command): void {
       ['meanwhile run queueing/mmc', 'use the default parameters'],
       ['meanwhile run queueing/mmc servers=12 arrivalRate=10/s', 'set two parameters'],
       ['meanwhile run queueing/mmc --replications 20 --horizon 2h --json', 'more and longer runs, as JSON'],
-      ['meanwhile run queueing/mmc --measure p50Wait p95Wait p99.9Wait', 'other percentiles than p99Wait'],
+      ['meanwhile run queueing/mmc --metric p50Wait p95Wait p99.9Wait', 'other percentiles than p99Wait'],
       ['meanwhile run queueing/mmc --horizon 510 --trace mmc.json', 'write a trace for Perfetto'],
     ])
     .addHelpText('after', 'To watch the run in the browser, give the same model and settings to: meanwhile explore\n')
@@ -75,7 +75,12 @@ export function addRun(program: Command): void {
 
 async function run(name: string, settings: readonly string[], options: RunOptions): Promise<void> {
   const replications = watches(options) ? onlyOne(options) : options.replications
-  const asked = await settingOf(name, { ...options, set: [...settings, ...options.set], replications })
+  const asked = await settingOf(name, {
+    ...options,
+    set: [...settings, ...options.set],
+    replications,
+    measure: options.metric,
+  })
   const study =
     options.real === true ? (await import('../../../experiments/run/real/real-executor.ts')).forReal(asked) : asked
   const doubts = await doubtsOfStudy(asked)

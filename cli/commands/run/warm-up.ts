@@ -8,8 +8,8 @@ import { exitCodes, print } from '../../terminal/terminal.ts'
 
 interface WarmUpOptions extends SettingOptions, ThreadOptions {
   replications: number
-  atMost: number
-  csv?: string
+  longest: number
+  csvFile?: string
 }
 
 export function addWarmUp(program: Command): void {
@@ -20,12 +20,14 @@ export function addWarmUp(program: Command): void {
     .takes('set', 'seed')
     .option('--replications <n>', 'number of pilot runs to average', positiveInteger, 10)
     .takes('horizon')
-    .option('--at-most <share>', 'longest warm-up to consider, as a fraction of the run length (up to 0.5)', share, 0.2)
-    .option('--csv <file>', 'write the mean time series and their moving averages as CSV, for a Welch plot')
+    .option('--longest <share>', 'longest warm-up to consider, as a fraction of the run length (up to 0.5)', share, 0.2)
+    .formerly('--at-most <share>')
+    .option('--csv-file <file>', 'write the mean time series and their moving averages as CSV, for a Welch plot')
+    .formerly('--csv <file>')
     .takes('jobs', 'memory', 'eventList')
     .examples([
       ['meanwhile warm-up queueing/mmc', 'one line per metric'],
-      ['meanwhile warm-up queueing/mmc --set servers=9 --horizon 20000 --csv welch.csv', 'closer to saturation'],
+      ['meanwhile warm-up queueing/mmc --set servers=9 --horizon 20000 --csv-file welch.csv', 'closer to saturation'],
     ])
     .action(warmUp)
 }
@@ -33,7 +35,7 @@ export function addWarmUp(program: Command): void {
 async function warmUp(name: string, options: WarmUpOptions): Promise<void> {
   const { observeStart, welchRows, welchWindows } =
     await import('../../../experiments/run/precision/observe-warm-up.ts')
-  const { replications, atMost, csv, ...setting } = options
+  const { replications, longest: atMost, csvFile: csv, ...setting } = options
   const study = await settingOf(name, { ...setting, warmUp: '0' })
   const executor = await chosenExecutor(replications, { ...options, limits: study.rules.limits })
   const starts = await observeStart(study, executor, { replications, intervals: 500, atMost })

@@ -3,7 +3,7 @@ import type { SummaryRow } from '../../../analysis/summary.ts'
 import type { Judgement } from '../../../experiments/run/precision/until-best.ts'
 import type { Command } from '../../options/command.ts'
 import { addExecutorOptions } from '../../options/executor-options.ts'
-import { fraction, positiveInteger } from '../../options/options.ts'
+import { fraction, overridesOf, positiveInteger } from '../../options/options.ts'
 import { exitCodes, note, print, warn } from '../../terminal/terminal.ts'
 import type { CheapestOptions } from './cheapest.ts'
 
@@ -12,12 +12,11 @@ interface BestOptions extends Omit<CheapestOptions, 'minimise' | 'until'> {
   smallest?: boolean
   largest?: boolean
   minimise?: string
-  minimize?: string
   until?: string
 }
 
 /** Options that only the search for the cheapest design has. */
-const ofCheapest = ['minimise', 'minimize', 'until', 'vary', 'set', 'exhaustive', 'seed', 'warmUp', 'horizon', 'json']
+const ofCheapest = ['minimise', 'until', 'vary', 'exhaustive', 'replications', 'json']
 
 export function addBest(program: Command): void {
   const command = addExecutorOptions(program.command('best'))
@@ -46,7 +45,7 @@ export function addBest(program: Command): void {
       '--minimise <cost>',
       "cost of a design, such as '2 * web.copies + database.servers'; its integer parameters are searched (also --minimize)",
     )
-    .addOption(new Option('--minimize <cost>').hideHelp().conflicts('minimise'))
+    .formerly('--minimize <cost>')
     .option(
       '--until <condition>',
       "with --minimise: objective that the design must meet, such as 'clients.p99Latency <= 200ms'",
@@ -65,6 +64,11 @@ export function addBest(program: Command): void {
       fraction,
     )
     .option('--at-most <n>', 'maximum number of replications per design point', positiveInteger, 1000)
+    .option(
+      '--replications <n>',
+      'with --minimise: fewest replications of the answer, which gets at least 10',
+      positiveInteger,
+    )
     .takes('set', 'seed', 'warmUp', 'horizon', 'json', 'out', 'jobs', 'fresh', 'eventList', 'memory')
     .examples([
       ['meanwhile best threads/thread-pool --metric meanResponse --within 5%', 'the fastest thread count'],
@@ -73,14 +77,14 @@ export function addBest(program: Command): void {
     ])
     .addHelpText(
       'after',
-      'Give either --metric and --within, or --minimise and --until. --set, --seed, --warm-up, --horizon and --json go with --minimise.\n' +
+      'Give either --metric and --within, or --minimise and --until. --json goes with --minimise.\n' +
         'Runs saved by a sweep of the study are reused, and an interrupted search resumes.\n',
     )
     .action(choose)
 }
 
 async function choose(name: string, options: BestOptions): Promise<void> {
-  const { metric, within, until, minimise = options.minimize } = options
+  const { metric, within, until, minimise } = options
   if (options.shard !== undefined)
     throw new Error('--shard: each round depends on all earlier runs; use --executor bullmq or slurm instead.')
   if (minimise !== undefined && until !== undefined)
@@ -107,7 +111,7 @@ async function best(name: string, options: BestOptions & { metric: string; withi
   const { runSweep, reportSweep, reportFailures } = await import('./sweep-report.ts')
   const { withStoredIds } = await import('../../../experiments/run/store/stored-ids.ts')
   const { measuringPercentiles } = await import('../../../experiments/study/planned.ts')
-  const named = measuringPercentiles(await loadStudy(name), [metric])
+  const named = measuringPercentiles(await loadStudy(name, overridesOf(options)), [metric])
   const out = options.out ?? (await import('./own-folder.ts')).ownFolder(named)
   const study = withStoredIds(named, options.fresh === true ? undefined : out, options.reuse)
   const extreme = smallest ? 'smallest' : largest ? 'largest' : undefined

@@ -20,6 +20,7 @@ export interface CheapestOptions extends ExecutorChoice {
   vary?: string[]
   set: string[]
   seed?: string
+  replications?: number
   warmUp?: string
   horizon?: string
   json?: boolean
@@ -27,9 +28,9 @@ export interface CheapestOptions extends ExecutorChoice {
 
 /** `best --minimise --until`. */
 export async function cheapest(name: string, options: CheapestOptions): Promise<void> {
-  const { seed, warmUp, horizon, fresh, reuse, sameCode } = options
+  const { seed, replications, warmUp, horizon, fresh, reuse, sameCode } = options
   const [set, vary] = [assignments(options.set), assignments(options.vary ?? [], '--vary')]
-  const question = await readQuestion(name, { ...options, set, vary, run: { seed, warmUp, horizon } })
+  const question = await readQuestion(name, { ...options, set, vary, run: { seed, replications, warmUp, horizon } })
   const { study } = question
   const out = options.out ?? ownFolder(study)
   const executor = attended(await makeExecutor(options, out, study.description.limits), study.name, {

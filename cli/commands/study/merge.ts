@@ -26,7 +26,7 @@ async function merge(name: string, folders: string[], options: { out?: string })
   if (result.complete) return reportSweep(result, study)
   const sweep = commandLine(['meanwhile', 'sweep', name, ...settingWords(study.description.set), '--out', out])
   note(
-    `${result.missing} of ${result.total} runs are missing. Run the missing shards (meanwhile why ${name} --out ` +
+    `${result.missing} of ${result.total} runs are missing. Run the missing shards (meanwhile why ${name} --results ` +
       `${out} lists the runs), or run the rest with ${sweep}.`,
   )
   process.exitCode = exitCodes.incomplete

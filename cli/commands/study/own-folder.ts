@@ -15,13 +15,14 @@ export function studyFileIn(command: string): string | undefined {
  * The default results folder of a study: `results/<name>`.
  * @throws Error when results of another study file of the same name are there, which would be lost.
  */
-export function ownFolder({ name, file }: { readonly name: string; readonly file: string }): string {
+export function ownFolder(
+  { name, file }: { readonly name: string; readonly file: string },
+  remedy = 'Choose another folder with --out, or rename the study.',
+): string {
   const folder = join('results', ...name.split('/'))
   if (!existsSync(join(folder, 'manifest.json'))) return folder
   const other = studyFileIn(readManifest(folder).command)
   if (other === undefined || !existsSync(other) || !existsSync(file) || realpathSync(other) === realpathSync(file))
     return folder
-  throw new Error(
-    `${folder} holds the results of ${other}, another study with the same name. Choose another folder with --out, or rename the study.`,
-  )
+  throw new Error(`${folder} holds the results of ${other}, another study with the same name. ${remedy}`)
 }

@@ -58,7 +58,6 @@ describe('sweep --real', () => {
       join(folder, 'four'),
     )
     expect(planned.out).toContain('8 runs for real')
-    expect((await runHere('sweep', file, '--replications', '4')).err).toContain('--replications needs --real')
   })
 
   it('refuses what would take too long before it makes a folder, and a model without code', async () => {

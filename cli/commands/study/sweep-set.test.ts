@@ -81,6 +81,25 @@ describe('a sweep with --set', () => {
   })
 })
 
+describe('a sweep with options for its runs', () => {
+  const options = ['--seed', '7', '--replications', '6', '--warm-up', '2s', '--horizon', '30s']
+
+  it('does the runs of a study that has them under "run", and is extended with them', async () => {
+    mkdirSync(at('stated'))
+    const run = 'run: { seed: 7, replications: 6, warmUp: 2s, horizon: 30s }'
+    writeFileSync(at('stated/bank.yaml'), readFileSync(at('bank.yaml'), 'utf8').replace(/^run: .*/m, run))
+    await sweep('stated/bank.yaml', 'written')
+    await sweep('bank.yaml', 'given', ...options)
+    expect(runs('given')).toBe(runs('written'))
+    expect((await sweep('bank.yaml', 'given')).err).toContain(`with ${options.join(' ')}; this is`)
+    const { out } = await runHere('extend', at('bank.yaml'), '--out', at('given'), '--by', '1')
+    expect(out).toContain('14 runs (12 were there already)')
+  })
+
+  it('names the option that is wrong', async () =>
+    expect((await sweep('bank.yaml', 'refused', '--horizon', 'long')).err).toMatch(/^error: --horizon long: /))
+})
+
 describe('results of a sweep with --set', () => {
   const of = (command: string, ...words: string[]) => runHere(command, at('bank.yaml'), ...words)
 

@@ -1,11 +1,10 @@
 import { Option } from 'commander'
 import type { Command } from '../../options/command.ts'
-import { assignments } from '../../options/assignments.ts'
 import { addExecutorOptions, type ExecutorChoice, wallTime } from '../../options/executor-options.ts'
-import { positiveInteger } from '../../options/options.ts'
+import { overridesOf, type SettingOptions } from '../../options/options.ts'
 import { print } from '../../terminal/terminal.ts'
 
-interface SweepCommandOptions extends ExecutorChoice {
+interface SweepCommandOptions extends ExecutorChoice, SettingOptions {
   plan?: boolean
   pilot: boolean
   watch?: boolean
@@ -13,7 +12,6 @@ interface SweepCommandOptions extends ExecutorChoice {
   replications?: number
   budget?: number
   allocation?: string
-  set: string[]
 }
 
 export function addSweep(program: Command): void {
@@ -25,7 +23,7 @@ export function addSweep(program: Command): void {
       'override parameters, as if listed under "fix" in the study file; recorded with the results',
       [],
     )
-    .takes('out', 'jobs')
+    .takes('seed', 'replications', 'warmUp', 'horizon', 'out', 'jobs')
     .option('--plan', 'dry run: show the planned runs, the estimated time and lint findings')
     .option('--no-pilot', 'with --plan: skip the pilot runs that estimate the time (up to 5 s)')
     .option('--watch', 'rerun whenever the study file, its code or a model in your project changes')
@@ -34,11 +32,6 @@ export function addSweep(program: Command): void {
         '--real',
         'run your code in real time, one run after the other, and compare it with the simulation',
       ).conflicts(['executor', 'shard', 'sameCode', 'timeLimit', 'budget', 'allocation', 'watch']),
-    )
-    .option(
-      '--replications <n>',
-      'with --real: number of real runs at each design point (default: as in the study)',
-      positiveInteger,
     )
     .takes('fresh')
     .addOption(
@@ -65,10 +58,6 @@ export function addSweep(program: Command): void {
 }
 
 async function sweepStudy(name: string, options: SweepCommandOptions): Promise<void> {
-  if (options.replications !== undefined && options.real !== true)
-    throw new Error(
-      '--replications needs --real. For simulated runs, set "replications" under "run" in the study file.',
-    )
   if (options.watch === true) {
     const { repeatOnChange } = await import('./watch.ts')
     const words = process.argv.slice(2).filter((word) => word !== '--watch')
@@ -76,7 +65,9 @@ async function sweepStudy(name: string, options: SweepCommandOptions): Promise<v
   }
   const { loadStudy } = await import('../../../experiments/study/files/load-study.ts')
   const { withSpending } = await import('../../../experiments/run/precision/files/allocation.ts')
-  const study = withSpending(await loadStudy(name, assignments(options.set)), options)
+  // With --real, only the real runs are fewer.
+  const overrides = overridesOf(options.real === true ? { ...options, replications: undefined } : options)
+  const study = withSpending(await loadStudy(name, overrides), options)
   if (options.real === true) return await (await import('./real-sweep.ts')).sweepForReal(study, options)
   const out = options.out ?? (await import('./own-folder.ts')).ownFolder(study)
   if (options.plan === true) {

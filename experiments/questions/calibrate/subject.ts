@@ -141,7 +141,7 @@ function clientsOf({ file, model }: Study, load: string | undefined): string {
   if (all.length === 0) throw new Error(`${file} has no open-clients or closed-clients to put the measured load on.`)
   const named = load === undefined ? all : all.filter((name) => name === load.split('.')[0])
   if (named.length !== 1)
-    throw new Error(`${file} has the clients ${list(all)}. Say which were measured: --load ${all[0]}`)
+    throw new Error(`${file} has the clients ${list(all)}. Say which were measured: --vary ${all[0]}`)
   const [name] = named as [string]
   if ((parts[name]!.copies ?? 1) === 1) return name
   throw new Error(`${file}: ${name} has copies, and the measured load is that of all clients: remove its "copies".`)
@@ -158,7 +158,7 @@ function loadOf({ model }: Study, isClosed: boolean, load: string | undefined): 
   const what = isClosed ? 'a number of clients' : 'a rate'
   if (numbers.length === 0) throw new Error(`The measured load is ${what}, and ${model.name} has no such parameter.`)
   throw new Error(
-    `The measured load is ${what}. Name its parameter with --load, one of: ${numbers.join(', ')}.${load === undefined ? '' : didYouMean(load, numbers)}`,
+    `The measured load is ${what}. Name its parameter with --vary, one of: ${numbers.join(', ')}.${load === undefined ? '' : didYouMean(load, numbers)}`,
   )
 }
 

@@ -42,7 +42,7 @@ export interface FoundRun {
 export async function findRun(
   id: string,
   roots: readonly string[],
-  remedy = 'Give the folder of its results with --in.',
+  remedy = 'Give the folder of its results with --results.',
 ): Promise<FoundRun> {
   if (!/^[0-9a-f]{4,16}$/.test(id))
     throw new Error(`"${id}" is not a run id: expected the first column of a runs.csv, or at least its first 4 digits.`)

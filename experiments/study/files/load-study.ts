@@ -11,7 +11,7 @@ import { isModule, readModule } from './module.ts'
 /**
  * Reads a study by the path of its file (YAML, or a module whose default export is made by `defineStudy`) or by the name
  * of a bundled one.
- * @param set values of parameters in place of those in the file, as if they stood under its `fix`
+ * @param set values in place of those in the file, as if they stood under its `fix` or `run`
  * @param libraryIn where a study in a folder finds what it names
  * @throws {StudyError} for a problem in the file, with its place, or in a setting
  */

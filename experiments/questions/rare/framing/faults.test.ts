@@ -24,7 +24,7 @@ describe('a fault that too few paths would meet', () => {
   it('is refused with a question for each cause, which is not refused', () => {
     const once = surge('at: 20s, for: exponential(20)')
     expect(() => framed(monthly, longQueue)).toThrow(
-      `  all other causes: --set 'faults=none'\n  one load fault, which occurs once in 30 days (divide the probability by that time): --set 'faults=[${once}]' --within 200s`,
+      `  all other causes: --set 'faults=none'\n  one load fault, which occurs once in 30 days (divide the probability by that time): --set 'faults=[${once}]' --period 200s`,
     )
     expect(framed(once, { ...longQueue, within: 200 }).framing.within).toBe(200)
   })
@@ -40,7 +40,7 @@ describe('a fault that too few paths would meet', () => {
   })
 
   it('is refused if it begins after the run', () => {
-    expect(() => framed(surge('at: 1h, for: 20s'), longQueue)).toThrow('Give a --within above 1h.')
+    expect(() => framed(surge('at: 1h, for: 20s'), longQueue)).toThrow('Give a --period above 1h.')
   })
 
   it('is refused if it takes down all hosts at once, but not if it cannot change the level', () => {

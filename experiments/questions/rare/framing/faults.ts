@@ -60,7 +60,7 @@ export function followFaults<P extends Paths>(vocabulary: Vocabulary, words: Rea
   const late = faults.find(({ at = 0 }) => (isSteady ? at > warmUp : unsteady !== undefined && at >= warmUp + within))
   if (late !== undefined)
     throw new Error(
-      `The fault ${textOf([late], vocabulary)} begins after the ${isSteady ? 'warm-up' : 'run'}, so no path would meet it. Give a ${isSteady ? '--warm-up' : '--within'} above ${shownLevel(late.at!, 's')}.`,
+      `The fault ${textOf([late], vocabulary)} begins after the ${isSteady ? 'warm-up' : 'run'}, so no path would meet it. Give a ${isSteady ? '--warm-up' : '--period'} above ${shownLevel(late.at!, 's')}.`,
     )
   const recurring = faults.flatMap((fault) => recurringOf(fault, vocabulary) ?? [])
   if (recurring.length === 0) return framed
@@ -190,7 +190,7 @@ function refusalOf(missed: readonly Recurring[], vocabulary: Vocabulary): string
     const fields = Object.entries(fault).filter(([key]) => !['every', 'up', 'down'].includes(key))
     const kind = fault.kind === 'churn' && { kind: 'crash', pick: 1 }
     const once = option([...others, { ...Object.fromEntries(fields), ...kind, at, for: duration }])
-    const within = `${intensity === 1 ? '' : ' intensity=1'} --within ${shownLevel(10 * at, 's')}`
+    const within = `${intensity === 1 ? '' : ' intensity=1'} --period ${shownLevel(10 * at, 's')}`
     return `  one ${fault.kind} fault, which occurs once in ${shownDuration(cycle)} (divide the probability by that time): ${once}${within}`
   })
   const which = missed.length === 1 ? 'a fault' : `${missed.length} faults`

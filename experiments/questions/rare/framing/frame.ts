@@ -62,7 +62,7 @@ function choosePaths(vocabulary: Vocabulary, words: Words, read: ReadWords, usua
     if (within >= shortest) return { ...found, subject, period: within, ...(hasCounts && { hasCounts }) }
     if (from !== undefined)
       throw new Error(
-        `--from is for excursions, and --within ${words.within} is too short to count them: leave one out.`,
+        `--from is for excursions, and --period ${words.within} is too short to count them: leave one out.`,
       )
   } else if (steady !== undefined && needsExcursions) throw new Error(steady.problem)
   const { framing, events } = fromStart(vocabulary, read, usual)
@@ -81,7 +81,7 @@ function fromStart(
   if (start === target && warmUp === 0)
     throw new Error(`${level.text} is ${target} at the start already: give another --to, or a --warm-up.`)
   const duration = within ?? (before === undefined ? horizon - warmUp : Infinity)
-  if (duration <= 0) throw new Error(`A run ends at t=${horizon} s, within the warm-up: add --within.`)
+  if (duration <= 0) throw new Error(`A run ends at t=${horizon} s, within the warm-up: add --period.`)
   const ends = { ...(duration < Infinity && { within: duration }), ...(before && { before: before.text }) }
   return {
     framing: { level: level.text, target, falls: target < start || (target === 0 && start === 0), warmUp, ...ends },

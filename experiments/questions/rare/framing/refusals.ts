@@ -32,11 +32,11 @@ export function whyNoExcursions({ text, quantities }: Formula, vocabulary: Vocab
     const stem = metric.name.replace(/(?<=^|\.)(?:mean|p\d+)(?=[A-Z])/, '')
     const current = meanings(stem, vocabulary.quantities).find(({ kind }) => kind !== 'metric' && kind !== 'count')
     const other = current === undefined ? ': see --list' : `, such as ${current.name}`
-    return `${metric.name} is a metric, a statistic over time, so it has no excursions. Ask for the probability --within a time, or take a current value as the level${other}.`
+    return `${metric.name} is a metric, a statistic over time, so it has no excursions. Ask for the probability within a --period, or take a current value as the level${other}.`
   }
   if (quantities.some(({ kind }) => kind !== 'count')) return undefined
   const advice =
     (text.endsWith('.rejected') ? overflowAdvice(text, vocabulary) : undefined) ??
-    'Ask for the probability --within a time or --before a condition, or add the current value that leads up to it: see --list.'
+    'Ask for the probability within a --period or --before a condition, or add the current value that leads up to it: see --list.'
   return `${text} only counts up, so it has no excursions. ${advice}`
 }

@@ -71,7 +71,7 @@ function problemOf(
   { level: { text }, target, from: given }: ReadWords,
   { from, median, sign }: { readonly from: number; readonly median: number; readonly sign: number },
 ): string | undefined {
-  const instead = 'Ask for the probability --within a time.'
+  const instead = 'Ask for the probability within a --period.'
   const run = `a plain run of ${short(end)} s (${events} events)`
   if (hasEnded) return `The model ends at t=${short(end)} s, so it has no steady state. ${instead}`
   const wider = /^[\w.]+\.waiting$/.test(text) ? text.replace(/waiting$/, 'inside') : undefined

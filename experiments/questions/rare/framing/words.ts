@@ -37,11 +37,11 @@ export function readWords(vocabulary: Vocabulary, words: Words): ReadWords {
     level,
     target: readAmount('--to', words.to, level, vocabulary),
     from: given(words.from, (from) => readAmount('--from', from, level, vocabulary)),
-    within: given(words.within, (within) => readDuration('--within', within)),
+    within: given(words.within, (within) => readDuration('--period', within)),
     before: given(words.before, (before) => readFormula('--before', before, 'boolean', vocabulary)),
     warmUp: given(words.warmUp, (warmUp) => readDuration('--warm-up', warmUp)),
   }
-  if (read.within === 0) throw new Error(`--within ${words.within}: expected a duration above 0.`)
+  if (read.within === 0) throw new Error(`--period ${words.within}: expected a duration above 0.`)
   if (read.from === read.target) throw new Error(`--from and --to are both ${read.target}: expected different values.`)
   if (read.from !== undefined && read.before !== undefined)
     throw new Error('--from and --before each say where a path ends: give one of them.')

@@ -84,7 +84,7 @@ describe('a target or a duration', () => {
   })
 
   it('may be in years of 365 days', () => {
-    expect(['1y', '6 months', '1h'].map((text) => readDuration('--within', text))).toEqual([
+    expect(['1y', '6 months', '1h'].map((text) => readDuration('--period', text))).toEqual([
       31_536_000, 15_768_000, 3600,
     ])
   })

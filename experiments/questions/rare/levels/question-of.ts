@@ -123,6 +123,6 @@ export function questionOf(model: Model, words: PlainQuestion): RareQuestion {
     falls,
     warmUp: readDuration('--warm-up', warmUp),
     ...(before !== undefined && { before }),
-    ...(within !== undefined && { within: readDuration('--within', within) }),
+    ...(within !== undefined && { within: readDuration('--period', within) }),
   })
 }

@@ -1,0 +1,70 @@
+import { describe, expect, it } from 'vitest'
+import { makeProgram } from './program.ts'
+import { runHere } from './testing/run-here.ts'
+
+const { commands } = makeProgram()
+const listed = (help: string): string[] =>
+  commands.map((one) => one.name()).filter((name) => help.includes(`\n  ${name} `))
+
+describe('the help', () => {
+  it('lists a dozen commands within 80 columns, and all of them on request', async () => {
+    const { out } = await runHere('--help')
+    expect(listed(out)).toHaveLength(12)
+    expect(out.split('\n').filter((line) => line.length > 80)).toEqual([])
+    expect(await runHere('help')).toEqual({ code: 0, out, err: '' })
+    expect(listed((await runHere('help', '--all')).out)).toHaveLength(commands.length)
+  })
+
+  it('is that of a command, if one is named', async () => {
+    expect((await runHere('help', 'new', 'model')).out).toMatch(/^Usage: meanwhile new model /)
+    expect(await runHere('help', 'nothing')).toMatchObject({ code: 1, err: expect.stringContaining('unknown command') })
+  })
+
+  it.each([
+    ['plot', 'chart'],
+    ['reprodcue', 'reproduce'],
+  ])('leads from %s to %s', async (word, name) => expect((await runHere(word)).err).toContain(`Did you mean ${name}?`))
+})
+
+it.each([
+  ['run m', '--measure a b', '--metric a b'],
+  ['rare m', '--within 1y --study', '--period 1y --bundled'],
+  ['warm-up m', '--at-most 10% --csv a.csv', '--longest 10% --csv-file a.csv'],
+  ['compare a b', '--margin 2% --csv a.csv', '--within 2% --csv-file a.csv'],
+  ['calibrate --measured a.csv', '--load a --chart b --no-chart', '--vary a --results b --no-chart'],
+  ['fit a.csv', '--gaps', '--interarrival'],
+  ['rerun 3f9a', '--in a b', '--results a b'],
+  ['why 3f9a', '--in a b', '--results a b'],
+  ['best a', '--minimize b', '--minimise b'],
+])('takes the earlier names of options without showing them: %s %s', (start, earlier, present) => {
+  const [name, ...words] = start.split(' ')
+  const parsed = (options: string) => {
+    const command = makeProgram().commands.find((one) => one.name() === name)!
+    return command.action(() => {}).parse([...words, ...options.split(' ')], { from: 'user' })
+  }
+  expect(parsed(earlier).opts()).toEqual(parsed(present).opts())
+  expect(parsed(earlier).helpInformation()).not.toContain(`  ${earlier.split(' ')[0]} `)
+})
+
+it('has the same options for the runs in every command that takes a seed, but for those that would mean nothing', () => {
+  const all = ['--set', '--seed', '--replications', '--warm-up', '--horizon']
+  const lacking = commands.flatMap((command) => {
+    const missing = all.filter((flag) => command.options.every(({ long }) => long !== flag))
+    return missing.length === 0 || missing.includes('--seed') ? [] : [[command.name(), missing.join(' ')]]
+  })
+  expect(Object.fromEntries(lacking)).toEqual({
+    // They show or repeat one whole run.
+    explain: '--replications --warm-up',
+    repeatable: '--replications --warm-up',
+    // One finds the warm-up, and the other does without replications.
+    'warm-up': '--warm-up',
+    'long-run': '--replications',
+    // A path ends at its level, or after its --period.
+    rare: '--horizon',
+    // Their effort is a number of --requests or --calls.
+    calibrate: '--replications --warm-up --horizon',
+    measure: '--replications --warm-up --horizon',
+    // A claim states its own setting.
+    validate: '--set --replications --warm-up --horizon',
+  })
+})
