@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { expect, it } from 'vitest'
+import { lawForms, parseLaw } from '../engine/random/parse-law.ts'
 import { allPages, readPage } from '../cli/testing/samples/pages.ts'
 import { withParts } from '../models/catalogue/readme.ts'
 import { partKinds } from '../models/parts/index.ts'
@@ -69,6 +70,18 @@ it('finds every file that a page names by its path', () => {
       .map((path) => `${page}: ${path}`)
   })
   expect(missing).toEqual([])
+})
+
+it('lists every distribution with its arguments, and an example that can be read', () => {
+  const rows = Array.from(
+    pages.get('docs/distributions.md')!.matchAll(/^\| `(.*?)` \| (.*?) \|/gm),
+    ([, text, names]) => ({
+      law: parseLaw(text!, parseFloat),
+      names: names!.replaceAll('*', ''),
+    }),
+  )
+  const forms = rows.map(({ law, names }) => `${law.name}(${names.replace(/(.*), \.{3}/, '$1, $1, ...')})`)
+  expect(forms.toSorted()).toEqual(lawForms)
 })
 
 it('lists every part on the page of systems', () => {

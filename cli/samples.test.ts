@@ -68,10 +68,7 @@ describe('commands on a page', () => {
   )
 
   /** Pages that sweep the same study as an earlier one, whose saved runs they find, as a reader of both does. */
-  const earlierPages = new Map([
-    ['docs/systems.md', 'README.md'],
-    ['docs/charts.md', 'docs/results.md'],
-  ])
+  const earlierPages = new Map([['docs/charts.md', 'docs/results.md']])
   const followed = new Map<string, Promise<string | undefined>>()
 
   function problemOf(page: string): Promise<string | undefined> {

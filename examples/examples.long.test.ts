@@ -61,7 +61,14 @@ it('finds that the claim of the own model agrees', async () => {
 
 it('has the checkout and the agents that the pages show', () => {
   for (const file of ['checkout.ts', 'checkout.yaml']) expect(read('../docs/your-code.md')).toContain(read(file))
-  expect(read('../README.md')).toContain(read('agents.yaml'))
+  expect(read('../docs/llm.md')).toContain(read('agents.yaml'))
+})
+
+it('has the thread pool, the table and the chart that the README shows', async () => {
+  await meanwhile(['sweep', 'examples/thread-pool.yaml'])
+  const result = (file: string) => readFileSync(join(folder, 'results/thread-pool', file), 'utf8')
+  for (const text of [read('thread-pool.yaml'), result('summary.csv')]) expect(read('../README.md')).toContain(text)
+  await expect(result('charts/response.svg')).toMatchFileSnapshot(join(examples, 'output/thread-pool.svg'))
 })
 
 it('has the shop and the chart that the pages show', async () => {

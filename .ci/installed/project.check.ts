@@ -56,12 +56,12 @@ it('sweeps its first study on two threads, and draws its chart', () => {
   does('npx meanwhile chart results/shop-till wait --format svg')
 })
 
-it('draws the chart of the README from its ten lines', async () => {
+it('draws the chart of docs/llm.md from its ten lines', async () => {
   const folder = join(project, 'first')
   mkdirSync(join(folder, 'node_modules'), { recursive: true })
   // The version of the checkout, so that a release of the SDK cannot change the chart.
   symlinkSync(join(root, 'node_modules/openai'), join(folder, 'node_modules/openai'))
-  const study = /^```yaml\n([^]*?)^```/m.exec(readFileSync(join(root, 'README.md'), 'utf8'))![1]!
+  const study = /^```yaml\n([^]*?)^```/m.exec(readFileSync(join(root, 'docs/llm.md'), 'utf8'))![1]!
   expect(study.trimEnd().split('\n')).toHaveLength(10)
   writeFileSync(join(folder, 'agents.yaml'), study)
   // Other tests have the other cores, and each thread has to compile the SDK anew.

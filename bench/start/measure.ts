@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process'
-import { readFileSync, writeFileSync } from 'node:fs'
+import { copyFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { compiledRoot, packageRoot } from '../../experiments/package-root.ts'
 
@@ -18,17 +18,16 @@ system:
   web: { part: station, copies: 4, servers: 2, work: exponential(20ms) }
 `
 
-/** Seconds within which `describe` shows the answer by formula of a system of the README. */
+/** Seconds within which `describe` shows the answer by formula of one of the examples. */
 export const answerBar = 0.3
 
-/** The first two studies of the README, by the names that it gives them. */
-export const ofReadme = ['agents.yaml', 'shop.yaml']
+/** Two systems that the docs begin with, by their names under examples/. */
+export const examples = ['agents.yaml', 'shop.yaml']
 
-/** Writes `system.yaml` and the studies of the README, which the commands read. */
+/** Writes `system.yaml` and the examples, which the commands read. */
 export function writeSystem(folder: string): void {
   writeFileSync(join(folder, 'system.yaml'), system)
-  const blocks = readFileSync(join(packageRoot, 'README.md'), 'utf8').split('```yaml\n').slice(1)
-  for (const [i, name] of ofReadme.entries()) writeFileSync(join(folder, name), blocks[i]!.split('```')[0]!)
+  for (const name of examples) copyFileSync(join(packageRoot, 'examples', name), join(folder, name))
 }
 
 /** The arguments with which Node runs a command. */

@@ -1,4 +1,4 @@
-import { answerBar, bar, begin, command, ofReadme, secondsOf, writeSystem } from '../../start/measure.ts'
+import { answerBar, bar, begin, command, examples, secondsOf, writeSystem } from '../../start/measure.ts'
 import type { Target } from '../target.ts'
 
 const untilItBegins = (name: string, words: readonly string[], atMost = bar): Target => ({
@@ -16,5 +16,5 @@ const untilItBegins = (name: string, words: readonly string[], atMost = bar): Ta
 export const start: readonly Target[] = [
   untilItBegins('run system.yaml, to the first event', ['run', 'system.yaml', ...begin]),
   untilItBegins('describe system.yaml', ['describe', 'system.yaml']),
-  ...ofReadme.map((file) => untilItBegins(`describe ${file} of the README`, ['describe', file], answerBar)),
+  ...examples.map((file) => untilItBegins(`describe ${file}`, ['describe', file], answerBar)),
 ]
