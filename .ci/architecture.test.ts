@@ -231,7 +231,7 @@ describe('determinism', () => {
 
   it('keeps node: modules out of engine and models, but for the registry and what it serves', () => {
     const nodeOnly =
-      /^models\/catalogue\/(registry|readme|shared-code|import-program|import-closure|joined-modules|source-files|facts-index)\.ts$/
+      /^models\/catalogue\/(registry|readme|shared-code|import-program|modules|package-root|source-files|facts-index)\.ts$/
     const files = [...inFolder('engine'), ...inFolder('models')].filter(({ path }) => !nodeOnly.test(path))
     expect(offenders(files, (target) => !target.startsWith('node:'))).toEqual([])
   })

@@ -5,7 +5,7 @@ import { lawForms, parseLaw } from '../engine/random/parse-law.ts'
 import { allPages, readPage } from '../cli/testing/samples/pages.ts'
 import { withParts } from '../models/catalogue/readme.ts'
 import { partKinds } from '../models/parts/index.ts'
-import { packageRoot } from '../experiments/package-root.ts'
+import { packageRoot } from '../models/catalogue/package-root.ts'
 
 const pages = new Map([...allPages(), 'CHANGELOG.md'].map((page) => [page, readPage(page)]))
 

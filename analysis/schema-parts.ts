@@ -1,4 +1,4 @@
-import * as z from './zod.ts'
+import * as z from 'zod'
 
 // Every schema carries as its error the noun phrase that goes behind "expected".
 

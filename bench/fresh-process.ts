@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process'
 import { join } from 'node:path'
-import { compiledRoot } from '../experiments/package-root.ts'
+import { distRoot } from '../models/catalogue/package-root.ts'
 
 /**
  * Runs a compiled program of ours in a process of its own, so that no benchmark inherits the heap or the compiler's
@@ -8,7 +8,7 @@ import { compiledRoot } from '../experiments/package-root.ts'
  * @param program its path below `bench` of the compiled tree `dist`
  * @throws Error with the first line of what the program complained about
  */
-export function runFresh<T>(program: string, args: readonly string[], dist = compiledRoot): T {
+export function runFresh<T>(program: string, args: readonly string[], dist = distRoot): T {
   try {
     const output = execFileSync(process.execPath, ['--expose-gc', join(dist, 'bench', program), ...args], {
       encoding: 'utf8',

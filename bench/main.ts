@@ -1,4 +1,4 @@
-import { packageRoot } from '../experiments/package-root.ts'
+import { packageRoot } from '../models/catalogue/package-root.ts'
 import { readBaseline, saveBaseline } from './baseline.ts'
 import { compareWith } from './compare/compare.ts'
 import { runFresh } from './fresh-process.ts'

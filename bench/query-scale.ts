@@ -7,7 +7,7 @@ import { sampleStudy } from '../analysis/sample-study.ts'
 import { scratchFolder } from '../analysis/scratch-folder.ts'
 
 /**
- * `node dist/bench/query-scale.js [ROWS]`: seconds that `meanwhile sql` takes over so many runs. Ends with code 1 above
+ * `node build/bench/query-scale.js [ROWS]`: seconds that `meanwhile sql` takes over so many runs. Ends with code 1 above
  * 2 s for a million.
  */
 

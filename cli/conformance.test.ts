@@ -5,7 +5,7 @@ import { join, resolve } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
 
 const root = resolve(import.meta.dirname, '..')
-const program = join(root, 'dist/cli/conformance.js')
+const program = join(root, 'build/cli/conformance.js')
 const own = join(root, 'engine/network/conformance')
 const scratch = mkdtempSync(join(tmpdir(), 'conformance-'))
 afterAll(() => rmSync(scratch, { recursive: true }))

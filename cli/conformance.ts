@@ -2,7 +2,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { checkFlows, checkPackets } from '../engine/index.ts'
-import { packageRoot } from '../experiments/package-root.ts'
+import { packageRoot } from '../models/catalogue/package-root.ts'
 
 /** The kinds of case, by the name of their folder, and what compares one with the engine. */
 const KINDS: Readonly<Record<string, (text: string) => string[]>> = { packets: checkPackets, flows: checkFlows }

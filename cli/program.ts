@@ -1,7 +1,7 @@
 import { Help } from 'commander'
 import type { FileListener } from '../models/contract/data/input-texts.ts'
 import { Command } from './options/command.ts'
-import { packageVersion } from '../experiments/package-root.ts'
+import { packageVersion } from '../models/catalogue/package-root.ts'
 import { addBest } from './commands/study/best.ts'
 import { addCalibrate } from './commands/fit/calibrate.ts'
 import { addChart } from './commands/results/chart.ts'

@@ -1,11 +1,25 @@
+/**
+ * Lets a command in a checkout run the models as they are written now. Changed files are compiled into `build/`, and commands run
+ * the modules there, in place of the bundle, until the next `npm run build`.
+ * @module
+ */
 import { spawnSync } from 'node:child_process'
-import { existsSync, mkdtempSync, readFileSync, rmSync, statSync, utimesSync, writeFileSync } from 'node:fs'
+import {
+  existsSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  utimesSync,
+  writeFileSync,
+} from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, relative, sep } from 'node:path'
-import { compiledRoot, packageRoot } from '../experiments/package-root.ts'
-import { isJoined, splitBundle } from '../models/catalogue/joined-modules.ts'
+import { pathToFileURL } from 'node:url'
+import { factsFile } from '../models/catalogue/facts-index.ts'
+import { buildRoot, packageRoot } from '../models/catalogue/package-root.ts'
 import { sourceFiles } from '../models/catalogue/source-files.ts'
-import { removeOrphans } from './remove-orphans.ts'
 import { note, warn } from './terminal/terminal.ts'
 
 const compiler = join(packageRoot, 'node_modules', 'typescript', 'bin', 'tsc')
@@ -20,18 +34,24 @@ export function isCheckout(): boolean {
 /**
  * In a checkout, recompiles changed model files (without type checks: see `npm run types`) and removes the output of
  * deleted models. A compile error is reported and stops only the models that need the file.
- * @returns whether it has split the joined modules, so that those which this process has loaded are out of date
+ * @returns whether the bundle is out of date
  */
 export function rebuildWhenStale(): boolean {
-  if (!isCheckout()) return false
-  for (const folder of removeOrphans(join(compiledRoot, 'models'), sources))
+  if (!isCheckout() || !existsSync(buildRoot)) return false
+  const [orphans, stale] = [orphansIn(join(buildRoot, 'models'), sources), staleFiles()]
+  // Its absence tells later commands, and the next build.
+  if (orphans.length + stale.length > 0) rmSync(factsFile, { force: true })
+  for (const folder of orphans) {
+    rmSync(folder, { recursive: true })
     note(`Removed ${relative(packageRoot, folder)}: its source was deleted.`)
-  const stale = staleFiles()
-  // Others hold a copy of a module that the build has joined.
-  const isSplit = stale.some((file) => isJoined(compiledFile(file)))
-  if (isSplit) splitBundle(compiledRoot)
+  }
   if (stale.length > 0) compile(stale)
-  return isSplit
+  return !existsSync(factsFile)
+}
+
+/** Imports a module of `build/`, also from the bundle. */
+export function importBuilt<T>(path: string): Promise<T> {
+  return import(/* @vite-ignore */ pathToFileURL(join(buildRoot, path)).href) as Promise<T>
 }
 
 /** Compiles files by themselves, to the same text as the build. @param files paths below models/ */
@@ -40,7 +60,7 @@ function compile(files: readonly string[]): void {
   const options = { incremental: false, noCheck: true, noResolve: true, lib: ['es5'], types: [], declaration: false }
   const config = {
     extends: settings,
-    compilerOptions: { ...options, rootDir: packageRoot, outDir: compiledRoot },
+    compilerOptions: { ...options, rootDir: packageRoot, outDir: buildRoot },
     files: files.map((file) => join(sources, file)),
     include: [],
   }
@@ -66,14 +86,30 @@ function replaceBroken(file: string, message: string): void {
 }
 
 /** Without `join`, which would take a third of the time of the check that each command makes. */
-const compiledFile = (file: string): string => `${compiledRoot}/models/${file.slice(0, -'.ts'.length)}.js`
+const compiledFile = (file: string): string => `${buildRoot}/models/${file.slice(0, -'.ts'.length)}.js`
 
 /** The files that are newer than what was compiled of them, as paths below models/. What the build leaves out never is. */
 function staleFiles(): string[] {
   const { exclude } = JSON.parse(readFileSync(settings, 'utf8')) as { exclude: string[] }
   const isLeftOut = (path: string): boolean => exclude.includes(`models/${path}`)
+  // The compiler does not write a file again whose source was only touched.
+  const built = statSync(factsFile, { throwIfNoEntry: false })?.mtimeMs ?? 0
   return sourceFiles(sources, isLeftOut).flatMap(({ path, mtimeMs }) => {
     const compiled = statSync(compiledFile(path), { throwIfNoEntry: false })
-    return compiled === undefined || compiled.mtimeMs < mtimeMs ? [path] : []
+    return compiled === undefined || Math.max(compiled.mtimeMs, built) < mtimeMs ? [path] : []
   })
+}
+
+/** The folders of compiled models whose source is gone: the compiler leaves them, and models are found on disk. */
+export function orphansIn(compiled: string, source: string): string[] {
+  const foldersIn = (folder: string): string[] =>
+    readdirSync(folder, { withFileTypes: true }).flatMap((entry) => (entry.isDirectory() ? [entry.name] : []))
+  // Each command in a checkout asks, so most folders take one look at the disk.
+  const isOrphan = (path: string): boolean =>
+    !existsSync(`${source}/${path}/model.ts`) &&
+    (!existsSync(`${source}/${path}`) || existsSync(`${compiled}/${path}/model.js`))
+  return foldersIn(compiled)
+    .flatMap((area) => foldersIn(`${compiled}/${area}`).map((name) => `${area}/${name}`))
+    .filter(isOrphan)
+    .map((path) => join(compiled, path))
 }

@@ -1,6 +1,7 @@
 import { CommanderError } from 'commander'
+import { buildRoot, compiledRoot } from '../models/catalogue/package-root.ts'
 import { makeProgram } from './program.ts'
-import { rebuildWhenStale } from './rebuild.ts'
+import { importBuilt, rebuildWhenStale } from './rebuild.ts'
 import { endSoon, Interrupted } from './terminal/interrupt.ts'
 import { exitCodes, reportError, stop } from './terminal/terminal.ts'
 
@@ -38,18 +39,13 @@ function watchProcess(): void {
   })
 }
 
-/** Runs the command with the modules as they are on disk now. The query keeps Node from answering with the joined one. */
-async function startOver(): Promise<void> {
-  const fresh = (await import(/* @vite-ignore */ `${import.meta.url}?split`)) as { runCommand: typeof runCommand }
-  await fresh.runCommand()
-}
-
 /** Runs the command that this process was started with, and sets its exit code. */
 export async function runCommand(): Promise<void> {
   watchProcess()
   try {
     findCurrentFolder()
-    if (rebuildWhenStale()) return await startOver()
+    if (compiledRoot !== buildRoot && rebuildWhenStale())
+      return await (await importBuilt<typeof import('./run-command.ts')>('cli/run-command.js')).runCommand()
     await makeProgram().parseAsync()
   } catch (error) {
     if (error instanceof Interrupted) stop(error.message)

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join, parse } from 'node:path'
 import { promisify } from 'node:util'
 import { afterAll, expect, it } from 'vitest'
-import { packageRoot } from '../experiments/package-root.ts'
+import { packageRoot } from '../models/catalogue/package-root.ts'
 
 // After an intended change: CI=true npx vitest run examples --update
 

@@ -3,10 +3,11 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { installedCopy, type InstalledCopy } from '../cli/testing/installed-copy.ts'
+import { buildRoot } from '../models/catalogue/package-root.ts'
 
 let copy: InstalledCopy
 beforeAll(() => {
-  copy = installedCopy()
+  copy = installedCopy(buildRoot)
   copy.write('small.yaml', 'model: faulty/moody\ntitle: small\nvary: { work: [10, 20] }\nrun: { replications: 4 }\n')
 })
 afterAll(() => copy.remove())

@@ -12,7 +12,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { runCodeHash } from '../../experiments/run/store/code-hash.ts'
-import { does as doesIn, root } from './shell.ts'
+import { does as doesIn, expectReadmeToWork, root } from './shell.ts'
 
 // A user's way from an empty folder to a chart and a program, with the package as npm installs it.
 
@@ -33,21 +33,26 @@ beforeAll(() => {
 afterAll(() => rmSync(place, { recursive: true, force: true }))
 
 it('takes no more room than it has to', () => {
-  // 212 MB on Linux, 70 MB of it DuckDB, and 11 MB the explorer. Raise the bar for what is worth it to those who install it.
-  expect(Number.parseInt(does('du -sm node_modules'), 10)).toBeLessThanOrEqual(215)
+  // On Linux, 70 MB of it are DuckDB, 11 MB esbuild and 11 MB the explorer.
+  expect(Number.parseInt(does('du -sm node_modules'), 10)).toBeLessThanOrEqual(125)
   const { packages } = JSON.parse(readFileSync(join(project, 'node_modules/.package-lock.json'), 'utf8')) as {
     packages: object
   }
-  expect(Object.keys(packages).length).toBeLessThanOrEqual(170)
+  expect(Object.keys(packages).length).toBeLessThanOrEqual(40)
 })
 
 it('has the code of a checkout, so that finished runs count in both', () => {
-  writeFileSync(
-    join(project, 'hash.mjs'),
-    `import { runCodeHash } from './node_modules/meanwhile/dist/experiments/run/store/code-hash.js'
-console.log(runCodeHash('queueing/mmc'))`,
-  )
-  expect(does('node hash.mjs').trim()).toBe(runCodeHash('queueing/mmc'))
+  writeFileSync(join(project, 'mmc.yaml'), 'model: queueing/mmc\nrun: { replications: 2 }\n')
+  does('npx meanwhile sweep mmc.yaml')
+  expect(readFileSync(join(project, 'results/mmc/manifest.json'), 'utf8')).toContain(runCodeHash('queueing/mmc'))
+})
+
+it('runs the study of the README and the explorer, and writes a figure and a report', async () => {
+  await expectReadmeToWork(project)
+  const result = (file: string): string => readFileSync(join(project, 'results/thread-pool', file), 'latin1')
+  expect(result('charts/response.pdf')).toContain('Tinos')
+  does('npx meanwhile report results/thread-pool')
+  expect(result('report.html')).toContain('/*! vega-embed ')
 })
 
 it('sweeps its first study on two threads, and draws its chart', () => {

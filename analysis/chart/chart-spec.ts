@@ -1,5 +1,5 @@
 import { oneOf, scalar, text } from '../schema-parts.ts'
-import * as z from '../zod.ts'
+import * as z from 'zod'
 import { chartSizes, chartThemes } from './paper-look.ts'
 
 /**

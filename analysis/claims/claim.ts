@@ -1,4 +1,4 @@
-import * as z from '../zod.ts'
+import * as z from 'zod'
 import { AnalysisError } from '../errors.ts'
 import { text } from '../schema-parts.ts'
 

@@ -3,14 +3,14 @@ import { setImmediate } from 'node:timers'
 import { median } from '../../analysis/statistics/sample-quantile.ts'
 import { codePart } from '../../runtime/box/code-part.ts'
 import { buildBundle } from '../../runtime/bundle/build-bundle.ts'
-import { packageRoot } from '../../experiments/package-root.ts'
+import { packageRoot } from '../../models/catalogue/package-root.ts'
 import type { Model } from '../../models/definition.ts'
 import { system } from '../../models/parts/index.ts'
 import { simulate } from '../../models/simulate.ts'
 import { drainings } from './draining.ts'
 
 /**
- * `node dist/bench/code/main.js [ROUNDS]`: processor time of the user's code, per request, beyond that of the same system without the box. In each round
+ * `node build/bench/code/main.js [ROUNDS]`: processor time of the user's code, per request, beyond that of the same system without the box. In each round
  * all run in turn; medians of user and system time, all threads. Ends with code 1 when a number is above its bar.
  */
 

@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { packageRoot } from '../../experiments/package-root.ts'
+import { packageRoot } from '../../models/catalogue/package-root.ts'
 import type { Setting } from '../../models/claim.ts'
 import { roundedQuantity } from '../../models/contract/values/quantity.ts'
 import { markdownTable, withTable } from '../../models/catalogue/readme.ts'

@@ -3,7 +3,7 @@ import { dirname, join, relative, resolve, sep } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { build, type Plugin, transformSync } from 'esbuild'
 import { mendUsing } from '../../runtime/bundle/mend-using.ts'
-import { compiledRoot, packageRoot } from '../../experiments/package-root.ts'
+import { buildRoot, packageRoot } from '../../models/catalogue/package-root.ts'
 
 const tsconfigRaw = {
   compilerOptions: { target: 'es2022', useDefineForClassFields: false, verbatimModuleSyntax: true },
@@ -80,10 +80,10 @@ function restApart(folder: string, changed: ChangedFile | undefined): Plugin {
     name: 'the rest apart',
     setup({ onLoad, onResolve }) {
       onResolve({ filter: /./ }, ({ path, resolveDir }) => {
-        if (path === 'vitest') return apart(join(compiledRoot, 'bench', 'mutants', 'collected-tests.js'))
+        if (path === 'vitest') return apart(join(buildRoot, 'bench', 'mutants', 'collected-tests.js'))
         if (!path.startsWith('.')) return { path: import.meta.resolve(path), external: true }
         const file = resolve(resolveDir, path)
-        const compiledFile = join(compiledRoot, relative(packageRoot, file)).replace(/\.ts$/, '.js')
+        const compiledFile = join(buildRoot, relative(packageRoot, file)).replace(/\.ts$/, '.js')
         // What only tests import is not compiled.
         return file.startsWith(folder + sep) || !existsSync(compiledFile) ? { path: file } : apart(compiledFile)
       })

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { packageRoot } from '../../experiments/package-root.ts'
+import { packageRoot } from '../../models/catalogue/package-root.ts'
 import { shortHash } from '../../models/contract/values/hash.ts'
 import { listModels, loadedFrom } from '../../models/catalogue/registry.ts'
 import { countOf, runProgram } from '../program.ts'

@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { packageRoot } from '../../experiments/package-root.ts'
+import { packageRoot } from '../../models/catalogue/package-root.ts'
 import { describeMutation, mutationsOf } from './mutations.ts'
 import type { Equivalent } from './report.ts'
 

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { packageRoot } from '../../experiments/package-root.ts'
+import { packageRoot } from '../../models/catalogue/package-root.ts'
 import { shortHash } from '../../models/contract/values/hash.ts'
 import { type ChangedFile, compiled, sourcesOf } from './changed-model.ts'
 import { describeMutation, type Mutation, mutationsOf } from './mutations.ts'

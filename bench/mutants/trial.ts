@@ -1,7 +1,7 @@
 import { type ChildProcess, fork } from 'node:child_process'
 import { once } from 'node:events'
 import { join } from 'node:path'
-import { compiledRoot } from '../../experiments/package-root.ts'
+import { buildRoot } from '../../models/catalogue/package-root.ts'
 import { type ChangedFile, moduleOf } from './changed-model.ts'
 import type { Glimpse } from './claim-looks.ts'
 
@@ -61,7 +61,7 @@ export async function trialOf(model: string, { leeway = 2000 } = {}): Promise<Tr
 }
 
 function hire(): ChildProcess {
-  return fork(join(compiledRoot, 'bench', 'mutants', 'trial-process.js'), {
+  return fork(join(buildRoot, 'bench', 'mutants', 'trial-process.js'), {
     execArgv: ['--max-old-space-size=2048'],
     stdio: ['ignore', 'ignore', 'ignore', 'ipc'],
   })

@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process'
 import { join } from 'node:path'
-import { compiledRoot, packageRoot } from '../../experiments/package-root.ts'
+import { distRoot, packageRoot } from '../../models/catalogue/package-root.ts'
 import { parseLine, type Line } from './line.ts'
 import { peers, type Peer } from './peers.ts'
 
@@ -13,7 +13,7 @@ export const programs = join(packageRoot, 'bench/peers/programs')
 /** Node as the programs of Meanwhile need it. */
 export const node: readonly string[] = [process.execPath, '--expose-gc']
 
-export const meanwhileCommand: readonly string[] = [...node, join(compiledRoot, 'bench/peers/meanwhile.js')]
+export const meanwhileCommand: readonly string[] = [...node, join(distRoot, 'bench/peers/meanwhile.js')]
 
 /** @throws Error when it is not the name of a peer */
 export function peerNamed(wanted: string): Peer {

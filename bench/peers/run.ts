@@ -1,7 +1,7 @@
 import { symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { scratchFolder } from '../../analysis/scratch-folder.ts'
-import { compiledRoot, packageRoot } from '../../experiments/package-root.ts'
+import { buildRoot, packageRoot } from '../../models/catalogue/package-root.ts'
 import { writeFigures } from '../machine.ts'
 import { countOf, matching, runProgram } from '../program.ts'
 import { lineOf, meanwhileCommand, node, peerNamed, programs } from './commands.ts'
@@ -27,7 +27,7 @@ function buildAll(out: string, wanted: readonly Peer[]): Map<string, readonly st
   const commands = new Map([['Meanwhile', meanwhileCommand]])
   symlinkSync(join(packageRoot, 'node_modules'), join(out, 'node_modules'))
   writeFileSync(join(out, 'package.json'), '{ "type": "module" }\n')
-  commands.set(UNOBSERVED, [...node, withoutObservers(compiledRoot, out)])
+  commands.set(UNOBSERVED, [...node, withoutObservers(buildRoot, out)])
   for (const peer of wanted) {
     try {
       commands.set(peer.name, peer.build(programs, out))

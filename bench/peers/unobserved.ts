@@ -1,6 +1,5 @@
 import { cpSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { moduleText } from '../../models/catalogue/joined-modules.ts'
 
 /** Statements of the run loop that serve a trace or a fingerprint, as the compiler writes them. */
 const OBSERVATION = /^ *if \((?:hash|trace)\w* !== undefined\)\s*(?:\{[^}]*\}|[^;{}]*;)\n/gm
@@ -24,9 +23,6 @@ const BLIND: Readonly<Record<string, string>> = {
  */
 export function withoutObservers(dist: string, out: string): string {
   for (const folder of ['engine', 'bench']) cpSync(join(dist, folder), join(out, 'dist', folder), { recursive: true })
-  const index = join(out, 'dist/engine/index.js')
-  // The one that the build has joined holds modules as they were.
-  writeFileSync(index, moduleText(index))
   const simulation = join(out, 'dist/engine/simulation.js')
   const text = readFileSync(simulation, 'utf8')
   const bare = text.replace(OBSERVATION, '')

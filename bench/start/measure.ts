@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process'
 import { copyFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { compiledRoot, packageRoot } from '../../experiments/package-root.ts'
+import { distRoot, packageRoot } from '../../models/catalogue/package-root.ts'
 
 /** Seconds that a command may take to begin on an idle machine. */
 export const bar = 0.25
@@ -31,7 +31,7 @@ export function writeSystem(folder: string): void {
 }
 
 /** The arguments with which Node runs a command. */
-export const command = (words: readonly string[]): string[] => [join(compiledRoot, 'cli', 'main.js'), ...words]
+export const command = (words: readonly string[]): string[] => [join(distRoot, 'cli', 'main.js'), ...words]
 
 /** Seconds from the start of Node to its end. */
 export function secondsOf(words: readonly string[], cwd: string): number {

@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parse } from 'csv-parse/sync'
 import { scratchFolder } from '../../analysis/scratch-folder.ts'
-import { packageRoot } from '../../experiments/package-root.ts'
+import { packageRoot } from '../../models/catalogue/package-root.ts'
 import { inTurn, NotInstalled } from '../targets/target.ts'
 
 const here = join(packageRoot, 'bench', 'whole-study')

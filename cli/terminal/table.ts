@@ -1,5 +1,5 @@
 import { stripVTControlCharacters } from 'node:util'
-import stringWidth from 'string-width'
+import { eastAsianWidth } from 'get-east-asian-width'
 import { largest } from '../../analysis/extremes.ts'
 
 const gap = '  '
@@ -72,8 +72,17 @@ export function fittedTable(
 /** Columns that a cell takes. Latin letters and signs take one each, and need no Unicode tables loaded. */
 function widthOf(cell: string): number {
   const plain = cell.includes('\u001B') ? stripVTControlCharacters(cell) : cell
-  return /^[ -~¡-¬®-ÿ]*$/.test(plain) ? plain.length : stringWidth(cell)
+  if (/^[ -~¡-¬®-ÿ]*$/.test(plain)) return plain.length
+  let width = 0
+  for (const { segment } of (graphemes ??= new Intl.Segmenter()).segment(plain)) {
+    if (/^[\p{Cc}\p{Cf}\p{M}]/u.test(segment)) continue
+    width += /\p{Emoji_Presentation}|\uFE0F/u.test(segment) ? 2 : eastAsianWidth(segment.codePointAt(0)!)
+  }
+  return width
 }
+
+/** Made when it is first needed, which takes 20 ms. */
+let graphemes: Intl.Segmenter | undefined
 
 /** A row as it is printed: one line, or as many as its longest cell has. */
 function linesOf(row: readonly string[]): (readonly string[])[] {

@@ -1,7 +1,7 @@
 import { cpSync, mkdtempSync, symlinkSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, relative } from 'node:path'
-import { packageRoot } from '../../experiments/package-root.ts'
+import { packageRoot } from '../../models/catalogue/package-root.ts'
 
 /**
  * A copy of the checkout, for tests that add models; of those that are there it has queueing/mmc and the parts alone.
@@ -19,9 +19,9 @@ export function checkoutCopy(): string {
     'docs/products.md',
     'docs/systems.md',
   ]
-  parts.push('engine', 'models', 'runtime', 'experiments', 'analysis', 'bench', 'cli', 'tools', 'dist')
+  parts.push('engine', 'models', 'runtime', 'experiments', 'analysis', 'bench', 'cli', 'tools', 'build', 'dist')
   const isOtherModel = (path: string): boolean =>
-    /^(dist\/)?models\/((?!queueing$|(?:contract|systems|catalogue|solver|shared|parts)$)[^/.]+|queueing\/(?!mmc$)[^/.]+)$/.test(
+    /^(build\/|dist\/)?models\/((?!queueing$|(?:contract|systems|catalogue|solver|shared|parts)$)[^/.]+|queueing\/(?!mmc$)[^/.]+)$/.test(
       relative(packageRoot, path),
     )
   const options = { recursive: true, preserveTimestamps: true, filter: (path: string) => !isOtherModel(path) }

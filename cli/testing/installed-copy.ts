@@ -12,7 +12,7 @@ import {
 } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join, resolve } from 'node:path'
-import { compiledRoot, packageRoot } from '../../experiments/package-root.ts'
+import { distRoot, packageRoot } from '../../models/catalogue/package-root.ts'
 
 /** What a command wrote and how it ended. */
 export interface Ended {
@@ -39,12 +39,11 @@ export interface InstalledCopy {
   remove(): void
 }
 
-/** Hard links take a seventh of the time of copies. Maps and benchmarks are not installed. */
+/** Hard links take a seventh of the time of copies. */
 function linkCompiled(from: string, to: string): void {
   mkdirSync(to)
   for (const entry of readdirSync(from, { withFileTypes: true })) {
     const [source, target] = [join(from, entry.name), join(to, entry.name)]
-    if (source.endsWith('.map') || source === join(compiledRoot, 'bench')) continue
     if (entry.isDirectory()) linkCompiled(source, target)
     else linkOrCopy(source, target)
   }
@@ -59,12 +58,12 @@ function linkOrCopy(source: string, target: string): void {
   }
 }
 
-/** Makes the copy; the package must have been built. */
-export function installedCopy(): InstalledCopy {
+/** Makes the copy; the package must have been built. @param compiled the bundle, or the separate modules */
+export function installedCopy(compiled = distRoot): InstalledCopy {
   const root = mkdtempSync(join(tmpdir(), 'meanwhile-installed-'))
   const folder = join(root, 'work')
   mkdirSync(folder)
-  linkCompiled(compiledRoot, join(root, 'dist'))
+  linkCompiled(compiled, join(root, 'dist'))
   cpSync(join(packageRoot, 'package.json'), join(root, 'package.json'))
   cpSync(join(packageRoot, 'experiments', 'studies'), join(root, 'experiments', 'studies'), { recursive: true })
   symlinkSync(join(packageRoot, 'node_modules'), join(root, 'node_modules'))

@@ -1,7 +1,7 @@
 /**
  * Feeds the streams to a public battery of tests, as 32-bit words on standard output until the reader has had enough:
  *
- *     node dist/engine/random/battery.js interleaved | dieharder -g 200 -d 0
+ *     node build/engine/random/battery.js interleaved | dieharder -g 200 -d 0
  *
  * The arguments are a way of taking words from the streams, see `sources`, and a seed. Verdicts: bench/README.md.
  */

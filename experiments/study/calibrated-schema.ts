@@ -1,5 +1,5 @@
 import { oneOf, text } from '../../analysis/schema-parts.ts'
-import * as z from '../../analysis/zod.ts'
+import * as z from 'zod'
 import { parseQuantity } from '../../models/contract/values/quantity.ts'
 import type { Model } from '../../models/definition.ts'
 import type { Place } from './place.ts'

@@ -1,4 +1,4 @@
-import type * as z from '../../analysis/zod.ts'
+import type * as z from 'zod'
 import { didYouMean } from '../../models/contract/values/suggest.ts'
 import { show } from '../../models/contract/values/value-problem.ts'
 import { choices, isMap, type Place } from './place.ts'

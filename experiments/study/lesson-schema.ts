@@ -1,4 +1,4 @@
-import * as z from '../../analysis/zod.ts'
+import * as z from 'zod'
 import { oneOf, scalar, text } from '../../analysis/schema-parts.ts'
 import { keys, listOf, mapOf, optional } from './schema-forms.ts'
 

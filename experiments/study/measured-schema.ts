@@ -1,5 +1,5 @@
 import { scalar, text } from '../../analysis/schema-parts.ts'
-import type * as z from '../../analysis/zod.ts'
+import type * as z from 'zod'
 import { either, keys, listOf, mapOf, optional } from './schema-forms.ts'
 
 const aPath = 'the path of a file or of a results folder'

@@ -1,4 +1,4 @@
-import * as z from '../../analysis/zod.ts'
+import * as z from 'zod'
 import { oneOf, text } from '../../analysis/schema-parts.ts'
 import { either, integer, keys, mapOf, optional, quantity } from './schema-forms.ts'
 

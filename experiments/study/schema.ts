@@ -1,4 +1,4 @@
-import * as z from '../../analysis/zod.ts'
+import * as z from 'zod'
 import { chartKeys, chartSchema } from '../../analysis/chart/chart-spec.ts'
 import { claimKeys, claimSchema } from '../../analysis/claims/claim.ts'
 import { scalar, text } from '../../analysis/schema-parts.ts'

@@ -1,22 +1,24 @@
 import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { ModelFacts } from './facts.ts'
-import { listModels, loadClaims, loadModel, packageRoot } from './registry.ts'
+import { distRoot, packageRoot } from './package-root.ts'
+import { listModels, loadClaims, loadedFrom, loadModel } from './registry.ts'
 import { sourceFiles } from './source-files.ts'
 
-const indexFile = (): string => join(packageRoot(), 'dist', 'models', 'facts.json')
+/** The last file that a build writes. */
+export const factsFile: string = join(distRoot, 'models', 'facts.json')
 
 /**
  * The facts of the models as the build has noted them, by name: to load all models takes a second, and some claims take as long
  * alone. There are none when a source of the models is newer than the index.
  */
 export function notedFacts(): ReadonlyMap<string, ModelFacts> {
-  const noted = statSync(indexFile(), { throwIfNoEntry: false })
+  const noted = statSync(factsFile, { throwIfNoEntry: false })
   if (noted === undefined) return new Map()
-  const sources = join(packageRoot(), 'models')
+  const sources = join(packageRoot, 'models')
   // An installed package has no sources.
   if (existsSync(sources) && sourceFiles(sources).some(({ mtimeMs }) => mtimeMs > noted.mtimeMs)) return new Map()
-  return new Map(JSON.parse(readFileSync(indexFile(), 'utf8')) as [string, ModelFacts][])
+  return new Map(JSON.parse(readFileSync(factsFile, 'utf8')) as [string, ModelFacts][])
 }
 
 /** What the index is to hold; a model that cannot be loaded is left out, and tells why when it is asked for. */
@@ -34,5 +36,10 @@ export async function factsOfAll(): Promise<Map<string, ModelFacts>> {
 }
 
 export async function noteFacts(): Promise<void> {
-  writeFileSync(indexFile(), JSON.stringify([...(await factsOfAll())]))
+  const { sharedCode } = await import('./shared-code.ts')
+  const facts = [...(await factsOfAll())].map(([name, own]) => [
+    name,
+    { ...own, sharedCode: sharedCode(loadedFrom(name)) },
+  ])
+  writeFileSync(factsFile, JSON.stringify(facts))
 }

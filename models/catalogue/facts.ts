@@ -21,6 +21,8 @@ export interface ModelFacts {
   /** How long it runs unless told otherwise. */
   readonly run: string
   readonly claims: readonly ClaimFacts[]
+  /** Of a bundled model, whose modules are not in the package: see `sharedCode`. */
+  readonly sharedCode?: readonly string[]
 }
 
 export interface ClaimFacts {

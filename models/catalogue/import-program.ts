@@ -3,6 +3,7 @@ import { SourceMap } from 'node:module'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { shortHash } from '../contract/values/hash.ts'
+import { compiledRoot, packageRoot } from './package-root.ts'
 
 /** What a program imports `meanwhile/models` as: a name for the copy that runs it, whichever that is. */
 export const ownCopy = 'meanwhile:'
@@ -14,20 +15,19 @@ const imported = new Map<string, Promise<Readonly<Record<string, unknown>>>>()
 /**
  * Imports the text of a module. What it imports of Meanwhile is this copy: two copies of the engine would refuse the objects of
  * each other.
- * @param root folder of the package
  */
-export function importProgram(text: string, root: string): Promise<Readonly<Record<string, unknown>>> {
+export function importProgram(text: string): Promise<Readonly<Record<string, unknown>>> {
   const name = shortHash(text, 16)
   let module = imported.get(name)
   if (module === undefined) {
     texts.set(name, text)
-    const { exports } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as {
+    const { exports } = JSON.parse(readFileSync(join(packageRoot, 'package.json'), 'utf8')) as {
       exports: Record<string, { default: string }>
     }
     const own = text.replaceAll(/"meanwhile:([^"]*)"/g, (_, path: string) => {
       const entry = exports[path === '' ? '.' : `.${path}`]
       if (entry === undefined) throw new Error(`There is no "meanwhile${path}" to import.`)
-      return JSON.stringify(pathToFileURL(join(root, entry.default)).href)
+      return JSON.stringify(pathToFileURL(join(compiledRoot, entry.default.replace('./dist/', ''))).href)
     })
     const source = `${own}\n//# sourceURL=${ownCopy}${name}\n`
     module = import(/* @vite-ignore */ `data:text/javascript;base64,${Buffer.from(source).toString('base64')}`)

@@ -1,9 +1,10 @@
 import { existsSync, readFileSync, readdirSync, writeFileSync } from 'node:fs'
 import { dirname, extname, join } from 'node:path'
-import { fileURLToPath, pathToFileURL } from 'node:url'
+import { pathToFileURL } from 'node:url'
 import type { Claims } from '../claim.ts'
 import type { Model } from '../definition.ts'
 import { importProgram } from './import-program.ts'
+import { compiledRoot, packageRoot, studiesRoot } from './package-root.ts'
 import { textOfValue } from '../contract/data/input-texts.ts'
 import { didYouMean, namesLike } from '../contract/values/suggest.ts'
 
@@ -16,10 +17,9 @@ export interface ModelEntry {
   readonly file: string
 }
 
-const thisFile = fileURLToPath(import.meta.url)
-const modelsFolder = dirname(dirname(thisFile))
-/** `.ts` when running from source, `.js` from dist. */
-const extension = extname(thisFile)
+/** `.ts` when tests run the sources. */
+const extension = extname(import.meta.url)
+export const modelsFolder: string = join(extension === '.ts' ? packageRoot : compiledRoot, 'models')
 
 /** A model name that is not found on disk. */
 export class UnknownModelError extends Error {
@@ -41,8 +41,7 @@ export function isBundled(name: string): boolean {
  * @throws {UnknownModelError} when there is none of this name, with a suggestion and the list.
  */
 export async function loadModel(name: string, program?: string): Promise<Model> {
-  if (program !== undefined)
-    return { ...((await importProgram(textOfValue(program)!, packageRoot()))['default'] as Model), program }
+  if (program !== undefined) return { ...((await importProgram(textOfValue(program)!))['default'] as Model), program }
   const { file } = entryOf(name)
   const model = await importDefault<Model>(file, name)
   if (model === undefined) throw new Error(`${file}: expected a default export, "export default defineModel({ ... })".`)
@@ -75,7 +74,7 @@ async function importDefault<T>(file: string, model: string): Promise<T | undefi
  * @throws {UnknownModelError} when no folder has this name.
  */
 export function modelFolder(name: string): string {
-  return join(packageRoot(), 'models', entryOf(name).name)
+  return join(packageRoot, 'models', entryOf(name).name)
 }
 
 /**
@@ -91,7 +90,7 @@ export function loadedFrom(name: string): string {
  * @throws {UnknownModelError} when no folder has this name.
  */
 export function bundledStudyFile(name: string): string {
-  return join(packageRoot(), 'experiments', 'studies', `${entryOf(name).name}.yaml`)
+  return join(studiesRoot, `${entryOf(name).name}.yaml`)
 }
 
 /**
@@ -137,15 +136,4 @@ export function unknownModel(name: string, others: readonly string[] = []): Unkn
   return new UnknownModelError(
     `There is no model "${name}".${didYouMean(name, names)} There are: ${namesLike(name, names)}.`,
   )
-}
-
-/** The folder with the package.json above the models. */
-export function packageRoot(): string {
-  let folder = modelsFolder
-  while (!existsSync(join(folder, 'package.json'))) {
-    if (folder === dirname(folder))
-      throw new Error(`No package.json above ${modelsFolder}: models must lie inside the package.`)
-    folder = dirname(folder)
-  }
-  return folder
 }

@@ -1,8 +1,7 @@
-import { existsSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { dirname, extname, join } from 'node:path'
-import { fileURLToPath } from 'node:url'
-import { moduleText } from './joined-modules.ts'
 import { getOrInsert } from '../contract/values/maps.ts'
+import { modelsFolder } from './registry.ts'
 
 /** A declaration at the top of a module, or a statement there that has no name. */
 interface Declaration {
@@ -18,10 +17,9 @@ interface Module {
   readonly imports: ReadonlyMap<string, { readonly file: string; readonly name: string }>
 }
 
-const models = dirname(dirname(fileURLToPath(import.meta.url)))
 /** What every model builds on: a claim cannot do without it either. Formulas can be wrong on both sides. */
-const ground = ['../engine', 'contract', 'systems'].map((folder) => join(models, folder, '/'))
-const formulas = join(models, 'contract', 'formulas', '/')
+const ground = ['../engine', 'contract', 'systems'].map((folder) => join(modelsFolder, folder, '/'))
+const formulas = join(modelsFolder, 'contract', 'formulas', '/')
 
 const comment = /\/\*[^]*?\*\/|^\s*\/\/.*$|\s\/\/\s.*$/gm
 /** Types leave nothing in a program. */
@@ -72,7 +70,7 @@ function mentions(text: string, name: string): boolean {
 }
 
 function readModule(file: string): Module {
-  const whole = moduleText(file).replace(comment, '')
+  const whole = readFileSync(file, 'utf8').replace(comment, '')
   const imports = new Map<string, { file: string; name: string }>()
   for (const [, names = '', specifier = ''] of whole.matchAll(valueImport)) {
     const from = join(dirname(file), specifier)
@@ -91,7 +89,7 @@ function readModule(file: string): Module {
 
 function isMechanism(file: string): boolean {
   if (file.startsWith(formulas)) return existsSync(file)
-  return existsSync(file) && dirname(file) !== models && !ground.some((folder) => file.startsWith(folder))
+  return existsSync(file) && dirname(file) !== modelsFolder && !ground.some((folder) => file.startsWith(folder))
 }
 
 /** A model without its theory and laws, each up to the comma behind it or the end of the object. */

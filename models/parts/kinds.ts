@@ -1,6 +1,6 @@
 import type { PartKind } from '../systems/parts/part.ts'
 
-/** Each built-in kind of part. The paths are written out for the build, which links them. */
+/** Each built-in kind of part. The paths are written out for the bundler. */
 const modules: Readonly<Record<string, () => Promise<{ default: unknown }>>> = {
   agents: () => import('./agents/part.ts'),
   autoscaler: () => import('./autoscaler/part.ts'),

@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process'
 import { join } from 'node:path'
-import { packageRoot } from '../../../experiments/package-root.ts'
+import { packageRoot } from '../../../models/catalogue/package-root.ts'
 import { runFresh } from '../../fresh-process.ts'
 import { peerNamed, programs } from '../../peers/commands.ts'
 import type { Report } from '../../ports/report.ts'

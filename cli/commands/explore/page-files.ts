@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { pageAt } from '../../../experiments/explorer/site.ts'
-import { compiledRoot, packageRoot } from '../../../experiments/package-root.ts'
+import { compiledRoot, packageRoot } from '../../../models/catalogue/package-root.ts'
 
 const built = join(compiledRoot, 'web')
 

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { text as textOfStream } from 'node:stream/consumers'
 import { Worker } from 'node:worker_threads'
 import type { ThreadModel, ThreadReply } from '../../../experiments/explorer/thread.ts'
-import { compiledRoot } from '../../../experiments/package-root.ts'
+import { compiledRoot } from '../../../models/catalogue/package-root.ts'
 import type { Study } from '../../../experiments/study/study.ts'
 import { filesOfRun } from '../../../models/contract/parameters/programs.ts'
 

@@ -3,6 +3,7 @@ import { dirname, join } from 'node:path'
 import { groupBy } from '../../../analysis/group-by.ts'
 import { many } from '../../../analysis/methods/words.ts'
 import { registerModel } from '../../../experiments/inputs/user-model/register-model.ts'
+import { notedFacts } from '../../../models/catalogue/facts-index.ts'
 import { explainedGaps, type ExplainedGap } from '../../../models/catalogue/gap-reasons.ts'
 import { gapWords } from '../../../models/catalogue/gaps.ts'
 import { loadedFrom, modelFolder } from '../../../models/catalogue/registry.ts'
@@ -25,7 +26,8 @@ export async function tellGaps(names: readonly string[], json = false): Promise<
 async function gapsOfModel(given: string): Promise<GapOfModel[]> {
   const { model, file: own, claims } = await registerModel(given)
   const { name } = model
-  const shared = sharedCode(own ?? loadedFrom(name))
+  const shared =
+    (own === undefined ? notedFacts().get(name)?.sharedCode : undefined) ?? sharedCode(own ?? loadedFrom(name))
   const readme = join(own === undefined ? modelFolder(name) : dirname(own), 'README.md')
   const { gaps } = explainedGaps(model, await claims(), shared, existsSync(readme) ? readFileSync(readme, 'utf8') : '')
   return gaps.map((gap) => ({ model: name, ...gap }))

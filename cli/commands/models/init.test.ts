@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process'
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { packageRoot } from '../../../experiments/package-root.ts'
+import { packageRoot } from '../../../models/catalogue/package-root.ts'
 import { installedCopy, type InstalledCopy } from '../../testing/installed-copy.ts'
 
 let copy: InstalledCopy

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { join, relative, resolve } from 'node:path'
-import { packageRoot } from '../../../experiments/package-root.ts'
+import { packageRoot } from '../../../models/catalogue/package-root.ts'
 import type { Command } from '../../options/command.ts'
 import { print } from '../../terminal/terminal.ts'
 import { checkName } from './new.ts'

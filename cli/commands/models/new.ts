@@ -1,8 +1,8 @@
 import { existsSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
-import { packageRoot } from '../../../experiments/package-root.ts'
+import { packageRoot } from '../../../models/catalogue/package-root.ts'
 import type { Command } from '../../options/command.ts'
-import { isCheckout, rebuildWhenStale } from '../../rebuild.ts'
+import { importBuilt, isCheckout, rebuildWhenStale } from '../../rebuild.ts'
 import { print } from '../../terminal/terminal.ts'
 import { writeNew } from './write-new.ts'
 
@@ -38,7 +38,8 @@ async function newModel(name: string): Promise<void> {
   const written = writeNew(packageRoot, files)
   try {
     rebuildWhenStale()
-    await fillTables(name)
+    // The bundle does not have the new model.
+    await (await importBuilt<typeof import('./new.ts')>('cli/commands/models/new.js')).fillTables(name)
   } catch (error) {
     // Half a model would fail every test; better none, and the message why.
     for (const { path } of files) rmSync(join(packageRoot, path), { force: true })
@@ -58,7 +59,7 @@ export function checkName(name: string): void {
   )
 }
 
-async function fillTables(name: string): Promise<void> {
+export async function fillTables(name: string): Promise<void> {
   const { loadClaims, loadModel, readReadme, writeReadme } = await import('../../../models/catalogue/registry.ts')
   const { freshReadme } = await import('../../../models/catalogue/readme.ts')
   const [model, claims] = await Promise.all([loadModel(name), loadClaims(name)])

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { packageRoot } from '../../../experiments/package-root.ts'
+import { packageRoot } from '../../../models/catalogue/package-root.ts'
 
 /** A fenced block of a page. */
 export interface Sample {

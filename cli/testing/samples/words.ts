@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { type Command, CommanderError } from 'commander'
 import { bundledStudies } from '../../../experiments/study/files/bundled.ts'
-import { packageRoot } from '../../../experiments/package-root.ts'
+import { packageRoot } from '../../../models/catalogue/package-root.ts'
 import { listModels } from '../../../models/catalogue/registry.ts'
 import { makeProgram } from '../../program.ts'
 

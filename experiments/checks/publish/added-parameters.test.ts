@@ -5,7 +5,7 @@ import type { Manifest } from '../../../analysis/manifest.ts'
 import { addedTo } from '../../../models/systems/parts/presets.ts'
 import { loadModel } from '../../../models/catalogue/registry.ts'
 import { partKinds } from '../../../models/parts/index.ts'
-import { packageRoot } from '../../package-root.ts'
+import { packageRoot } from '../../../models/catalogue/package-root.ts'
 
 const published = join(packageRoot, 'results', 'published')
 const studies = readdirSync(published, { recursive: true, encoding: 'utf8' })

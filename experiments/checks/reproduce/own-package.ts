@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join, relative, sep } from 'node:path'
 import { tarGzip } from '../../../analysis/pack/tar.ts'
-import { packageRoot } from '../../package-root.ts'
+import { packageRoot } from '../../../models/catalogue/package-root.ts'
 
 interface Package {
   readonly version: string

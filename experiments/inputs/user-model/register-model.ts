@@ -5,7 +5,7 @@ import type { Model } from '../../../models/definition.ts'
 import { importProgram } from '../../../models/catalogue/import-program.ts'
 import { programValue } from '../../../models/contract/parameters/programs.ts'
 import { isBundled, loadClaims, loadModel, unknownModel } from '../../../models/catalogue/registry.ts'
-import { packageRoot } from '../../package-root.ts'
+import { packageRoot } from '../../../models/catalogue/package-root.ts'
 import { compileModule, type FilesRead } from './compile.ts'
 
 const extensions = ['.ts', '.mts', '.js', '.mjs']
@@ -96,7 +96,7 @@ async function claimsBeside(file: string): Promise<Claims> {
 /** @param shown what the file is called in messages */
 export async function importModule(shown: string, text: string): Promise<Readonly<Record<string, unknown>>> {
   try {
-    return await importProgram(text, packageRoot)
+    return await importProgram(text)
   } catch (error) {
     const readsFiles = /\bimport\.meta\b|\b__(dir|file)name\b/.test(text)
     const hint = readsFiles

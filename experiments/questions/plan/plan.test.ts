@@ -4,14 +4,14 @@ import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { meanWait } from '../../../models/queueing/mmc/theory.ts'
-import { compiledRoot } from '../../package-root.ts'
+import { buildRoot } from '../../../models/catalogue/package-root.ts'
 import type * as serial from '../../run/executor/serial.ts'
 import type * as planning from './plan.ts'
 import type * as scenarios from './scenario.ts'
 
 // A system is a program itself, which gets the compiled engine: so has to be who runs it.
 const compiled = async <T>(path: string): Promise<T> =>
-  (await import(/* @vite-ignore */ pathToFileURL(join(compiledRoot, 'experiments', path)).href)) as T
+  (await import(/* @vite-ignore */ pathToFileURL(join(buildRoot, 'experiments', path)).href)) as T
 
 let folder: string
 beforeAll(() => void (folder = mkdtempSync(join(tmpdir(), 'plan-'))))

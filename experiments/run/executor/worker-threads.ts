@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import type { RunRecord } from '../../../analysis/record.ts'
 import type { EventListKind } from '../../../engine/index.ts'
-import { compiledRoot } from '../../package-root.ts'
+import { compiledRoot } from '../../../models/catalogue/package-root.ts'
 import { allFiles } from '../../../models/contract/data/input-texts.ts'
 import type { RunSpec } from '../../study/design/plan.ts'
 import { failedRun } from './run-spec.ts'

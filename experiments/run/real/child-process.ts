@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { largest } from '../../../analysis/extremes.ts'
 import type { CodeBundle } from '../../../runtime/bundle/bundle.ts'
-import { compiledRoot } from '../../package-root.ts'
+import { compiledRoot } from '../../../models/catalogue/package-root.ts'
 
 /** A running process of a copy. */
 export interface Child {

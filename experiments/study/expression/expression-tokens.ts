@@ -75,7 +75,8 @@ class Scanner {
       } else if (Object.hasOwn(words, word)) yield { kind: 'sign', text, at, value: words[word]! }
       // Spreadsheets and Python write TRUE and True.
       else if (word === 'true' || word === 'false') yield { kind: 'value', text, at, value: word === 'true' }
-      else yield /^[\p{L}_$]/u.test(text) ? { kind: 'name', text, at } : { kind: 'sign', text, at, value: text }
+      else if (/^[\p{L}_$]/u.test(text)) yield { kind: 'name', text, at }
+      else yield { kind: 'sign', text, at, value: text }
     }
     yield { kind: 'end', text: '', at: Math.max(0, this.#text.trimEnd().length - 1) }
   }

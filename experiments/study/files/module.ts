@@ -7,7 +7,6 @@ import type { Parameters } from '../../../models/contract/parameters/parameter.t
 import type { MetricName } from '../../../models/contract/metrics/percentiles.ts'
 import { importProgram } from '../../../models/catalogue/import-program.ts'
 import { compileModule, type FilesRead, ModuleFileError } from '../../inputs/user-model/compile.ts'
-import { packageRoot } from '../../package-root.ts'
 import { withSourceExcerpt } from '../../../analysis/source-excerpt.ts'
 import { isMap } from '../place.ts'
 import type { StudyInput } from '../schema.ts'
@@ -74,8 +73,7 @@ export async function readModule(file: string, text: string, read?: FilesRead): 
 }
 
 async function importModule(file: string, read: FilesRead): Promise<{ default?: unknown }> {
-  if (/\.m?ts$/.test(file))
-    return await importProgram(await compileModule(resolve(file), { inPlace: true, read }), packageRoot)
+  if (/\.m?ts$/.test(file)) return await importProgram(await compileModule(resolve(file), { inPlace: true, read }))
   // A changed file is imported again, not taken from the module cache.
   return (await import(/* @vite-ignore */ `${pathToFileURL(resolve(file)).href}?${statSync(file).mtimeMs}`)) as object
 }

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { listModels, loadModel } from '../../../models/catalogue/registry.ts'
 import { partKinds } from '../../../models/parts/index.ts'
 import { codeKind } from '../../../runtime/box/code-kind.ts'
-import { studiesRoot } from '../../package-root.ts'
+import { studiesRoot } from '../../../models/catalogue/package-root.ts'
 import { studyJsonSchema } from '../schema.ts'
 
 export const jsonSchemaFile = join(studiesRoot, 'study.schema.json')

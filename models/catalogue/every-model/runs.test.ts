@@ -5,13 +5,20 @@ import type { Model, Parameter, PlainValue } from '../../definition.ts'
 import { type RunResult, simulate } from '../../simulate.ts'
 import { idleParameters } from '../../contract/parameters/dependencies.ts'
 import { isOrder } from '../../contract/model/order.ts'
-import { importClosure } from '../import-closure.ts'
 import { modelFolder } from '../registry.ts'
 import { ParameterError, resolveParameters } from '../../contract/model/resolve.ts'
 import { loaded } from './loaded.ts'
 
 const made = new Map<string, RunResult>()
-const imports = new Map<string, string[]>()
+
+/** A source file and those that it imports, directly or not, as far as they are in some folders. */
+function sourcesIn(folders: readonly string[], entry: string): string[] {
+  const files = new Set([entry])
+  for (const file of files)
+    for (const [, path] of readFileSync(file, 'utf8').matchAll(/ from '(\..*)'$/gm))
+      if (folders.some((folder) => join(file, '..', path!).startsWith(folder))) files.add(join(file, '..', path!))
+  return [...files]
+}
 
 /** The start of the default run: a twentieth is enough for most questions, and quick for all models together. */
 function defaultRun(
@@ -96,9 +103,7 @@ describe.each([...loaded])('the model %s', (name, { model, claims }) => {
   it('differs between replications, if it is random at all', () => {
     // Models that are made of parts leave it to these to draw.
     const areas = [join(folder, '..') + sep, join(folder, '..', '..', 'parts') + sep]
-    const own = importClosure(join(folder, 'model.ts'), imports).files.filter((file) =>
-      areas.some((area) => file.startsWith(area)),
-    )
+    const own = sourcesIn(areas, join(folder, 'model.ts'))
     const random = own.some((file) => readFileSync(file, 'utf8').includes('.stream('))
     const differs = (share: number): boolean => {
       const [one, other] = [0, 1].map((replication) =>

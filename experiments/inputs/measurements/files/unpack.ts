@@ -1,4 +1,5 @@
 import { createRequire } from 'node:module'
+import { unzipSync } from 'fflate'
 
 /** Most bytes of a file, and of all files in an archive, when unpacked. A text in Node holds little more. */
 export const mostBytes = 500_000_000
@@ -57,8 +58,6 @@ function gunzipped(bytes: Buffer): Buffer {
 }
 
 function unzipped(bytes: Buffer): Unpacked[] {
-  // Every study imports this file, and few have a zip.
-  const { unzipSync } = createRequire(import.meta.url)('fflate') as typeof import('fflate')
   let size = 0
   let files: Record<string, Uint8Array>
   try {

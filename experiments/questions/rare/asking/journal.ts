@@ -3,11 +3,10 @@ import { join, resolve } from 'node:path'
 import { fileError } from '../../../../analysis/errors.ts'
 import { shortHash } from '../../../../models/contract/values/hash.ts'
 import type { Model } from '../../../../models/definition.ts'
-import { compiledRoot } from '../../../package-root.ts'
 import { codeOf, runCodeHash } from '../../../run/store/code-hash.ts'
 import { lockFolder } from '../../../run/store/lock.ts'
 import type { Memory } from './ask.ts'
-import { workerFile } from './workers.ts'
+import { workerModule } from './workers.ts'
 
 /** The results of finished tasks in a folder. */
 export interface Journal extends Memory {
@@ -30,7 +29,7 @@ const read = (_: string, value: unknown): unknown =>
  * @throws when the folder cannot be written, or is in use
  */
 export function openJournal(folder: string, { name, program }: Model, fresh: boolean): Journal {
-  const code = shortHash(runCodeHash(name, program) + codeOf([workerFile], compiledRoot).hash, 16)
+  const code = shortHash(runCodeHash(name, program) + codeOf([workerModule]).hash, 16)
   const file = join(folder, 'journal.jsonl')
   try {
     mkdirSync(resolve(folder), { recursive: true })

@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import { shareOfMachine } from '../../../run/executor/machine.ts'
 import { WorkerPool } from '../../../run/executor/worker-pool.ts'
-import { compiledRoot } from '../../../package-root.ts'
+import { compiledRoot } from '../../../../models/catalogue/package-root.ts'
 import type { Outcome, Task } from './task.ts'
 
 /** Where tasks are done. */
@@ -13,7 +13,7 @@ export interface Performer {
 }
 
 /** The compiled program of a worker. */
-export const workerFile: string = join(compiledRoot, 'experiments', 'questions', 'rare', 'asking', 'worker.js')
+export const workerModule = 'experiments/questions/rare/asking/worker.js'
 
 /** MiB of one thread. */
 const memory = { least: 64, most: 4096, young: 48 }
@@ -22,7 +22,7 @@ const memory = { least: 64, most: 4096, young: 48 }
 export function workers(jobs: number): Performer {
   const share = Math.floor(((shareOfMachine().memory / 1_048_576) * 0.75) / jobs)
   const limit = Math.min(memory.most, Math.max(memory.least, share))
-  const pool = new WorkerPool(workerFile, jobs, {
+  const pool = new WorkerPool(join(compiledRoot, workerModule), jobs, {
     maxOldGenerationSizeMb: limit,
     maxYoungGenerationSizeMb: memory.young,
   })

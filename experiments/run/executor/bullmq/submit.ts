@@ -1,7 +1,7 @@
 import { Queue, QueueEvents } from 'bullmq'
 import type { RunRecord } from '../../../../analysis/record.ts'
 import { runCode } from '../../store/code-hash.ts'
-import { packageVersion } from '../../../package-root.ts'
+import { packageVersion } from '../../../../models/catalogue/package-root.ts'
 import { allFiles } from '../../../../models/contract/data/input-texts.ts'
 import type { RunSpec } from '../../../study/design/plan.ts'
 import { failedRun } from '../run-spec.ts'

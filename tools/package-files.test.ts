@@ -1,10 +1,10 @@
 import { relative } from 'node:path'
 import { expect, it } from 'vitest'
-import { compiledRoot } from '../experiments/package-root.ts'
-import { publicTypes } from './public-types.ts'
+import { buildRoot } from '../models/catalogue/package-root.ts'
+import { publicTypes } from './package-files.ts'
 
 it('finds the declarations that the exports lead to, and no others', () => {
-  const found = [...publicTypes()].map((file) => relative(compiledRoot, file).replaceAll('\\', '/'))
+  const found = publicTypes().map((file) => relative(buildRoot, file).replaceAll('\\', '/'))
   const isPublic = (path: string): boolean => found.includes(`${path}.d.ts`)
   const reached = [
     'engine/index',

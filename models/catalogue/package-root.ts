@@ -1,0 +1,30 @@
+import { existsSync, readFileSync } from 'node:fs'
+import { dirname, join, sep } from 'node:path'
+import { fileURLToPath } from 'node:url'
+
+const thisFile = fileURLToPath(import.meta.url)
+
+/** The folder of the package: the nearest one above this file with a package.json, in a checkout and when installed. */
+export const packageRoot: string = (() => {
+  let folder = dirname(thisFile)
+  while (!existsSync(join(folder, 'package.json'))) {
+    if (folder === dirname(folder)) throw new Error(`No package.json above ${thisFile}.`)
+    folder = dirname(folder)
+  }
+  return folder
+})()
+
+/** What the compiler writes in a checkout: one module for each source file. */
+export const buildRoot: string = join(packageRoot, 'build')
+
+/** The bundle of those modules, which is what users install. */
+export const distRoot: string = join(packageRoot, 'dist')
+
+/** The one of these two that is running, so that workers run the same code. Tests run the sources, and their workers the bundle. */
+export const compiledRoot: string = thisFile.startsWith(buildRoot + sep) ? buildRoot : distRoot
+
+export const studiesRoot: string = join(packageRoot, 'experiments', 'studies')
+
+export function packageVersion(): string {
+  return (JSON.parse(readFileSync(join(packageRoot, 'package.json'), 'utf8')) as { version: string }).version
+}

@@ -1,0 +1,58 @@
+import { execFileSync } from 'node:child_process'
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, it } from 'vitest'
+import { scratchFolder } from '../analysis/scratch-folder.ts'
+import { Modules } from '../models/catalogue/modules.ts'
+import { buildRoot, distRoot, packageRoot } from '../models/catalogue/package-root.ts'
+
+/** At the end of its process, lists the modules that V8 has compiled, other than those of Node. */
+const counter = `
+import { writeFileSync } from 'node:fs'
+import { Session } from 'node:inspector'
+process.on('exit', () => {
+  const [session, urls] = [new Session(), []]
+  session.connect()
+  session.on('Debugger.scriptParsed', ({ params }) => urls.push(params.url))
+  session.post('Debugger.enable')
+  writeFileSync('loaded.txt', urls.filter((url) => url.startsWith('file:')).join('\\n'))
+})`
+const system = `
+system:
+  clients: { part: open-clients, rate: 1/s, calls: web }
+  web: { part: station, work: 20ms }
+`
+
+it.each([
+  ['--help', 10, /engine|studies/],
+  ['run system.yaml --until-event 1', 50, /results|vega|acorn/],
+  ['describe system.yaml', 70, /vega|acorn/],
+])('loads few files, and no large one that it does not need: %s', (command, most, needless) => {
+  using folder = scratchFolder('loaded')
+  writeFileSync(join(folder.path, 'system.yaml'), system)
+  writeFileSync(join(folder.path, 'counter.mjs'), counter)
+  const words = ['--import', './counter.mjs', join(distRoot, 'cli', 'main.js'), ...command.split(' ')]
+  execFileSync(process.execPath, words, { cwd: folder.path })
+  const loaded = readFileSync(join(folder.path, 'loaded.txt'), 'utf8').split('\n')
+  // If there are more, add the module that imports them to a group in bundle.ts.
+  expect(loaded.length).toBeLessThanOrEqual(most)
+  expect(loaded.filter((url) => needless.test(url.split('/').at(-1)!))).toEqual([])
+})
+
+it('keeps the names of the classes of the engine, which messages show', () => {
+  const chunk = readdirSync(join(distRoot, 'chunks')).find((name) => name.startsWith('engine-'))
+  expect(readFileSync(join(distRoot, 'chunks', chunk!), 'utf8')).not.toMatch(
+    /^(var|class) [A-Z]\w*\$\d+ (= class )?extends/m,
+  )
+})
+
+it('has the code hashes of the modules that it is made of', () => {
+  const entries = ['models/queueing/mmc/model.js', 'models/simulate.js']
+  expect(new Modules(distRoot).closure(entries)).toEqual(new Modules(buildRoot).closure(entries))
+})
+
+it('comes with the licences of its libraries', () => {
+  const text = readFileSync(join(distRoot, 'LICENSES.txt'), 'utf8')
+  for (const name of ['commander', 'vega', 'pdfkit', 'bullmq', 'zod', '@stdlib/math-base-special-exp'])
+    expect(text).toContain(readFileSync(join(packageRoot, 'node_modules', name, 'LICENSE'), 'utf8').trim())
+})

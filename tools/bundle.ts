@@ -1,0 +1,127 @@
+/**
+ * Bundles the compiled modules of `build/` into `dist/`, with the libraries that are not under `dependencies` in package.json.
+ * An entry keeps its path, and what entries share goes into `dist/chunks`. So there is one copy of each class, for the command, its
+ * workers and the user's models. Why: docs/decisions/0006-bundle.md.
+ * @module
+ */
+import { readFileSync } from 'node:fs'
+import { builtinModules } from 'node:module'
+import { join } from 'node:path'
+import { build, type ChunkingContext, type ModuleInfo } from 'rolldown'
+import { esmExternalRequirePlugin } from 'rolldown/plugins'
+import { globSync } from 'tinyglobby'
+import { buildRoot, distRoot, packageRoot } from '../models/catalogue/package-root.ts'
+
+interface Manifest {
+  readonly exports: Record<string, string | Record<string, string>>
+  readonly dependencies: Record<string, string>
+  readonly optionalDependencies: Record<string, string>
+}
+
+const manifest = JSON.parse(readFileSync(join(packageRoot, 'package.json'), 'utf8')) as Manifest
+
+/** What Node is given by its path, beside the exports of the package. */
+const programs = [
+  'cli/main.js',
+  'experiments/api/code/run-process-main.js',
+  'experiments/explorer/thread.js',
+  'experiments/questions/rare/asking/worker.js',
+  'experiments/run/executor/worker.js',
+  'experiments/run/real/child/main.js',
+  // For links to the explorer, and for models that tests add to a copy of the package.
+  'experiments/study/study-link.js',
+  'models/definition.js',
+  'models/*/*/{model,validation}.js',
+  // Speed is measured on the code that users run. These are not packed.
+  'bench/{measure,parts,llm-server,tiers/main,peers/meanwhile,overlay-scale/measure-run,ports/{bank,shop,tandem}}.js',
+]
+
+/** What browsers import. No chunk of theirs may hold a module that needs Node. */
+const forBrowsers = [
+  'analysis/index.js',
+  'experiments/api/on-page.js',
+  'experiments/inputs/topology/index.js',
+  'models/parts/index.js',
+  'models/run-model.js',
+]
+
+/**
+ * Modules that are loaded together. A group has what its modules import, unless an earlier group has it. Without groups, a run
+ * would load 200 small chunks, and start 0.1 s later.
+ */
+const groups: Readonly<Record<string, readonly string[]>> = {
+  registry: ['models/catalogue/registry.js'],
+  commands: ['cli/run-command.js', 'experiments/study/files/bundled.js', 'experiments/study/files/editor-schema.js'],
+  engine: ['engine/index.js'],
+  models: ['models/definition.js', 'models/simulate.js'],
+  workers: ['experiments/run/executor/execute-run.js'],
+  runs: ['experiments/study/files/named-model.js', 'cli/commands/run/remarks.js', 'cli/commands/run/watched-run.js'],
+  systems: ['models/systems/system.js', 'models/parts/station/part.js', 'models/parts/open-clients/part.js'],
+  studies: ['experiments/study/files/load-study.js', 'experiments/study/doubts.js'],
+  results: ['experiments/run/sweep/run-study.js', 'cli/commands/run/run-output.js'],
+}
+
+/** The name of the chunk of each module that is in a group. */
+function chunkNames(graph: ChunkingContext): Map<string, string> {
+  const closure = (paths: readonly string[], edges: (module: ModuleInfo) => string[]): Set<string> => {
+    const ids = new Set(paths.map((path) => join(buildRoot, path)))
+    for (const id of ids) {
+      const module = graph.getModuleInfo(id)
+      if (module !== null) for (const next of edges(module)) ids.add(next)
+    }
+    return ids
+  }
+  const inBrowsers = closure(forBrowsers, (module) => [...module.importedIds, ...module.dynamicallyImportedIds])
+  const names = new Map<string, string>()
+  for (const [group, paths] of Object.entries(groups))
+    for (const id of closure(paths, (module) => module.importedIds))
+      if (!names.has(id)) names.set(id, inBrowsers.has(id) ? group : `${group}-node`)
+  return names
+}
+
+function entries(): string[] {
+  const exported = Object.values(manifest.exports)
+    .flatMap((paths) => Object.values(paths))
+    .filter((path) => path.endsWith('.js') && !path.includes('*'))
+    .map((path) => path.replace('./dist/', ''))
+  return globSync([...exported, ...programs], { cwd: buildRoot }).sort()
+}
+
+const isOfBench = (id: string): boolean => id.startsWith(join(buildRoot, 'bench'))
+
+/** @returns the files whose code is in the bundle */
+export async function bundle(): Promise<string[]> {
+  const installed = Object.keys({ ...manifest.dependencies, ...manifest.optionalDependencies })
+  // Every run needs these two, and Node is slow to import a CommonJS module.
+  const external = installed.filter((name) => !['heap-js', 'seedrandom'].includes(name))
+  let names: Map<string, string> | undefined
+  const { output } = await build({
+    cwd: packageRoot,
+    input: Object.fromEntries(entries().map((path) => [path.slice(0, -'.js'.length), join(buildRoot, path)])),
+    platform: 'neutral',
+    external: [/^#csv-/, ...external.map((name) => new RegExp(`^${name}(/|$)`))],
+    checks: { ineffectiveDynamicImport: false, pluginTimings: false },
+    plugins: [esmExternalRequirePlugin({ external: [/^node:/, ...builtinModules] })],
+    // Packages get their builds for browsers, which run in Node too. That of pdfkit could not read the font.
+    resolve: {
+      mainFields: ['module', 'main'],
+      alias: { pdfkit: join(packageRoot, 'node_modules/pdfkit/js/pdfkit.node.mjs') },
+    },
+    optimization: { pifeForModuleWrappers: false },
+    preserveEntrySignatures: 'allow-extension',
+    output: {
+      dir: distRoot,
+      chunkFileNames: ({ moduleIds }) => `${moduleIds.some(isOfBench) ? 'bench' : 'chunks'}/[name]-[hash].js`,
+      comments: false,
+      // Names and lines stay, for stack traces. One character outside ASCII would make Node read the whole chunk more slowly.
+      minify: { compress: false, mangle: false, codegen: { removeWhitespace: false, asciiOnly: true } },
+      codeSplitting: {
+        includeDependenciesRecursively: false,
+        groups: [{ debugName: 'groups', name: (id, graph) => (names ??= chunkNames(graph)).get(id) }],
+      },
+    },
+  })
+  return output.flatMap((chunk) =>
+    chunk.type === 'chunk' && !chunk.fileName.startsWith('bench') ? chunk.moduleIds : [],
+  )
+}
