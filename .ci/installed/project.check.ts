@@ -42,7 +42,7 @@ it('takes no more room than it has to', () => {
 })
 
 it('has the code of a checkout, so that finished runs count in both', () => {
-  writeFileSync(join(project, 'mmc.yaml'), 'model: queueing/mmc\nrun: { replications: 2 }\n')
+  writeFileSync(join(project, 'mmc.yaml'), 'model: queueing/mmc\ntitle: Wait\nrun: { replications: 2 }\n')
   does('npx meanwhile sweep mmc.yaml')
   expect(readFileSync(join(project, 'results/mmc/manifest.json'), 'utf8')).toContain(runCodeHash('queueing/mmc'))
 })
