@@ -1,8 +1,9 @@
+import { existsSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { packageRoot } from '../models/catalogue/package-root.ts'
-import { readBaseline, saveBaseline } from './baseline.ts'
 import { compareWith } from './compare/compare.ts'
 import { runFresh } from './fresh-process.ts'
-import { writeFigures } from './machine.ts'
+import { machine, writeFigures } from './machine.ts'
 import type { Result } from './measure.ts'
 import { countOf, matching, runProgram } from './program.ts'
 import { adversarial, header, row } from './table.ts'
@@ -13,6 +14,28 @@ import type { Target } from './targets/target.ts'
 import { targets } from './targets/targets.ts'
 import { allWorkloads } from './workloads/groups.ts'
 import type { Workload } from './workloads/workload.ts'
+
+/** Kept out of git: figures of another machine, or of this one on another day, prove nothing. */
+const FILE = 'bench/baseline.local.json'
+
+/** What two runs must share to be shown side by side. */
+const kind = ({ node, arch, cpu, cores }: typeof machine): string => [node, arch, cpu, cores].join()
+
+/** Adds the figures to the baseline, replacing those of the same benchmarks; returns its path from the root. */
+function saveBaseline(results: readonly Result[]): string {
+  const fresh = new Set(results.map(({ name }) => name))
+  const kept = (readBaseline() ?? []).filter(({ name }) => !fresh.has(name))
+  writeFigures(join(packageRoot, FILE), { results: [...kept, ...results] })
+  return FILE
+}
+
+/** Figures saved before on the same kind of machine and version of Node; undefined when there are none. */
+function readBaseline(): Result[] | undefined {
+  const path = join(packageRoot, FILE)
+  if (!existsSync(path)) return undefined
+  const baseline = JSON.parse(readFileSync(path, 'utf8')) as { machine: typeof machine; results: Result[] }
+  return kind(baseline.machine) === kind(machine) ? baseline.results : undefined
+}
 
 const USAGE = `Usage: npm run bench -- [--filter TEXT] [--rounds N] [--json FILE] [--targets [--write] | --save | --compare REV]
 

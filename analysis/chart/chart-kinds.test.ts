@@ -7,7 +7,7 @@ import { chartCaption } from './caption.ts'
 import type { ChartData } from './chart-data.ts'
 import { drawnCsv } from './drawn-csv.ts'
 import { readChart } from './read-chart.ts'
-import { bandOf, binCounts, binEdges, boxOf, stepsOf } from './box-and-bins.ts'
+import { bandOf, binCounts, binEdges, boxOf, stepsOf } from './read-distribution.ts'
 
 /** The runs as `readRuns` gives them. */
 function asRows(runs: readonly RunRecord[]): RunRow[] {

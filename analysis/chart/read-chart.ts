@@ -1,20 +1,36 @@
 import { AnalysisError } from '../errors.ts'
 import type { MeasuredPoint } from '../csv/measured.ts'
-import type { SeriesRow } from '../csv/series.ts'
+import { intervalsOf, type SeriesRow } from '../csv/series.ts'
 import type { TheoryRow } from '../csv/theory.ts'
 import type { RunRow } from '../csv/run-row.ts'
 import type { StudyDescription } from '../record.ts'
 import type { SummaryRow } from '../summary.ts'
-import type { ChartData } from './chart-data.ts'
+import { largest, smallest } from '../extremes.ts'
+import { groupBy } from '../group-by.ts'
+import { meanInterval } from '../statistics/mean-interval.ts'
+import {
+  type ChartCell,
+  type ChartData,
+  type ChartPanel,
+  type ChartPoint,
+  isUnbounded,
+  nothingDrawn,
+  segmented,
+} from './chart-data.ts'
 import type { ChartSpec } from './chart-spec.ts'
-import { chartMetrics, chartProblem, chartSource } from './check-chart.ts'
+import { chartMetrics, chartProblem, chartSource, yNames } from './check-chart.ts'
 import { missingGlyphs } from './font.ts'
 import { placeMeasurements } from './measured-places.ts'
 import { readDistribution } from './read-distribution.ts'
 import { readEstimates } from './read-estimates.ts'
-import { readHeatMap } from './read-heat-map.ts'
-import { readTimeSeries } from './read-time-series.ts'
-import { keptRows } from './study-columns.ts'
+import { keptRows, levelText, type Selection, StudyColumns } from './study-columns.ts'
+import { doubtMarkOf } from './doubt-marks.ts'
+import { inWords, withUnit } from './text.ts'
+import { ownLabel, shownUnit, type ShownUnit } from './units.ts'
+import { Gaps } from './gaps.ts'
+import { observedIn } from './limits.ts'
+import type { Simulated } from './measured-distance.ts'
+import { MeasuredMarks } from './measured-marks.ts'
 
 /** What charts other than those of estimates are drawn from; each is read only when a chart needs it. */
 export interface ChartSources {
@@ -109,4 +125,146 @@ function letterWarnings(chart: ChartSpec, data: ChartData): string[] {
     `Chart "${chart.id}": the chart font has no ${shown}; PNG and PDF show boxes instead, and the SVG depends on the ` +
       `viewer's fonts. Use xLabel, yLabel or other level names.`,
   ]
+}
+
+/**
+ * A heat map, from the rows of `summary.csv` that belong to it. A cell without a value stays, with z NaN; one that grows
+ * without bound has z Infinity.
+ */
+function readHeatMap(study: StudyDescription, chart: ChartSpec, rows: readonly SummaryRow[]): ChartData {
+  const [y = ''] = yNames(chart)
+  const metric = chart.z ?? ''
+  const columns = new StudyColumns(study, chart, rows)
+  const simulated = rows.filter((row) => row.method !== 'theory')
+  const isLog = chart.zScale === 'log'
+  const usable = (value: number): boolean => Number.isFinite(value) && !(isLog && value <= 0)
+  const unit = shownUnit(
+    columns.metric(metric).unit,
+    simulated.map((row) => row.estimate),
+  )
+  const [xUnit, yUnit] = [columns.levelUnit(chart.x), columns.levelUnit(y)]
+  let gaps = 0
+  const cells = (facetRows: readonly SummaryRow[]): ChartCell[] => {
+    const found = new Map(facetRows.map((row) => [`${row.factors[chart.x]} ${row.factors[y]}`, row]))
+    return columns.levels(chart.x).flatMap((xLevel) =>
+      columns.levels(y).map((yLevel) => {
+        const row = found.get(`${xLevel} ${yLevel}`)
+        const place = { x: levelText(xLevel, xUnit), y: levelText(yLevel, yUnit) }
+        if (row !== undefined && isUnbounded(row)) return { ...place, z: Infinity }
+        if (row !== undefined && usable(row.estimate))
+          return { ...place, z: row.estimate * unit.factor, ...doubtMarkOf(row) }
+        gaps++
+        return { ...place, z: NaN }
+      }),
+    )
+  }
+  const panels = columns.facets().map(
+    (facet): ChartPanel => ({
+      ...nothingDrawn,
+      ...columns.panelTitle(facet),
+      yTitle: ownLabel(chart.yLabel, columns.levelUnit(y)) ?? columns.factorTitle(y),
+      unit: '',
+      group: 0,
+      cells: cells(simulated.filter((row) => columns.isInPanel(row, facet))),
+    }),
+  )
+  const values = panels.flatMap((panel) => panel.cells.map(({ z }) => z)).filter(Number.isFinite)
+  return {
+    panels,
+    series: [''],
+    seriesTitle: '',
+    xLabels: columns.labels(chart.x),
+    yLabels: columns.labels(y),
+    xTitle: ownLabel(chart.xLabel, columns.levelUnit(chart.x)) ?? columns.factorTitle(chart.x),
+    colors: {
+      title: withUnit(inWords(metric), unit.unit),
+      low: smallest(values),
+      high: largest(values),
+      isLog,
+    },
+    rows,
+    warnings:
+      gaps === 0 ? [] : [`Chart "${chart.id}": cells without a value of ${metric}${isLog ? ' above 0' : ''}: ${gaps}.`],
+  }
+}
+
+/**
+ * A chart over simulated time, from the samples of `series.csv`: at each time the mean over the replications that have a
+ * value there. The mean of an interval stands at its middle.
+ * @throws AnalysisError when the file has no series of a name that the chart uses.
+ */
+function readTimeSeries(
+  study: StudyDescription,
+  chart: ChartSpec,
+  samples: readonly SeriesRow[],
+  measured: readonly MeasuredPoint[],
+): ChartData {
+  const wanted = yNames(chart)
+  const found = new Set(samples.map(({ series }) => series))
+  const missing = wanted.find((name) => !found.has(name))
+  if (missing !== undefined) {
+    throw new AnalysisError(
+      `Chart "${chart.id}": y is "${missing}"; expected a series of series.csv: ${[...found].join(', ') || 'none'}.`,
+    )
+  }
+  const rows = keptRows(study, chart, samples).filter(({ series }) => wanted.includes(series))
+  if (rows.length === 0) throw new AnalysisError(`Chart "${chart.id}": series.csv has no row for it.`)
+  const columns = new StudyColumns(study, chart, rows)
+  const time = shownUnit(
+    's',
+    rows.map((row) => row.time),
+  )
+  const intervals = intervalsOf(samples, study.horizon)
+  const gaps = new Gaps(chart)
+  const marks = new MeasuredMarks(columns, measured, (point) => point.time! * time.factor)
+  const means: Simulated[] = []
+  const runs: number[] = []
+  let thinned = 0
+
+  const line = (here: readonly SeriesRow[], selection: Selection, unit: ShownUnit): ChartPoint[] => {
+    const mine = here.filter((row) => row.series === selection.metric && columns.isInSeries(row, selection))
+    const count = new Set(mine.map(({ point, replication }) => `${point} ${replication}`)).size
+    runs.push(count)
+    const byTime = groupBy(mine, (row) => row.time - intervals.get(row.point)! / 2)
+    return segmented(
+      [...byTime]
+        .toSorted(([a], [b]) => a - b)
+        .map(([at, samples]) => {
+          const values = samples.map(({ value }) => value).filter(Number.isFinite)
+          if (values.length < count) thinned++
+          const { mean, halfWidth } = meanInterval(values, study.confidence)
+          means.push({ factors: samples[0]!.factors, time: at, metric: selection.metric, estimate: mean })
+          const x = at * time.factor
+          if (!gaps.canDraw(selection.metric, x, mean)) return undefined
+          const hasInterval = Number.isFinite(halfWidth)
+          const half = hasInterval ? halfWidth : 0
+          const [low, high] = [(mean - half) * unit.factor, (mean + half) * unit.factor]
+          return { x, y: mean * unit.factor, low, high, hasInterval, series: selection.label }
+        }),
+    )
+  }
+
+  const quantities = wanted.map((name) => ({ name, unit: rows.find(({ series }) => series === name)?.unit ?? '' }))
+  const valuesOf = (names: readonly string[]): number[] =>
+    rows.filter(({ series }) => names.includes(series)).map(({ value }) => value)
+  const drawn = columns.panels(quantities, valuesOf, (series, unit, facet) => {
+    const here = rows.filter((row) => columns.isInPanel(row, facet))
+    const values = here.filter((row) => wanted.includes(row.series)).map(({ value }) => value)
+    const points = series.flatMap((selection) => line(here, selection, unit))
+    return { points, ...observedIn(values, unit.factor), ...marks.inPanel(series, unit, facet) }
+  })
+  const few = `Chart "${chart.id}": times at which some replications have no value, so the mean uses fewer runs`
+  const { warnings, offAxis } = gaps.told()
+  const data = {
+    ...drawn,
+    xTitle: ownLabel(chart.xLabel, time) ?? withUnit('Time', time.unit),
+    rows: [],
+    runs,
+    intervals: [...new Set(rows.map(({ point }) => intervals.get(point)!))]
+      .filter((length) => length > 0)
+      .map((length) => `${Number((length * time.factor).toPrecision(6))} ${time.unit}`),
+    offAxis,
+    warnings: [...warnings, ...(thinned === 0 ? [] : [`${few}: ${thinned}.`])],
+  }
+  return marks.told(data, () => means)
 }

@@ -1,5 +1,3 @@
-import { rounded, roundingStep, spread } from './rounding.ts'
-
 /** Brings values into the form in which laws are fitted to them: ascending, above 0 where none is below, and without ties. */
 export interface Recording {
   /** Of the clock or the scale; undefined for values that were not rounded. */
@@ -20,4 +18,52 @@ function aboveZero(sorted: Float64Array): Float64Array {
   const least = sorted[zeros] ?? 0
   for (let i = 0; i < zeros; i++) sorted[i] = (least * (i + 0.5)) / zeros
   return sorted
+}
+
+/** Smaller parts of the range than this are what is left of sums of floating-point numbers. */
+const smallest = 1e-9
+
+/**
+ * The step to which recorded values were rounded: all are multiples of it apart, and some are equal. Undefined where there is
+ * none, as for values that were never rounded.
+ * @param sorted Ascending.
+ */
+function roundingStep(sorted: Float64Array): number | undefined {
+  const least = smallest * (sorted.at(-1)! - sorted[0]!)
+  let step = 0
+  let distinct = 1
+  for (let i = 1; i < sorted.length; i++) {
+    let [a, b] = [step, sorted[i]! - sorted[i - 1]!]
+    if (b === 0) continue
+    distinct++
+    // The greatest common divisor of all distances.
+    while (b > least) [a, b] = [b, Math.abs(a - b * Math.round(a / b))]
+    step = a
+  }
+  return distinct < sorted.length && step > 100 * least ? step : undefined
+}
+
+/** Values as a clock with this step records them. */
+function rounded(values: Float64Array, step: number): Float64Array {
+  return values.map((value) => Math.round(value / step) * step)
+}
+
+/**
+ * Equal values spread evenly over the step that was rounded to one of them: no continuous law gives equal values. What was
+ * rounded to 0 stays above it, unless there are values below.
+ * @param sorted Ascending.
+ */
+function spread(sorted: Float64Array, step: number): Float64Array {
+  const found = new Float64Array(sorted.length)
+  const floor = sorted[0]! < 0 ? -Infinity : 0
+  for (let from = 0; from < sorted.length;) {
+    const value = sorted[from]!
+    let to = from + 1
+    while (to < sorted.length && sorted[to]! - value < step / 2) to++
+    const low = Math.max(floor, value - step / 2)
+    const width = value + step / 2 - low
+    for (let i = from; i < to; i++) found[i] = low + (width * (i - from + 0.5)) / (to - from)
+    from = to
+  }
+  return found
 }

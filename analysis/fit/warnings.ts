@@ -1,7 +1,7 @@
+import ln from '@stdlib/math-base-special-ln'
 import { average } from '../statistics/moments.ts'
+import { smallest } from '../extremes.ts'
 import { evenly } from './evenly.ts'
-import { type Groups, twoGroups } from './groups.ts'
-import { rankCorrelation } from './rank-correlation.ts'
 
 /** What speaks against a law, or against any law of independent values. */
 export type Doubt =
@@ -97,4 +97,82 @@ function mostFrequent(sorted: Float64Array): { value: number; count: number; nex
     from = to
   }
   return best
+}
+
+/**
+ * Spearman's rank correlation of pairs, from -1 to 1; NaN where one side is constant. Equal values share their mean rank.
+ * @source Spearman, The proof and measurement of association between two things, American Journal of Psychology 15 (1904).
+ */
+function rankCorrelation(xs: Float64Array, ys: Float64Array): number {
+  const [a, b] = [ranks(xs), ranks(ys)]
+  const middle = (xs.length + 1) / 2
+  let products = 0
+  let squaresA = 0
+  let squaresB = 0
+  for (let i = 0; i < xs.length; i++) {
+    const [x, y] = [a[i]! - middle, b[i]! - middle]
+    products += x * y
+    squaresA += x * x
+    squaresB += y * y
+  }
+  return products / Math.sqrt(squaresA * squaresB)
+}
+
+function ranks(values: Float64Array): Float64Array {
+  const order = Array.from(values, (_, i) => i).sort((i, j) => values[i]! - values[j]!)
+  const found = new Float64Array(values.length)
+  for (let from = 0; from < order.length;) {
+    let to = from + 1
+    while (to < order.length && values[order[to]!] === values[order[from]!]) to++
+    for (const i of order.slice(from, to)) found[i] = (from + 1 + to) / 2
+    from = to
+  }
+  return found
+}
+
+/** Two kinds of values in one sample, such as hits and misses of a cache. */
+interface Groups {
+  /** Part of the values in the lower group. */
+  readonly share: number
+  /** The median of each. */
+  readonly around: readonly [low: number, high: number]
+}
+
+const leastShare = 0.03
+/** Values around the middle of a group that are enough to tell a valley from chance. */
+const leastAround = 12
+const valley = 0.4
+
+/**
+ * Two groups with a valley between them, or undefined. They are those of least variance within; what counts as near is a
+ * matter of ratios where all values are above 0.
+ * @param sorted Ascending.
+ */
+function twoGroups(sorted: Float64Array): Groups | undefined {
+  const scaled = sorted[0]! > 0 ? sorted.map((x) => ln(x)) : sorted
+  const count = scaled.length
+  const split = bestSplit(scaled)
+  const [low, high] = [split >> 1, (split + count) >> 1]
+  if (Math.min(split, count - split) < leastShare * count) return undefined
+  const reach = (scaled[high]! - scaled[low]!) / 8
+  const around = (place: number): number => scaled.filter((x) => Math.abs(x - place) <= reach).length
+  const peak = Math.min(around(scaled[low]!), around(scaled[high]!))
+  const between = [0.35, 0.5, 0.65].map((part) => around(scaled[low]! + part * (scaled[high]! - scaled[low]!)))
+  if (peak < leastAround || smallest(between) > valley * peak) return undefined
+  return { share: split / count, around: [sorted[low]!, sorted[high]!] }
+}
+
+/** How many values are in the lower of the two groups between whose means most of the variance lies. */
+function bestSplit(sorted: Float64Array): number {
+  const total = sorted.reduce((sum, x) => sum + x, 0)
+  const count = sorted.length
+  let sum = 0
+  let best = { split: 0, between: -Infinity }
+  for (let split = 1; split < count; split++) {
+    sum += sorted[split - 1]!
+    const apart = sum / split - (total - sum) / (count - split)
+    const between = split * (count - split) * apart * apart
+    if (between > best.between) best = { split, between }
+  }
+  return best.split
 }

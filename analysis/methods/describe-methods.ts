@@ -4,9 +4,8 @@ import { groupBy } from '../group-by.ts'
 import { type Manifest, type Results, resultsOf } from '../manifest.ts'
 import type { StudyDescription } from '../record.ts'
 import type { SummaryMethod, SummaryRow } from '../summary.ts'
-import { latexText } from './latex-text.ts'
-import { cut, list, many, percent, quoted } from './words.ts'
 import { largest, smallest } from '../extremes.ts'
+import { cut, list, many, percent, quoted } from './words.ts'
 
 /** How `describeMethods` writes: plain sentences, or the same for LaTeX. */
 export type MethodsFormat = 'text' | 'latex'
@@ -202,4 +201,26 @@ function exceptions({ design: { failed, runs } }: Manifest, summary: readonly Su
       : []),
     ...(weak.length > 0 ? [`Of the ${many(simulated.length, 'estimate')}, ${list(weak)}.`] : []),
   ]
+}
+
+const special: Readonly<Record<string, string>> = {
+  '\\': '\\textbackslash{}',
+  '{': '\\{',
+  '}': '\\}',
+  $: '\\$',
+  '&': '\\&',
+  '#': '\\#',
+  _: '\\_',
+  '%': '\\%',
+  '~': '\\textasciitilde{}',
+  '^': '\\textasciicircum{}',
+}
+
+/** A sentence as LaTeX: special characters escaped, straight quotes made curly but for those within curly ones, no break between number and unit. */
+export function latexText(text: string): string {
+  return text
+    .replaceAll(/[\\{}$&#_%~^]/g, (letter) => special[letter] ?? letter)
+    .replaceAll(/“([^”]*)”/g, (_, inner: string) => `\`\`${inner.replaceAll('"', '\\texttt{\\char34}')}''`)
+    .replaceAll(/"([^"]*)"/g, "``$1''")
+    .replaceAll(/(\d) (\\%|s\b)/g, '$1\\,$2')
 }

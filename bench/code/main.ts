@@ -1,5 +1,6 @@
 import { join } from 'node:path'
 import { setImmediate } from 'node:timers'
+import { createContext, Script } from 'node:vm'
 import { median } from '../../analysis/statistics/sample-quantile.ts'
 import { codePart } from '../../runtime/box/code-part.ts'
 import { buildBundle } from '../../runtime/bundle/build-bundle.ts'
@@ -7,7 +8,44 @@ import { packageRoot } from '../../models/catalogue/package-root.ts'
 import type { Model } from '../../models/definition.ts'
 import { system } from '../../models/parts/index.ts'
 import { simulate } from '../../models/simulate.ts'
-import { drainings } from './draining.ts'
+
+/** Runs a chain of three promise jobs to its end, so many times, and then calls back. */
+type Way = (times: number, done: () => void) => void
+
+const chain = '(async () => { await null; await null; await null })'
+const here = new Script(chain).runInThisContext() as () => Promise<void>
+
+function inContext(): Way {
+  const context = createContext({}, { microtaskMode: 'afterEvaluate' })
+  new Script(`globalThis.chain = ${chain}`).runInContext(context)
+  const entry = new Script('chain()')
+  return (times, done) => {
+    for (let i = 0; i < times; i++) entry.runInContext(context)
+    done()
+  }
+}
+
+function byEventLoop(times: number, done: () => void): void {
+  if (times === 0) return done()
+  void here()
+  setImmediate(byEventLoop, times - 1, done)
+}
+
+function byTickCallback(times: number, done: () => void): void {
+  const { _tickCallback: runJobs } = process as unknown as { _tickCallback: () => void }
+  for (let i = 0; i < times; i++) {
+    void here()
+    runJobs()
+  }
+  done()
+}
+
+/** The three ways to settle promises within an event: see docs/decisions/0005. */
+const drainings: Readonly<Record<string, Way>> = {
+  'a context of node:vm with its own queue': inContext(),
+  'a return to the event loop': byEventLoop,
+  'process._tickCallback': byTickCallback,
+}
 
 /**
  * `node build/bench/code/main.js [ROUNDS]`: processor time of the user's code, per request, beyond that of the same system without the box. In each round

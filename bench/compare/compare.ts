@@ -5,9 +5,7 @@ import { checkOut } from '../../experiments/checks/revision/checkout.ts'
 import { copyWorkingTree } from '../../experiments/checks/revision/working-copy.ts'
 import { runFresh } from '../fresh-process.ts'
 import type { Workload } from '../workloads/workload.ts'
-import { firstSides, type Side } from './pairs.ts'
-import type { SignedRank } from './signed-rank.ts'
-import { compareTimes, type Pair, type Verdict } from './verdict.ts'
+import { signedRank, type SignedRank } from './signed-rank.ts'
 
 /** User CPU seconds a process measures for, after its warm-up. */
 const SECONDS = '0.5'
@@ -83,4 +81,42 @@ function line({ name, verdict, estimate, low, high, pairs }: Comparison): string
   const percent = (log: number): string => `${log < 0 ? '' : '+'}${(100 * Math.expm1(log)).toFixed(1)} %`
   const interval = Number.isFinite(low) ? `[${percent(low)}, ${percent(high)}]` : '[too few pairs for an interval]'
   return `${name.padEnd(32)} ${verdict.padEnd(14)} time ${percent(estimate).padStart(8)}  ${interval}  ${pairs} pairs`
+}
+
+/** Which of the two is run first in each pair. */
+type Side = 'base' | 'head'
+
+/**
+ * Randomised ABBA: of two pairs that follow each other one begins with the base and one with the head, which of them is
+ * chance. So neither side is favoured by a machine that warms up, or by what its neighbour in time leaves behind.
+ * @param coin uniform on [0, 1)
+ */
+export function firstSides(pairs: number, coin: () => number): Side[] {
+  const sides: Side[] = []
+  while (sides.length < pairs) {
+    if (coin() < 0.5) sides.push('base', 'head')
+    else sides.push('head', 'base')
+  }
+  return sides.slice(0, pairs)
+}
+
+type Verdict = 'faster' | 'slower' | 'no difference'
+
+/**
+ * Two processes that run equal code differ by a percent or two on average even over many pairs (memory layout): less than
+ * this is no difference.
+ */
+const NEGLIGIBLE = Math.log(1.02)
+
+/** User CPU time an operation of base and head, seconds, in one pair. */
+export interface Pair {
+  readonly base: number
+  readonly head: number
+}
+
+/** Verdict on log(time of the head / time of the base): beyond the negligible with all of its 95 % interval, or none. */
+export function compareTimes(pairs: readonly Pair[]): SignedRank & { verdict: Verdict } {
+  const result = signedRank(pairs.map(({ base, head }) => Math.log(head / base)))
+  const verdict = result.low > NEGLIGIBLE ? 'slower' : result.high < -NEGLIGIBLE ? 'faster' : 'no difference'
+  return { ...result, verdict }
 }

@@ -3,13 +3,12 @@ import { meanInterval } from '../../analysis/statistics/mean-interval.ts'
 import { isPrecise } from '../../analysis/statistics/precision.ts'
 import { studentQuantile } from '../../analysis/statistics/student-quantile.ts'
 import { parseSketch, pooledQuantile } from '../../analysis/statistics/sketch.ts'
-import { Simulation } from '../../engine/index.ts'
+import { type RandomStream, Simulation } from '../../engine/index.ts'
 import mmc from '../../models/queueing/mmc/model.ts'
 import { pairs } from '../../models/claim.ts'
 import { meanWait, waitQuantile } from '../../models/queueing/mmc/theory.ts'
 import { simulate } from '../../models/simulate.ts'
 import { around, type Interval, times } from './coverage.ts'
-import { autoregression, firstWaits } from './processes.ts'
 
 /** A method on data whose true value is known. */
 export interface CoverageCase {
@@ -137,4 +136,33 @@ function stopped(values: readonly number[], relative: number) {
   let count = 10
   while (count < values.length && !isPrecise(meanInterval(values.slice(0, count), 0.9), { relative })) count += 5
   return meanInterval(values.slice(0, count), 0.9)
+}
+
+/**
+ * Waits of the first customers of an M/M/1 queue that begins empty: the wait of the next is that of this one plus its
+ * service less the time to the next arrival, and at least 0.
+ * @param interarrival mean, s; `service` mean, s
+ * @source Lindley, The theory of queues with a single server, Proc. Cambridge Philosophical Society 48 (1952).
+ */
+export function firstWaits(
+  arrivals: RandomStream,
+  services: RandomStream,
+  { count, interarrival, service }: { count: number; interarrival: number; service: number },
+): number[] {
+  let wait = 0
+  return Array.from({ length: count }, () => {
+    const now = wait
+    wait = Math.max(0, wait + services.exponential(service) - arrivals.exponential(interarrival))
+    return now
+  })
+}
+
+/** A stationary first-order autoregressive sequence with mean 0: x <- phi x + normal(0, 1). */
+function autoregression(noise: RandomStream, phi: number, count: number): number[] {
+  let x = noise.normal(0, 1 / Math.sqrt(1 - phi * phi))
+  return Array.from({ length: count }, () => {
+    const now = x
+    x = phi * x + noise.normal(0, 1)
+    return now
+  })
 }

@@ -5,7 +5,7 @@ import { moments } from '../../analysis/statistics/moments.ts'
 import { pairedDifference } from '../../analysis/statistics/paired-difference.ts'
 import { ensembleMean } from '../../analysis/statistics/welch.ts'
 import { type RandomStream, Simulation } from '../../engine/index.ts'
-import { firstWaits } from './processes.ts'
+import { firstWaits } from './cases.ts'
 
 const repetitions = 3000
 const customers = 100

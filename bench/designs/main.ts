@@ -1,15 +1,54 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { findCheapest } from '../../experiments/questions/cheapest/find-cheapest.ts'
+import { findCheapest, runSteps } from '../../experiments/questions/cheapest/find-cheapest.ts'
 import { OpenDesigns } from '../../experiments/questions/cheapest/open-designs.ts'
-import { readQuestion } from '../../experiments/questions/cheapest/read-question.ts'
+import { type CheapestQuestion, readQuestion } from '../../experiments/questions/cheapest/read-question.ts'
 import type { Design, Space } from '../../experiments/questions/cheapest/space.ts'
 import { serialExecutor } from '../../experiments/run/executor/serial.ts'
-import { memoryStore } from '../../experiments/run/sweep/run-study.ts'
+import { memoryStore, type StudyOptions } from '../../experiments/run/sweep/run-study.ts'
 import { countOf, matching, runProgram } from '../program.ts'
+import { Evidence } from '../../experiments/questions/cheapest/evidence.ts'
+import type { Steps } from '../../experiments/questions/cheapest/sequential-test.ts'
+import type { Trial } from '../../experiments/questions/cheapest/trial.ts'
 import { cases, type DesignCase } from './cases.ts'
-import { fullSearch } from './full-search.ts'
+
+/** Every design of a space. */
+const designsOf = ({ counts }: Space): Design[] =>
+  counts.reduce<Design[]>(
+    (all, count) => all.flatMap((design) => Array.from({ length: count }, (_, i) => [...design, i])),
+    [[]],
+  )
+
+/**
+ * Decides every design by the test that the search uses, at the same probability of error, and stops each as soon as it is decided.
+ * Overloaded designs cost as few runs as in the search, and only the answer gets the runs that confirm it.
+ */
+async function fullSearch(
+  question: CheapestQuestion,
+  space: Space,
+  options: StudyOptions,
+): Promise<{ answer: Trial | undefined; runs: number }> {
+  const evidence = new Evidence(question, space)
+  const trials = designsOf(space).map((design) => evidence.at(design))
+  let answer: Trial | undefined
+  function* decide(trial: Trial): Steps {
+    while (trial.verdict === 'open') yield* trial.advance()
+  }
+  function* confirm(): Steps {
+    const excess = (trial: Trial): number => evidence.excessIn(trial, 0, 3)
+    const meeting = trials.filter(({ verdict }) => verdict === 'meets')
+    for (const trial of meeting.sort((a, b) => a.cost - b.cost || excess(a) - excess(b))) {
+      yield* trial.decide()
+      if (!trial.isConfirmed) continue
+      answer = trial
+      return
+    }
+  }
+  await runSteps(question, trials.map(decide), options)
+  await runSteps(question, [confirm()], options)
+  return { answer, runs: trials.reduce((sum, { runs }) => sum + runs.length, 0) }
+}
 
 const usage = `Compares the search for the cheapest design with a full search, and with closed forms.
   npm run bench:designs -- [--filter TEXT] [--seeds 3] [--no-full] [--each]

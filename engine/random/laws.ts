@@ -1,10 +1,35 @@
-import { beta } from './beta-law.ts'
 import { empirical } from './empirical.ts'
-import { type Law, makeLaw } from './law.ts'
+import { frozenLaw, type Law, makeLaw } from './law.ts'
 import { lognormalAt, sigmaOf } from './lognormal.ts'
 import { math } from './math.ts'
-import { trace } from './trace.ts'
 import { zipf } from './zipf-law.ts'
+import type { RandomStream } from './stream.ts'
+import { gammaVariate } from './gamma.ts'
+
+const isShape = (x: number): boolean => x >= 1e-300 && x < Infinity
+
+/**
+ * Beta on [low, high], for shares and for what has a least and a most: mean low + (high - low) a / (a + b). Larger shapes
+ * put more of it near the mean; a = b = 1 is the uniform law. Spends a varying number of uniforms.
+ * @throws RangeError unless both shapes are > 0 and low <= high, all finite.
+ * @source Devroye, Non-Uniform Random Variate Generation (1986), IX.3.2: X / (X + Y) of two gamma variates.
+ */
+function beta(a: number, b: number, low: number, high: number): Law {
+  const width = high - low
+  const valid = isShape(a) && isShape(b) && width >= 0 && width < Infinity
+  // Not a / (a + b), whose sum may overflow.
+  const mean = 1 / (1 + b / a)
+  return makeLaw('beta', { a, b, low, high }, valid, 'two finite shapes > 0 and finite low <= high', {
+    mean: low + width * mean,
+    variance: (width * width * mean * (1 - mean)) / (a + b + 1),
+    sample: (stream) => low + width / (1 + math.exp(lnGammaVariate(stream, b) - lnGammaVariate(stream, a))),
+  })
+}
+
+/** By its logarithm, because for shapes far below 1 both variates would be 0, and their share NaN. */
+function lnGammaVariate(stream: RandomStream, shape: number): number {
+  return math.ln(gammaVariate(stream, shape + 1)) + math.ln(1 - stream.uniform01()) / shape
+}
 
 const positive = (x: number): boolean => x > 0 && x < Infinity
 const finite = (x: number): boolean => x - x === 0
@@ -190,3 +215,23 @@ export const laws: typeof listed & typeof later = Object.defineProperties(
   listed as typeof listed & typeof later,
   Object.fromEntries(Object.entries(later).map(([name, value]) => [name, { value }])),
 )
+
+/**
+ * Recorded values, given out in their order and from the first again after the last: what happened, in place of chance. Each
+ * stream reads them for itself; it spends no random number.
+ * @throws RangeError unless there is a value and all are finite
+ */
+function trace(values: readonly number[]): Law {
+  if (values.length === 0 || !values.every(Number.isFinite))
+    throw new RangeError(`Law trace(${values.length} values): expected at least one value, all finite.`)
+  const recorded = Float64Array.from(values)
+  const mean = recorded.reduce((sum, value) => sum + value, 0) / recorded.length
+  const variance = recorded.reduce((sum, value) => sum + (value - mean) * (value - mean), 0) / recorded.length
+  const places = new WeakMap<RandomStream, number>()
+  const sample = (stream: RandomStream): number => {
+    const place = places.get(stream) ?? 0
+    places.set(stream, place + 1 === recorded.length ? 0 : place + 1)
+    return recorded[place]!
+  }
+  return frozenLaw('trace', () => [...recorded], { mean, variance, sample })
+}

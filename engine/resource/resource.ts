@@ -1,16 +1,16 @@
 import { SimulationError } from '../errors.ts'
-import { checkOptions, warnOfNoEffect, type OptionNames } from '../options.ts'
+import { checkOptions, type OptionNames, warnOfNoEffect } from '../options.ts'
 import type { Waitable } from '../process/waitable.ts'
 import type { Simulation } from '../simulation.ts'
+import { Order } from '../time/order.ts'
 import { Admission } from './admission.ts'
 import { CallbackRequest, Callbacks, type RequestOptions } from './callback-request.ts'
-import { reportUsers, reportWaits, type ClosingReport } from './closing-report.ts'
+import { type ClosingReport, reportUsers, reportWaits } from './closing-report.ts'
 import { LevelWaits } from './level-waits.ts'
-import { acquireOptions, ORDINARY, Request, type AcquireOptions, type ServerRequest } from './request.ts'
+import { acquireOptions, type AcquireOptions, ORDINARY, Request, type ServerRequest } from './request.ts'
 import type { ResourceOptions } from './resource-options.ts'
 import { Schedule } from './schedule.ts'
-import { Service, type ServeOptions, type Visit } from './service.ts'
-import { followSchedule } from './timetable.ts'
+import { type ServeOptions, Service, type Visit } from './service.ts'
 
 const requestOptions: OptionNames<RequestOptions> = { ...acquireOptions, onRefused: true, onPreempted: true }
 const serveOptions: OptionNames<ServeOptions> = { ...acquireOptions, onPreemption: true }
@@ -160,4 +160,22 @@ export class Resource extends Admission {
       `Resource "${this.name}", units = ${units}: expected an integer from 1 to its capacity, ${most}.`,
     )
   }
+}
+
+/**
+ * Has a resource follow a schedule, in the order class of capacity changes. One event is pending while the schedule has
+ * changes to come, so a run with a periodic one ends at its horizon or when it is stopped.
+ */
+function followSchedule(sim: Simulation, schedule: Schedule, apply: (value: number) => void): void {
+  const plan = (after: number): void => {
+    const change = schedule.next(after)
+    if (change === undefined) return
+    const [time, value] = change
+    const step = (): void => {
+      apply(value)
+      plan(time)
+    }
+    sim.scheduleAt(time, step, Order.capacity)
+  }
+  plan(sim.now)
 }

@@ -13,7 +13,50 @@ import { howToMeasure } from '../../models/contract/metrics/percentile-hints.ts'
 import { didYouMean } from '../../models/contract/values/suggest.ts'
 import type { MeasuredInput } from '../study/measured-schema.ts'
 import type { Findings } from '../run/sweep/findings.ts'
-import { type Forms, Shown } from './shown.ts'
+
+/** Representations of a value by media type; plain text is always present. */
+type Forms = Readonly<Record<string, string>> & { readonly 'text/plain': string }
+
+/** `HTMLElement` if the caller compiles with the DOM library, otherwise `unknown`. */
+type PageElement = typeof globalThis extends { HTMLElement: { prototype: infer Element } } ? Element : unknown
+
+const jupyterDisplay = Symbol.for('Jupyter.display')
+const inspect = Symbol.for('nodejs.util.inspect.custom')
+
+/** A value that notebooks can display; each notebook uses its own protocol. */
+abstract class Shown {
+  protected abstract forms(): Forms
+
+  /** The value as HTML, with all text escaped. */
+  abstract html(): string
+
+  /**
+   * The value as a DOM element, for web pages and browser notebooks such as Observable.
+   * @throws outside a browser
+   */
+  node(): PageElement {
+    const { document } = globalThis as { document?: { createElement(name: string): { innerHTML: string } } }
+    if (document === undefined) throw new Error('node() needs a browser document; use html() to get the HTML text.')
+    const element = document.createElement('div')
+    element.innerHTML = this.html()
+    return element as PageElement
+  }
+
+  /** Called by Deno's Jupyter kernel. */
+  [jupyterDisplay](): Forms {
+    return this.forms()
+  }
+
+  /** Called by IJavascript. */
+  _toMime(): Forms {
+    return this.forms()
+  }
+
+  /** Called by `console.log`, and so by tslab. */
+  [inspect](): string {
+    return this.forms()['text/plain']
+  }
+}
 
 /** Maximum number of rows that a notebook displays, and where to find the rest. */
 const shownRows = { most: 100, all: 'csv()' }

@@ -4,7 +4,7 @@ import type { System } from '../../models/contract/model/description.ts'
 import { faultsOf } from '../../models/systems/parts/faults-of-system.ts'
 import { partsOf } from '../../models/systems/parts/system-parts.ts'
 import type { PartKind } from '../../models/systems/parts/part.ts'
-import { inModelOrder } from '../../models/contract/metrics/percentiles.ts'
+import { inModelOrder, metricNamed } from '../../models/contract/metrics/percentiles.ts'
 import { didYouMean, namesLike } from '../../models/contract/values/suggest.ts'
 import { caught } from '../../models/contract/values/value-problem.ts'
 import type { Model } from '../../models/definition.ts'
@@ -18,10 +18,9 @@ import { pointsWithLongerWindows } from './default-windows.ts'
 import type { Assignment, StudyDesign } from './design.ts'
 import { drawnParts } from './drawn-parts.ts'
 import { inputReader } from './input-reader.ts'
-import { checkLesson } from './lesson.ts'
 import { namedPercentiles } from './named-percentiles.ts'
 import { choices, Place } from './place.ts'
-import { type FoundModel, type PlannedStudy, plannedStudy, withRatioParts } from './planned.ts'
+import { type FoundModel, plannedStudy, type PlannedStudy, withRatioParts } from './planned.ts'
 import { makePoints, readAxes } from './points.ts'
 import { checkContradictions } from './presets.ts'
 import { ClaimProblem, readClaim } from './read-claim.ts'
@@ -31,6 +30,8 @@ import { readEach, StudyError, together } from './study-error.ts'
 import { readParts } from './system.ts'
 import type { StudySource } from './text.ts'
 import { readValues } from './values.ts'
+import { ExpressionProblem } from './expression/expression.ts'
+import { readObjective } from './read-objective.ts'
 
 export type { FoundModel, PlannedStudy } from './planned.ts'
 
@@ -273,4 +274,40 @@ function readMeasure(root: Place, content: StudyContent, model: Model): string[]
   })
   const controls = [content.run?.control ?? []].flat().filter((name) => names.includes(name))
   return inModelOrder(model.metrics, [...withRatioParts(model, measure ?? names), ...controls, ...further])
+}
+
+type Lesson = NonNullable<StudyContent['lesson']>
+
+/** @throws {StudyError} if a lesson names a parameter, metric or part that its model does not have */
+function checkLesson(place: Place, { set, picture, objective }: Lesson, model: Model): void {
+  if (picture !== undefined) checkPicture(place.at('picture'), picture, model)
+  try {
+    if (objective !== undefined) readObjective(objective, model)
+  } catch (problem) {
+    const { cause, message } = problem as Error
+    const at = place.at('objective')
+    if (!(cause instanceof ExpressionProblem)) throw at.error(message)
+    const advice = message.slice(message.lastIndexOf('; expected'), -1)
+    throw at.error(`${at.name}: ${cause.message}${advice}`, cause.offset)
+  }
+  readValues(place.at('set'), set, model)
+}
+
+function checkPicture(place: Place, picture: NonNullable<Lesson['picture']>, model: Model): void {
+  const given = Object.keys(picture).sort().join(' and ')
+  if (!['overTime', 'bars', 'copies and show'].includes(given))
+    throw place.error(`${place.name} has ${given || 'no key'}; expected overTime, bars, or copies and show`)
+  for (const key of ['overTime', 'bars'] as const)
+    for (const [i, name] of (picture[key] ?? []).entries()) {
+      if (metricNamed(model.metrics, name) !== undefined) continue
+      const problem = `model "${model.name}" has no metric "${name}".${choices(name, Object.keys(model.metrics))}`
+      throw place.at(key, i).error(problem)
+    }
+  const { copies } = picture
+  if (copies === undefined) return
+  const parts = Object.entries(model.system?.parts ?? {})
+  const copied = parts.filter(([, part]) => part.copies !== undefined).map(([name]) => name)
+  if (copied.includes(copies)) return
+  const others = copied.length === 0 ? ' No part has copies' : choices(copies, copied, 'Parts with copies:')
+  throw place.at('copies').error(`there is no part "${copies}" with copies.${others}`)
 }

@@ -2,16 +2,16 @@ import { parseQuantity } from '../../models/contract/values/quantity.ts'
 import type { PlainValue } from '../../models/contract/parameters/parameter.ts'
 import type { PartKind, Reference } from '../../models/systems/parts/part.ts'
 import {
-  callsOf,
   type CallOf,
+  callsOf,
   codeKindOf,
   isCodeKind,
   type PartOf,
   type System,
 } from '../../models/contract/model/description.ts'
 import { fallbackMistake } from '../../models/parts/fallback/calls.ts'
-import { findCircle } from './circle.ts'
-import { checkClasses, readByClass } from './classes.ts'
+import { groupBy } from '../../analysis/group-by.ts'
+import { partsOf } from '../../models/systems/parts/system-parts.ts'
 import { hasInlineCode, isCodeBox, isInlineCode, keysOfCode } from './code-box.ts'
 import { readMap, withArticle, wrong } from './part-values.ts'
 import { choices, isMap, type Place, showGiven } from './place.ts'
@@ -203,4 +203,63 @@ function readShare(place: Place): number {
 function readSwitch(place: Place): boolean {
   if (typeof place.value === 'boolean') return place.value
   throw wrong(place, 'true or false')
+}
+
+/**
+ * A circle in which each calls the next, and the last the first; undefined where there is none. The time grows with the number of
+ * calls, however they branch and join.
+ * @param calls whom each calls
+ */
+export function findCircle(calls: ReadonlyMap<string, readonly string[]>): string[] | undefined {
+  const pairs = [...calls].flatMap(([from, others]) => others.map((to) => ({ from, to })))
+  const callers = groupBy(pairs, ({ to }) => to)
+  const left = new Map([...calls].map(([name, others]) => [name, others.length]))
+  // A part whose callees all terminate is in no cycle; the list grows during the iteration.
+  const ended = [...calls.keys()].filter((name) => left.get(name) === 0)
+  for (const name of ended) {
+    left.delete(name)
+    for (const { from } of callers.get(name) ?? []) {
+      const others = left.get(from)! - 1
+      left.set(from, others)
+      if (others === 0) ended.push(from)
+    }
+  }
+  const way: string[] = []
+  const places = new Map<string, number>()
+  let [name] = left.keys()
+  while (name !== undefined && !places.has(name)) {
+    places.set(name, way.push(name) - 1)
+    name = calls.get(name)!.find((to) => left.has(to))
+  }
+  return name === undefined ? undefined : way.slice(places.get(name))
+}
+
+/** Reads the `byClass` of a part. @param parameter reads the value of any of its parameters */
+function readByClass(place: Place, kind: PartKind, parameter: (at: Place) => PlainValue): PartOf['byClass'] {
+  const keys: readonly string[] = kind.byClass?.parameters ?? []
+  if (keys.length === 0)
+    throw place.keyError(
+      `${withArticle(kind.name)} treats all classes of requests alike; remove "byClass", and give each class its own ${kind.name}`,
+    )
+  const expected = `a map from classes of requests to their parameters, such as { batch: { ${keys[0]}: ... } }`
+  return readMap(place, expected, (one) =>
+    readMap(one, `a map of parameters, such as { ${keys[0]}: ... }`, (at) => {
+      if (keys.includes(at.key)) return parameter(at)
+      throw at.keyError(
+        `"${at.key}" of ${withArticle(kind.name)} cannot differ by class.${choices(at.key, keys, 'These can:')}`,
+      )
+    }),
+  )
+}
+
+/** Rejects a `byClass` for a class that no client sends. */
+function checkClasses(place: Place, parts: System['parts'], kinds: ReadonlyMap<string, PartKind>): void {
+  for (const { name, given, kind, classes } of partsOf({ parts }, kinds)) {
+    const unknown = Object.keys(given.byClass ?? {}).find((one) => !classes.includes(one))
+    if (unknown === undefined) continue
+    const who = kind.isCalled === false ? `${name} sends no requests of` : 'no client has'
+    const known =
+      classes.length === 0 ? ` Give it to some clients: class: ${unknown}` : choices(unknown, classes, 'Classes:')
+    throw place.at(name, 'byClass', unknown).keyError(`${who} the class "${unknown}".${known}`)
+  }
 }

@@ -2,7 +2,6 @@ import type { Claim, Claims, OrderClaim } from '../claim.ts'
 import type { Model } from '../contract/model/declaration.ts'
 import { checkClaim, isOrder, settingsOf } from '../contract/model/order.ts'
 import type { PlainValue } from '../contract/parameters/parameter.ts'
-import { subjectOf } from './subject.ts'
 import { resolveParameters } from '../contract/model/resolve.ts'
 
 /** A part of a model that its claims would not notice a mistake in. */
@@ -86,4 +85,20 @@ function constants({ metrics }: Model, claims: Claims): string[] {
 
 function expectedOf(claim: Claim | OrderClaim): Readonly<Record<string, unknown>> {
   return isOrder(claim) ? claim.order : claim.expected
+}
+
+/**
+ * Whether a parameter or metric is what a model is about. That of a part, as `parts/retry`, has clients and servers around it, each with a
+ * model of its own: it is about the first part of its kind. Faults, which any part may suffer, are what `parts/faults` is about.
+ */
+function subjectOf({ name, system }: Pick<Model, 'name' | 'system'>): (declared: string) => boolean {
+  if (name === 'parts/faults') return isOfFaults
+  const parts = name.startsWith('parts/') ? Object.entries(system?.parts ?? {}) : []
+  const own = parts.find(([, { part }]) => name === `parts/${part}`)?.[0]
+  return own === undefined ? () => true : (declared) => declared.startsWith(`${own}.`) && !isOfFaults(declared)
+}
+
+/** See `addedByFaults`. */
+function isOfFaults(declared: string): boolean {
+  return declared === 'faults' || declared === 'intensity' || declared.endsWith('.recovery')
 }

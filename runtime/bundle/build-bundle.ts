@@ -1,15 +1,13 @@
-import { existsSync, readFileSync, realpathSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs'
 import { isBuiltin } from 'node:module'
-import { relative, resolve } from 'node:path'
+import { basename, dirname, join, relative, resolve } from 'node:path'
 import { build, type BuildFailure, type Message, type Plugin } from 'esbuild'
 import { withSourceExcerpt } from '../../analysis/source-excerpt.ts'
-import { withBoundWaiters } from './bind-waiters.ts'
 import { type CodeBundle, hooks, isInPackage, nativePrefix } from './bundle.ts'
 import { guarded } from './guard-loops.ts'
-import { type InlineCode, inlineCode, inlineImport } from './inline-code.ts'
+import { inlineCode, type InlineCode, inlineImport } from './inline-code.ts'
 import { loadSources, outsidePrefix } from './load-source.ts'
 import { mendUsing } from './mend-using.ts'
-import { readableFiles } from './readable-files.ts'
 
 /** What a bundle is made of; paths count from the folder of the study. */
 export interface CodeSources {
@@ -164,4 +162,53 @@ function describe({ text, location }: Message, root: string, sources: CodeSource
   const place = relative(process.cwd(), resolve(root, file))
   const indent = file === sources.code ? (sources.inline?.indent ?? 0) : 0
   return `the code cannot be bundled:\n${withSourceExcerpt(place, line, indent + column + 1, problem, ' '.repeat(indent) + lineText)}`
+}
+
+/**
+ * The pool of `pg` calls a waiting query back from the one that releases the connection, so that all queries of a busy period would have the class and the
+ * priority of the first. This ties each callback to its own request. No line is added, so the lines of the source map still hold.
+ */
+const withBoundWaiters = (text: string): string =>
+  text.replaceAll(/(\bPendingItem\d* = class \{.{0,200}?\bthis\.callback = )(\w+)/gs, `$1${hooks.bind}($2)`)
+
+/** The files travel with every run, and stay beside the results. */
+const mostBytes = 64 * 2 ** 20
+
+/** A string that could be the path of a data file: `'./prices.json'`. */
+const pathInText = /(['"`])([\w./-]*[\w-]\.\w{1,8})\1/g
+
+const kindOf = (path: string): 'file' | 'folder' | undefined => {
+  const stats = statSync(path, { throwIfNoEntry: false })
+  return stats?.isFile() ? 'file' : stats?.isDirectory() ? 'folder' : undefined
+}
+
+/**
+ * The files that some code can read, as absolute paths: those that are listed, and those that a string in one of its sources names. Keys and
+ * hidden files have to be listed, so that no secret gets into the results unasked.
+ * @param root folder of the study @param sources texts of the user's modules, by their absolute paths
+ * @throws if a listed file is missing, or all together are too large
+ */
+function readableFiles(root: string, sources: ReadonlyMap<string, string>, listed: readonly string[]): string[] {
+  const named = [...sources].flatMap(([source, text]) =>
+    Array.from(text.matchAll(pathInText), ([, , path]) => path!)
+      .filter((path) => !/^\/|\.([mc]?[jt]sx?|pem|key|env)$/.test(path) && !basename(path).startsWith('.'))
+      .flatMap((path) => [resolve(dirname(source), path), resolve(root, path)])
+      .filter((file) => kindOf(file) === 'file'),
+  )
+  const given = listed.flatMap((path) => {
+    const file = resolve(root, path)
+    const kind = kindOf(file)
+    if (kind === undefined)
+      throw new Error(`there is no file or folder "${path}"; expected a path from the folder of the study`)
+    if (kind === 'file') return [file]
+    const inside = readdirSync(file, { recursive: true, encoding: 'utf8' }).map((name) => join(file, name))
+    return inside.filter((one) => kindOf(one) === 'file')
+  })
+  const all = [...new Set([...named, ...given])].toSorted()
+  const bytes = all.reduce((sum, file) => sum + statSync(file).size, 0)
+  if (bytes <= mostBytes) return all
+  const largest = all.reduce((a, b) => (statSync(b).size > statSync(a).size ? b : a))
+  throw new Error(
+    `the code reads ${Math.ceil(bytes / 2 ** 20)} MiB of files, most of all ${basename(largest)}; expected at most 64 MiB. Give it a sample of the data`,
+  )
 }

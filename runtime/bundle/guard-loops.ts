@@ -2,7 +2,6 @@ import { SourceMap } from 'node:module'
 import { type AnyNode, parse } from 'acorn'
 import { full } from 'acorn-walk'
 import { hooks } from './bundle.ts'
-import { blanked, needlessNaming } from './function-names.ts'
 
 const loops = new Set(['WhileStatement', 'DoWhileStatement', 'ForStatement', 'ForOfStatement'])
 
@@ -51,4 +50,33 @@ export function guarded(text: string, map: string): string {
   const kept = blanked(text, needless)
   const pieces = inserts.map(([at, more], i) => kept.slice(inserts[i - 1]?.[0] ?? 0, at) + more)
   return pieces.join('') + kept.slice(inserts.at(-1)?.[0] ?? 0)
+}
+
+/**
+ * esbuild keeps the name of each function by a call of `__name`, which takes a microsecond for every closure that is made: most of the time of a library such
+ * as p-retry. Only classes and constructors need it, since code tells errors apart by these names.
+ * @returns the parts of such a call to blank out where it is not needed, so that the function remains in brackets
+ */
+function needlessNaming(node: AnyNode): [from: number, to: number][] {
+  if (node.type !== 'CallExpression' || node.callee.type !== 'Identifier' || node.callee.name !== '__name') return []
+  const [named, name] = node.arguments
+  if (named === undefined || name?.type !== 'Literal' || name.loc!.start.line !== named.loc!.end.line) return []
+  const isNeedless =
+    named.type === 'Identifier' ? named.name === name.value : 'params' in named && !/^[A-Z]/.test(String(name.value))
+  return isNeedless
+    ? [
+        [node.start, node.callee.end],
+        // The function may have brackets of its own, which end after it.
+        [name.start - ', '.length, name.end],
+      ]
+    : []
+}
+
+/** A text with spaces in place of some ranges, so that all else stays in its line and column. */
+function blanked(text: string, ranges: readonly (readonly [from: number, to: number])[]): string {
+  const sorted = ranges.toSorted(([a], [b]) => a - b)
+  const pieces = sorted.map(
+    ([from, to], i) => text.slice(sorted[i - 1]?.[1] ?? 0, from) + text.slice(from, to).replaceAll(/./g, ' '),
+  )
+  return pieces.join('') + text.slice(sorted.at(-1)?.[1] ?? 0)
 }

@@ -1,11 +1,11 @@
 import fs from 'node:fs'
 import { posix } from 'node:path'
 import { promisify } from 'node:util'
+import { Readable, Writable } from 'node:stream'
 import { appFolder } from '../bundle/bundle.ts'
 import { changed } from './changed.ts'
 import { systemError } from './code-error.ts'
 import type { CodeProcess } from './code-process.ts'
-import { fileStreams } from './file-streams.ts'
 import { withCallbacks } from './thread-pool.ts'
 import type { Timers } from './timers.ts'
 
@@ -150,4 +150,55 @@ export function fsOf(host: CodeProcess, timers: Timers): typeof fs {
     }),
     promises: { ...refused(fs.promises, 'fs.promises'), ...Object.fromEntries(promising), constants: fs.constants },
   })
+}
+
+/** What streams need of the files of a process. */
+interface StreamedFiles {
+  /** @returns the descriptor */
+  open(path: string, flags: string): number
+  read(path: string, options: object): Buffer | string
+  append(path: string | number, bytes: Buffer): number
+}
+
+type Options = string | { readonly fd?: number; readonly flags?: string; readonly encoding?: string }
+
+/** The streams of `node:fs`. They are no classes, because graceful-fs inherits from them in the old way. */
+function fileStreams(files: StreamedFiles): object {
+  const opening = (path: string, { fd, flags }: { fd?: number; flags: string }) =>
+    function (this: Readable | Writable, done: (error?: Error) => void): void {
+      try {
+        fd ??= files.open(path, flags)
+      } catch (error) {
+        return done(error as Error)
+      }
+      done()
+      this.emit('open', fd)
+      this.emit('ready')
+    }
+  function ReadStream(this: Readable, path: string, given: Options = {}): void {
+    const options = typeof given === 'string' ? { encoding: given } : given
+    const read = (): void => {
+      this.push(files.read(path, { ...options, encoding: undefined }))
+      this.push(null)
+    }
+    const construct = opening(path, { flags: 'r' })
+    Reflect.apply(Readable, Object.assign(this, { path }), [{ encoding: options.encoding, construct, read }])
+  }
+  function WriteStream(this: Writable, path: string, given: Options = {}): void {
+    const options = { flags: 'w', ...(typeof given === 'object' && given) }
+    const stream = Object.assign(this, { path, bytesWritten: 0, close: (done?: () => void) => void this.end(done) })
+    const write = (bytes: Buffer, _: string, done: () => void): void => {
+      stream.bytesWritten += files.append(options.fd ?? path, bytes)
+      done()
+    }
+    Reflect.apply(Writable, stream, [{ construct: opening(path, options), write }])
+  }
+  Object.setPrototypeOf(ReadStream.prototype, Readable.prototype)
+  Object.setPrototypeOf(WriteStream.prototype, Writable.prototype)
+  return {
+    ReadStream,
+    WriteStream,
+    createReadStream: (...given: unknown[]): unknown => Reflect.construct(ReadStream, given),
+    createWriteStream: (...given: unknown[]): unknown => Reflect.construct(WriteStream, given),
+  }
 }

@@ -3,17 +3,16 @@ import type { Setting } from '../setting/setting.ts'
 import { LiveSystem } from '../system/live-system.tsx'
 import { partLabel } from '../words.ts'
 import { listed } from '../words/labels.ts'
+import { partKinds } from '../../models/parts/index.ts'
 import { press, type Selection, withNewPart } from './add-part.ts'
-import './board.css'
 import { copiesOf } from './copies.ts'
 import { withCall } from './edit-text.ts'
-import type { Item, Pressed } from './items.ts'
-import { Knob } from './knob.tsx'
-import { Palette } from './palette.tsx'
+import { type Item, moreItems, type Pressed, usualItems } from './items.ts'
 import type { Read } from './read-text.ts'
 import type { Sheet } from './use-sheet.ts'
 import type { Warning } from './warnings.ts'
 import { calledBy, callersOf, kindOf } from './wiring.ts'
+import './board.css'
 
 interface BoardProps {
   readonly sheet: Sheet
@@ -131,4 +130,79 @@ function outcome(read: Read, { name, did, item }: Pressed & { readonly item: Ite
   if (did === 'found') return `The system has ${label} already.`
   const callers = callersOf(read, name).map(partLabel)
   return `Added ${label}${callers.length === 0 ? '' : ` behind ${listed(callers)}`}.`
+}
+
+type Point = readonly [x: number, y: number]
+
+/** A handle on a part, from which a wire is dragged to the part that it is to call. The keyboard has *Calls* for that. */
+function Knob({ onWire }: { readonly onWire: (to: string) => void }) {
+  /** From the middle of the knob to the pointer. */
+  const [pulled, setPulled] = useState<Point | undefined>()
+  const pull = ({ currentTarget, clientX, clientY }: PointerEvent): void => {
+    const { left, top, width, height } = (currentTarget as HTMLElement).getBoundingClientRect()
+    setPulled([clientX - left - width / 2, clientY - top - height / 2])
+  }
+  const drop = ({ clientX, clientY }: PointerEvent): void => {
+    setPulled(undefined)
+    const to = document.elementFromPoint(clientX, clientY)?.closest<HTMLElement>('[data-part]')?.dataset['part']
+    if (to !== undefined) onWire(to)
+  }
+  return (
+    <i
+      class="knob"
+      title="Drag to the part that it calls"
+      onPointerDown={(event) => {
+        event.currentTarget.setPointerCapture(event.pointerId)
+        pull(event)
+      }}
+      onPointerMove={(event) => pulled && pull(event)}
+      onPointerUp={(event) => pulled && drop(event)}
+      onPointerCancel={() => setPulled(undefined)}
+    >
+      {pulled && (
+        <svg width="1" height="1" aria-hidden="true">
+          <line x2={pulled[0]} y2={pulled[1]} />
+        </svg>
+      )}
+    </i>
+  )
+}
+
+interface PaletteProps {
+  /** Whether nothing can be added now. */
+  readonly isOff: boolean
+  readonly onPress: (item: Item) => void
+}
+
+/** The parts that can be put into the drawing: the usual ones, and the others on request. */
+function Palette({ isOff, onPress }: PaletteProps) {
+  const [isOpen, setOpen] = useState(false)
+  const button = (item: Item) => (
+    <button
+      key={item.label}
+      type="button"
+      class="button add"
+      title={partKinds.get(item.kind)!.title}
+      onClick={() => onPress(item)}
+    >
+      {item.label}
+    </button>
+  )
+  return (
+    <fieldset class="palette" disabled={isOff} aria-label="Add a part">
+      <div>
+        {usualItems.map(button)}
+        <button type="button" class="button plain more" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
+          More parts
+        </button>
+      </div>
+      {isOpen &&
+        Object.entries(moreItems).map(([group, items]) => (
+          <div key={group} class="group" role="group" aria-label={group}>
+            <span>{group}</span>
+            <div>{items.map(button)}</div>
+          </div>
+        ))}
+    </fieldset>
+  )
 }

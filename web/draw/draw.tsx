@@ -1,7 +1,8 @@
-import { useMemo, useRef, useState } from 'preact/hooks'
+import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
+import type { RefObject } from 'preact'
 import type { View } from '../../experiments/explorer/view-link.ts'
 import type { PlainValue } from '../../models/contract/parameters/parameter.ts'
-import { useLimit } from '../limit/use-limit.ts'
+import { type LimitSearch, useLimit } from '../limit/use-limit.ts'
 import { WhereItBreaks } from '../limit/where-it-breaks.tsx'
 import { pictureIsDrawn } from '../runs/first-picture.ts'
 import { Why } from '../limit/why.tsx'
@@ -14,21 +15,23 @@ import { useCompared } from '../findings/use-compared.ts'
 import { useSetting } from '../setting/use-setting.ts'
 import { Sweep } from '../sweep/sweep.tsx'
 import { OpenWatch } from '../watch/open-watch.tsx'
+import { Field } from '../fields/field.tsx'
+import { save } from '../save.ts'
 import type { Selection } from './add-part.ts'
 import { Board } from './board.tsx'
 import { withCopies } from './copies.ts'
-import './draw.css'
 import { withFixed, withValueOf } from './edit-text.ts'
 import { FaultsPanel } from './faults-panel.tsx'
-import { Heading } from './heading.tsx'
-import { LoadField, loadOf } from './load-field.tsx'
 import { PartPanel } from './part-panel.tsx'
-import { type Read, useProblem } from './read-text.ts'
+import { fileName, type Read, useProblem } from './read-text.ts'
 import { withoutPartAndUses } from './remove-part.ts'
-import { showError, TextPane } from './text-pane.tsx'
-import { useDrawing } from './use-drawing.ts'
+import { type Drawing, useDrawing } from './use-drawing.ts'
 import { settingWarnings, wiringWarnings } from './warnings.ts'
-import { inOrder, isService } from './wiring.ts'
+import { inOrder, isClients, isService, kindOf } from './wiring.ts'
+import { keyLabel } from './key-label.ts'
+import { beginning } from './items.ts'
+import type { Sheet } from './use-sheet.ts'
+import './draw.css'
 
 interface DrawProps {
   /** The text in the address; without one, the last drawing. */
@@ -143,4 +146,128 @@ function withParameter(text: string, { parts }: Read, name: string, value: Plain
   const [part = '', ...rest] = name.split('.')
   if (rest.length === 0 || !Object.hasOwn(parts, part)) return withFixed(text, name, value)
   return rest[0] === 'copies' ? withCopies(text, part, Number(value)) : withValueOf(text, part, rest.join('.'), value)
+}
+
+/** The parameter that sets the load of the first clients: their rate, or their number. */
+function loadOf(read: Read): string | undefined {
+  const clients = inOrder(read).find((name) => isClients(read, name))
+  return clients && `${clients}.${Object.keys(kindOf(read, clients)!.parameters)[0]!}`
+}
+
+interface LoadFieldProps {
+  readonly read: Read
+  readonly load: string
+  readonly found: LimitSearch['found']
+  readonly onChange: (name: string, value: PlainValue) => void
+}
+
+/** The load, which stays in sight whichever part is selected. */
+function LoadField({ read, load, found, onChange }: LoadFieldProps) {
+  const [name, key] = load.split('.') as [string, string]
+  const parameter = kindOf(read, name)!.parameters[key]!
+  const value = read.content.fix?.[load] ?? (read.parts[name]![key] as PlainValue | undefined) ?? parameter.default
+  const boundary = found?.parameter === load ? found : undefined
+  return <Field name={load} label={keyLabel(read, name, key)} {...{ parameter, value, boundary, onChange }} />
+}
+
+/** The title of a drawing, and the ways back from it. */
+function Heading({ drawing: { sheet, last, startWith } }: { readonly drawing: Drawing }) {
+  const { text, read, undo } = sheet
+  const [opened] = useState(text)
+  useEffect(() => {
+    const listen = (event: KeyboardEvent): void => {
+      // Fields have an undo of their own.
+      const isTyping = (event.target as Element).matches('textarea, input[type=text], input[type=search]')
+      if (event.key === 'z' && (event.ctrlKey || event.metaKey) && !event.shiftKey && !isTyping) undo?.()
+    }
+    addEventListener('keydown', listen)
+    return () => removeEventListener('keydown', listen)
+  }, [undo])
+  const isResumed = text === last && text !== beginning
+  return (
+    <header>
+      <div>
+        <h1>{String(read.content.title ?? '') || 'My system'}</h1>
+        <p>
+          {isResumed
+            ? 'This is your last drawing, as you left it.'
+            : 'Add parts, and find the load at which it breaks.'}
+        </p>
+      </div>
+      <div class="acts">
+        {last !== undefined && ![opened, text, beginning].includes(last) && (
+          <button type="button" class="button plain" onClick={() => startWith(last)}>
+            Back to my last drawing
+          </button>
+        )}
+        <button type="button" disabled={undo === undefined} onClick={undo}>
+          Undo
+        </button>
+        <button type="button" disabled={text === beginning} onClick={() => startWith(beginning)}>
+          Start again
+        </button>
+      </div>
+    </header>
+  )
+}
+
+interface TextPaneProps {
+  readonly sheet: Sheet
+  readonly problem: string | undefined
+  readonly area: RefObject<HTMLTextAreaElement | null>
+}
+
+/** Puts the cursor where a message of the form `file:line:column: ...` points. */
+function showError(area: HTMLTextAreaElement, problem: string): void {
+  const [, line = 1, column = 1] = /^[^:]+:(\d+):(\d+)/.exec(problem)?.map(Number) ?? []
+  const before = area.value.split('\n').slice(0, line - 1)
+  const start = before.reduce((sum, one) => sum + one.length + 1, column - 1)
+  area.focus()
+  area.setSelectionRange(start, start + 1)
+}
+
+/** The study file that the drawing is. */
+function TextPane({ sheet: { text, edit }, problem, area }: TextPaneProps) {
+  const [said = '', ...place] = (problem ?? '').split('\n')
+  const open = async (input: HTMLInputElement): Promise<void> => {
+    const opened = await input.files?.[0]?.text()
+    if (opened !== undefined) edit(() => opened)
+    // The same file can be opened again.
+    input.value = ''
+  }
+  return (
+    <section class="text-pane" aria-labelledby="file">
+      <h2 id="file">The study file</h2>
+      <p class="small quiet">The drawing as text. Change either, and the other follows.</p>
+      <textarea
+        ref={area}
+        aria-labelledby="file"
+        spellcheck={false}
+        wrap="off"
+        rows={Math.min(28, text.split('\n').length + 1)}
+        value={text}
+        aria-invalid={problem !== undefined}
+        aria-describedby={problem && 'file-problem'}
+        onInput={({ currentTarget }) => edit(() => currentTarget.value, 'text')}
+      />
+      {problem !== undefined && (
+        <div id="file-problem" role="alert">
+          {said}
+          <pre>{place.join('\n')}</pre>
+          <button type="button" onClick={() => showError(area.current!, problem)}>
+            Go to the error
+          </button>
+        </div>
+      )}
+      <div class="acts">
+        <button type="button" onClick={() => save(fileName, 'text/yaml', text)}>
+          Save the file
+        </button>
+        <label class="button file">
+          Open a file
+          <input type="file" accept=".yaml,.yml" onChange={({ currentTarget }) => void open(currentTarget)} />
+        </label>
+      </div>
+    </section>
+  )
 }

@@ -3,7 +3,7 @@ import { parse } from 'yaml'
 import { withNewPart } from './add-part.ts'
 import { withCall, withFixed, withoutPart, withPart, withValueOf } from './edit-text.ts'
 import { balancer } from './items.ts'
-import { withName } from './rename-part.ts'
+import { withName } from './part-panel.tsx'
 
 /** Comments, spaces and words that nobody who draws has anything to do with. */
 const text = `# How it began

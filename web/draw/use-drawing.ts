@@ -4,7 +4,6 @@ import { linkTo, textInLink } from '../../experiments/study/study-link.ts'
 import { followInAddress } from '../address.ts'
 import type { Content } from '../catalogue.ts'
 import { beginning } from './items.ts'
-import { keepDrawing, lastDrawing } from './last-drawing.ts'
 import { tryToRead } from './read-text.ts'
 import { type Sheet, useSheet } from './use-sheet.ts'
 
@@ -52,5 +51,25 @@ export function useDrawing(given: string | undefined, opened: View | undefined):
       sheet.edit(() => text)
       setView({ set: {} })
     },
+  }
+}
+
+const key = 'meanwhile.drawing'
+
+/** The text of the drawing that was last changed in this browser. */
+export function lastDrawing(): string | undefined {
+  try {
+    return localStorage.getItem(key) ?? undefined
+  } catch {
+    // A browser may refuse storage.
+    return undefined
+  }
+}
+
+export function keepDrawing(text: string): void {
+  try {
+    localStorage.setItem(key, text)
+  } catch {
+    // Refused or full: the address still holds the drawing.
   }
 }

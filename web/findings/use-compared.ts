@@ -1,9 +1,12 @@
+import { useMemo } from 'preact/hooks'
 import type { Results } from '../../experiments/api/results.ts'
 import type { Formulas } from '../../models/solver/answer.ts'
 import type { Content } from '../catalogue.ts'
 import { type Explored, resultsOf, useExplored } from '../runs/use-explored.ts'
 import type { Baseline, Setting } from '../setting/setting.ts'
-import { useFormulas } from './use-formulas.ts'
+import { hasFormulas } from '../../experiments/study/design/has-formulas.ts'
+import { firstPicture } from '../runs/first-picture.ts'
+import { useAwaited } from '../use-awaited.ts'
 
 /** The runs of a setting, and of the one that it is compared with. */
 export interface Compared extends Explored {
@@ -23,4 +26,16 @@ export function useCompared(setting: Setting | undefined, baseline?: Baseline): 
   const kept = results && baseline && resultsOf(other)
   const formulas = useFormulas(setting)
   return { ...explored, results, formulas, comparison: kept && { baseline, kept } }
+}
+
+/** What formulas say of the setting of a system. The solvers are loaded after the first picture; from then on they answer at once. */
+function useFormulas(setting: Setting | undefined): Formulas | undefined {
+  const study = setting && hasFormulas(setting.study.model) ? setting.study : undefined
+  const solvers = useAwaited(
+    // The runs say so if the page cannot load its code.
+    async () =>
+      study && firstPicture.then(() => import('../../experiments/study/design/formulas.ts')).catch(() => undefined),
+    [study === undefined],
+  )
+  return useMemo(() => study && solvers?.formulasAt(study, study.points[0]!), [study, solvers])
 }

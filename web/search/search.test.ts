@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { makeCatalogue } from '../build/make-catalogue.ts'
+import { makeCatalogue } from '../build/catalogue-module.ts'
 import { nearestTerm, search } from './search.ts'
 import { subjectIndex } from './subject-index.ts'
 

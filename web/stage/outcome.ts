@@ -4,13 +4,12 @@ import { average } from '../../analysis/statistics/moments.ts'
 import { isFailure, type Recovery } from '../../experiments/questions/explain/recovery.ts'
 import { median } from '../../experiments/questions/explain/story.ts'
 import { metricLabel, metricText, partLabel } from '../words.ts'
-import { perCent } from '../words/amounts.ts'
+import { counted, perCent } from '../words/amounts.ts'
 import { withSmall } from '../words/labels.ts'
 import { timeText } from '../words/times.ts'
 import { disturbanceWords } from './disturbance-words.ts'
 import { clientsOf, partOf, recoveryIn, type Run } from './run.ts'
 import { observed } from './series.ts'
-import { taskOutcome } from './task-outcome.ts'
 
 /** What a curve says, in words. */
 export interface Outcome {
@@ -165,3 +164,30 @@ export function courseOf(run: Run, metric: string): Outcome {
 /** How many intervals in a row have no value above 0. */
 const zerosFrom = (values: Run['series'][string], start: number): number =>
   values.slice(start).findIndex((value) => value !== null && value > 0)
+
+/** An `Outcome` that says nothing of recovery. */
+interface TaskOutcome {
+  readonly kind: 'steady'
+  readonly result: string
+  readonly detail: string
+  readonly line?: readonly [time: number, text: string]
+}
+
+const ofTasks = /\.(activeTasks|unfinishedTasks|failedTasks|taskSuccess)$/
+
+/** What becomes of the tasks of some agents; undefined unless the metric counts them. */
+function taskOutcome({ series, step, horizon }: Run, metric: string): TaskOutcome | undefined {
+  const [failed, active] = ['failedTasks', 'activeTasks'].map((name) => series[`${partOf(metric)}.${name}`])
+  if (!ofTasks.test(metric) || failed === undefined || active === undefined) return undefined
+  const count = observed(failed).reduce((sum, tasks) => sum + tasks, 0)
+  const result = count === 0 ? 'No task fails' : `${counted(count, 'tasks')} ${count === 1 ? 'fails' : 'fail'}`
+  const intervals = active.findLastIndex((tasks) => tasks !== null && tasks > 0) + 1
+  if (intervals === active.length) return { kind: 'steady', result, detail: 'over the whole run' }
+  const end = intervals * step
+  return {
+    kind: 'steady',
+    result,
+    detail: `All have ended by ${timeText(end, horizon)}`,
+    line: [end, 'All tasks have ended'],
+  }
+}

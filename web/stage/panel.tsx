@@ -1,14 +1,16 @@
-import { useMemo } from 'preact/hooks'
+import { useId, useMemo } from 'preact/hooks'
 import { largest } from '../../analysis/extremes.ts'
 import { metricLabel } from '../words.ts'
-import { Hatching, namesOf, TimeAxis } from './axes.tsx'
+import { timeText } from '../words/times.ts'
 import type { Clock } from './clock.ts'
-import { Notes } from './notes.tsx'
 import type { Outcome } from './outcome.ts'
 import { PlayHead, Readout } from './play-head.tsx'
-import { areaPath, gutter, linePath, stretchesOf, valueAxis } from './scales.ts'
-import { observed } from './series.ts'
+import { areaPath, gutter, linePath, type Point, type Scales, stretchesOf, valueAxis } from './scales.ts'
+import { observed, roundStep } from './series.ts'
 import type { Shown } from './use-shown.ts'
+import { disturbanceWords } from './disturbance-words.ts'
+import { asObstacle, type Box, type Obstacle, placeFor, textWidth } from './place.ts'
+import type { Run } from './run.ts'
 
 interface PanelProps {
   readonly shown: Shown
@@ -94,4 +96,177 @@ export function Panel({ shown, metric, outcome, clock, width, height, isFirst, i
       </div>
     </div>
   )
+}
+
+interface OverTime {
+  readonly x: Scales['x']
+  readonly plot: Box
+}
+
+function TimeAxis({ horizon, x, plot }: OverTime & { readonly horizon: number }) {
+  const step = roundStep(horizon, Math.max(3, Math.min(8, Math.floor(plot.width / 80))))
+  const bottom = plot.top + plot.height
+  const times = Array.from({ length: Math.floor(horizon / step + 1e-9) + 1 }, (_, i) => i * step)
+  return (
+    <g>
+      {times.map((time) => (
+        <g key={time}>
+          <line class="base" x1={x(time)} x2={x(time)} y1={bottom} y2={bottom + 4} />
+          <text class="axis" x={x(time)} y={bottom + 19} text-anchor={x(horizon) - x(time) < 16 ? 'end' : 'middle'}>
+            {time === 0 ? '0' : timeText(time, horizon)}
+          </text>
+        </g>
+      ))}
+    </g>
+  )
+}
+
+/** The name of a disturbance above the plot; rows count upwards. */
+interface Name {
+  readonly text: string
+  readonly left: number
+  readonly row: number
+}
+
+/** Each name begins where its disturbance does, in the lowest row that has room for it. */
+function namesOf({ disturbances }: Run, x: Scales['x'], width: number): Name[] {
+  const ends: number[] = []
+  return disturbances.map((disturbance) => {
+    const text = disturbanceWords(disturbance).name
+    const left = Math.max(0, Math.min(x(disturbance.windows[0]!.from), width - 1.05 * textWidth(text)))
+    const free = ends.findIndex((end) => end < left)
+    const row = free === -1 ? ends.length : free
+    ends[row] = left + 1.05 * textWidth(text) + 12
+    return { text, left, row }
+  })
+}
+
+/** The disturbances of a run. One that takes most of it is a band along the top, so that the curve stays clear. */
+function Hatching({ run, names, x, plot }: OverTime & { readonly run: Run; readonly names: readonly Name[] }) {
+  const id = useId()
+  const { top, height, width } = plot
+  // Only the plot that names them has the band.
+  const band = names.length > 0 ? 9 : 0
+  return (
+    <g>
+      <pattern id={id} width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
+        <line class="hatch" y2="6" />
+      </pattern>
+      {run.disturbances.flatMap(({ windows }, i) =>
+        windows.map(({ from, until }) => {
+          const length = Math.max(1, x(until) - x(from))
+          const edges = windows.length > 12 ? [] : [from, until].filter((time) => time > 0 && time < Infinity)
+          return (
+            <g key={`${i} ${from}`} class="disturbance">
+              <rect
+                x={x(from)}
+                y={top}
+                width={length}
+                height={length > width / 2 ? band : height}
+                fill={`url(#${id})`}
+              />
+              {edges.map((time) => (
+                <line key={time} class="edge" x1={x(time)} x2={x(time)} y1={top - 4} y2={top + height} />
+              ))}
+            </g>
+          )
+        }),
+      )}
+      {names.map(({ text, left, row }) => (
+        <text key={`${row} ${left}`} class="cause" x={left} y={top - 8 - 15 * row}>
+          {text}
+        </text>
+      ))}
+    </g>
+  )
+}
+
+type Curve = readonly Point[][]
+
+interface NotesProps {
+  readonly outcome: Outcome | undefined
+  /** Of the dashed curve. */
+  readonly label: string | undefined
+  readonly plot: Box
+  readonly x: Scales['x']
+  readonly main: Curve
+  readonly others: readonly Curve[]
+  readonly dashed: Curve | undefined
+  /** Whether the area above the curve is orange. */
+  readonly hasFailures: boolean
+}
+
+const lineHeight = 19
+
+/** How far down a curve is at some place, px; Infinity beyond its end. */
+const levelAt = (curve: Curve, at: number): number => curve.flat().find(([x]) => x >= at)?.[1] ?? Infinity
+
+/** What a picture says, written into it where it covers no curve. The picture's text alternative says the same. */
+function Notes(props: NotesProps) {
+  const { outcome, label, main, hasFailures } = props
+  const notes = useMemo(() => notesOf(props), [outcome?.result, outcome?.detail, label, main])
+  return (
+    <div aria-hidden="true">
+      {notes.map(({ left, top, width, height, isFree, result, detail }) => {
+        // A note stands before the play head, on the colour of its area.
+        const level = levelAt(main, left + width / 2)
+        const ground = !isFree ? 'raised' : top + height / 2 > level ? 'good' : hasFailures ? 'bad' : 'plain'
+        return (
+          <p
+            key={result ?? ''}
+            class={`note on-${ground}`}
+            style={`left:${left}px;top:${top}px;max-width:${width + 12}px`}
+          >
+            {result && <strong>{result}</strong>}
+            {detail && <span>{detail}</span>}
+          </p>
+        )
+      })}
+    </div>
+  )
+}
+
+type Note = ReturnType<typeof placeFor> & { readonly result?: string; readonly detail?: string | undefined }
+
+function notesOf({ outcome, label, plot, x, main, others, dashed = [] }: NotesProps): Note[] {
+  const obstacles: Obstacle[] = [
+    { stretches: main, weight: 3 },
+    { stretches: dashed, weight: 1 },
+    { stretches: others.flat(), weight: 0.02, isFaint: true },
+  ]
+  const notes: Note[] = []
+  // The dashed curve is named where it last stands apart from the thick one.
+  const isApart = ([at, y]: Point): boolean => Math.abs(levelAt(main, at) - y) > 24
+  const end = dashed.flat().findLast(isApart) ?? dashed.at(-1)?.at(-1)
+  if (label !== undefined && end !== undefined) {
+    const width = Math.min(textWidth(label), plot.width - 16)
+    const height = lineHeight * Math.ceil(textWidth(label) / width)
+    // It belongs to the dashed curve, whatever else passes there.
+    const near = obstacles.map((obstacle) => ({ ...obstacle, weight: obstacle.weight / 2000 }))
+    const wanted = {
+      left: end[0] - width - 8,
+      top: end[1] < plot.top + 28 ? end[1] + 5 : end[1] - height - 5,
+      width,
+      height,
+    }
+    notes.push({ ...placeFor(wanted, plot, near), detail: label })
+    obstacles.push(asObstacle(notes[0]!))
+  }
+  if (outcome === undefined) return notes
+  const { result, time } = outcome
+  const left = time === undefined ? plot.left + 0.2 * plot.width : x(time) + 16
+  const place = (detail: string | undefined, room: number): Note => {
+    const widths = [1.06 * textWidth(result), textWidth(detail ?? '')]
+    const width = Math.min(room, largest(widths))
+    const height = lineHeight * widths.reduce((lines, each) => lines + Math.ceil(each / width), 0)
+    const wanted = { left, top: plot.top + (plot.height - height) / 2, width, height }
+    return { ...placeFor(wanted, plot, obstacles), result, detail }
+  }
+  // The detail is wrapped where there is little room, and left out where there is none.
+  const room = plot.width - 24
+  const forms = [place(outcome.detail, room), place(outcome.detail, Math.max(190, 0.55 * room)), place(undefined, room)]
+  return [
+    ...notes,
+    forms.find(({ isFree, height }) => isFree && height < plot.height - 8) ?? forms[room > 400 ? 0 : 2]!,
+  ]
 }

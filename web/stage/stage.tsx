@@ -1,21 +1,32 @@
 import type { ComponentChildren } from 'preact'
-import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
+import { useEffect, useId, useMemo, useRef, useState } from 'preact/hooks'
 import type { Baseline, Setting } from '../setting/setting.ts'
 import { LiveSystem } from '../system/live-system.tsx'
-import { Bars } from './bars.tsx'
+import { largest } from '../../analysis/extremes.ts'
+import { timeText } from '../words/times.ts'
+import { average } from '../../analysis/statistics/moments.ts'
+import { median } from '../../experiments/questions/explain/story.ts'
+import type { Picture } from '../catalogue.ts'
+import { copiesAt, type CopyLoad } from '../system/moment.ts'
+import { useRecording } from '../system/use-recording.ts'
+import { partLabel } from '../words.ts'
+import { perCent, quantity } from '../words/amounts.ts'
+import { Bars, meanText } from './bars.tsx'
 import { type Clock, usualSpeed } from './clock.ts'
-import { CopyBars } from './copy-bars.tsx'
 import { Curves } from './curves.tsx'
-import { Happened } from './happened.tsx'
 import { type Outcome, outcomeOf } from './outcome.ts'
 import { metricsOverTime, pictureOf } from './picture.ts'
-import { mostRuns } from './series.ts'
-import './stage.css'
-import { remarkOn, State, useRunningText } from './state.tsx'
+import { mostRuns, roundStep, type Series, seriesSpecs } from './series.ts'
 import { MoreTime, Time } from './time.tsx'
 import { prefersStillness, useClock, useReading } from './use-clock.ts'
-import { useFitted } from './use-fitted.ts'
 import { useShown } from './use-shown.ts'
+import { problemInWords } from './problem.ts'
+import { type Runs, useRuns } from './use-runs.ts'
+import { momentsOf } from './moments.ts'
+import type { Run } from './run.ts'
+import { valueAxisOf } from './scales.ts'
+import './stage.css'
+import './happened.css'
 
 /** What a stage shows of the present setting. */
 export interface OnStage {
@@ -127,4 +138,183 @@ function SystemNow({ setting, clock, step = 1, isCompact, isOld }: SystemNowProp
   const isRunning = useReading(clock, () => clock.isRunning)
   const time = useReading(clock, () => (clock.isRunning ? Math.floor(clock.time / step + 1e-9) * step : clock.time))
   return <LiveSystem {...{ setting, time, isOld }} isMoving={isRunning && !prefersStillness()} hasKey={!isCompact} />
+}
+
+/** Milliseconds before runs are said to be running: what is done sooner needs no word. */
+const patience = 300
+
+/** `Running … 2 of 5 runs done`, once the runs of a setting have taken a while; otherwise empty. */
+function useRunningText(key: string, { done, total, series, problem }: Runs): string {
+  const [slow, setSlow] = useState<string | undefined>()
+  useEffect(() => {
+    const timer = setTimeout(() => setSlow(key), patience)
+    return () => clearTimeout(timer)
+  }, [key])
+  if (slow !== key || done === total || (problem !== undefined && series.length === 0)) return ''
+  return total === 1 ? 'Running …' : `Running … ${done} of ${total} runs done`
+}
+
+/** The label over a curve that is old or missing. */
+function State({ runs: { series, problem }, running }: { readonly runs: Runs; readonly running: string }) {
+  const isMissing = series.length === 0
+  return (
+    <div role="status">
+      {isMissing && problem !== undefined && <p class="state wrong">{problemInWords(problem)}</p>}
+      {isMissing && running !== '' && <p class="state">{running}</p>}
+    </div>
+  )
+}
+
+/** What the thin lines are. */
+function remarkOn({ series, done }: Runs): string {
+  const [others, failed] = [series.length - 1, done - series.length]
+  const thin = others === 1 ? 'Thin line: 1 more run' : `Thin lines: ${others} more runs`
+  const lost = `${failed} ${failed === 1 ? 'run' : 'runs'} stopped early`
+  return others < 0 ? '' : [others > 0 && thin, failed > 0 && lost].filter(Boolean).join('; ')
+}
+
+/** Share of its horizon below which a run that ends by itself would be lost in its picture. */
+const least = 0.25
+
+/** The horizon that shows a run well; undefined if its own does. @param series of its first replication */
+function fitting(setting: Setting | undefined, series: Series | undefined): number | undefined {
+  if (setting === undefined || series === undefined) return undefined
+  const { horizon, intervals = 1 } = seriesSpecs(setting.study, setting.replication)[0]!
+  const used = largest([0, ...Object.values(series).map((values) => values.findLastIndex((one) => one !== null) + 1)])
+  if (used === 0 || used >= least * intervals) return undefined
+  // Other replications take longer.
+  const wanted = (1.25 * used * horizon) / intervals
+  const step = roundStep(wanted, 8)
+  const shorter = step * Math.ceil(wanted / step)
+  return shorter > setting.study.description.warmUp ? shorter : undefined
+}
+
+function withHorizon<S extends Setting>(setting: S, horizon: number | undefined): S {
+  if (horizon === undefined) return setting
+  const { windows: _, ...description } = setting.study.description
+  const study = { ...setting.study, description: { ...description, horizon } }
+  return { ...setting, study, key: `${setting.key} until ${horizon}` }
+}
+
+function useHorizon(setting: Setting | undefined): number | undefined {
+  const first = fitting(setting, useRuns(setting, 1).series[0])
+  // The intervals of a day are too long to tell when a run of a minute has ended.
+  const once = setting && withHorizon(setting, first)
+  return fitting(once, useRuns(once, 1).series[0]) ?? first
+}
+
+/** A setting and its baseline with a horizon that fits their runs, where these end long before their own: a batch of agents does. */
+function useFitted(setting: Setting, baseline: Baseline | undefined): [Setting, Baseline | undefined] {
+  const [own, other] = [useHorizon(setting), useHorizon(baseline)]
+  const horizon = own && Math.max(own, other ?? 0)
+  return [withHorizon(setting, horizon), baseline && withHorizon(baseline, horizon)]
+}
+
+interface HappenedProps {
+  readonly run: Run
+  readonly outcome: Outcome
+  readonly clock: Clock
+  readonly isOld: boolean
+  /** Is told that a line has led to its moment. */
+  readonly onGo: () => void
+}
+
+/** The story of the run that is shown. Each line leads to its moment; those that have passed are filled. */
+function Happened({ run, outcome, clock, isOld, onGo }: HappenedProps) {
+  const id = useId()
+  const moments = useMemo(() => momentsOf(run, outcome.line), [run, outcome])
+  const passed = useReading(clock, ({ time }) => moments.filter((moment) => moment.time <= time + 1e-9).length)
+  const go = (time: number): void => {
+    clock.set({ time, isPlaying: false })
+    onGo()
+  }
+  return (
+    <section class="happened" aria-labelledby={id} aria-busy={isOld}>
+      <h2 id={id}>What happened</h2>
+      {moments.length === 0 ? (
+        <p class={isOld ? 'quiet old' : 'quiet'}>
+          This run has no fault, and no lasting rise in the failures or the latency of its clients.
+        </p>
+      ) : (
+        <ol class={isOld ? 'old' : undefined}>
+          {moments.map(({ time, lines, isBad }, i) => (
+            <li key={i}>
+              <button
+                type="button"
+                class={`${isBad ? 'bad' : 'good'} ${i < passed ? 'past' : ''}`}
+                aria-current={i === passed - 1 ? 'step' : undefined}
+                onClick={() => go(time)}
+              >
+                <strong>{timeText(time, run.horizon)} </strong>
+                {lines.map((line) => (
+                  <span key={line}>{line} </span>
+                ))}
+              </button>
+            </li>
+          ))}
+        </ol>
+      )}
+    </section>
+  )
+}
+
+interface CopyBarsProps {
+  readonly setting: Setting
+  readonly baseline: Baseline | undefined
+  readonly picture: Extract<Picture, { copies: string }>
+}
+
+/** From this utilisation on a copy is full. */
+const full = 0.97
+
+/** The load of each copy of a part after the warm-up. The baseline's is dashed, where it has as many copies. */
+function CopyBars({ setting, baseline, picture: { copies: part, show } }: CopyBarsProps) {
+  const [now, before] = [useRecording(setting), useRecording(baseline)]
+  const copies = now.recording ? copiesAt(now.recording, part, 'average') : []
+  if (copies.length === 0) return <div class="stage-bars waiting" />
+  const earlier = baseline && before.recording && !before.isOld ? copiesAt(before.recording, part, 'average') : []
+  const dashed = earlier.length === copies.length ? earlier : []
+  const valueOf = (copy: CopyLoad): number => copy[show] ?? 0
+  const text = (value: number): string => (show === 'calls' ? quantity(value, '1/s') : perCent(value))
+  const axis = valueAxisOf(show === 'calls' ? '1/s' : '%', largest([...copies, ...dashed].map(valueOf)))
+  const [name, values] = [partLabel(part), copies.map(valueOf)]
+  const most = copies[values.indexOf(largest(values))]!
+  const ofAll = (calls: number): string => perCent(calls / (average(values) * values.length) || 0)
+  const result =
+    show === 'utilisation'
+      ? `${name} ${most.number} is ${text(valueOf(most))} busy, the median one ${text(median(values))}`
+      : most.calls > 1.5 * median(values)
+        ? `${name} ${most.number} gets ${ofAll(most.calls)} of all calls`
+        : `None gets more than ${ofAll(most.calls)} of all calls`
+  const title = `${name}: ${show === 'calls' ? 'calls per second to' : 'utilisation of'} each of ${copies.length}`
+  const height = (value: number): string => `${(100 * value) / axis.top}%`
+  const every = copies.length <= 16 ? 1 : Math.ceil(copies.length / 8)
+  const badness = (copy: CopyLoad): number =>
+    show === 'calls' ? Math.min(1, copy.failed / (copy.calls || 1)) : Number(valueOf(copy) >= full)
+  const keys = [
+    copies.some((copy) => badness(copy) > 0.01) && (show === 'calls' ? 'Hatched: failed' : 'Hatched: full'),
+    dashed.length > 0 && `Dashed: ${baseline!.label}`,
+  ]
+  return (
+    <div class={now.isOld ? 'stage-bars old' : 'stage-bars'} aria-busy={now.isOld}>
+      <p class="head">
+        <strong>{title}</strong> {meanText(now.recording!.warmUp, now.recording!.ends.at(-1)!)}
+        <span class="aside">{keys.filter(Boolean).join('. ')}</span>
+      </p>
+      <p class="result">{result}</p>
+      <div class="columns" role="img" aria-label={`${title}. ${result}`} data-top={axis.label(axis.top)}>
+        {copies.map((copy, i) => (
+          <div
+            key={copy.number}
+            title={`${name} ${copy.number}: ${text(valueOf(copy))}`}
+            data-number={copy.number % every === 0 ? copy.number : undefined}
+          >
+            <i style={{ height: height(valueOf(copy)) }} />
+            {badness(copy) > 0.01 && <i class="bad" style={{ height: height(badness(copy) * valueOf(copy)) }} />}
+            {dashed[i] && <i class="before" style={{ height: height(valueOf(dashed[i])) }} />}
+          </div>
+        ))}
+      </div>
+    </div>
+  )
 }

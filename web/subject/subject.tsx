@@ -1,9 +1,10 @@
 import { useState } from 'preact/hooks'
-import { baseOf } from '../../experiments/explorer/view-link.ts'
+import overview from 'virtual:overview'
+import { baseOf, linkToView, type View, viewInLink } from '../../experiments/explorer/view-link.ts'
 import { isJson, textInLink } from '../../experiments/study/study-link.ts'
 import type { PlainValue } from '../../models/contract/parameters/parameter.ts'
 import { afterPicture } from '../after-picture.tsx'
-import { type Content, homeIncident } from '../catalogue.ts'
+import { type Content, homeIncident, type Lesson } from '../catalogue.ts'
 import { DrawThis } from '../draw/draw-this.tsx'
 import { useLimit } from '../limit/use-limit.ts'
 import { WhereItBreaks } from '../limit/where-it-breaks.tsx'
@@ -17,13 +18,13 @@ import { baselineOf, differing, undoing, withChange, withChanges } from '../sett
 import { Fields } from '../fields/fields.tsx'
 import { Findings } from '../findings/findings.tsx'
 import { Glance } from '../findings/glance.tsx'
-import { Heading, Source } from './heading.tsx'
 import { mainMetrics, mainParameters, openingOf } from '../setting/opening.ts'
-import { SaveCurve } from './save-curve.tsx'
 import { useCompared } from '../findings/use-compared.ts'
 import { useSetting } from '../setting/use-setting.ts'
-import { useView } from './use-view.ts'
-import { WhatIf } from './what-if.tsx'
+import { followInAddress } from '../address.ts'
+import { save } from '../save.ts'
+import type { Setting } from '../setting/setting.ts'
+import { topicOf } from '../topics.ts'
 
 const Why = afterPicture(async () => (await import('../limit/why.tsx')).Why)
 const ByFormula = afterPicture(async () => (await import('../findings/by-formula.tsx')).ByFormula)
@@ -163,5 +164,133 @@ export function Subject({ given, hash }: SubjectProps) {
       </Findings>
       <Source content={given} />
     </article>
+  )
+}
+
+/** What a page shows of its study. */
+interface Viewed {
+  readonly view: View
+  /** The part of an address that brings all of it back. */
+  readonly link: string
+  /** The address that opened the page was cut off or damaged after its study. */
+  readonly isDamaged: boolean
+  readonly change: (change: Partial<View>) => void
+}
+
+/** Begins with what an address says, and keeps the address up to date. */
+function useView(hash: string): Viewed {
+  const [view, setView] = useState(() => viewInLink(hash))
+  const shown = view ?? { set: {} }
+  const change = (changed: Partial<View>): void =>
+    setView((before) => {
+      const next = { set: {}, ...before, ...changed }
+      followInAddress(linkToView(baseOf(hash), next))
+      return next
+    })
+  return { view: shown, link: linkToView(baseOf(hash), shown), isDamaged: view === undefined, change }
+}
+
+interface WhatIfProps {
+  readonly lesson: Lesson
+  /** Whether the setting is that of the story with the lesson's change, and no other. */
+  readonly isTried: boolean
+  /** What the change has replaced, such as `2 attempts`. */
+  readonly before: string | undefined
+  readonly onTry: () => void
+  readonly onBack: () => void
+}
+
+/** The one change that a lesson asks for, and its answer as long as that is true of the setting. */
+function WhatIf({ lesson, isTried, before, onTry, onBack }: WhatIfProps) {
+  return (
+    <section class="what-if" aria-label="What if">
+      {lesson.whatIf === undefined && !isTried && <p>{lesson.try}</p>}
+      <button type="button" class={isTried ? 'button' : 'button primary'} onClick={isTried ? onBack : onTry}>
+        {isTried ? `Back to ${before ?? 'the story'}` : (lesson.whatIf ?? 'Try it')}
+      </button>
+      <p role="status">
+        {isTried && (
+          <>
+            <strong>{lesson.verdict}</strong> {lesson.answer}
+          </>
+        )}
+      </p>
+    </section>
+  )
+}
+
+interface SaveCurveProps {
+  readonly setting: Setting
+  readonly baseline: Setting | undefined
+  /** The metric on the stage; undefined while that shows another setting. */
+  readonly metric: string | undefined
+}
+
+/** Saves the curve of the stage as the command line draws it for papers. */
+function SaveCurve({ setting, baseline, metric }: SaveCurveProps) {
+  const [isDrawing, setIsDrawing] = useState(false)
+  const [problem, setProblem] = useState<string | undefined>()
+  const draw = async (): Promise<void> => {
+    setIsDrawing(true)
+    setProblem(undefined)
+    try {
+      const { curveChart } = await import('../stage/curve-chart.ts')
+      save('chart.svg', 'image/svg+xml', await curveChart(setting, metric!, baseline))
+    } catch (error) {
+      setProblem((error as Error).message)
+    }
+    setIsDrawing(false)
+  }
+  return (
+    <>
+      <button type="button" disabled={metric === undefined} onClick={() => isDrawing || void draw()}>
+        {isDrawing ? 'Drawing …' : 'Chart (SVG)'}
+      </button>
+      {problem !== undefined && <span role="alert">{problem}</span>}
+    </>
+  )
+}
+
+/** Where a page stands among the others, what it is about, and its question. @param name of a bundled study */
+function Heading({ content, name }: { readonly content: Content; readonly name: string | undefined }) {
+  const { title, question, description, lesson } = content
+  const series = [overview.incidents, overview.llmLessons].find((all) => all.some((one) => one.name === name))
+  const next = series?.[series.findIndex((one) => one.name === name) + 1]
+  return (
+    <>
+      <nav aria-label="Breadcrumb">
+        <a href="#">{series === undefined ? 'Home' : topicOf(name!)}</a>
+        <span aria-hidden="true">/</span>
+        <span>{lesson?.name ?? (name === undefined ? 'Your study' : topicOf(name))}</span>
+        {next && (
+          <a class="next" href={`#${next.name}`}>
+            Next: {next.title}
+          </a>
+        )}
+      </nav>
+      <h1>
+        {lesson?.headline?.split(/(?<=\. )(?=[A-Z])/).map((sentence) => <span key={sentence}>{sentence}</span>) ??
+          (title || 'Your study')}
+      </h1>
+      <p>{lesson?.story ?? question ?? (description as string | undefined)}</p>
+    </>
+  )
+}
+
+/** The report or paper that the story of a lesson comes from. */
+function Source({ content }: { readonly content: Content }) {
+  const { text, url = '' } = content.lesson?.source ?? {}
+  if (text === undefined) return null
+  return (
+    <p class="source small quiet">
+      Source of the story:{' '}
+      {/^https?:\/\//.test(url) ? (
+        <a href={url} rel="noreferrer">
+          {text}
+        </a>
+      ) : (
+        text
+      )}
+    </p>
   )
 }

@@ -1,6 +1,6 @@
 import { useState } from 'preact/hooks'
 import { save } from '../save.ts'
-import { chartSvg, studyYaml, tableCsv } from './files.ts'
+import { Results } from '../../experiments/api/results.ts'
 import type { Shown } from './shown.ts'
 import { ValuesTable } from './tables.tsx'
 
@@ -88,3 +88,20 @@ export function ValuesAndFiles({ shown, isWhole, onRun }: KeepProps & { readonly
     </details>
   )
 }
+
+type Saved = Pick<Shown, 'swept' | 'chart'>
+
+/** The chart for papers, as the command line draws it from the same tables. */
+async function chartSvg({ swept, chart }: Saved): Promise<string> {
+  return (await new Results(swept.findings).chart(chart)).svg
+}
+
+/** The study of a sweep, with the scales of the chart as it is shown. */
+async function studyYaml({ swept: { content }, chart: { id, xScale, yScale } }: Saved): Promise<string> {
+  const { stringify } = await import('yaml')
+  const charts = content.charts?.map((chart) => (chart['id'] === id ? { ...chart, xScale, yScale } : chart))
+  return stringify({ ...content, charts })
+}
+
+export const tableCsv = ({ swept }: Saved, table: 'summary' | 'runs' | 'series'): string =>
+  new Results(swept.findings).csv(table)

@@ -1,20 +1,25 @@
-import './sweep.css'
-import { useId, useMemo, useRef, useState } from 'preact/hooks'
+import { useId, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
 import { hasLogY } from '../../analysis/chart/axes.ts'
 import type { Content } from '../catalogue.ts'
 import type { Setting } from '../setting/setting.ts'
 import { useAwaited } from '../use-awaited.ts'
+import type { Model } from '../../models/definition.ts'
 import { type Asked, type OwnSweep, readAsked, writtenAsked } from './asked.ts'
-import { Captioned } from './captioned.tsx'
 import { Fields } from './fields.tsx'
 import { SaveChart, ValuesAndFiles } from './keep.tsx'
-import { chartNames, headingOf } from './notes.ts'
+import { absenceOf, chartNames, comparisonOf, headingOf, isOfOther, methodOf, subtitleOf } from './notes.ts'
 import { loadPublished, type Swept } from './published.ts'
-import { shownOf } from './shown.ts'
+import { type Shown, shownOf } from './shown.ts'
 import { firstSweep, sweepOver } from './suggestions.ts'
 import { sweepContent } from './sweep-content.ts'
-import { Progress } from './progress.tsx'
 import { useSweep } from './use-sweep.ts'
+import { HeatMap } from './tables.tsx'
+import { type Figure, isJoined, type Line } from './figure.ts'
+import { gutter, laidOut, type LaidOut } from './layout.ts'
+import { dashOf, hasMarkers, Marker } from './marks.tsx'
+import { Panel } from './panel.tsx'
+import './sweep.css'
+import './chart.css'
 
 interface SweepProps {
   readonly setting: Setting
@@ -163,5 +168,150 @@ export function Sweep({ setting, given, name, asked: linked, onAsk }: SweepProps
         />
       )}
     </section>
+  )
+}
+
+interface ProgressProps {
+  readonly sweeping: ReturnType<typeof useSweep>
+  readonly problem: string | undefined
+}
+
+/** How far a sweep has come, with the button that stops it or starts it again. */
+function Progress({ sweeping: { state, done, total, share = 0, stop, restart }, problem }: ProgressProps) {
+  if (problem !== undefined)
+    return (
+      <p role="alert" class="small under-way">
+        The sweep cannot be run. {problem}
+      </p>
+    )
+  if (state !== 'running' && state !== 'stopped') return null
+  const count = total > 0 ? `${done} of ${total} runs done` : ''
+  return (
+    <div class="under-way small">
+      <span role="status">{state === 'running' ? 'Running …' : 'Stopped.'}</span>
+      {state === 'running' && <progress value={total > 0 ? done / total : share} aria-label="Progress of the sweep" />}
+      <span>{count}</span>
+      <button type="button" class="button" onClick={state === 'running' ? stop : restart}>
+        {state === 'running' ? 'Stop' : 'Start again'}
+      </button>
+    </div>
+  )
+}
+
+interface CaptionedProps {
+  readonly model: Model
+  readonly shown: Shown
+  /** Whether it is the sweep of an earlier setting, which the runs under way replace. */
+  readonly isOutdated: boolean
+  readonly isBusy: boolean
+  /** Sweeps the present setting over the published chart. */
+  readonly onSweep: () => void
+}
+
+/** A chart with what it shows, which setting it is for, and how its values were made. */
+function Captioned({ model, shown, isOutdated, isBusy, onSweep }: CaptionedProps) {
+  const isOld = isOutdated || isOfOther(shown.standing)
+  const absence = absenceOf(model, shown)
+  return (
+    <figure class={isOld ? 'other-setting' : undefined} aria-busy={isBusy}>
+      <p class="small quiet">{subtitleOf(model, shown)}</p>
+      {shown.figure ? (
+        <Chart figure={shown.figure} />
+      ) : (
+        <HeatMap {...shown} model={model} findings={shown.swept.findings} />
+      )}
+      <figcaption class="small">
+        {absence !== undefined && (
+          <p class="absence">
+            {absence}{' '}
+            {shown.isPublished && !isBusy && (
+              <button type="button" class="button plain" onClick={onSweep}>
+                Sweep this setting
+              </button>
+            )}
+          </p>
+        )}
+        {!isOld && <p>{comparisonOf(shown)}</p>}
+        <p class="quiet">{methodOf(model, shown)}</p>
+      </figcaption>
+    </figure>
+  )
+}
+
+/** A figure at the width that there is, in the type and colours of the page. */
+function Chart({ figure }: { readonly figure: Figure }) {
+  const box = useRef<HTMLDivElement>(null)
+  const [width, setWidth] = useState(0)
+  useLayoutEffect(() => {
+    const measure = (): void => setWidth(Math.floor(box.current?.clientWidth ?? 0))
+    const observer = new ResizeObserver(measure)
+    observer.observe(box.current!)
+    measure()
+    return () => observer.disconnect()
+  }, [])
+  const panels = useMemo(() => (width === 0 ? [] : laidOut(figure, width)), [figure, width])
+  return (
+    <div class="chart" ref={box}>
+      <div class="panels" style={{ columnGap: `${gutter}px` }}>
+        {panels.map((panel, i) => (
+          <div key={i} style={{ width: `${panel.frame.width}px` }}>
+            {panels.length > 1 && <h3>{panel.frame.yAxis.title}</h3>}
+            <Panel {...panel} />
+          </div>
+        ))}
+      </div>
+      {panels.length > 0 && <Legend figure={figure} panels={panels} />}
+    </div>
+  )
+}
+
+function Legend({ figure, panels }: { readonly figure: Figure; readonly panels: readonly LaidOut[] }) {
+  const lines = figure.sheets.flatMap((sheet) => sheet.lines)
+  const own = panels[0]!.labels ? [] : lines.filter(({ role, label }) => role !== 'earlier' && label !== '')
+  const named = own.filter((line, i) => own.findIndex(({ label }) => label === line.label) === i)
+  const roleOf = ({ label }: Line): string =>
+    own.some((line) => line.label === label && line.role === 'current') ? 'current' : 'other'
+  const marked = panels.find(
+    ({ sheet: { here }, frame }) => here !== undefined && Math.abs(frame.xAxis.place(here) - 0.5) <= 0.5,
+  )?.sheet
+  const isDot =
+    figure.isPoint &&
+    marked?.lines.some(
+      ({ role, dots }) => role === 'current' && dots.some(({ x, y }) => x === marked.here && y !== Infinity),
+    )
+  const entry = (label: string, role: string, marks: preact.ComponentChildren) => (
+    <li key={label} class={role}>
+      <svg width={26} height={14} aria-hidden="true">
+        <g class={`line ${role}`}>{marks}</g>
+      </svg>
+      {label}
+    </li>
+  )
+  const sample = (line: Line, style: number) => (
+    <>
+      {isJoined(figure) && (
+        <path
+          class="curve"
+          d="M0 7h26"
+          stroke-dasharray={hasMarkers(figure, line) || roleOf(line) === 'current' ? undefined : dashOf(style)}
+        />
+      )}
+      {hasMarkers(figure, line) && <Marker at={[13, 7]} style={style} />}
+    </>
+  )
+  const earlier = lines.find(({ role }) => role === 'earlier')
+  return (
+    <ul class="legend">
+      {named.map((line) => entry(line.label, roleOf(line), sample(line, line.style)))}
+      {earlier && lines[0]!.label === '' && entry('this sweep', lines[0]!.role, sample(lines[0]!, 0))}
+      {earlier && entry('published', 'earlier', sample(earlier, 0))}
+      {lines.some(({ theory }) => theory.length > 0) && entry('closed form', '', <path class="theory" d="M0 7h26" />)}
+      {marked &&
+        entry(
+          'this setting',
+          '',
+          isDot ? <circle class="here" cx={13} cy={7} r={5.5} /> : <path class="between" d="M13 0v14" />,
+        )}
+    </ul>
   )
 }

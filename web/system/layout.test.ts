@@ -3,7 +3,7 @@ import type { DrawnPart } from '../../analysis/record.ts'
 import { columnOf, routesDown } from './column.ts'
 import { gridOf } from './grid.ts'
 import { lengthOf, pointAt, type Rect, type Route } from './paths.ts'
-import { routesAcross } from './routes-across.ts'
+import { routesAcross } from './layout.ts'
 
 /** `a>b,c` calls b and c; `a~b` watches b. */
 const partsOf = (text: string): DrawnPart[] =>

@@ -1,10 +1,10 @@
 import type { CSSProperties } from 'preact'
 import { largest } from '../../analysis/extremes.ts'
+import type { DrawnPart } from '../../analysis/record.ts'
 import { type Box, isWatcher } from './boxes.ts'
 import { columnOf, routesDown } from './column.ts'
-import { gridOf, inOrder } from './grid.ts'
-import type { Route } from './paths.ts'
-import { type Measured, routesAcross } from './routes-across.ts'
+import { type Grid, gridOf, inOrder, type Run } from './grid.ts'
+import { middleX, middleY, type Point, type Rect, type Route } from './paths.ts'
 
 /** How a system stands in some width. The browser sizes the parts; the wires follow from where they are then. */
 export interface Layout {
@@ -84,4 +84,98 @@ function across(boxes: readonly Box[], rowsOf: (box: Box) => number, width: numb
     isTerse: boxes.some((box) => widthOf(box) === twoNarrow),
     routes: (measured) => routesAcross(grid, boxes, measured),
   }
+}
+
+/** A grid as the browser has laid it out. */
+interface Measured {
+  readonly parts: ReadonlyMap<string, Rect>
+  /** The middle of each row. */
+  readonly rows: readonly number[]
+}
+
+/** Pixels between a part and a wire that passes it, and between a wire's middle and its numbers. */
+const clearance = 14
+
+/** The wires of a system that runs from left to right. */
+export function routesAcross(grid: Grid, parts: readonly DrawnPart[], measured: Measured): Route[] {
+  const watching = parts.flatMap(({ name, watches }) => watches.map((to) => watchRoute(name, to, grid, measured)))
+  return [...grid.runs.map((run) => callRoute(run, grid, measured)), ...watching]
+}
+
+function isBlocked({ cells }: Grid, name: string, row: number): boolean {
+  const own = cells.get(name)!
+  return [...cells.values()].some((one) => one.column === own.column && (one.row - own.row) * (row - one.row) > 0)
+}
+
+function callRoute(run: Run, grid: Grid, measured: Measured): Route {
+  const y = measured.rows[run.row]!
+  const [start, end] = [endOf(run, 'from', grid, measured), endOf(run, 'to', grid, measured)]
+  const [left, right] = [start.at(-1)![0], end.at(-1)![0]].toSorted((a, b) => a - b) as [number, number]
+  const width = Math.max(right - left, 48)
+  const box = { left: (left + right - width) / 2, width }
+  // Calls keep to the left of their way, which is below it on a wire that runs back.
+  const labels = [
+    { ...box, y: y - clearance, place: 'above' },
+    { ...box, y: y + clearance, place: 'below' },
+  ] as const
+  const isBack = start.at(-1)![0] > end.at(-1)![0]
+  return { ...run, points: [...start, ...end.toReversed()], labels: isBack ? [labels[1], labels[0]] : labels }
+}
+
+/** The way from one of its parts to the row of a wire: from the side, the bottom or the top, or around the parts in between. */
+function endOf(run: Run, end: 'from' | 'to', grid: Grid, { parts, rows }: Measured): Point[] {
+  const name = run[end]
+  const rect = parts.get(name)!
+  const { row } = grid.cells.get(name)!
+  const y = rows[run.row]!
+  const [side, outwards] = end === 'from' ? [rect.right, 1] : [rect.left, -1]
+  if (row === run.row) return [[side, y]]
+  const isDown = run.row > row
+  if (isBlocked(grid, name, run.row)) {
+    const level = isDown ? rect.bottom - 10 : rect.top + 10
+    const x = side + outwards * clearance
+    return [
+      [side, level],
+      [x, level],
+      [x, y],
+    ]
+  }
+  // Wires on one edge stand side by side without crossing: the further one goes, the more in the middle it starts.
+  const turning = grid.runs.filter((other) => other.row !== row && other.row > row === isDown)
+  const byDistance = (key: 'from' | 'to'): Run[] =>
+    turning.filter((other) => other[key] === name).toSorted((a, b) => Math.abs(a.row - row) - Math.abs(b.row - row))
+  const [incoming, outgoing] = [byDistance('to'), byDistance('from').toReversed()]
+  const index = end === 'to' ? incoming.indexOf(run) : incoming.length + outgoing.indexOf(run)
+  const x = rect.left + ((rect.right - rect.left) * (index + 0.5)) / (incoming.length + outgoing.length)
+  return [
+    [x, isDown ? rect.bottom : rect.top],
+    [x, y],
+  ]
+}
+
+/** Down from a part that watches, and into the top of the watched one. */
+function watchRoute(from: string, to: string, grid: Grid, { parts }: Measured): Route {
+  const [watcher, watched] = [parts.get(from)!, parts.get(to)!]
+  const [own, other] = [grid.cells.get(from)!, grid.cells.get(to)!]
+  const x = watched.left + Math.min(32, (watched.right - watched.left) / 3)
+  const end: Point = [x, watched.top]
+  const isOpen = !isBlocked(grid, to, own.row)
+  if (isOpen && own.column === other.column) return { from, to, points: [[x, watcher.bottom], end] }
+  const isAlone = [...grid.cells.values()].filter(({ row }) => row === own.row).length === 1
+  if (isOpen && isAlone) {
+    const y = middleY(watcher)
+    return { from, to, points: [[x < watcher.left ? watcher.left : watcher.right, y], [x, y], end] }
+  }
+  const [below, aside, over] = [watcher.bottom + 8, watched.left - 8, watched.top - 8]
+  const start: Point[] = [
+    [middleX(watcher), watcher.bottom],
+    [middleX(watcher), below],
+  ]
+  const way: Point[] = isOpen
+    ? [
+        [x + 12, below],
+        [x + 12, watched.top],
+      ]
+    : [[aside, below], [aside, over], [x, over], end]
+  return { from, to, points: [...start, ...way] }
 }

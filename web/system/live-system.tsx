@@ -1,21 +1,20 @@
-import type { ComponentChildren } from 'preact'
-import { useMemo, useRef } from 'preact/hooks'
+import type { ComponentChildren, RefObject } from 'preact'
+import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
 import { largest } from '../../analysis/extremes.ts'
 import type { DrawnPart } from '../../analysis/record.ts'
-import type { FaultRecording, Recording } from '../../experiments/explorer/recording/recording.ts'
+import type { FaultRecording, Recording, Series } from '../../experiments/explorer/recording/recording.ts'
 import type { Setting } from '../setting/setting.ts'
 import { type Box, boxesOf } from './boxes.ts'
 import { busiestOf } from './dots.tsx'
-import { Key } from './key.tsx'
-import { layoutOf } from './layout.ts'
-import './live-system.css'
+import { type Layout, layoutOf } from './layout.ts'
 import { badgeOf, faultsAt, loadsAt } from './loads.ts'
 import { mostRows } from './meters.tsx'
 import { intervalAt, type Time } from './moment.ts'
 import { Part } from './part.tsx'
 import { useRecording } from './use-recording.ts'
-import { useRoutes, useWidth } from './use-routes.ts'
 import { Wires } from './wires.tsx'
+import { middleY, type Rect, type Route } from './paths.ts'
+import './live-system.css'
 
 interface LiveSystemProps {
   /** Undefined while there is no sound one: `parts` are then drawn without numbers. */
@@ -124,4 +123,82 @@ function copyRows({ name, servers, copies, isScaled }: Box, recording: Recording
   const recorded = isScaled && recording && Object.hasOwn(recording.parts, name) ? recording.parts[name]! : []
   const counts = recording?.ends.map((_, i) => recorded.reduce((sum, { present }) => sum + present[i]!, 0)) ?? []
   return largest([1, ...[copies, ...counts].map(Math.round).map((count) => (count > mostRows ? 3 : count))])
+}
+
+const happens = (series: Series): boolean => series.some((value) => value > 0)
+
+interface KeyProps {
+  readonly recording: Recording | undefined
+  /** See `Layout.isTerse`. */
+  readonly isTerse: boolean
+}
+
+/** What the dots and the hatching mean, as far as a run has them. */
+function Key({ recording, isTerse }: KeyProps) {
+  const { wires = [], parts = {} } = recording ?? {}
+  const hasWaste = Object.values(parts).some((copies) =>
+    copies.some(({ wasted, servers }) => happens(wasted) && happens(servers)),
+  )
+  const hasQueues = Object.values(parts).some(
+    (copies) => copies.length > 1 && copies.some(({ queue }) => queue.some((jobs) => jobs >= 0.5)),
+  )
+  const hasRepeats = wires.some(({ repeated }) => happens(repeated))
+  const items = [
+    ['plain', hasRepeats ? 'first attempt, or answer in time' : 'request, or answer in time'],
+    hasRepeats && ['repeated', 'repeated attempt'],
+    wires.some(({ failures, late }) => happens(failures) || happens(late)) && ['lost', 'failed or too late'],
+    hasWaste && ['wasted', 'server busy for a caller who has gone'],
+  ].filter((item) => item !== false)
+  return (
+    <ul class="key" aria-hidden="true">
+      {items.map(([look, words]) => (
+        <li key={look}>
+          <i class={look} /> {words}
+        </li>
+      ))}
+      {isTerse && hasQueues && <li>+7: seven waiting at that copy</li>}
+    </ul>
+  )
+}
+
+/** The width of an element, px; before it is known, that of a lesson's stage. */
+function useWidth(element: RefObject<HTMLElement | null>): number {
+  const [width, setWidth] = useState(Math.min(870, innerWidth - 32))
+  useLayoutEffect(() => {
+    const measure = (): void => setWidth((before) => element.current!.offsetWidth || before)
+    // In the next frame: another layout changes the height of what is observed.
+    const observer = new ResizeObserver(() => requestAnimationFrame(() => element.current && measure()))
+    observer.observe(element.current!)
+    measure()
+    return () => observer.disconnect()
+  }, [])
+  return width
+}
+
+/** The wires between the parts in a list, whenever these have moved. */
+function useRoutes(list: RefObject<HTMLElement | null>, layout: Layout): readonly Route[] {
+  const [routes, setRoutes] = useState<readonly Route[]>([])
+  useLayoutEffect(() => {
+    const root = list.current!
+    const items = [...root.children] as HTMLElement[]
+    const measure = (): void => {
+      const origin = root.getBoundingClientRect()
+      const rectOf = (item: HTMLElement): Rect => {
+        const { left, right, top, bottom } = item.getBoundingClientRect()
+        const [x, y] = [(at: number) => Math.round(at - origin.left), (at: number) => Math.round(at - origin.top)]
+        return { left: x(left), right: x(right), top: y(top), bottom: y(bottom) }
+      }
+      const parts = items.filter(({ dataset }) => dataset['part'] !== undefined)
+      const next = layout.routes({
+        parts: new Map(parts.map((item) => [item.dataset['part']!, rectOf(item)])),
+        rows: items.slice(parts.length).map((item) => Math.round(middleY(rectOf(item)))),
+      })
+      setRoutes((before) => (JSON.stringify(before) === JSON.stringify(next) ? before : next))
+    }
+    const observer = new ResizeObserver(measure)
+    for (const item of [root, ...items]) observer.observe(item)
+    measure()
+    return () => observer.disconnect()
+  }, [layout])
+  return routes
 }

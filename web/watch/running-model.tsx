@@ -1,20 +1,27 @@
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
+import type { ComponentChildren } from 'preact'
 import type { HistoryReply } from '../../experiments/explorer/protocol.ts'
 import type { History } from '../../experiments/explorer/watch/history.ts'
 import { pictureIsDrawn } from '../runs/first-picture.ts'
 import type { Baseline, Setting } from '../setting/setting.ts'
 import { Curves } from '../stage/curves.tsx'
 import { problemInWords } from '../stage/problem.ts'
-import '../stage/stage.css'
 import { MoreTime, Time } from '../stage/time.tsx'
-import { prefersStillness, useClock } from '../stage/use-clock.ts'
+import { prefersStillness, useClock, useReading } from '../stage/use-clock.ts'
 import type { Shown } from '../stage/use-shown.ts'
 import { quantity } from '../words/amounts.ts'
 import { timeText } from '../words/times.ts'
-import { LiveView } from './live-view.tsx'
+import type { Clock } from '../stage/clock.ts'
+import type { Run } from '../stage/run.ts'
+import { valueAt } from '../stage/series.ts'
+import { metricLabel, metricText } from '../words.ts'
+import { newWorker } from '../runs/node-worker.ts'
 import { runOfHistory, spanOf, stopsIn, tellingOf } from './model-run.ts'
-import { Readings } from './readings.tsx'
-import { useHistory } from './use-history.ts'
+import { rest, useHistory } from './use-history.ts'
+import { fading } from './time-window.ts'
+import { type Sight, ViewFollower } from './view-follower.ts'
+import { hasView, View } from './view.tsx'
+import '../stage/stage.css'
 
 export interface ModelStageProps {
   readonly setting: Setting
@@ -127,5 +134,92 @@ export function RunningModel(props: ModelStageProps) {
         />
       </section>
     </>
+  )
+}
+
+/** Statistics that stand side by side. */
+const most = 4
+
+interface ReadingsProps {
+  readonly run: Run
+  readonly clock: Clock
+  /** The most telling first. */
+  readonly metrics: readonly string[]
+  /** The one that has the curve. */
+  readonly shown: string | undefined
+  readonly isOld: boolean
+  readonly onChoose: (metric: string) => void
+}
+
+/** The main statistics at the play head, for a model with nothing to draw. Each is a button that shows its curve. */
+function Readings({ run, clock, metrics, shown, isOld, onChoose }: ReadingsProps) {
+  const { model, series, horizon, step } = run
+  const time = useReading(clock, () => Math.floor(clock.time / step + 1e-9) * step)
+  if (metrics.length < 2) return null
+  return (
+    <div class={isOld ? 'readings old' : 'readings'} role="group" aria-label="Statistics now" aria-busy={isOld}>
+      {metrics.slice(0, most).map((metric) => (
+        <button
+          key={metric}
+          type="button"
+          class="reading"
+          aria-pressed={metric === shown}
+          onClick={() => onChoose(metric)}
+        >
+          <span>{metricLabel(model, metric)}</span>{' '}
+          <strong>{metricText(model, metric, valueAt(series[metric]!, horizon, Math.min(time, horizon)))}</strong>
+        </button>
+      ))}
+    </div>
+  )
+}
+
+interface LiveViewProps {
+  readonly setting: Setting
+  /** Of this setting; undefined until it is there. */
+  readonly history: History | undefined
+  readonly clock: Clock
+  /** Is told whether the model has a view at all. */
+  readonly onKnown: (hasView: boolean) => void
+  /** What stands in its place where the model has no view. */
+  readonly children: ComponentChildren
+}
+
+/** The nodes, messages or servers of a model at the play head. */
+function LiveView({ setting, history, clock, onKnown, children }: LiveViewProps) {
+  const { key } = setting
+  const [sight, setSight] = useState<(Sight & { readonly key: string }) | undefined>()
+  const follower = useRef<ViewFollower | undefined>(undefined)
+  useEffect(() => {
+    const timer = setTimeout(() => {
+      follower.current = new ViewFollower({
+        worker: newWorker('watch', false),
+        run: { study: JSON.stringify(setting.study.content), replication: setting.replication ?? 0 },
+        clock,
+        isStill: prefersStillness(),
+        onSight: (next) => setSight({ ...next, key }),
+      })
+    }, rest)
+    return () => {
+      clearTimeout(timer)
+      follower.current?.close()
+      follower.current = undefined
+    }
+  }, [key])
+  const isThere = sight && hasView(sight.frame)
+  useEffect(() => void (isThere !== undefined && onKnown(isThere)), [isThere])
+  // It does not grow with the rows of a pool: the run remembers nothing from before the stretch that was asked for.
+  const span = useMemo(
+    () => (history && sight?.key === key ? spanOf(history, sight.frame) : undefined),
+    [history, sight?.key, key],
+  )
+  useEffect(() => follower.current?.setSpan(span), [span, sight?.key])
+  if (sight === undefined) return <div class="above" />
+  if (!isThere) return <div class="above">{children}</div>
+  const isOld = sight.key !== key || sight.isBehind
+  return (
+    <div class={isOld ? 'above old' : 'above'} aria-busy={isOld}>
+      <View frame={sight.frame} window={sight.window} underWay={fading * clock.speed} isCompact />
+    </div>
   )
 }

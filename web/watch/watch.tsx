@@ -1,14 +1,18 @@
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks'
-import type { Condition, Span } from '../../experiments/explorer/protocol.ts'
+import type { Condition, Frame, Monitored, Span } from '../../experiments/explorer/protocol.ts'
 import { Select } from '../select.tsx'
 import type { Setting } from '../setting/setting.ts'
-import { Outcome } from './outcome.tsx'
-import { Player, seen, type Watched } from './player.ts'
-import { Processes } from './processes.tsx'
-import { StopCondition } from './stop-condition.tsx'
-import { TimeControls } from './time-controls.tsx'
-import { fading, windowAt } from './time-window.ts'
+import type { MetricDescription } from '../../analysis/record.ts'
+import type { Model } from '../../models/definition.ts'
+import { isShare, metricLabel } from '../words.ts'
+import { numberText, withUnit } from '../words/estimates.ts'
+import { inWords } from '../../analysis/chart/text.ts'
+import { parseExpression } from '../../experiments/study/expression/expression.ts'
+import { clockText } from '../words/times.ts'
+import { Player, seen, speeds, type Watched } from './player.ts'
+import { fading, type TimeWindow, windowAt } from './time-window.ts'
 import { hasView, View } from './view.tsx'
+import { Timeline } from './timeline.tsx'
 import './watch.css'
 
 const atStart: Watched = { time: 0, speed: 1, isPlaying: false }
@@ -78,5 +82,232 @@ function Latest({ frame, isPlaying }: Watched) {
       <strong>{why}</strong>
       {place}
     </p>
+  )
+}
+
+interface OutcomeProps {
+  readonly frame: Frame
+  readonly model: Model
+  readonly metrics: readonly MetricDescription[]
+}
+
+/** What the run has found, once it is over: the row that it has in `runs.csv`. */
+function Outcome({ frame: { result }, model, metrics }: OutcomeProps) {
+  if (result === undefined) return null
+  return (
+    <details open>
+      <summary>Results of this run</summary>
+      <table>
+        <tbody>
+          {metrics.map(({ name, doc, unit }) => (
+            <tr key={name}>
+              <th scope="row" title={doc}>
+                {metricLabel(model, name)}
+              </th>
+              <td>
+                <data value={result[name] ?? ''}>
+                  {isShare(model, name) && typeof result[name] === 'number'
+                    ? `${numberText(100 * result[name], 4)} %`
+                    : withUnit(result[name] ?? NaN, unit)}
+                </data>
+              </td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </details>
+  )
+}
+
+interface StopConditionProps {
+  readonly monitors: readonly Monitored[]
+  readonly onChange: (condition: Condition | undefined) => void
+}
+
+/** What a text without names comes to, `200ms` or `95%`; NaN where it is no number. */
+function numberIn(text: string): number {
+  try {
+    const value = parseExpression(text, []).evaluate({})
+    return typeof value === 'number' ? value : NaN
+  } catch {
+    return NaN
+  }
+}
+
+/** Where a run that plays is to stop: `servers.queue > 20`. */
+function StopCondition({ monitors, onChange }: StopConditionProps) {
+  const [written, setWritten] = useState({ monitor: '', is: '>' as Condition['is'], text: '' })
+  const { monitor, is, text } = written
+  const change = (next: Partial<typeof written>): void => {
+    const all = { ...written, ...next }
+    setWritten(all)
+    const value = numberIn(all.text)
+    const isWhole = all.monitor !== '' && !Number.isNaN(value)
+    onChange(isWhole ? { monitor: all.monitor, is: all.is, value } : undefined)
+  }
+  return (
+    <div class="stop-condition" role="group" aria-label="Stop when">
+      Stop when
+      <Select aria-label="Monitor" value={monitor} onChoose={(name) => change({ monitor: name })}>
+        <option value="">the run ends</option>
+        {monitors.map(({ name }) => (
+          <option key={name} value={name}>
+            {inWords(name)}
+          </option>
+        ))}
+      </Select>
+      {monitor !== '' && (
+        <>
+          <Select aria-label="Comparison" value={is} onChoose={(sign) => change({ is: sign as Condition['is'] })}>
+            <option value=">">is more than</option>
+            <option value="<">is less than</option>
+            <option value="=">is</option>
+          </Select>
+          <input
+            type="text"
+            size={6}
+            aria-label="Value"
+            value={text}
+            aria-invalid={text.trim() !== '' && Number.isNaN(numberIn(text))}
+            onInput={({ currentTarget }) => change({ text: currentTarget.value })}
+          />
+          <span>Now: {numberText(monitors.find(({ name }) => name === monitor)?.value ?? NaN, 4)}</span>
+        </>
+      )}
+    </div>
+  )
+}
+
+interface TimeControlsProps {
+  readonly player: Player
+  readonly watched: Watched
+  /** End of the run, s; Infinity where it ends by itself. */
+  readonly horizon: number
+  /** The latest time that was seen, s. */
+  readonly furthest: number
+}
+
+/** Play, pause, step, speed, and any time to go to. */
+function TimeControls({ player, watched, horizon, furthest }: TimeControlsProps) {
+  const { time, speed, isPlaying, frame } = watched
+  const end = horizon < Infinity ? horizon : Math.max(furthest, speed * seen)
+  // The player begins at 0 once it is prepared, whatever it was told before.
+  const isPrepared = frame !== undefined
+  const canGoOn = isPrepared && frame.result === undefined
+  return (
+    <div class="time-controls">
+      <button
+        type="button"
+        disabled={!canGoOn && !isPlaying}
+        onClick={() => (isPlaying ? player.pause() : player.play())}
+      >
+        {isPlaying ? 'Pause' : 'Play'}
+      </button>
+      <button type="button" disabled={(frame?.events ?? 0) === 0} onClick={() => player.step(-1)}>
+        Previous event
+      </button>
+      <button type="button" disabled={!canGoOn} onClick={() => player.step(1)}>
+        Next event
+      </button>
+      <button type="button" disabled={!canGoOn} onClick={() => player.finish()}>
+        To the end
+      </button>
+      <label>
+        Speed{' '}
+        <Select value={String(speed)} onChoose={(one) => player.setSpeed(Number(one))}>
+          {speeds.map((one) => (
+            <option key={one} value={one}>
+              {one}×
+            </option>
+          ))}
+        </Select>
+      </label>
+      <label class="moment">
+        <span>Time {clockText(time, speed * seen)}</span>
+        <input
+          type="range"
+          class="range"
+          style={{ '--part': time / end }}
+          min="0"
+          max={end}
+          step="any"
+          value={time}
+          disabled={!isPrepared}
+          aria-valuetext={clockText(time, speed * seen)}
+          onInput={({ currentTarget }) => player.goTo(currentTarget.valueAsNumber)}
+        />
+      </label>
+    </div>
+  )
+}
+
+/** Names that are given at most. */
+const most = 12
+
+interface ProcessesProps {
+  readonly frame: Frame
+  readonly window: TimeWindow
+  /** Of which more is known; empty for none. */
+  readonly asked: string
+  readonly onAsk: (name: string) => void
+}
+
+/** The processes of the engine over time, and what one of them waits for. */
+function Processes({ frame, window, asked, onAsk }: ProcessesProps) {
+  const { processRows } = frame
+  return (
+    <details open>
+      <summary>Processes and what they wait for</summary>
+      <Waits {...{ frame, asked, onAsk }} />
+      {processRows && (
+        <Timeline
+          group={processRows}
+          window={window}
+          rowHeight={18}
+          onPick={({ what }) => onAsk(what.split(': ')[0]!)}
+        />
+      )}
+    </details>
+  )
+}
+
+/** What one process waits for, and who is in its way. */
+function Waits({ frame: { processes }, asked, onAsk }: Pick<ProcessesProps, 'frame' | 'asked' | 'onAsk'>) {
+  const one = processes.find(({ name }) => name === asked)
+  const others = one?.heldUpBy ?? []
+  return (
+    <div class="waits">
+      <label>
+        What does it wait for?{' '}
+        <Select value={asked} among={processes.map(({ name }) => name)} onChoose={onAsk}>
+          <option value="">choose or click a process</option>
+          {asked !== '' && one === undefined && <option>{asked}</option>}
+        </Select>
+      </label>
+      {asked !== '' && (
+        <p>
+          {one === undefined ? (
+            `${asked} does not exist at this time.`
+          ) : (
+            <>
+              {one.name} waits for: <strong>{one.waitsFor}</strong>
+              {one.place && `, at position ${one.place.is} of ${one.place.of} in the queue`}.
+            </>
+          )}
+          {others.length > 0 && (
+            <>
+              {' '}
+              Blocked by:{' '}
+              {others.slice(0, most).map((name) => (
+                <button key={name} type="button" onClick={() => onAsk(name)}>
+                  {name}
+                </button>
+              ))}
+              {others.length > most && ` and ${others.length - most} more`}
+            </>
+          )}
+        </p>
+      )}
+    </div>
   )
 }

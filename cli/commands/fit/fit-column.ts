@@ -1,12 +1,26 @@
 import { type Fit, fitLaws } from '../../../analysis/fit/fit-laws.ts'
-import { parseLaw, Simulation } from '../../../engine/index.ts'
+import { laws, parseLaw, Simulation } from '../../../engine/index.ts'
 import { formatQuantity, roundedQuantity } from '../../../models/contract/values/quantity.ts'
-import { doubtText } from './doubt-text.ts'
-import { comparison, type FittedColumn, ranking, verdictText } from './fit-report.ts'
+import { writeWholeFile } from '../../../analysis/atomic-file.ts'
+import { quantileChart } from '../../../analysis/chart/quantile-chart.ts'
+import { quantilePairs } from '../../../analysis/fit/quantile-pairs.ts'
+import { onDisk } from '../../../experiments/study/files/library.ts'
+import { inputReader } from '../../../experiments/study/input-reader.ts'
+import { columnName } from '../../../models/contract/data/column-name.ts'
+import { referenceText } from '../../../models/contract/data/column-reference.ts'
+import { namedColumn, unitIn } from '../../../models/contract/data/data-column.ts'
+import { withFiles } from '../../../models/contract/data/input-texts.ts'
+import { rowTimes } from '../../../models/contract/data/row-times.ts'
+import { isThing } from '../../../models/contract/values/units.ts'
+import { arrivalPattern } from '../../../models/definition.ts'
+import type { Doubt } from '../../../analysis/fit/warnings.ts'
+import { percent } from '../../../analysis/methods/words.ts'
+import { quantile } from '../../../analysis/fit/quantile.ts'
+import { sampleQuantile } from '../../../analysis/statistics/sample-quantile.ts'
+import { right, table } from '../../terminal/table.ts'
+import { smallest } from '../../../analysis/extremes.ts'
 import { lawText } from './law-text.ts'
-import { loadColumn } from './load-column.ts'
-import { drawQuantiles } from './quantile-file.ts'
-import { type ColumnOptions, type RecordedColumn, recordedColumn } from './recorded-column.ts'
+import { type ColumnOptions, recordedColumn, type RecordedColumn } from './recorded-column.ts'
 import { fromFile, lawLine, recordedArrivals, studyLine } from './study-line.ts'
 
 export interface FitCommandOptions extends ColumnOptions {
@@ -106,4 +120,158 @@ async function described(
       ...doubts.map((doubt) => doubtText(doubt, shown, without, asRecorded)),
     ],
   }
+}
+
+/** Writes a Q-Q plot of the best fit; the file's extension selects the format. */
+async function drawQuantiles(
+  file: string,
+  { name, law, unit, fit }: { name: string; law: string; unit: string; fit: Fit },
+): Promise<void> {
+  const svg = await quantileChart({ name, law, unit, pairs: quantilePairs(fit.candidates[0]!, fit.sample) })
+  if (/\.png$/i.test(file)) {
+    const { renderPng } = await import('../../../analysis/chart/files/png.ts')
+    writeWholeFile(file, await renderPng(svg))
+  } else if (/\.pdf$/i.test(file)) {
+    const { renderPdf } = await import('../../../analysis/chart/files/pdf.ts')
+    writeWholeFile(file, await renderPdf(svg, `${name} against ${law}`, 'Q-Q plot'))
+  } else writeWholeFile(file, svg)
+}
+
+/** The study line for a column of arrival counts per interval (a fit would lose their timing); else undefined. */
+function loadColumn(file: string, name: string | undefined): FittedColumn | undefined {
+  const place = referenceText({ path: file, name, unit: undefined }, '1/s')
+  const written = `profile(${place})`
+  const parameter = arrivalPattern({ default: 1, doc: 'Arrivals.' })
+  const value = withFiles(inputReader(onDisk('.').readText), () =>
+    isLoad(place) ? parameter.parse(written) : undefined,
+  )
+  if (value === undefined) return undefined
+  const { rate, rates, peak } = parameter.resolve(value)
+  const { changes, period } = rates
+  const shown = (perSecond: number): string => roundedQuantity(perSecond, '1/s')
+  const length = formatQuantity(period / changes.length, 's')
+  const highest = peak()
+  const head = `${name ?? file}: ${changes.length} intervals of ${length}, mean ${shown(rate)}, peak ${shown(highest.rate)} at ${formatQuantity(highest.from, 's')}`
+  const line = `fix: { arrivalRate: ${JSON.stringify(written)} }`
+  const text = `${head}\n\n  ${line}\n\nThese are arrival counts per interval; a study uses them as its load profile.`
+  return { text, json: { line, intervals: changes.length, mean: rate, peak: highest, unit: '1/s' }, warnings: [] }
+}
+
+/** Whether a column counts things, or says a rate, in rows that have times. */
+function isLoad(place: string): boolean {
+  try {
+    const { path, name = '', column } = namedColumn(place, '1/s')
+    if (column.areArrivals) return /^(?:requests|arrivals)\b/i.test(name)
+    const counts = isThing(columnName(column.name, '1/s', column.header).name.split(/[\s_]/).at(-1)!)
+    return (counts || unitIn(column, path, '1/s') !== undefined) && rowTimes(path, column, '')?.isKnown === true
+  } catch {
+    // Whatever is wrong with it is said where it is fitted.
+    return false
+  }
+}
+
+/**
+ * A warning about a fitted distribution, with its remedy.
+ * @param shown a value with its unit
+ * @param without the option that leaves out a value at an end
+ * @param asRecorded how a study takes the values in their order
+ */
+function doubtText(
+  doubt: Doubt,
+  shown: (value: number) => string,
+  without: (value: number) => string,
+  asRecorded: string,
+): string {
+  switch (doubt.kind) {
+    case 'few':
+      return `Only ${doubt.count} values: many distributions fit, and the parameters are imprecise. Use a few hundred.`
+    case 'coarse':
+      return `The values are rounded to ${shown(doubt.step)}, which is too coarse: record more digits.`
+    case 'trend': {
+      const course = doubt.correlation > 0 ? 'grow' : 'shrink'
+      const figure = doubt.correlation.toFixed(2)
+      return `The values ${course} over time (rank correlation ${figure}), so no single distribution describes them. Fit a stationary period.`
+    }
+    case 'dependence': {
+      const course = doubt.correlation > 0 ? 'are correlated' : 'alternate'
+      const figure = doubt.correlation.toFixed(2)
+      return `Consecutive values ${course} (rank correlation ${figure}); independent samples from a distribution give different queueing behaviour. ${asRecorded} preserves their order.`
+    }
+    case 'frequent':
+      return `${percent(doubt.share, 2)} of the values are ${shown(doubt.value)}: a time-out, a limit or a default? Exclude them with ${without(doubt.value)} and model them separately.`
+    case 'outlier':
+      return `One value, ${shown(doubt.value)}, accounts for ${percent(doubt.share, 2)} of the variance: a machine pause? ${without(doubt.value)} excludes it.`
+    case 'odd': {
+      const { count, least, most } = doubt
+      const which = least === most ? shown(least) : `from ${shown(least)} to ${shown(most)}`
+      const [values, they] = count === 1 ? ['One value', 'it is'] : [`${count} values`, 'they are']
+      return `${values}, ${which}, would dominate the choice of distribution, so ${they} excluded from that choice: a failure, or a default?`
+    }
+    case 'groups': {
+      const [low, high] = doubt.around.map(shown)
+      return `The values are bimodal: ${percent(doubt.share, 2)} around ${low}, the rest around ${high}. If you know the cause, fit each group separately with --below and --above.`
+    }
+  }
+}
+
+/** What the command says of a column. */
+interface FittedColumn {
+  readonly text: string
+  readonly json: object
+  readonly warnings: readonly string[]
+}
+
+/** Laws that are shown: those behind them are out of the question. */
+const mostShown = 5
+
+const figure = (value: number): string => String(Number(value.toPrecision(3)))
+
+/** A sentence on how well the best distribution fits. */
+function verdictText({ verdict, chance, candidates, doubts }: Fit): string {
+  const [best] = candidates
+  const apart = `${(100 * best!.kolmogorovSmirnov).toFixed(1)} %`
+  if (verdict === 'fits') {
+    return `Good fit: ${Math.round(100 * chance)} % of samples drawn from this distribution deviate from it more than the data do.`
+  }
+  if (verdict === 'close')
+    return `Close fit: the data follow a different distribution, but the CDFs differ by at most ${apart}.`
+  const why = doubts.some(({ kind }) => kind === 'outlier')
+    ? 'one value is an extreme outlier'
+    : 'even the best deviates too much'
+  return `No distribution fits: ${why}. The study samples the recorded values instead.`
+}
+
+/** Law and values side by side, in the figures that queues depend on. */
+function comparison({ candidates: [best], sample }: Fit, shown: (value: number) => string): string {
+  const { family, law } = best!
+  const { mean, variance } = parseLaw(`${family.name}(${law.join(', ')})`, Number)
+  const below = family.below(law)
+  const values = laws.empirical([...sample.values])
+  const row = (name: string, of: { mean: number; variance: number }, at: (p: number) => number): string[] => [
+    name,
+    of.mean === Infinity ? 'infinite' : shown(of.mean),
+    of.variance === Infinity ? 'infinite' : shown(Math.sqrt(of.variance)),
+    ...[0.5, 0.9, 0.99].map((p) => shown(at(p))),
+  ]
+  return table(
+    ['', ...['Mean', 'SD', 'Median', '90 %', '99 %'].map(right)],
+    [
+      row('values', values, (p) => sampleQuantile(sample.values, p)),
+      row(family.name, { mean, variance }, (p) => quantile(below, p, sample.mean, Math.sqrt(sample.variance))),
+    ],
+  )
+}
+
+/** The candidate distributions, best first. */
+function ranking({ candidates }: Fit, texts: readonly string[]): string {
+  const least = smallest(candidates.map(({ criterion }) => criterion))
+  const rows = candidates
+    .slice(0, mostShown)
+    .map(({ andersonDarling, kolmogorovSmirnov, criterion }, i) => [
+      texts[i]!,
+      figure(andersonDarling),
+      kolmogorovSmirnov.toFixed(3),
+      criterion === least ? 'lowest' : `+${figure(criterion - least)}`,
+    ])
+  return table(['Distribution', ...['Anderson-Darling', 'Kolmogorov-Smirnov', 'BIC'].map(right)], rows)
 }

@@ -1,5 +1,5 @@
 import { writeWholeFile } from '../../../analysis/atomic-file.ts'
-import { fewestValues } from '../../../analysis/fit/fit-laws.ts'
+import { fewestValues, fitLaws, type Verdict } from '../../../analysis/fit/fit-laws.ts'
 import { groupBy } from '../../../analysis/group-by.ts'
 import { toJson } from '../../../analysis/json.ts'
 import { planOf } from '../../../experiments/study/design/plan.ts'
@@ -9,7 +9,9 @@ import { roundedQuantity } from '../../../models/contract/values/quantity.ts'
 import { settingOf, type SettingOptions } from '../../options/options.ts'
 import { interruptible } from '../../terminal/interrupt.ts'
 import { exitCodes, note, print, stop, warn } from '../../terminal/terminal.ts'
-import { type WorkLaw, workLaw } from './work-law.ts'
+import { average } from '../../../analysis/statistics/moments.ts'
+import { parseLaw, Simulation } from '../../../engine/index.ts'
+import { lawText } from './law-text.ts'
 
 export interface MeasureCommandOptions extends SettingOptions {
   readonly calls: number
@@ -85,4 +87,40 @@ function described(name: string, { line, values, mean, median, p99, verdict }: B
   const doubt =
     'No distribution fits closely; this is the nearest with the same mean. For the measured values themselves, use --samples and empirical(...).'
   return [head, line.replaceAll(/^/gm, '  '), ...(verdict === 'none' ? [doubt] : [])].join('\n\n')
+}
+
+/** By how much the mean of a law may differ from the measured one, which decides the capacity of a box. */
+const tolerance = 0.02
+
+/** Measured processor times, s. */
+interface WorkLaw {
+  /** As studies write it. */
+  readonly law: string
+  readonly verdict: Verdict
+  readonly values: number
+  readonly mean: number
+  readonly median: number
+  readonly p99: number
+}
+
+/** The best distribution among those that keep the mean of all values; the mean itself if there is none. @param values at least ten, s */
+export function workLaw(values: Float64Array): WorkLaw {
+  const sorted = values.toSorted()
+  const at = (share: number): number => sorted[Math.ceil(share * sorted.length) - 1]!
+  const mean = average([...values])
+  const figures = { values: values.length, mean, median: at(0.5), p99: at(0.99) }
+  const constant = roundedQuantity(mean, 's', 4)
+  if (sorted[0] === sorted.at(-1)) return { law: constant, verdict: 'fits', ...figures }
+  const stream = new Simulation({ seed: 'fit' }).stream('samples')
+  const make = (family: string, law: readonly number[]) => {
+    const made = parseLaw(`${family}(${law.join(', ')})`, Number)
+    return { mean: made.mean, variance: made.variance, draw: () => made.sample(stream) }
+  }
+  const fit = fitLaws(values, { mayCount: false, make })
+  // A normal distribution would give negative times.
+  const best = fit.candidates.find(
+    ({ family, law }) => family.name !== 'normal' && Math.abs(make(family.name, law).mean / mean - 1) <= tolerance,
+  )
+  const verdict = best === fit.candidates[0] ? fit.verdict : 'none'
+  return { law: best === undefined ? constant : lawText(best, fit.sample, 's'), verdict, ...figures }
 }

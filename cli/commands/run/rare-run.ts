@@ -17,9 +17,9 @@ import { assignments } from '../../options/assignments.ts'
 import { interruptible } from '../../terminal/interrupt.ts'
 import { ProgressLine } from '../../terminal/progress.ts'
 import { givenCommand } from '../../terminal/shell.ts'
-import { formatPoint } from '../../terminal/table.ts'
+import { formatPoint, table } from '../../terminal/table.ts'
 import { exitCodes, note, print, stop } from '../../terminal/terminal.ts'
-import { levelList } from './rare-list.ts'
+import type { Quantity } from '../../../experiments/questions/rare/levels/quantity.ts'
 import { reportAnswers, warnOfAnswers } from './rare-report.ts'
 
 /** What the options of `meanwhile rare` say. */
@@ -164,4 +164,38 @@ function reportShortfall(answers: readonly RareAnswer[], { precision, replicatio
   const isShort = estimated.some((answer) => answer.replications < replications || isRough(answer))
   if (isShort) note('The estimate is less precise than was asked for. Run the command again to go on from here.')
   if (isShort || estimated.length < answers.length) process.exitCode = exitCodes.incomplete
+}
+
+const headings: Readonly<Record<Quantity['kind'], string>> = {
+  state: 'Current values, which make the best levels:',
+  observation: 'Latest observations:',
+  count: 'Counts since the start of a path; add one to a current value, or use --period or --before:',
+  metric: 'Metrics as measured so far, with --period or --before:',
+}
+
+/** What can be a level. */
+function levelList(quantities: readonly Quantity[], asJson: boolean): string {
+  const shown = quantities.filter(({ isHidden }) => isHidden !== true)
+  if (asJson) return JSON.stringify(shown, ['name', 'kind', 'doc', 'unit'], 2)
+  const sections = Object.entries(headings).flatMap(([kind, heading]) => {
+    const own = shown.filter((one) => one.kind === kind)
+    if (own.length === 0) return []
+    const rows = own.map(({ name, doc }) => ['', name, doc])
+    const body = kind === 'state' ? table(['', '', ''], rows) : `\n${wrapped(own.map(({ name }) => name))}`
+    return [heading + body]
+  })
+  return [...sections, "A level can also be an expression of these names and of parameters, such as 'a + 2 * b'."].join(
+    '\n\n',
+  )
+}
+
+const width = 110
+
+function wrapped(names: readonly string[]): string {
+  const lines = [' ']
+  for (const name of names) {
+    if (lines.at(-1)!.length + name.length > width) lines.push(' ')
+    lines[lines.length - 1] += ` ${name},`
+  }
+  return lines.join('\n').slice(0, -1)
 }

@@ -1,3 +1,4 @@
+import { join } from 'node:path'
 import { chartMetrics } from '../../../analysis/chart/check-chart.ts'
 import { many } from '../../../analysis/methods/words.ts'
 import { gainsOf } from '../../../analysis/summary.ts'
@@ -8,13 +9,16 @@ import { pilotReplications } from '../../../experiments/run/precision/pilot-runs
 import type { AllocatedStudy } from '../../../experiments/run/precision/study-sampler.ts'
 import type { Shard } from '../../../experiments/run/store/shard.ts'
 import type { Study } from '../../../experiments/study/study.ts'
-import { makeExecutor, type ExecutorChoice } from '../../options/executor-options.ts'
+import { type ExecutorChoice, makeExecutor } from '../../options/executor-options.ts'
 import { attended } from '../../terminal/attended.ts'
 import { interruptible } from '../../terminal/interrupt.ts'
 import { givenCommand } from '../../terminal/shell.ts'
-import { doubtLines, estimatesTable } from './estimates-table.ts'
-import { reportEffects } from './sweep-effects.ts'
 import { exitCodes, note, print, stop, warn } from '../../terminal/terminal.ts'
+import { writeWholeFile } from '../../../analysis/atomic-file.ts'
+import { readRuns } from '../../../analysis/csv/files/read-tables.ts'
+import { effectsCsv, effectTable } from '../../../experiments/run/sweep/effects.ts'
+import { formatNumber, right, table } from '../../terminal/table.ts'
+import { doubtLines, estimatesTable } from './estimates-table.ts'
 
 /** More failed runs than this are counted, not listed. */
 const listedFailures = 5
@@ -100,4 +104,19 @@ export function reportFailures({ failures, total, out }: SweepResult): void {
     note(`  ... and ${failures.length - listedFailures} more, all in ${out}/manifest.json`)
   if (failures.some(({ soFar }) => soFar !== undefined))
     note(`  Partial metrics of aborted runs are under "soFar" in ${out}/manifest.json, not in the tables.`)
+}
+
+/** Writes and prints the effects of the factors, where the design of the study was made to find them. */
+function reportEffects(study: Study, out: string): void {
+  const { rows, twoLevel } = study.design
+  if (rows === undefined && twoLevel === undefined) return
+  const effects = effectTable(study, readRuns(join(out, 'runs.csv'), study.description))!
+  writeWholeFile(join(out, 'effects.csv'), effectsCsv(effects))
+  print(`Effects: ${out}/effects.csv`)
+  const cell = (value: unknown): string =>
+    typeof value === 'number' ? (Number.isNaN(value) ? '' : formatNumber(value)) : String(value)
+  const columns = effects.header.map((heading, i) => (i > 2 ? right(heading) : heading))
+  const cells = effects.rows.map((row) => row.map(cell))
+  print(table(columns, cells))
+  effects.notes.forEach(warn)
 }

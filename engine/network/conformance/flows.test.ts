@@ -2,8 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { readFlowCase } from './flow-case.ts'
-import { checkFlows, finishingTimes } from './flows.ts'
+import { checkFlows, finishingTimes, readFlowCase } from './flows.ts'
 
 const folder = fileURLToPath(new URL('flows', import.meta.url))
 const load = (name: string): string => readFileSync(join(folder, name), 'utf8')

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { math } from '../../random/math.ts'
 import { RandomStream } from '../../random/stream.ts'
 import { byDistance } from './link-rule.ts'
-import { PairSet } from './pair-set.ts'
+import { PairSet } from './random-graph.ts'
 import { topologies } from './topologies.ts'
 import type { Topology } from './topology.ts'
 

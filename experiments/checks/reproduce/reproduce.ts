@@ -1,20 +1,23 @@
-import { existsSync } from 'node:fs'
-import { join } from 'node:path'
-import { readRecords } from '../../../analysis/csv/files/read-tables.ts'
+import { cpSync, existsSync, readdirSync, readFileSync } from 'node:fs'
+import { basename, join } from 'node:path'
+import { readRecords, readSummary } from '../../../analysis/csv/files/read-tables.ts'
 import { runColumns } from '../../../analysis/csv/run-columns.ts'
 import { runCells } from '../../../analysis/csv/runs-text.ts'
-import { type Manifest, resultsOf } from '../../../analysis/manifest.ts'
+import { chartFiles, type Manifest, resultsOf } from '../../../analysis/manifest.ts'
 import type { RunRecord } from '../../../analysis/record.ts'
 import type { Model } from '../../../models/definition.ts'
 import { type Executor, recordsOf } from '../../run/executor/executor.ts'
 import { modelOfResults } from '../../run/store/input-files.ts'
 import { recordedPoints, recordedRuns } from '../../run/store/recorded-runs.ts'
 import { savedTables } from '../../run/store/tables-of-study.ts'
-import { redraw, type Redrawn } from './redraw.ts'
 import { runCodeHash } from '../../run/store/code-hash.ts'
 import { runsOfRows } from '../../run/store/runs-of-rows.ts'
-import { resummarise, type Resummarised } from './resummarise.ts'
 import { sampleOf, type SampleSize } from '../../study/design/sample.ts'
+import { chartSource } from '../../../analysis/chart/check-chart.ts'
+import { scratchFolder } from '../../../analysis/scratch-folder.ts'
+import { summarise, type SummaryRow } from '../../../analysis/summary.ts'
+import type { DesignPoint } from '../../study/design/plan.ts'
+import { theoryValues } from '../../study/design/theory.ts'
 
 /** The outcome of reproducing a results folder. */
 export interface Reproduction {
@@ -137,4 +140,105 @@ function rowDifference({ study }: Manifest, before: RunRecord, after: RunRecord)
 /** A cell as `csvText` writes it. */
 function text(cell: unknown): string {
   return cell === null || cell === undefined || Number.isNaN(cell) ? '' : String(cell)
+}
+
+interface Redrawn {
+  readonly id: string
+  /** Files that are equal to the byte. */
+  readonly equal: readonly string[]
+  /** Files that differ or are missing. */
+  readonly different: readonly string[]
+}
+
+/** Draws the charts of a results folder again, elsewhere, and compares every file. The folder is only read. */
+async function redraw(results: string, manifest: Manifest): Promise<Redrawn[]> {
+  // Charts of single runs need their rows, which published results do not have.
+  const charts = manifest.study.charts.filter((chart) => existsSync(join(results, chartSource(chart))))
+  // Tables that were saved from the explorer have no charts beside them.
+  if (charts.length === 0 || !existsSync(join(results, 'charts'))) return []
+  const { chartFormats, drawCharts } = await import('../../../analysis/chart/files/draw-charts.ts')
+  using scratch = scratchFolder('redraw')
+  // All that a chart may be drawn from; what it is compared with stays out.
+  for (const name of readdirSync(results)) {
+    if (/\.(?:json|csv)$/.test(name)) cpSync(join(results, name), join(scratch.path, name))
+  }
+  const ids = charts.map(({ id }) => id)
+  const there = readdirSync(join(results, 'charts'))
+  const formats = chartFormats.filter((format) => there.includes(basename(chartFiles(ids[0]!)[format])))
+  await drawCharts({ folder: scratch.path, manifest }, { ids, formats })
+  return ids.map((id) => compareFiles(id, ids, join(results, 'charts'), join(scratch.path, 'charts')))
+}
+
+function compareFiles(id: string, ids: readonly string[], before: string, after: string): Redrawn {
+  const names = existsSync(before) ? readdirSync(before).filter((name) => chartOf(name, ids) === id) : []
+  if (names.length === 0) return { id, equal: [], different: [`${id}.* (no saved files)`] }
+  const same = (name: string): boolean =>
+    existsSync(join(after, name)) && readFileSync(join(before, name)).equals(readFileSync(join(after, name)))
+  return { id, equal: names.filter(same), different: names.filter((name) => !same(name)) }
+}
+
+/** The files of a chart are its id and an extension; ids may hold dots themselves, so the longest one counts. */
+function chartOf(name: string, ids: readonly string[]): string | undefined {
+  return ids.filter((id) => name.startsWith(`${id}.`)).sort((a, b) => b.length - a.length)[0]
+}
+
+/** `summary.csv`, computed again. */
+interface Resummarised {
+  readonly equal: number
+  /** Design points with a row that differs. */
+  readonly points: readonly string[]
+  /** Descriptions of the rows that differ. */
+  readonly different: readonly string[]
+  /** Rows that need more than `runs.csv` tells: pooled quantiles. */
+  readonly skipped: number
+}
+
+/**
+ * Computes the summary of a results folder again and compares every estimate to the last bit. Flags are left out: some
+ * of them tell of remarks, which are no columns of `runs.csv`.
+ * @param records the rows of `runs.csv`, or all repeated runs of some design points
+ * @param repeated these design points; then pooled quantiles are compared too
+ */
+export function resummarise(
+  model: Model,
+  results: string,
+  { study }: Manifest,
+  records: readonly RunRecord[],
+  repeated?: ReadonlySet<string>,
+): Resummarised {
+  const points = new Map(records.map(({ point, parameters }) => [point, { id: point, parameters } as DesignPoint]))
+  const again = new Map(
+    summarise(study, records, theoryValues(model, [...points.values()], study.control)).map((row) => [keyOf(row), row]),
+  )
+  const before = readSummary(join(results, 'summary.csv'), { study }).filter(
+    ({ point }) => repeated?.has(point) ?? true,
+  )
+  const checkable = before.filter(
+    ({ method, flags }) => repeated !== undefined || (method !== 'pooled+jackknife-t' && !flags.includes('UNSTABLE')),
+  )
+  const wrong = checkable.flatMap((row) => {
+    const text = difference(row, again.get(keyOf(row)))
+    return text === undefined ? [] : [{ point: row.point, text }]
+  })
+  return {
+    equal: checkable.length - wrong.length,
+    points: wrong.map(({ point }) => point),
+    different: wrong.map(({ text }) => text),
+    skipped: before.length - checkable.length,
+  }
+}
+
+function keyOf({ point, metric, method }: SummaryRow): string {
+  return `${point} ${metric} ${method === 'theory' ? 'theory' : 'estimate'}`
+}
+
+const numbers = ['estimate', 'low', 'high', 'confidence', 'replications'] as const
+
+function difference(before: SummaryRow, after: SummaryRow | undefined): string | undefined {
+  const where = `point ${before.point}, ${before.metric} (${before.method})`
+  if (after === undefined) return `${where}: now missing`
+  const column = numbers.find(
+    (name) => before[name] !== after[name] && !(Number.isNaN(before[name]) && Number.isNaN(after[name])),
+  )
+  return column === undefined ? undefined : `${where}: ${column} was ${before[column]}, is ${after[column]}`
 }

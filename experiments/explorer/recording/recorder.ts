@@ -3,12 +3,13 @@ import type { System } from '../../../models/contract/model/description.ts'
 import type { PartInstance } from '../../../models/systems/parts/part.ts'
 import { Occupied, type Service } from '../../../models/systems/calls/service.ts'
 import type { AgentsSeen } from '../../../models/parts/agents/seen.ts'
+import type { Simulation } from '../../../engine/index.ts'
+import type { PartFault } from '../../../models/contract/faults/part-faults.ts'
+import { poolOf } from '../../../models/systems/calls/seen.ts'
 import { CopyLog } from './copy-log.ts'
-import { FaultLog } from './fault-log.ts'
 import { type Gauge, levelOf } from './gauges.ts'
 import { rounded } from './rates.ts'
-import type { Recording } from './recording.ts'
-import { TaskLog } from './task-log.ts'
+import type { FaultRecording, Recording, TaskRecording } from './recording.ts'
 import { Traffic } from './traffic.ts'
 
 interface PartLog {
@@ -85,5 +86,64 @@ export class Recorder {
       wires: this.traffic.recording,
       faults: this.faults.recording,
     }
+  }
+}
+
+/** Counts the tasks of some agents from the start of the run: their own statistics start over after the warm-up. */
+class TaskLog {
+  readonly recording: Record<keyof TaskRecording, number[]> = { working: [], finished: [], failed: [] }
+  private readonly seen: AgentsSeen
+  private readonly ended = { finished: 0, failed: 0 }
+
+  constructor(seen: AgentsSeen) {
+    this.seen = seen
+    const endTask = seen.endTask.bind(seen)
+    seen.endTask = (isFinished, ...rest) => {
+      this.ended[isFinished ? 'finished' : 'failed']++
+      return endTask(isFinished, ...rest)
+    }
+  }
+
+  /** Ends an interval. */
+  close(): void {
+    const { working, finished, failed } = this.recording
+    working.push(this.seen.unfinishedTasks)
+    finished.push(this.ended.finished)
+    failed.push(this.ended.failed)
+  }
+}
+
+/** Faults that are kept: a page looks through all of them for each picture. */
+const most = 20_000
+
+function sizeOf(fault: PartFault): number {
+  if (fault.kind === 'loss') return fault.probability
+  if (fault.kind === 'fail') return fault.share ?? 1
+  if (!('by' in fault)) return 1
+  return typeof fault.by === 'number' ? fault.by : fault.by.mean
+}
+
+/** The faults of a run as they happen, whichever times and copies chance gives them. */
+class FaultLog {
+  private readonly faults: (FaultRecording & { copies: number[]; until: number })[] = []
+  private latest: PartFault | undefined
+
+  /** See `ModelObserver.fault`. @param horizon until when one lasts that does not end, s */
+  begin(sim: Simulation, name: string, fault: PartFault, horizon: number): () => void {
+    const part = poolOf(name)
+    const copy = name === part ? 1 : Number(name.slice(part.length + 1))
+    let one = this.faults.at(-1)
+    // Copies that one window strikes recover together; under churn each has its own.
+    if (this.latest !== fault || fault.kind === 'churn' || one?.part !== part || one.from !== sim.now) {
+      one = { part, copies: [], kind: fault.kind, size: sizeOf(fault), from: sim.now, until: horizon }
+      if (this.faults.length < most) this.faults.push(one)
+    }
+    this.latest = fault
+    one.copies.push(copy)
+    return () => (one.until = sim.now)
+  }
+
+  get recording(): readonly FaultRecording[] {
+    return this.faults
   }
 }

@@ -1,15 +1,21 @@
 import { withPercentiles } from '../../../analysis/percentiles.ts'
-import type { Simulation, TracedEvent } from '../../../engine/index.ts'
+import {
+  Counter,
+  type Monitor,
+  Quantiles,
+  type Simulation,
+  Tally,
+  TimeWeighted,
+  type TracedEvent,
+} from '../../../engine/index.ts'
 import type { RunSpec } from '../../study/design/plan.ts'
 import { takeFiles } from '../../../models/contract/data/input-texts.ts'
 import type { Model } from '../../../models/definition.ts'
-import { showTo } from '../../../models/systems/parts/spectator.ts'
+import { type Nodes, showTo } from '../../../models/systems/parts/spectator.ts'
 import { type RunResult, simulateInStretches } from '../../../models/simulate.ts'
-import type { Condition, Frame, Goal, Order } from '../protocol.ts'
+import type { Condition, Frame, Goal, Monitored, NodesShown, Order } from '../protocol.ts'
 import { eventInWords } from './event-in-words.ts'
 import { Messages } from './messages.ts'
-import { Monitors } from './monitors.ts'
-import { nodesShown } from './overlay.ts'
 import { Timeline } from './timeline.ts'
 import { processesShown } from './waits.ts'
 
@@ -155,5 +161,96 @@ export class WatchedRun {
       ...(messages?.isEmpty === false && { messages: messages.shown(from) }),
       ...(messages?.nodes && { nodes: nodesShown(messages.nodes) }),
     }
+  }
+}
+
+/** Nodes that are drawn at most: of more than these, every so many of them. */
+const most = 20_000
+
+/** The nodes of an overlay as they stand now. */
+function nodesShown(nodes: Nodes): NodesShown {
+  const found: number[] = []
+  const zones: number[] = []
+  const links: number[] = []
+  const all = Array.from(nodes.present())
+  const step = Math.ceil(all.length / most)
+  for (let i = 0; i < all.length; i += step) {
+    const node = all[i]!
+    for (const what of [node, ...nodes.place(node), nodes.state(node)]) found.push(what)
+    for (const edge of nodes.zone?.(node) ?? []) zones.push(edge)
+    for (const other of nodes.links?.(node) ?? []) links.push(node, other)
+  }
+  const { shape, states } = nodes
+  const [drawn, edges, pairs] = [found, zones, links].map((all) => Float64Array.from(all))
+  return { shape, states, step, nodes: drawn!, zones: edges!, links: pairs! }
+}
+
+/** A monitor and its latest value. */
+class Followed<M extends Monitor = Monitor> {
+  readonly monitor: M
+  readonly name: string
+  value = NaN
+  /** Observations and their sum so far, where it is a tally. */
+  count = 0
+  private sum = 0
+
+  constructor(monitor: M, name: string) {
+    this.monitor = monitor
+    this.name = name
+  }
+
+  /** Notes the mean of what a tally has recorded since the last time, which is one observation as a rule. */
+  noteObservations({ count, sum }: Tally): void {
+    // The end of the warm-up has it begin again.
+    const [before, sumBefore] = count > this.count ? [this.count, this.sum] : [0, 0]
+    if (count > before) this.value = (sum - sumBefore) / (count - before)
+    this.count = count
+    this.sum = sum
+  }
+}
+
+function valueOf({ monitor, value }: Followed): number {
+  if (monitor instanceof Quantiles) return monitor.quantile(0.99)
+  return monitor instanceof TimeWeighted ? monitor.level : monitor instanceof Counter ? monitor.count : value
+}
+
+/** All monitors of a run, each under a name of its own. */
+class Monitors {
+  private readonly sim: Simulation
+  private readonly followed = new Map<string, Followed>()
+  private known = 0
+  /** A tally does not keep its latest observation, so these are looked at after each event. */
+  private readonly tallies: Followed<Tally>[] = []
+
+  constructor(sim: Simulation) {
+    this.sim = sim
+  }
+
+  /** An event has run. */
+  look(): void {
+    const { monitors } = this.sim
+    // A run can make some at any time.
+    while (this.known < monitors.length) this.follow(monitors[this.known++]!)
+    for (const one of this.tallies) if (one.monitor.count !== one.count) one.noteObservations(one.monitor)
+  }
+
+  holds({ monitor, is, value }: Condition): boolean {
+    const followed = this.followed.get(monitor)
+    const now = followed === undefined ? NaN : valueOf(followed)
+    return is === '>' ? now > value : is === '<' ? now < value : now === value
+  }
+
+  get list(): Monitored[] {
+    return [...this.followed.values()].map((one) => ({ name: one.name, value: valueOf(one) }))
+  }
+
+  private follow(monitor: Monitor): void {
+    const { name } = monitor
+    const isQuantiles = monitor instanceof Quantiles
+    let called = this.followed.has(name) && isQuantiles ? `${name}, 99th percentile` : name
+    for (let i = 2; this.followed.has(called); i++) called = `${name} (${i})`
+    const one = new Followed(monitor, called)
+    this.followed.set(called, one)
+    if (monitor instanceof Tally) this.tallies.push(one as Followed<Tally>)
   }
 }

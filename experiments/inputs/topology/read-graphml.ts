@@ -1,9 +1,16 @@
 import { checkOptions, type LinkRule, type OptionNames, type Topology } from '../../../engine/index.ts'
-import { checkReader, readQuantity, readText, TopologyFileError, unitInName, type FileUnits } from './file-place.ts'
-import { missing, namesIn, unitBeside, valueOf } from './graphml-attributes.ts'
-import { describeItem, parseGraphml, type GraphmlItem } from './graphml-document.ts'
-import { hostNames, type LabelledNode } from './host-names.ts'
-import { topologyOfFile, type FileEdge, type FileHost } from './links-of-file.ts'
+import {
+  checkReader,
+  type FileUnits,
+  placeOf,
+  readQuantity,
+  readText,
+  slipOf,
+  TopologyFileError,
+  unitInName,
+} from './file-place.ts'
+import { describeItem, type GraphmlDocument, type GraphmlItem, parseGraphml } from './graphml-document.ts'
+import { type FileEdge, type FileHost, topologyOfFile } from './links-of-file.ts'
 
 /** Options of `readGraphml`. */
 export interface GraphmlOptions {
@@ -101,4 +108,97 @@ function refuseDuplicates(items: readonly GraphmlItem[]): void {
       throw new TopologyFileError(`${item.where}: node "${id}" is already defined (${before.where}): ids are unique.`)
     seen.set(id, item)
   }
+}
+
+/** A node of a file, and what it is to be called. */
+interface LabelledNode {
+  /** No other node has it. */
+  readonly id: string
+  /** Nothing where the file gives the node no label. */
+  readonly label: string
+}
+
+/** A unique name for each node: its label, else its id, or both if the label is shared: `Ottawa (17)`. */
+function hostNames(nodes: readonly LabelledNode[]): string[] {
+  const count = new Map<string, number>()
+  for (const { id, label } of nodes) count.set(label || id, (count.get(label || id) ?? 0) + 1)
+  const taken = new Set<string>()
+  return nodes.map(({ id, label }) => {
+    let name = label || id
+    if (count.get(name)! > 1) name = `${name} (${id})`
+    // A label may look like what another node is called.
+    while (taken.has(name)) name += ` (${id})`
+    taken.add(name)
+    return name
+  })
+}
+
+/** What the attributes of a topology are called in a file: the `attr.name` of their keys. */
+interface AttributeNames {
+  readonly latency: string
+  readonly bandwidth: string
+  readonly x: string
+  readonly y: string
+  /** Undefined where hosts go by the ids of their nodes. */
+  readonly name?: string | undefined
+}
+
+/**
+ * The names of attributes as the file declares them: `latency` may be `latency_ms` there. Files of one collection may lack an
+ * attribute that others have, but not have one that differs by a slip.
+ * @throws TopologyFileError for one that does
+ */
+function namesIn(document: GraphmlDocument, file: string, given: Partial<AttributeNames> = {}): AttributeNames {
+  const find = (what: keyof AttributeNames, usual: string, kind: GraphmlItem['kind'], base = ''): string => {
+    const declared = namesOf(document, kind)
+    const name = given[what] ?? usual
+    const place = declared.includes(name)
+      ? declared.indexOf(name)
+      : placeOf(name, base, { cells: declared, line: 1 }, file)
+    const meant = place < 0 ? slipOf(name, declared) : undefined
+    if (meant === undefined) return declared[place] ?? name
+    throw new TopologyFileError(
+      `${file}: it declares no attribute "${name}", which "${what}" is to be read from. Did you mean "${meant}"?`,
+    )
+  }
+  return {
+    latency: find('latency', 'latency', 'edge', 's'),
+    bandwidth: find('bandwidth', 'bandwidth', 'edge', 'bit/s'),
+    x: find('x', 'x', 'node'),
+    y: find('y', 'y', 'node'),
+    name: given.name === undefined ? undefined : (drawnLabel(document, given.name) ?? find('name', given.name, 'node')),
+  }
+}
+
+/** The key that has the labels of yEd, which are no attribute of their own. */
+function drawnLabel(document: GraphmlDocument, name: string): string | undefined {
+  if (name !== 'label' || namesOf(document, 'node').includes(name)) return undefined
+  return document.keys.find(({ isDrawing }) => isDrawing)?.name
+}
+
+/** What the attributes of nodes, or of edges, are called. */
+function namesOf({ keys }: GraphmlDocument, kind: GraphmlItem['kind']): string[] {
+  return keys.filter(({ target }) => target === kind || target === 'all').map((key) => key.name)
+}
+
+/** What an item has of an attribute, or else the default of its key. */
+function valueOf({ keys }: GraphmlDocument, item: GraphmlItem, name: string): string | undefined {
+  const applies = (target: string): boolean => target === item.kind || target === 'all'
+  return item.data.get(name) ?? keys.find((key) => key.name === name && applies(key.target))?.fallback
+}
+
+/** Topology Zoo writes 2.5 as `LinkSpeed` and G as `LinkSpeedUnits`. */
+function unitBeside(document: GraphmlDocument, item: GraphmlItem, name: string): string | undefined {
+  const beside = document.keys.find(
+    (key) => key.name.startsWith(name) && /^[ _-]?units?$/i.test(key.name.slice(name.length)),
+  )
+  return (beside && valueOf(document, item, beside.name)?.trim()) || undefined
+}
+
+function missing(document: GraphmlDocument, item: GraphmlItem, name: string): TopologyFileError {
+  const ofEdges = namesOf(document, 'edge')
+  const hint = ofEdges.includes(name)
+    ? `Give it a <data>, or the key "${name}" a <default>.`
+    : `No <key for="edge" attr.name="${name}"> is declared; declared for edges: ${ofEdges.join(', ') || 'none'}.`
+  return new TopologyFileError(`${item.where}: ${describeItem(item)}: attribute "${name}" is missing. ${hint}`)
 }

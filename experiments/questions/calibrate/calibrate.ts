@@ -3,18 +3,21 @@ import { uncachedPromptsHint } from '../../inputs/measurements/uncached-prompts.
 import type { Calibrated } from '../../study/calibrated-schema.ts'
 import { measuringPercentiles } from '../../study/planned.ts'
 import type { Study } from '../../study/study.ts'
-import { calibratedKey } from './calibrated-key.ts'
+import type { Verdict } from '../../../analysis/judge.ts'
+import { roundedQuantity } from '../../../models/contract/values/quantity.ts'
+import { resolveParameters } from '../../../models/contract/model/resolve.ts'
+import { utilisationsAt } from '../../study/calibrated.ts'
+import { valuesAt } from '../../study/setting.ts'
 import { type Undetermined, undeterminedOf } from './doubts.ts'
 import { type Estimate, estimatesOf, isUnbounded, plausibleValues } from './intervals.ts'
 import { descend, type Fit, residualsAt, slopesAt, stepOf } from './least-squares.ts'
-import { predictLeftOut } from './left-out.ts'
 import { maxNorm, sum, type Vector } from './matrix.ts'
 import { type LoadNoise, noiseOf, type Posterior, posteriorOf } from './noise.ts'
 import { type RunOptions, Runs } from './runs.ts'
 import { lowest, roughFits, walkIntegers } from './search.ts'
-import { type Problem, settingAt, Simulator } from './simulator.ts'
-import { subjectOf, type SubjectOptions } from './subject.ts'
-import { loadsOf } from './targets.ts'
+import { type Problem, settingAt, type Simulated, Simulator } from './simulator.ts'
+import { only, subjectOf, type SubjectOptions } from './subject.ts'
+import { latencyRange, type Load, loadsOf, showsCapacity, thinkOf } from './targets.ts'
 import { moved, readUnknowns, type Values, valuesOfPoint } from './unknowns.ts'
 import { judgeFit } from './verdict.ts'
 
@@ -196,4 +199,76 @@ function leftOutOf(comparisons: readonly Comparison[]): NonNullable<Calibration[
   const off = (one: Comparison): number => Math.abs(errorOf(one, one.predicted!))
   const counted = telling.length > 0 ? telling : comparisons
   return { meanError: sum(counted.map(off)) / counted.length, worst: lowest(counted, (one) => -off(one)) }
+}
+
+/** Up to this logarithm of a factor the linear model gives the fit without a load; beyond it the search runs again. */
+const linearUpTo = 0.1
+
+/**
+ * Cross-validation: fits the unknowns without each load in turn, and simulates that load.
+ * @param fits one for each combination of the integers to choose from
+ * @returns undefined with a single level of load
+ */
+async function predictLeftOut(
+  simulator: Simulator,
+  fits: readonly Fit[],
+  noise: readonly LoadNoise[],
+): Promise<Simulated[] | undefined> {
+  const { loads, unknowns } = simulator.problem
+  if (loads[0]!.level === loads.at(-1)!.level) return undefined
+  const wanted: { point: Vector; load: number }[] = []
+  for (const [load, { level }] of loads.entries()) {
+    // The size of the noise is estimated without the load too.
+    const others = posteriorOf(noise, fits.slice(0, 1), level).weights
+    const fit = lowest(fits, (one) => stepOf(one, others).cost)
+    const { by } = stepOf(fit, others)
+    const point =
+      maxNorm(by) < linearUpTo
+        ? moved(unknowns, fit.point, by)
+        : (await descend(simulator, fit.point, others, { slopes: fit.slopes, steps: 4 })).point
+    wanted.push({ point, load })
+  }
+  return await simulator.each(wanted)
+}
+
+const fits = { holds: 'fits', fails: 'does not fit', undecided: 'undecided' } as const
+
+const percentage = (share: number, digits: number): string => `${Number((100 * share).toPrecision(digits))}%`
+
+/**
+ * The key `calibrated` for the given study. If its clients are not of the measured kind, the loads are converted by Little's law.
+ * @param setting every parameter of the calibrated model, at the highest load
+ * @param error at the loads that were left out
+ */
+function calibratedKey(
+  { subject, loads }: Problem,
+  setting: Values,
+  verdict: Verdict,
+  error: number | undefined,
+): Calibrated {
+  const { study, load } = subject.given
+  const { model } = study
+  const isConverted = load !== subject.load
+  const isClosed = subject.isClosed !== isConverted
+  const values = valuesAt(study, only({ [`${subject.prefix}pace`]: 1, ...setting }, Object.keys(model.parameters)))
+  const think = thinkOf({ study: { ...study, points: [values] }, prefix: subject.prefix })
+  const levelOf = ({ level, rate, latency }: Load): number =>
+    !isConverted ? level : isClosed ? Math.ceil(rate * (latency + think)) || 1 : rate
+  const levels = loads.map(levelOf).toSorted((a, b) => a - b)
+  const range = [levels[0]!, levels.at(-1)!]
+  const latency = latencyRange(loads).map((time) => roundedQuantity(time, 's'))
+  const atHighest = resolveParameters(model, { ...values, [load]: range[1] }).resolved
+  const utilisation = Object.entries(showsCapacity(loads) ? {} : utilisationsAt(model, atHighest))
+  return {
+    load,
+    range: range.map((level) => (isClosed ? level : roundedQuantity(level, '1/s'))),
+    ...(isClosed && Object.hasOwn(values, `${subject.prefix}think`) && { think: roundedQuantity(think, 's') }),
+    ...(latency.length > 0 && { latency }),
+    fit: fits[verdict],
+    ...(Number.isFinite(error) && { error: percentage(error!, 2) }),
+    showsCapacity: showsCapacity(loads),
+    ...(utilisation.length > 0 && {
+      utilisation: Object.fromEntries(utilisation.map(([part, share]) => [part, percentage(share, 3)])),
+    }),
+  }
 }

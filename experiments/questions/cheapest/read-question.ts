@@ -11,10 +11,15 @@ import { readAxes, type StudyPoints } from '../../study/points.ts'
 import { readStudy, type Study } from '../../study/study.ts'
 import { readValues } from '../../study/values.ts'
 import { type Overrides, withOverrides } from '../../study/with-settings.ts'
+import { isBundled } from '../../../models/catalogue/registry.ts'
+import { projectModels } from '../../inputs/user-model/register-model.ts'
+import { onDisk } from '../../study/files/library.ts'
+import { openStudy } from '../../study/files/load-study.ts'
+import { StudyError } from '../../study/study-error.ts'
+import type { StudySource } from '../../study/text.ts'
 import { defaultAxis, givenAxis } from './axis.ts'
 import { Cost } from './cost.ts'
 import { allowed, criterionOf, type CriterionWords, type Question } from './question.ts'
-import { type Opened, searchedStudy } from './searched-study.ts'
 import { type Rules, Space } from './space.ts'
 
 /** The question of `best --minimise`. */
@@ -130,4 +135,21 @@ function readSpaces(
       }),
   }
   return { cost, spaces: scenarios.map((scenario) => new Space(rules, scenario, axes)) }
+}
+
+/** A study as it is written. */
+type Opened = Awaited<ReturnType<typeof openStudy>>
+
+/** The study that a search works on. The name of a model stands for that model with its defaults, as it does for `run` and `limit`. */
+async function searchedStudy(given: string): Promise<Opened> {
+  return isBundled(given) || projectModels().has(given) ? ofModel(given) : await openStudy(given)
+}
+
+function ofModel(name: string): Opened {
+  const error: StudySource['error'] = (_, message) => new StudyError(message, name)
+  return {
+    name,
+    source: { file: name, content: { model: name, title: name }, error, place: () => undefined },
+    library: onDisk('.'),
+  }
 }

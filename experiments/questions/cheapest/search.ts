@@ -1,11 +1,9 @@
-import { descend, scout } from './descend.ts'
 import { type Context, enlarge, type Reversal } from './enlarge.ts'
 import { Evidence } from './evidence.ts'
-import { growBelow, growWhileItHelps, shrink } from './grow.ts'
 import { OpenDesigns } from './open-designs.ts'
 import type { Question } from './question.ts'
 import { fewestForAnswer, type Steps } from './sequential-test.ts'
-import type { Space } from './space.ts'
+import type { Design, Space } from './space.ts'
 import type { Trial } from './trial.ts'
 
 /** A search ends early when it has simulated, examined, or left undecided so many designs. */
@@ -221,3 +219,96 @@ export class Search implements Context {
     })
   }
 }
+
+/** Looks for any design that seems to meet the objective, by raising all ordered axes together in growing steps. */
+function* scout({ space, evidence }: Context, { design }: Trial): Steps {
+  const { isOrdered, top } = space
+  for (let step = 1, before = design; ; step *= 2) {
+    const next: Design = design.map((level, i) => (isOrdered[i] ? Math.min(top[i]!, level + step) : level))
+    if (next.join() === before.join() || (yield* evidence.guess(evidence.at(next))) <= 0) return
+    before = next
+  }
+}
+
+/**
+ * Goes from a design that seems to meet the objective to cheaper ones that seem to: less on one axis, or less on one and more on another.
+ * The cheaper the design that it finds, the fewer designs have to be ruled out.
+ * @param isOpen whether a design is not ruled out
+ */
+function* descend({ space, evidence }: Context, start: Trial, isOpen: (trial: Trial) => boolean): Steps {
+  let best = start
+  function* improves(design: Design): Steps<boolean> {
+    const trial = evidence.at(design)
+    if (trial.cost >= best.cost || !isOpen(trial) || (yield* evidence.guess(trial)) > 0) return false
+    best = trial
+    return true
+  }
+  const axes = [...start.design.keys()].filter((i) => space.isOrdered[i])
+  for (let before: Trial | undefined; before !== best;) {
+    before = best
+    for (const i of axes) {
+      if (best.design[i] === 0 || !(yield* improves(best.design.with(i, best.design[i]! - 1)))) continue
+      for (let low = 0; low < best.design[i]!;) {
+        const middle = Math.floor((low + best.design[i]!) / 2)
+        if (!(yield* improves(best.design.with(i, middle)))) low = middle + 1
+      }
+    }
+    for (const [less, more] of axes.flatMap((i) => axes.filter((j) => j !== i).map((j) => [i, j] as const))) {
+      if (best.design[less] === 0) continue
+      const lowered = best.design.with(less, best.design[less]! - 1)
+      yield* improves(lowered.with(more, space.highestBelow(lowered, more, best.cost)))
+    }
+  }
+}
+
+const doubled = ({ axes, counts }: Space, i: number): number => Math.min(axes[i]!.most, 2 * counts[i]!)
+
+/**
+ * Doubles each default range as long as a design beyond it could cost less than the answer.
+ * @param reversed axes on which more can be worse: each level costs runs there, so they grow only if the answer is at their edge
+ * @returns whether any has grown
+ */
+function growBelow(space: Space, { design, cost }: Trial, reversed: ReadonlySet<number>): boolean {
+  const { counts, size } = space
+  const bottom = counts.map(() => 0)
+  const isPromising = (i: number): boolean =>
+    (!reversed.has(i) || design[i] === counts[i]! - 1) &&
+    space.leastCost(bottom.with(i, counts[i]!), space.top.with(i, doubled(space, i) - 1)) < cost
+  for (const i of counts.keys()) while (doubled(space, i) > counts[i]! && isPromising(i)) counts[i] = doubled(space, i)
+  return space.size > size
+}
+
+/** Takes back the doublings of an axis that some designs do not need. */
+function shrink(space: Space, i: number, kept: readonly Trial[]): void {
+  const { counts, axes } = space
+  counts[i] = axes[i]!.count
+  while (kept.some(({ design }) => design[i]! >= counts[i]!)) counts[i] = doubled(space, i)
+}
+
+/** Where no design meets the objective: doubles the default ranges as long as that improves the largest design. @returns whether any has grown */
+function* growWhileItHelps({ space, evidence }: Context): Steps<boolean> {
+  const { counts, size } = space
+  /** The excess in the first replication, which has the same random numbers in every design. */
+  function* seen(trial: Trial): Steps<number> {
+    if (!evidence.seemsOverloaded(trial)) yield* trial.run(1)
+    yield* evidence.guess(trial)
+    return trial.runs.length === 0 ? Infinity : evidence.excessIn(trial, 0, 1)
+  }
+  for (;;) {
+    const [before, after] = [evidence.at(space.top), evidence.at(counts.map((_, i) => doubled(space, i) - 1))]
+    if (before === after) break
+    const is = yield* seen(after)
+    const was = yield* seen(before)
+    // Without a steady state, or without a value of a metric, a run cannot tell how far a design is from the objective.
+    const helps = evidence.seemsOverloaded(after)
+      ? loadOf(after) < 0.99 * loadOf(before)
+      : after.canRun &&
+        (is <= 0 || after.means(0, 1) === undefined || (is === Infinity && before.fails) || 1 + is < 0.98 * (1 + was))
+    if (!helps) break
+    for (const i of counts.keys()) counts[i] = doubled(space, i)
+    if (is <= 0) break
+  }
+  return space.size > size
+}
+
+const loadOf = ({ overload }: Trial): number => Object.values(overload?.loads ?? {}).reduce((a, b) => Math.max(a, b), 0)

@@ -5,15 +5,14 @@ import { fileURLToPath } from 'node:url'
 import type { RunRecord } from '../../../analysis/record.ts'
 import type { EventListKind, Simulation } from '../../../engine/index.ts'
 import type { Model } from '../../../models/definition.ts'
-import { takeFiles } from '../../../models/contract/data/input-texts.ts'
+import { takeFiles, textOfValue } from '../../../models/contract/data/input-texts.ts'
 import { placeInProgram } from '../../../models/catalogue/import-program.ts'
 import { loadModel } from '../../../models/catalogue/registry.ts'
 import { packageRoot } from '../../../models/catalogue/package-root.ts'
 import type { RunSpec } from '../../study/design/plan.ts'
 import { EndedEarly, type RunObserver } from '../../../models/simulate.ts'
-import { hasCode } from '../../../models/contract/model/description.ts'
+import { hasCode, type System } from '../../../models/contract/model/description.ts'
 import { lookAtTime, type TimeOfPart, type TimeSpent } from '../../../models/systems/parts/time-spent.ts'
-import { plainSystem } from './plain-system.ts'
 import { failedRun, runInStretches, runSpec } from './run-spec.ts'
 import { type Listener, watched } from './run-watch.ts'
 
@@ -132,4 +131,30 @@ function placeInModel({ stack = '' }: Error): string | undefined {
       return `${relative(packageRoot, url === undefined ? file : fileURLToPath(`file://${file}`))}:${place}`
   }
   return undefined
+}
+
+/** What `programOfSystem` writes for a system of built-in parts. */
+const plain = /^import \{ system \} from "meanwhile:\/parts"\n\nexport default system\((\{\n[^]*\n\}), \[\]\)\n$/
+
+/**
+ * The model of a program that only describes a system of built-in parts; undefined for any other. It is what the program exports,
+ * but to import the program would load every kind of part.
+ */
+async function plainSystem(program: string): Promise<Model | undefined> {
+  const system = systemIn(textOfValue(program) ?? '')
+  if (system === undefined) return undefined
+  const { loadKinds } = await import('../../../models/parts/kinds.ts')
+  const { modelOfSystem } = await import('../../../models/systems/system.ts')
+  const names = Object.values(system.parts).map(({ part }) => part)
+  return { ...modelOfSystem(system, await loadKinds(names)), program }
+}
+
+function systemIn(text: string): System | undefined {
+  const data = plain.exec(text)?.[1]
+  try {
+    return data === undefined ? undefined : (JSON.parse(data) as System)
+  } catch {
+    // A program in a results folder may have been edited.
+    return undefined
+  }
 }

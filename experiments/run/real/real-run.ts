@@ -9,7 +9,7 @@ import { EndedEarly, simulateInStretches } from '../../../models/simulate.ts'
 import { type RunSpec, withoutFiles } from '../../study/design/plan.ts'
 import { runOf } from '../executor/run-spec.ts'
 import { runners } from '../../../runtime/box/runner.ts'
-import { asRealEventLoop, unmeasured } from './event-loop.ts'
+import type { Station } from '../../../models/parts/station/part.ts'
 import { type Lateness, Pacer, tolerance } from './pacer.ts'
 import { RealCopy } from './real-copy.ts'
 
@@ -106,4 +106,25 @@ function classRemarks(model: Model): RunRemark[] {
   if (!differ || box === undefined) return []
   const text = `In a real run the calls of ${box} have no class or priority: the parts behind it use their values outside "byClass", and treat all calls alike.`
   return [{ kind: 'code', subject: `${box}.calls`, text }]
+}
+
+/** Metrics of a box that no real run can tell: requests wait in the buffers of the operating system. */
+const unmeasured = ['meanWait', 'queueLength'] as const
+
+/**
+ * Has the station of a copy stand for a real event loop. The code takes its own processor time, so that of `work` only what a `slow` fault
+ * adds is left.
+ * @returns a function that takes the measured utilisation, for the metrics and for autoscalers
+ */
+function asRealEventLoop(copy: Station): (level: number) => void {
+  Object.defineProperty(copy, 'slowdown', { get: () => Math.max(0, copy.slowness - 1) })
+  const { busy } = copy.servers
+  const set = busy.set.bind(busy)
+  let [simulated, measured] = [0, 0]
+  busy.set = (level) => set(Math.max((simulated = level), measured))
+  return (level) => {
+    copy.workers!.add(level - measured)
+    measured = level
+    busy.set(simulated)
+  }
 }

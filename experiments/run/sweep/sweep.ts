@@ -8,9 +8,9 @@ import { summaryText } from '../../../analysis/csv/summary-text.ts'
 import { seriesText } from '../../../analysis/csv/series.ts'
 import { theoryText } from '../../../analysis/csv/theory.ts'
 import { buildManifest, codeState, writeManifest } from '../../../analysis/manifest.ts'
-import type { RunRecord, StudyDescription } from '../../../analysis/record.ts'
+import type { MetricDescription, RunRecord, StudyDescription } from '../../../analysis/record.ts'
 import type { SummaryRow } from '../../../analysis/summary.ts'
-import { formulaRows } from '../../study/design/formulas.ts'
+import { formulaRows, formulasAt, spread } from '../../study/design/formulas.ts'
 import { planSettings, pointsOf } from '../../study/design/plan.ts'
 import { theoryValues } from '../../study/design/theory.ts'
 import type { Executor } from '../executor/executor.ts'
@@ -26,7 +26,13 @@ import { Journal } from '../store/journal.ts'
 import type { Shard } from '../store/shard.ts'
 import { withStoredIds } from '../store/stored-ids.ts'
 import { studyDoubts } from '../../study/doubts.ts'
-import { controlHint } from './control-hint.ts'
+import { chartMetrics } from '../../../analysis/chart/check-chart.ts'
+import { type Estimate, estimateMetric } from '../../../analysis/estimate.ts'
+import { groupBy } from '../../../analysis/group-by.ts'
+import { median } from '../../../analysis/statistics/sample-quantile.ts'
+import { hasFormulas } from '../../study/design/has-formulas.ts'
+import { chosenControls } from '../../study/controls.ts'
+import type { PlannedStudy } from '../../study/planned.ts'
 import type { Findings } from './findings.ts'
 import { measuredOfSweep } from './measured-of-sweep.ts'
 import { type OverloadedPart, overloadedParts } from './overloaded-parts.ts'
@@ -199,3 +205,46 @@ function removeParts(folder: string): void {
   for (const name of readdirSync(folder))
     if (/^\..+\.\d+\.part$/.test(name)) rmSync(join(folder, name), { force: true })
 }
+
+/** With ten runs, a control that is worth nothing shows this gain in 2 % of the studies; with more runs, in fewer. */
+const least = { gain: 1.5, runs: 10 }
+
+/** Relative half-width below which nobody misses more runs. */
+const narrow = 0.02
+
+/**
+ * A sentence that recommends `control: auto`, if the runs of a system show that it narrows the interval of a mean that is drawn, or of
+ * a mean latency, which has no exact formula.
+ */
+export function controlHint(study: PlannedStudy, { description, runs }: Findings): string | undefined {
+  const { control, pairs, real, metrics, charts, replicationRule, confidence } = description
+  if (!hasFormulas(study.model) || (control ?? pairs ?? real) !== undefined) return undefined
+  const ofPoint = groupBy(
+    runs.filter(({ stop }) => stop !== 'error'),
+    ({ point }) => point,
+  )
+  const points = spread(pointsOf(study), 20).filter(({ id }) => (ofPoint.get(id)?.length ?? 0) >= least.runs)
+  if (points.length === 0) return undefined
+  const names = chosenControls(study, study.points, study.rules.replications)
+  const gainOf = (metric: MetricDescription): number => {
+    const gains = points.flatMap(({ id, parameters }) => {
+      const { values } = formulasAt(study, parameters)!
+      const controls = names.flatMap((name) => (values[name]?.isControl ? { name, expected: values[name].value } : []))
+      const plain = estimateMetric(metric, ofPoint.get(id)!, confidence)
+      const isWanted = replicationRule !== undefined || width(plain) > 2 * narrow * Math.abs(plain.estimate)
+      if (!isWanted || values[metric.name]?.isExact === true) return []
+      const ratio = width(plain) / width(estimateMetric(metric, ofPoint.get(id)!, confidence, { controls }))
+      return Number.isFinite(ratio) ? [ratio * ratio] : []
+    })
+    return gains.length === 0 ? 1 : median(gains)
+  }
+  const wanted = [...charts.flatMap(chartMetrics), ...Object.keys(replicationRule?.until ?? {})]
+  const best = metrics
+    .filter(({ name }) => (wanted.length > 0 ? wanted.includes(name) : name.endsWith('.meanLatency')))
+    .map((metric) => ({ name: metric.name, gain: gainOf(metric) }))
+    .find(({ gain }) => gain >= least.gain)
+  if (best === undefined) return undefined
+  return `With "control: auto" under "run", these runs estimate ${best.name} as precisely as ${Number(best.gain.toPrecision(2))} times as many.`
+}
+
+const width = ({ low, high }: Estimate): number => high - low

@@ -2,7 +2,6 @@ import exp from '@stdlib/math-base-special-exp'
 import ln from '@stdlib/math-base-special-ln'
 import { numberSlip } from '../../../models/contract/values/number-slips.ts'
 import { show, ValueProblem } from '../../../models/contract/values/value-problem.ts'
-import { add, compare, formatDecimal, multiply, parseDecimal, type Decimal } from './decimal.ts'
 
 /** `{ range: 0.5..0.95, step: 0.05 }`: from the first to the last, both included when the steps hit it. */
 export interface RangeLevels {
@@ -115,4 +114,53 @@ function quantity(input: unknown): { number: Decimal; unit: string } | undefined
   const match = /^([+-]?[\d.]+(?:e[+-]?\d+)?)\s*(.*)$/i.exec(String(input).trim())
   const number = parseDecimal(match?.[1] ?? '')
   return number === undefined ? undefined : { number, unit: match?.[2] ?? '' }
+}
+
+/** An exact decimal, `digits / 10^scale`: in binary, 0.5 + 9 x 0.05 overshoots 0.95 and misses a range's end. */
+interface Decimal {
+  readonly digits: bigint
+  /** Number of decimals, an integer >= 0. */
+  readonly scale: number
+}
+
+const pattern = /^([+-]?)(\d+\.?\d*|\.\d+)(?:e([+-]?\d{1,3}))?$/i
+
+/** Reads `0.5`, `-2`, `.25` or `1e-3`; undefined for anything else. */
+export function parseDecimal(text: string): Decimal | undefined {
+  const match = pattern.exec(text.trim())
+  if (match === null) return undefined
+  const [, sign = '', mantissa = '', exponent = '0'] = match
+  const [whole = '', fraction = ''] = mantissa.split('.')
+  const magnitude = BigInt(whole + fraction)
+  const digits = sign === '-' ? -magnitude : magnitude
+  const scale = fraction.length - Number(exponent)
+  return scale >= 0 ? { digits, scale } : { digits: digits * 10n ** BigInt(-scale), scale: 0 }
+}
+
+export function add(a: Decimal, b: Decimal): Decimal {
+  const scale = Math.max(a.scale, b.scale)
+  return { digits: rescaled(a, scale) + rescaled(b, scale), scale }
+}
+
+export function multiply(a: Decimal, b: Decimal): Decimal {
+  return { digits: a.digits * b.digits, scale: a.scale + b.scale }
+}
+
+/** Negative, zero or positive as a is less than, equal to or greater than b. */
+export function compare(a: Decimal, b: Decimal): number {
+  const scale = Math.max(a.scale, b.scale)
+  const difference = rescaled(a, scale) - rescaled(b, scale)
+  return difference < 0n ? -1 : difference > 0n ? 1 : 0
+}
+
+/** The shortest text of the number: no exponent, no zeros at the end. */
+export function formatDecimal({ digits, scale }: Decimal): string {
+  const magnitude = (digits < 0n ? -digits : digits).toString().padStart(scale + 1, '0')
+  const whole = magnitude.slice(0, magnitude.length - scale)
+  const fraction = magnitude.slice(magnitude.length - scale).replace(/0+$/, '')
+  return `${digits < 0n ? '-' : ''}${whole}${fraction === '' ? '' : `.${fraction}`}`
+}
+
+function rescaled({ digits, scale }: Decimal, to: number): bigint {
+  return digits * 10n ** BigInt(to - scale)
 }

@@ -6,7 +6,7 @@ import { afterAll, describe, expect, it } from 'vitest'
 import { parseStudy } from '../files/load-study.ts'
 import type { Study } from '../study.ts'
 import { overlayOfStudy } from './load-overlay.ts'
-import { requestWindows } from './request-windows.ts'
+import { requestWindows } from './observe-file.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'overlay-'))
 afterAll(() => rmSync(folder, { recursive: true }))

@@ -7,14 +7,15 @@ import type { Column } from '../../../models/contract/data/input-texts.ts'
 import { caught } from '../../../models/contract/values/value-problem.ts'
 import { dataFiles, dataText } from '../../inputs/measurements/files/data-texts.ts'
 import { loadMeasurements } from '../../inputs/measurements/files/load-measurements.ts'
-import type { Measurements } from '../../inputs/measurements/measured-load.ts'
+import type { MeasuredRequests, MeasuredValue, Measurements } from '../../inputs/measurements/measured-load.ts'
 import { MeasurementError } from '../../inputs/measurements/measurement-error.ts'
 import { resultRows } from '../../inputs/measurements/tables/result-rows.ts'
 import { columnsOf } from '../../inputs/measurements/tables/table-columns.ts'
+import { average } from '../../../analysis/statistics/moments.ts'
+import { sampleQuantile } from '../../../analysis/statistics/sample-quantile.ts'
 import { namedColumns } from './named-columns.ts'
-import { namesIn, type Observed, type ObservedFile, observationOf } from './observation.ts'
-import { type OverlayTarget, varies } from './overlay-target.ts'
-import { requestWindows } from './request-windows.ts'
+import { namesIn, type Observation, observationOf, type Observed, type ObservedFile } from './observation.ts'
+import { metricFor, type OverlayTarget, varies } from './overlay-target.ts'
 import { readResultsFolder } from './results-folder.ts'
 import { readStudyTable } from './study-table.ts'
 
@@ -70,4 +71,54 @@ function tableIn(file: string, path: string): Column[] | undefined {
     return rows.length === 0 ? undefined : columnsOf(header!, rows)
   })
   return columns instanceof Error ? undefined : columns
+}
+
+/** A window counts if the file lasts until this fraction of it; else its throughput would be too low. */
+const leastCovered = 0.95
+
+interface Window {
+  finished: number
+  succeeded: number
+  /** Of those that succeeded, s. */
+  readonly latencies: number[]
+}
+
+/**
+ * Single requests in the windows of the study's time series, from the first arrival on. As in the simulation, a request counts in the
+ * window in which it ends, and latencies are those of the successful ones.
+ */
+export function requestWindows(target: OverlayTarget, requests: MeasuredRequests): Observation[] {
+  const { description, windows: count } = target
+  if (count === undefined) return []
+  const length = description.horizon / count
+  const windows = Array.from({ length: count }, (): Window => ({ finished: 0, succeeded: 0, latencies: [] }))
+  let last = 0
+  requests.arrivals.forEach((arrival, i) => {
+    const latency = requests.latencies?.[i] ?? NaN
+    const end = arrival + (latency || 0)
+    last = Math.max(last, end)
+    const window = windows[Math.floor(end / length)]
+    if (window === undefined) return
+    window.finished++
+    if (requests.succeeded[i] !== 1) return
+    window.succeeded++
+    if (!Number.isNaN(latency)) window.latencies.push(latency)
+  })
+  const percentiles = description.metrics.flatMap(({ name, quantile }) => {
+    const percentile = /p[\d.]+(?=[A-Z]\w*$)/.exec(name)?.[0]
+    const own = `${percentile}Latency`
+    return quantile !== undefined && metricFor(target, own) === name ? [[own, quantile] as const] : []
+  })
+  return windows
+    .filter((_, i) => (i + leastCovered) * length <= last)
+    .map(({ finished, succeeded, latencies }, i) => {
+      const metrics: Record<string, MeasuredValue> = {
+        throughput: { value: succeeded / length },
+        success: { value: succeeded / finished },
+        meanLatency: { value: average(latencies) },
+      }
+      for (const [name, quantile] of percentiles) metrics[name] = { value: sampleQuantile(latencies, quantile) }
+      const time = (description.horizon * (i + 1)) / count - length / 2
+      return { ...observationOf(target, { metrics }), time }
+    })
 }

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { type ProcessBody, Simulation } from '../../../engine/index.ts'
 import { resolveParameters } from '../../contract/model/resolve.ts'
 import { Job, type Outcome, Station } from '../../parts/index.ts'
-import { localityAware } from './locality.ts'
+import { localityAware } from './model.ts'
 import model from './model.ts'
 
 it('accepts tLow equal to tHigh, but not above it', () => {

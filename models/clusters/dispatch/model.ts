@@ -1,9 +1,17 @@
-import { laws, type Simulation } from '../../../engine/index.ts'
+import { laws, type ProcessBody, Resource, type Simulation } from '../../../engine/index.ts'
 import { defineModel } from '../../definition.ts'
-import { Balancer, Cache, copies, OpenClients, type Service, Station } from '../../parts/index.ts'
+import {
+  Balancer,
+  Cache,
+  copies,
+  type Job,
+  OpenClients,
+  type Outcome,
+  type Service,
+  Station,
+} from '../../parts/index.ts'
 import { reported } from '../../shared/balancing/reported.ts'
-import { localityAware } from './locality.ts'
-import { parameterProblem, dependsOn, parameters, type Settings } from './parameters.ts'
+import { dependsOn, parameterProblem, parameters, type Settings } from './parameters.ts'
 import { formulas, load, queues, slow } from './theory.ts'
 
 export default defineModel({
@@ -61,4 +69,43 @@ function dispatcher(sim: Simulation, servers: readonly Service[], { policy, tLow
 function memoryOf(sim: Simulation, name: string, { cacheSize, disk }: Settings): Cache {
   const calls = new Station(sim, { name: name.replace('memory', 'disk'), work: disk })
   return new Cache(sim, { name, size: cacheSize, calls })
+}
+
+/** Load thresholds for moving a file to another server, in requests per server. */
+interface Marks {
+  readonly tLow: number
+  readonly tHigh: number
+}
+
+/**
+ * Locality-aware request distribution (LARD): requests for a file go to the same server, so the caches together hold more files. A file
+ * moves to the least loaded server when its own is above `tHigh` and another is below `tLow`, or when its own reaches twice `tHigh`.
+ * Admission is limited so that one server is below `tLow` when all others are at `tHigh`.
+ * @source Pai et al., Locality-aware request distribution in cluster-based network servers, ASPLOS 1998.
+ */
+export function localityAware(sim: Simulation, servers: readonly Service[], { tLow, tHigh }: Marks): Service {
+  const name = 'dispatcher'
+  const leastLoaded = new Balancer(sim, { name, policy: 'least-loaded', calls: servers })
+  /** Limits the requests at the servers; the rest wait at the dispatcher. */
+  const capacity = Math.max(1, (servers.length - 1) * tHigh + tLow - 1)
+  const places = new Resource(sim, { name: 'places', capacity })
+  /** The server assigned to each file. */
+  const owners = new Map<number, Service>()
+
+  function isTooBusy({ inside }: Service): boolean {
+    return inside >= 2 * tHigh || (inside > tHigh && servers.some((server) => server.inside < tLow))
+  }
+
+  function* call(job: Job): ProcessBody<Outcome> {
+    const place = yield* places.acquire()
+    let server = owners.get(job.key)
+    if (server === undefined || isTooBusy(server)) {
+      server = leastLoaded.pick(job)
+      owners.set(job.key, server)
+    }
+    const outcome = yield* server.call(job)
+    place.release()
+    return outcome
+  }
+  return { name, inside: 0, call }
 }

@@ -1,8 +1,14 @@
-import { describeFaultProblem, findFaultProblem, type Fault, type FaultWorld } from '../../../engine/index.ts'
+import {
+  describeFaultProblem,
+  type Duration,
+  type Fault,
+  type FaultWorld,
+  findFaultProblem,
+} from '../../../engine/index.ts'
 import { define, type Parameter, type PlainValue } from '../parameters/parameter.ts'
+import { formatQuantity } from '../values/quantity.ts'
 import { type AnyFault, type FaultLanguage, ofHosts } from './language.ts'
 import { faultsExpected, readFaults } from './read-faults.ts'
-import { writeFaults } from './write-faults.ts'
 
 /**
  * Faults that a study injects, as a parameter: a list in a study file, the same on one line on a command line. Its plain
@@ -36,4 +42,56 @@ export function faultsIn<F extends AnyFault>(
 export function faultsProblem(given: readonly Fault[], world: FaultWorld): string | undefined {
   const problem = findFaultProblem(given, world)
   return problem === undefined ? undefined : describeFaultProblem(problem)
+}
+
+/**
+ * Faults as text on one line, which `readFaults` reads back to the same faults: `none`, or
+ * `[{kind: crash, hosts: [3], at: 10, for: 5}]`.
+ * @param units write times as `10s` and `5min`; distributions keep their base units
+ */
+function writeFaults<F extends AnyFault>(faults: readonly F[], language: FaultLanguage<F>, units: boolean): string {
+  if (faults.length === 0) return 'none'
+  const written = faults.map((fault) => {
+    const fields = language.fields[fault.kind]!.flatMap((field) => {
+      const value = (fault as unknown as Record<string, unknown>)[field]
+      if (value === undefined) return []
+      const isTime = language.isTime(fault.kind, field)
+      return `${field}: ${isTime ? writeTime(value as Duration, units) : writeField(field, value, units)}`
+    })
+    return `{kind: ${fault.kind}, ${fields.join(', ')}}`
+  })
+  return `[${written.join(', ')}]`
+}
+
+function writeField(field: string, value: unknown, units: boolean): string {
+  if (field === 'groups')
+    return `[${(value as (readonly number[] | 'rest')[]).map((group) => (group === 'rest' ? group : writeNumbers(group))).join(', ')}]`
+  if (field === 'outages') return writeOutages(value as readonly (readonly number[])[], units)
+  return Array.isArray(value) ? writeNumbers(value as number[]) : String(value)
+}
+
+function writeTime(value: Duration, units: boolean): string {
+  if (typeof value !== 'number') return value.toString()
+  if (value === Infinity) return 'never'
+  return units ? formatQuantity(value, 's') : String(value)
+}
+
+function writeOutages(outages: readonly (readonly number[])[], units: boolean): string {
+  const one = ([host, down, up]: readonly number[]): string =>
+    `[${host}, ${writeTime(down!, units)}, ${writeTime(up!, units)}]`
+  return `[${outages.map(one).join(', ')}]`
+}
+
+/** `[0, 1, 5..9]`: three numbers or more in a row become a range. */
+function writeNumbers(numbers: readonly number[]): string {
+  const parts: string[] = []
+  for (let i = 0; i < numbers.length;) {
+    let end = i
+    while (numbers[end + 1] === numbers[end]! + 1) end++
+    if (end - i >= 2) {
+      parts.push(`${numbers[i]}..${numbers[end]}`)
+      i = end + 1
+    } else parts.push(String(numbers[i++]))
+  }
+  return `[${parts.join(', ')}]`
 }

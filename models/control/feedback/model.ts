@@ -1,9 +1,8 @@
 import { math, Order } from '../../../engine/index.ts'
 import { defineModel } from '../../definition.ts'
 import { erlangC } from '../../contract/formulas/erlang.ts'
-import { controllerOf } from './controllers.ts'
-import { parameterProblem, dependsOn, parameters, type Settings } from './parameters.ts'
-import { growth, overshoot, settling } from './response.ts'
+import { largest } from '../../contract/values/extremes.ts'
+import { dependsOn, parameterProblem, parameters, type Settings } from './parameters.ts'
 import { formulas, serversNeeded } from './theory.ts'
 
 export default defineModel({
@@ -69,4 +68,81 @@ export default defineModel({
 function demand(p: Settings, running: number): number {
   if (p.goal === 'utilisation') return p.load / p.target
   return (Math.max(1, running) * (erlangC(Math.floor(running), p.load) ?? 1)) / p.target
+}
+
+/** Returns the number of servers to request, given the number running and the number that the metric calls for. */
+type Controller = (running: number, needed: number) => number
+
+/** A new controller for each run, because most keep their last output as state. */
+function controllerOf(p: Settings): Controller {
+  let ordered = p.start / p.plantGain
+  const within = (order: number): number => Math.min(p.max, Math.max(p.min, order))
+  switch (p.controller) {
+    case 'proportional':
+      return (running, needed) => within(p.gain * (needed - running))
+    case 'integral':
+      return (running, needed) => (ordered = within(ordered + p.integralGain * (needed - running)))
+    case 'pi':
+      return (running, needed) => {
+        const missing = needed - running
+        ordered = within(ordered + p.integralGain * missing)
+        return within(ordered + p.gain * missing)
+      }
+    case 'hpa':
+      return (running, needed) => {
+        const isNear = Math.abs(needed - running) <= (p.tolerance + 1e-9) * running
+        // The tolerance keeps (0.1 + 0.2) / 0.3 from being rounded up to two servers.
+        return (ordered = isNear ? ordered : within(Math.ceil(needed - 1e-9)))
+      }
+    case 'threshold':
+      return (running, needed) => {
+        const change = needed > running ? 1 : needed < (1 - p.tolerance) * running ? -1 : 0
+        return (ordered = within(ordered + change))
+      }
+  }
+}
+
+/** A loop has settled once it stays within this fraction of its largest deviation. */
+const SETTLED = 0.02
+/** Steps this small relative to the largest are rounding errors. */
+const NEGLIGIBLE = 1e-6
+const STILL = 0.01
+
+/**
+ * How far a loop overshoots the required value, as a fraction of the step.
+ * @param values the servers that ran at each sample, here and below
+ */
+function overshoot(values: readonly number[], needed: number): number {
+  const way = needed - values[0]!
+  return way === 0 ? 0 : values.reduce((most, value) => Math.max(most, (value - needed) / way), 0)
+}
+
+/**
+ * Long-run growth factor of the steps per sample: below 1 the loop settles, at 1 it oscillates forever. Compares the
+ * steps of the second half with those of the first.
+ */
+export function growth(values: readonly number[]): number {
+  const steps = values.slice(1).map((value, i) => Math.abs(value - values[i]!))
+  const longest = largest(steps)
+  const count = steps.findLastIndex((step) => step > NEGLIGIBLE * longest) + 1
+  const half = Math.floor(count / 2)
+  // A loop that does nothing more after a large step has settled at once.
+  const stopsDead = count < 0.9 * steps.length && steps[count - 1]! > STILL * longest
+  if (half === 0 || stopsDead) return 0
+  const [before, after] = [steps.slice(count - 2 * half, count - half), steps.slice(count - half, count)]
+  return math.pow(largest(after) / largest(before), 1 / half)
+}
+
+/**
+ * Number of samples until the response stays within 2 % of its largest distance from its final value, interpolated
+ * exponentially between samples. Undefined if it never does.
+ */
+export function settling(values: readonly number[]): number | undefined {
+  const deviations = values.map((value) => Math.abs(value - values.at(-1)!))
+  const limit = SETTLED * largest(deviations)
+  if (limit === 0) return 0
+  const outside = deviations.findLastIndex((deviation) => deviation > limit)
+  if (outside > 0.9 * values.length) return undefined
+  const [from, to] = [deviations[outside]!, deviations[outside + 1]!]
+  return outside + (to === 0 ? 1 : math.ln(limit / from) / math.ln(to / from))
 }

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { PlainValue } from '../../definition.ts'
 import { simulate } from '../../simulate.ts'
 import model from './model.ts'
-import { meanOfMost } from './synchronisation.ts'
+import { meanOfMost } from './model.ts'
 
 const run = (parameters: Record<string, PlainValue>, horizon = 200) =>
   simulate(model, { parameters, seed: '1', replication: 0, warmUp: 0, horizon }).responses

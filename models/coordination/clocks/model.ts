@@ -1,8 +1,8 @@
 import { defineModel } from '../../definition.ts'
 import { fading } from '../../contract/run-length/slow-times.ts'
-import { startClocks } from './clocks.ts'
-import { dependsOn, parameters } from './parameters.ts'
-import { synchronise } from './synchronisation.ts'
+import { compareClocks, LocalClock, type Process, type ProcessBody, type Simulation } from '../../../engine/index.ts'
+import { type Clocks, startClocks } from './clocks.ts'
+import { dependsOn, parameters, type Settings } from './parameters.ts'
 import { formulas } from './theory.ts'
 
 export default defineModel({
@@ -46,3 +46,88 @@ export default defineModel({
     }
   },
 })
+
+/** Synchronises the clocks in periodic rounds. */
+function synchronise(sim: Simulation, p: Settings, clocks: Clocks) {
+  const bounds = sim.tally('bounds')
+  /** Each error as a fraction of its bound. */
+  const shares = sim.tally('shares')
+  const before = sim.tally('before')
+  const exchange = {
+    request: () => p.minDelay + p.requestDelay.sample(sim.stream('requests')),
+    answer: () => p.minDelay + p.answerDelay.sample(sim.stream('answers')),
+    leastDelay: p.minDelay,
+    processing: p.processing,
+    saysArrival: p.algorithm !== 'cristian',
+    samples: p.samples,
+  }
+  const server = new LocalClock(sim)
+
+  /** A machine sets its clock by the server. @source Cristian 1989; Mills 1991 */
+  function* follow(clock: LocalClock): ProcessBody {
+    const { offset, bound } = yield* compareClocks(sim, clock, server, exchange)
+    clocks.adjust(clock, offset)
+    clocks.judge(clock.ahead)
+    bounds.record(bound)
+    // A bound of rounding size makes the ratio meaningless.
+    if (bound > 1e-9) shares.record(Math.abs(clock.ahead) / bound)
+  }
+
+  /** The first machine polls the others and sends each its correction. @source Gusella and Zatti 1989 */
+  function* berkeley(): ProcessBody {
+    const [master, ...others] = clocks.all as [LocalClock, ...LocalClock[]]
+    const readings = yield* sim.allOf(others.map((clock) => compareClocks(sim, master, clock, exchange)))
+    const offsets = [0, ...readings.map(({ offset }) => offset)]
+    const mean = meanOfMost(offsets, p.tolerance)
+    adjustAll(offsets.map((offset) => mean - offset))
+  }
+
+  /**
+   * Each machine broadcasts its clock and adjusts by the mean of the offsets it receives, assuming that each message took the mean delay.
+   * @source Lundelius and Lynch 1984
+   */
+  function* average(): ProcessBody {
+    const usual = p.minDelay + (p.requestDelay.mean + p.answerDelay.mean) / 2
+    const shown = clocks.all.map(({ ahead }) => ahead)
+    let slowest = 0
+    const changes = shown.map((own, i) => {
+      const heard = shown.map((other, j) => {
+        if (i === j) return 0
+        const delay = i < j ? exchange.request() : exchange.answer()
+        slowest = Math.max(slowest, delay)
+        return other - own + usual - delay
+      })
+      return heard.reduce((sum, offset) => sum + offset, 0) / p.machines
+    })
+    yield* sim.delay(slowest)
+    adjustAll(changes)
+  }
+
+  function adjustAll(changes: readonly number[]): void {
+    clocks.all.forEach((clock, i) => clocks.adjust(clock, changes[i]!))
+    const mean = clocks.meanAhead()
+    for (const { ahead } of clocks.all) clocks.judge(ahead - mean)
+  }
+
+  const followers = clocks.all.map((clock) => () => follow(clock))
+  const setters = { none: [], cristian: followers, ntp: followers, berkeley: [berkeley], average: [average] }
+  const settings: Process<void>[] = []
+  function round(): void {
+    if (sim.now > 0) before.record(clocks.look())
+    // A machine still busy with the previous round skips this one: setting a clock while it is being read corrupts the reading.
+    setters[p.algorithm].forEach((set, i) => {
+      if (settings[i]?.done !== false) settings[i] = sim.spawn(set())
+    })
+    sim.schedule(p.resync, round)
+  }
+  sim.schedule(0, round)
+  return { bounds, shares, before }
+}
+
+/** The mean of the largest set of numbers that are within some distance of one another. */
+export function meanOfMost(numbers: readonly number[], distance: number): number {
+  const sorted = numbers.toSorted((a, b) => a - b)
+  const sets = sorted.map((least) => sorted.filter((one) => one >= least && one - least <= distance))
+  const most = sets.reduce((best, set) => (set.length > best.length ? set : best))
+  return most.reduce((sum, number) => sum + number, 0) / most.length
+}

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { Simulation } from '../../../engine/index.ts'
 import type { PlainValue } from '../../definition.ts'
 import { simulate } from '../../simulate.ts'
-import { openAccounts } from './accounts.ts'
+import { openAccounts } from './model.ts'
 import model from './model.ts'
 
 const run = (parameters: Record<string, PlainValue>, horizon = 500) =>

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { type ProcessBody, Simulation } from '../../../engine/index.ts'
 import { resolveParameters } from '../../contract/model/resolve.ts'
-import { clusterOf } from './cluster.ts'
+import { clusterOf } from './model.ts'
 import model from './model.ts'
 
 it('is loaded by the work that comes to each machine', () => {

@@ -3,7 +3,7 @@ import { Simulation, type ProcessBody } from '../../../engine/index.ts'
 import { resolveParameters } from '../../contract/model/resolve.ts'
 import { Job, type Service } from '../../parts/index.ts'
 import model from './model.ts'
-import { dataSpace } from './space.ts'
+import { dataSpace } from './model.ts'
 import { formulas } from './theory.ts'
 
 /** Runs calls that begin at given times, each with a key, and tells when each ended and whether it was refused. */

@@ -4,7 +4,7 @@ import type { PlainValue } from '../../definition.ts'
 import { simulate } from '../../simulate.ts'
 import model from './model.ts'
 import { formulas, policed } from './theory.ts'
-import { TokenBucket } from './token-bucket.ts'
+import { TokenBucket } from './model.ts'
 
 type Given = Record<string, PlainValue>
 

@@ -1,9 +1,7 @@
 import { arrivals } from '../../../engine/index.ts'
 import { defineModel } from '../../definition.ts'
-import { MovingAverage } from './moving-average.ts'
-import { parameterProblem, dependsOn, parameters } from './parameters.ts'
+import { dependsOn, parameterProblem, parameters } from './parameters.ts'
 import { formulas } from './theory.ts'
-import { TokenBucket } from './token-bucket.ts'
 
 /** Weight of the latest difference in the jitter that RTP reports. @source RFC 3550, section 6.4.1. */
 const RTP_WEIGHT = 1 / 16
@@ -99,3 +97,53 @@ export default defineModel({
     }
   },
 })
+
+/** Exponentially weighted moving average and mean deviation. */
+export class MovingAverage {
+  mean = 0
+  deviation = 0
+  private count = 0
+  private readonly weight: number
+
+  /** @param weight of the latest number, > 0 and <= 1 */
+  constructor(weight: number) {
+    this.weight = weight
+  }
+
+  record(value: number): void {
+    // A plain mean for the first values, so that the initial state does not linger.
+    const weight = Math.max(this.weight, 1 / ++this.count)
+    this.mean += weight * (value - this.mean)
+    this.deviation += weight * (Math.abs(value - this.mean) - this.deviation)
+  }
+}
+
+/** Starts full, and gains a token every 1/r seconds unless it is full. */
+export class TokenBucket {
+  private readonly rate: number
+  private readonly depth: number
+  /** Number of tokens generated since the start at which the bucket is full again, if no more are taken. */
+  private fullWith = 0
+
+  /** @param rate tokens per second @param depth tokens that it holds, an integer >= 1 */
+  constructor(rate: number, depth: number) {
+    this.rate = rate
+    this.depth = depth
+  }
+
+  /**
+   * Takes a token, or reserves the next unreserved one.
+   * @param patience longest acceptable wait, s; beyond it no token is taken
+   * @returns seconds until the token is available, or undefined
+   */
+  take(now: number, patience: number): number | undefined {
+    // A token due now counts as available despite rounding.
+    const come = Math.floor(now * this.rate * (1 + 1e-14))
+    const fullWith = Math.max(this.fullWith, come) + 1
+    const token = fullWith - this.depth
+    const wait = token <= come ? 0 : token / this.rate - now
+    if (wait > patience) return undefined
+    this.fullWith = fullWith
+    return wait
+  }
+}

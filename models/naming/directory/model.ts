@@ -1,10 +1,9 @@
-import { arrivals, type Counter, type ProcessBody } from '../../../engine/index.ts'
+import { arrivals, type Counter, type ProcessBody, type Simulation, type Waitable } from '../../../engine/index.ts'
 import { ClientsSeen, Request } from '../../systems/calls/clients-seen.ts'
 import { defineModel } from '../../definition.ts'
 import type { Outcome } from '../../parts/index.ts'
 import { dependsOn, parameters } from './parameters.ts'
 import { keepersOf, type Route } from './routes.ts'
-import { serversOf } from './servers.ts'
 import { load, lookupTraffic, meanLookup, messages, queues, updateTraffic, utilisation } from './theory.ts'
 
 export default defineModel({
@@ -80,3 +79,39 @@ export default defineModel({
     })
   },
 })
+
+/**
+ * FIFO servers, each stored as one number: there may be a million, and an update may be work for all of them.
+ * @param rate service rate of one server, 1/s, > 0
+ */
+function serversOf(sim: Simulation, count: number, rate: number) {
+  /** When each server will have finished its queued work, s. */
+  const freeAt = new Float64Array(count)
+  const stream = sim.stream('work')
+  /** Seconds of work that have arrived since the warm-up. */
+  let work = 0
+  let since = 0
+  sim.onWarmUpEnd(() => {
+    work = 0
+    since = sim.now
+  })
+  return {
+    /** Offered load as a fraction of the total capacity of the name servers. */
+    utilisation: (): number => work / (count * (sim.now - since)),
+    /** Serves a request at one server: `yield* servers.serve(3)`. */
+    serve(server: number): Waitable<void> {
+      const seconds = stream.exponential(1 / rate)
+      work += seconds
+      const end = Math.max(freeAt[server]!, sim.now) + seconds
+      freeAt[server] = end
+      return sim.until(end)
+    },
+    /** Applies an update at all servers, with the same service time at each. */
+    serveAll(): void {
+      const { now } = sim
+      const seconds = stream.exponential(1 / rate)
+      work += seconds * count
+      for (let server = 0; server < count; server++) freeAt[server] = Math.max(freeAt[server]!, now) + seconds
+    },
+  }
+}

@@ -1,9 +1,9 @@
-import { arrivals, type Counter, type ProcessBody } from '../../../engine/index.ts'
+import { arrivals, type Counter, type ProcessBody, type Simulation } from '../../../engine/index.ts'
 import { defineModel } from '../../definition.ts'
 import { keptFor } from '../../contract/run-length/slow-times.ts'
-import { dependsOn, parameters } from './parameters.ts'
-import { type Resolver, resolverOf } from './resolver.ts'
-import { serversOf } from './servers.ts'
+import { SharedFetches } from '../../shared/fetching/shared-fetches.ts'
+import { dependsOn, parameters, type Settings } from './parameters.ts'
+import { type Kept, type Servers, serversOf, ZONE } from './servers.ts'
 import { hits } from './theory.ts'
 
 export default defineModel({
@@ -62,3 +62,39 @@ export default defineModel({
     })
   },
 })
+
+/** Resolves a name for a client. @returns whether it was a hit: the answer was cached or already requested */
+type Resolver = (name: number) => ProcessBody<boolean>
+
+/** A caching resolver. */
+function resolverOf(sim: Simulation, p: Settings, servers: Servers): Resolver {
+  const answers: Kept = new Map()
+  /** Cached referrals to the servers of top-level domains and of zones. */
+  const referrals: readonly Kept[] = [new Map(), new Map()]
+  const searches = new SharedFetches<void>(sim)
+
+  /** Follows referrals, starting at the deepest cached one. */
+  function* follow(name: number): ProcessBody<number> {
+    const zone = name % p.zones
+    /** Cache keys of the referrals at each level. */
+    const places = [zone % p.topLevels, zone]
+    let level = name < 0 ? 0 : ZONE
+    while (level > 0 && !(referrals[level - 1]!.get(places[level - 1]!)! > sim.now)) level--
+    for (;;) {
+      const until = yield* servers.ask(level, name)
+      if (until !== undefined) return until
+      referrals[level]!.set(places[level]!, sim.expiry(p.nsTtl))
+      level++
+    }
+  }
+  function* search(name: number): ProcessBody {
+    answers.set(name, yield* p.resolution === 'recursive' ? servers.askOn(name) : follow(name))
+  }
+
+  return function* find(name) {
+    if (answers.get(name)! > sim.now) return true
+    const isAsked = searches.has(name)
+    yield* searches.get(name, () => search(name))
+    return isAsked
+  }
+}

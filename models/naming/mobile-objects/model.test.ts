@@ -4,7 +4,7 @@ import type { PlainValue } from '../../definition.ts'
 import { simulate } from '../../simulate.ts'
 import model from './model.ts'
 import { chain, meanDistance } from './theory.ts'
-import { worldOf } from './world.ts'
+import { worldOf } from './model.ts'
 
 function run(parameters: Record<string, PlainValue>, horizon = 2000) {
   const given = { objects: 50, ...parameters }

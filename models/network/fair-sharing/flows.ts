@@ -1,7 +1,15 @@
-import { type ActivityId, arrivals, FluidNetwork, Order, routingOf, type Simulation } from '../../../engine/index.ts'
+import {
+  type ActivityId,
+  arrivals,
+  FluidNetwork,
+  Order,
+  routingOf,
+  type Simulation,
+  topologies,
+  type Topology,
+} from '../../../engine/index.ts'
 import { jainIndex } from '../../shared/formulas/fairness.ts'
 import { limitOf, type Sharing } from './parameters.ts'
-import { patternOf, type Route } from './pattern.ts'
 import { aloneRate } from './theory.ts'
 
 /** Starts the flows of a run. @returns a function that reads its metrics */
@@ -77,4 +85,54 @@ export function startFlows(sim: Simulation, p: Sharing) {
 
 function mean(values: readonly number[]): number {
   return values.reduce((sum, each) => sum + each, 0) / values.length
+}
+
+/** Hosts, links and routes. */
+interface Pattern {
+  readonly topology: Topology
+  readonly routes: readonly Route[]
+  /** The monitored link: the one shared by the most flows. */
+  readonly bottleneck: number
+}
+
+/** Where flows go, and how many there are in a batch. */
+interface Route {
+  readonly from: number
+  readonly to: number
+  readonly flows: number
+  /** Whether it is the long route of a parking lot. */
+  readonly long: boolean
+}
+
+/** Lays out the pattern of the parameters. */
+function patternOf(p: Sharing): Pattern {
+  const { width, flows, bandwidth, otherBandwidth, latency } = p
+  const links = { latency, bandwidth }
+  const route = (from: number, to: number): Route => ({ from, to, flows, long: false })
+  const upTo = (count: number): number[] => Array.from({ length: count }, (_, i) => i)
+  switch (p.pattern) {
+    case 'single':
+      return { topology: topologies.line(2, links), routes: [route(0, 1)], bottleneck: 0 }
+    case 'parking-lot': {
+      const ofLink = (a: number): number => (a === 0 ? bandwidth : otherBandwidth)
+      const topology = topologies.line(width + 1, { latency, bandwidth: ofLink })
+      const long = { from: 0, to: width, flows: p.longFlows, long: true }
+      return { topology, routes: [long, ...upTo(width).map((i) => route(i, i + 1))], bottleneck: 0 }
+    }
+    case 'incast': {
+      // Host 0 receives; link 1 leads from the hub to it.
+      const senders = upTo(width).map((i) => route(i + 1, 0))
+      return { topology: topologies.star(width + 1, links), routes: senders, bottleneck: 1 }
+    }
+    case 'all-to-all': {
+      const hosts = upTo(width + 1)
+      const pairs = hosts.flatMap((a) => hosts.filter((b) => b !== a).map((b) => route(a, b)))
+      return { topology: topologies.star(width + 1, links), routes: pairs, bottleneck: 0 }
+    }
+    case 'dumbbell': {
+      const access = { latency, bandwidth: otherBandwidth }
+      const topology = topologies.dumbbell(width, width, { access, bottleneck: links })
+      return { topology, routes: upTo(width).map((i) => route(i, width + i)), bottleneck: 4 * width }
+    }
+  }
 }

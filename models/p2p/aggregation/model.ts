@@ -1,9 +1,9 @@
 import { defineModel } from '../../definition.ts'
-import { math } from '../../../engine/index.ts'
+import { math, type Simulation } from '../../../engine/index.ts'
+import { showInRows } from '../../shared/gossip/in-rows.ts'
 import { Averaging } from './average.ts'
 import { parameters } from './parameters.ts'
 import * as theory from './theory.ts'
-import { showValues } from './view.ts'
 
 /** Below this fraction of the initial variance, rounding errors dominate. */
 const RESOLUTION = 1e-20
@@ -74,3 +74,14 @@ export default defineModel({
     })
   },
 })
+
+/** Shows how far the value of each node is from the mean. */
+function showValues(sim: Simulation, averaging: Averaging): void {
+  const { value } = averaging
+  let [event, mean] = [-1, NaN]
+  showInRows(sim, value.length, ['within 1 % of the mean', 'within 10 %', 'more than 10 % off'], (node) => {
+    if (event !== sim.executed) [event, mean] = [sim.executed, averaging.mean]
+    const off = Math.abs(value[node]! / mean - 1)
+    return off <= 0.01 ? 0 : off <= 0.1 ? 1 : 2
+  })
+}

@@ -6,7 +6,7 @@ import { LastMileTransfers } from './last-mile.ts'
 import model from './model.ts'
 import { Peers } from './peers.ts'
 import { Picker } from './picker.ts'
-import { pieceOrders } from './piece-orders.ts'
+import { pieceOrders } from './swarm.ts'
 import { Pieces } from './pieces.ts'
 import { rulesOf } from './derived-parameters.ts'
 

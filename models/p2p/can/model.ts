@@ -3,12 +3,13 @@ import { failureProblem } from '../../shared/overlay/membership.ts'
 import { Outcomes } from '../../shared/overlay/outcomes.ts'
 import { underlay } from '../../shared/overlay/underlay.ts'
 import { lookUpInTurn } from '../../shared/overlay/workload.ts'
+import { math } from '../../../engine/index.ts'
 import { dependsOn, parameters } from './parameters.ts'
 import { Router } from './router.ts'
 import { drawPoint, populate } from './space.ts'
-import { surveyOf } from './survey.ts'
 import { showZones } from './view.ts'
-import { lostShare, meanHops, meanLatency, neighbours, shareAtVolume } from './theory.ts'
+import { lostShare, meanHops, meanLatency, neighbours, octave, shareAtVolume } from './theory.ts'
+import type { Reality } from './reality.ts'
 
 export default defineModel({
   name: 'p2p/can',
@@ -88,3 +89,28 @@ export default defineModel({
     }
   },
 })
+
+/** Counts neighbours, peers and volumes of the zones that are there, over all realities; see the metrics of the model. */
+function surveyOf(realities: readonly Reality[], countedVolume: number) {
+  let [zones, faces, nodes, pairs, counted, largest] = [0, 0, 0, 0, 0, 0]
+  for (const { partition, counts, neighbours } of realities) {
+    zones += partition.live
+    faces += neighbours.length
+    let least = Infinity
+    for (let zone = 0; zone < partition.zones; zone++) {
+      if (!partition.has(zone)) continue
+      const depth = partition.depthOf(zone)
+      if (octave(depth, partition.live) === countedVolume) counted++
+      least = Math.min(least, depth)
+      nodes += counts[zone]!
+      pairs += counts[zone]! * (counts[zone]! - 1)
+    }
+    largest = Math.max(largest, partition.live * math.pow(2, -least))
+  }
+  return {
+    neighbours: (faces / zones) * realities.length,
+    peers: pairs / nodes,
+    shareAtVolume: counted / zones,
+    largestVolume: largest,
+  }
+}

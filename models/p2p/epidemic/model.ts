@@ -1,8 +1,10 @@
 import { defineModel } from '../../definition.ts'
+import type { Simulation } from '../../../engine/index.ts'
+import { spectatorOf } from '../../systems/parts/spectator.ts'
+import { showInRows } from '../../shared/gossip/in-rows.ts'
 import { dependsOn, parameters } from './parameters.ts'
 import { Rumour } from './rumour.ts'
 import * as theory from './theory.ts'
-import { showSites } from './view.ts'
 
 export default defineModel({
   name: 'p2p/epidemic',
@@ -37,3 +39,16 @@ export default defineModel({
     })
   },
 })
+
+/** Shows the sites in rows, with their states and contacts. */
+export function showSites(sim: Simulation, rumour: Rumour, sites: number): void {
+  const spectator = spectatorOf(sim)
+  if (spectator === undefined) return
+  showInRows(sim, sites, ['spreading', 'stopped spreading', 'uninformed'], (site) => [2, 0, 1][rumour.stateOf(site)]!)
+  const { meet } = rumour
+  rumour.meet = (site) => {
+    const partner = meet.call(rumour, site)
+    if (partner >= 0) spectator.message?.(site, partner, sim.now, sim.now)
+    return partner
+  }
+}

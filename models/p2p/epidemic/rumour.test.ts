@@ -5,7 +5,7 @@ import { stateOf, watchNodes } from '../../parts/testing/shown.ts'
 import model from './model.ts'
 import type { Epidemic } from './parameters.ts'
 import { Rumour } from './rumour.ts'
-import { showSites } from './view.ts'
+import { showSites } from './model.ts'
 
 const rumourOf = (rules: Partial<Epidemic>) =>
   new Rumour(

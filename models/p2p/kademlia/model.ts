@@ -3,12 +3,12 @@ import { defineModel } from '../../definition.ts'
 import { livingNodes, noneIfAllLive, presentAtStart } from '../../shared/overlay/membership.ts'
 import { observe, runningMetrics } from '../../shared/overlay/metrics.ts'
 import { Outcomes } from '../../shared/overlay/outcomes.ts'
-import { protocolProblem, runAtRest, runProtocol } from '../../shared/overlay/runs.ts'
-import { lastingUnderlay, underlay } from '../../shared/overlay/underlay.ts'
-import { Recursive } from './forwarding.ts'
+import { type LookUp, protocolProblem, runAtRest, runProtocol } from '../../shared/overlay/runs.ts'
+import { lastingUnderlay, type Latency, underlay } from '../../shared/overlay/underlay.ts'
+import { Forwarding } from '../../shared/overlay/forwarding.ts'
+import { LookupUnderWay } from '../../shared/overlay/lookup.ts'
 import { iterativeLookups } from './iterative.ts'
 import { dependsOn, type Kademlia, parameters } from './parameters.ts'
-import { forwardedLookups } from './recursive.ts'
 import { Running } from './running.ts'
 import { Searches } from './searching.ts'
 import { Tables } from './tables.ts'
@@ -74,4 +74,70 @@ function start(sim: Simulation, p: Kademlia, outcomes: Outcomes): Running | unde
   const lookups = new (isIterative ? Searches : Recursive)(sim, network, lastingUnderlay(sim, p), outcomes, p)
   runProtocol(sim, p, network, lookups)
   return network
+}
+
+/** Recursive lookups on static tables, computed in one step: each node forwards to its closest contact to the key. */
+function forwardedLookups(tables: Tables, dead: Uint8Array, between: Latency, timeout: number): LookUp {
+  return (origin, key, done) => {
+    let [end, hops, travel, timeouts] = [origin, 0, 0, 0]
+    for (;;) {
+      const known = tables.nearest(end, key, Infinity, true)
+      let tried = 0
+      while (tried < known && dead[tables.found[tried]!] !== 0) tried++
+      timeouts += tried
+      if (tried === known) break
+      travel += between(end, tables.found[tried]!)
+      hops++
+      end = tables.found[tried]!
+    }
+    const latency = travel + (timeouts * timeout + between(end, origin))
+    done({ end, hops, latency, messages: hops + timeouts + (end === origin ? 0 : 1), timeouts }, 0)
+  }
+}
+
+/** Recursive lookups on a running network: each node forwards to its contact closest to the key, and the last one replies. */
+class Recursive extends Forwarding<LookupUnderWay, Running, Kademlia> {
+  protected make(): LookupUnderWay {
+    return new LookupUnderWay(this)
+  }
+
+  override start(origin: number, key: number): void {
+    this.network.buckets.touch(origin, key, this.sim.now)
+    super.start(origin, key)
+  }
+
+  protected next({ at, before, key, avoid }: LookupUnderWay): number {
+    const { network } = this
+    if (at !== before) network.hear(at, before)
+    for (let wanted = 1, seen = 0; ;) {
+      const known = network.buckets.nearest(at, key, wanted, true)
+      let missed = -1
+      for (let i = 0; i < known && missed < 0; i++) {
+        const contact = network.buckets.found[i]!
+        if (avoid.includes(contact)) continue
+        if (network.roster.isAlive(contact)) return contact
+        missed = contact
+      }
+      if (missed >= 0) {
+        avoid.push(missed)
+        network.miss(at, missed)
+      } else if (known <= seen) return at
+      else {
+        seen = known
+        wanted = known + 1
+      }
+    }
+  }
+
+  protected conclude(lookup: LookupUnderWay, waited: number): void {
+    if (lookup.at === lookup.origin) return this.end(lookup, waited)
+    lookup.over = true
+    this.sim.schedule(waited + this.reply(lookup), lookup)
+  }
+
+  protected override finish(lookup: LookupUnderWay): void {
+    const { at, origin, answered } = lookup
+    if (answered && this.network.roster.isAlive(at)) this.network.hear(origin, at)
+    super.finish(lookup)
+  }
 }

@@ -6,12 +6,14 @@ import { Outcomes } from '../../shared/overlay/outcomes.ts'
 import { protocolProblem, runAtRest, runProtocol } from '../../shared/overlay/runs.ts'
 import { watchEntries } from '../../shared/overlay/staleness.ts'
 import { lastingUnderlay, underlay } from '../../shared/overlay/underlay.ts'
-import { Messages } from './messages.ts'
+import { Forwarding } from '../../shared/overlay/forwarding.ts'
+import { LookupUnderWay } from '../../shared/overlay/lookup.ts'
 import { dependsOn, parameters, type Pastry } from './parameters.ts'
 import { route } from './route.ts'
 import { Running } from './maintenance.ts'
 import { Tables } from './tables.ts'
 import * as theory from './theory.ts'
+import { nextHop } from './choice.ts'
 
 /** Maximum number of nodes in a running network, whose tables are stored. */
 const mostRunning = 400_000
@@ -96,4 +98,36 @@ function run(sim: Simulation, p: Pastry, outcomes: Outcomes) {
   const responses = observe(sim, outcomes, network)
   const deadLeaves = watchEntries(sim, network.roster, (node, count) => network.state.inspectLeaves(node, count))
   return () => ({ ...responses(), tableEntries: undefined, deadLeafShare: deadLeaves() })
+}
+
+class Routed extends LookupUnderWay {
+  /** The key was within the leaf set of a node on the way. */
+  near = false
+}
+
+/** Lookups on a running network. */
+class Messages extends Forwarding<Routed, Running, Pastry> {
+  protected make(): Routed {
+    return new Routed(this)
+  }
+
+  protected next(lookup: Routed): number {
+    const { network, p } = this
+    const { at, origin, key, avoid, hops } = lookup
+    lookup.near = (lookup.near && hops > 0) || network.state.covers(at, key)
+    return nextHop(network.state, network.roster, at, key, lookup.near, avoid, (dead) => {
+      avoid.push(dead)
+      // In an iterative lookup the origin does not repair the tables of other nodes.
+      if (p.style !== 'iterative' || at === origin) network.miss(at, dead, key)
+    })
+  }
+
+  protected conclude(lookup: Routed, waited: number): void {
+    this.end(lookup, waited + this.reply(lookup))
+  }
+
+  protected override finish(lookup: Routed): void {
+    if (lookup.answered) this.outcomes.direct += this.between(lookup.origin, lookup.at)
+    super.finish(lookup)
+  }
 }

@@ -8,7 +8,7 @@ import { Views } from '../../shared/gossip/views.ts'
 import { Cyclon } from './cyclon.ts'
 import model from './model.ts'
 import type { PeerSampling } from './parameters.ts'
-import { protocolOf } from './protocols.ts'
+import { protocolOf } from './model.ts'
 import { deadLinks, inDegrees, overlayOf } from './survey.ts'
 import * as theory from './theory.ts'
 

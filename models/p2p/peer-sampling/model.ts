@@ -3,11 +3,15 @@ import { clustering } from '../../shared/graph/clustering.ts'
 import { afterRemoval, pathLength } from '../../shared/graph/search.ts'
 import { takeShare } from '../../shared/gossip/draws.ts'
 import { Views } from '../../shared/gossip/views.ts'
-import { dependsOn, parameters } from './parameters.ts'
-import { protocolOf } from './protocols.ts'
-import { deadLinks, inDegrees, overlayOf } from './survey.ts'
+import type { RandomStream, Simulation } from '../../../engine/index.ts'
+import { showInRows } from '../../shared/gossip/in-rows.ts'
+import { Newscast } from '../../shared/gossip/newscast.ts'
+import { dependsOn, parameters, type PeerSampling } from './parameters.ts'
+import { deadLinks, degreesOf, inDegrees, overlayOf } from './survey.ts'
 import { formulas } from './theory.ts'
-import { showInDegrees } from './view.ts'
+import { Cyclon } from './cyclon.ts'
+import { HalfViews } from './half-views.ts'
+import { WholeViews } from './whole-views.ts'
 
 export default defineModel({
   name: 'p2p/peer-sampling',
@@ -98,3 +102,29 @@ export default defineModel({
     }
   },
 })
+
+/** Shows the in-degree of each node relative to the view size, which is the mean in-degree. */
+export function showInDegrees(sim: Simulation, views: Views, view: number): void {
+  let event = -1
+  let degrees = new Int32Array(0) as Int32Array
+  const states = [`in about ${view} views`, 'in half as many or fewer, or twice as many or more', 'absent']
+  showInRows(sim, views.nodes, states, (node) => {
+    if (views.alive[node] === 0) return 2
+    if (event !== sim.executed) [event, degrees] = [sim.executed, degreesOf(views)]
+    return degrees[node]! > view / 2 && degrees[node]! < 2 * view ? 0 : 1
+  })
+}
+
+/** What all protocols have in common. */
+interface Protocol {
+  /** The exchange that a live node begins in a cycle. */
+  exchange(node: number, cycle: number): void
+}
+
+/** The protocol that is requested; undefined for none, which leaves views as they are. */
+export function protocolOf(rules: PeerSampling, views: Views, stream: RandomStream): Protocol | undefined {
+  if (rules.protocol === 'newscast') return new Newscast(views, stream)
+  if (rules.protocol === 'cyclon') return new Cyclon(views, stream, rules.shuffle)
+  if (rules.protocol === 'framework-2004') return new WholeViews(views, stream, rules)
+  return rules.protocol === 'framework-2007' ? new HalfViews(views, stream, rules) : undefined
+}

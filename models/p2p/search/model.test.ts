@@ -9,7 +9,7 @@ import { gridGraph, randomGraph } from './graph.ts'
 import model from './model.ts'
 import { copies, Placement, popularity } from './replication.ts'
 import { Searches } from './searches.ts'
-import { slope } from './slope.ts'
+import { slope } from './model.ts'
 
 const run = (parameters: Record<string, PlainValue>, replication = 0) =>
   simulate(model, { parameters, seed: 'behaviour', replication, warmUp: 0, horizon: Infinity }).responses as Record<

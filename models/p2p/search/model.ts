@@ -1,11 +1,11 @@
 import { defineModel } from '../../definition.ts'
 import { largestComponent } from '../../shared/graph/search.ts'
+import { math } from '../../../engine/index.ts'
 import { gridGraph, powerLawGraph, randomGraph } from './graph.ts'
 import { dependsOn, parameters } from './parameters.ts'
 import { PathReplication } from './path-replication.ts'
 import { copies, Placement, popularity, totalCopies } from './replication.ts'
 import { Searches } from './searches.ts'
-import { slope } from './slope.ts'
 import { formulas } from './theory.ts'
 import { showSearches } from './view.ts'
 
@@ -122,3 +122,16 @@ export default defineModel({
     })
   },
 })
+
+/** Slope of ln y over ln x by least squares, over the points with y > 0; undefined when all x are equal. */
+export function slope(x: Float64Array, y: Float64Array): number | undefined {
+  const points = [...x.keys()].filter((i) => y[i]! > 0)
+  const centred = (values: Float64Array): number[] => {
+    const logarithms = points.map((i) => math.ln(values[i]!))
+    const mean = logarithms.reduce((sum, each) => sum + each, 0) / points.length
+    return logarithms.map((each) => each - mean)
+  }
+  const [dx, dy] = [centred(x), centred(y)]
+  const variance = dx.reduce((sum, each) => sum + each * each, 0)
+  return variance < 1e-12 ? undefined : dx.reduce((sum, each, i) => sum + each * dy[i]!, 0) / variance
+}

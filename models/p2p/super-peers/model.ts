@@ -1,11 +1,10 @@
-import { arrivals } from '../../../engine/index.ts'
+import { arrivals, type Simulation } from '../../../engine/index.ts'
 import { largest } from '../../contract/values/extremes.ts'
 import { defineModel } from '../../definition.ts'
 import { clusterCount, type Clusters, equalClusters } from './clusters.ts'
 import { capacities } from './capacity.ts'
-import { failSuperPeers } from './failures.ts'
 import { completeOverlay, regularOverlay } from './overlay.ts'
-import { dependsOn, parameters } from './parameters.ts'
+import { dependsOn, parameters, type SuperPeers } from './parameters.ts'
 import { fewestSuperPeers, selfOrganisation } from './sg-1.ts'
 import { formulas } from './theory.ts'
 import { Traffic } from './traffic.ts'
@@ -113,3 +112,27 @@ export default defineModel({
     }
   },
 })
+
+/** Fails each super-peer independently and replaces it with a peer of its cluster, starting in the steady state. */
+function failSuperPeers(sim: Simulation, p: SuperPeers, clusters: Clusters, traffic: Traffic): void {
+  if (p.uptime === Infinity) return
+  const stream = sim.stream('failures')
+  const size = new Int32Array(clusters.count)
+  for (const cluster of clusters.cluster) if (cluster >= 0) size[cluster]!++
+  const fail = (cluster: number): void => {
+    traffic.up[cluster]!--
+    sim.schedule(stream.exponential(p.replacement), () => {
+      traffic.replace(cluster, size[cluster]!)
+      last(cluster)
+    })
+  }
+  const last = (cluster: number): void => {
+    sim.schedule(stream.exponential(p.uptime), () => fail(cluster))
+  }
+  for (let cluster = 0; cluster < clusters.count; cluster++) {
+    for (let partner = 0; partner < clusters.partners; partner++) {
+      if (stream.uniform01() * (p.uptime + p.replacement) < p.replacement) fail(cluster)
+      else last(cluster)
+    }
+  }
+}

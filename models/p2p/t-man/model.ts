@@ -1,10 +1,12 @@
 import { defineModel } from '../../definition.ts'
+import type { Simulation } from '../../../engine/index.ts'
+import { spectatorOf } from '../../systems/parts/spectator.ts'
+import { inRows } from '../../shared/gossip/in-rows.ts'
 import { TopologyManager } from './manager.ts'
-import { dependsOn, parameters } from './parameters.ts'
+import { dependsOn, parameters, type TMan } from './parameters.ts'
 import { idealSampling, newscastSampling } from './sampling.ts'
 import { targetOf } from './target.ts'
 import * as theory from './theory.ts'
-import { showTopology } from './view.ts'
 
 export default defineModel({
   name: 'p2p/t-man',
@@ -66,3 +68,19 @@ export default defineModel({
     return () => ({ missing, complete: missing === 0 ? 1 : 0, lastCycle, nearlyAll, growth })
   },
 })
+
+/** Nearest peers of each node that are drawn: as many neighbours as it has in the target. */
+const neighbours = { ring: 2, torus: 4, tree: 3 }
+
+/** Shows the nodes at their positions in the target, linked to their current closest peers. */
+function showTopology(sim: Simulation, manager: TopologyManager, { nodes, target }: TMan): void {
+  const rows = inRows(nodes)
+  spectatorOf(sim)?.nodes?.({
+    shape: target === 'torus' ? 'square' : 'ring',
+    present: () => new Uint8Array(nodes).keys(),
+    place: (node) => (target === 'torus' ? rows(node) : [node / nodes, 0]),
+    states: ['present'],
+    state: () => 0,
+    links: (node) => manager.viewOf(node).slice(0, neighbours[target]),
+  })
+}

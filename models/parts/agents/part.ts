@@ -1,4 +1,4 @@
-import type { RandomStream, Simulation } from '../../../engine/index.ts'
+import type { Law, ProcessBody, RandomStream, Simulation } from '../../../engine/index.ts'
 import { calledBy, type Calls } from '../../systems/calls/calls.ts'
 import { clientSigns, type ClientsSeen } from '../../systems/calls/clients-seen.ts'
 import { type PartOptions, readOptions } from '../../systems/parts/options.ts'
@@ -6,11 +6,53 @@ import { type Connections, definePart } from '../../systems/parts/part.ts'
 import { poolOf, sharedBy } from '../../systems/calls/seen.ts'
 import { Arrivals } from '../../shared/clients/arriving.ts'
 import { byClassOfClients, describer } from '../../shared/clients/asking.ts'
-import { Crew } from './crew.ts'
-import { flow, stops } from './flow.ts'
-import { check, parameters } from './parameters.ts'
+import type { Flow, MeanTokens } from '../../contract/model/load.ts'
+import type { Remark } from '../../contract/metrics/remarks.ts'
+import { onRunEnd } from '../../contract/metrics/run-end.ts'
+import { check, parameters, type Settings } from './parameters.ts'
 import { AgentsSeen, metrics } from './seen.ts'
 import { Task, type Workplace } from './task.ts'
+
+/** Whether the agents stop after a number of tasks. */
+const stops = ({ rate, tasks }: Settings): boolean => rate === undefined && tasks < Infinity
+
+const meanOf = ({ mean }: Law, least: number): number => Math.max(least, mean)
+
+/** The flow of agents, in turns. It leaves out the calls that compact a context. */
+function flow(p: Settings): Flow {
+  const turns = meanOf(p.turns, 1)
+  const toolCalls = meanOf(p.toolCalls, 0)
+  /** Fraction of the turns that tool calls follow. */
+  const goOn = (turns - 1) / turns
+  const toModel = { calls: meanOf(p.parallelCalls, 1), tokens: meanTokens(p) }
+  const common: Flow = { sends: (place) => (place === 0 ? toModel : { calls: goOn * toolCalls }) }
+  if (p.rate !== undefined) {
+    const session = { requests: turns, think: Math.min(1, toolCalls) * p.toolTime.mean }
+    return { ...common, begins: p.pace * p.rate.rate * turns, pattern: p.rate.times(p.pace), session }
+  }
+  // A fixed amount of work has no steady state, and overloads nothing for long.
+  if (stops(p)) return common
+  const think = goOn * Math.min(1, toolCalls) * p.toolTime.mean + p.think.mean / turns
+  return { ...common, clients: { number: p.agents, think, multiply: true } }
+}
+
+/**
+ * The tokens of a mean call. A task of n turns has n (n - 1) / 2 earlier turns in all its prompts together, so a call has
+ * E[n (n - 1)] / (2 E[n]) of them. With compaction, the context stays between its compacted length and the limit.
+ */
+function meanTokens(p: Settings): MeanTokens {
+  const turns = meanOf(p.turns, 1)
+  const first = meanOf(p.promptTokens, 1)
+  const output = Math.min(p.maxOutputTokens, meanOf(p.outputTokens, 1))
+  const growth = meanOf(p.parallelCalls, 1) * output + meanOf(p.toolCalls, 0) * meanOf(p.toolTokens, 0)
+  const spread = Number.isFinite(p.turns.variance) ? p.turns.variance : 0
+  const earlier = (spread / turns + turns - 1) / 2
+  const prompt = Math.min(first + earlier * growth, Math.max(first, (first + p.summaryTokens.mean + p.compactAt) / 2))
+  // New to a prefix cache are the first prompt after its shared start, and later what a turn adds besides one answer.
+  const fresh = (first - p.prefixTokens + (turns - 1) * (growth - output)) / turns
+  const shared = Math.max(0, prompt - fresh)
+  return { prompt, output, shared, history: Math.max(0, shared - p.prefixTokens) }
+}
 
 /** LLM agents: each works on a task in turns, with tool calls between them and a context that grows. */
 export class Agents {
@@ -99,3 +141,72 @@ export default definePart({
   suffers: ['load'],
   make: (sim, options) => new Agents(sim, options),
 })
+
+/** An agent that ends so many tasks in a row at one instant would never let the clock advance. */
+const mostAtOnce = 1000
+
+/** A fixed number of agents, each of which does one task after the other. */
+class Crew {
+  private readonly name: string
+  private readonly at: Workplace
+  private readonly pauses: RandomStream
+  private readonly onDone: () => void
+  /** The agents that have not stopped, by their numbers from 0. */
+  private readonly working = new Set<number>()
+  /** Agents with this number or a higher one begin no further task. */
+  private size = 0
+  private factor = 1
+
+  /** @param onDone called when the last agent has stopped */
+  constructor(name: string, at: Workplace, onDone: () => void) {
+    this.name = name
+    this.at = at
+    this.onDone = onDone
+    this.pauses = at.sim.stream(`${name}.think`)
+    this.pace = 1
+    if (at.p.tasks < Infinity) onRunEnd(at.sim, { remarks: () => this.cutOff() })
+  }
+
+  /** Multiplies the number of agents. Those that are too many finish their tasks first. */
+  get pace(): number {
+    return this.factor
+  }
+
+  set pace(factor: number) {
+    const { sim, p } = this.at
+    const size = Math.round(factor * p.agents)
+    for (let number = this.size; number < size; number++) {
+      if (this.working.has(number)) continue
+      this.working.add(number)
+      sim.scheduleAt(Math.max(sim.now, (number * p.rampUp) / size), () => void sim.spawn(this.work(number)))
+    }
+    this.factor = factor
+    this.size = size
+  }
+
+  private *work(number: number): ProcessBody<void> {
+    const { sim, p } = this.at
+    for (let left = p.tasks, atOnce = 0; number < this.size;) {
+      const since = sim.now
+      yield* new Task(this.at).run()
+      if (--left === 0) break
+      yield* sim.delay(p.think.sample(this.pauses))
+      atOnce = sim.now === since ? atOnce + 1 : 0
+      if (atOnce > mostAtOnce && left === Infinity)
+        throw new RangeError(
+          `${this.name}.think is 0 and tasks end at once, so time stands still: set think, such as 1s.`,
+        )
+    }
+    this.working.delete(number)
+    if (this.working.size === 0) this.onDone()
+  }
+
+  /** Warns if the end of the run cuts off some of a fixed number of tasks. */
+  private cutOff(): Remark[] {
+    const { size } = this.working
+    if (size === 0) return []
+    const who = size === 1 ? '1 agent is' : `${size} agents are`
+    const text = `${this.name}: ${who} still working when the run ends, so the metrics leave out the longest tasks. Use a longer horizon.`
+    return [{ kind: 'censored', subject: this.name, text }]
+  }
+}

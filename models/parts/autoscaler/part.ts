@@ -1,15 +1,15 @@
-import type { Simulation } from '../../../engine/index.ts'
+import type { ProcessBody, Signal, Simulation } from '../../../engine/index.ts'
 import { Copies } from '../../systems/calls/copies.ts'
 import { type PartOptions, readOptions } from '../../systems/parts/options.ts'
 import { definePart } from '../../systems/parts/part.ts'
 import { goneAfter } from '../../contract/run-length/slow-times.ts'
-import { startActivator } from './activator.ts'
+import type { Job } from '../../systems/calls/job.ts'
+import { Occupied, type Outcome, type Service } from '../../systems/calls/service.ts'
 import { Fleet, type Scaled } from './fleet.ts'
 import { jobsFor, loadMeter } from './load.ts'
 import { check, parameters, type Settings } from './parameters.ts'
 import { Policy } from './policy.ts'
 import { pullFrom, type Source } from './pulling.ts'
-import { Starter } from './starter.ts'
 
 const metrics = {
   copies: { unit: 'copies', doc: 'Time-average number of copies, including those that are starting up.' },
@@ -136,3 +136,59 @@ export default definePart({
       queues: queues as readonly Source[] | undefined,
     }),
 })
+
+/**
+ * Scales from zero copies to one and back to zero, by polling for jobs. The start of the run counts as active.
+ * @param jobs their number at this moment
+ * @source KEDA documentation, Scaling Deployments: activating and scaling thresholds
+ */
+function startActivator(sim: Simulation, p: Settings, fleet: Fleet, jobs: () => number): void {
+  // Counted, for sums of times have rounding errors.
+  let idlePolls = 0
+  const poll = (): void => {
+    if (jobs() > p.activation) {
+      idlePolls = 0
+      fleet.wake()
+    } else if (++idlePolls >= p.scaleToZeroAfter / p.pollingInterval - 1e-9) fleet.resize(0)
+    sim.schedule(p.pollingInterval, poll)
+  }
+  sim.schedule(p.pollingInterval, poll)
+}
+
+/** Takes the jobs that find no copy: they wait until one has started. */
+export class Starter extends Occupied implements Service {
+  readonly name: string
+  private readonly sim: Simulation
+  private readonly copies: Copies
+  private readonly start: () => void
+  private readonly up: Signal
+
+  /** @param start is called for each job that comes: one may be starting already */
+  constructor(sim: Simulation, copies: Copies, start: () => void) {
+    super()
+    this.sim = sim
+    this.name = copies.name
+    this.copies = copies
+    this.start = start
+    this.up = sim.signal(`${copies.name} is up`)
+  }
+
+  *call(job: Job): ProcessBody<Outcome> {
+    const since = this.sim.now
+    this.inside++
+    try {
+      while (this.copies.members.length === 0) {
+        this.start()
+        yield* this.up
+      }
+    } finally {
+      this.inside--
+    }
+    if (job.frame !== undefined) job.frame.waited += this.sim.now - since
+    return yield* this.copies.members[job.number % this.copies.members.length]!.call(job)
+  }
+
+  copyIsUp(): void {
+    this.up.fire()
+  }
+}

@@ -1,12 +1,12 @@
 import type { ProcessBody, Simulation } from '../../../engine/index.ts'
-import type { Calling } from '../../systems/calls/attempt.ts'
+import { type Calling, LeavableCall } from '../../systems/calls/attempt.ts'
 import type { Job } from '../../systems/calls/job.ts'
-import { type Failure, failure, type Outcome, type Reason } from '../../systems/calls/service.ts'
+import { failure, type Failure, type Outcome, type Reason } from '../../systems/calls/service.ts'
 import { unsent } from '../../shared/retry/failures.ts'
+import { TimedCall } from '../../systems/calls/timed-call.ts'
+import { getOrInsert } from '../../contract/values/maps.ts'
 import { Connections, type Passage } from './connections.ts'
-import { type Detector, RecentFailures } from './ejection.ts'
-import { Exchange } from './exchange.ts'
-import { Outliers } from './outliers.ts'
+import { Detector, RecentFailures } from './ejection.ts'
 import type { Settings } from './parameters.ts'
 import { observeLatency } from './peak-ewma.ts'
 import type { Rotation } from './rotation.ts'
@@ -124,4 +124,100 @@ function detectorOf(sim: Simulation, p: Settings, rotation: Rotation, { out }: S
   const outliers = new Outliers(sim, p, rotation, out)
   sim.spawn(outliers.sweeps(), { daemon: true })
   return outliers
+}
+
+/** One attempt of a job at a server, which can follow what the job's own caller does. */
+class Exchange extends TimedCall {
+  /** Passes on that the job's own caller cancels queued work. @param onTimeOut called if that caller times out meanwhile */
+  follow(onTimeOut: () => void): this {
+    const { job } = this
+    if (job instanceof LeavableCall)
+      job.watch((cancels, isLate) => {
+        if (this.done) return
+        if (isLate) onTimeOut()
+        if (cancels === 'queued') this.drop()
+      })
+    return this
+  }
+}
+
+/** Success rates are compared if so many servers have had so many calls since the last sweep: the defaults of Envoy. */
+const enough = { servers: 5, calls: 100 }
+
+interface History {
+  consecutive: number
+  /** Since the last sweep. */
+  calls: number
+  successes: number
+  /** Of the ejection time. */
+  multiplier: number
+  /** The first sweep from this time on ends its ejection, s. */
+  until: number
+}
+
+const clean = (): History => ({ consecutive: 0, calls: 0, successes: 0, multiplier: 0, until: 0 })
+
+/**
+ * Ejects a server after consecutive failures, or for a success rate far below that of the others. Each ejection raises a multiplier
+ * of the ejection time by one, and each sweep that finds the server in rotation lowers it by one.
+ * @source Envoy, outlier detection: outlier_detection_impl.cc
+ */
+class Outliers extends Detector {
+  private readonly histories = new Map<Server, History>()
+
+  ended(server: Server, hasFailed: boolean): void {
+    const history = getOrInsert(this.histories, server, clean)
+    history.calls++
+    if (!hasFailed) {
+      history.successes++
+      history.consecutive = 0
+    } else if (++history.consecutive >= this.p.maxFails) {
+      history.consecutive = 0
+      this.punish(server, history)
+    }
+  }
+
+  reset(): void {
+    for (const server of this.histories.keys()) this.readmit(server)
+    this.histories.clear()
+  }
+
+  *sweeps(): ProcessBody {
+    for (;;) {
+      yield* this.sim.delay(this.p.interval)
+      const wereIn = [...this.histories].filter(([server]) => !server.isEjected)
+      this.endEjections()
+      if (this.p.deviations < Infinity) this.compare()
+      for (const [server, history] of wereIn) if (!server.isEjected && history.multiplier > 0) history.multiplier--
+      for (const history of this.histories.values()) history.calls = history.successes = 0
+    }
+  }
+
+  private endEjections(): void {
+    const present = new Set(this.rotation.servers)
+    for (const [server, history] of this.histories) {
+      if (!present.has(server)) this.histories.delete(server)
+      else if (!server.isEjected || this.sim.now < history.until) continue
+      history.consecutive = 0
+      this.readmit(server)
+    }
+  }
+
+  private compare(): void {
+    const busy = [...this.histories].filter(([server, { calls }]) => !server.isEjected && calls >= enough.calls)
+    if (busy.length < enough.servers) return
+    const rates = busy.map(([, { successes, calls }]) => successes / calls)
+    const mean = rates.reduce((sum, rate) => sum + rate, 0) / rates.length
+    const variance = rates.reduce((sum, rate) => sum + (rate - mean) * (rate - mean), 0) / rates.length
+    const threshold = mean - this.p.deviations * Math.sqrt(variance)
+    for (const [i, [server, history]] of busy.entries()) if (rates[i]! < threshold) this.punish(server, history)
+  }
+
+  private punish(server: Server, history: History): void {
+    if (server.isEjected || !this.eject(server)) return
+    const { ejectionTime, maxEjectionTime } = this.p
+    const longest = Math.max(ejectionTime, maxEjectionTime)
+    if (history.multiplier * ejectionTime < longest + ejectionTime) history.multiplier++
+    history.until = this.sim.now + Math.min(history.multiplier * ejectionTime, longest)
+  }
 }

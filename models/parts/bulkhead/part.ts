@@ -1,4 +1,13 @@
-import { type ProcessBody, Rejected, Reneged, Resource, type Simulation } from '../../../engine/index.ts'
+import {
+  type Counter,
+  type ProcessBody,
+  type RandomStream,
+  Rejected,
+  Reneged,
+  Resource,
+  type Simulation,
+  type Waitable,
+} from '../../../engine/index.ts'
 import { CalledPart, type Options } from '../../systems/parts/called-part.ts'
 import { calledBy } from '../../systems/calls/calls.ts'
 import { readByClass } from '../../systems/parts/classes.ts'
@@ -6,9 +15,8 @@ import type { Job } from '../../systems/calls/job.ts'
 import type { Flow } from '../../contract/model/load.ts'
 import { definePart } from '../../systems/parts/part.ts'
 import { poolOf } from '../../systems/calls/seen.ts'
-import { answer, type Failure, failure, type Outcome, type Service } from '../../systems/calls/service.ts'
+import { answer, failure, type Failure, type Outcome, type Service } from '../../systems/calls/service.ts'
 import { Admission } from './admission.ts'
-import { Connections } from './connections.ts'
 import { dependsOn, hasOtherLimits, parameters, type Settings } from './parameters.ts'
 import { metrics, observe, observeClass, type SeenOfClass } from './seen.ts'
 
@@ -150,3 +158,49 @@ export default definePart({
   calls: 'required',
   make: (sim, options) => new Bulkhead(sim, options),
 })
+
+/** The connections of a pool, where opening one takes time. */
+class Connections {
+  private readonly sim: Simulation
+  private readonly p: Settings
+  private readonly stream: RandomStream
+  private readonly opened: Counter
+  /** When each idle connection expires, s; the last one is reused first. */
+  private readonly idle: number[] = []
+  /** Connections in use of those that are never closed. */
+  private permanent = 0
+
+  constructor(sim: Simulation, p: Settings, stream: RandomStream, opened: Counter) {
+    this.sim = sim
+    this.p = p
+    this.stream = stream
+    this.opened = opened
+  }
+
+  /** Takes an open connection, if there is one. @returns of which kind it is */
+  take(): 'permanent' | 'idle' | undefined {
+    if (this.permanent < this.p.minSize) {
+      this.permanent++
+      return 'permanent'
+    }
+    const until = this.idle.pop()
+    if (until !== undefined && this.sim.now <= until) return 'idle'
+    // The others have been idle for longer.
+    this.idle.length = 0
+    return undefined
+  }
+
+  open(): Waitable<void> {
+    this.opened.increment()
+    return this.sim.delay(this.p.setUp.sample(this.stream))
+  }
+
+  /** Returns a connection that may expire; that of a cancelled call is closed instead. */
+  keep(): void {
+    this.idle.push(this.sim.deadline(this.p.keeps))
+  }
+
+  returnPermanent(): void {
+    this.permanent--
+  }
+}

@@ -1,20 +1,20 @@
-import { later, type ProcessBody, type Simulation, type TimeWeighted } from '../../../engine/index.ts'
+import { later, type Once, type ProcessBody, type Simulation, type TimeWeighted } from '../../../engine/index.ts'
 import { calledBy } from '../../systems/calls/calls.ts'
 import { readByClass } from '../../systems/parts/classes.ts'
 import type { Job } from '../../systems/calls/job.ts'
 import { type PartOptions, readOptions } from '../../systems/parts/options.ts'
 import type { Connections } from '../../systems/parts/part.ts'
 import { poolOf } from '../../systems/calls/seen.ts'
-import { answer, type Failure, failure, type Outcome, type Service } from '../../systems/calls/service.ts'
+import { answer, failure, type Failure, type Outcome, type Service } from '../../systems/calls/service.ts'
 import { usable } from '../../shared/shedding/usable.ts'
-import { type ConcurrencyLimit, concurrencyLimit } from './concurrency.ts'
+import { WaitingCalls } from '../../shared/queue/waiting-calls.ts'
+import { concurrencyLimit, type ConcurrencyLimit } from './concurrency.ts'
 import { type Limit, limitOf } from './limits.ts'
 import { check, parameters, type Settings } from './parameters.ts'
 import { PerKey } from './per-key.ts'
 import { QuotaGate } from './quota-gate.ts'
 import { quotaParameters } from './quota.ts'
 import { observe, type Seen } from './seen.ts'
-import { Turns } from './turns.ts'
 
 /** What a class of requests has for itself, or shares with the others. */
 interface Limits {
@@ -196,5 +196,47 @@ export class RateLimiter implements Service {
   /** @param time when the caller hears of it, s */
   private refuseAt(time: number, callers: Callers, limit: Limit): Failure {
     return this.refuse(callers, callers.p.retryAfter ? limit.freeAt(callers.p.shedAbove) - time : Infinity)
+  }
+}
+
+/** The calls that wait for the permits of one limit: each permit goes to the most urgent call, whichever has reserved it. */
+class Turns {
+  private readonly sim: Simulation
+  private readonly waiting = new WaitingCalls<Once<boolean>>()
+
+  constructor(sim: Simulation) {
+    this.sim = sim
+  }
+
+  /** Hands out a permit at this time, s. */
+  reserve(time: number): void {
+    this.sim.scheduleAt(time, () => this.end(this.waiting.next(), true))
+  }
+
+  /** Rejects the least urgent call, so that one of this priority can wait in its place. @returns false if none is less urgent */
+  displace(priority: number): boolean {
+    const displaced = this.waiting.displacedBy(priority)
+    this.end(displaced, false)
+    return displaced !== undefined
+  }
+
+  /** @param patience maximum wait, s @returns whether the call has got a permit */
+  *wait(priority: number, patience: number): ProcessBody<boolean> {
+    const { sim, waiting } = this
+    const turn = sim.once<boolean>('a permit')
+    waiting.add(turn, priority)
+    const timeOut = patience < Infinity ? sim.timeOut(patience, () => this.end(turn, false)) : undefined
+    try {
+      return yield* turn
+    } finally {
+      waiting.remove(turn)
+      if (timeOut !== undefined) sim.cancel(timeOut)
+    }
+  }
+
+  private end(turn: Once<boolean> | undefined, hasPermit: boolean): void {
+    if (turn === undefined || turn.triggered) return
+    this.waiting.remove(turn)
+    turn.succeed(hasPermit)
   }
 }

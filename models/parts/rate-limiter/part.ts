@@ -1,8 +1,42 @@
 import { definePart } from '../../systems/parts/part.ts'
 import { ofRate, RateLimiter } from './limiter.ts'
-import { check, dependsOn, parameters } from './parameters.ts'
+import { check, dependsOn, parameters, type Settings } from './parameters.ts'
 import { metrics } from './seen.ts'
-import { signs, tellQuota } from './tell-quota.ts'
+import { quotaParameters } from './quota.ts'
+
+type Measured = (metric: keyof typeof metrics) => number
+
+/** Each limit of a quota, by the metric of the calls that it rejects. */
+const limits = [
+  ['overRequests', quotaParameters.requests],
+  ['overTokens', quotaParameters.tokens],
+  ['overInputTokens', quotaParameters.inputTokens],
+  ['overOutputTokens', quotaParameters.outputTokens],
+] as const
+
+/** Use of a quota below which it rejects calls because of peaks, and not because it is too small on average. */
+const full = 0.8
+
+const perCent = (share: number): string => `${Math.round(100 * share)} %`
+
+/** Which limit of a quota has rejected most calls in a run, and what would help; undefined under other policies. */
+function tellQuota(name: string, p: Settings, of: Measured): string | undefined {
+  if (p.policy !== 'quota') return undefined
+  const [, limit] = limits.reduce((most, one) => (of(one[0]) > of(most[0]) ? one : most))
+  // A limit that only classes have has no single value.
+  const setting = `${name}.${limit}${p[limit] < Infinity ? `=${p[limit]}` : ''}`
+  const rejects = `${name} rejects ${perCent(of('refused'))} of its calls`
+  if (of('tooLarge') > of('refused') / 2)
+    return `${rejects}: ${perCent(of('tooLarge'))} are larger than ${setting} and can never pass. Shorten the requests, or raise the limit.`
+  if (of('quotaUsed') < full)
+    return `${rejects} at ${setting}, during peaks: on average it uses ${perCent(of('quotaUsed'))} of its quota. Raise that limit, or spread the calls out.`
+  return `${rejects} at ${setting}. Raise that limit, or send less.`
+}
+
+/** What `explain` says while a limit of a quota rejects many calls. */
+const signs = Object.fromEntries(
+  limits.map(([metric, limit]) => [metric, { above: 0.05, says: `it rejects calls at ${limit}` }]),
+)
 
 export { RateLimiter }
 

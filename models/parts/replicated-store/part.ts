@@ -1,15 +1,13 @@
 import type { ProcessBody, RandomStream, Simulation } from '../../../engine/index.ts'
-import { type Among, among } from '../../systems/parts/among.ts'
-import type { Job } from '../../systems/calls/job.ts'
+import { among, type Among } from '../../systems/parts/among.ts'
+import { Job } from '../../systems/calls/job.ts'
 import { CalledPart, type Options } from '../../systems/parts/called-part.ts'
 import { definePart } from '../../systems/parts/part.ts'
-import { type Failure, failure, type Outcome, type Service } from '../../systems/calls/service.ts'
+import { failure, type Failure, type Outcome, type Service } from '../../systems/calls/service.ts'
 import { boolean, choice, count, duration } from '../../definition.ts'
 import { Ring } from '../../shared/hashing/ring.ts'
 import { Vote } from '../../shared/voting/vote.ts'
-import { type HandOff, handOffs } from './hand-off.ts'
 import { metrics, observe, type StoreSeen } from './seen.ts'
-import { Versions } from './versions.ts'
 
 const parameters = {
   replicas: count(3, 'nodes', 'Replication factor: number of nodes that store each key, N.'),
@@ -147,3 +145,76 @@ export default definePart({
   calls: 'choice',
   make: (sim, options) => new ReplicatedStore(sim, options),
 })
+
+/** The last write of a key that a node has missed. */
+interface Hint {
+  readonly job: Job
+  readonly version: number
+}
+
+/** Keeps a write for a node that should have it. */
+type HandOff = (node: Service, job: Job, version: number) => void
+
+/** Keeps writes for nodes that are down, and hands them over when these answer again. @param every time between two tries, s */
+function handOffs(sim: Simulation, every: number, versions: Versions): HandOff {
+  const kept = new Map<Service, Map<number, Hint>>()
+
+  function* handOver(node: Service, hints: Map<number, Hint>): ProcessBody {
+    while (hints.size > 0) {
+      yield* sim.delay(every)
+      for (const [key, { job, version }] of hints) {
+        const copy = new Job(job.number, sim.now)
+        copy.describeAs(job)
+        copy.isOver = true
+        copy.served = () => versions.put(node, key, version)
+        if ((yield* node.call(copy)) !== undefined) break
+        versions.put(node, key, version)
+        if (hints.get(key)!.version === version) hints.delete(key)
+      }
+    }
+    kept.delete(node)
+  }
+
+  return (node, job, version) => {
+    let hints = kept.get(node)
+    if (hints === undefined) {
+      kept.set(node, (hints = new Map()))
+      sim.spawn(handOver(node, hints))
+    }
+    hints.set(job.key, { job, version })
+  }
+}
+
+/** Which write of each key every node has: of two, the one that began later counts. */
+class Versions {
+  private readonly byNode = new Map<Service, Map<number, number>>()
+  private readonly answered = new Map<number, number>()
+  private count = 0
+
+  /** A number for a write that begins. */
+  next(): number {
+    return ++this.count
+  }
+
+  /** A node has a write. */
+  put(node: Service, key: number, version: number): void {
+    let keys = this.byNode.get(node)
+    if (keys === undefined) this.byNode.set(node, (keys = new Map()))
+    keys.set(key, Math.max(version, keys.get(key) ?? 0))
+  }
+
+  /** What a node has; 0 for nothing. */
+  of(node: Service, key: number): number {
+    return this.byNode.get(node)?.get(key) ?? 0
+  }
+
+  /** Its caller knows that a write is done. */
+  acknowledge(key: number, version: number): void {
+    this.answered.set(key, Math.max(version, this.acknowledged(key)))
+  }
+
+  /** The latest write that is known to be done. */
+  acknowledged(key: number): number {
+    return this.answered.get(key) ?? 0
+  }
+}

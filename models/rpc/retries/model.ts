@@ -1,16 +1,15 @@
-import { Link } from '../../../engine/index.ts'
+import { arrivals, Link, type Simulation } from '../../../engine/index.ts'
 import { defineModel } from '../../definition.ts'
 import { goneAfter } from '../../contract/run-length/slow-times.ts'
-import type { Call } from './call.ts'
-import { makeCalls } from './callers.ts'
+import { isConstant } from '../../contract/values/durations.ts'
+import { Call, type Caller } from './call.ts'
 import { makeChannel } from './channel.ts'
 import { makeClient } from './client.ts'
 import { makeTable } from './duplicate-table.ts'
 import { openLedger } from './ledger.ts'
-import { parameterProblem, dependsOn, limit, parameters, recognisesDuplicates, type Settings } from './parameters.ts'
+import { dependsOn, limit, parameterProblem, parameters, recognisesDuplicates, type Settings } from './parameters.ts'
 import { makeServer } from './server.ts'
 import { formulas } from './formulas.ts'
-import { isConstant } from '../../contract/values/durations.ts'
 
 export default defineModel({
   name: 'rpc/retries',
@@ -110,3 +109,38 @@ export default defineModel({
     }
   },
 })
+
+/**
+ * Generates the calls of a run and passes each to `start`. The execution time is drawn when the call is made, so that all
+ * design points see the same calls.
+ */
+function makeCalls(sim: Simulation, p: Settings, start: (call: Call) => void): void {
+  const thinking = sim.stream('think')
+  const execution = sim.stream('execution')
+  const hedgeExecution = sim.stream('hedge execution')
+  let left = limit(p.calls)
+
+  if (p.load === 'serial') for (let i = 0; i < p.clients; i++) think(caller())
+  else {
+    const stream = sim.stream('interarrival')
+    arrivals(sim, { rate: p.callRate, stream, limit: left, nextFirst: true }, () => make(undefined))
+  }
+
+  function caller(): Caller {
+    const made: Caller = { recorded: undefined, proceed: () => think(made) }
+    return made
+  }
+
+  function think(caller: Caller): void {
+    const pause = p.thinkTime.sample(thinking)
+    sim.schedule(pause, () => make(caller))
+  }
+
+  function make(caller: Caller | undefined): void {
+    if (left === 0) return
+    left--
+    const work = p.executionTime.sample(execution)
+    const hedgeWork = p.hedgeAfter < Infinity ? p.executionTime.sample(hedgeExecution) : work
+    start(new Call(sim.now, work, hedgeWork, caller))
+  }
+}

@@ -1,11 +1,9 @@
-import { arrivals } from '../../../engine/index.ts'
+import { arrivals, type Counter, type ProcessBody, type Simulation } from '../../../engine/index.ts'
 import { defineModel } from '../../definition.ts'
 import { keptFor } from '../../contract/run-length/slow-times.ts'
-import { makeClients } from './clients.ts'
-import { parameterProblem, dependsOn, parameters } from './parameters.ts'
-import { crash } from './recovery.ts'
-import { scan } from './scanner.ts'
-import { makeServer } from './server.ts'
+import { type Clients, makeClients } from './clients.ts'
+import { dependsOn, oneWay, parameterProblem, parameters, type Settings } from './parameters.ts'
+import { makeServer, type Server } from './server.ts'
 import { keepSoftState } from './soft-state.ts'
 import { formulas, over } from './theory.ts'
 
@@ -81,3 +79,58 @@ export default defineModel({
     }
   },
 })
+
+/** A client that reads a long file sequentially, prefetching `prefetch` blocks. */
+function* scan(sim: Simulation, p: Settings, server: Server, blocks: Counter): ProcessBody {
+  const fetch = () => {
+    const here = sim.once('block')
+    sim.schedule(oneWay(p), () => server.work(p.serverTime, () => here.succeedAfter(oneWay(p), undefined)))
+    return here
+  }
+  const ahead = Array.from({ length: p.prefetch }, fetch)
+  for (let block = 0; ; block++) {
+    if (p.prefetch === 0) yield* fetch()
+    else {
+      // Requested when work on the block `prefetch` places earlier began.
+      yield* ahead[block % p.prefetch]!
+      ahead[block % p.prefetch] = fetch()
+    }
+    yield* sim.delay(p.scanTime)
+    blocks.increment()
+  }
+}
+
+/**
+ * Crashes the server. With callbacks, clients learn of the restart at once, invalidate their copies and reopen their
+ * files; a stateless server has nothing to recover.
+ * @returns the longest and the mean time from the restart until a file is open again, s; NaN until all are
+ */
+function crash(sim: Simulation, p: Settings, server: Server, clients: Clients) {
+  const seen = { lastRecovered: NaN, meanRecovered: NaN }
+  if (p.outage === 0) return seen
+  const spread = sim.stream('recovery spread')
+  const restart = p.crashAt + p.outage
+  let opened = 0
+  let sum = 0
+
+  function reopened(): void {
+    sum += sim.now - restart
+    if (++opened < p.clients * p.handles) return
+    seen.lastRecovered = sim.now - restart
+    seen.meanRecovered = sum / opened
+  }
+
+  function reopenAll(): void {
+    for (let file = 0; file < p.handles; file++) server.work(p.reopenTime, reopened)
+  }
+
+  sim.schedule(p.crashAt, () => server.crash())
+  if (p.protocol !== 'callback') return seen
+  sim.schedule(restart, () => {
+    clients.dropAll()
+    if (p.handles === 0) return
+    for (let client = 0; client < p.clients; client++)
+      sim.schedule(p.recoverySpread === 0 ? 0 : spread.uniform(0, p.recoverySpread), reopenAll)
+  })
+  return seen
+}

@@ -54,7 +54,7 @@ const meanSession = (t: Totals): FormulaValue => {
 
 const queueing: Metrics = { utilisation, meanWait: (t) => t.meanWait, queueLength: (t) => t.queueLength }
 
-/** The metrics that have a formula, for each kind of part. Percentiles are in `percentile.ts`. */
+/** The metrics that have a formula, for each kind of part. Percentiles are in `values.ts`. */
 export const metricsByKind: Readonly<Record<string, Metrics>> = {
   'open-clients': clients,
   'closed-clients': clients,

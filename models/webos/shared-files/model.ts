@@ -1,7 +1,7 @@
 import { defineModel } from '../../definition.ts'
 import { goneAfter } from '../../contract/run-length/slow-times.ts'
-import { parameterProblem, parameters } from './parameters.ts'
-import { shareFiles } from './sharing.ts'
+import { arrivals, type Simulation } from '../../../engine/index.ts'
+import { parameterProblem, parameters, type Settings } from './parameters.ts'
 import { formulas } from './theory.ts'
 
 export default defineModel({
@@ -34,3 +34,83 @@ export default defineModel({
     })
   },
 })
+
+/** A change to a file, effective from when the file was closed. */
+interface Change {
+  readonly client: number
+  readonly closedAt: number
+}
+
+/** Runs clients that read and write the same files. @returns the statistics */
+function shareFiles(sim: Simulation, p: Settings) {
+  const { policy, clients } = p
+  const copies = p.files * clients
+  const seen = {
+    reads: sim.counter('reads'),
+    fetches: sim.counter('fetches'),
+    stale: sim.counter('stale reads'),
+    messages: sim.counter('messages'),
+    changes: sim.counter('changes'),
+    /** Changes overwritten by a writer that had not seen them. */
+    lost: sim.counter('lost changes'),
+  }
+  /** By file and client: whether the client's copy is up to date, and when an update was last pushed to it. */
+  const isValid = new Uint8Array(copies).fill(1)
+  const toldAt = new Float64Array(copies).fill(-Infinity)
+  /** By file: changes that a concurrent writer may still overwrite. */
+  const recent: (readonly Change[])[] = Array.from({ length: p.files }, () => [])
+
+  function read(file: number, client: number): void {
+    const copy = file * clients + client
+    seen.reads.increment()
+    if (policy === 'push') {
+      if (sim.now - toldAt[copy]! < p.delay) seen.stale.increment()
+      return
+    }
+    if (policy === 'invalidation' && isValid[copy] === 1) return
+    isValid[copy] = 1
+    seen.fetches.increment()
+    seen.messages.increment(2)
+  }
+
+  /** Replaces the whole file, losing what others closed since the writer opened it; or appends to it. */
+  function close(file: number, writer: number): void {
+    seen.changes.increment()
+    if (policy !== 'append-only') {
+      const unseen = recent[file]!.filter(({ closedAt }) => closedAt >= sim.now - p.openTime)
+      const own = unseen.filter(({ client }) => client === writer)
+      seen.lost.increment(unseen.length - own.length)
+      recent[file] = [...own, { client: writer, closedAt: sim.now }]
+    }
+    if (policy === 'invalidation' || policy === 'push') tell(file, writer)
+  }
+
+  /** Notifies all other holders of a copy, and each acknowledges. */
+  function tell(file: number, writer: number): void {
+    for (let client = 0; client < clients; client++) {
+      const copy = file * clients + client
+      if (client === writer || isValid[copy] === 0) continue
+      seen.messages.increment(2)
+      if (policy === 'push') toldAt[copy] = sim.now
+      else isValid[copy] = 0
+    }
+  }
+
+  const choices = sim.stream('clients')
+  const anybody = (): number => choices.integer(0, clients - 1)
+  const filesRead = sim.stream('files read')
+  arrivals(sim, { rate: p.readRate * copies, stream: sim.stream('reads') }, () => {
+    read(filesRead.zipf(p.files, p.alpha) - 1, anybody())
+  })
+  const filesWritten = sim.stream('files written')
+  const everybody = Array.from({ length: clients }, (_, client) => client)
+  const together = p.writers === 'together'
+  arrivals(sim, { rate: p.writeRate * (together ? p.files : copies), stream: sim.stream('writes') }, () => {
+    const file = filesWritten.zipf(p.files, p.alpha) - 1
+    const writers = together ? everybody : [anybody()]
+    sim.schedule(p.openTime, () => {
+      for (const writer of writers) close(file, writer)
+    })
+  })
+  return seen
+}

@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { Draft } from './draft.ts'
+import { Draft, exampleOf } from './draft.ts'
 import { Prompt } from './prompt.ts'
-import { exampleOf } from './schema.ts'
 
 describe('the example of a schema', () => {
   const tree = {

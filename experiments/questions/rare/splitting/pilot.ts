@@ -1,6 +1,7 @@
-import { Barred, barring } from './barring.ts'
+import { getOrInsert } from '../../../../models/contract/values/maps.ts'
 import { checkSettings, MOST_PATHS } from './check-settings.ts'
 import {
+  type Bias,
   type Look,
   type RareQuestion,
   shownLevel,
@@ -9,10 +10,11 @@ import {
   type SplittingSettings,
   type Stage,
 } from './question.ts'
-import { Splitter } from './splitter.ts'
-import type { Weighted } from './stage.ts'
-import { steepStage } from './steep-stage.ts'
-import { type Trial, Trials } from './trials.ts'
+import { Splitter, type State } from './splitter.ts'
+import { biasedSuccesses, entries, relativeVariance, type Weighted, weightOf } from './stage.ts'
+import { groupOf } from './draws.ts'
+import type { Redraw } from './redraw.ts'
+import { fitBiases } from './biasing.ts'
 
 /** The share of paths that should reach the next level. The variance for a given cost is least near 0.2, and flat around it. */
 const SHARE = 0.2
@@ -145,4 +147,173 @@ function stuck(
   // The rule of three: no success in n trials bounds the probability by 3 / n at 95 %.
   const bound = Math.min(1, (3 * probability) / count).toExponential(0)
   return `None of ${count} paths ${found}, so the probability of reaching ${shown(target)} is below about ${bound}, and may be 0. If the model can get there, ${advice}.`
+}
+
+/** A group is barred when it has changed the past this often, and in this share of its proposals. */
+const LEAST_FAULTS = 3
+const MOST_FAULTY = 0.1
+
+/** Ends a pilot that has found groups of variates which seem hidden and are not. */
+class Barred extends Error {
+  readonly groups: readonly string[]
+
+  constructor(groups: readonly string[]) {
+    super(`Redrawing changes the past: ${groups.join('; ')}`)
+    this.groups = groups
+  }
+}
+
+/**
+ * Watches the proposals of a pilot. Where one has changed the past, which wastes a replay, it tries each group of variates alone.
+ * @returns a listener that throws `Barred`
+ */
+function barring(splitter: Splitter): Splitter['onProposal'] {
+  const counts = new Map<string, { proposals: number; faults: number }>()
+  return (state, isAccepted) => {
+    if (!isAccepted) splitter.revive(state)
+    const groups = new Map<string, Redraw[]>()
+    for (const redraw of splitter.redrawsOf(state))
+      getOrInsert(groups, groupOf(redraw.hidden.draw.site.name, redraw.hidden.phase), () => []).push(redraw)
+    const found: string[] = []
+    for (const [name, redraws] of groups) {
+      const count = getOrInsert(counts, name, () => ({ proposals: 0, faults: 0 }))
+      count.proposals++
+      if (isAccepted || splitter.tolerates(state, redraws)) continue
+      if (++count.faults >= LEAST_FAULTS && count.faults > MOST_FAULTY * count.proposals) found.push(name)
+    }
+    if (found.length > 0) throw new Barred(found)
+  }
+}
+
+/** A path from a level to its end. */
+interface Trial {
+  readonly from: State
+  readonly highest: number
+}
+
+/** Paths at the floor that are remembered. */
+const MOST_AT_FLOOR = 40
+
+/** The pilot's paths from one level, and how high they get. */
+class Trials {
+  count = 0
+  /** The level that all have reached. */
+  floor = Infinity
+  /** Those that reached the given level; without one, those that rose above the floor or reached the target. */
+  readonly risen: Trial[] = []
+  /** Some of the others, if no level is given. */
+  atFloor: Trial[] = []
+  private readonly splitter: Splitter
+  private readonly entered: readonly Weighted[]
+  private readonly end: number
+  private readonly given: number | undefined
+
+  /** @param entered none for paths from the start @param end the level at which they stop */
+  constructor(splitter: Splitter, entered: readonly Weighted[], end: number, given: number | undefined) {
+    this.splitter = splitter
+    this.entered = entered
+    this.end = end
+    this.given = given
+  }
+
+  add(): void {
+    const { splitter, entered, given, risen } = this
+    const from = entered.length === 0 ? splitter.start() : splitter.clone(entered[this.count % entered.length]!.state)
+    const last = splitter.advance(from, this.end)
+    // Finds a model that does not repeat itself, also where no clone is made.
+    if (this.count++ === 0) splitter.revive(last)
+    splitter.release(last)
+    const trial = { from, highest: last.level }
+    if (last.level < this.floor) {
+      for (const one of this.atFloor) risen.push(one)
+      this.floor = last.level
+      this.atFloor = []
+    }
+    if (last.level >= (given ?? this.end) || (given === undefined && last.level > this.floor)) risen.push(trial)
+    else if (given === undefined && this.atFloor.length < MOST_AT_FLOOR) this.atFloor.push(trial)
+  }
+
+  /** The highest level that a share of the paths reached, or else the lowest above the floor. */
+  levelOf(share: number): number {
+    const highest = this.risen.map((trial) => trial.highest).sort((a, b) => (a > b ? -1 : a < b ? 1 : 0))
+    return Math.min(this.end, highest[Math.min(Math.ceil(share * this.count), highest.length) - 1]!)
+  }
+}
+
+/** A stage with importance sampling, as the pilot has tried it. */
+interface SteepStage {
+  readonly level: number
+  readonly biases: readonly Bias[]
+  /** Probability of reaching the level from the floor. */
+  readonly share: number
+  /** Variance of the weight of one path over the square of its mean. */
+  readonly variance: number
+  readonly successes: readonly Weighted[]
+}
+
+/** Paths in one round, and paths that are followed to find the returns to the floor. */
+const ROUND = 40
+const SCOUTS = 8
+/** Rounds with blind biases, until this many paths have succeeded: enough that some are near the odds that matter. */
+const MOST_BLIND_ROUNDS = 50
+const FIRST_SUCCESSES = 12
+/** Rounds with fitted biases, until these have settled and the probability is known with this relative variance. */
+const MOST_FITTED_ROUNDS = 8
+const PRECISE = 0.1
+/** If fewer of the biased paths succeed, no single variate causes the step, and their weights mislead. */
+const LEAST_SUCCESSFUL = 0.05
+
+/**
+ * Looks for hidden variates that take paths above the floor when they lie far in a tail.
+ * @param given the next level; default: the lowest that is found above the floor
+ * @returns undefined if there seem to be none
+ */
+function steepStage(
+  splitter: Splitter,
+  entered: readonly Weighted[],
+  floor: number,
+  given: number | undefined,
+): SteepStage | undefined {
+  const span = [floor, given ?? floor + Math.max(Math.abs(floor) * Number.EPSILON, Number.MIN_VALUE)] as const
+  const below = entered.filter(({ state }) => state.level < span[1] && !state.isOver)
+  const from = entries(splitter, below, SCOUTS, span)
+  if (from.every(({ state }) => splitter.redrawsOf(state).length === 0)) return undefined
+  const all: Required<Weighted>[] = []
+  const round = (biases: readonly Bias[]): Required<Weighted>[] => {
+    const successes = biasedSuccesses(splitter, from, ROUND, span, biases)
+    for (const success of successes) all.push(success)
+    return successes
+  }
+  const fit = (): Bias[] => fitBiases(all.map(({ biased }) => biased))
+  for (let i = 0; i < MOST_BLIND_ROUNDS && all.length < FIRST_SUCCESSES; i++) round([])
+  if (all.length < 2) return undefined
+  let biases = fit()
+  let successes: Weighted[] = []
+  let rounds = 0
+  for (let i = 0; i < MOST_FITTED_ROUNDS; i++) {
+    // Rounds with biases that were still far off say little of the variance.
+    if (rounds === 0) successes = []
+    for (const success of round(biases)) successes.push(success)
+    rounds++
+    const before = biases
+    biases = fit()
+    if (i + 1 < MOST_FITTED_ROUNDS && !isSettled(before, biases)) rounds = 0
+    else if (successes.length >= 2 && relativeVariance(successes, rounds * ROUND) <= PRECISE) break
+  }
+  for (const { state } of all) splitter.release(state)
+  if (successes.length < LEAST_SUCCESSFUL * rounds * ROUND) return undefined
+  return {
+    level: given ?? successes.reduce((lowest, { state }) => Math.min(lowest, state.level), Infinity),
+    biases,
+    share: weightOf(successes) / rounds / weightOf(entered),
+    variance: relativeVariance(successes, rounds * ROUND) * rounds * ROUND,
+    successes,
+  }
+}
+
+/** Whether the main biases have changed by less than a factor of 2. */
+function isSettled(before: readonly Bias[], after: readonly Bias[]): boolean {
+  const isNear = (a: Bias, b: Bias): boolean =>
+    a.family === b.family && a.tail === b.tail && a.odds < 2 * b.odds && b.odds < 2 * a.odds
+  return after.every((bias) => bias.share < 0.2 || before.some((earlier) => isNear(earlier, bias)))
 }
