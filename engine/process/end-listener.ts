@@ -2,7 +2,7 @@
 export interface EndListener<T> {
   /** Called when it has ended. @param value undefined when it was cancelled */
   ended(value: T | undefined): void
-  /** True if nobody keeps the handle once this listener is called, so that the object may be reused. */
+  /** Has no effect. It is kept for the programs that set it. */
   readonly dropsHandle?: boolean
 }
 

@@ -65,19 +65,12 @@ export class Balancer implements Service {
 
   call(job: Job): ProcessBody<Outcome> {
     if (this.proxy !== undefined && this.standIn === undefined) return this.proxy.forward(job)
-    const next = this.pick(job)
-    job.isReusable &&= next.dropsJobs === true
-    return next.call(job)
+    return this.pick(job).call(job)
   }
 
-  /** Faults and observers stand before `call`, and a subclass may look at the job in `pick`. */
-  get dropsJobs(): boolean {
-    return this.call === ownCall && this.pick === ownPick && this.proxy === undefined
-  }
-
-  /** See `Parks`. Whoever may keep a job has to see each call. */
+  /** See `Parks`. Faults and observers replace `call`, and have to see every call; so does a subclass with a `pick` of its own. */
   routeCall(job: Job): Parks {
-    if (!this.dropsJobs) return this
+    if (this.call !== ownCall || this.pick !== ownPick || this.proxy !== undefined) return this
     const chosen: Parks = this.pick(job)
     return chosen.routeCall?.(job) ?? chosen
   }

@@ -28,8 +28,8 @@ export class OpenClients {
     const describe = describer(sim, options)
     this.seen = new ClientsSeen(sim, name, options.classes)
     this.source = new Arrivals(sim, name, { rate, pace }, (number) => {
-      const request = Request.of(number, sim.now, this.seen)
-      request.isReusable = next.dropsJobs === true
+      const request = new Request(number, sim.now, this.seen)
+      this.seen.inside++
       describe(request)
       sim.begin(next.call(request), request)
     })

@@ -36,11 +36,7 @@ export class Retry extends Occupied implements Service {
   readonly onLate: () => void
   /** Its budget, quota and throttle. */
   limits: Limits
-  /** Those that have ended and can be reused. */
-  readonly spares: Tries[] = []
   private readonly kind: typeof Tries
-  /** Whether the attempts of every class have a time-out. */
-  private readonly isTimed: boolean
 
   constructor(sim: Simulation, options: PartOptions<typeof parameters> & Connections) {
     super()
@@ -59,11 +55,10 @@ export class Retry extends Occupied implements Service {
     this.classes =
       byClass && new Map(Array.from(byClass, ([one, p]) => [one, { p, seen: observe(sim, `${poolOf(name)}.${one}`) }]))
     this.kind = byClass !== undefined || isSelective(this.p) ? SelectiveTries : Tries
-    this.isTimed = [this.p, ...(byClass?.values() ?? [])].every(({ timeout }) => timeout < Infinity)
   }
 
   call(job: Job): ProcessBody<Outcome> {
-    return (this.spares.pop()?.restart(job) ?? new this.kind(this, job)).wait
+    return new this.kind(this, job).wait
   }
 
   /** The metrics of one class of requests. */
@@ -75,14 +70,7 @@ export class Retry extends Occupied implements Service {
   restart(): void {
     this.limits = new Limits(this.sim, this.p)
   }
-
-  /** Attempts with a time-out are copies of the job. Faults, observers and subclasses replace `call`, and see the job itself. */
-  get dropsJobs(): boolean {
-    return this.isTimed && this.call === ownCall
-  }
 }
-
-const { call: ownCall } = Retry.prototype
 
 export default definePart({
   name: 'retry',

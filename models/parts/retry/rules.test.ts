@@ -168,8 +168,4 @@ describe('classes of requests', () => {
     expect(ends.map(([time]) => time)).toEqual([5, 1.5, 3])
     expect([retry.seenOf('batch')!.tries, retry.seenOf('urgent')!.tries, retry.seen.tries]).toEqual([1, 2, 2])
   })
-
-  it('keep their job objects if one of them has no time-out', () => {
-    expect(run({ timeout: 1, byClass: { batch: { timeout: 'unlimited' } } }).retry.dropsJobs).toBe(false)
-  })
 })

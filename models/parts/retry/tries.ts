@@ -17,8 +17,6 @@ export interface Host extends Calling {
   readonly classes: ReadonlyMap<string, { readonly p: Settings; readonly seen: Seen }> | undefined
   /** Draws the next back-off, s. */
   readonly pause: (who: BackingOff) => number
-  /** Those that have ended and can be reused. */
-  readonly spares: Tries[]
   inside: number
 }
 
@@ -49,7 +47,6 @@ export class Tries extends TimedCaller<Host> implements EndListener<Outcome>, Ba
     const { host, p } = this
     const { sim } = host
     if (p.deadline < Infinity) this.times = { deadline: sim.deadline(p.deadline), expiry: sim.expiry(p.deadline) }
-    this.backoff = 0
     host.inside++
     if (p.budgetOf === 'requests') host.limits.budget?.earn()
     this.resume()
@@ -131,6 +128,5 @@ export class Tries extends TimedCaller<Host> implements EndListener<Outcome>, Ba
     countJob(host.seen, this.attempts, outcome !== undefined)
     host.inside--
     this.end(outcome)
-    if (this.listener?.dropsHandle === true) host.spares.push(this)
   }
 }

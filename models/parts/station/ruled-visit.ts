@@ -4,7 +4,7 @@ import type { Outcome } from '../../systems/calls/service.ts'
 import type { JobClass, Rules, Sheddable } from './rules.ts'
 import { type Host, Visit } from './visit.ts'
 
-/** A visit to a station that has `Rules`. It stays an object while it waits, and is not reused. */
+/** A visit to a station that has `Rules`. It stays an object while it waits. */
 export class RuledVisit extends Visit implements Sheddable {
   private readonly rules: Rules
   private readonly own: JobClass
@@ -112,6 +112,4 @@ export class RuledVisit extends Visit implements Sheddable {
   }
 
   override orphan(): void {}
-
-  protected override recycle(): void {}
 }

@@ -54,7 +54,7 @@ class Place implements Begun<Outcome> {
 
   /** Its turn has come, or it is given up. */
   restore(station: Host): Visit {
-    this.visit = Visit.of(station, this.job).restore(this.hears)
+    this.visit = new Visit(station, this.job).restore(this.hears)
     return this.visit
   }
 }
@@ -164,9 +164,8 @@ export class VisitShelf implements Shelf<Visit> {
   private remake(records: Records<Waiting>, index: number, caller: TimedCaller | undefined): Visit {
     const job = caller?.unpark() ?? records.orphanAt(index)
     job.waits = true
-    const visit = Visit.of(this.station, job).restore(job)
+    const visit = new Visit(this.station, job).restore(job)
     if (job instanceof LeavableCall) job.work = visit
-    else visit.isOrphan = true
     return visit
   }
 }

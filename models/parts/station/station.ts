@@ -53,7 +53,6 @@ export class Station extends Occupied implements Service {
   /** Those who wait for room here. */
   blocked: Blocked | undefined = undefined
   readonly shelf = new VisitShelf(this)
-  readonly spares: Visit[] = []
   private readonly rules: Rules | undefined
   private isRetired = false
 
@@ -117,17 +116,17 @@ export class Station extends Occupied implements Service {
 
   call(job: Job): ProcessBody<Outcome> {
     if (this.blocker !== undefined) return this.moveOn(job, this.blocker)
-    return (this.rules === undefined ? Visit.of(this, job) : new RuledVisit(this, this.rules, job)).wait
+    return this.visit(job).wait
   }
 
-  /** Faults and observers stand before `call`. */
-  get dropsJobs(): boolean {
-    return this.call === ownCall && this.blocker === undefined && this.rules === undefined
+  private visit(job: Job): Visit {
+    return this.rules === undefined ? new Visit(this, job) : new RuledVisit(this, this.rules, job)
   }
 
-  /** See `Parks`. Whoever may keep a job has to see each call. */
+  /** See `Parks`. Faults and observers replace `call`, and have to see every call. */
   parkCall(caller: TimedCaller): Parking | undefined {
-    if (!this.dropsJobs || this.blocked !== undefined || this.inside >= this.room) return undefined
+    const isPlain = this.call === ownCall && this.blocker === undefined && this.rules === undefined
+    if (!isPlain || this.blocked !== undefined || this.inside >= this.room) return undefined
     if (!this.servers.joinShelf()) return undefined
     this.inside++
     return this.shelf.park(caller)
@@ -161,7 +160,7 @@ export class Station extends Occupied implements Service {
 
   /** Has a job go to the next station when that has room, and keeps its server until then. */
   private *moveOn(job: Job, next: Station): ProcessBody<Outcome> {
-    const visit = this.rules === undefined ? new Visit(this, job) : new RuledVisit(this, this.rules, job)
+    const visit = this.visit(job)
     const refusal = yield* visit.wait
     if (refusal !== undefined) return refusal
     const blocked = (next.blocked ??= new Blocked(next.sim, next))

@@ -30,8 +30,6 @@ export interface Host {
   readonly room: number
   readonly full: Failure
   inside: number
-  /** Those that nobody knows any more: they stand for other jobs. */
-  readonly spares: Visit[]
   readonly blocked: Blocked | undefined
   /** Where those in the queue are kept. */
   readonly shelf: Shelf<Visit>
@@ -43,14 +41,12 @@ export interface Host {
 /** A job at a station: its place in the queue, its work, what it calls, and what is noted of it. */
 export class Visit extends Stint<Outcome> implements EndListener<Outcome> {
   protected readonly station: Host
-  job: Job
+  readonly job: Job
   entered = 0
   /** As the station has drawn it. */
   work = 0
   /** What it has called, while that lasts. */
   private call: Begun<Outcome> | undefined = undefined
-  /** Made for a job whose caller has left: nobody but the station knows it. */
-  isOrphan = false
   /** What stands for it while it is kept as less. */
   keptAs: Begun<Outcome> | undefined = undefined
 
@@ -87,29 +83,8 @@ export class Visit extends Stint<Outcome> implements EndListener<Outcome> {
   }
 
   override beginFor(listener: EndListener<Outcome> | undefined): Begun<Outcome> {
-    this.listener = listener
-    this.begun = true
-    this.attach(this)
-    const { keptAs } = this
-    if (keptAs === undefined) return this
-    // Nobody knows it any more.
-    this.station.spares.push(this)
-    return keptAs
-  }
-
-  /** One for a job that comes, or whose turn comes. */
-  static of(station: Host, job: Job): Visit {
-    return station.spares.pop()?.standFor(job) ?? new Visit(station, job)
-  }
-
-  /** Stands for another job, after one that is over or for which something else is kept. */
-  private standFor(job: Job): this {
-    this.job = job
-    this.begun = this.done = this.isOrphan = false
-    this.value = this
-    this.listener = undefined
-    this.keptAs = undefined
-    return this
+    super.beginFor(listener)
+    return this.keptAs ?? this
   }
 
   orphan(): void {
@@ -142,14 +117,9 @@ export class Visit extends Stint<Outcome> implements EndListener<Outcome> {
   private callOn(callsOn: Service): void {
     const { holds, sim } = this.station
     if (holds === false) this.release()
-    this.job.isReusable &&= callsOn.dropsJobs === true
     const call = sim.enter(callsOn.call(this.job), this)
     if (call.done === true) this.ended(call.value as Outcome)
     else this.call = call
-  }
-
-  get dropsHandle(): boolean {
-    return true
   }
 
   /** What it has called has answered, or it calls nobody and its work is done. */
@@ -177,20 +147,6 @@ export class Visit extends Stint<Outcome> implements EndListener<Outcome> {
     const { station } = this
     if (hadServer) station.workers?.add(-1)
     station.left()
-  }
-
-  override wake(outcome: unknown): void {
-    this.done = true
-    this.listener?.ended(outcome as Outcome)
-    this.recycle()
-  }
-
-  /** Offers it for reuse if nobody knows it any more. */
-  protected recycle(): void {
-    // A visit that was refused or has a priority is not reused: `standFor` resets neither.
-    const { station } = this
-    const isForgotten = this.listener?.dropsHandle === true && this.told === false && station.byPriority === false
-    if (isForgotten || this.isOrphan) station.spares.push(this)
   }
 
   /** Notes how it has ended. */

@@ -40,7 +40,7 @@ export interface Parks extends Service {
 /** Makes calls with a time-out, one at a time. */
 export abstract class TimedCaller<Host extends Calling = Calling> extends Procedure<Outcome> {
   readonly host: Host
-  job: Job
+  readonly job: Job
   /** Attempts so far, the present one included. */
   attempts = 0
   /** The call that lasts is one of these two. */
@@ -58,15 +58,6 @@ export abstract class TimedCaller<Host extends Calling = Calling> extends Proced
     this.host = host
     this.job = job
     this.parkedAt = isPlain(job) ? 0 : -1
-  }
-
-  /** Makes one that has ended the caller for another job. */
-  restart(job: Job): this {
-    this.rewind()
-    this.job = job
-    this.attempts = 0
-    this.parkedAt = isPlain(job) ? 0 : -1
-    return this
   }
 
   /**

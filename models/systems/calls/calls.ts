@@ -61,10 +61,6 @@ class Several implements Service {
     return this.branches.reduce((sum, { to }) => sum + to.inside, 0)
   }
 
-  get dropsJobs(): boolean {
-    return !this.together
-  }
-
   call(job: Job): ProcessBody<Outcome> {
     const made = this.choose()
     return this.together ? this.callTogether(made, job) : new InTurn(this.sim, made, job).wait
@@ -145,7 +141,6 @@ export class InTurn extends Procedure<Outcome> implements EndListener<Outcome> {
     const { sim, job, branches } = this
     while (this.place < branches.length) {
       const { to } = branches[this.place]!
-      job.isReusable &&= to.dropsJobs === true
       const call = sim.enter(to.call(job), this)
       if (!call.done) {
         this.call = call
@@ -154,10 +149,6 @@ export class InTurn extends Procedure<Outcome> implements EndListener<Outcome> {
       if (!this.goesOn(call.value as Outcome)) return
     }
     this.end(undefined)
-  }
-
-  get dropsHandle(): boolean {
-    return true
   }
 
   ended(outcome: Outcome): void {

@@ -21,8 +21,6 @@ export const clientSigns = {
 export class ClientsSeen extends Occupied {
   readonly p99Latency: Quantiles
   readonly succeeded: Counter
-  /** Requests that have ended and can be reused. */
-  readonly spares: Request[] = []
   /** The same for each class of requests, but for `unfinished`; undefined unless there are several. */
   readonly byClass: ReadonlyMap<string, ClientsSeen> | undefined
   private readonly sim: Simulation
@@ -75,34 +73,14 @@ export class ClientsSeen extends Occupied {
 
 /** A job that reports its end to its clients. */
 export class Request extends Job implements EndListener<Outcome> {
-  declare number: number
-  declare enteredAt: number
   private readonly clients: ClientsSeen
-  override isReusable = false
 
   constructor(number: number, enteredAt: number, clients: ClientsSeen) {
     super(number, enteredAt)
     this.clients = clients
   }
 
-  /**
-   * A request that arrives now, in an old object if there is one. Under overload requests live for seconds, so the garbage collector would copy
-   * each new one twice.
-   */
-  static of(number: number, enteredAt: number, clients: ClientsSeen): Request {
-    const request = clients.spares.pop() ?? new Request(number, enteredAt, clients)
-    request.number = number
-    request.enteredAt = enteredAt
-    clients.inside++
-    return request
-  }
-
-  get dropsHandle(): boolean {
-    return true
-  }
-
   ended(outcome: Outcome): void {
     this.clients.end(this.enteredAt, outcome, this.kind)
-    if (this.isReusable) this.clients.spares.push(this)
   }
 }

@@ -56,14 +56,11 @@ export class Job {
   declare items: number
   /** What it asks of a language model; undefined for other requests. */
   declare tokens: Tokens | undefined
-  /** Internal: whether nothing refers to it after its end, so that its clients may use the object again. */
-  declare isReusable: boolean
 
   static {
     // On the prototype, so that only the jobs that have them take memory for these.
     this.prototype.items = 1
     this.prototype.tokens = undefined
-    this.prototype.isReusable = false
   }
 
   constructor(number: number, enteredAt: number) {

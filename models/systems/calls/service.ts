@@ -30,11 +30,6 @@ export interface Service {
   readonly inside: number
   /** Is told that nobody will call it any more. */
   retire?(): void
-  /**
-   * Internal: true if it does not refer to a job after its call has ended, and clears `job.isReusable` before it passes the job to a service
-   * that might. Each caller does so in place: a shared function would see all kinds of parts, and V8 would inline none.
-   */
-  readonly dropsJobs?: boolean
 }
 
 /**
