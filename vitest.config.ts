@@ -37,6 +37,8 @@ export default defineConfig({
       '--disable-warning=DEP0205',
       ...(isCI ? [] : forShortTests),
     ],
+    // Every run of a model ends by checking its invariants: see models/contract/model/audit.ts.
+    env: { MEANWHILE_AUDIT: '1' },
     testTimeout: 60_000,
     hookTimeout: 60_000,
   },

@@ -2,6 +2,7 @@ import { Simulation, Stalled, type StopReason, type Trace } from '../engine/inde
 import type { Model } from './definition.ts'
 import { defaultOf } from './contract/parameters/defaults.ts'
 import type { PlainValue } from './contract/parameters/parameter.ts'
+import { auditResources, isAuditOn } from './contract/model/audit.ts'
 import { hasCode } from './contract/model/description.ts'
 import { brokenLaws, shortRun } from './contract/model/laws.ts'
 import { remarksOn, type Remark } from './contract/metrics/remarks.ts'
@@ -10,7 +11,7 @@ import { checkResponses, type Given } from './contract/model/responses.ts'
 import { checkRun, type Run, type RunOfStudy } from './contract/model/run.ts'
 import { resolveAgain } from './contract/model/same-point.ts'
 import { type Drowning, GrowingQueues } from './contract/metrics/growing-queues.ts'
-import { closeRun, remarksOfParts } from './contract/metrics/run-end.ts'
+import { auditParts, closeRun, remarksOfParts } from './contract/metrics/run-end.ts'
 import { fewerLooks, isNone, looksOf } from './contract/model/looks.ts'
 
 export type { Run, RunOfStudy } from './contract/model/run.ts'
@@ -144,11 +145,13 @@ export function* simulateInStretches(
     const { intervals } = run
     if (intervals !== undefined) {
       const observed = yield* observeSeries(model, sim, read, { ...run, intervals }, runUntil)
+      audit(sim)
       // Without responses only the parts and the load can be remarked on.
       const remarks = [...remarksOfParts(sim), ...brokenLaws(laws, resolved, {}, horizon - warmUp)]
       return remarks.length === 0 ? observed : { ...observed, remarks }
     }
     const stop = yield* runUntil(horizon)
+    audit(sim)
     const { responses, sketches } = checkResponses(model, read())
     sim.addResponses(responses)
     const shown = { p: resolved, responses, measured: sim.now - warmUp }
@@ -187,6 +190,12 @@ export function* simulateInStretches(
   } finally {
     closeRun(sim)
   }
+}
+
+function audit(sim: Simulation): void {
+  if (!isAuditOn()) return
+  auditResources(sim)
+  auditParts(sim)
 }
 
 /** Which run has failed, and when. With code the place in the code matters most, so the values of the system's own text are left out. */

@@ -1,4 +1,6 @@
 import type { Simulation } from '../../engine/index.ts'
+import { isAuditOn } from '../contract/model/audit.ts'
+import { auditCalls } from './calls/call-audit.ts'
 import type { Calls } from './calls/calls.ts'
 import { Copies, copies, inTurn } from './calls/copies.ts'
 import { type CallOf, isCodeKind } from '../contract/model/description.ts'
@@ -57,11 +59,16 @@ export function wire(
       ...(queues.length > 0 && { queues: queues.flatMap((queue) => instancesOf(made.get(queue.name)!)) }),
       ...(part.classes.length > 0 && { classes: part.classes, byClass: valuesByClass(part, p) }),
     })
-    if (given.copies === undefined) return kind.make(sim, options)
+    if (given.copies === undefined) return audited(kind.make(sim, options))
     return copies(name, copiesOf(name, p), (copy) => {
       const only = given.only?.[Number(copy.slice(name.length + 1))]
-      return kind.make(sim, { ...options, ...only, name: copy }) as PartInstance & Service
+      return audited(kind.make(sim, { ...options, ...only, name: copy })) as PartInstance & Service
     })
+  }
+
+  function audited(part: PartInstance): PartInstance {
+    if (isAuditOn()) auditCalls(sim, part)
+    return part
   }
 
   /** The part of this name for a caller that does not choose: the copies of a box of code take its calls in turn. */

@@ -66,6 +66,8 @@ async function validateModels(models: string[], options: ValidateOptions): Promi
     return
   }
   const began = Date.now()
+  // Before the workers start, which inherit it.
+  process.env['MEANWHILE_AUDIT'] = '1'
   const executor = attended(threadExecutor({ jobs, memory }), 'validate')
   const chosen = {
     seed,

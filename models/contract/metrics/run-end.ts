@@ -5,6 +5,8 @@ import type { Remark } from './remarks.ts'
 export interface RunEnd {
   /** Its warnings about a run that has come to its end. It may throw, and the run then fails. */
   remarks?(): readonly Remark[]
+  /** Checks its invariants, if the audit is on. @throws when one is broken */
+  audit?(): void
   /** Releases what the garbage collector would not, however the run has ended. */
   close?(): void
 }
@@ -18,6 +20,10 @@ export function onRunEnd(sim: Simulation, end: RunEnd): void {
 
 export const remarksOfParts = (sim: Simulation): Remark[] =>
   (ends.get(sim) ?? []).flatMap((end) => end.remarks?.() ?? [])
+
+export function auditParts(sim: Simulation): void {
+  for (const end of ends.get(sim) ?? []) end.audit?.()
+}
 
 export function closeRun(sim: Simulation): void {
   for (const end of ends.get(sim) ?? []) end.close?.()

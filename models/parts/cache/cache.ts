@@ -80,6 +80,11 @@ export class Cache extends CalledPart<typeof parameters> implements Service {
     return uses !== undefined && uses < p.minUses ? this.forward(job, seen.fetched, false) : this.miss(job)
   }
 
+  /** It counts its calls to the next part, and these include refreshes that nobody waits for. */
+  override jobsHeld(): [number, number] {
+    return [0, Infinity]
+  }
+
   /** A turn of a conversation has the key of the turns before it, but not their answer. Only a given hit ratio makes it hit. */
   private readUnique(job: Job): ProcessBody<Outcome> {
     if (this.drawsHit?.() !== true) return this.forward(job, this.seen.fetched, false)

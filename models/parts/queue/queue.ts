@@ -97,6 +97,11 @@ export class Queue extends CalledPart<typeof parameters> implements Service {
     for (const { message, isLate } of this.consumers.held()) if (!message.isStarted && !isLate) yield message
   }
 
+  /** A job stays after its call has ended. Those that are delayed or backing off are in no list. */
+  override jobsHeld(): [number, number] {
+    return [new Set(this.untouched()).size, Infinity]
+  }
+
   private accept(job: Job): void {
     this.inside++
     this.backlog.add({

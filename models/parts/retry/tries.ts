@@ -1,4 +1,5 @@
 import type { Begun, EndListener } from '../../../engine/index.ts'
+import { brokenInvariant } from '../../contract/model/audit.ts'
 import { type Calling, TimedCaller } from '../../systems/calls/attempt.ts'
 import type { Failure, Outcome, Service } from '../../systems/calls/service.ts'
 import type { BackingOff } from '../../shared/retry/backoff.ts'
@@ -125,6 +126,7 @@ export class Tries extends TimedCaller<Host> implements EndListener<Outcome>, Ba
 
   protected finish(outcome: Outcome): void {
     const { host } = this
+    if (this.done) throw brokenInvariant(`A job has left "${host.name}" twice`)
     countJob(host.seen, this.attempts, outcome !== undefined)
     host.inside--
     this.end(outcome)

@@ -27,6 +27,10 @@ export class Blocked {
     this.next = next
   }
 
+  get reserved(): number {
+    return this.coming.size
+  }
+
   /** Waits for a place, and takes it. */
   *enter(job: Job): ProcessBody {
     const one = { job, moves: this.sim.once('room at the next station') }

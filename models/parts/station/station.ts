@@ -52,6 +52,7 @@ export class Station extends Occupied implements Service {
   private readonly blocker: Station | undefined
   /** Those who wait for room here. */
   blocked: Blocked | undefined = undefined
+  withoutServer = 0
   readonly shelf = new VisitShelf(this)
   private readonly rules: Rules | undefined
   private isRetired = false
@@ -130,6 +131,11 @@ export class Station extends Occupied implements Service {
     if (!this.servers.joinShelf()) return undefined
     this.inside++
     return this.shelf.park(caller)
+  }
+
+  override jobsHeld(): [number, number] {
+    const jobs = this.servers.queueLength + this.servers.inUse + this.withoutServer + (this.blocked?.reserved ?? 0)
+    return [jobs, jobs]
   }
 
   /** Seconds of work for one who comes now. */

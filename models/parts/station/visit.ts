@@ -8,6 +8,7 @@ import {
   type TimeWeighted,
   type Waiter,
 } from '../../../engine/index.ts'
+import { brokenInvariant } from '../../contract/model/audit.ts'
 import type { Job } from '../../systems/calls/job.ts'
 import type { Failure, Outcome, Service } from '../../systems/calls/service.ts'
 import type { Blocked } from './blocked.ts'
@@ -30,6 +31,8 @@ export interface Host {
   readonly room: number
   readonly full: Failure
   inside: number
+  /** Jobs that have released their server, and wait for the services that they call. */
+  withoutServer: number
   readonly blocked: Blocked | undefined
   /** Where those in the queue are kept. */
   readonly shelf: Shelf<Visit>
@@ -116,7 +119,10 @@ export class Visit extends Stint<Outcome> implements EndListener<Outcome> {
 
   private callOn(callsOn: Service): void {
     const { holds, sim } = this.station
-    if (holds === false) this.release()
+    if (holds === false) {
+      this.station.withoutServer++
+      this.release()
+    }
     const call = sim.enter(callsOn.call(this.job), this)
     if (call.done === true) this.ended(call.value as Outcome)
     else this.call = call
@@ -124,6 +130,7 @@ export class Visit extends Stint<Outcome> implements EndListener<Outcome> {
 
   /** What it has called has answered, or it calls nobody and its work is done. */
   ended(outcome: Outcome): void {
+    if (this.done) throw brokenInvariant(`A job has left "${this.resource.name}" twice`)
     this.call = undefined
     this.count(outcome)
     this.leave()
@@ -157,6 +164,7 @@ export class Visit extends Stint<Outcome> implements EndListener<Outcome> {
   }
 
   leave(): void {
+    if (this.holding === false) this.station.withoutServer--
     // First: whoever has the server next is hindered by those who are still inside.
     this.station.left()
     this.release()

@@ -1,4 +1,5 @@
 import type { Counter, EndListener, Quantiles, Simulation, Tally } from '../../../engine/index.ts'
+import { brokenInvariant } from '../../contract/model/audit.ts'
 import { Job } from './job.ts'
 import { Occupied, type Outcome } from './service.ts'
 
@@ -74,6 +75,7 @@ export class ClientsSeen extends Occupied {
 /** A job that reports its end to its clients. */
 export class Request extends Job implements EndListener<Outcome> {
   private readonly clients: ClientsSeen
+  private hasEnded = false
 
   constructor(number: number, enteredAt: number, clients: ClientsSeen) {
     super(number, enteredAt)
@@ -81,6 +83,8 @@ export class Request extends Job implements EndListener<Outcome> {
   }
 
   ended(outcome: Outcome): void {
+    if (this.hasEnded) throw brokenInvariant(`Request ${this.number} has ended twice`)
+    this.hasEnded = true
     this.clients.end(this.enteredAt, outcome, this.kind)
   }
 }

@@ -37,6 +37,8 @@ export class FaultGate {
   private delays: readonly (() => number)[] = []
   /** Draws after which time a call is answered wrongly; undefined: it is answered well. */
   private wrongs: readonly (() => number | undefined)[] = []
+  /** Jobs that wait here, which the part counts as inside. */
+  held = 0
   private downs = 0
   private silences = 0
   private cuts = 0
@@ -159,9 +161,11 @@ export class FaultGate {
     const counts = this.part instanceof Occupied || Object.hasOwn(this.part, 'inside')
     const part = counts ? (this.part as { inside: number }) : undefined
     if (part !== undefined) part.inside++
+    this.held++
     try {
       yield* wait
     } finally {
+      this.held--
       if (part !== undefined) part.inside--
     }
   }

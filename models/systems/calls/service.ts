@@ -41,6 +41,9 @@ export class Occupied {
   onFall: (() => void) | undefined = undefined
   private jobsInside = 0
 
+  /** For the audit, where the jobs inside are not its open calls: the fewest and the most that it holds, counted without `inside`. */
+  jobsHeld?(): readonly [fewest: number, most: number]
+
   /** Jobs inside it: what balancers compare. */
   get inside(): number {
     return this.jobsInside
