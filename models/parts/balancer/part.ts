@@ -1,6 +1,6 @@
 import type { Counter, ProcessBody, Simulation } from '../../../engine/index.ts'
 import { type Among, among } from '../../systems/parts/among.ts'
-import type { Parks } from '../../systems/calls/attempt.ts'
+import type { ParkingService } from '../../systems/calls/attempt.ts'
 import type { Job } from '../../systems/calls/job.ts'
 import type { Flow } from '../../contract/model/load.ts'
 import { type PartOptions, readOptions } from '../../systems/parts/options.ts'
@@ -68,10 +68,10 @@ export class Balancer implements Service {
     return this.pick(job).call(job)
   }
 
-  /** See `Parks`. Faults and observers replace `call`, and have to see every call; so does a subclass with a `pick` of its own. */
-  routeCall(job: Job): Parks {
+  /** See `ParkingService`. Faults and observers replace `call`, and have to see every call; so does a subclass with a `pick` of its own. */
+  routeCall(job: Job): ParkingService {
     if (this.call !== ownCall || this.pick !== ownPick || this.proxy !== undefined) return this
-    const chosen: Parks = this.pick(job)
+    const chosen: ParkingService = this.pick(job)
     return chosen.routeCall?.(job) ?? chosen
   }
 

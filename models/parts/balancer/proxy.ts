@@ -1,9 +1,8 @@
 import type { ProcessBody, Simulation } from '../../../engine/index.ts'
-import { type Calling, LeavableCall } from '../../systems/calls/attempt.ts'
+import { AbandonableCall, type CallContext, TimedCall } from '../../systems/calls/attempt.ts'
 import type { Job } from '../../systems/calls/job.ts'
 import { failure, type Failure, type Outcome, type Reason } from '../../systems/calls/service.ts'
 import { unsent } from '../../shared/retry/failures.ts'
-import { TimedCall } from '../../systems/calls/timed-call.ts'
 import { getOrInsert } from '../../contract/values/maps.ts'
 import { Connections, type Passage } from './connections.ts'
 import { Detector, RecentFailures } from './ejection.ts'
@@ -14,7 +13,7 @@ import type { Seen } from './seen.ts'
 import type { Server } from './server.ts'
 
 /** Makes the calls of a balancer that follows them: it counts connections, times out, fails over, and learns from the outcomes. */
-export class Proxy implements Calling {
+export class Proxy implements CallContext {
   readonly sim: Simulation
   readonly late: Failure
   readonly cancels = 'nothing'
@@ -131,7 +130,7 @@ class Exchange extends TimedCall {
   /** Passes on that the job's own caller cancels queued work. @param onTimeOut called if that caller times out meanwhile */
   follow(onTimeOut: () => void): this {
     const { job } = this
-    if (job instanceof LeavableCall)
+    if (job instanceof AbandonableCall)
       job.watch((cancels, isLate) => {
         if (this.done) return
         if (isLate) onTimeOut()

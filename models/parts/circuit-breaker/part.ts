@@ -1,5 +1,5 @@
 import type { Once, ProcessBody, Simulation } from '../../../engine/index.ts'
-import type { Calling } from '../../systems/calls/attempt.ts'
+import { type CallContext, TimedCall } from '../../systems/calls/attempt.ts'
 import { CalledPart, type Options } from '../../systems/parts/called-part.ts'
 import { calledBy } from '../../systems/calls/calls.ts'
 import type { Job } from '../../systems/calls/job.ts'
@@ -7,7 +7,6 @@ import { definePart } from '../../systems/parts/part.ts'
 import { withPresets } from '../../systems/parts/presets.ts'
 import { observations } from '../../systems/calls/seen.ts'
 import { answer, type Failure, failure, type Outcome, type Service } from '../../systems/calls/service.ts'
-import { TimedCall } from '../../systems/calls/timed-call.ts'
 import type { Breaker, Step } from '../../shared/circuit-breaker/breaker.ts'
 import { added, canOpen, check, dependsOn, own } from './parameters.ts'
 import { presets } from './presets.ts'
@@ -53,7 +52,7 @@ export class CircuitBreaker extends CalledPart<typeof parameters> implements Ser
   private readonly next: Service
   private readonly breaker: Breaker
   private readonly open: Failure
-  private readonly calling: Calling
+  private readonly calling: CallContext
   // Every call reads these, and fields are faster to read than the many settings.
   private readonly timeout: number
   private readonly probeTimeout: number

@@ -2,7 +2,7 @@ import { later, type ProcessBody, type RandomStream, type Simulation } from '../
 import { classMix } from '../../contract/parameters/class-mix.ts'
 import type { Resolved } from '../../contract/model/declaration.ts'
 import { orWord } from '../../contract/parameters/or-word.ts'
-import type { Calling } from '../../systems/calls/attempt.ts'
+import { type CallContext, TimedCall } from '../../systems/calls/attempt.ts'
 import { Copies } from '../../systems/calls/copies.ts'
 import { Job } from '../../systems/calls/job.ts'
 import { type PartOptions, readOptions } from '../../systems/parts/options.ts'
@@ -10,7 +10,6 @@ import { definePart } from '../../systems/parts/part.ts'
 import { withPresets } from '../../systems/parts/presets.ts'
 import { observations } from '../../systems/calls/seen.ts'
 import { failure, type Outcome, type Service } from '../../systems/calls/service.ts'
-import { TimedCall } from '../../systems/calls/timed-call.ts'
 import { boolean, count, duration } from '../../definition.ts'
 import { presets } from './presets.ts'
 
@@ -69,7 +68,7 @@ export class HealthCheck {
   private readonly balancer: Options['tells']
   private readonly p: Resolved<typeof parameters>
   private readonly phases: RandomStream
-  private readonly calling: Calling
+  private readonly calling: CallContext
   private asked = 0
 
   constructor(sim: Simulation, options: Options) {

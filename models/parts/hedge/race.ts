@@ -1,5 +1,5 @@
 import type { EventHandle, Once, Simulation } from '../../../engine/index.ts'
-import { type Cancels, LeavableCall } from '../../systems/calls/attempt.ts'
+import { type Cancels, AbandonableCall } from '../../systems/calls/attempt.ts'
 import type { Job } from '../../systems/calls/job.ts'
 import type { Outcome, Reason, Service } from '../../systems/calls/service.ts'
 import type { Throttle } from '../../shared/retry/throttle.ts'
@@ -61,7 +61,7 @@ export class Race {
   /** Abandons the calls that are still in flight. */
   leave(cancels: Cancels): void {
     this.endTimer()
-    for (const call of this.calls) call.leave(cancels)
+    for (const call of this.calls) call.abandon(cancels)
   }
 
   private ask(service: Service): void {
@@ -96,7 +96,7 @@ export class Race {
   }
 }
 
-class Contender extends LeavableCall {
+class Contender extends AbandonableCall {
   private readonly race: Race
   private readonly service: Service
 

@@ -29,8 +29,6 @@ export class SelectiveTries extends Tries {
 
   protected override start(): void {
     this.ofClass = this.host.classes?.get(this.job.kind)
-    this.times = undefined
-    this.cost = 0
     const { nextServer } = this.p
     if (nextServer !== 'any') this.job = withTried(this.job, nextServer === 'other' ? 'last' : 'all')
     super.start()

@@ -1,6 +1,6 @@
 import type { Begun, EndListener } from '../../../engine/index.ts'
 import { brokenInvariant } from '../../contract/model/audit.ts'
-import { type Calling, TimedCaller } from '../../systems/calls/attempt.ts'
+import { type CallContext, TimedCaller } from '../../systems/calls/attempt.ts'
 import type { Failure, Outcome, Service } from '../../systems/calls/service.ts'
 import type { BackingOff } from '../../shared/retry/backoff.ts'
 import type { Limits } from './limits.ts'
@@ -8,7 +8,7 @@ import type { Settings } from './parameters.ts'
 import { countAttempt, countJob, type Seen } from './seen.ts'
 
 /** What the jobs in one retry have in common. */
-export interface Host extends Calling {
+export interface Host extends CallContext {
   readonly name: string
   readonly next: Service
   readonly p: Settings
@@ -21,7 +21,7 @@ export interface Host extends Calling {
   inside: number
 }
 
-/** Until when a caller waits for all attempts together, and from when on none begins any more, s. */
+/** The deadline of all attempts together, and the time from which no attempt starts, s. */
 interface Times {
   readonly deadline: number
   readonly expiry: number
@@ -30,9 +30,9 @@ interface Times {
 /** One job, called until it is served or given up. An overloaded system holds millions: what only some retries need is in `SelectiveTries`. */
 export class Tries extends TimedCaller<Host> implements EndListener<Outcome>, BackingOff {
   backoff = 0
-  /** Undefined where the caller waits for as long as there are attempts: a number here would take as much as an object. */
+  /** Undefined without a deadline. V8 would box a number here for every job. */
   protected times: Times | undefined = undefined
-  /** The call that lasts, where it has no time-out. */
+  /** The open attempt, if it has no time-out. */
   private call: Begun<Outcome> | undefined = undefined
 
   describe(): string {
@@ -53,7 +53,7 @@ export class Tries extends TimedCaller<Host> implements EndListener<Outcome>, Ba
     this.resume()
   }
 
-  /** Makes the next attempt, and others at once where they end at once and there is no pause. */
+  /** Makes attempts until one, or a back-off, has to be waited for. */
   protected resume(): void {
     const { host, job, p } = this
     const { sim, next } = host

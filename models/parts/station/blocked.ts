@@ -19,7 +19,7 @@ export class Blocked {
   private readonly sim: Simulation
   private readonly next: Next
   private waiting: readonly Waiting[] = []
-  /** Those that have a place and are on their way to it, within the instant. */
+  /** Jobs with a reserved slot. They arrive within the same instant. */
   private readonly coming = new Set<Job>()
 
   constructor(sim: Simulation, next: Next) {
@@ -31,7 +31,7 @@ export class Blocked {
     return this.coming.size
   }
 
-  /** Waits for a place, and takes it. */
+  /** Waits until a slot is reserved for the job. */
   *enter(job: Job): ProcessBody {
     const one = { job, moves: this.sim.once('room at the next station') }
     this.waiting = [...this.waiting, one]
@@ -48,7 +48,7 @@ export class Blocked {
     }
   }
 
-  /** Somebody has left: who waits for longest has the place. */
+  /** Reserves free slots for the jobs that have waited longest. */
   admit(): void {
     while (this.waiting.length > 0 && this.next.inside < this.next.room) {
       const [{ job, moves }, ...others] = this.waiting as [Waiting, ...Waiting[]]
@@ -59,13 +59,13 @@ export class Blocked {
     }
   }
 
-  /** A job comes. @returns whether it has a place, which is then its own */
-  hasPlace(job: Job): boolean {
+  /** Redeems the reservation of an arriving job. @returns whether it had one */
+  hasReservation(job: Job): boolean {
     return this.coming.delete(job)
   }
 
   /** A job does not come after all: a fault has kept it away, or its caller has given up. */
   giveBack(job: Job): void {
-    if (this.hasPlace(job)) this.next.left()
+    if (this.hasReservation(job)) this.next.left()
   }
 }

@@ -1,13 +1,13 @@
 import { OrphanedCall, type Parking, TimedCaller } from '../../systems/calls/attempt.ts'
 import type { Job } from '../../systems/calls/job.ts'
 
-/** Visits that are kept together at most, so that a queue of millions is never copied, and at first, so that a short one takes little. */
+/** Rows of the largest block and of the first: a long queue is never copied, and a short one takes little memory. */
 const most = 1024
 const few = 64
-/** Callers that are fetched from memory together. */
+/** Callers that are prefetched together. */
 const ahead = 32
 
-/** What is kept of each visit as a number. They lie side by side, since they are written and read together. */
+/** The numbers of a row. They are adjacent, since they are written and read together. */
 const ENTERED = 0
 const WORK = 1
 const NUMBER = 2
@@ -15,7 +15,7 @@ const ENTERED_AT = 3
 const ATTEMPT = 4
 const NUMBERS = 5
 
-/** What the jobs of some visits ask for: one value of each, which takes no room where it is the same for all. */
+/** One field of the jobs of a block. It takes no memory while it is the same for all. */
 class Column<T> {
   private isSet = false
   private same: T | undefined = undefined
@@ -42,23 +42,22 @@ class Column<T> {
   }
 }
 
-/** Who makes visits again from their records. */
-interface Keeper<Place> {
-  takeOut(records: Records<Place>, index: number): void
+/** Rebuilds visits from their rows. */
+interface Keeper<Waiter> {
+  takeOut(records: Records<Waiter>, index: number): void
 }
 
-/** Up to so many visits: when each came, what it brings, and who waits for it or, once nobody does, what its job asked for. */
-export class Records<Place> implements Parking {
-  /** Those in [first, last) are still here, but for some that were given up. */
+/** A block of rows. Each has the arrival time and the work of a visit, and its waiter or, once it is abandoned, its job's fields. */
+export class Records<Waiter> implements Parking {
+  /** The rows in [first, last) are waiting, except those that were cancelled. */
   first = 0
   last = 0
-  private readonly keeper: Keeper<Place>
+  private readonly keeper: Keeper<Waiter>
   private readonly size: number
   /** Outside the heap: the garbage collector neither copies nor reads them. */
   private readonly numbers: Float64Array
-  private places: (Place | undefined)[] = []
-  /** How many of the places are taken. */
-  private waitedFor = 0
+  private waiters: (Waiter | undefined)[] = []
+  private waiterCount = 0
   /** What was read ahead: kept, or the compiler would drop the reads. */
   protected readAhead = 0
   private readonly key: Column<number>
@@ -69,8 +68,8 @@ export class Records<Place> implements Parking {
   private readonly deadline: Column<number | undefined>
   private readonly onLate: Column<() => void>
 
-  /** @param before what has been filled before it: the longer the queue, the more are kept together */
-  constructor(keeper: Keeper<Place>, before?: Records<Place>) {
+  /** @param before the previous block; each is twice as large, up to a limit */
+  constructor(keeper: Keeper<Waiter>, before?: Records<Waiter>) {
     const size = before === undefined ? few : Math.min(most, 2 * before.size)
     this.keeper = keeper
     this.size = size
@@ -92,19 +91,19 @@ export class Records<Place> implements Parking {
     return this.last - 1
   }
 
-  push(entered: number, work: number, place: Place | undefined): void {
+  push(entered: number, work: number, waiter: Waiter | undefined): void {
     const index = this.last++
     this.numbers[index * NUMBERS + ENTERED] = entered
     this.numbers[index * NUMBERS + WORK] = work
-    if (place !== undefined) {
+    if (waiter !== undefined) {
       // At its full length at once: one that grows is copied again and again.
-      if (this.places.length === 0) this.places = Array<Place | undefined>(this.size).fill(undefined)
-      this.places[index] = place
-      this.waitedFor++
+      if (this.waiters.length === 0) this.waiters = Array<Waiter | undefined>(this.size).fill(undefined)
+      this.waiters[index] = waiter
+      this.waiterCount++
     }
   }
 
-  /** Notes what is needed to make the job of a visit again, when its caller has left. */
+  /** Stores what is needed to rebuild the job after it is abandoned. */
   describe(index: number, job: Job, attempt: number, onLate: () => void): void {
     this.numbers[index * NUMBERS + NUMBER] = job.number
     this.numbers[index * NUMBERS + ENTERED_AT] = job.enteredAt
@@ -122,24 +121,24 @@ export class Records<Place> implements Parking {
     // Time-outs come in the order of the queue, so that those of the next callers are near.
     if (index % ahead === 0) {
       const end = Math.min(index + 1 + ahead, this.last)
-      let sum = TimedCaller.readAhead(this.places, index + 1, end)
+      let sum = TimedCaller.readAhead(this.waiters, index + 1, end)
       for (let i = index + 1; i < end; i++) sum += this.enteredOf(i)
       this.readAhead = sum
     }
     this.describe(index, caller.job, caller.attempts, caller.host.onLate)
-    this.leave(index)
+    this.removeWaiter(index)
   }
 
-  /** Nobody waits for it any more. @returns who did */
-  leave(index: number): Place | undefined {
-    const place = this.places[index]
-    if (place === undefined) return undefined
-    this.places[index] = undefined
-    if (--this.waitedFor === 0 && this.isFull) this.places = []
-    return place
+  /** @returns the waiter that the row had */
+  removeWaiter(index: number): Waiter | undefined {
+    const waiter = this.waiters[index]
+    if (waiter === undefined) return undefined
+    this.waiters[index] = undefined
+    if (--this.waiterCount === 0 && this.isFull) this.waiters = []
+    return waiter
   }
 
-  /** It is given up. */
+  /** Cancels a row. */
   takeOut(index: number): void {
     this.keeper.takeOut(this, index)
     this.numbers[index * NUMBERS + ENTERED] = NaN
@@ -149,7 +148,7 @@ export class Records<Place> implements Parking {
     return Number.isNaN(this.enteredOf(index))
   }
 
-  /** When it came, s. */
+  /** Arrival time, s. */
   enteredOf(index: number): number {
     return this.numbers[index * NUMBERS + ENTERED]!
   }
@@ -173,7 +172,7 @@ export class Records<Place> implements Parking {
     return job
   }
 
-  /** All have left: others may come. */
+  /** Empties the block for reuse. */
   clear(): void {
     this.first = this.last = 0
   }

@@ -21,16 +21,16 @@ export class RuledVisit extends Visit implements Sheddable {
     const { servers } = station
     const { p } = rules
     this.waiter = waiter
-    const hasPlace = station.blocked?.hasPlace(job) ?? false
+    const hasReservation = station.blocked?.hasReservation(job) ?? false
     if (job.dropped) {
-      if (hasPlace) station.left()
+      if (hasReservation) station.left()
       return this.reject()
     }
     const isBusy = servers.inUse >= servers.capacity
     const isQueueFull = isBusy && servers.queueLength >= p.queueLimit
     const grows = isQueueFull && rules.pool?.canGrow === true
-    if (!hasPlace && rules.isAtLimit(own, isBusy && !grows)) return this.reject()
-    const isFull = !hasPlace && (station.inside >= p.room || (isQueueFull && !grows))
+    if (!hasReservation && rules.isAtLimit(own, isBusy && !grows)) return this.reject()
+    const isFull = !hasReservation && (station.inside >= p.room || (isQueueFull && !grows))
     const victim = isFull ? rules.victimOf(job) : undefined
     if (isFull && victim === undefined && p.whenFull !== 'caller-runs') return this.reject()
     this.entered = station.sim.now
@@ -38,7 +38,7 @@ export class RuledVisit extends Visit implements Sheddable {
     own.inside++
     own.waiting++
     // Before the victim leaves, or a job that is blocked upstream would take its place.
-    if (!hasPlace) station.inside++
+    if (!hasReservation) station.inside++
     victim?.shed()
     this.isRunByCaller = isFull && victim === undefined && rules.pool !== undefined
     if (this.isRunByCaller || (grows && !isFull)) return this.bringServer()

@@ -1,35 +1,44 @@
+/**
+ * Long queues of a station. Behind the first 32, a waiting job is a row of numbers (`records.ts`), not an object: under overload
+ * millions wait, and the garbage collector would copy them all. The `Visit` is rebuilt when the job is served or cancelled.
+ *
+ * A row is waited for by a `Ticket` (an ordinary call), by a `TimedCaller` (a parked attempt), or by nobody (an abandoned call).
+ * Invariant: `length` is the number of rows that are not cancelled, and they leave in the order of the plain queue.
+ * A visit that a process waits for is never stored. `shelf.test.ts` compares the results with those of the plain queue.
+ * @module
+ */
 import type { Begun, EndListener, Shelf } from '../../../engine/index.ts'
-import { LeavableCall, type Parking, type TimedCaller } from '../../systems/calls/attempt.ts'
+import { AbandonableCall, type Parking, type TimedCaller } from '../../systems/calls/attempt.ts'
 import { Job } from '../../systems/calls/job.ts'
 import type { Outcome } from '../../systems/calls/service.ts'
 import { Records } from './records.ts'
 import { type Host, Visit } from './visit.ts'
 
 /** Who waits for a visit on the shelf. */
-type Waiting = Place | TimedCaller
+type Waiting = Ticket | TimedCaller
 
-/** A visit that waits: what its caller holds of it. When its turn comes it is made again. */
-class Place implements Begun<Outcome> {
+/** The handle that a caller holds of a visit on the shelf. */
+class Ticket implements Begun<Outcome> {
   private readonly job: Job
   private readonly records: Records<Waiting>
   private readonly index: number
-  private hears: EndListener<Outcome> | undefined
+  private ownListener: EndListener<Outcome> | undefined
   /** Once it has been taken off the shelf. */
   private visit: Visit | undefined = undefined
 
   constructor({ job, listener }: Visit, records: Records<Waiting>, index: number) {
     this.job = job
-    this.hears = listener
+    this.ownListener = listener
     this.records = records
     this.index = index
   }
 
   get listener(): EndListener<Outcome> | undefined {
-    return this.visit === undefined ? this.hears : this.visit.listener
+    return this.visit === undefined ? this.ownListener : this.visit.listener
   }
 
   set listener(listener: EndListener<Outcome> | undefined) {
-    if (this.visit === undefined) this.hears = listener
+    if (this.visit === undefined) this.ownListener = listener
     else this.visit.listener = listener
   }
 
@@ -48,21 +57,18 @@ class Place implements Begun<Outcome> {
 
   orphan(): void {
     const { job } = this
-    if (this.visit === undefined && job instanceof LeavableCall && job.isOrphaned && this.hears === job)
-      this.records.leave(this.index)
+    if (this.visit === undefined && job instanceof AbandonableCall && job.isOrphaned && this.ownListener === job)
+      this.records.removeWaiter(this.index)
   }
 
-  /** Its turn has come, or it is given up. */
+  /** Rebuilds the visit, to serve or to cancel it. */
   restore(station: Host): Visit {
-    this.visit = new Visit(station, this.job).restore(this.hears)
+    this.visit = new Visit(station, this.job).restore(this.ownListener)
     return this.visit
   }
 }
 
-/**
- * The queue of a station: a few numbers for each visit, and its job for as long as somebody waits for that. Visits are made again when their
- * turn comes.
- */
+/** The stored part of a station's queue: a list of blocks of rows. */
 export class VisitShelf implements Shelf<Visit> {
   length = 0
   private readonly station: Host
@@ -76,12 +82,12 @@ export class VisitShelf implements Shelf<Visit> {
     // A process that waits for it knows the visit itself.
     if (visit.waiter !== visit) return false
     const records = this.room()
-    visit.keptAs = new Place(visit, records, records.last)
-    this.add(records, visit, visit.keptAs as Place)
+    visit.ticket = new Ticket(visit, records, records.last)
+    this.add(records, visit, visit.ticket as Ticket)
     return true
   }
 
-  /** Takes in a call for which no visit is made before its turn comes. */
+  /** Stores an attempt without creating its job or its visit. */
   park(caller: TimedCaller): Parking {
     const { station } = this
     const records = this.room()
@@ -92,7 +98,7 @@ export class VisitShelf implements Shelf<Visit> {
 
   put(visit: Visit): boolean {
     const { job } = visit
-    if (!(job instanceof LeavableCall && job.isOrphaned && visit.listener === job)) return false
+    if (!(job instanceof AbandonableCall && job.isOrphaned && visit.listener === job)) return false
     this.add(this.room(), visit, undefined)
     return true
   }
@@ -120,13 +126,13 @@ export class VisitShelf implements Shelf<Visit> {
     return visit
   }
 
-  /** Takes one out that is given up. */
+  /** Rebuilds a visit that is about to be cancelled. It points to itself, to show the queue that it is not linked. */
   takeOut(records: Records<Waiting>, index: number): void {
     const visit = this.take(records, index)
     visit.previous = visit
   }
 
-  /** One visit that stands for each in turn: they differ in when they came, and reports of who waits look at nothing else. */
+  /** Yields the same object for every row, with that row's arrival time: reports read nothing else. */
   *[Symbol.iterator](): Generator<Visit> {
     const any = new Visit(this.station, new Job(0, 0))
     for (const records of this.all) {
@@ -138,10 +144,10 @@ export class VisitShelf implements Shelf<Visit> {
     }
   }
 
-  private add(records: Records<Waiting>, { entered, work, job }: Visit, place: Place | undefined): void {
-    records.push(entered, work, place)
-    // Noted at once for when its caller leaves: then it would have to be fetched from memory.
-    if (job instanceof LeavableCall) records.describe(records.newest, job, job.attempt, job.onLate)
+  private add(records: Records<Waiting>, { entered, work, job }: Visit, ticket: Ticket | undefined): void {
+    records.push(entered, work, ticket)
+    // Stored now: by the time that the call is abandoned, the job has left the processor's caches.
+    if (job instanceof AbandonableCall) records.describe(records.newest, job, job.attempt, job.onLate)
     this.length++
   }
 
@@ -153,19 +159,19 @@ export class VisitShelf implements Shelf<Visit> {
 
   private take(records: Records<Waiting>, index: number): Visit {
     this.length--
-    const waiting = records.leave(index)
-    const visit = waiting instanceof Place ? waiting.restore(this.station) : this.remake(records, index, waiting)
+    const waiting = records.removeWaiter(index)
+    const visit = waiting instanceof Ticket ? waiting.restore(this.station) : this.remake(records, index, waiting)
     visit.since = visit.entered = records.enteredOf(index)
     visit.work = records.workOf(index)
     return visit
   }
 
-  /** Makes the job again, and a visit for it. @param caller undefined where it has left */
+  /** Rebuilds the job and its visit. @param caller undefined if the call was abandoned */
   private remake(records: Records<Waiting>, index: number, caller: TimedCaller | undefined): Visit {
     const job = caller?.unpark() ?? records.orphanAt(index)
     job.waits = true
     const visit = new Visit(this.station, job).restore(job)
-    if (job instanceof LeavableCall) job.work = visit
+    if (job instanceof AbandonableCall) job.work = visit
     return visit
   }
 }

@@ -48,9 +48,9 @@ export class Station extends Occupied implements Service {
   private readonly crowding: number
   readonly holds: boolean
   readonly callsOn: Service | undefined
-  /** Where a job waits on its server for room; undefined where it does not. */
+  /** The next station, if a job keeps its server until there is room there (blocking after service). */
   private readonly blocker: Station | undefined
-  /** Those who wait for room here. */
+  /** Jobs that are blocked upstream until there is room here. */
   blocked: Blocked | undefined = undefined
   withoutServer = 0
   readonly shelf = new VisitShelf(this)
@@ -124,7 +124,7 @@ export class Station extends Occupied implements Service {
     return this.rules === undefined ? new Visit(this, job) : new RuledVisit(this, this.rules, job)
   }
 
-  /** See `Parks`. Faults and observers replace `call`, and have to see every call. */
+  /** See `ParkingService`. Faults and observers replace `call`, and have to see every call. */
   parkCall(caller: TimedCaller): Parking | undefined {
     const isPlain = this.call === ownCall && this.blocker === undefined && this.rules === undefined
     if (!isPlain || this.blocked !== undefined || this.inside >= this.room) return undefined
@@ -138,12 +138,12 @@ export class Station extends Occupied implements Service {
     return [jobs, jobs]
   }
 
-  /** Seconds of work for one who comes now. */
+  /** Draws a service time, s. */
   draw(): number {
     return this.work.sample(this.stream)
   }
 
-  /** The same, or no more than the uniform that it is made of: under overload most are never served. */
+  /** Draws only its uniform number, if inversion can finish the draw later: under overload most jobs are never served. */
   drawLazily(): number {
     return this.inversion === undefined ? this.draw() : this.stream.uniform01()
   }
@@ -153,18 +153,18 @@ export class Station extends Occupied implements Service {
     return (this.inversion === undefined ? drawn : this.inversion(drawn)) * this.slowdown
   }
 
-  /** How many times as long work takes that begins now. */
+  /** The factor on service times that start now. */
   get slowdown(): number {
     return this.crowding === 0 ? this.slowness : this.slowness * (1 + this.crowding * (this.inside - 1))
   }
 
-  /** A job has gone. */
+  /** Counts a job that has left. */
   left(): void {
     if (--this.inside === 0 && this.isRetired) this.close()
     this.blocked?.admit()
   }
 
-  /** Has a job go to the next station when that has room, and keeps its server until then. */
+  /** Serves a job, which then keeps its server until the next station has room. */
   private *moveOn(job: Job, next: Station): ProcessBody<Outcome> {
     const visit = this.visit(job)
     const refusal = yield* visit.wait
@@ -187,5 +187,5 @@ export class Station extends Occupied implements Service {
   }
 }
 
-/** A subclass may have others. */
+/** The fast paths are off where these have been replaced. */
 const { call: ownCall, draw: ownDraw } = Station.prototype

@@ -20,7 +20,7 @@ export interface Host {
   /** The clock of `sim`, without a getter in between. */
   readonly clock: { readonly now: number }
   readonly servers: Resource
-  /** Whom a job calls when its work is done, before it leaves. */
+  /** The service that a job calls after its work, before it leaves. */
   readonly callsOn: Service | undefined
   /** Whether it keeps its server meanwhile. */
   readonly holds: boolean
@@ -34,24 +34,24 @@ export interface Host {
   /** Jobs that have released their server, and wait for the services that they call. */
   withoutServer: number
   readonly blocked: Blocked | undefined
-  /** Where those in the queue are kept. */
+  /** Stores the jobs of a long queue. */
   readonly shelf: Shelf<Visit>
   drawLazily(): number
   workOf(drawn: number): number
   left(): void
 }
 
-/** A job at a station: its place in the queue, its work, what it calls, and what is noted of it. */
+/** A job at a station: it is admitted (`attach`), queues, works (`begin`), calls the next service (`callOn`), and leaves (`ended`). */
 export class Visit extends Stint<Outcome> implements EndListener<Outcome> {
   protected readonly station: Host
   readonly job: Job
   entered = 0
   /** As the station has drawn it. */
   work = 0
-  /** What it has called, while that lasts. */
+  /** Its open call to the next service. */
   private call: Begun<Outcome> | undefined = undefined
-  /** What stands for it while it is kept as less. */
-  keptAs: Begun<Outcome> | undefined = undefined
+  /** The handle that replaces it once it is on the shelf. */
+  ticket: Begun<Outcome> | undefined = undefined
 
   constructor(station: Host, job: Job) {
     super(station.servers, station.byPriority ? { priority: job.priority } : undefined)
@@ -62,24 +62,24 @@ export class Visit extends Stint<Outcome> implements EndListener<Outcome> {
   override attach(waiter: Waiter): void {
     const { station, job } = this
     if (station.blocked === undefined && station.inside < station.room && job.dropped === false) station.inside++
-    else if (!this.isLetIn(waiter)) return
+    else if (!this.admit(waiter)) return
     this.entered = station.clock.now
-    // Drawn when the call comes: what others do meanwhile changes nothing of it.
+    // Drawn on arrival, so that it does not depend on the order of service.
     this.work = station.drawLazily()
     job.waits = true
     this.waiter = waiter
     this.resource.enter(this)
   }
 
-  /** Takes a place, unless one is reserved for its job, or is refused. */
-  private isLetIn(waiter: Waiter): boolean {
+  /** Takes a free or reserved slot; otherwise the job is rejected. @returns whether it is admitted */
+  private admit(waiter: Waiter): boolean {
     const { station, job } = this
-    const hasPlace = station.blocked?.hasPlace(job) ?? false
-    if ((hasPlace || station.inside < station.room) && !job.dropped) {
-      if (!hasPlace) station.inside++
+    const hasReservation = station.blocked?.hasReservation(job) ?? false
+    if ((hasReservation || station.inside < station.room) && !job.dropped) {
+      if (!hasReservation) station.inside++
       return true
     }
-    if (hasPlace) station.left()
+    if (hasReservation) station.left()
     station.seen.count(station.full)
     this.refuse(waiter, station.full)
     return false
@@ -87,14 +87,14 @@ export class Visit extends Stint<Outcome> implements EndListener<Outcome> {
 
   override beginFor(listener: EndListener<Outcome> | undefined): Begun<Outcome> {
     super.beginFor(listener)
-    return this.keptAs ?? this
+    return this.ticket ?? this
   }
 
   orphan(): void {
     if (this.isQueued) this.station.servers.shelve(this.station.shelf)
   }
 
-  /** Stands in the queue again as it did before. */
+  /** Connects a visit that the shelf has rebuilt to its caller. */
   restore(listener: EndListener<Outcome> | undefined): this {
     this.waiter = this
     this.listener = listener
@@ -128,7 +128,7 @@ export class Visit extends Stint<Outcome> implements EndListener<Outcome> {
     else this.call = call
   }
 
-  /** What it has called has answered, or it calls nobody and its work is done. */
+  /** The next service has answered; or there is none, and the work is done. */
   ended(outcome: Outcome): void {
     if (this.done) throw brokenInvariant(`A job has left "${this.resource.name}" twice`)
     this.call = undefined
@@ -156,7 +156,7 @@ export class Visit extends Stint<Outcome> implements EndListener<Outcome> {
     station.left()
   }
 
-  /** Notes how it has ended. */
+  /** Records its time and outcome in the statistics. */
   count(outcome: Outcome): void {
     const { seen, clock } = this.station
     seen.time.record(clock.now - this.entered)
@@ -165,7 +165,7 @@ export class Visit extends Stint<Outcome> implements EndListener<Outcome> {
 
   leave(): void {
     if (this.holding === false) this.station.withoutServer--
-    // First: whoever has the server next is hindered by those who are still inside.
+    // Before the release: the next job's service time depends on how many are inside.
     this.station.left()
     this.release()
   }

@@ -36,13 +36,12 @@ describe('requests', () => {
     },
   )
 
-  it('have the attributes of their own class, also in an object that another class has used', () => {
+  it('have the attributes of their own class', () => {
     const { sim, asked, calls } = world()
     const retry = new Retry(sim, { name: 'retry', attempts: 1, timeout: '1s', calls })
     const byClass = { write: { priority: 2, keys: 7 } }
-    const { seen } = new OpenClients(sim, { name: 'clients', ...mix, byClass, calls: retry })
+    void new OpenClients(sim, { name: 'clients', ...mix, byClass, calls: retry })
     sim.run(2)
-    expect(seen.spares).toHaveLength(1)
     expect(new Set(asked.map((one) => Object.values(one).join(' ')))).toEqual(new Set(['read 0 0', 'write 2 7']))
   })
 
@@ -62,7 +61,7 @@ describe('requests', () => {
     expect(jobs[1]!.tokens).not.toBe(jobs[0]!.tokens)
   })
 
-  it('have the tokens of their own class, also in an object that another class has used', () => {
+  it('have the tokens of their own class', () => {
     const { sim } = world()
     const asked = new Set<string>()
     const call = ({ kind, tokens }: Job) => {

@@ -72,22 +72,20 @@ function attributes(sim: Simulation, name: string, p: Resolved<typeof askingPara
   const isPlain = !(keys.variance > 0 || keys.mean !== 0 || size.variance > 0 || size.mean > 0 || writes > 0)
   const stream = sim.stream(`${name}.requests`)
   const priorities = sim.stream(`${name}.priorities`)
-  // The object of a job may have been that of a request of another class.
-  const resets = p.class.length > 1
+  // The classes share these streams, so in a mix every request draws from them, whatever its class.
+  const isMix = p.class.length > 1
   const describe: Describe = (job) => {
-    if (hasPriorities || resets) job.priority = priority.sample(priorities)
-    if (isPlain && !resets) return
+    if (hasPriorities || isMix) job.priority = priority.sample(priorities)
+    if (isPlain && !isMix) return
     const key = keys.sample(stream)
     job.key = p.wholeKeys ? Math.floor(key) : key
     job.size = size.sample(stream)
     job.write = stream.uniform01() < writes
   }
   const draw = tokenDrawer(sim, name, p)
-  if (draw === undefined && !resets) return describe
+  if (draw === undefined) return describe
   return (job) => {
     describe(job)
-    const tokens = draw?.(job.key)
-    // A job takes memory for its tokens only once they are assigned.
-    if (tokens !== job.tokens) job.tokens = tokens
+    job.tokens = draw(job.key)
   }
 }

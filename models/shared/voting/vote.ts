@@ -1,5 +1,5 @@
 import type { Once, ProcessBody, Simulation } from '../../../engine/index.ts'
-import { type Cancels, LeavableCall } from '../../systems/calls/attempt.ts'
+import { type Cancels, AbandonableCall } from '../../systems/calls/attempt.ts'
 import type { Job } from '../../systems/calls/job.ts'
 import type { Outcome, Service } from '../../systems/calls/service.ts'
 
@@ -46,7 +46,7 @@ export class Vote {
       left = cancels
       return outcome
     } finally {
-      for (const leg of this.legs) leg.leave(left)
+      for (const leg of this.legs) leg.abandon(left)
     }
   }
 
@@ -68,12 +68,12 @@ export class Vote {
     if (onServed !== undefined) leg.served = () => onServed(service)
     this.legs.push(leg)
     leg.send(service)
-    if (this.decided.triggered) leg.leave('nothing')
+    if (this.decided.triggered) leg.abandon('nothing')
   }
 }
 
 /** The call to one of the services. */
-class Leg extends LeavableCall {
+class Leg extends AbandonableCall {
   readonly service: Service
   private readonly vote: Vote
 

@@ -1,18 +1,113 @@
-import { Order, Procedure, type Simulation } from '../../../engine/index.ts'
+/**
+ * Calls with a time-out. A `TimedCaller`, such as a retry, makes one attempt at a time. Each attempt is a copy of the job (an
+ * `AbandonableCall`), because the work downstream goes on after a time-out, as in most real systems, unless `cancels` stops it.
+ *
+ * Fast path: under overload most attempts only wait in a queue until they time out. A station can *park* such an attempt as a few
+ * numbers, and no object is made for it unless it is served. This changes no event; `station/shelf.test.ts` compares both paths.
+ * Invariant: a caller has at most one open attempt, which is either an object or parked, and gets exactly one result for it.
+ * @module
+ */
+import { type Begun, type EndListener, Order, Procedure, type Simulation } from '../../../engine/index.ts'
 import { Job } from './job.ts'
-import { type Cancels, isPlain, LeavableCall } from './leavable-call.ts'
 import type { Failure, Outcome, Service } from './service.ts'
 
-export { cancellations, type Cancels, LeavableCall, OrphanedCall } from './leavable-call.ts'
+/** What is cancelled when a caller gives up: nothing, work that waits for a server, or all work. */
+export const cancellations = ['nothing', 'queued', 'all'] as const
+export type Cancels = (typeof cancellations)[number]
+
+/** Whether a job refers to no object, so that it can be stored as numbers. */
+export const isPlain = (job: Job): boolean =>
+  job.served === undefined &&
+  job.frame === undefined &&
+  job.items === 1 &&
+  job.payload === undefined &&
+  job.tokens === undefined
+
+/** Called when a caller abandons its call. @param isLate whether a time-out is the reason */
+type Watcher = (cancels: Cancels, isLate: boolean) => void
+
+/** A call that its caller may abandon before it ends. */
+export abstract class AbandonableCall extends Job implements EndListener<Outcome> {
+  protected readonly sim: Simulation
+  readonly onLate: () => void
+  /** The work downstream. */
+  work: Begun<Outcome> | undefined = undefined
+  /** Only calls that are watched have this field, so that the others are no larger for it. */
+  declare private watchers: Watcher[] | undefined
+
+  /** @param onLate called if it succeeds after its caller has left (wasted work) */
+  constructor(sim: Simulation, job: Job, attempt: number, onLate: () => void) {
+    super(job.number, job.enteredAt)
+    this.describeAs(job)
+    this.attempt = attempt
+    this.sim = sim
+    this.onLate = onLate
+  }
+
+  /** Makes the call. */
+  send(service: Service): void {
+    this.work = this.sim.begin(service.call(this), this)
+  }
+
+  /** Passes the result to the caller, unless the call was abandoned. */
+  protected abstract answer(outcome: Outcome): void
+
+  ended(outcome: Outcome): void {
+    if (this.isOver) {
+      if (outcome === undefined) this.onLate()
+      return
+    }
+    this.isOver = true
+    this.answer(outcome)
+  }
+
+  watch(watcher: Watcher): void {
+    this.watchers = [...(this.watchers ?? []), watcher]
+  }
+
+  /** @param isLate whether a time-out is the reason */
+  abandon(cancels: Cancels, isLate = false): void {
+    if (this.isOver) return
+    if (this.watchers !== undefined) for (const watcher of this.watchers) watcher(cancels, isLate)
+    this.isOver = true
+    if (cancels === 'all' || (cancels === 'queued' && this.waits)) {
+      this.work!.listener = undefined
+      this.work!.cancel()
+    } else {
+      this.dropped = cancels === 'queued'
+      if (this.waits) this.work!.orphan?.()
+    }
+  }
+
+  /** Whether it is abandoned and can be stored as numbers: only its success is still counted, as wasted work. */
+  get isOrphaned(): boolean {
+    return this.isOver && isPlain(this)
+  }
+}
+
+/** An abandoned call that was stored as numbers, rebuilt for its service. */
+export class OrphanedCall extends Job implements EndListener<Outcome> {
+  private readonly onLate: () => void
+
+  constructor(number: number, enteredAt: number, onLate: () => void) {
+    super(number, enteredAt)
+    this.onLate = onLate
+    this.isOver = true
+  }
+
+  ended(outcome: Outcome): void {
+    if (outcome === undefined) this.onLate()
+  }
+}
 
 /** What all callers of one part have in common. */
-export interface Calling {
+export interface CallContext {
   readonly sim: Simulation
-  /** What a caller is told when the time is over. */
+  /** The failure that a caller gets on a time-out. */
   readonly late: Failure
-  /** What becomes of the work then. */
+  /** The work that a time-out cancels. */
   readonly cancels: Cancels
-  /** Is called when work ends well after its caller has left. */
+  /** Counts work that succeeds after its call was abandoned. */
   readonly onLate: () => void
 }
 
@@ -20,37 +115,35 @@ export interface Calling {
 export interface Parking {
   /** Index of the call that was parked last. */
   readonly newest: number
-  /** The caller has left, and the work goes on. */
+  /** The caller has abandoned the call, which stays in the queue. */
   orphan(index: number, caller: TimedCaller): void
-  /** The call is needed as an object: its caller is told by `unpark`. */
+  /** Turns the call into an object, by `unpark` of its caller, so that it can be cancelled. */
   takeOut(index: number): void
 }
 
-/**
- * A service that can take a call without any object being made for it. Under overload most attempts only wait until their time is over: what
- * is made for them outlives the processor's caches, and costs more than all else that happens to them.
- */
-export interface Parks extends Service {
-  /** Whom it would pass the job on to; itself where it does more than that. The choice is made, so that the job has to go there. */
-  routeCall?(job: Job): Parks
-  /** Queues the present attempt of a caller. @returns undefined where that has to be a call like any other */
+/** A service that can park a call, or pass it to one that can. */
+export interface ParkingService extends Service {
+  /** Chooses the service that gets the job, which must then go there. Returns itself if it does more than choose. */
+  routeCall?(job: Job): ParkingService
+  /** Queues the present attempt of a caller. @returns undefined if that has to be an ordinary call */
   parkCall?(caller: TimedCaller): Parking | undefined
 }
 
 /** Makes calls with a time-out, one at a time. */
-export abstract class TimedCaller<Host extends Calling = Calling> extends Procedure<Outcome> {
+export abstract class TimedCaller<Host extends CallContext = CallContext> extends Procedure<Outcome> {
   readonly host: Host
-  readonly job: Job
+  job: Job
   /** Attempts so far, the present one included. */
   attempts = 0
-  /** The call that lasts is one of these two. */
+  /** The open attempt, if it is an object. */
   private attempt: Attempt | undefined = undefined
+  /** Where the open attempt is, if it is parked. */
   private parking: Parking | undefined = undefined
-  /** Index in its parking; -1 for a job of which more has to be kept than numbers. */
+  /** Its index there; -1 for a job that cannot be parked. */
   private parkedAt: number
-  /** Slot of the time-out, -1 without one: a handle would take as much as an object. */
+  /** Slot of the time-out in the event list, or -1. A handle would be one more object. */
   private timeOut = -1
-  /** How the call has ended, until the event that tells of it; null at other times. */
+  /** The result of the attempt, until the event that delivers it; null at other times. */
   private outcome: Outcome | null = null
 
   constructor(host: Host, job: Job) {
@@ -61,8 +154,8 @@ export abstract class TimedCaller<Host extends Calling = Calling> extends Proced
   }
 
   /**
-   * Reads what the time-outs of some callers will need. A second after their calls none of that is in the processor's caches, and loops as short as
-   * these fetch it for many callers at once: it saves an eighth of the time of an overloaded system.
+   * Prefetches what the time-outs of some callers will read, which has left the processor's caches by then. Short loops overlap
+   * the cache misses, and save an eighth of the time of an overloaded system.
    * @returns a number to keep, or the compiler would drop the reads
    */
   static readAhead(some: readonly unknown[], from: number, to: number): number {
@@ -83,11 +176,11 @@ export abstract class TimedCaller<Host extends Calling = Calling> extends Proced
     return this.host.sim.scheduler
   }
 
-  /** Is told how a call has ended, in a later event of the instant. */
+  /** Receives the result of an attempt, in a later event of the same instant. */
   protected abstract answered(outcome: Outcome): void
 
-  /** Makes a call. @param deadline until when it waits, from `sim.deadline` */
-  protected callUntil(service: Parks, deadline: number): void {
+  /** Makes an attempt. @param deadline when it times out, from `sim.deadline` */
+  protected callUntil(service: ParkingService, deadline: number): void {
     const called = service.routeCall?.(this.job) ?? service
     const parking = this.parkedAt < 0 ? undefined : called.parkCall?.(this)
     if (parking === undefined) {
@@ -100,17 +193,17 @@ export abstract class TimedCaller<Host extends Calling = Calling> extends Proced
     if (deadline < Infinity) this.timeOut = this.scheduler.insertAt(deadline, this, Order.late)
   }
 
-  /** Its call is parked no more. @returns the job that stands for it from now on */
-  unpark(): LeavableCall {
+  /** Creates the object of the parked attempt. */
+  unpark(): AbandonableCall {
     this.parking = undefined
     this.attempt = new Attempt(this)
     return this.attempt
   }
 
-  /** Its call has ended in time. */
-  hear(outcome: Outcome): void {
+  /** The attempt has ended before its time-out. */
+  onResult(outcome: Outcome): void {
     this.endTimeOut()
-    this.tell(outcome)
+    this.notify(outcome)
   }
 
   override arrive(): void {
@@ -120,32 +213,32 @@ export abstract class TimedCaller<Host extends Calling = Calling> extends Proced
       if (!this.done) this.answered(outcome)
     } else if (this.timeOut >= 0) {
       this.timeOut = -1
-      this.leave(this.host.cancels, true)
-      this.tell(this.host.late)
+      this.abandon(this.host.cancels, true)
+      this.notify(this.host.late)
     } else super.arrive()
   }
 
   protected giveUp(): void {
     this.endTimeOut()
-    this.leave('all')
+    this.abandon('all')
   }
 
-  /** Cancels its call if that waits for a server, and otherwise lets no more work begin for it. */
+  /** Cancels the attempt if it waits for a server; otherwise no further work will start for it. */
   protected drop(): void {
     if (this.parking !== undefined || this.attempt?.waits === true) {
       this.endTimeOut()
-      this.leave('queued')
-      this.tell(this.host.late)
+      this.abandon('queued')
+      this.notify(this.host.late)
     } else if (this.attempt !== undefined) this.attempt.dropped = true
   }
 
-  private leave(cancels: Cancels, isLate = false): void {
+  private abandon(cancels: Cancels, isLate = false): void {
     if (cancels === 'nothing') this.parking?.orphan(this.parkedAt, this)
     else this.parking?.takeOut(this.parkedAt)
-    this.attempt?.leave(cancels, isLate)
+    this.attempt?.abandon(cancels, isLate)
   }
 
-  private tell(outcome: Outcome): void {
+  private notify(outcome: Outcome): void {
     this.attempt = this.parking = undefined
     this.outcome = outcome
     this.scheduler.insertNow(this)
@@ -158,8 +251,8 @@ export abstract class TimedCaller<Host extends Calling = Calling> extends Proced
 }
 
 /** One call of a caller with a time-out. */
-class Attempt extends LeavableCall {
-  /** Undefined once it has left, so that wasted work keeps no more than itself. */
+class Attempt extends AbandonableCall {
+  /** Undefined once it is abandoned, so that wasted work does not keep the caller in memory. */
   private caller: TimedCaller | undefined
 
   constructor(caller: TimedCaller) {
@@ -167,12 +260,40 @@ class Attempt extends LeavableCall {
     this.caller = caller
   }
 
-  override leave(cancels: Cancels, isLate = false): void {
+  override abandon(cancels: Cancels, isLate = false): void {
     this.caller = undefined
-    super.leave(cancels, isLate)
+    super.abandon(cancels, isLate)
   }
 
   protected answer(outcome: Outcome): void {
-    this.caller!.hear(outcome)
+    this.caller!.onResult(outcome)
+  }
+}
+
+/** One call of a service, with a time-out: `const outcome = yield* new TimedCall(...).wait`. */
+export class TimedCall extends TimedCaller {
+  private readonly service: Service
+  private readonly deadline: number
+
+  /** @param deadline until when it waits for the answer, from `sim.deadline` @param before attempts of the job that have failed */
+  constructor(host: CallContext, service: Service, job: Job, deadline: number, before = 0) {
+    super(host, job)
+    this.service = service
+    this.deadline = deadline
+    this.attempts = job.attempt + before
+  }
+
+  describe(): string {
+    return `an answer of "${this.service.name}"`
+  }
+
+  protected start(): void {
+    this.callUntil(this.service, this.deadline)
+  }
+
+  protected resume(): void {}
+
+  protected answered(outcome: Outcome): void {
+    this.end(outcome)
   }
 }

@@ -1,7 +1,7 @@
 import type { Begun, ProcessBody, Simulation } from '../../../engine/index.ts'
 import { onRunEnd } from '../../contract/metrics/run-end.ts'
 import { brokenInvariant } from '../../contract/model/audit.ts'
-import type { Parks } from './attempt.ts'
+import type { ParkingService } from './attempt.ts'
 import { FaultGate } from './fault-gate.ts'
 import { Occupied, type Outcome } from './service.ts'
 
@@ -11,7 +11,7 @@ import { Occupied, type Outcome } from './service.ts'
  */
 export function auditCalls(sim: Simulation, part: object): void {
   if (!(part instanceof Occupied && 'call' in part)) return
-  const service = part as Occupied & Parks
+  const service = part as Occupied & ParkingService
   // Calls bypass a part that parks them, and it would stop parking if they were watched.
   const openCalls = service.parkCall === undefined ? watchCalls(service) : () => NaN
   onRunEnd(sim, {
@@ -26,7 +26,7 @@ export function auditCalls(sim: Simulation, part: object): void {
 }
 
 /** @returns a function that counts the calls of a service which have begun and not ended */
-function watchCalls(service: Parks): () => number {
+function watchCalls(service: ParkingService): () => number {
   const call = service.call.bind(service)
   let generators = 0
   function* counted(body: ProcessBody<Outcome>): ProcessBody<Outcome> {

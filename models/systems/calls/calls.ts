@@ -66,7 +66,7 @@ class Several implements Service {
     return this.together ? this.callTogether(made, job) : new InTurn(this.sim, made, job).wait
   }
 
-  /** Those that a job calls, drawn for all of them before the first: what one takes changes nothing of the others. */
+  /** Draws the branches that a job calls. All are drawn first, so that the draws do not depend on how long a call takes. */
   private choose(): readonly Branch[] {
     const { branches, firsts } = this
     let made = firsts[0]!
@@ -89,7 +89,7 @@ class Several implements Service {
   }
 }
 
-/** Calls that last at the same time are all made by the same part. */
+/** Gives each of several parallel calls the frame of the part that makes them. */
 function* within(frame: Frame | undefined, call: ProcessBody<Outcome>, job: Job): ProcessBody<Outcome> {
   job.frame = frame
   return yield* call
@@ -111,10 +111,10 @@ export class InTurn extends Procedure<Outcome> implements EndListener<Outcome> {
   private readonly sim: Simulation
   private readonly job: Job
   private readonly branches: readonly Branch[]
-  /** Place of the branch that is called, and how often it has answered. */
-  private place = 0
+  /** The branch that is being called, and how often it has answered. */
+  private index = 0
   private answers = 0
-  /** The call that lasts. */
+  /** The open call. */
   private call: Begun<Outcome> | undefined = undefined
 
   constructor(sim: Simulation, branches: readonly Branch[], job: Job) {
@@ -136,11 +136,11 @@ export class InTurn extends Procedure<Outcome> implements EndListener<Outcome> {
     this.resume()
   }
 
-  /** Makes the next call, and others at once where they end at once. */
+  /** Makes calls until one has to be waited for. */
   protected resume(): void {
     const { sim, job, branches } = this
-    while (this.place < branches.length) {
-      const { to } = branches[this.place]!
+    while (this.index < branches.length) {
+      const { to } = branches[this.index]!
       const call = sim.enter(to.call(job), this)
       if (!call.done) {
         this.call = call
@@ -165,13 +165,13 @@ export class InTurn extends Procedure<Outcome> implements EndListener<Outcome> {
 
   /** A call has ended. @returns whether another may be made */
   private goesOn(outcome: Outcome): boolean {
-    const { times = 1, optional = false } = this.branches[this.place]!
+    const { times = 1, optional = false } = this.branches[this.index]!
     if (outcome !== undefined && !optional) {
       this.end(outcome)
       return false
     }
     if (++this.answers >= times) {
-      this.place++
+      this.index++
       this.answers = 0
     }
     return true

@@ -10,7 +10,7 @@ export class Copies<S extends Service = Service> {
   /** A snapshot of `#all`, made on demand after each change. */
   #members: readonly S[] | undefined
   #made = 0
-  readonly #told: ((joined: never) => void)[] = []
+  readonly #onAdded: ((joined: never) => void)[] = []
 
   constructor(name: string, make: (name: string) => S) {
     this.name = name
@@ -27,14 +27,14 @@ export class Copies<S extends Service = Service> {
     const made = this.#make(`${this.name}.${++this.#made}`)
     this.#all.push(made)
     this.#members = undefined
-    for (const tell of this.#told) tell(made as never)
+    for (const listener of this.#onAdded) listener(made as never)
     return made
   }
 
   /** Calls back for each member, those that join later included. */
-  forEach(tell: (member: S) => void): void {
-    this.members.forEach(tell)
-    this.#told.push(tell)
+  forEach(listener: (member: S) => void): void {
+    this.members.forEach(listener)
+    this.#onAdded.push(listener)
   }
 
   /** Removes the newest copy: it finishes its jobs and gets no more calls. */

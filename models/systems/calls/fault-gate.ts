@@ -85,7 +85,7 @@ export class FaultGate {
       this.up.close()
       for (const work of this.works ?? []) work.cancel()
       this.part.crashed?.()
-      for (const tell of this.onCrash) tell()
+      for (const listener of this.onCrash) listener()
     }
     return () => {
       if (silent) this.silences--

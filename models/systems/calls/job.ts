@@ -1,6 +1,6 @@
 import type { Tokens } from './tokens.ts'
 
-/** A call that lasts, as somebody sees it who looks where time goes. */
+/** An open call, as seen by an observer that measures where time goes. */
 export interface Frame {
   /** Seconds that the job has waited for a server in it. */
   waited: number
@@ -18,18 +18,18 @@ export interface Tried {
   hasOthers?: boolean
 }
 
-/** A request on its way through a system. How long it works is no part of it: each station draws that. */
+/** A request on its way through a system. It has no service time: each station draws its own. */
 export class Job {
-  // First what changes on the way, or is asked when its caller's time is over: that shares a line of the processor's cache.
+  // The fields that a time-out reads come first, so that they share a cache line.
   /** Whether it waits for a server. */
   waits = false
-  /** Its caller has gone, and wants no work to begin for it any more. */
+  /** Its caller has abandoned it, and no further work may start for it. */
   dropped = false
-  /** Its caller has the answer, or has gone. */
+  /** Its caller has the answer, or has abandoned it. */
   isOver = false
-  /** Is told that it has been served well at the far end of a network, before the answer is on its way back. */
+  /** Called when it succeeds at the far end of a network, before the answer travels back. */
   served: (() => void) | undefined = undefined
-  /** The call that lasts, where somebody looks at its time. */
+  /** The innermost open call, if an observer measures where time goes. */
   frame: Frame | undefined = undefined
   /** In the order in which its clients sent them, from 0. */
   readonly number: number
@@ -68,7 +68,7 @@ export class Job {
     this.enteredAt = enteredAt
   }
 
-  /** Takes over what another asks for. */
+  /** Copies the fields that describe the request from another job. */
   describeAs(job: Job): void {
     this.key = job.key
     this.kind = job.kind

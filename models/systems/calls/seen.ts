@@ -3,7 +3,7 @@ import { getOrInsert } from '../../contract/values/maps.ts'
 
 const bySimulation = new WeakMap<Simulation, Map<string, unknown>>()
 
-/** `web` for `web.3`: copies share what they draw from and what they observe. */
+/** `web` for `web.3`: copies share their random streams and statistics. */
 export function poolOf(name: string): string {
   return name.replace(/\.\d+$/, '')
 }
@@ -17,7 +17,7 @@ export function sharedBy<T>(sim: Simulation, name: string, make: (pool: string) 
 }
 
 /**
- * Declares what the copies of a part have seen together: their statistics, and the metrics as numbers, each worked out when it is read.
+ * Declares the statistics that the copies of a part share, and the metrics, each computed when it is read.
  * @param statistics makes them for the copies of one name
  */
 export function observations<T extends object, M>(

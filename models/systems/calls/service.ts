@@ -1,3 +1,13 @@
+/**
+ * How parts call each other. A part knows only the `Service` that it calls, and every call is `yield* service.call(job)`. The
+ * `Outcome` returns along the same path: a failure is a value, and only faults of a program are thrown.
+ *
+ * `job.ts` is the request, and `clients-seen.ts` counts its end. `calls.ts` makes one service of several, and `copies.ts` is a pool of
+ * equal parts. `attempt.ts` adds time-outs. `fault-gate.ts` injects faults by replacing a part's `call`, and `recovery.ts` measures the
+ * time until it is over. Invariant: a call ends or is cancelled once, and `inside` counts the jobs until then (`call-audit.ts`).
+ * A call takes no simulated time by itself: latency is a part of its own, `remote`.
+ * @module
+ */
 import type { ProcessBody } from '../../../engine/index.ts'
 import type { Job } from './job.ts'
 
@@ -15,20 +25,20 @@ export interface Failure {
   readonly maxContext?: number
 }
 
-/** How a call ended: with a failure, or well. Only mistakes of a program are thrown. */
+/** The result of a call: undefined for success. */
 export type Outcome = Failure | undefined
 
 /** Something that can be asked to do a job: every part that others call. */
 export interface Service {
   readonly name: string
   /**
-   * Spends simulated time on a job: `const failure = yield* service.call(job)`. A part that does not wait itself hands back what
-   * the next one returns.
+   * Spends simulated time on a job: `const failure = yield* service.call(job)`. A part that only forwards the job returns the
+   * call of the next one.
    */
   call(job: Job): ProcessBody<Outcome>
   /** Jobs inside it: what balancers compare. */
   readonly inside: number
-  /** Is told that nobody will call it any more. */
+  /** Called when it is removed from its pool, and gets no more calls. */
   retire?(): void
 }
 
