@@ -12,7 +12,7 @@ import { errorOf, meanError, type Prediction, predictAll, withConstants } from '
 
 const usage = `npm run bench:llm -- [--publish]
 
-Fits each preset of llm-server to two measured points, and prints its errors at the others (docs/llm-accuracy.md).
+Fits each preset of llm-server to two measured points, and prints its errors at the others (docs/accuracy.md).
   --publish   also updates the tables and the chart of that page`
 
 const options = process.argv.slice(2)
@@ -88,10 +88,10 @@ async function summaryTable(predictions: readonly Prediction[]): Promise<string>
 
 const constants = await constantsTable()
 const predictions = await predictAll(measuredPoints)
-const tables = { constants, errors: errorTable(predictions), summary: await summaryTable(predictions) }
+const tables = { constants, 'llm-errors': errorTable(predictions), summary: await summaryTable(predictions) }
 console.log(`\n${Object.values(tables).join('\n\n')}`)
 if (options.includes('--publish')) {
-  const page = join(packageRoot, 'docs/llm-accuracy.md')
+  const page = join(packageRoot, 'docs/accuracy.md')
   let text = readFileSync(page, 'utf8')
   for (const [name, table] of Object.entries(tables)) text = withTable(text, name, table, page)
   writeFileSync(page, text)

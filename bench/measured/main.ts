@@ -14,9 +14,9 @@ import { tablesOf } from './tables.ts'
 
 const usage = `npm run bench:measured -- [--short | --publish] [--only measure|predict]
 
-Measures four real services, calibrates a model of each at three loads, and predicts three others (docs/measured.md).
+Measures four real services, calibrates a model of each at three loads, and predicts three others (docs/accuracy.md).
   --short         checks in seconds that every step works; its figures mean nothing
-  --publish       uses bench/measured/published in place of results/measured, and updates docs/measured.md
+  --publish       uses bench/measured/published in place of results/measured, and updates docs/accuracy.md
   --only measure  saves the measurements and stops; this step needs an idle machine for 7 minutes
   --only predict  starts from saved measurements`
 
@@ -99,7 +99,7 @@ if (only !== 'measure') {
   writeFileSync(join(out, 'latency.svg'), await latencyChart(predictions))
   console.log(short ? 'Every step works.' : `\n${Object.values(tables).join('\n\n')}\n`)
   if (publish) {
-    const page = join(packageRoot, 'docs/measured.md')
+    const page = join(packageRoot, 'docs/accuracy.md')
     let text = readFileSync(page, 'utf8')
     for (const [name, table] of Object.entries(tables)) text = withTable(text, name, table, page)
     writeFileSync(page, text)

@@ -79,11 +79,11 @@ describe('the documentation in the explorer', () => {
 
   it.for([
     ['studies.md#expressions', '#docs/studies?expressions'],
-    ['#method', '#docs/limit?method'],
+    ['#what-is-searched', '#docs/planning?what-is-searched'],
     ['../engine/README.md', '#docs/engine/README'],
     ['../models/queueing/mmc/README.md#claims', '#queueing/mmc'],
     ['../examples/bank.mjs', undefined],
-  ])('leads from %s in docs/limit.md to %s', ([to, address]) => {
-    expect(addressOf('docs/limit.md', to!, new Set(['queueing/mmc']))).toBe(address)
+  ])('leads from %s in docs/planning.md to %s', ([to, address]) => {
+    expect(addressOf('docs/planning.md', to!, new Set(['queueing/mmc']))).toBe(address)
   })
 })

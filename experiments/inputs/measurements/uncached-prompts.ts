@@ -10,7 +10,7 @@ export interface SimulatedAndMeasured {
   readonly setting: Readonly<Record<string, PlainValue>>
 }
 
-/** The presets miss a time to first token by less than this factor where the cached part is stated (docs/llm-accuracy.md). */
+/** The presets miss a time to first token by less than this factor where the cached part is stated (docs/accuracy.md). */
 const wellAbove = 1.2
 
 const excess = ({ simulated, measured }: SimulatedAndMeasured): number => simulated / measured

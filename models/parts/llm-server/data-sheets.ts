@@ -87,7 +87,7 @@ export interface Derived {
   readonly cacheTokens: number
 }
 
-/** The constants of a model on H100 GPUs with tensor parallelism. docs/llm-accuracy.md gives the formulas in words. */
+/** The constants of a model on H100 GPUs with tensor parallelism. docs/accuracy.md gives the formulas in words. */
 export function derive(model: Architecture, gpus: number): Derived {
   const { parameters, bytes, layers, hiddenSize, heads, kvHeads, headSize } = model
   const { experts = { parameters: 0, share: 1 } } = model

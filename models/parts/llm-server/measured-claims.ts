@@ -7,7 +7,7 @@ const claim = claimsWith({
   tolerance: { relative: 0.11, reason: 'one measurement of a real server, to which the preset is not fitted' },
 })
 
-/** The presets miss this experiment by more than the tolerance: see "Where it is wrong" in docs/llm-accuracy.md. */
+/** The presets miss this experiment by more than the tolerance: see "Where it is wrong" in docs/accuracy.md. */
 const missedExperiment = 48
 
 /** These runs are in the steady state, and the 99th percentiles of a cold stage are not. */

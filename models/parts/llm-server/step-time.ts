@@ -40,7 +40,7 @@ export interface Step {
   prefillContext: number
 }
 
-/** Duration of a step, s. docs/llm-accuracy.md compares this form with measurements. */
+/** Duration of a step, s. docs/accuracy.md compares this form with measurements. */
 export function timeOfStep(p: Speeds, { decoding, context, prefill, prefillContext }: Readonly<Step>): number {
   const experts = p.expertTime === 0 ? 0 : p.expertTime * expertsInUse(p.expertShare, decoding + prefill)
   const attention = p.contextTime * context + p.attentionTime * prefillContext
