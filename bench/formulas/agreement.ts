@@ -1,6 +1,11 @@
 import { sampleQuantile } from '../../analysis/statistics/sample-quantile.ts'
 import { studentQuantile } from '../../analysis/statistics/student-quantile.ts'
-import type { FormulaValue } from '../../models/solver/answer.ts'
+import type { Formulas, FormulaValue } from '../../models/solver/answer.ts'
+import { withPercentiles } from '../../analysis/percentiles.ts'
+import { moments } from '../../analysis/statistics/moments.ts'
+import { percentilesAmong } from '../../models/contract/metrics/percentiles.ts'
+import type { Model } from '../../models/definition.ts'
+import { type Run, simulate } from '../../models/simulate.ts'
 
 /** The value of a metric by formula beside its estimate by simulation. */
 export interface Pair {
@@ -64,4 +69,25 @@ export function lineOf({ system, point, metric, formula, estimate, standardError
     (one) => Number(one.toPrecision(3)),
   )
   return `${system} ${point} ${metric}: ${value} (${low} to ${high}, ${formula.method}), simulated ${mean} with a standard error of ${error}`
+}
+
+/** A design point of a system, and the length of its runs. */
+export interface Setting extends Pick<Pair, 'system' | 'point'>, Pick<Run, 'parameters' | 'warmUp' | 'horizon'> {
+  readonly model: Model
+}
+
+const replications = 8
+
+/** Simulates a setting, and pairs each value by formula with the mean of the replications. */
+export function simulatedPairs({ system, point, model, ...run }: Setting, { values }: Formulas): Pair[] {
+  const further = percentilesAmong(model.metrics, Object.keys(values))
+  const runs = Array.from({ length: replications }, (_, replication) =>
+    withPercentiles(simulate(model, { ...run, seed: 'formulas', replication, fingerprint: [] }), further),
+  )
+  return Object.entries(values).flatMap(([metric, formula]) => {
+    const sample = runs.map(({ responses }) => responses[metric] ?? NaN)
+    const { mean: estimate, variance } = moments(sample)
+    const standardError = Math.sqrt(variance / replications)
+    return Number.isNaN(estimate) ? [] : { system, point, metric, formula, estimate, standardError, replications }
+  })
 }

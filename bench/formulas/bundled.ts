@@ -10,8 +10,7 @@ import type { SummaryRow } from '../../analysis/summary.ts'
 import { resolveParameters } from '../../models/contract/model/resolve.ts'
 import type { Formulas } from '../../models/solver/answer.ts'
 import { solveSystem } from '../../models/solver/solve.ts'
-import type { Pair } from './agreement.ts'
-import { simulatedPairs } from './simulated.ts'
+import { type Pair, simulatedPairs } from './agreement.ts'
 
 /** The studies of systems that come with the package, then the examples, which include those of the README. */
 export function bundledSystems(): string[] {

@@ -3,10 +3,9 @@ import { resolveParameters } from '../../models/contract/model/resolve.ts'
 import { system } from '../../models/parts/index.ts'
 import { solveSystem } from '../../models/solver/solve.ts'
 import { countOf, runProgram } from '../program.ts'
-import { agrees, confidence, header, lineOf, type Pair, row } from './agreement.ts'
+import { agrees, confidence, header, lineOf, type Pair, row, simulatedPairs } from './agreement.ts'
 import { bundledSystems, compareStudy } from './bundled.ts'
 import { drawSystem, type HardKind, hardKinds } from './random-system.ts'
-import { simulatedPairs } from './simulated.ts'
 
 const USAGE = `Usage: npm run bench:formulas -- [--systems N] [--hard N] [--seed TEXT] [--misses]
 

@@ -7,8 +7,7 @@ import { markdownTable, withTable } from '../../models/catalogue/readme.ts'
 import { measuredMetrics, type MeasuredPoint, measuredPoints } from '../../models/parts/llm-server/measured.ts'
 import { type Fitted, measuredServers } from '../../models/parts/llm-server/presets.ts'
 import { accuracyChart } from './chart.ts'
-import { fit, guessed } from './fit.ts'
-import { errorOf, meanError, type Prediction, predictAll, withConstants } from './predict.ts'
+import { errorOf, fit, guessed, meanError, predictAll, type Prediction, withConstants } from './predict.ts'
 
 const usage = `npm run bench:llm -- [--publish]
 

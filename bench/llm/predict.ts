@@ -9,6 +9,9 @@ import {
   windowOf,
 } from '../../models/parts/llm-server/measured.ts'
 import type { Fitted } from '../../models/parts/llm-server/presets.ts'
+import { math } from '../../engine/index.ts'
+import { Cholesky, dot, type Vector } from '../../experiments/questions/calibrate/matrix.ts'
+import { type Architecture, derive } from '../../models/parts/llm-server/data-sheets.ts'
 
 /** A measured point with what the simulation gives there, s. */
 export interface Prediction extends MeasuredPoint {
@@ -47,4 +50,45 @@ export const errorOf = ({ simulated, measured }: Prediction, metric: MeasuredMet
 /** The mean absolute relative error over all metrics of some points. */
 export function meanError(predictions: readonly Prediction[]): number {
   return average(predictions.flatMap((one) => measuredMetrics.map((metric) => Math.abs(errorOf(one, metric)))))
+}
+
+/** The 99th percentiles are left out: those of a cold stage are set by its first few requests. */
+const fittedMetrics = ['meanFirstToken', 'p90FirstToken', 'meanPerToken', 'meanLatency'] as const
+
+/** For each constant, the logarithm of the factor over which its slope is taken: wide against the 1 % steps of a percentile. */
+const widths = [0.1, 0.4, 0.7]
+/** Keeps a constant near its start if the points say little about it. */
+const damping = 0.001
+
+/** The rule of thumb for a server without measurements, which is also where the fit starts. */
+export function guessed(model: Architecture, gpus: number): Fitted {
+  return { stepTime: derive(model, gpus).weightTime + 50e-6 * model.layers, overhead: 0.008, cv: 0.3 }
+}
+
+/**
+ * Minimises the squared logarithms of simulated over measured values, by Gauss-Newton steps with the slopes of the start.
+ * `meanwhile calibrate` cannot serve here: it needs one workload for all loads, in its steady state.
+ */
+export async function fit(points: readonly MeasuredPoint[], start: Fitted): Promise<Fitted> {
+  const constants = ([step, mean, cv]: Vector): Fitted => ({
+    stepTime: Number((start.stepTime * math.exp(step!)).toPrecision(3)),
+    overhead: Number((start.overhead * math.exp(mean!)).toPrecision(2)),
+    cv: Number((start.cv * math.exp(cv!)).toPrecision(2)),
+  })
+  const residualsAt = async (at: Vector): Promise<Vector> =>
+    (await predictAll(points, () => withConstants(constants(at)))).flatMap(({ simulated, measured }) =>
+      fittedMetrics.map((name) => math.ln(simulated[name] / measured[name])),
+    )
+  let at: Vector = widths.map(() => 0)
+  const first = await residualsAt(at)
+  const slopes: Vector[] = []
+  for (const [i, width] of widths.entries())
+    slopes.push((await residualsAt(at.with(i, width))).map((residual, k) => (residual - first[k]!) / width))
+  const normal = new Cholesky(widths.length, (i, j) => dot(slopes[i]!, slopes[j]!) + (i === j ? damping : 0))
+  for (let round = 0; round < 4; round++) {
+    const residuals = round === 0 ? first : await residualsAt(at)
+    const by = normal.solve(slopes.map((slope, i) => -dot(slope, residuals) - damping * at[i]!))
+    at = at.map((value, i) => value + by[i]!)
+  }
+  return constants(at)
 }

@@ -4,13 +4,12 @@ import { parseArgs } from 'node:util'
 import { largest } from '../../analysis/extremes.ts'
 import { packageRoot } from '../../models/catalogue/package-root.ts'
 import { withTable } from '../../models/catalogue/readme.ts'
-import { latencyChart } from './chart.ts'
+import { latencyChart, tablesOf } from './report.ts'
 import { measure, type Observed } from './measure.ts'
 import { type Service, services } from './plan.ts'
 import { predict, type Prediction } from './predict.ts'
 import { versionOf } from './processes.ts'
 import { save, saveRequests } from './record.ts'
-import { tablesOf } from './tables.ts'
 
 const usage = `npm run bench:measured -- [--short | --publish] [--only measure|predict]
 

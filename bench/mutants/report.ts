@@ -1,6 +1,9 @@
-import { readFileSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { parse } from 'yaml'
+import { packageRoot } from '../../models/catalogue/package-root.ts'
 import type { Noticed } from './trial.ts'
+import { describeMutation, mutationsOf } from './mutations.ts'
 
 /** A change that was tried, and who noticed it first. */
 export interface Tried {
@@ -58,4 +61,15 @@ export function tableOf(rows: readonly Row[]): string {
   return [head, head.map((_, at) => (at === 0 ? '---' : '---:')), ...lines]
     .map((cells) => `| ${cells.join(' | ')} |`)
     .join('\n')
+}
+
+/** Changes that are listed as making no difference, and cannot be made any more: their line reads otherwise, or is gone. */
+export function outdatedOf(equivalent: Equivalent): string[] {
+  return Object.entries(equivalent).flatMap(([file, reasons]) => {
+    const path = join(packageRoot, file)
+    const text = existsSync(path) ? readFileSync(path, 'utf8') : ''
+    const possible = new Set(mutationsOf(text).map((mutation) => describeMutation(text, mutation)))
+    const outdated = Object.keys(reasons).filter((change) => !possible.has(change))
+    return outdated.map((change) => `${file}  ${change}`)
+  })
 }

@@ -4,8 +4,7 @@ import { load, machine, writeFigures } from '../machine.ts'
 import { runProgram } from '../program.ts'
 import { type Bar, bars, largest } from './bars.ts'
 import { type GrowthCase, growthCases } from './growth-cases.ts'
-import { growthChart } from './growth-chart.ts'
-import { type CostLine, growthOf, growthTable, mostGrowth } from './growth-table.ts'
+import { type CostLine, growthChart, growthOf, growthTable, mostGrowth } from './growth-report.ts'
 import type { MeasuredRun, RunCost } from './measure-run.ts'
 
 const USAGE = `Usage: npm run bench:overlays -- [bars | growth | largest] [--filter TEXT] [--seed S] [--sizes LIST] [--json FILE] [--chart FILE]

@@ -4,7 +4,7 @@ import { aliveBytes, cpuClock, peakBytes } from '../usage.ts'
 import { CallbackServer } from '../workloads/callback-server.ts'
 import { warmFlows } from './flows.ts'
 import { runChain } from './chain.ts'
-import type { Line } from './line.ts'
+import type { Line } from './commands.ts'
 import { Draws } from './draws.ts'
 
 /**

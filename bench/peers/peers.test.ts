@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { parseLine, type Line } from './line.ts'
-import { Mulberry32 } from './mulberry32.ts'
+import { parseLine, type Line } from './commands.ts'
+import { Mulberry32 } from './draws.ts'
 import { disagreeing, ratio, type Measured } from './verdict.ts'
 import { works } from './works.ts'
 

@@ -1,5 +1,5 @@
 import { median } from '../../analysis/statistics/sample-quantile.ts'
-import type { Line } from './line.ts'
+import type { Line } from './commands.ts'
 import { UNOBSERVED, UNOBSERVED_AT_LEAST, type Bar, type Work } from './works.ts'
 import { largest, smallest } from '../../analysis/extremes.ts'
 

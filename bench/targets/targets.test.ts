@@ -1,7 +1,6 @@
 import { expect, it } from 'vitest'
 import { measureTargets } from './measure.ts'
-import { withHeadlines, withTable } from './pages.ts'
-import { allMet, verdictOf } from './report.ts'
+import { allMet, verdictOf, withHeadlines, withTable } from './report.ts'
 import { type Bar, inTurn, NotInstalled, type Target } from './target.ts'
 
 function target(name: string, figures: readonly number[], bar: Bar = { atLeast: 2 }): Target {

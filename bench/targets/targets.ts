@@ -1,11 +1,143 @@
-import { chain } from './rows/chain.ts'
-import { chord } from './rows/chord.ts'
-import { kernel } from './rows/kernel.ts'
-import { parts } from './rows/parts.ts'
-import { ports } from './rows/ports.ts'
-import { start } from './rows/start.ts'
-import { study } from './rows/study.ts'
-import type { Target } from './target.ts'
+import { isDeepStrictEqual } from 'node:util'
+import { mkdtempSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { runFresh } from '../fresh-process.ts'
+import type { Timed } from '../tiers/system.ts'
+import { answerBar, bar, begin, command, examples, secondsOf, writeSystem } from '../start/measure.ts'
+import { measureStudy, requireSimPy } from '../whole-study/measure.ts'
+import type { MeasuredRun, RunCost } from '../overlay-scale/measure-run.ts'
+import { inTurn, type Target } from './target.ts'
+import { kernel, ports } from './against-peers.ts'
+
+const timed = (program: 'parts' | 'flat') => (): Timed => runFresh('tiers/main.js', [program])
+
+/** A system of parts, against the same system written as one loop. */
+const parts: readonly Target[] = [
+  {
+    name: 'balancer, 4 web stations and a database, as parts',
+    unit: 'times the rate of one flat loop',
+    bar: { atLeast: 0.6 },
+    prepare: () => (round) => {
+      const [own, flat] = inTurn(round, timed('parts'), timed('flat'))
+      if (!isDeepStrictEqual(own.found, flat.found))
+        throw new Error(`The parts find ${JSON.stringify(own.found)}, the flat loop ${JSON.stringify(flat.found)}.`)
+      return flat.seconds / own.seconds
+    },
+  },
+]
+
+const [few, many] = [100, 1000]
+
+/** A study of stations that each call the next. Its requests are the same for every length, and none of them waits. */
+function chainOf(stations: number): string {
+  const parts = Array.from({ length: stations }, (_, i) => {
+    const calls = i + 1 < stations ? `, calls: s${i + 1}` : ''
+    return `  s${i}: { part: station, servers: 100, work: exponential(1ms)${calls} }`
+  })
+  const clients = '  clients: { part: open-clients, rate: 5/s, calls: s0 }'
+  return ['system:', clients, ...parts, 'run: { warmUp: 10s, horizon: 50s, replications: 3 }', ''].join('\n')
+}
+
+function timePerPart(verb: 'run' | 'sweep'): Target {
+  return {
+    name: `${verb}, a chain of ${many} parts`,
+    unit: `times the time per part of ${few}`,
+    // Linear growth gives 1, give or take the noise in a difference of two times.
+    bar: { atMost: 1.25 },
+    rounds: 3,
+    prepare(folder) {
+      for (const stations of [1, few, many]) writeFileSync(join(folder, `chain-${stations}.yaml`), chainOf(stations))
+      const seconds = (stations: number): number => {
+        // A sweep would find its runs done in a folder that it has seen.
+        const out = verb === 'sweep' ? ['--out', mkdtempSync(join(folder, 'out-'))] : []
+        return secondsOf(command([verb, `chain-${stations}.yaml`, '--jobs', '1', ...out]), folder)
+      }
+      return (round) => {
+        // What every command takes is left out: it would hide growth, because it weighs more on the short chain.
+        const least = seconds(1)
+        const perPart = (stations: number): number => Math.max(0, seconds(stations) - least) / (stations - 1)
+        const [short, long] = inTurn(
+          round,
+          () => perPart(few),
+          () => perPart(many),
+        )
+        return long / short
+      }
+    },
+  }
+}
+
+/** Systems of many parts. */
+const chain: readonly Target[] = [timePerPart('run'), timePerPart('sweep')]
+
+/** A whole study, from the command to the chart. */
+const study: readonly Target[] = [
+  {
+    name: 'a whole study of M/M/4, with its chart',
+    unit: 'times as fast as with SimPy',
+    bar: { atLeast: 20 },
+    // SimPy takes most of a minute.
+    rounds: 2,
+    prepare() {
+      requireSimPy()
+      return (round) => {
+        const [own, simPy] = measureStudy(round)
+        return simPy.wall / own.wall
+      }
+    },
+  },
+]
+
+const untilItBegins = (name: string, words: readonly string[], atMost = bar): Target => ({
+  name,
+  unit: 'seconds',
+  bar: { atMost },
+  rounds: 11,
+  prepare(folder) {
+    writeSystem(folder)
+    return () => secondsOf(command(words), folder)
+  },
+})
+
+/** The time until a command begins its work. */
+const start: readonly Target[] = [
+  untilItBegins('run system.yaml, to the first event', ['run', 'system.yaml', ...begin]),
+  untilItBegins('describe system.yaml', ['describe', 'system.yaml']),
+  ...examples.map((file) => untilItBegins(`describe ${file}`, ['describe', file], answerBar)),
+]
+
+/** User CPU time of growing a ring from one node, divided by n log2 n. All nodes join before the first round. */
+function costOfJoins(nodes: number): number {
+  const run: MeasuredRun = {
+    model: 'p2p/chord',
+    parameters: { nodes, protocol: 'running', churn: false, join: 'aggressive', joinPhase: 10, keys: 0 },
+    horizon: 10,
+    seed: '1',
+    atLeast: 0.6,
+  }
+  const { seconds, responses } = runFresh<RunCost>('overlay-scale/measure-run.js', [JSON.stringify(run)])
+  if (responses.misledShare !== 0) throw new Error(`A ring of ${nodes} nodes has wrong successors.`)
+  return seconds / (nodes * Math.log2(nodes))
+}
+
+/** Chord rings that grow from one node. */
+const chord: readonly Target[] = [
+  {
+    name: 'Chord, 160 000 aggressive joins against 10 000',
+    unit: 'times the growth of n log n',
+    // Quadratic joins would give 12. The larger ring does not fit into the caches.
+    bar: { atMost: 2 },
+    rounds: 3,
+    prepare: () => (round) => {
+      const [large, small] = inTurn(
+        round,
+        () => costOfJoins(160_000),
+        () => costOfJoins(10_000),
+      )
+      return large / small
+    },
+  },
+]
 
 /** The project's targets for speed, in the order of the table in bench/README.md. */
 export const targets: readonly Target[] = [kernel, ports, parts, chain, study, start, chord].flat()

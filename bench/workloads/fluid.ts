@@ -1,5 +1,5 @@
 import { Cpu, FluidNetwork, Simulation } from '../../engine/index.ts'
-import { Mulberry32 } from '../peers/mulberry32.ts'
+import { Mulberry32 } from '../peers/draws.ts'
 import { starFlows } from './star-flows.ts'
 import type { Workload } from './workload.ts'
 

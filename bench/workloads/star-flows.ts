@@ -1,4 +1,4 @@
-import { Mulberry32 } from '../peers/mulberry32.ts'
+import { Mulberry32 } from '../peers/draws.ts'
 
 const HOSTS = 100
 

@@ -30,8 +30,7 @@ export type {
 
 // Transport over any carrier: datagrams, reliable channels, request/reply, TCP as time and packet by packet.
 export { Datagrams, type DatagramHandler, type DatagramOptions } from './transport/datagrams.ts'
-export { DeliveryFailed, ReliableChannel } from './transport/reliable.ts'
-export type { ReliableOptions } from './transport/reliable-options.ts'
+export { DeliveryFailed, ReliableChannel, type ReliableOptions } from './transport/reliable.ts'
 export {
   RequestReply,
   TimedOut,
@@ -92,14 +91,23 @@ export { ShortestPaths, type ShortestPathsOptions } from './topology/shortest-pa
 export { ClosedForm, routingOf } from './topology/closed-form.ts'
 export { ExplicitRoutes } from './topology/explicit-routes.ts'
 // Latency models, for networks too large to have their links simulated.
-export { latencies } from './latency/latencies.ts'
+export {
+  type CoordinatesOptions,
+  latencies,
+  type MatrixOptions,
+  PairDraws,
+  type PairDrawsOptions,
+  type Places,
+  placesInSquare,
+  type TransitStubClassesOptions,
+} from './latency/latencies.ts'
 export type { LatencyModel } from './latency/latency-model.ts'
-export { placesInSquare, type CoordinatesOptions, type Places } from './latency/coordinates.ts'
-export type { TransitStubClassesOptions } from './latency/transit-stub-classes.ts'
-export type { MatrixOptions } from './latency/matrix.ts'
-export { PairDraws, type PairDrawsOptions } from './latency/pair-draws.ts'
-export type { AccessBandwidth } from './latency/access-links.ts'
-export { LatencyNetwork, type LatencyNetworkOptions, type MessageTraffic } from './latency/latency-network.ts'
+export {
+  type AccessBandwidth,
+  LatencyNetwork,
+  type LatencyNetworkOptions,
+  type MessageTraffic,
+} from './latency/latency-network.ts'
 
 // Fluids: flows over links, computations on cores, transfers of disks.
 export {

@@ -1,8 +1,7 @@
 import { ProcessFailed } from '../errors.ts'
 import type { Scheduler } from '../time/scheduler.ts'
-import { DelegateWaiter } from './delegate-waiter.ts'
+import { DelegateWaiter, type Owner, Wait } from './waitable.ts'
 import type { Begun, EndListener } from './end-listener.ts'
-import { Wait, type Owner } from './waitable.ts'
 
 /** Waits for a single wait and tells of its end: what a process would do, without the process. */
 export class SingleWait<T> extends DelegateWaiter implements Begun<T> {

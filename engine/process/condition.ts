@@ -1,8 +1,7 @@
 import { SimulationError } from '../errors.ts'
 import type { Scheduler } from '../time/scheduler.ts'
-import { DelegateWaiter } from './delegate-waiter.ts'
+import { DelegateWaiter, type Owner, type ProcessBody, Wait, type Waitable, type Waiter } from './waitable.ts'
 import type { Process } from './process.ts'
-import { Wait, type Owner, type ProcessBody, type Waitable, type Waiter } from './waitable.ts'
 
 /** Starts a process for a part that is a generator. */
 export type Spawn = (body: ProcessBody<unknown>) => Process<unknown>

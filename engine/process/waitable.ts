@@ -1,6 +1,7 @@
 import { SimulationError, type Interrupted } from '../errors.ts'
 import type { Arrival } from '../time/event-list.ts'
 import type { Scheduler } from '../time/scheduler.ts'
+import { Order } from '../time/order.ts'
 import type { Begun, EndListener } from './end-listener.ts'
 
 /**
@@ -119,4 +120,31 @@ export abstract class Wait<T = unknown> {
 
   /** What is waited for, for reports, such as `signal "unchoked"`. */
   abstract describe(waiter: Waiter): string
+}
+
+/** Waits for somebody else: no process, so it takes a slot of the event list only while an event of its own is pending. */
+export abstract class DelegateWaiter implements Waiter {
+  arrival: unknown = undefined
+  slot = -1
+
+  abstract readonly owner: Owner | undefined
+  abstract readonly scheduler: Scheduler
+  abstract wake(value: unknown): void
+  abstract fail(error: unknown): void
+
+  arriveAt(time: number): void {
+    this.slot = this.scheduler.events.insert(time, Order.normal, this)
+  }
+
+  arriveNow(): void {
+    this.slot = this.scheduler.events.insertNow(Order.normal, this)
+  }
+
+  cancelArrival(): void {
+    this.scheduler.events.cancelSlot(this.slot)
+  }
+
+  arrive(): void {
+    this.wake(this.arrival)
+  }
 }

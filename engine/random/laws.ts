@@ -1,10 +1,9 @@
-import { empirical } from './empirical.ts'
+import { firstAbove } from '../monitor/histogram.ts'
 import { frozenLaw, type Law, makeLaw } from './law.ts'
-import { lognormalAt, sigmaOf } from './lognormal.ts'
+import { gammaVariate, lognormalAt, sigmaOf, ZipfSampler } from './variates.ts'
 import { math } from './math.ts'
-import { zipf } from './zipf-law.ts'
 import type { RandomStream } from './stream.ts'
-import { gammaVariate } from './gamma.ts'
+import { exp, ln } from './elementary.ts'
 
 const isShape = (x: number): boolean => x >= 1e-300 && x < Infinity
 
@@ -234,4 +233,75 @@ function trace(values: readonly number[]): Law {
     return recorded[place]!
   }
   return frozenLaw('trace', () => [...recorded], { mean, variance, sample })
+}
+
+/**
+ * Law of finitely many values with given weights (equal if left out); weights need not sum to 1. Values are put in
+ * ascending order and equal values merged, so that a larger uniform gives a larger value. Spends one uniform.
+ * @throws RangeError if there is no value, a value is not finite, the lengths differ, or the weights are not finite
+ *   numbers >= 0 with a sum > 0.
+ */
+function empirical(values: readonly number[], weights: readonly number[] = values.map(() => 1)): Law {
+  const require = (valid: boolean, expected: string): void => {
+    if (valid) return
+    throw new RangeError(`Law empirical(${values.length} values, ${weights.length} weights): expected ${expected}.`)
+  }
+  require(values.length > 0 && values.every(Number.isFinite), 'at least one value, all finite')
+  require(values.length === weights.length, 'as many weights as values')
+  require(weights.every((weight) => weight >= 0 && weight < Infinity), 'finite weights >= 0')
+
+  const weightOf = new Map<number, number>()
+  values.forEach((value, i) => weightOf.set(value, (weightOf.get(value) ?? 0) + (weights[i] as number)))
+  const entries = [...weightOf].filter(([, weight]) => weight > 0).toSorted(([a], [b]) => a - b)
+  const total = entries.reduce((sum, [, weight]) => sum + weight, 0)
+  require(total > 0 && total < Infinity, 'weights with a finite sum > 0')
+
+  const mean = entries.reduce((sum, [value, weight]) => sum + value * (weight / total), 0)
+  const variance = entries.reduce((sum, [value, weight]) => sum + (value - mean) * (value - mean) * (weight / total), 0)
+  const support = Float64Array.from(entries, ([value]) => value)
+  const bounds = Float64Array.from(entries, ([, weight]) => weight)
+  for (let i = 1; i < bounds.length; i++) bounds[i] = (bounds[i] as number) + (bounds[i - 1] as number)
+
+  const text = (): string[] => entries.map(([value, weight]) => `${value} ${weight}`)
+  const sample: Law['sample'] = (stream) => support[firstAbove(bounds, stream.uniform01() * total)] as number
+  return frozenLaw('empirical', text, { mean, variance, sample })
+}
+
+/**
+ * Zipf law of ranks 1..n, P(rank) proportional to rank^-exponent. Mean H(s-1)/H(s) and second moment H(s-2)/H(s) with
+ * the generalised harmonic numbers H(s) = sum of rank^-s.
+ * @throws RangeError unless n is an integer >= 1 and exponent finite and >= 0.
+ */
+function zipf(n: number, exponent: number): Law {
+  const sampler = new ZipfSampler(n, exponent)
+  const total = generalisedHarmonic(n, exponent)
+  const mean = generalisedHarmonic(n, exponent - 1) / total
+  const valid = Number.isSafeInteger(n) && n >= 1 && exponent >= 0 && exponent < Infinity
+  return makeLaw('zipf', { n, exponent }, valid, 'an integer n >= 1 and a finite exponent >= 0', {
+    mean,
+    variance: Math.max(0, generalisedHarmonic(n, exponent - 2) / total - mean * mean),
+    sample: (stream) => sampler.sample(stream),
+  })
+}
+
+const DIRECT_TERMS = 1000
+
+/**
+ * Sum of k^-s over k = 1..n: the first 1000 terms one by one, the rest by the Euler-Maclaurin formula with two
+ * correction terms, whose error is below 1e-15 of the sum there.
+ * @source Abramowitz and Stegun, Handbook of Mathematical Functions (1964), 3.6.28.
+ */
+export function generalisedHarmonic(n: number, s: number): number {
+  const term = (k: number): number => exp(-s * ln(k))
+  const last = Math.min(n, DIRECT_TERMS)
+  let sum = 0
+  for (let k = last; k >= 1; k--) sum += term(k)
+  if (n === last) return sum
+  const growth = (1 - s) * ln(n / last)
+  // Integral of x^-s from `last` to n, continuous through s = 1.
+  const integral = growth === 0 ? ln(n / last) : last * term(last) * (math.expm1(growth) / growth) * ln(n / last)
+  const ends = (term(n) - term(last)) / 2
+  const first = (-s * (term(n) / n - term(last) / last)) / 12
+  const third = (-s * (s + 1) * (s + 2) * (term(n) / (n * n * n) - term(last) / (last * last * last))) / 720
+  return sum + integral + ends + first - third
 }

@@ -1,7 +1,7 @@
 import { shown } from '../errors.ts'
 import type { Law } from './law.ts'
 import { laws } from './laws.ts'
-import { nearest } from '../nearest.ts'
+import { nearest } from '../options.ts'
 
 /** One argument of a law: `quantity` carries the unit of the variates, `number` is a pure number. */
 interface Argument {

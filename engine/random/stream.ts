@@ -4,11 +4,8 @@ import { checkOptions, type OptionNames } from '../options.ts'
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
 import alea from 'seedrandom/lib/alea.js'
 import { exp, ln } from './elementary.ts'
-import { gammaVariate } from './gamma.ts'
-import { lognormalAt, normalAt, sigmaOf } from './lognormal.ts'
+import { gammaVariate, lognormalAt, normalAt, poissonVariate, sigmaOf, ZipfSampler } from './variates.ts'
 import { math } from './math.ts'
-import { poissonVariate } from './poisson.ts'
-import { ZipfSampler } from './zipf.ts'
 
 const POSITIVE = 'a finite number > 0'
 

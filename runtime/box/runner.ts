@@ -4,7 +4,7 @@ import type { Station } from '../../models/parts/station/part.ts'
 import type { CodeBundle } from '../bundle/bundle.ts'
 import type { CodeProcess } from '../node/code-process.ts'
 import type { Serving } from './handlers.ts'
-import type { RequestLine } from './request-line.ts'
+import type { RequestLine } from './code-kind.ts'
 import type { CodeSetting, Exports } from './start-code.ts'
 
 /** What one copy of a box runs, and how. */

@@ -5,8 +5,7 @@ import { build, type BuildFailure, type Message, type Plugin } from 'esbuild'
 import { withSourceExcerpt } from '../../analysis/source-excerpt.ts'
 import { type CodeBundle, hooks, isInPackage, nativePrefix } from './bundle.ts'
 import { guarded } from './guard-loops.ts'
-import { inlineCode, type InlineCode, inlineImport } from './inline-code.ts'
-import { loadSources, outsidePrefix } from './load-source.ts'
+import { inlineCode, type InlineCode, inlineImport, loadSources, outsidePrefix } from './load-source.ts'
 import { mendUsing } from './mend-using.ts'
 
 /** What a bundle is made of; paths count from the folder of the study. */

@@ -1,5 +1,5 @@
 import { existsSync, readFileSync } from 'node:fs'
-import { dirname, extname, join, posix, relative } from 'node:path'
+import { dirname, extname, join, posix, relative, resolve } from 'node:path'
 import { createRequire } from 'node:module'
 import { build, type Loader, type OnLoadResult, type Plugin } from 'esbuild'
 import { appFolder, isInPackage } from './bundle.ts'
@@ -35,7 +35,7 @@ export function loadSources(root: string): Plugin {
  * Each module keeps its own `__dirname` and `import.meta.url`, below the folder that stands for that of the study.
  * @returns what replaces these names; undefined if the source has none of them
  */
-export function ownPathOf(file: string, source: string): Record<string, string> | undefined {
+function ownPathOf(file: string, source: string): Record<string, string> | undefined {
   if (!/\b__(dir|file)name\b|\bimport\.meta\b|\brequire\.main\b/.test(source)) return undefined
   const filename = posix.join(appFolder, file.replace(outsidePrefix, ''))
   const meta = { url: `file://${encodeURI(filename)}`, filename, dirname: posix.dirname(filename) }
@@ -117,4 +117,40 @@ function withDecoratorMetadata(path: string, source: string): string | undefined
     inlineSourceMap: true,
   }
   return transpileModule(source, { fileName: path, compilerOptions }).outputText
+}
+
+/** Code that is written inside a study. */
+export interface InlineCode {
+  /** TypeScript or JavaScript. */
+  readonly text: string
+  /** Line of the study on which it begins, counted from 1. */
+  readonly line: number
+  /** Spaces in front of its lines there. */
+  readonly indent: number
+}
+
+/** What the entry of a bundle imports in place of a file. */
+export const inlineImport = 'study:code'
+
+/**
+ * Makes inline code a module with the path of its study and at its line there, so that imports, errors and stacks need no translation.
+ * @param file name of the study in the folder `root`
+ */
+export function inlineCode(root: string, file: string, { text, line }: InlineCode): Plugin {
+  const path = resolve(root, file)
+  return {
+    name: 'inline code',
+    setup({ onResolve, onLoad, esbuild }) {
+      onResolve({ filter: new RegExp(`^${inlineImport}$`) }, () => ({ path, pluginData: inlineImport }))
+      onLoad({ filter: /./, namespace: 'file' }, async ({ pluginData }) => {
+        if (pluginData !== inlineImport) return undefined
+        const source = '\n'.repeat(line - 1) + text
+        const define = ownPathOf(file, source)
+        const options = { loader: 'ts', sourcefile: file, sourcemap: 'inline', sourcesContent: false } as const
+        // The bundler reports the errors again.
+        const compiled = define && (await esbuild.transform(source, { ...options, define }).catch(() => undefined))
+        return compiled ? { contents: compiled.code, loader: 'js' } : { contents: source, loader: 'ts' }
+      })
+    },
+  }
 }

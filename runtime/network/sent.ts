@@ -1,8 +1,15 @@
 import type { Job } from '../../models/systems/calls/job.ts'
 import type { Outcome } from '../../models/systems/calls/service.ts'
 import type { CodeProcess } from '../node/code-process.ts'
-import { BodyStream } from './body-stream.ts'
-import { type Head, type HttpRequest, type HttpResponse, type Message, noBytes, type Write } from './message.ts'
+import {
+  type Head,
+  type HttpRequest,
+  type HttpResponse,
+  type Message,
+  noBytes,
+  type Peer,
+  type Write,
+} from './message.ts'
 
 /** Gets the response, within code of the process; undefined where the connection breaks. */
 export type OnResponse = (response: HttpResponse | undefined) => void
@@ -63,5 +70,33 @@ export class Sent implements Message {
     if (this.isLeft) return
     if (this.rest === undefined) this.done({ ...this.head!, body: noBytes, rest: (this.rest = new BodyStream()) })
     for (const bytes of this.written!.splice(0)) this.rest.receive(bytes)
+  }
+}
+
+/** The body of a response that is still being made. What is written before anybody reads is kept for the reader. */
+export class BodyStream implements Peer {
+  private reader: Peer | undefined = undefined
+  private readonly early: ((reader: Peer) => void)[] = []
+
+  read(reader: Peer): void {
+    this.reader = reader
+    for (const tell of this.early.splice(0)) tell(reader)
+  }
+
+  receive(bytes: Buffer): void {
+    if (bytes.length > 0) this.tell((reader) => reader.receive(bytes))
+  }
+
+  finish(): void {
+    this.tell((reader) => reader.finish())
+  }
+
+  reset(): void {
+    this.tell((reader) => reader.reset())
+  }
+
+  private tell(news: (reader: Peer) => void): void {
+    if (this.reader === undefined) this.early.push(news)
+    else news(this.reader)
   }
 }

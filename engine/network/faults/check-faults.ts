@@ -1,4 +1,4 @@
-import { nearest } from '../../nearest.ts'
+import { nearest } from '../../options.ts'
 import {
   type CrashFault,
   type Duration,

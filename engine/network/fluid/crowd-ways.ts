@@ -1,5 +1,5 @@
 import { enlarged } from '../enlarged.ts'
-import { fullLevel } from './full-level.ts'
+import { fullLevel } from './max-min.ts'
 import { EACH, SHARED, type Shares } from './shares.ts'
 
 /** A narrow constraint may have one in so many of a crowd's members. */

@@ -1,6 +1,6 @@
 import type { Simulation } from '../../simulation.ts'
 import { enlarged } from '../enlarged.ts'
-import { HeapPlaces, IndexedHeap } from './heaps.ts'
+import { HeapPlaces, IndexedHeap } from '../indexed-heap.ts'
 import type { Progress } from './progress.ts'
 import type { Shares } from './shares.ts'
 

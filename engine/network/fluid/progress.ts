@@ -1,6 +1,6 @@
 import type { Simulation } from '../../simulation.ts'
 import { enlarged } from '../enlarged.ts'
-import { IndexedHeap } from './heaps.ts'
+import { IndexedHeap } from '../indexed-heap.ts'
 import type { Shares, Solver } from './shares.ts'
 
 /** How far activities are, by variable, and when they end at the rates that they have now. */

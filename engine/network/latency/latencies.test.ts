@@ -1,10 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import { laws } from '../../random/laws.ts'
 import { RandomStream } from '../../random/stream.ts'
-import { latencies } from './latencies.ts'
+import { latencies, PairDraws, placesInSquare } from './latencies.ts'
 import type { LatencyModel } from './latency-model.ts'
-import { PairDraws } from './pair-draws.ts'
-import { placesInSquare } from './coordinates.ts'
 
 const stream = (name: string): RandomStream => new RandomStream('latencies', name)
 

@@ -1,9 +1,8 @@
 import { beforeEach, describe, expect, it } from 'vitest'
 import { laws } from '../../random/laws.ts'
 import { Simulation } from '../../simulation.ts'
-import { latencies } from './latencies.ts'
+import { latencies, placesInSquare } from './latencies.ts'
 import { LatencyNetwork, type LatencyNetworkOptions } from './latency-network.ts'
-import { placesInSquare } from './coordinates.ts'
 
 let sim: Simulation
 let log: [number, string][]

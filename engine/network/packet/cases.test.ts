@@ -6,7 +6,7 @@ import { DropTail } from './disciplines/drop-tail.ts'
 import { TokenBucket } from './disciplines/token-bucket.ts'
 import type { LinkOptions } from './link-options.ts'
 import { Link } from './link.ts'
-import { transmissionNanoseconds } from './nanoseconds.ts'
+import { transmissionNanoseconds } from './delays.ts'
 import { PacketNetwork } from './packet-network.ts'
 import { Packet } from './packet.ts'
 

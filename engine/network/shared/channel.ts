@@ -1,8 +1,7 @@
 import { Order } from '../../time/order.ts'
-import { backoffOf } from './backoff.ts'
+import { type Access, backoffOf, type Frame, type MediumStation } from './station.ts'
 import type { MediumRecord } from './medium-record.ts'
 import type { AlohaOptions, CsmaOptions } from './shared-medium-options.ts'
-import type { Access, Frame, MediumStation } from './station.ts'
 
 /** Part of a frame time by which two times may differ that are meant to be the same. */
 const rounding = 1e-9

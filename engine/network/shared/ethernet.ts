@@ -1,9 +1,8 @@
 import type { EventHandle } from '../../time/event-list.ts'
 import { Order } from '../../time/order.ts'
-import { backoffOf } from './backoff.ts'
+import { type Access, backoffOf, type Frame } from './station.ts'
 import type { MediumRecord } from './medium-record.ts'
 import type { CsmaCdOptions } from './shared-medium-options.ts'
-import type { Access, Frame } from './station.ts'
 
 /** Carrier sensing with collision detection: who hears another one waits for the end of it, and collisions are broken off. */
 export function ethernet(medium: MediumRecord, options: CsmaCdOptions): Access {

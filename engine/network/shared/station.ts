@@ -2,7 +2,9 @@ import { SimulationError, shown } from '../../errors.ts'
 import { settled } from '../../process/wait-list.ts'
 import { checkWorld, Wait, type Waitable, type Waiter } from '../../process/waitable.ts'
 import { Fifo, type Linked } from '../../resource/disciplines/fifo.ts'
+import type { Simulation } from '../../simulation.ts'
 import type { MediumRecord } from './medium-record.ts'
+import type { ContentionOptions, CsmaCdOptions } from './shared-medium-options.ts'
 
 /** A rule of who may send when. */
 export interface Access {
@@ -181,4 +183,24 @@ function frameTime({ name, bandwidth }: MediumRecord, access: Access, bytes: num
   if (time >= 0 && time <= longest && typeof bytes === 'number') return Math.max(time, shortest)
   const expected = time > longest && time < Infinity ? `no more than fit into ${longest} s` : 'a finite number >= 0'
   throw new SimulationError(`A frame on "${name}", bytes = ${shown(bytes)}: expected ${expected}.`)
+}
+
+/** How often a frame is tried, and how long its station waits in between. */
+export function backoffOf(
+  sim: Simulation,
+  options: Omit<ContentionOptions, 'backoff'> & Pick<CsmaCdOptions, 'backoff'>,
+) {
+  const { name, backoff, attemptLimit = 16, stream = sim.stream(`${name}.backoff`) } = options
+  /**
+   * Time until the next try, seconds.
+   * @param tries those in vain so far, >= 1
+   * @param slot seconds
+   * @param isAnywhere whether the next try is at any moment of its slot, not at the beginning
+   */
+  const pause = (tries: number, slot: number, isAnywhere: boolean): number => {
+    if (typeof backoff === 'function') return backoff(tries)
+    const slots = stream.integer(0, (1 << Math.min(tries, 10)) - 1)
+    return (isAnywhere ? slots + stream.uniform01() : slots) * slot
+  }
+  return { attemptLimit, stream, pause }
 }

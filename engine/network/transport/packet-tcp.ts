@@ -4,10 +4,9 @@ import type { Simulation } from '../../simulation.ts'
 import type { Arrival, EventHandle } from '../../time/event-list.ts'
 import type { Carrier } from '../carrier.ts'
 import { packetTcpSettings, type PacketTcpOptions, type PacketTcpSettings } from './packet-tcp-options.ts'
-import { MAX_TIMEOUT } from './retransmission-timeout.ts'
+import { MAX_TIMEOUT, TcpSender } from './tcp-sender.ts'
 import { checkBytes, segmentsOf } from './slow-start.ts'
 import { TcpReceiver } from './tcp-receiver.ts'
-import { TcpSender } from './tcp-sender.ts'
 
 /** Thrown where a process waits for a TCP connection that breaks or is closed. */
 export class ConnectionBroken extends Outcome {

@@ -2,8 +2,7 @@ import { beforeEach, describe, expect, it } from 'vitest'
 import { laws, Simulation, type ProcessBody } from '../../index.ts'
 import type { Carrier } from '../carrier.ts'
 import { FaultLayer } from '../faults/fault-layer.ts'
-import { DeliveryFailed, ReliableChannel } from './reliable.ts'
-import type { ReliableOptions } from './reliable-options.ts'
+import { DeliveryFailed, ReliableChannel, type ReliableOptions } from './reliable.ts'
 
 let sim: Simulation
 let log: [number, string][]

@@ -1,7 +1,7 @@
 import { sharedBy } from '../../../models/systems/calls/seen.ts'
 import type { HttpApi, HttpCall } from '../../network/http-call.ts'
 import { type HttpRequest, keyOf, plainResponse } from '../../network/message.ts'
-import { leadsToModel } from '../../network/models.ts'
+import { leadsToModel } from '../../network/hosts.ts'
 import type { Api } from './api.ts'
 import { chat, completions, inputsOf, promptOf } from './chat.ts'
 import { atOnce, Exchange } from './exchange.ts'
@@ -9,7 +9,7 @@ import { Memory } from './memory.ts'
 import { countTokens, messages } from './messages.ts'
 import { type Fields, fieldsOf } from './prompt.ts'
 import { responses } from './responses.ts'
-import { mixed } from './filler.ts'
+import { mixed } from './draft.ts'
 import { openai } from './providers.ts'
 
 /** Of text-embedding-3-small. */

@@ -1,7 +1,44 @@
-import type { Answer, Question, ToolCall } from './api.ts'
-import type { Said } from './declared.ts'
-import { filler } from './filler.ts'
 import { charactersPerToken, type Fields, fieldsOf, listOf, tokensIn } from './prompt.ts'
+import type { Answer, Question, ToolCall } from './api.ts'
+
+/** What a study says under `respond` that a model answers. */
+export interface Said {
+  readonly text?: string | undefined
+  /** Arguments that are left out are made from the tool's schema. */
+  readonly toolCalls?: readonly { readonly name: string; readonly arguments?: unknown }[] | undefined
+  /** How many answers with a tool call the model gives before it answers the user. */
+  readonly toolRounds?: number | undefined
+}
+
+const keys = new Set(['text', 'json', 'toolCalls', 'toolRounds'])
+
+/**
+ * Reads the short form of an answer.
+ * @param round chooses from a list of answers, whose last one repeats
+ * @returns undefined for a whole body; the problem, in words, for a short form that is wrong
+ */
+export function saidIn(declared: unknown, round: number): Said | string | undefined {
+  if (declared === undefined) return {}
+  if (Array.isArray(declared)) return saidIn(declared[Math.min(round, declared.length - 1)], round)
+  if (typeof declared === 'string') return /^\s*(data|event):/.test(declared) ? undefined : { text: declared }
+  if (declared instanceof Uint8Array || !Object.keys(fieldsOf(declared)).some((key) => keys.has(key))) return undefined
+  const fields = declared as Fields
+  // A whole body of the Responses API can have a `text` too.
+  if (['id', 'object', 'output', 'choices', 'content'].some((key) => key in fields)) return undefined
+  const other = Object.keys(fields).find((key) => !keys.has(key))
+  if (other !== undefined) return `the key "${other}"`
+  const { text, json, toolCalls, toolRounds } = fields
+  if (text !== undefined && typeof text !== 'string') return `text: ${JSON.stringify(text)}`
+  if (toolRounds !== undefined && !(Number.isInteger(toolRounds) && Number(toolRounds) >= 0))
+    return `toolRounds: ${JSON.stringify(toolRounds)}`
+  const calls =
+    toolCalls === undefined
+      ? undefined
+      : [toolCalls].flat().map((one) => (typeof one === 'string' ? { name: one } : one))
+  if (calls?.some((call) => typeof fieldsOf(call)['name'] !== 'string'))
+    return `toolCalls: ${JSON.stringify(toolCalls)}`
+  return { text: json === undefined ? text : JSON.stringify(json), toolCalls: calls, toolRounds } as Said
+}
 
 /** Unless the study says otherwise, a model calls each tool once, but no more than this many. */
 const usualRounds = 3
@@ -178,4 +215,27 @@ export function exampleOf(root: unknown, freeText: () => string): unknown {
     }
   }
   return valueOf(root, ['#'], false)
+}
+
+/** Each is one token, with its space. */
+const words =
+  'the and for are but not you all any can had her was one our out day get has him his how new now old see two way who did its let'
+    .split(' ')
+    .map((word) => `${word} `)
+
+/** 32 well-mixed bits for a place in the sequence of a seed. @source the finaliser of MurmurHash3: Appleby */
+export function mixed(seed: number, place: number): number {
+  let bits = seed + Math.imul(place + 1, 0x9e3779b9)
+  bits = Math.imul(bits ^ (bits >>> 16), 0x85ebca6b)
+  bits = Math.imul(bits ^ (bits >>> 13), 0xc2b2ae35)
+  return (bits ^ (bits >>> 16)) >>> 0
+}
+
+/** The characters `from` up to `to` of an endless text without meaning. Each seed has its own, so that conversations part as real ones do. */
+function filler(seed: number, from: number, to: number): string {
+  if (to <= from) return ''
+  const first = Math.floor(from / charactersPerToken)
+  const chosen: string[] = []
+  for (let i = first; i * charactersPerToken < to; i++) chosen.push(words[mixed(seed, i) % words.length]!)
+  return chosen.join('').slice(from - first * charactersPerToken, to - first * charactersPerToken)
 }

@@ -1,7 +1,6 @@
 import type { Job } from '../../../models/systems/calls/job.ts'
 import type { Backend } from './backend.ts'
-import type { Result, Values } from './results.ts'
-import { oids } from './rows.ts'
+import { oids, type Result, type Values } from './results.ts'
 import { type Statement, statementOf, statementsOf } from './sql.ts'
 import { type ClientMessage, type Fields, int16, int32, message, type SqlError } from './wire.ts'
 

@@ -1,6 +1,6 @@
-import type { Client } from './client.ts'
+import type { Client } from './server.ts'
 import type { Type } from './database.ts'
-import { type Reply, ReplyError } from './resp.ts'
+import { error, type Reply, ReplyError, status } from './resp.ts'
 
 /** What a blocking command returns when it has to wait. */
 export class Blocked {
@@ -51,3 +51,44 @@ export function reject(message: string): never {
 
 export const syntaxError = (): never => reject('syntax error')
 export const wrongCount = (name: string): never => reject(`wrong number of arguments for '${name}' command`)
+
+/** A command with its arguments. */
+export interface Call {
+  /** As in the table of commands. */
+  readonly name: string
+  readonly command: Command
+  readonly words: readonly string[]
+}
+
+const neverQueued = new Set(['multi', 'exec', 'discard', 'watch', 'quit', 'reset'])
+const forSubscribers = /^(p?(un)?subscribe|ping|quit|reset)$/
+const queued = status('QUEUED')
+
+/** Runs a command, or queues it in the open transaction. */
+export function execute(client: Client, call: Call): Reply | Blocked {
+  const { name, command, words } = call
+  try {
+    if (words.length < command.least || words.length > command.most) wrongCount(name)
+    if (client.onlyListens && !forSubscribers.test(name))
+      reject(
+        `Can't execute '${name}': only (P|S)SUBSCRIBE / (P|S)UNSUBSCRIBE / PING / QUIT / RESET are allowed in this context`,
+      )
+  } catch (thrown) {
+    return client.turnAway((thrown as ReplyError).message)
+  }
+  if (client.transaction === undefined || neverQueued.has(name)) return run(client, call)
+  client.transaction.commands.push(() => {
+    const reply = run(client, call)
+    return reply instanceof Blocked ? reply.instead : reply
+  })
+  return queued
+}
+
+function run(client: Client, { command, words }: Call): Reply | Blocked {
+  try {
+    return command.run(client, words as Words)
+  } catch (thrown) {
+    if (thrown instanceof ReplyError) return error(thrown.message)
+    throw thrown
+  }
+}

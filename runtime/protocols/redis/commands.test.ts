@@ -1,10 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import { Simulation } from '../../../engine/index.ts'
-import { Client } from './client.ts'
+import { Client, Server } from './server.ts'
 import { callOf } from './commands/index.ts'
-import { execute } from './execute.ts'
+import { execute } from './command.ts'
 import { CommandReader, encode, type Reply } from './resp.ts'
-import { Server } from './server.ts'
 
 /** The reply to the last of some commands, with spaces for its line ends. */
 function replyTo(script: string): string {

@@ -2,11 +2,10 @@ import { connect } from 'node:net'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { redisProblem, type RedisServer, startRedis } from '../../../cli/testing/servers.ts'
 import { type RandomStream, Simulation } from '../../../engine/index.ts'
-import { Client } from './client.ts'
+import { Client, Server } from './server.ts'
 import { callOf, commands } from './commands/index.ts'
-import { execute } from './execute.ts'
+import { execute } from './command.ts'
 import { encode, type Reply } from './resp.ts'
-import { Server } from './server.ts'
 
 /** What each capital in a form may stand for. Times are long, and numbers have few binary digits, so that the clock and the version do not matter. */
 const choices: Readonly<Record<string, string>> = {

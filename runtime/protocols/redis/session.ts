@@ -10,12 +10,10 @@ import type { Route } from '../route.ts'
 import type { CodeBundle } from '../../bundle/bundle.ts'
 import { scriptName, stackHere } from '../../bundle/places.ts'
 import { thrownText } from '../../node/code-error.ts'
-import { Client } from './client.ts'
-import { Blocked, many, writes } from './command.ts'
+import { Client, type Server } from './server.ts'
+import { Blocked, type Call, execute, many, writes } from './command.ts'
 import { callOf } from './commands/index.ts'
-import { type Call, execute } from './execute.ts'
 import { CommandReader, encode, error, map, nullArray, type Reply } from './resp.ts'
-import type { Server } from './server.ts'
 
 /** Where the first key is among the words of a command, if it is not the first. */
 const keyPlaces = new Map(Object.entries({ lmpop: 1, blmpop: 2, eval: 2, evalsha: 2, fcall: 2 }))

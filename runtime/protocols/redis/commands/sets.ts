@@ -1,5 +1,5 @@
 import { howMany, integer } from '../arguments.ts'
-import type { Client } from '../client.ts'
+import type { Client } from '../server.ts'
 import { type Commands, many, reads, writes } from '../command.ts'
 import type { Database } from '../database.ts'
 import { set } from '../resp.ts'

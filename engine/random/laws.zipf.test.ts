@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { generalisedHarmonic } from './zipf-law.ts'
+import { generalisedHarmonic } from './laws.ts'
 
 describe('generalisedHarmonic', () => {
   it.each([-1, 0, 0.3, 1, 1.0000001, 1.8, 3])('agrees with the plain sum for exponent %d', (s) => {

@@ -1,4 +1,4 @@
-import { enlarged } from '../enlarged.ts'
+import { enlarged } from './enlarged.ts'
 
 /** Above one change in so many items, putting all in order again is quicker than moving each to its place. */
 const REORDER = 8

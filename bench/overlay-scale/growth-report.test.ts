@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { type CostLine, growthOf, growthTable } from './growth-table.ts'
+import { type CostLine, growthOf, growthTable } from './growth-report.ts'
 
 const line: CostLine = {
   name: 'ring',

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { outdatedOf } from './outdated.ts'
+import { outdatedOf } from './report.ts'
 
 it('tells which changes cannot be made any more, as their line or file is gone', () => {
   const file = 'bench/mutants/trial-limit.ts'
