@@ -4,16 +4,16 @@ import { enlarged } from './enlarged.ts'
 const REORDER = 8
 
 /** What heaps know of each item. Several heaps may have it in common while each item is in one of them at most. */
-export class HeapPlaces {
+export class HeapIndex {
   /** By item. */
   keys: Float64Array = new Float64Array(16)
   /** By item: its place in its heap, -1 when it is in none. */
-  place: Int32Array = new Int32Array(16).fill(-1)
+  position: Int32Array = new Int32Array(16).fill(-1)
 
   /** Makes room for items below `limit`. */
   reserve(limit: number): void {
     this.keys = enlarged(this.keys, limit)
-    this.place = enlarged(this.place, limit, -1)
+    this.position = enlarged(this.position, limit, -1)
   }
 }
 
@@ -21,15 +21,15 @@ export class HeapPlaces {
 export class IndexedHeap {
   size = 0
   items: Int32Array = new Int32Array(16)
-  private readonly places: HeapPlaces
+  private readonly index: HeapIndex
 
-  constructor(places: HeapPlaces = new HeapPlaces()) {
-    this.places = places
+  constructor(index: HeapIndex = new HeapIndex()) {
+    this.index = index
   }
 
   /** By item. */
   get keys(): Float64Array {
-    return this.places.keys
+    return this.index.keys
   }
 
   /** The item of the lowest key; only while `size` > 0. */
@@ -38,18 +38,18 @@ export class IndexedHeap {
   }
 
   has(item: number): boolean {
-    return this.places.place[item]! >= 0
+    return this.index.position[item]! >= 0
   }
 
   /** Makes room for items below `limit`. */
   reserve(limit: number): void {
-    this.places.reserve(limit)
+    this.index.reserve(limit)
   }
 
   /** Puts an item in, or moves it. */
   set(item: number, key: number): void {
-    const { keys, place } = this.places
-    const at = place[item]!
+    const { keys, position } = this.index
+    const at = position[item]!
     const before = keys[item]!
     keys[item] = key
     if (at < 0) {
@@ -68,12 +68,12 @@ export class IndexedHeap {
 
   /** Puts an item in or moves it without order; `order` must follow. */
   setUnordered(item: number, key: number): void {
-    const { keys, place } = this.places
+    const { keys, position } = this.index
     keys[item] = key
-    if (place[item]! >= 0) return
+    if (position[item]! >= 0) return
     this.grow()
     this.items[this.size] = item
-    place[item] = this.size++
+    position[item] = this.size++
   }
 
   order(): void {
@@ -82,10 +82,10 @@ export class IndexedHeap {
 
   /** Takes an item out; does nothing when it is not in. */
   remove(item: number): void {
-    const { keys, place } = this.places
-    const at = place[item]!
+    const { keys, position } = this.index
+    const at = position[item]!
     if (at < 0) return
-    place[item] = -1
+    position[item] = -1
     const last = this.items[--this.size]!
     if (last === item) return
     if (at > 0 && keys[last]! < keys[this.items[(at - 1) >> 1]!]!) this.up(at, last)
@@ -98,23 +98,23 @@ export class IndexedHeap {
 
   private up(i: number, item: number): void {
     const { items } = this
-    const { keys, place } = this.places
+    const { keys, position } = this.index
     const key = keys[item]!
     while (i > 0) {
       const parent = (i - 1) >> 1
       const above = items[parent]!
       if (keys[above]! <= key) break
       items[i] = above
-      place[above] = i
+      position[above] = i
       i = parent
     }
     items[i] = item
-    place[item] = i
+    position[item] = i
   }
 
   private down(i: number, item: number): void {
     const { items, size } = this
-    const { keys, place } = this.places
+    const { keys, position } = this.index
     const key = keys[item]!
     for (;;) {
       let child = 2 * i + 1
@@ -123,10 +123,10 @@ export class IndexedHeap {
       const below = items[child]!
       if (keys[below]! >= key) break
       items[i] = below
-      place[below] = i
+      position[below] = i
       i = child
     }
     items[i] = item
-    place[item] = i
+    position[item] = i
   }
 }

@@ -15,7 +15,7 @@ export interface Reachable {
 }
 
 /** What a call of the code asks of a part. */
-export interface Asking {
+export interface PartCall {
   /** In words, for the trace: `GET /users/7`. */
   readonly text: string
   readonly key: number
@@ -77,7 +77,7 @@ export class Hosts {
    * @param request on whose behalf; default: that for which the code runs now
    * @returns the job; set its `isOver` when nobody waits for it any more
    */
-  ask(service: Service, asking: Asking, done: (outcome: Outcome) => void, request = this.host.request): Job {
+  call(service: Service, partCall: PartCall, done: (outcome: Outcome) => void, request = this.host.request): Job {
     const { host } = this
     const { sim } = host
     // A time before the run keeps work in the background out of the breakdown of latencies.
@@ -87,12 +87,12 @@ export class Hosts {
       job.priority = request.priority
       job.frame = request.frame
     }
-    job.key = asking.key
-    job.write = asking.write
-    job.size = asking.size
-    job.payload = asking.message
-    if (asking.tokens !== undefined) job.tokens = asking.tokens
-    const wait = host.isTraced ? host.trace('call', `${service.name}: ${asking.text}`, undefined, request) : 0
+    job.key = partCall.key
+    job.write = partCall.write
+    job.size = partCall.size
+    job.payload = partCall.message
+    if (partCall.tokens !== undefined) job.tokens = partCall.tokens
+    const wait = host.isTraced ? host.trace('call', `${service.name}: ${partCall.text}`, undefined, request) : 0
     host.waitsNoTime()
     host.waits++
     let success = 'ok'
@@ -101,7 +101,7 @@ export class Hosts {
         host.waits--
         if (host.isTraced) {
           const result =
-            asking.message?.response?.status ??
+            partCall.message?.response?.status ??
             (outcome === undefined ? success : `${outcome.reason} at ${outcome.part}`)
           host.trace('answer', `${service.name}: ${result}`, wait, request)
         }
@@ -109,7 +109,7 @@ export class Hosts {
       })
     host.outside(() => {
       const begun = sim.begin(service.call(job), { ended })
-      asking.onBegun?.(() =>
+      partCall.onBegun?.(() =>
         host.outside(() => {
           if (begun.done) return
           success = 'cancelled'

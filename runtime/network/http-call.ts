@@ -2,7 +2,7 @@ import type { Failure, Reason, Service } from '../../models/systems/calls/servic
 import type { Answers } from './answers.ts'
 import { breaksConnection, type Hosts } from './hosts.ts'
 import { type HttpRequest, keyOf, noBytes, plainResponse, responseOf } from './message.ts'
-import { type OnResponse, Sent } from './sent.ts'
+import { type OnResponse, OutgoingRequest } from './outgoing-request.ts'
 
 /** What the code of a process has to call parts with. */
 export interface Outgoing {
@@ -60,10 +60,10 @@ export function callHttp(outgoing: Outgoing, service: Service, request: HttpRequ
   const { method, path, body } = request
   const onResponse: OnResponse =
     method === 'HEAD' ? (response) => done(response && { ...response, body: noBytes }) : done
-  const message = new Sent(outgoing.hosts.host, request, onResponse)
+  const message = new OutgoingRequest(outgoing.hosts.host, request, onResponse)
   const text = `${method} ${path}`
-  const asking = { text, key: keyOf(path), write: method !== 'GET' && method !== 'HEAD', size: body.length, message }
-  const job = outgoing.hosts.ask(service, asking, (outcome) => {
+  const partCall = { text, key: keyOf(path), write: method !== 'GET' && method !== 'HEAD', size: body.length, message }
+  const job = outgoing.hosts.call(service, partCall, (outcome) => {
     if (message.endsAtBox(outcome)) return
     if (outcome !== undefined && breaksConnection(outcome.reason)) return onResponse(undefined)
     if (outcome !== undefined)
@@ -72,5 +72,5 @@ export function callHttp(outgoing: Outgoing, service: Service, request: HttpRequ
     if (declared === undefined) return onResponse(empty)
     void Promise.resolve(declared).then(responseOf).then(onResponse)
   })
-  return { giveUp: () => void (job.isOver = message.isLeft = true) }
+  return { giveUp: () => void (job.isOver = message.isAbandoned = true) }
 }

@@ -117,7 +117,7 @@ function ownProtocol({ hosts, answers, service, client }: Connection): Session {
     const bytes = waiting[0]
     if (bytes === undefined) return isClosed ? client.finish() : undefined
     const text = bytes.toString().trim()
-    hosts.ask(
+    hosts.call(
       service,
       { text: text.slice(0, 80), key: keyOf(text), write: false, size: bytes.length, message: { connect } },
       (outcome) => {

@@ -145,7 +145,7 @@ export class CodeProcess implements Surroundings {
   }
 
   uncaught(error: unknown): void {
-    if (this.isOver || this.tell('uncaughtException', error, 'uncaughtException')) return
+    if (this.isOver || this.emit('uncaughtException', error, 'uncaughtException')) return
     this.failWith(
       'has an uncaught exception',
       error,
@@ -154,8 +154,8 @@ export class CodeProcess implements Surroundings {
   }
 
   unhandled(reason: unknown, promise: Promise<unknown>): void {
-    if (this.isOver || this.tell('unhandledRejection', reason, promise)) return
-    if (this.tell('uncaughtException', reason, 'unhandledRejection')) return
+    if (this.isOver || this.emit('unhandledRejection', reason, promise)) return
+    if (this.emit('uncaughtException', reason, 'unhandledRejection')) return
     this.failWith(
       'rejects a promise that has no handler',
       reason,
@@ -175,7 +175,7 @@ export class CodeProcess implements Surroundings {
   }
 
   /** @returns whether the code has handled the event */
-  private tell(event: string, ...given: unknown[]): boolean {
+  private emit(event: string, ...given: unknown[]): boolean {
     try {
       return this.fatal !== undefined || this.events.emit(event, ...given)
     } catch {

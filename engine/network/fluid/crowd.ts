@@ -1,6 +1,6 @@
 import type { Simulation } from '../../simulation.ts'
 import { enlarged } from '../enlarged.ts'
-import { HeapPlaces, IndexedHeap } from '../indexed-heap.ts'
+import { HeapIndex, IndexedHeap } from '../indexed-heap.ts'
 import type { Progress } from './progress.ts'
 import type { Shares } from './shares.ts'
 
@@ -14,9 +14,9 @@ const FALLEN = 0.25
 /** What all crowds of a model have in common, by variable: each is in one crowd at most. */
 export class CrowdMembers {
   /** Of those that the crowd's constraint holds back: what will have been received, per unit of share, when they are done. */
-  readonly finish: HeapPlaces = new HeapPlaces()
+  readonly finish: HeapIndex = new HeapIndex()
   /** Of those with a cap of their own: its level, and its negative while it is the cap that holds them back. */
-  readonly caps: HeapPlaces = new HeapPlaces()
+  readonly caps: HeapIndex = new HeapIndex()
   /** Use of the crowd's constraint at level 1. */
   use: Float64Array = new Float64Array(16)
 
@@ -43,7 +43,7 @@ export class Crowd {
   private readonly members: CrowdMembers
   /** Held back by the constraint, by finish; those of them that have a cap, by its level; at their caps, highest first. */
   private readonly held: IndexedHeap
-  private readonly below: IndexedHeap
+  private readonly belowCap: IndexedHeap
   private readonly capped: IndexedHeap
   /** What those that are held back use at level 1, and what those at their caps use. */
   private use = 0
@@ -54,7 +54,7 @@ export class Crowd {
   private level = 0
   private highest = 0
   /** What each has received per unit of share, at `since`, seconds. */
-  private received = 0
+  private virtualTime = 0
   private since = 0
   /** Changes since the sums were added up. */
   private changes = 0
@@ -68,7 +68,7 @@ export class Crowd {
     this.progress = progress
     this.members = members
     this.held = new IndexedHeap(members.finish)
-    this.below = new IndexedHeap(members.caps)
+    this.belowCap = new IndexedHeap(members.caps)
     this.capped = new IndexedHeap(members.caps)
     this.since = sim.now
   }
@@ -85,7 +85,7 @@ export class Crowd {
     if (weight >= 1) this.counted++
     progress.halt(v, left)
     this.hold(v, left)
-    if (cap < Infinity) this.below.set(v, cap)
+    if (cap < Infinity) this.belowCap.set(v, cap)
   }
 
   /** Lets a variable go, halted with what is left of it; `settle` follows. */
@@ -96,27 +96,27 @@ export class Crowd {
     this.changes++
     if (this.held.has(v)) {
       this.release(v)
-      this.below.remove(v)
+      this.belowCap.remove(v)
     } else {
       this.cappedUse += members.use[v]! * this.capped.keys[v]!
       this.capped.remove(v)
     }
     progress.halt(v, left)
     // Others may be done in the same instant.
-    if (v === this.first) this.expect()
+    if (v === this.first) this.scheduleFirst()
   }
 
   /** A variable is done: so what it waited for has been received, exactly. */
   completes(v: number): void {
     if (!this.held.has(v)) return
-    this.received = this.held.keys[v]!
+    this.virtualTime = this.held.keys[v]!
     this.since = this.sim.now
   }
 
   /** Units left of a variable now. */
   leftOf(v: number): number {
     if (!this.held.has(v)) return this.progress.leftOf(v)
-    return Math.max(0, this.held.keys[v]! - this.receivedNow()) * this.shares.share[v]!
+    return Math.max(0, this.held.keys[v]! - this.virtualTimeNow()) * this.shares.share[v]!
   }
 
   /** Units per second of a variable, by the last `settle`. */
@@ -126,16 +126,16 @@ export class Crowd {
 
   /** Finds the level again: who is at its cap, who is held back, and who of them is done first. */
   settle(): void {
-    const { below, capped, shares, constraint } = this
+    const { belowCap, capped, shares, constraint } = this
     this.advance()
-    if (this.changes > this.held.size + capped.size || this.use < CANCELLED * this.mostUse) this.addUp()
+    if (this.changes > this.held.size + capped.size || this.use < CANCELLED * this.mostUse) this.recomputeSums()
     const capacity = shares.capacityFor(constraint, this.counted)
     while (capped.size > 0 && -capped.keys[capped.first]! > this.levelWith(capacity)) this.uncap(capped.first)
-    while (below.size > 0 && below.keys[below.first]! < this.levelWith(capacity)) this.cap(below.first)
+    while (belowCap.size > 0 && belowCap.keys[belowCap.first]! < this.levelWith(capacity)) this.cap(belowCap.first)
     this.level = this.held.size === 0 ? 0 : this.levelWith(capacity)
     if (this.level > this.highest) this.highest = this.level
-    else if (this.level > 0 && this.level < FALLEN * this.highest) this.addUp()
-    this.expect()
+    else if (this.level > 0 && this.level < FALLEN * this.highest) this.recomputeSums()
+    this.scheduleFirst()
   }
 
   /** The level at which the constraint is full, as things are. */
@@ -145,19 +145,19 @@ export class Crowd {
     return room >= -ROUNDING * capacity ? Infinity : 0
   }
 
-  private receivedNow(): number {
-    return this.received + this.level * (this.sim.now - this.since)
+  private virtualTimeNow(): number {
+    return this.virtualTime + this.level * (this.sim.now - this.since)
   }
 
   private advance(): void {
-    this.received = this.receivedNow()
+    this.virtualTime = this.virtualTimeNow()
     this.since = this.sim.now
   }
 
   private hold(v: number, left: number): void {
     const { members, shares } = this
     this.advance()
-    this.held.set(v, this.received + left / shares.share[v]!)
+    this.held.set(v, this.virtualTime + left / shares.share[v]!)
     this.use += members.use[v]!
     if (this.use > this.mostUse) this.mostUse = this.use
     this.changes++
@@ -171,10 +171,10 @@ export class Crowd {
 
   /** The cap of a variable holds it back from now on, and not the constraint. */
   private cap(v: number): void {
-    const { below, capped, progress, members } = this
-    const level = below.keys[v]!
+    const { belowCap, capped, progress, members } = this
+    const level = belowCap.keys[v]!
     const left = this.leftOf(v)
-    below.remove(v)
+    belowCap.remove(v)
     this.release(v)
     capped.set(v, -level)
     this.cappedUse += members.use[v]! * level
@@ -184,43 +184,43 @@ export class Crowd {
 
   /** The other way round. */
   private uncap(v: number): void {
-    const { below, capped, progress, members } = this
+    const { belowCap, capped, progress, members } = this
     const level = -capped.keys[v]!
     const left = progress.leftOf(v)
     capped.remove(v)
     this.cappedUse -= members.use[v]! * level
     progress.halt(v, left)
     this.hold(v, left)
-    below.set(v, level)
+    belowCap.set(v, level)
   }
 
   /** Has the end of the first that is held back stand among those of all activities. */
-  private expect(): void {
+  private scheduleFirst(): void {
     const { held, progress, shares, level } = this
     if (this.first >= 0 && held.has(this.first)) progress.ends.remove(this.first)
     this.first = held.size > 0 ? held.first : -1
     if (this.first < 0) return
-    const left = Math.max(0, held.keys[this.first]! - this.receivedNow())
+    const left = Math.max(0, held.keys[this.first]! - this.virtualTimeNow())
     shares.rate[this.first] = level * shares.share[this.first]!
     progress.ends.set(this.first, level > 0 ? this.sim.now + left / level : Infinity)
   }
 
   /** Adds up from scratch, and counts what is received from zero: so sums stay small, and rounding with them. */
-  private addUp(): void {
+  private recomputeSums(): void {
     const { held, capped, members } = this
     this.advance()
     this.use = this.cappedUse = 0
     for (let i = 0; i < held.size; i++) {
       const v = held.items[i]!
       // The order stays: who was not later than another is not later now.
-      held.keys[v]! -= this.received
+      held.keys[v]! -= this.virtualTime
       this.use += members.use[v]!
     }
     for (let i = 0; i < capped.size; i++) {
       const v = capped.items[i]!
       this.cappedUse -= members.use[v]! * capped.keys[v]!
     }
-    this.received = 0
+    this.virtualTime = 0
     this.mostUse = this.use
     this.highest = this.level
     this.changes = 0

@@ -1,14 +1,14 @@
 import type { Simulation } from '../../simulation.ts'
 import { enlarged } from '../enlarged.ts'
 import { Crowd, CrowdMembers } from './crowd.ts'
-import { CrowdWays, NONE } from './crowd-ways.ts'
+import { SideConstraints, NONE } from './side-constraints.ts'
 import type { Progress } from './progress.ts'
 import type { Shares } from './shares.ts'
 
 /** Users of a constraint from which on they may be a crowd: fewer are as quick without. */
-const LEAST = 16
+const MIN_MEMBERS = 16
 /** Changes at a constraint from one attempt to make a crowd of its users to the next: to fail may cost as much as a solution. */
-const PAUSE = 16
+const RETRY_INTERVAL = 16
 
 /**
  * Finds crowds in a system, and keeps them: all who use a constraint, where nothing that others use as well holds them
@@ -18,7 +18,7 @@ export class Crowds {
   private readonly sim: Simulation
   private readonly shares: Shares
   private readonly progress: Progress
-  private readonly ways: CrowdWays
+  private readonly sides: SideConstraints
   private readonly members = new CrowdMembers()
   /** By the constraint that holds them back. */
   private readonly crowds = new Map<number, Crowd>()
@@ -33,7 +33,7 @@ export class Crowds {
     this.sim = sim
     this.shares = shares
     this.progress = progress
-    this.ways = new CrowdWays(shares)
+    this.sides = new SideConstraints(shares)
   }
 
   /** The crowd of a variable, if it is in one. */
@@ -46,41 +46,42 @@ export class Crowds {
     const crowd = this.of(v)
     if (crowd === undefined) return
     this.crowdOf[v] = NONE
-    crowd.leave(v, this.ways.weightOn(crowd.constraint, v))
+    crowd.leave(v, this.sides.weightOn(crowd.constraint, v))
     this.changed.add(crowd)
   }
 
   /** To be told when a capacity has changed. */
   capacityChanges(c: number): void {
-    const at = this.ways.crowdOf(c)
+    const at = this.sides.crowdOf(c)
     if (at === NONE) return
     if (at !== c) return this.shares.markUsers(c)
-    if (this.ways.hasRoom(c)) return
+    if (this.sides.hasRoom(c)) return
     this.dissolve(c)
     this.changes[c] = 0
   }
 
   /** Takes out of the changes in the system what crowds settle among themselves. */
   settle(): void {
-    const { shares, crowds, changed, ways } = this
+    const { shares, crowds, changed, sides } = this
     this.reserve()
     for (let i = 0; i < shares.dirtyCount; i++) {
       const c = shares.dirty[i]!
-      if (shares.users[c]! < LEAST || ways.crowdOf(c) !== NONE || this.changes[c]!++ % PAUSE > 0) continue
-      if (!ways.claim(c)) continue
+      if (shares.users[c]! < MIN_MEMBERS || sides.crowdOf(c) !== NONE || this.changes[c]!++ % RETRY_INTERVAL > 0)
+        continue
+      if (!sides.claim(c)) continue
       crowds.set(c, new Crowd(c, this.sim, shares, this.progress, this.members))
       shares.markUsers(c)
     }
     if (crowds.size === 0) return
-    ways.markNarrow()
+    sides.markNarrow()
     // The members of crowds that are dissolved come to the end of this list.
     for (let i = 0; i < shares.freshCount; i++) {
       const v = shares.fresh[i]!
       if (!shares.isRising(v)) continue
-      const at = ways.crowdNear(v)
-      if (at !== NONE && !ways.fits(v, at)) this.dissolveAround(v)
+      const at = sides.crowdNear(v)
+      if (at !== NONE && !sides.fits(v, at)) this.dissolveAround(v)
     }
-    ways.findLevels()
+    sides.findLevels()
     shares.settled(this.settlesConstraint, this.settlesVariable)
     for (const crowd of changed) {
       if (shares.users[crowd.constraint] === 0) this.remove(crowd)
@@ -98,28 +99,28 @@ export class Crowds {
   }
 
   private readonly settlesConstraint = (c: number): boolean => {
-    const crowd = this.crowds.get(this.ways.crowdOf(c))
+    const crowd = this.crowds.get(this.sides.crowdOf(c))
     if (crowd === undefined) return false
     this.changed.add(crowd)
-    if (this.shares.users[c] === 0 && c !== crowd.constraint) this.ways.releaseOne(c)
+    if (this.shares.users[c] === 0 && c !== crowd.constraint) this.sides.releaseOne(c)
     return true
   }
 
   private readonly settlesVariable = (v: number): boolean => {
     if (!this.shares.isRising(v)) return true
-    const at = this.ways.crowdNear(v)
+    const at = this.sides.crowdNear(v)
     if (at === NONE) return false
     this.leave(v)
     const crowd = this.crowds.get(at)!
     this.crowdOf[v] = at
-    crowd.join(v, this.ways.weightOn(at, v), this.ways.capOf(v))
+    crowd.join(v, this.sides.weightOn(at, v), this.sides.capOf(v))
     this.changed.add(crowd)
     return true
   }
 
   /** Dissolves each crowd that uses something that a variable uses too. */
   private dissolveAround(v: number): void {
-    for (let at = this.ways.crowdNear(v); at !== NONE; at = this.ways.crowdNear(v)) this.dissolve(at)
+    for (let at = this.sides.crowdNear(v); at !== NONE; at = this.sides.crowdNear(v)) this.dissolve(at)
   }
 
   /** Gives the members of a crowd back to the solver. */
@@ -133,12 +134,12 @@ export class Crowds {
   private remove(crowd: Crowd): void {
     this.changed.delete(crowd)
     this.crowds.delete(crowd.constraint)
-    this.ways.release(crowd.constraint)
+    this.sides.release(crowd.constraint)
   }
 
   private reserve(): void {
     const { constraints, variables } = this.shares
-    this.ways.reserve(constraints)
+    this.sides.reserve(constraints)
     this.changes = enlarged(this.changes, constraints)
     if (this.crowdOf.length >= variables) return
     this.crowdOf = enlarged(this.crowdOf, variables, NONE)

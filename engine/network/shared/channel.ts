@@ -16,7 +16,7 @@ interface Signal {
 }
 
 /** What is sent at one moment by those who have waited for it. */
-interface Turn {
+interface DeferredFrames {
   /** Seconds. */
   readonly time: number
   readonly frames: Frame[]
@@ -28,8 +28,8 @@ export class Channel implements Access {
   readonly longest: number
   private readonly medium: MediumRecord
   private readonly backoff: ReturnType<typeof backoffOf>
-  private readonly listens: boolean
-  private readonly listensWhenReady: boolean
+  private readonly sensesCarrier: boolean
+  private readonly sensesWhenReady: boolean
   private readonly isPersistent: boolean
   /** Length of the slots with which all begin, seconds; undefined: they begin at any time. */
   private readonly slot: number | undefined
@@ -42,7 +42,7 @@ export class Channel implements Access {
   /** What somebody still hears, or will, in the order in which it began. */
   private signals: Signal[] = []
   /** What is sent as soon as those who have it hear nothing any more. */
-  private turns: Turn[] = []
+  private deferred: DeferredFrames[] = []
 
   constructor(medium: MediumRecord, options: AlohaOptions | CsmaOptions) {
     const csma = options.access === 'csma' ? options : undefined
@@ -50,8 +50,8 @@ export class Channel implements Access {
     const { latency = 0, persistence, sensing = 'unslotted' } = csma ?? {}
     this.medium = medium
     this.backoff = backoffOf(medium.sim, options)
-    this.listens = csma !== undefined
-    this.listensWhenReady = sensing === 'when-ready'
+    this.sensesCarrier = csma !== undefined
+    this.sensesWhenReady = sensing === 'when-ready'
     this.isPersistent = persistence !== 'non-persistent'
     this.latency = latency
     this.unit = slotTime ?? latency
@@ -62,7 +62,7 @@ export class Channel implements Access {
   offer(frame: Frame): void {
     if (frame.isGone) return
     const { sim } = this.medium
-    if (this.listensWhenReady && this.holdsBack(frame)) return
+    if (this.sensesWhenReady && this.defers(frame)) return
     const start = this.nextStart(sim.now)
     if (start > sim.now) sim.scheduleAt(start, () => this.begin(frame))
     else this.begin(frame)
@@ -75,28 +75,29 @@ export class Channel implements Access {
   }
 
   private begin(frame: Frame): void {
-    if (!this.listens || !this.holdsBack(frame)) this.send(frame)
+    if (!this.sensesCarrier || !this.defers(frame)) this.send(frame)
   }
 
   /**
    * Until when somebody who is about to send hears others without a break, seconds; now when nobody is heard. Who has sent itself waits until the
    * others have heard the end of that, however short it was.
    */
-  private heardUntil({ time, sender }: Frame): number {
+  private busyUntil({ time, sender }: Frame): number {
     const { medium, latency, signals } = this
     const { now } = medium.sim
-    const tiny = rounding * time
-    const lasting = signals.filter(({ end }) => now < end + latency - tiny)
+    const tolerance = rounding * time
+    const audible = signals.filter(({ end }) => now < end + latency - tolerance)
     let until = now
-    for (const { end, sender: other } of lasting)
+    for (const { end, sender: other } of audible)
       if (sender !== undefined && other === sender) until = Math.max(until, end + latency)
-    for (const { start, end } of lasting) if (until >= start + latency - tiny) until = Math.max(until, end + latency)
+    for (const { start, end } of audible)
+      if (until >= start + latency - tolerance) until = Math.max(until, end + latency)
     return until
   }
 
   /** Has a frame wait if its station hears somebody. */
-  private holdsBack(frame: Frame): boolean {
-    const until = this.heardUntil(frame)
+  private defers(frame: Frame): boolean {
+    const until = this.busyUntil(frame)
     if (until === this.medium.sim.now) return false
     if (this.isPersistent) this.sendAt(this.nextStart(until), frame)
     // This slot is gone for it.
@@ -105,13 +106,13 @@ export class Channel implements Access {
   }
 
   private sendAt(time: number, frame: Frame): void {
-    const others = this.turns.find((turn) => turn.time === time)
+    const others = this.deferred.find((group) => group.time === time)
     if (others !== undefined) return void others.frames.push(frame)
-    const turn = { time, frames: [frame] }
-    this.turns.push(turn)
+    const group = { time, frames: [frame] }
+    this.deferred.push(group)
     this.medium.sim.scheduleAt(time, () => {
-      this.turns.splice(this.turns.indexOf(turn), 1)
-      for (const each of turn.frames) this.send(each)
+      this.deferred.splice(this.deferred.indexOf(group), 1)
+      for (const each of group.frames) this.send(each)
     })
   }
 
@@ -123,7 +124,7 @@ export class Channel implements Access {
     // Of those on the medium only the last may not have met with another one yet.
     frame.isHit = sim.now < before
     if (frame.isHit && last !== frame) last!.isHit = true
-    if (this.listens) {
+    if (this.sensesCarrier) {
       this.signals = this.signals.filter(({ end }) => end + latency > sim.now)
       this.signals.push({ sender: frame.sender, start: sim.now, end: sim.now + frame.time })
     }

@@ -2,7 +2,7 @@ import { charactersPerToken, type Fields, fieldsOf, listOf, tokensIn } from './p
 import type { Answer, Question, ToolCall } from './api.ts'
 
 /** What a study says under `respond` that a model answers. */
-export interface Said {
+export interface DeclaredAnswer {
   readonly text?: string | undefined
   /** Arguments that are left out are made from the tool's schema. */
   readonly toolCalls?: readonly { readonly name: string; readonly arguments?: unknown }[] | undefined
@@ -17,9 +17,9 @@ const keys = new Set(['text', 'json', 'toolCalls', 'toolRounds'])
  * @param round chooses from a list of answers, whose last one repeats
  * @returns undefined for a whole body; the problem, in words, for a short form that is wrong
  */
-export function saidIn(declared: unknown, round: number): Said | string | undefined {
+export function parseDeclared(declared: unknown, round: number): DeclaredAnswer | string | undefined {
   if (declared === undefined) return {}
-  if (Array.isArray(declared)) return saidIn(declared[Math.min(round, declared.length - 1)], round)
+  if (Array.isArray(declared)) return parseDeclared(declared[Math.min(round, declared.length - 1)], round)
   if (typeof declared === 'string') return /^\s*(data|event):/.test(declared) ? undefined : { text: declared }
   if (declared instanceof Uint8Array || !Object.keys(fieldsOf(declared)).some((key) => keys.has(key))) return undefined
   const fields = declared as Fields
@@ -37,7 +37,7 @@ export function saidIn(declared: unknown, round: number): Said | string | undefi
       : [toolCalls].flat().map((one) => (typeof one === 'string' ? { name: one } : one))
   if (calls?.some((call) => typeof fieldsOf(call)['name'] !== 'string'))
     return `toolCalls: ${JSON.stringify(toolCalls)}`
-  return { text: json === undefined ? text : JSON.stringify(json), toolCalls: calls, toolRounds } as Said
+  return { text: json === undefined ? text : JSON.stringify(json), toolCalls: calls, toolRounds } as DeclaredAnswer
 }
 
 /** Unless the study says otherwise, a model calls each tool once, but no more than this many. */
@@ -49,10 +49,11 @@ const gap = '\u{E000}'
 
 function toolCallsOf(
   { tools = [], needsTool, prompt: { round } }: Question,
-  said: Said,
-): NonNullable<Said['toolCalls']> {
-  if (said.toolCalls !== undefined || said.text !== undefined || tools.length === 0) return said.toolCalls ?? []
-  const rounds = said.toolRounds ?? Math.min(tools.length, usualRounds)
+  declared: DeclaredAnswer,
+): NonNullable<DeclaredAnswer['toolCalls']> {
+  if (declared.toolCalls !== undefined || declared.text !== undefined || tools.length === 0)
+    return declared.toolCalls ?? []
+  const rounds = declared.toolRounds ?? Math.min(tools.length, usualRounds)
   return needsTool || round < rounds ? [{ name: tools[round % tools.length]!.name }] : []
 }
 
@@ -67,12 +68,12 @@ export class Draft {
   private written = ''
 
   /** @param id of the answer @param seed of its filler */
-  constructor(question: Question, said: Said, id: string, seed: number) {
+  constructor(question: Question, declared: DeclaredAnswer, id: string, seed: number) {
     this.seed = seed
-    this.isDeclared = said.text !== undefined || said.toolCalls !== undefined
+    this.isDeclared = declared.text !== undefined || declared.toolCalls !== undefined
     let strings = 0
     const short = (): string => filler(seed + ++strings, 0, shortText)
-    this.toolCalls = toolCallsOf(question, said).map(({ name, arguments: given }, i) => {
+    this.toolCalls = toolCallsOf(question, declared).map(({ name, arguments: given }, i) => {
       const schema = question.tools?.find((tool) => tool.name === name)?.schema
       return {
         id: `${id}_${i}`,
@@ -81,13 +82,13 @@ export class Draft {
       }
     })
     const text =
-      said.text ??
+      declared.text ??
       (question.schema === undefined
         ? gap
         : this.toolCalls.length > 0
           ? ''
           : JSON.stringify(exampleOf(question.schema, () => (strings++ === 0 ? gap : short()))))
-    const [start, end] = said.text === undefined ? text.split(gap) : [text]
+    const [start, end] = declared.text === undefined ? text.split(gap) : [text]
     this.start = start!
     this.end = end
   }

@@ -1,14 +1,14 @@
 import type { Job } from '../../../models/systems/calls/job.ts'
 import type { Failure, Outcome, Service } from '../../../models/systems/calls/service.ts'
 import type { Tokens } from '../../../models/systems/calls/tokens.ts'
-import { BodyStream, type OnResponse, Sent } from '../../network/sent.ts'
+import { BodyStream, type OnResponse, OutgoingRequest } from '../../network/outgoing-request.ts'
 import { breaksConnection, leadsToModel } from '../../network/hosts.ts'
 import { type HttpCall, type Outgoing } from '../../network/http-call.ts'
 import { type HttpRequest, noBytes, plainResponse, responseOf } from '../../network/message.ts'
 import { epoch } from '../../node/clock.ts'
 import type { CodeProcess } from '../../node/code-process.ts'
 import type { Api, Events, Heading, Question } from './api.ts'
-import { Draft, mixed, saidIn } from './draft.ts'
+import { Draft, mixed, parseDeclared } from './draft.ts'
 import type { Memory } from './memory.ts'
 import type { Fields } from './prompt.ts'
 
@@ -16,7 +16,7 @@ import type { Fields } from './prompt.ts'
 const usualOutput = 100
 
 /** A request of the code to a model. */
-export interface Asked {
+export interface ExchangeSetting {
   readonly outgoing: Outgoing
   readonly service: Service
   readonly request: HttpRequest
@@ -38,29 +38,29 @@ export function atOnce(host: CodeProcess, answer: () => void): HttpCall {
 
 /** One request to a model as a job, and its answer in the form of the API. */
 export class Exchange implements HttpCall {
-  private readonly asked: Asked
+  private readonly setting: ExchangeSetting
   private readonly host: CodeProcess
   private readonly heading: Heading
   private readonly tokens: Tokens
-  private readonly message: Sent
+  private readonly message: OutgoingRequest
   private readonly job: Job | undefined
   private readonly events: Events | undefined
   private seed: number
   private cancel: (() => void) | undefined = undefined
   /** What the model says; `whole` where the study declares the body itself. Undefined until `respond` has told. */
   private draft: Draft | { readonly whole: unknown } | undefined = undefined
-  private isAsking = false
+  private isDraftRequested = false
   private stream: BodyStream | undefined = undefined
   /** Tokens of the attempt that has come furthest. */
   private generated = 0
   private isServed = false
   private isOver = false
 
-  constructor(asked: Asked) {
-    const { outgoing, service, request, api, body, question, memory, maxOutput } = asked
+  constructor(setting: ExchangeSetting) {
+    const { outgoing, service, request, api, body, question, memory, maxOutput } = setting
     const { tokens: prompt, prefix, hash: key } = question.prompt
     const { host } = outgoing.hosts
-    this.asked = asked
+    this.setting = setting
     this.host = host
     this.seed = mixed(memory.seed, ++memory.requests)
     const created = Math.floor(epoch / 1000 + host.sim.now)
@@ -69,7 +69,7 @@ export class Exchange implements HttpCall {
     const onToken = this.events && this.tokenListener()
     const output = api.work === 'generates' ? undefined : 0
     this.tokens = { prompt, output, maxOutput: output ?? maxOutput, prefix, onToken, usage: undefined }
-    this.message = new Sent(host, request, asked.done)
+    this.message = new OutgoingRequest(host, request, setting.done)
     if (api.work === 'counts') {
       atOnce(host, () => this.ended(undefined))
       return
@@ -77,7 +77,7 @@ export class Exchange implements HttpCall {
     const onBegun = (cancel: () => void): void => void (this.cancel = cancel)
     const text = `POST ${request.path}, ${prompt} tokens`
     // No write, so that a cache keeps the answer.
-    const asking = {
+    const partCall = {
       text,
       key,
       write: false,
@@ -86,7 +86,7 @@ export class Exchange implements HttpCall {
       tokens: this.tokens,
       onBegun,
     }
-    this.job = outgoing.hosts.ask(service, asking, (outcome) => this.ended(outcome))
+    this.job = outgoing.hosts.call(service, partCall, (outcome) => this.ended(outcome))
     host.held.add(this)
   }
 
@@ -95,8 +95,8 @@ export class Exchange implements HttpCall {
     if (this.isOver) return
     this.close()
     if (this.job !== undefined) this.job.isOver = true
-    this.message.isLeft = true
-    if (leadsToModel(this.asked.service)) this.host.outside(() => this.cancel?.())
+    this.message.isAbandoned = true
+    if (leadsToModel(this.setting.service)) this.host.outside(() => this.cancel?.())
   }
 
   /** The process of the code has ended. */
@@ -113,11 +113,11 @@ export class Exchange implements HttpCall {
   private tokenListener(): Tokens['onToken'] {
     const { host } = this
     const { request } = host
-    const hear = (): void => host.enter(request, () => this.advance())
+    const onTokens = (): void => host.enter(request, () => this.advance())
     return (attempt, count) => {
       if (count <= this.generated || this.isOver || (attempt as Job).isOver) return
       this.generated = count
-      host.sim.schedule(0, hear)
+      host.sim.schedule(0, onTokens)
     }
   }
 
@@ -126,7 +126,7 @@ export class Exchange implements HttpCall {
     if (this.stream === undefined && this.message.endsAtBox(outcome)) return this.close()
     if (outcome !== undefined && breaksConnection(outcome.reason)) {
       this.close()
-      return this.stream === undefined ? this.asked.done(undefined) : this.stream.reset()
+      return this.stream === undefined ? this.setting.done(undefined) : this.stream.reset()
     }
     if (outcome !== undefined) return this.fail(outcome)
     this.isServed = true
@@ -135,16 +135,16 @@ export class Exchange implements HttpCall {
   }
 
   private get earlier(): ReturnType<Memory['generated']['get']> {
-    return this.asked.memory.generated.get(this.asked.question.prompt.hash)
+    return this.setting.memory.generated.get(this.setting.question.prompt.hash)
   }
 
   private get fields(): Record<string, string> | undefined {
     const { quota } = this.tokens
-    return quota && this.asked.api.provider.fieldsOf(quota, epoch + 1000 * this.host.sim.now)
+    return quota && this.setting.api.provider.fieldsOf(quota, epoch + 1000 * this.host.sim.now)
   }
 
   private fail(failure: Failure): void {
-    const { api, done } = this.asked
+    const { api, done } = this.setting
     const { status, body, fields } =
       failure.maxContext === undefined
         ? api.provider.failed(failure, this.tokens.quota)
@@ -159,35 +159,35 @@ export class Exchange implements HttpCall {
   private advance(): void {
     const { draft } = this
     if (this.isOver) return
-    if (draft === undefined) return this.askStudy()
+    if (draft === undefined) return this.requestDraft()
     if (draft instanceof Draft) {
       if (this.isServed) return this.finish(draft)
       return this.sendText(draft.upTo(this.generated))
     }
     if (!this.isServed) return
     this.close()
-    void responseOf(draft.whole).then(this.asked.done)
+    void responseOf(draft.whole).then(this.setting.done)
   }
 
-  private askStudy(): void {
-    if (this.isAsking) return
-    this.isAsking = true
-    const { outgoing, service, request, api, body, question } = this.asked
+  private requestDraft(): void {
+    if (this.isDraftRequested) return
+    this.isDraftRequested = true
+    const { outgoing, service, request, api, body, question } = this.setting
     const { round } = question.prompt
     const take = (whole: unknown): void => {
-      const said = saidIn(whole, round)
-      if (typeof said === 'string')
+      const parsed = parseDeclared(whole, round)
+      if (typeof parsed === 'string')
         this.host.refuse(
-          `has an answer of ${service.name} under "respond" with ${said}`,
+          `has an answer of ${service.name} under "respond" with ${parsed}`,
           'Give a text, { json: VALUE }, { toolCalls: [{ name: NAME, arguments: VALUE }] }, { toolRounds: NUMBER }, a list of these, or a whole body',
           '',
         )
       this.draft =
-        said === undefined
+        parsed === undefined
           ? { whole }
           : new Draft(
               api.work === 'generates' ? question : { prompt: question.prompt },
-              said,
+              parsed,
               this.heading.id,
               this.seed,
             )
@@ -199,7 +199,7 @@ export class Exchange implements HttpCall {
   }
 
   private finish(draft: Draft): void {
-    const { api, question, memory, maxOutput, done } = this.asked
+    const { api, question, memory, maxOutput, done } = this.setting
     const { usage } = this.tokens
     const known = usage?.output ?? this.earlier?.output
     const output = Math.min(Math.max(known ?? usualOutput, this.generated), this.tokens.maxOutput)
@@ -207,7 +207,7 @@ export class Exchange implements HttpCall {
     const { id, request, created, prompt } = this.heading
     const answer = { id, request, created, prompt, text, toolCalls, isCut, output, cached: usage?.cached ?? 0 }
     if (usage !== undefined) memory.generated.set(question.prompt.hash, { seed: this.seed, output })
-    question.answered?.(answer, this.asked.request.body.length)
+    question.answered?.(answer, this.setting.request.body.length)
     this.close()
     if (this.events === undefined) return done(plainResponse(api.write(answer), 200, this.fields))
     this.sendText(piece)
@@ -221,7 +221,7 @@ export class Exchange implements HttpCall {
       this.stream = new BodyStream()
       this.send(this.events!.begin())
       const headers = { 'content-type': 'text/event-stream; charset=utf-8', ...this.fields }
-      this.asked.done({ status: 200, headers, body: noBytes, rest: this.stream })
+      this.setting.done({ status: 200, headers, body: noBytes, rest: this.stream })
     }
     if (piece !== '') this.send(this.events!.text(piece))
   }

@@ -91,7 +91,7 @@ export class Backend {
     const { hosts, service } = this.connection
     const { usual, session = usual, local: timeout = session } = this.timeouts
     const whole = [plain, ...values].join('\0')
-    const asking = {
+    const partCall = {
       text: plain.slice(0, 80),
       key: keyOf(whole),
       write: isWrite,
@@ -109,7 +109,7 @@ export class Backend {
         if (breaksConnection(reason)) return this.reset()
         resolve({ code: states[reason]!, message: `${reason} at ${part}` })
       }
-      this.job = hosts.ask(service, asking, done, request)
+      this.job = hosts.call(service, partCall, done, request)
     })
   }
 }

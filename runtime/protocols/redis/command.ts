@@ -69,12 +69,12 @@ export function execute(client: Client, call: Call): Reply | Blocked {
   const { name, command, words } = call
   try {
     if (words.length < command.least || words.length > command.most) wrongCount(name)
-    if (client.onlyListens && !forSubscribers.test(name))
+    if (client.isSubscriberOnly && !forSubscribers.test(name))
       reject(
         `Can't execute '${name}': only (P|S)SUBSCRIBE / (P|S)UNSUBSCRIBE / PING / QUIT / RESET are allowed in this context`,
       )
   } catch (thrown) {
-    return client.turnAway((thrown as ReplyError).message)
+    return client.refuse((thrown as ReplyError).message)
   }
   if (client.transaction === undefined || neverQueued.has(name)) return run(client, call)
   client.transaction.commands.push(() => {

@@ -71,7 +71,7 @@ export class Client {
   }
 
   /** In RESP2, a connection with subscriptions is of no other use. */
-  get onlyListens(): boolean {
+  get isSubscriberOnly(): boolean {
     return !this.isResp3 && this.subscribed > 0
   }
 
@@ -80,7 +80,7 @@ export class Client {
   }
 
   /** The reply to a command that is not run at all. It spoils the open transaction. */
-  turnAway(message: string): Reply {
+  refuse(message: string): Reply {
     if (this.transaction !== undefined) this.transaction.isAborted = true
     return error(message)
   }

@@ -89,8 +89,8 @@ export class RedisSession implements Session {
     const key = words[keyPlaces.get(name) ?? 0] ?? ''
     const text = this.host.isTraced ? `${name.toUpperCase().replace('|', ' ')} ${key.slice(0, 80)}`.trim() : ''
     const part = { name: service.name, inside: 0, call: (job: Job) => this.visit(exchange, job) }
-    const asking = { text, key: keyOf(key), write: command.kind === 'write', size }
-    exchange.job = hosts.ask(part, asking, nothing, exchange.request)
+    const partCall = { text, key: keyOf(key), write: command.kind === 'write', size }
+    exchange.job = hosts.call(part, partCall, nothing, exchange.request)
   }
 
   /** Runs outside the code, and so also after its process has ended. */
@@ -127,7 +127,7 @@ export class RedisSession implements Session {
     const { client } = this
     while (this.inbox.head?.fate !== undefined && this.unblock === undefined) {
       const { call, fate } = this.inbox.head
-      const reply = fate === 'served' ? execute(client, call!) : fate === 'lost' ? null : client.turnAway(fate.error)
+      const reply = fate === 'served' ? execute(client, call!) : fate === 'lost' ? null : client.refuse(fate.error)
       if (fate === 'lost' || (reply instanceof Blocked && this.state !== 'open')) this.dropCommands()
       else if (reply instanceof Blocked) this.unblock = block(this.host.sim, client, call!, reply, this.unblocked)
       else this.answer(reply)

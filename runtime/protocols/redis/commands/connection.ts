@@ -46,7 +46,7 @@ export const connection: Commands = {
   'client|maint_notifications': ofConnection(0, many, () =>
     reject("unknown subcommand 'MAINT_NOTIFICATIONS'. Try CLIENT HELP."),
   ),
-  ping: reads(0, 1, ({ onlyListens }, [text]) => (onlyListens ? ['pong', text ?? ''] : (text ?? pong))),
+  ping: reads(0, 1, ({ isSubscriberOnly }, [text]) => (isSubscriberOnly ? ['pong', text ?? ''] : (text ?? pong))),
   echo: reads(1, 1, (_, [text]) => text),
   time: reads(0, 0, ({ db }) => [Math.floor(db.now() / 1000), Math.floor((db.now() % 1000) * 1000)].map(String)),
 }

@@ -15,11 +15,11 @@ import {
 export type OnResponse = (response: HttpResponse | undefined) => void
 
 /** A request of the code on its way. If a box of code answers it with server-sent events, they reach the caller as they are written. */
-export class Sent implements Message {
+export class OutgoingRequest implements Message {
   readonly request: HttpRequest
   response: HttpResponse | undefined = undefined
   /** Set when the caller has given up. */
-  isLeft = false
+  isAbandoned = false
   private readonly host: CodeProcess
   private readonly onBehalfOf: Job | undefined
   private readonly done: OnResponse
@@ -44,7 +44,7 @@ export class Sent implements Message {
     const write: Write = (bytes) => {
       if (bytes === undefined) this.isComplete = true
       else if (written.push(bytes) === 1) host.sim.schedule(0, () => host.enter(this.onBehalfOf, () => this.pass()))
-      return !this.isLeft && !host.isOver
+      return !this.isAbandoned && !host.isOver
     }
     write(noBytes)
     return write
@@ -55,7 +55,7 @@ export class Sent implements Message {
     const { response } = this
     if (this.written !== undefined) {
       this.pass()
-      this.isLeft = true
+      this.isAbandoned = true
       this.rest?.[this.isComplete && outcome === undefined ? 'finish' : 'reset']()
       return true
     }
@@ -67,7 +67,7 @@ export class Sent implements Message {
   }
 
   private pass(): void {
-    if (this.isLeft) return
+    if (this.isAbandoned) return
     if (this.rest === undefined) this.done({ ...this.head!, body: noBytes, rest: (this.rest = new BodyStream()) })
     for (const bytes of this.written!.splice(0)) this.rest.receive(bytes)
   }
@@ -80,23 +80,23 @@ export class BodyStream implements Peer {
 
   read(reader: Peer): void {
     this.reader = reader
-    for (const tell of this.early.splice(0)) tell(reader)
+    for (const deliver of this.early.splice(0)) deliver(reader)
   }
 
   receive(bytes: Buffer): void {
-    if (bytes.length > 0) this.tell((reader) => reader.receive(bytes))
+    if (bytes.length > 0) this.deliver((reader) => reader.receive(bytes))
   }
 
   finish(): void {
-    this.tell((reader) => reader.finish())
+    this.deliver((reader) => reader.finish())
   }
 
   reset(): void {
-    this.tell((reader) => reader.reset())
+    this.deliver((reader) => reader.reset())
   }
 
-  private tell(news: (reader: Peer) => void): void {
-    if (this.reader === undefined) this.early.push(news)
-    else news(this.reader)
+  private deliver(notify: (reader: Peer) => void): void {
+    if (this.reader === undefined) this.early.push(notify)
+    else notify(this.reader)
   }
 }

@@ -12,7 +12,7 @@ export const NONE = -1
  * for all that the other lets through, or it is narrow, and caps those who use it, whatever the other does: each of them
  * uses one narrow constraint at most together with others.
  */
-export class CrowdWays {
+export class SideConstraints {
   /** By constraint: the one that holds back the crowd whose members use it. */
   private crowdAt: Int32Array = new Int32Array(16).fill(NONE)
   /** By constraint: 1 where it is narrow; the level at which it then caps those who use it. */
