@@ -1,3 +1,10 @@
+/**
+ * `npm run bench`: measures the workloads of the engine (workloads/, measure.ts), then the speed targets (targets/).
+ * With `--compare`, it measures the workloads against another revision (compare/). Each measurement has a fresh
+ * process.
+ * The other programs here stand alone, and share program.ts for their options. README.md has the results.
+ * @module
+ */
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { packageRoot } from '../models/catalogue/package-root.ts'

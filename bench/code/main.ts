@@ -1,3 +1,8 @@
+/**
+ * Measures the CPU time that a request through the user's code (programs/) costs beyond the parts around it, and
+ * compares ways of settling promises.
+ * @module
+ */
 import { join } from 'node:path'
 import { setImmediate } from 'node:timers'
 import { createContext, Script } from 'node:vm'

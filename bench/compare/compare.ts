@@ -1,3 +1,8 @@
+/**
+ * Compares the speed of the working tree with a git revision. Both are built and get the same benchmarks; sample.ts
+ * then runs in pairs of fresh processes, and signed-rank.ts tests the ratios of their times.
+ * @module
+ */
 import { cpSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { scratchFolder } from '../../analysis/scratch-folder.ts'

@@ -1,3 +1,8 @@
+/**
+ * Counts the runs that the search for the cheapest design needs, against a full search, on the studies in cases.ts.
+ * Where a formula gives the right answer, it checks that too.
+ * @module
+ */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'

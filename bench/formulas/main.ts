@@ -1,3 +1,8 @@
+/**
+ * Compares the solver's formulas with simulation, on the bundled systems (bundled.ts) and on random ones
+ * (random-system.ts). agreement.ts simulates a design point, and judges each value against its stated error.
+ * @module
+ */
 import { sampleQuantile } from '../../analysis/statistics/sample-quantile.ts'
 import { resolveParameters } from '../../models/contract/model/resolve.ts'
 import { system } from '../../models/parts/index.ts'

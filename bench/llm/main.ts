@@ -1,3 +1,8 @@
+/**
+ * Measures the accuracy of the presets of `llm-server` (docs/llm-accuracy.md). predict.ts fits each to two measured
+ * points and predicts the others; chart.ts draws the result.
+ * @module
+ */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { packageRoot } from '../../models/catalogue/package-root.ts'

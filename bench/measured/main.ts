@@ -1,3 +1,9 @@
+/**
+ * Compares models with real services (docs/measured.md). plan.ts lists the services (services/) and their loads.
+ * measure.ts puts them under load (load-generator.ts), and record.ts saves the measurements. predict.ts calibrates a
+ * model (studies/) at some loads and predicts the others; report.ts makes the tables and the chart.
+ * @module
+ */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'

@@ -1,3 +1,9 @@
+/**
+ * Mutation testing of models. mutations.ts lists the possible changes, sample.ts draws some, and changed-model.ts
+ * compiles them. trial.ts has a child process (trial-process.ts) run the tests and claims of each mutant, and report.ts
+ * lists the survivors, apart from those in equivalent.yaml. kept.ts stores results, so that a run can resume.
+ * @module
+ */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { packageRoot } from '../../models/catalogue/package-root.ts'

@@ -1,3 +1,8 @@
+/**
+ * Time and memory of large overlays: single runs against limits (bars.ts), and the growth of the cost with the number
+ * of nodes (growth-cases.ts, growth-report.ts). Each run has a fresh process (measure-run.ts).
+ * @module
+ */
 import { writeFileSync } from 'node:fs'
 import { runFresh } from '../fresh-process.ts'
 import { load, machine, writeFigures } from '../machine.ts'

@@ -1,3 +1,9 @@
+/**
+ * The project's speed targets. A `Target` (target.ts) is a figure, the way to measure it, and a bar. Those against
+ * other engines are in against-peers.ts, the rest here. measure.ts takes the rounds, and report.ts compares their
+ * median with the bar and writes the tables. A target whose peer is not installed is skipped.
+ * @module
+ */
 import { isDeepStrictEqual } from 'node:util'
 import { mkdtempSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'

@@ -1,3 +1,8 @@
+/**
+ * Asks `check`, `limit`, `plan` and `best` random questions whose answers are known by formula (cases.ts), and counts
+ * the wrong and the undecided verdicts.
+ * @module
+ */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'

@@ -1,3 +1,8 @@
+/**
+ * Microbenchmarks of the engine, one file to a group. A `Workload` (workload.ts) prepares a world outside the timing,
+ * and returns a round that can be repeated. To add a group, list its file here.
+ * @module
+ */
 import type { Workload } from './workload.ts'
 
 type Group = { readonly workloads: readonly Workload[] }

@@ -1,3 +1,8 @@
+/**
+ * A fixed workload for the kernel. determinism.test.ts runs it on every available JavaScript engine, and requires
+ * identical bits. So it must use nothing but the engine and the language.
+ * @module
+ */
 import {
   Fingerprint,
   Link,

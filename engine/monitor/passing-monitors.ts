@@ -1,6 +1,6 @@
 import type { Clock } from './clock.ts'
 
-/** The ends of warm-up so far, and the time as the statistics see it that look at them. */
+/** Counts the ends of warm-up. It is also the clock of short-lived statistics, which it sets back for their reset. */
 export class WarmUps implements Clock {
   /** How many there were. */
   count = 0
@@ -41,8 +41,9 @@ type Maker<A extends unknown[], M> = new (...args: A) => M
 const passing = new Map<unknown, unknown>()
 
 /**
- * The same class of statistics for things that come and go by the thousand, such as the queue of one customer. Nobody keeps a list of them, which would
- * keep all of them in memory; so they look whether warm-up has ended since they were used last, and start afresh as of then.
+ * A subclass of a statistic for short-lived things, such as the queue of one customer. A list of them, to reset them
+ * at the end of warm-up, would keep them all in memory. So each checks on every use whether warm-up has ended since the
+ * last, and if so resets itself as of that time.
  */
 export function passingClass<A extends unknown[], M extends { reset(): void }>(
   Class: Maker<A, M>,

@@ -1,3 +1,13 @@
+/**
+ * Monitors: what observes a run without changing it. None schedules an event or draws a random number.
+ * - Of observations: tally.ts, weighted-tally.ts, wait-tally.ts, histogram.ts, quantiles.ts, p2-quantile.ts.
+ * - Over time: counter.ts, time-weighted.ts, level-with-gaps.ts. They read the time from a `Clock` (clock.ts).
+ * - Of the events themselves: fingerprint.ts, trace.ts and chrome-trace.ts, which event-watch.ts connects to the run.
+ *
+ * The end of the warm-up resets the statistics; short-lived ones reset themselves on their next use
+ * (passing-monitors.ts). Confidence intervals over replications are not here, but in analysis/.
+ * @module
+ */
 import { shown } from '../errors.ts'
 /**
  * Statistics over observations (waits, sizes): count, mean, variance and extremes in one pass, without storing them.

@@ -1,5 +1,10 @@
 /**
- * The network part of the kernel's interface: packets, shared media, fluid flows, topologies, latency models, transport and faults.
+ * Networks, at four levels of detail: packet/ (links and queues), shared/ (collisions on one medium), fluid/ (flows
+ * that share bandwidth) and latency/ (delays between hosts, without links). topology/ has graphs and routing.
+ * Each level can carry whole messages as a `Carrier` (carrier.ts), the interface that transport/ and faults/ build on.
+ * Hosts and links are integers. Sizes are in bytes, bandwidths in bit/s, and times in seconds.
+ * conformance/ replays cases with results of ns-3 and SimGrid. docs/network.md says which level to use when.
+ * @module
  */
 
 // What all networks share.

@@ -1,3 +1,14 @@
+/**
+ * Processes: generators that wait in simulated time with `yield*`. Read waitable.ts first: a `Wait` is one wait for
+ * something, and a `Waiter` is what it resumes. This file has the usual waiter, the process.
+ * What a process can wait for is in delay.ts, once.ts, signal.ts, gate.ts and condition.ts (combinations of waits).
+ * procedure.ts and begun.ts wait without a generator; scope.ts ends related processes together.
+ *
+ * Invariants: a process has one wait at a time, and a `Wait` is used once. A wait that is given up is detached: it
+ * leaves its queues and cancels its events. A process keeps one slot of the event list until it finishes.
+ * Waits for servers, stores and locks are in ../resource.
+ * @module
+ */
 import { Interrupted, ProcessFailed, SimulationError } from '../errors.ts'
 import { Order } from '../time/order.ts'
 import type { Scheduler } from '../time/scheduler.ts'

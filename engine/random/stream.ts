@@ -1,3 +1,13 @@
+/**
+ * Random numbers. A `RandomStream` is an Alea generator seeded by a hash of the simulation's seed and its own name,
+ * with a sampler for each common distribution; the longer algorithms are in variates.ts and normal-quantile.ts.
+ * A `Law` (law.ts) is a distribution with fixed parameters and no randomness of its own. laws.ts has the families, and
+ * parse-law.ts reads their text form. battery.ts feeds streams to external tests of randomness.
+ *
+ * Invariant: equal seed and name give equal bits on every machine. So nothing here calls `Math.log`, `Math.exp` or
+ * `Math.pow`: math.ts and elementary.ts replace them. The generator is not cryptographic.
+ * @module
+ */
 import { sha256 } from '@noble/hashes/sha2.js'
 import { shown } from '../errors.ts'
 import { checkOptions, type OptionNames } from '../options.ts'

@@ -34,15 +34,15 @@ export function times(count: number, span: number): number {
 }
 
 /**
- * When a time-out that begins now is over: what comes at its very end has come in time, also when it set out at a random time
- * and several roundings lie on its way.
+ * The end of a time-out that begins now. A round delay from a random time gets a little slack, so that an answer due
+ * exactly at the end is in time despite rounding errors.
  */
 export function afterTimeOut(now: number, delay: number): number {
   const end = later(now, delay)
   return isDecimal(delay) && !isDecimal(now) ? end + Math.abs(end) * SLACK : end
 }
 
-/** When a span that begins now is over for who comes by then: also for who comes at its very end but for some roundings. */
+/** The end of a span that begins now, less a little slack: at its exact end it has expired despite rounding errors. */
 export function afterSpan(now: number, span: number): number {
   const end = later(now, span)
   return end === Infinity ? end : end - Math.abs(end) * SLACK

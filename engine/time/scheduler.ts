@@ -1,3 +1,14 @@
+/**
+ * The clock and the future event list. The scheduler checks delays and passes events to one of two lists with the same
+ * interface (event-list.ts): the ladder queue, or the binary heap that tests compare it with (heap-list.ts).
+ * The ladder queue is one object, built by inheritance. Read slot-pool.ts (an event is an index into typed arrays),
+ * sorted-batch.ts (the next events), rung.ts and ladder.ts (later events, unsorted in buckets), then ladder-list.ts.
+ *
+ * Invariants: time never decreases, and both lists run events in the order (time, class, insertion) of order.ts, unless
+ * ties are shuffled on purpose. Add a delay to a time with later.ts, so that 0.1 s + 0.2 s is 0.3 s.
+ * The run loop is not here, but in ../simulation.ts.
+ * @module
+ */
 import { shown, SimulationError } from '../errors.ts'
 import type { Action, EventHandle, KeepingEventList } from './event-list.ts'
 import { HeapList } from './heap-list.ts'
@@ -11,11 +22,11 @@ export type EventListKind = 'ladder' | 'heap'
 /** What the kernel's lower layers know of the process that runs. */
 export interface Running {
   readonly name: string
-  /** Whether it has ever started, scheduled or told something: who heard of it may have got what the process holds. */
+  /** Whether it has ever spawned, scheduled or signalled anything, and so may have handed on what it holds. */
   hasTold: boolean
 }
 
-/** The clock and the future event list: who schedules, cancels and takes events. */
+/** Holds the clock and the future event list, and schedules and cancels events. */
 export class Scheduler {
   /**
    * Slot of the process that ran last, 0 before the first. Not the process: to write a reference to a young object into
@@ -24,7 +35,7 @@ export class Scheduler {
   latest = 0
   /** True while it runs. */
   inProcess = false
-  /** Told of every process that resumes, while somebody wants more than the number of the last. */
+  /** Called for every process that resumes; set only for traces and detailed fingerprints. */
   onResume: ((process: Pick<Running, 'name'>) => void) | undefined = undefined
   readonly events: KeepingEventList
 
@@ -37,7 +48,7 @@ export class Scheduler {
       kind === 'heap' || tieBreaker !== undefined ? new HeapList(startTime, tieBreaker) : new LadderList(startTime)
   }
 
-  /** Something is started, scheduled or told, maybe by the process that runs. */
+  /** Notes that the running process, if any, has spawned, scheduled or signalled something. */
   tells(): void {
     // Short enough for V8 to inline it always; with `=== true` it need not test for other truthy values.
     if (this.inProcess === true) this.running!.hasTold = true

@@ -1,3 +1,13 @@
+/**
+ * A box: the part of a system that runs the user's code. code-kind.ts declares its parameters and metrics, and needs no
+ * Node. Each copy is a station with one server, the event loop, which passes a job on to code-service.ts after its
+ * `work`. start-code.ts evaluates the bundle with simulated globals, and handlers.ts turns a job into a call of an
+ * exported function or a request to a server. findings.ts collects remarks for the end of the run.
+ *
+ * Invariant: each copy, and each restart after a crash, evaluates the bundle anew. The code itself takes no simulated
+ * time. A `Runner` (runner.ts) replaces start-code.ts when the code runs in real time.
+ * @module
+ */
 import type { Simulation } from '../../engine/index.ts'
 import type { Resolved } from '../../models/contract/model/declaration.ts'
 import type { PlainValue } from '../../models/contract/parameters/parameter.ts'

@@ -1,3 +1,11 @@
+/**
+ * Bundles the user's code and its packages with esbuild into a `CodeBundle` (bundle.ts): plain data that travels with
+ * the runs. load-source.ts loads the modules, also code that is written inside a study. guard-loops.ts adds a call to
+ * every loop, so that an endless one can be stopped. places.ts maps a stack trace back to the user's files.
+ *
+ * Paths in a bundle are relative to the folder of the study. Nothing here runs the code: see ../box/start-code.ts.
+ * @module
+ */
 import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs'
 import { isBuiltin } from 'node:module'
 import { basename, dirname, join, relative, resolve } from 'node:path'

@@ -1,3 +1,14 @@
+/**
+ * The network of the user's code. Every call ends in this file, which maps a host name to a part and sends it a job.
+ * - `fetch` (fetch.ts) goes straight to http-call.ts, which makes one job of an HTTP request.
+ * - `node:http` (http.ts) and `node:net` (net.ts) use simulated sockets (socket.ts). At the other end, part-server.ts
+ *   recognises the protocol by the first bytes; foreign.ts refuses those that are not simulated.
+ * - server-connection.ts is the opposite direction: it brings a job to a server that the code has started.
+ *
+ * Parts decide the duration and the outcome of a call. Its content comes from the box that serves it, or from `respond`
+ * (answers.ts). No real socket is opened, and neither TCP nor TLS is simulated.
+ * @module
+ */
 import { Job } from '../../models/systems/calls/job.ts'
 import type { Outcome, Reason, Service } from '../../models/systems/calls/service.ts'
 import type { Tokens } from '../../models/systems/calls/tokens.ts'
@@ -14,7 +25,7 @@ export interface Reachable {
   readonly hosts: Readonly<Record<string, string>>
 }
 
-/** What a call of the code asks of a part. */
+/** A call of the code to a part. */
 export interface PartCall {
   /** In words, for the trace: `GET /users/7`. */
   readonly text: string

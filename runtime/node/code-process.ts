@@ -1,3 +1,13 @@
+/**
+ * A Node process in simulated time. `CodeProcess.enter` runs the user's code inside one event, until all its promises
+ * wait (drain.ts). The other files replace what would reach the real world: timers.ts, clock.ts, crypto.ts, files.ts,
+ * thread-pool.ts, node-process.ts and globals.ts. builtins.ts decides which modules the code may load.
+ *
+ * Invariants: the simulated clock stands still while code runs. No part of the system runs inside the code: `outside`
+ * defers such calls until it has come to rest. After `refuse`, the run ends even if the code catches the error.
+ * This is no security sandbox: the code shares its thread and its built-in objects with the simulator.
+ * @module
+ */
 import { AsyncLocalStorage } from 'node:async_hooks'
 import { EventEmitter } from 'node:events'
 import { getHeapStatistics } from 'node:v8'

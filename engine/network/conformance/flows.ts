@@ -1,3 +1,9 @@
+/**
+ * Replays cases with known results on our networks: flows/*.json on the fluid network (this file), against exact values
+ * and SimGrid, and packets/*.json on packet links (packets.ts), against ns-3. place.ts reads the JSON.
+ * Neither simulator is run: their results are in the files.
+ * @module
+ */
 import { Simulation } from '../../simulation.ts'
 import { FluidNetwork } from '../fluid/fluid-network.ts'
 import type { FluidPresetName } from '../fluid/flow-rules.ts'

@@ -1,3 +1,12 @@
+/**
+ * Fault injection. Faults are plain data (fault.ts), which check-faults.ts validates and install-faults.ts schedules,
+ * as time windows (windows.ts) or as churn (churn.ts). They act on hosts (machines.ts), links (links.ts) and messages
+ * (traffic.ts). The `FaultLayer` wraps a carrier and applies them to what is sent.
+ *
+ * Invariant: faults may overlap, and a host or a link is up again only when all that took it down have ended. Messages
+ * are never corrupted. failure-detector.ts stands alone: it models how a node comes to suspect another.
+ * @module
+ */
 import { SimulationError, shown } from '../../errors.ts'
 import { checkOptions } from '../../options.ts'
 import type { Counter } from '../../monitor/counter.ts'

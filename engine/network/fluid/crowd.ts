@@ -4,18 +4,18 @@ import { HeapIndex, IndexedHeap } from '../indexed-heap.ts'
 import type { Progress } from './progress.ts'
 import type { Shares } from './shares.ts'
 
-/** What rounding may make of a sum of caps that just fill a capacity, relative. */
+/** Relative tolerance for a sum of caps that just fills a capacity. */
 const ROUNDING = 1e-12
-/** A sum of which so little is left after subtractions is added up again. */
+/** A sum is recomputed when subtractions have left only this fraction of it. */
 const CANCELLED = 1e-4
-/** So is what was received, once the level has fallen to this part of its highest: by then it counts in small steps. */
+/** Virtual time restarts at 0 when the level falls to this fraction of its peak, to keep small steps precise. */
 const FALLEN = 0.25
 
 /** What all crowds of a model have in common, by variable: each is in one crowd at most. */
 export class CrowdMembers {
-  /** Of those that the crowd's constraint holds back: what will have been received, per unit of share, when they are done. */
+  /** Virtual finish time of each member that the bottleneck limits. */
   readonly finish: HeapIndex = new HeapIndex()
-  /** Of those with a cap of their own: its level, and its negative while it is the cap that holds them back. */
+  /** Level of a member's own cap; negated while the member runs at that cap. */
   readonly caps: HeapIndex = new HeapIndex()
   /** Use of the crowd's constraint at level 1. */
   use: Float64Array = new Float64Array(16)
@@ -29,9 +29,9 @@ export class CrowdMembers {
 }
 
 /**
- * Variables that one constraint holds back, or caps of their own. Those that it holds back have one level, rate / share,
- * so each receives the same per unit of its share: it is done when a sum that is common to all has reached a number that
- * it got when it came. Whoever comes, goes or changes costs a few steps in heaps, however many they are.
+ * Variables limited by one bottleneck (*held*) or by their own caps. The held ones have one level, rate / share,
+ * whose integral is the virtual time. Each is done when that reaches its virtual finish time, which is fixed when it
+ * joins. So an arrival, a departure or a change costs O(log n), and no rate has to be updated.
  *
  * @source Virtual time of generalised processor sharing: Parekh and Gallager, IEEE/ACM ToN 1(3), 1993.
  */
@@ -41,11 +41,11 @@ export class Crowd {
   private readonly shares: Shares
   private readonly progress: Progress
   private readonly members: CrowdMembers
-  /** Held back by the constraint, by finish; those of them that have a cap, by its level; at their caps, highest first. */
+  /** Held members by finish time; those of them with a cap, by its level; members at their caps, highest first. */
   private readonly held: IndexedHeap
   private readonly belowCap: IndexedHeap
   private readonly capped: IndexedHeap
-  /** What those that are held back use at level 1, and what those at their caps use. */
+  /** Use of the bottleneck by the held members at level 1, and by the members at their caps. */
   private use = 0
   private cappedUse = 0
   private mostUse = 0
@@ -53,12 +53,12 @@ export class Crowd {
   private counted = 0
   private level = 0
   private highest = 0
-  /** What each has received per unit of share, at `since`, seconds. */
+  /** Service per unit of share that a held member has received up to the time `since`. */
   private virtualTime = 0
   private since = 0
   /** Changes since the sums were added up. */
   private changes = 0
-  /** Of those that are held back, the one whose end is in `progress.ends`: the first; -1 when there is none. */
+  /** The held member that finishes first, the only one in `progress.ends`; -1 if there is none. */
   private first = -1
 
   constructor(constraint: number, sim: Simulation, shares: Shares, progress: Progress, members: CrowdMembers) {
@@ -88,7 +88,7 @@ export class Crowd {
     if (cap < Infinity) this.belowCap.set(v, cap)
   }
 
-  /** Lets a variable go, halted with what is left of it; `settle` follows. */
+  /** Removes a variable and halts it with its remaining work; `settle` follows. */
   leave(v: number, weight: number): void {
     const { members, progress } = this
     const left = this.leftOf(v)
@@ -106,7 +106,7 @@ export class Crowd {
     if (v === this.first) this.scheduleFirst()
   }
 
-  /** A variable is done: so what it waited for has been received, exactly. */
+  /** A variable is done: sets the virtual time to its finish time, which removes rounding errors. */
   completes(v: number): void {
     if (!this.held.has(v)) return
     this.virtualTime = this.held.keys[v]!
@@ -124,7 +124,7 @@ export class Crowd {
     return this.held.has(v) ? this.level * this.shares.share[v]! : this.shares.rate[v]!
   }
 
-  /** Finds the level again: who is at its cap, who is held back, and who of them is done first. */
+  /** Recomputes the level, which members are at their caps, and which finishes first. */
   settle(): void {
     const { belowCap, capped, shares, constraint } = this
     this.advance()
@@ -182,7 +182,7 @@ export class Crowd {
     progress.setRate(v, level * this.shares.share[v]!)
   }
 
-  /** The other way round. */
+  /** The bottleneck limits a variable from now on, and not its cap. */
   private uncap(v: number): void {
     const { belowCap, capped, progress, members } = this
     const level = -capped.keys[v]!
@@ -194,7 +194,7 @@ export class Crowd {
     belowCap.set(v, level)
   }
 
-  /** Has the end of the first that is held back stand among those of all activities. */
+  /** Enters the end of the first held member in `progress.ends`. */
   private scheduleFirst(): void {
     const { held, progress, shares, level } = this
     if (this.first >= 0 && held.has(this.first)) progress.ends.remove(this.first)
@@ -205,14 +205,14 @@ export class Crowd {
     progress.ends.set(this.first, level > 0 ? this.sim.now + left / level : Infinity)
   }
 
-  /** Adds up from scratch, and counts what is received from zero: so sums stay small, and rounding with them. */
+  /** Recomputes the sums and restarts virtual time at 0, to keep rounding errors small. */
   private recomputeSums(): void {
     const { held, capped, members } = this
     this.advance()
     this.use = this.cappedUse = 0
     for (let i = 0; i < held.size; i++) {
       const v = held.items[i]!
-      // The order stays: who was not later than another is not later now.
+      // Subtracting the same number from all keys keeps the heap in order.
       held.keys[v]! -= this.virtualTime
       this.use += members.use[v]!
     }

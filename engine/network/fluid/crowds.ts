@@ -5,14 +5,14 @@ import { SideConstraints, NONE } from './side-constraints.ts'
 import type { Progress } from './progress.ts'
 import type { Shares } from './shares.ts'
 
-/** Users of a constraint from which on they may be a crowd: fewer are as quick without. */
+/** With fewer users of a constraint, the solver is as fast as a crowd. */
 const MIN_MEMBERS = 16
-/** Changes at a constraint from one attempt to make a crowd of its users to the next: to fail may cost as much as a solution. */
+/** Changes at a constraint between two attempts to form a crowd: a failed one may cost as much as a solution. */
 const RETRY_INTERVAL = 16
 
 /**
- * Finds crowds in a system, and keeps them: all who use a constraint, where nothing that others use as well holds them
- * back. A crowd needs no solver; a change that does not fit it gives its members back to the solver.
+ * Forms and dissolves crowds. The users of a constraint form one if they are coupled to no other variable. A crowd
+ * needs no solver; a change that does not fit it gives its members back to the solver.
  */
 export class Crowds {
   private readonly sim: Simulation
@@ -22,7 +22,7 @@ export class Crowds {
   private readonly members = new CrowdMembers()
   /** By the constraint that holds them back. */
   private readonly crowds = new Map<number, Crowd>()
-  /** By variable: that constraint, `NONE` for who is in no crowd. */
+  /** By variable: that constraint, `NONE` if it is in no crowd. */
   private crowdOf: Int32Array = new Int32Array(16).fill(NONE)
   /** By constraint: changes there since a crowd could have been made. */
   private changes: Int32Array = new Int32Array(16)
@@ -41,7 +41,7 @@ export class Crowds {
     return this.crowds.size === 0 ? undefined : this.crowds.get(this.crowdOf[v] ?? NONE)
   }
 
-  /** Lets a variable go that ends, halts or is about to change, halted with what is left of it. */
+  /** Removes a variable that ends, halts or is about to change from its crowd, and halts it. */
   leave(v: number): void {
     const crowd = this.of(v)
     if (crowd === undefined) return
@@ -50,7 +50,7 @@ export class Crowds {
     this.changed.add(crowd)
   }
 
-  /** To be told when a capacity has changed. */
+  /** Must be called when a capacity has changed. */
   capacityChanges(c: number): void {
     const at = this.sides.crowdOf(c)
     if (at === NONE) return
@@ -60,7 +60,7 @@ export class Crowds {
     this.changes[c] = 0
   }
 
-  /** Takes out of the changes in the system what crowds settle among themselves. */
+  /** Handles the changes that concern only crowds, and removes them from the solver's lists. */
   settle(): void {
     const { shares, crowds, changed, sides } = this
     this.reserve()
@@ -90,7 +90,7 @@ export class Crowds {
     changed.clear()
   }
 
-  /** Writes down the rates of all members, for who reads them bare. */
+  /** Writes the rates of all members to `shares.rate`, for code that reads the array directly. */
   writeRates(): void {
     for (let v = 0; v < this.shares.variables; v++) {
       const crowd = this.of(v)

@@ -1,3 +1,16 @@
+/**
+ * Fluid models: activities (flows, computations, disk transfers) progress at rates that share capacities. Read:
+ * - shares.ts: the system. An activity is a *variable*, a capacity a *constraint*; a *level* is rate / share.
+ * - max-min.ts or bottleneck-fair.ts: the solvers, which find the rates after a change.
+ * - progress.ts: what is left of each activity, and when it ends. This file keeps one event for the earliest end.
+ * - crowds.ts, crowd.ts, side-constraints.ts: a fast path for max-min. Many variables with one bottleneck (a *crowd*)
+ *   bypass the solver and advance in virtual time. quick-sharing.test.ts compares it with plain sharing.
+ * - fluid-network.ts, cpu.ts, disk.ts, parallel-task.ts: the resources that models use.
+ *
+ * Invariants (invariants.ts): no capacity is exceeded, and the amount carried is the integral of the rates. Rates are
+ * constant between changes; there are no packets, queues or losses.
+ * @module
+ */
 import { requirePositive, SimulationError } from '../../errors.ts'
 import { checkOptions } from '../../options.ts'
 import type { Simulation } from '../../simulation.ts'

@@ -2,11 +2,11 @@ import { enlarged } from '../enlarged.ts'
 import { IndexedHeap } from '../indexed-heap.ts'
 import { EACH, LARGEST, type Shares, type Solver } from './shares.ts'
 
-/** Levels this close, relative, are one: what rounding makes of a level sets nothing in motion. */
+/** Relative tolerance for equal levels, so that rounding errors do not propagate. */
 const SAME = 1e-14
 /** On a fat pipe the largest use may be held back elsewhere just where it fills the pipe: a tie that rounding must not break. */
 const TIE = 1 + 1e-12
-/** Looks at constraints, a constraint of the system, after which twice as much counts as rounding. */
+/** The tolerance doubles after so many evaluations per constraint, so that the iteration ends. */
 const PATIENCE = 64
 
 /**
@@ -110,7 +110,7 @@ export class MaxMin implements Solver {
       const after = this.levelOf(shares, v)
       const end = firstUse[v]! + useCount[v]!
       if (after === before) {
-        // Only where it is held is it of interest what else would hold it.
+        // Its limit elsewhere matters only to its bottleneck.
         for (let other = firstUse[v]!; other < end; other++)
           if (saturation[useOf[other]!] === after) next[useOf[other]!] = -1
         continue
@@ -121,7 +121,7 @@ export class MaxMin implements Solver {
       for (let other = firstUse[v]!; other < end; other++) {
         const d = useOf[other]!
         next[d] = -1
-        // Who has room to spare is not filled by one that takes less.
+        // A constraint with spare capacity is not saturated by a variable that slows down.
         if (d === c || policy[d] === EACH || saturation[d]! <= lower || (after < before && saturation[d] === Infinity))
           continue
         if (!pending.has(d) || pending.keys[d]! > lower) pending.set(d, lower)
@@ -203,7 +203,7 @@ export class MaxMin implements Solver {
 }
 
 /**
- * The level, rate / share, at which those who use a capacity fill it, while each is held back elsewhere as well.
+ * The level, rate / share, at which the users of a capacity saturate it, each with an upper limit from elsewhere.
  * @param use by user: what it uses at level 1
  * @param elsewhere by user: the level that it does not exceed
  * @param users how many there are
@@ -220,7 +220,7 @@ export function fullLevel(
   let all = 0
   for (let i = 0; i < users; i++) all += use[i]!
   const least = capacity / all
-  // What is used rises with the level ever more slowly, so a step along its slope never goes too far; but for the first, down.
+  // Newton's method. The use is concave in the level, so every step but the first rises, and none overshoots.
   for (let level = near, isFirst = true; ; isFirst = false) {
     let room = capacity
     let rising = 0

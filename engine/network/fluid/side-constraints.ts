@@ -2,15 +2,15 @@ import { enlarged } from '../enlarged.ts'
 import { fullLevel } from './max-min.ts'
 import { EACH, SHARED, type Shares } from './shares.ts'
 
-/** A narrow constraint may have one in so many of a crowd's members. */
+/** At most one in so many of a crowd's members may share a narrow constraint. */
 const FEW = 2
 /** In place of a constraint: there is none. */
 export const NONE = -1
 
 /**
- * What members of crowds use besides the constraint that holds them all back. It has no users but them. Either it has room
- * for all that the other lets through, or it is narrow, and caps those who use it, whatever the other does: each of them
- * uses one narrow constraint at most together with others.
+ * The constraints that members of a crowd use besides their bottleneck, such as the access links of a server's clients.
+ * Only members use them. Each either has room for all that the bottleneck lets through, or is *narrow*: it caps its
+ * users, independently of the bottleneck. A member shares at most one narrow constraint with others.
  */
 export class SideConstraints {
   /** By constraint: the one that holds back the crowd whose members use it. */
@@ -94,13 +94,13 @@ export class SideConstraints {
         this.isNarrow[c] = 1
       } else if (most < this.most[at]!) this.most[at] = most
       if (this.isNarrow[c] === 0 || users[c] === 1) continue
-      // A change there is one for each who uses it: for many, the solver is quicker, or it is the one to make a crowd of.
+      // A change there affects all its users. With many, the solver is faster, or this should be the bottleneck.
       if (++narrow > 1 || users[c]! * FEW > users[at]!) return false
     }
     return true
   }
 
-  /** Has the users of narrow constraints looked at again where somebody came or left: all others have another part there. */
+  /** Marks the users of narrow constraints that have changed, because their caps change too. */
   markNarrow(): void {
     const { shares } = this
     for (let i = 0; i < shares.dirtyCount; i++)

@@ -1,3 +1,10 @@
+/**
+ * Networks without links, for overlays of up to millions of hosts. A `LatencyModel` (latency-model.ts) gives the delay
+ * between two hosts; latencies.ts has the built-in models. This file adds a FIFO uplink and downlink per host.
+ *
+ * No message is dropped, and messages contend only at the access links. For losses, wrap the network in a `FaultLayer`.
+ * @module
+ */
 import { requireNumber, shown, SimulationError } from '../../errors.ts'
 import { checkOptions, type OptionNames } from '../../options.ts'
 import type { Simulation } from '../../simulation.ts'

@@ -1,3 +1,14 @@
+/**
+ * Packet-level networks. A `Link` is one direction of a wire: it queues packets, transmits them one at a time on its
+ * medium (medium.ts), and delivers them after a delay (delays.ts) unless they are lost (loss.ts).
+ * It inherits its statistics from link-record.ts, and its packets in flight from flight.ts. A drop-tail queue needs no
+ * events, because all start times are known (backlog.ts); other queues do (link-queue.ts, disciplines/).
+ * packet-network.ts forwards packets over a topology; network.ts joins hosts link by link.
+ *
+ * Invariant, which the option `check` tests: bytes sent = bytes delivered + in flight + dropped. Packet objects are
+ * reused (packet.ts). Collisions are in ../shared, and retransmission in ../transport.
+ * @module
+ */
 import { requireNumber, shown, SimulationError } from '../../errors.ts'
 import type { Simulation } from '../../simulation.ts'
 import type { Action } from '../../time/event-list.ts'

@@ -3,7 +3,7 @@ import { type Access, backoffOf, type Frame, type MediumStation } from './statio
 import type { MediumRecord } from './medium-record.ts'
 import type { AlohaOptions, CsmaOptions } from './shared-medium-options.ts'
 
-/** Part of a frame time by which two times may differ that are meant to be the same. */
+/** Tolerance for equal times, as a fraction of a frame time. */
 const rounding = 1e-9
 
 /** A transmission, which other stations hear one latency later. */
@@ -15,14 +15,14 @@ interface Signal {
   readonly end: number
 }
 
-/** What is sent at one moment by those who have waited for it. */
+/** Frames that wait for the same moment to be sent. */
 interface DeferredFrames {
   /** Seconds. */
   readonly time: number
   readonly frames: Frame[]
 }
 
-/** ALOHA and carrier sensing: nobody notices a collision before the end of the frame. */
+/** ALOHA and CSMA, without collision detection: a station learns of a collision at the end of its frame. */
 export class Channel implements Access {
   readonly latency: number
   readonly longest: number
@@ -31,17 +31,17 @@ export class Channel implements Access {
   private readonly sensesCarrier: boolean
   private readonly sensesWhenReady: boolean
   private readonly isPersistent: boolean
-  /** Length of the slots with which all begin, seconds; undefined: they begin at any time. */
+  /** Slot time, seconds; undefined if unslotted. */
   private readonly slot: number | undefined
-  /** In what stations count their waits, seconds: the longest frame so far, and a slot at least. */
+  /** Unit of the backoff, seconds: the longest frame so far, and at least a slot. */
   private unit: number
-  /** Who has begun to send last. */
+  /** The frame that began last. */
   private last: Frame | undefined = undefined
-  /** When all that is on the medium will have ended, seconds. */
+  /** When all transmissions on the medium will have ended, seconds. */
   private endsAt = -Infinity
-  /** What somebody still hears, or will, in the order in which it began. */
+  /** Transmissions that a station may still hear, in the order of their starts. */
   private signals: Signal[] = []
-  /** What is sent as soon as those who have it hear nothing any more. */
+  /** Frames of persistent stations, which are sent as soon as the medium is sensed idle. */
   private deferred: DeferredFrames[] = []
 
   constructor(medium: MediumRecord, options: AlohaOptions | CsmaOptions) {
@@ -68,7 +68,7 @@ export class Channel implements Access {
     else this.begin(frame)
   }
 
-  /** When somebody may begin to send who is ready at a time, seconds. */
+  /** The earliest start of a frame that is ready at `time`, seconds. */
   private nextStart(time: number): number {
     const { slot } = this
     return slot === undefined ? time : Math.ceil(time / slot - rounding) * slot
@@ -79,8 +79,8 @@ export class Channel implements Access {
   }
 
   /**
-   * Until when somebody who is about to send hears others without a break, seconds; now when nobody is heard. Who has sent itself waits until the
-   * others have heard the end of that, however short it was.
+   * Until when the station of a frame senses the medium busy, seconds; now if it is idle. After its own transmission,
+   * however short, a station waits until the others have heard the end of it.
    */
   private busyUntil({ time, sender }: Frame): number {
     const { medium, latency, signals } = this
@@ -95,12 +95,12 @@ export class Channel implements Access {
     return until
   }
 
-  /** Has a frame wait if its station hears somebody. */
+  /** Defers a frame if the medium is sensed busy. @returns whether it did */
   private defers(frame: Frame): boolean {
     const until = this.busyUntil(frame)
     if (until === this.medium.sim.now) return false
     if (this.isPersistent) this.sendAt(this.nextStart(until), frame)
-    // This slot is gone for it.
+    // It has missed this slot.
     else this.tryAgain(frame, this.slot ?? 0)
     return true
   }
@@ -121,7 +121,7 @@ export class Channel implements Access {
     const { medium, latency, last, endsAt } = this
     const { sim, collided } = medium
     const before = endsAt - rounding * frame.time
-    // Of those on the medium only the last may not have met with another one yet.
+    // Of the frames on the medium, only the last may not have collided yet.
     frame.isHit = sim.now < before
     if (frame.isHit && last !== frame) last!.isHit = true
     if (this.sensesCarrier) {
@@ -131,7 +131,7 @@ export class Channel implements Access {
     this.last = frame
     this.endsAt = Math.max(endsAt, sim.now + frame.time)
     this.unit = Math.max(this.unit, frame.time)
-    // Nobody waits for the end of what is lost already, and of nobody in particular.
+    // A background frame that has collided needs no event at its end.
     if (frame.isHit && frame.sender === undefined) collided.increment()
     // Ahead of what begins in the next slot.
     else sim.schedule(frame.time, () => this.end(frame), Order.before)
@@ -144,7 +144,7 @@ export class Channel implements Access {
     this.tryAgain(frame, 0)
   }
 
-  /** @param missed how long it has to wait in any case, seconds */
+  /** @param missed time to wait before the backoff begins, seconds */
   private tryAgain(frame: Frame, missed: number): void {
     const { medium, backoff, unit } = this
     if (frame.sender === undefined || !frame.sender.fail(backoff.attemptLimit)) return

@@ -4,21 +4,21 @@ import { type Access, backoffOf, type Frame } from './station.ts'
 import type { MediumRecord } from './medium-record.ts'
 import type { CsmaCdOptions } from './shared-medium-options.ts'
 
-/** Carrier sensing with collision detection: who hears another one waits for the end of it, and collisions are broken off. */
+/** CSMA/CD: a station defers while the medium is busy, and aborts its frame when it detects a collision. */
 export function ethernet(medium: MediumRecord, options: CsmaCdOptions): Access {
   const { sim } = medium
   const { latency = 256 / medium.bandwidth } = options
   const backoff = backoffOf(sim, options)
   /** Whether each station knows how many others have a frame. */
   const isKnown = options.backoff === 'known'
-  /** Who has begun to send while nobody was heard. */
+  /** Frames that began while the medium was sensed idle. */
   let senders: Frame[] = []
   let isBusy = false
-  /** What is sent when the medium is free. */
+  /** Frames that are offered again when the medium is free. */
   let waiting: Frame[] = []
-  /** When those who wait try again, if nobody sends before. */
+  /** The event at which waiting frames are offered again, unless one is sent before. */
   let slotEnd: EventHandle | undefined
-  /** Collisions so far of frames that first met with none before; 0 where it is not counted. */
+  /** Collisions in this contention period, which begins when only new frames collide; 0 outside one. */
   let collisions = 0
 
   function offer(frame: Frame): void {
@@ -67,7 +67,7 @@ export function ethernet(medium: MediumRecord, options: CsmaCdOptions): Access {
     }
   }
 
-  /** The medium is free once those who have sent know whether they have another frame. */
+  /** Frees the medium late in this instant, after the senders have offered their next frames. */
   function release(): void {
     senders = []
     sim.schedule(0, () => offerAll(), Order.late)

@@ -1,3 +1,12 @@
+/**
+ * Multiple access: many stations send frames on one medium. A station (station.ts) queues its frames and offers the
+ * first to an `Access`, which decides when it is sent and whether it collides: channel.ts (ALOHA, CSMA), ethernet.ts
+ * (CSMA/CD) or token-ring.ts. medium-record.ts has the statistics.
+ *
+ * Invariant: a station offers one frame at a time, in FIFO order. Stations have no positions: one latency holds for
+ * all, so there are no hidden terminals. Frames are not lost to noise.
+ * @module
+ */
 import { SimulationError, shown } from '../../errors.ts'
 import { reportWaits, type ClosingReport } from '../../resource/closing-report.ts'
 import type { Simulation } from '../../simulation.ts'

@@ -6,7 +6,7 @@ import type { Simulation } from '../../simulation.ts'
 import type { MediumRecord } from './medium-record.ts'
 import type { ContentionOptions, CsmaCdOptions } from './shared-medium-options.ts'
 
-/** A rule of who may send when. */
+/** An access method: it decides when a frame is sent. */
 export interface Access {
   /** Time until others hear what happens, seconds. */
   readonly latency: number
@@ -14,13 +14,13 @@ export interface Access {
   readonly shortest?: number
   /** How long they may last, seconds. Default: any finite time. */
   readonly longest?: number
-  /** A station has a frame to send, and had none before or has just done with it. */
+  /** Called when a frame becomes the first of its station. */
   offer(frame: Frame): void
 }
 
 type OnEnd = (isSent: boolean) => void
 
-/** Those on a medium, by number. */
+/** The stations on a medium, by number. */
 export type Stations = Map<number, MediumStation>
 
 /** A station on a shared medium, created by `medium.join()`. It sends its frames one at a time, in FIFO order. */
@@ -107,17 +107,17 @@ export class MediumStation {
   }
 }
 
-/** A frame on its way through its station and over the medium; for who sends it what to wait for. */
+/** A frame, from its queue to the end of its transmission. The sender can wait for it. */
 export class Frame extends Wait<boolean> implements Linked {
   previous: Linked | undefined = undefined
   following: Linked | undefined = undefined
-  /** Undefined: one of very many who are not simulated. */
+  /** Undefined for background traffic, whose stations are not simulated. */
   readonly sender: MediumStation | undefined
   /** How long its transmission takes, seconds. */
   readonly time: number
   /** When its station got it, seconds. */
   readonly since: number
-  /** How often it was tried in vain. */
+  /** Failed attempts so far. */
   tries = 0
   /** Whether another one is on the medium at the same time. */
   isHit = false
@@ -139,7 +139,7 @@ export class Frame extends Wait<boolean> implements Linked {
     this.onEnd = onEnd
   }
 
-  /** Whether nobody is there any more to send it. */
+  /** Whether its station has left. */
   get isGone(): boolean {
     return this.sender !== undefined && this.sender.hasLeft
   }
@@ -169,7 +169,7 @@ export class Frame extends Wait<boolean> implements Linked {
     this.sender?.finish(true)
   }
 
-  /** Tells who sends it. */
+  /** Reports the outcome to the sender. */
   end(isSent: boolean): void {
     this.outcome = isSent
     this.waiter?.wake(isSent)
@@ -185,7 +185,7 @@ function frameTime({ name, bandwidth }: MediumRecord, access: Access, bytes: num
   throw new SimulationError(`A frame on "${name}", bytes = ${shown(bytes)}: expected ${expected}.`)
 }
 
-/** How often a frame is tried, and how long its station waits in between. */
+/** The attempt limit and the backoff: truncated binary exponential, unless the options give a function. */
 export function backoffOf(
   sim: Simulation,
   options: Omit<ContentionOptions, 'backoff'> & Pick<CsmaCdOptions, 'backoff'>,
@@ -193,7 +193,7 @@ export function backoffOf(
   const { name, backoff, attemptLimit = 16, stream = sim.stream(`${name}.backoff`) } = options
   /**
    * Time until the next try, seconds.
-   * @param tries those in vain so far, >= 1
+   * @param tries failed attempts so far, >= 1
    * @param slot seconds
    * @param isAnywhere whether the next try is at any moment of its slot, not at the beginning
    */

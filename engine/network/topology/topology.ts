@@ -1,3 +1,13 @@
+/**
+ * Graphs of hosts and links, and routing on them. A `Topology` is immutable; builder.ts builds one, and topologies.ts
+ * lists the generators (regular.ts, random-graph.ts, transit-stub.ts).
+ * A `Routing` (routing.ts) gives the next link towards a host, and knows which links are down. It uses a formula for
+ * regular shapes (closed-form.ts, shapes.ts), a search (shortest-paths.ts) or given routes (explicit-routes.ts).
+ *
+ * Invariants: links 2k and 2k + 1 are the two directions of one connection, and ties between paths are broken the same
+ * way in every run. Nothing here takes simulated time: there is no routing protocol.
+ * @module
+ */
 import { SimulationError } from '../../errors.ts'
 
 /** Positions of hosts in a plane; the generator chooses the unit (often kilometres or milliseconds). */

@@ -1,3 +1,14 @@
+/**
+ * Transport protocols, independent of each other:
+ * - datagrams.ts: unreliable messages to ports.
+ * - This file: reliable one-way messages, by selective repeat with a fixed window.
+ * - request-reply.ts: remote calls with a time-out and no retransmission.
+ * - packet-tcp.ts, with tcp-sender.ts and tcp-receiver.ts: TCP segment by segment, with congestion control.
+ * - tcp-connection.ts, with slow-start.ts: the duration of a TCP transfer by formula, as one delay.
+ *
+ * All but the last send through a `Carrier`, so latency, queues and losses are those of the network below.
+ * @module
+ */
 import {
   Outcome,
   requireLimit,

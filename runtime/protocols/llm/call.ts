@@ -1,3 +1,12 @@
+/**
+ * The HTTP APIs of OpenAI and Anthropic. This file recognises a request and picks its `Api` (api.ts): chat.ts,
+ * responses.ts or messages.ts. That reads the request into a `Prompt` (prompt.ts), which keeps only lengths and hashes.
+ * exchange.ts sends the job, and writes or streams the answer as the server generates tokens. draft.ts makes its text,
+ * and providers.ts the errors and rate-limit headers. memory.ts keeps what later requests refer to.
+ *
+ * No language model runs: an answer is what `respond` declares, or filler. Tokens are estimated from characters.
+ * @module
+ */
 import { sharedBy } from '../../../models/systems/calls/seen.ts'
 import type { HttpApi, HttpCall } from '../../network/http-call.ts'
 import { type HttpRequest, keyOf, plainResponse } from '../../network/message.ts'

@@ -1,7 +1,7 @@
 import { charactersPerToken, type Fields, fieldsOf, listOf, tokensIn } from './prompt.ts'
 import type { Answer, Question, ToolCall } from './api.ts'
 
-/** What a study says under `respond` that a model answers. */
+/** The answer of a model, as a study declares it under `respond`. */
 export interface DeclaredAnswer {
   readonly text?: string | undefined
   /** Arguments that are left out are made from the tool's schema. */

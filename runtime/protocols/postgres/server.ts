@@ -1,3 +1,12 @@
+/**
+ * A PostgreSQL server that speaks the wire protocol (wire.ts) and stores nothing. This file handles a connection,
+ * queries.ts its simple and extended queries, and backend.ts runs a statement as a job of the part. sql.ts reads only
+ * the outline of a statement, and results.ts encodes the rows that `respond` declares.
+ *
+ * Invariant: the messages of one connection are handled one at a time, in order. SQL is not evaluated, and there is no
+ * authentication.
+ * @module
+ */
 import type { Job } from '../../../models/systems/calls/job.ts'
 import type { Hosts } from '../../network/hosts.ts'
 import type { Connection, Protocol, Session } from '../../network/part-server.ts'

@@ -1,3 +1,12 @@
+/**
+ * A Redis server that stores real data. session.ts reads the commands of a connection (resp.ts) and sends each read or
+ * write to the part as a job. Once that is served, command.ts executes it from the tables in commands/. server.ts has
+ * the state of the server and its clients, and database.ts the keys.
+ *
+ * Invariant: the commands of one connection take effect, and are answered, in the order sent. There is no persistence,
+ * so a crash empties the server. Lua scripts are not run.
+ * @module
+ */
 import type { Simulation } from '../../../engine/index.ts'
 import { FaultGate } from '../../../models/systems/calls/fault-gate.ts'
 import type { Service } from '../../../models/systems/calls/service.ts'
