@@ -1,13 +1,13 @@
 import { enlarged } from './enlarged.ts'
 
-/** Above one change in so many items, putting all in order again is quicker than moving each to its place. */
+/** Above one change in so many items, rebuilding the heap is faster than moving each item. */
 const REORDER = 8
 
-/** What heaps know of each item. Several heaps may have it in common while each item is in one of them at most. */
+/** The key and the position of each item. Several heaps may share it if each item is in at most one of them. */
 export class HeapIndex {
   /** By item. */
   keys: Float64Array = new Float64Array(16)
-  /** By item: its place in its heap, -1 when it is in none. */
+  /** By item: its position in its heap, -1 when it is in none. */
   position: Int32Array = new Int32Array(16).fill(-1)
 
   /** Makes room for items below `limit`. */
@@ -17,14 +17,20 @@ export class HeapIndex {
   }
 }
 
-/** Items, small integers, by key, lowest first: any of them can be moved or taken out. */
+/**
+ * A binary min-heap of small integers, any of which can be moved or removed. Equal keys are ordered by `tieBreak` and
+ * then by item. Without `tieBreak`, their order follows from the operations so far, and results depend on it.
+ */
 export class IndexedHeap {
   size = 0
   items: Int32Array = new Int32Array(16)
   private readonly index: HeapIndex
+  private readonly tieBreak: Int32Array | undefined
 
-  constructor(index: HeapIndex = new HeapIndex()) {
+  /** @param tieBreak a second key by item, lowest first; lower it only right before `decrease` */
+  constructor(index: HeapIndex = new HeapIndex(), tieBreak?: Int32Array) {
     this.index = index
+    this.tieBreak = tieBreak
   }
 
   /** By item. */
@@ -61,6 +67,15 @@ export class IndexedHeap {
     else this.down(at, item)
   }
 
+  /** Puts an item in, or moves it forward: its key has fallen, or is the same and its second key has. */
+  decrease(item: number, key: number): void {
+    const { keys, position } = this.index
+    keys[item] = key
+    if (position[item]! >= 0) return this.up(position[item]!, item)
+    this.grow()
+    this.up(this.size++, item)
+  }
+
   /** True when so many changes at once are better made with `setUnordered` and `order`. */
   isMuch(changes: number): boolean {
     return changes * REORDER > this.size
@@ -82,13 +97,13 @@ export class IndexedHeap {
 
   /** Takes an item out; does nothing when it is not in. */
   remove(item: number): void {
-    const { keys, position } = this.index
+    const { position } = this.index
     const at = position[item]!
     if (at < 0) return
     position[item] = -1
     const last = this.items[--this.size]!
     if (last === item) return
-    if (at > 0 && keys[last]! < keys[this.items[(at - 1) >> 1]!]!) this.up(at, last)
+    if (at > 0 && this.precedes(last, this.items[(at - 1) >> 1]!)) this.up(at, last)
     else this.down(at, last)
   }
 
@@ -96,6 +111,17 @@ export class IndexedHeap {
     if (this.size === this.items.length) this.items = enlarged(this.items, this.size + 1)
   }
 
+  private precedes(a: number, b: number): boolean {
+    const { keys } = this.index
+    return keys[a]! < keys[b]! || (keys[a] === keys[b] && this.winsTie(a, b))
+  }
+
+  private winsTie(a: number, b: number): boolean {
+    const { tieBreak } = this
+    return tieBreak !== undefined && (tieBreak[a] === tieBreak[b] ? a < b : tieBreak[a]! < tieBreak[b]!)
+  }
+
+  // `up` and `down` compare in place, so that a method is called only for equal keys.
   private up(i: number, item: number): void {
     const { items } = this
     const { keys, position } = this.index
@@ -103,7 +129,7 @@ export class IndexedHeap {
     while (i > 0) {
       const parent = (i - 1) >> 1
       const above = items[parent]!
-      if (keys[above]! <= key) break
+      if (keys[above]! <= key && !(keys[above] === key && this.winsTie(item, above))) break
       items[i] = above
       position[above] = i
       i = parent
@@ -119,9 +145,13 @@ export class IndexedHeap {
     for (;;) {
       let child = 2 * i + 1
       if (child >= size) break
-      if (child + 1 < size && keys[items[child + 1]!]! < keys[items[child]!]!) child++
+      if (child + 1 < size) {
+        const left = items[child]!
+        const right = items[child + 1]!
+        if (keys[right]! < keys[left]! || (keys[right] === keys[left] && this.winsTie(right, left))) child++
+      }
       const below = items[child]!
-      if (keys[below]! >= key) break
+      if (keys[below]! >= key && !(keys[below] === key && this.winsTie(below, item))) break
       items[i] = below
       position[below] = i
       i = child

@@ -1,7 +1,7 @@
 import { requireNumber, SimulationError } from '../../errors.ts'
 import { mixBits } from '../../monitor/fingerprint.ts'
 import { checkOptions, type OptionNames } from '../../options.ts'
-import { HostHeap } from './host-heap.ts'
+import { HeapIndex, IndexedHeap } from '../indexed-heap.ts'
 import { follow, LinkStates, type Routing } from './routing.ts'
 import type { Groups, Topology } from './topology.ts'
 
@@ -56,7 +56,7 @@ export class ShortestPaths implements Routing {
   private readonly used: number[] = []
   private calls = 0
   /** Room for searches, made when first needed. */
-  private heap: HostHeap | undefined = undefined
+  private heap: IndexedHeap | undefined = undefined
   private hops: Int32Array | undefined = undefined
   private queue: Int32Array | undefined = undefined
 
@@ -179,18 +179,20 @@ export class ShortestPaths implements Routing {
     }
   }
 
-  /** Dijkstra, from the destination against the links. */
+  /** Dijkstra, from the destination against the links. Hosts are settled by distance, then hops, then id. */
   private searchByLatency(to: number, tree: Int32Array): void {
     const { states } = this
     const { items: links, starts } = this.incoming
     const { from, latency, hosts } = this.topology
-    const heap = (this.heap ??= new HostHeap(hosts))
-    const { distance, hops } = heap
-    distance[to] = 0
+    const hops = (this.hops ??= new Int32Array(hosts))
+    const heap = (this.heap ??= new IndexedHeap(new HeapIndex(), hops))
+    heap.reserve(hosts)
+    const distance = heap.keys
     hops[to] = 0
-    heap.raise(to)
+    heap.decrease(to, 0)
     while (heap.size > 0) {
-      const host = heap.take()
+      const host = heap.first
+      heap.remove(host)
       const further = hops[host]! + 1
       for (let i = starts[host]!; i < starts[host + 1]!; i++) {
         const link = links[i]!
@@ -202,9 +204,8 @@ export class ShortestPaths implements Routing {
         const closer = known === -1 || away < distance[other]! || (away === distance[other]! && further < hops[other]!)
         if (closer) {
           tree[other] = link
-          distance[other] = away
           hops[other] = further
-          heap.raise(other)
+          heap.decrease(other, away)
         } else if (away === distance[other] && further === hops[other] && this.preferred(link, known, to))
           tree[other] = link
       }
