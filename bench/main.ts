@@ -1,3 +1,10 @@
+/**
+ * `npm run bench`: measures the workloads of the engine (workloads/, measure.ts), then the speed targets (targets/).
+ * With `--compare`, it measures the workloads against another revision (compare/). Each measurement has a fresh
+ * process.
+ * The other programs here stand alone, and share program.ts for their options. README.md has the results.
+ * @module
+ */
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { packageRoot } from '../models/catalogue/package-root.ts'
@@ -8,8 +15,7 @@ import type { Result } from './measure.ts'
 import { countOf, matching, runProgram } from './program.ts'
 import { adversarial, header, row } from './table.ts'
 import { measureTargets, type Outcome, ROUNDS } from './targets/measure.ts'
-import { writePages } from './targets/pages.ts'
-import { allMet, report } from './targets/report.ts'
+import { allMet, report, writePages } from './targets/report.ts'
 import type { Target } from './targets/target.ts'
 import { targets } from './targets/targets.ts'
 import { allWorkloads } from './workloads/groups.ts'

@@ -1,3 +1,8 @@
+/**
+ * Measures the accuracy of the presets of `llm-server` (docs/llm-accuracy.md). predict.ts fits each to two measured
+ * points and predicts the others; chart.ts draws the result.
+ * @module
+ */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { packageRoot } from '../../models/catalogue/package-root.ts'
@@ -7,8 +12,7 @@ import { markdownTable, withTable } from '../../models/catalogue/readme.ts'
 import { measuredMetrics, type MeasuredPoint, measuredPoints } from '../../models/parts/llm-server/measured.ts'
 import { type Fitted, measuredServers } from '../../models/parts/llm-server/presets.ts'
 import { accuracyChart } from './chart.ts'
-import { fit, guessed } from './fit.ts'
-import { errorOf, meanError, type Prediction, predictAll, withConstants } from './predict.ts'
+import { errorOf, fit, guessed, meanError, predictAll, type Prediction, withConstants } from './predict.ts'
 
 const usage = `npm run bench:llm -- [--publish]
 

@@ -1,16 +1,21 @@
+/**
+ * Compares models with real services (docs/measured.md). plan.ts lists the services (services/) and their loads.
+ * measure.ts puts them under load (load-generator.ts), and record.ts saves the measurements. predict.ts calibrates a
+ * model (studies/) at some loads and predicts the others; report.ts makes the tables and the chart.
+ * @module
+ */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
 import { largest } from '../../analysis/extremes.ts'
 import { packageRoot } from '../../models/catalogue/package-root.ts'
 import { withTable } from '../../models/catalogue/readme.ts'
-import { latencyChart } from './chart.ts'
+import { latencyChart, tablesOf } from './report.ts'
 import { measure, type Observed } from './measure.ts'
 import { type Service, services } from './plan.ts'
 import { predict, type Prediction } from './predict.ts'
 import { versionOf } from './processes.ts'
 import { save, saveRequests } from './record.ts'
-import { tablesOf } from './tables.ts'
 
 const usage = `npm run bench:measured -- [--short | --publish] [--only measure|predict]
 

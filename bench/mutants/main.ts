@@ -1,3 +1,9 @@
+/**
+ * Mutation testing of models. mutations.ts lists the possible changes, sample.ts draws some, and changed-model.ts
+ * compiles them. trial.ts has a child process (trial-process.ts) run the tests and claims of each mutant, and report.ts
+ * lists the survivors, apart from those in equivalent.yaml. kept.ts stores results, so that a run can resume.
+ * @module
+ */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { packageRoot } from '../../models/catalogue/package-root.ts'
@@ -6,8 +12,7 @@ import { listModels, loadedFrom } from '../../models/catalogue/registry.ts'
 import { countOf, runProgram } from '../program.ts'
 import { moduleOf, sourcesOf } from './changed-model.ts'
 import { Kept } from './kept.ts'
-import { outdatedOf } from './outdated.ts'
-import { readEquivalent, type Row, rowOf, tableOf, type Tried } from './report.ts'
+import { outdatedOf, readEquivalent, type Row, rowOf, tableOf, type Tried } from './report.ts'
 import { sampleOf } from './sample.ts'
 import { type Trial, trialOf } from './trial.ts'
 

@@ -1,11 +1,15 @@
+/**
+ * Time and memory of large overlays: single runs against limits (bars.ts), and the growth of the cost with the number
+ * of nodes (growth-cases.ts, growth-report.ts). Each run has a fresh process (measure-run.ts).
+ * @module
+ */
 import { writeFileSync } from 'node:fs'
 import { runFresh } from '../fresh-process.ts'
 import { load, machine, writeFigures } from '../machine.ts'
 import { runProgram } from '../program.ts'
 import { type Bar, bars, largest } from './bars.ts'
 import { type GrowthCase, growthCases } from './growth-cases.ts'
-import { growthChart } from './growth-chart.ts'
-import { type CostLine, growthOf, growthTable, mostGrowth } from './growth-table.ts'
+import { type CostLine, growthChart, growthOf, growthTable, mostGrowth } from './growth-report.ts'
 import type { MeasuredRun, RunCost } from './measure-run.ts'
 
 const USAGE = `Usage: npm run bench:overlays -- [bars | growth | largest] [--filter TEXT] [--seed S] [--sizes LIST] [--json FILE] [--chart FILE]

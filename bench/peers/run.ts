@@ -1,11 +1,16 @@
+/**
+ * Runs the same workloads (works.ts) on Meanwhile (meanwhile.ts) and on other engines (peers.ts, programs/). Each
+ * program prints one line of JSON (commands.ts). All draw from the same generator (draws.ts), so verdict.ts can require
+ * equal results before it compares their rates.
+ * @module
+ */
 import { cpSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { scratchFolder } from '../../analysis/scratch-folder.ts'
 import { buildRoot, packageRoot } from '../../models/catalogue/package-root.ts'
 import { writeFigures } from '../machine.ts'
 import { countOf, matching, runProgram } from '../program.ts'
-import { lineOf, meanwhileCommand, node, peerNamed, programs } from './commands.ts'
-import type { Line } from './line.ts'
+import { type Line, lineOf, meanwhileCommand, node, peerNamed, programs } from './commands.ts'
 import { type Peer, peers } from './peers.ts'
 import { judge, type Measured, report } from './verdict.ts'
 import { UNOBSERVED, type Work, works } from './works.ts'

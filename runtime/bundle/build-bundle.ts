@@ -1,3 +1,11 @@
+/**
+ * Bundles the user's code and its packages with esbuild into a `CodeBundle` (bundle.ts): plain data that travels with
+ * the runs. load-source.ts loads the modules, also code that is written inside a study. guard-loops.ts adds a call to
+ * every loop, so that an endless one can be stopped. places.ts maps a stack trace back to the user's files.
+ *
+ * Paths in a bundle are relative to the folder of the study. Nothing here runs the code: see ../box/start-code.ts.
+ * @module
+ */
 import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs'
 import { isBuiltin } from 'node:module'
 import { basename, dirname, join, relative, resolve } from 'node:path'
@@ -5,8 +13,7 @@ import { build, type BuildFailure, type Message, type Plugin } from 'esbuild'
 import { withSourceExcerpt } from '../../analysis/source-excerpt.ts'
 import { type CodeBundle, hooks, isInPackage, nativePrefix } from './bundle.ts'
 import { guarded } from './guard-loops.ts'
-import { inlineCode, type InlineCode, inlineImport } from './inline-code.ts'
-import { loadSources, outsidePrefix } from './load-source.ts'
+import { inlineCode, type InlineCode, inlineImport, loadSources, outsidePrefix } from './load-source.ts'
 import { mendUsing } from './mend-using.ts'
 
 /** What a bundle is made of; paths count from the folder of the study. */

@@ -1,9 +1,21 @@
+/**
+ * The network of the user's code. Every call ends in this file, which maps a host name to a part and sends it a job.
+ * - `fetch` (fetch.ts) goes straight to http-call.ts, which makes one job of an HTTP request.
+ * - `node:http` (http.ts) and `node:net` (net.ts) use simulated sockets (socket.ts). At the other end, part-server.ts
+ *   recognises the protocol by the first bytes; foreign.ts refuses those that are not simulated.
+ * - server-connection.ts is the opposite direction: it brings a job to a server that the code has started.
+ *
+ * Parts decide the duration and the outcome of a call. Its content comes from the box that serves it, or from `respond`
+ * (answers.ts). No real socket is opened, and neither TCP nor TLS is simulated.
+ * @module
+ */
 import { Job } from '../../models/systems/calls/job.ts'
 import type { Outcome, Reason, Service } from '../../models/systems/calls/service.ts'
 import type { Tokens } from '../../models/systems/calls/tokens.ts'
 import type { CodeProcess } from '../node/code-process.ts'
+import type { Among } from '../../models/systems/parts/among.ts'
+import { LlmServer } from '../../models/parts/llm-server/server.ts'
 import type { Message } from './message.ts'
-import { isProvider, providerAt } from './models.ts'
 
 /** What a box can reach. */
 export interface Reachable {
@@ -13,8 +25,8 @@ export interface Reachable {
   readonly hosts: Readonly<Record<string, string>>
 }
 
-/** What a call of the code asks of a part. */
-export interface Asking {
+/** A call of the code to a part. */
+export interface PartCall {
   /** In words, for the trace: `GET /users/7`. */
   readonly text: string
   readonly key: number
@@ -76,7 +88,7 @@ export class Hosts {
    * @param request on whose behalf; default: that for which the code runs now
    * @returns the job; set its `isOver` when nobody waits for it any more
    */
-  ask(service: Service, asking: Asking, done: (outcome: Outcome) => void, request = this.host.request): Job {
+  call(service: Service, partCall: PartCall, done: (outcome: Outcome) => void, request = this.host.request): Job {
     const { host } = this
     const { sim } = host
     // A time before the run keeps work in the background out of the breakdown of latencies.
@@ -86,12 +98,12 @@ export class Hosts {
       job.priority = request.priority
       job.frame = request.frame
     }
-    job.key = asking.key
-    job.write = asking.write
-    job.size = asking.size
-    job.payload = asking.message
-    if (asking.tokens !== undefined) job.tokens = asking.tokens
-    const wait = host.isTraced ? host.trace('call', `${service.name}: ${asking.text}`, undefined, request) : 0
+    job.key = partCall.key
+    job.write = partCall.write
+    job.size = partCall.size
+    job.payload = partCall.message
+    if (partCall.tokens !== undefined) job.tokens = partCall.tokens
+    const wait = host.isTraced ? host.trace('call', `${service.name}: ${partCall.text}`, undefined, request) : 0
     host.waitsNoTime()
     host.waits++
     let success = 'ok'
@@ -100,7 +112,7 @@ export class Hosts {
         host.waits--
         if (host.isTraced) {
           const result =
-            asking.message?.response?.status ??
+            partCall.message?.response?.status ??
             (outcome === undefined ? success : `${outcome.reason} at ${outcome.part}`)
           host.trace('answer', `${service.name}: ${result}`, wait, request)
         }
@@ -108,7 +120,7 @@ export class Hosts {
       })
     host.outside(() => {
       const begun = sim.begin(service.call(job), { ended })
-      asking.onBegun?.(() =>
+      partCall.onBegun?.(() =>
         host.outside(() => {
           if (begun.done) return
           success = 'cancelled'
@@ -119,3 +131,38 @@ export class Hosts {
     return job
   }
 }
+
+/** The hosts that the SDKs of language models call by default, with the name of a part that stands for each. */
+const providers = new Map([
+  ['api.openai.com', 'openai'],
+  ['api.anthropic.com', 'anthropic'],
+])
+
+/** Whether a part is an `llm-server`, or passes its calls on to one. */
+export function leadsToModel(called: Service): boolean {
+  const reached = new Set([called])
+  for (const service of reached) {
+    if (service instanceof LlmServer) return true
+    const { next, among } = service as { next?: Service; among?: Among }
+    if (next !== undefined) reached.add(next)
+    for (const member of among?.members ?? []) reached.add(member)
+  }
+  return false
+}
+
+/**
+ * The part for the host of a provider of language models: the one of its name, else the only one, else the only one that leads to an `llm-server`.
+ * @param services those that the box calls
+ */
+function providerAt(host: string, services: readonly Service[]): Service | undefined {
+  const provider = providers.get(host)
+  if (provider === undefined) return undefined
+  const choices = [
+    services.filter(({ name }) => name.toLowerCase() === provider),
+    services,
+    services.filter(leadsToModel),
+  ]
+  return choices.find(({ length }) => length === 1)?.[0]
+}
+
+const isProvider = (host: string): boolean => providers.has(host)

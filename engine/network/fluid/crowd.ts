@@ -1,22 +1,22 @@
 import type { Simulation } from '../../simulation.ts'
 import { enlarged } from '../enlarged.ts'
-import { HeapPlaces, IndexedHeap } from './heaps.ts'
+import { HeapIndex, IndexedHeap } from '../indexed-heap.ts'
 import type { Progress } from './progress.ts'
 import type { Shares } from './shares.ts'
 
-/** What rounding may make of a sum of caps that just fill a capacity, relative. */
+/** Relative tolerance for a sum of caps that just fills a capacity. */
 const ROUNDING = 1e-12
-/** A sum of which so little is left after subtractions is added up again. */
+/** A sum is recomputed when subtractions have left only this fraction of it. */
 const CANCELLED = 1e-4
-/** So is what was received, once the level has fallen to this part of its highest: by then it counts in small steps. */
+/** Virtual time restarts at 0 when the level falls to this fraction of its peak, to keep small steps precise. */
 const FALLEN = 0.25
 
 /** What all crowds of a model have in common, by variable: each is in one crowd at most. */
 export class CrowdMembers {
-  /** Of those that the crowd's constraint holds back: what will have been received, per unit of share, when they are done. */
-  readonly finish: HeapPlaces = new HeapPlaces()
-  /** Of those with a cap of their own: its level, and its negative while it is the cap that holds them back. */
-  readonly caps: HeapPlaces = new HeapPlaces()
+  /** Virtual finish time of each member that the bottleneck limits. */
+  readonly finish: HeapIndex = new HeapIndex()
+  /** Level of a member's own cap; negated while the member runs at that cap. */
+  readonly caps: HeapIndex = new HeapIndex()
   /** Use of the crowd's constraint at level 1. */
   use: Float64Array = new Float64Array(16)
 
@@ -29,9 +29,9 @@ export class CrowdMembers {
 }
 
 /**
- * Variables that one constraint holds back, or caps of their own. Those that it holds back have one level, rate / share,
- * so each receives the same per unit of its share: it is done when a sum that is common to all has reached a number that
- * it got when it came. Whoever comes, goes or changes costs a few steps in heaps, however many they are.
+ * Variables limited by one bottleneck (*held*) or by their own caps. The held ones have one level, rate / share,
+ * whose integral is the virtual time. Each is done when that reaches its virtual finish time, which is fixed when it
+ * joins. So an arrival, a departure or a change costs O(log n), and no rate has to be updated.
  *
  * @source Virtual time of generalised processor sharing: Parekh and Gallager, IEEE/ACM ToN 1(3), 1993.
  */
@@ -41,11 +41,11 @@ export class Crowd {
   private readonly shares: Shares
   private readonly progress: Progress
   private readonly members: CrowdMembers
-  /** Held back by the constraint, by finish; those of them that have a cap, by its level; at their caps, highest first. */
+  /** Held members by finish time; those of them with a cap, by its level; members at their caps, highest first. */
   private readonly held: IndexedHeap
-  private readonly below: IndexedHeap
+  private readonly belowCap: IndexedHeap
   private readonly capped: IndexedHeap
-  /** What those that are held back use at level 1, and what those at their caps use. */
+  /** Use of the bottleneck by the held members at level 1, and by the members at their caps. */
   private use = 0
   private cappedUse = 0
   private mostUse = 0
@@ -53,12 +53,12 @@ export class Crowd {
   private counted = 0
   private level = 0
   private highest = 0
-  /** What each has received per unit of share, at `since`, seconds. */
-  private received = 0
+  /** Service per unit of share that a held member has received up to the time `since`. */
+  private virtualTime = 0
   private since = 0
   /** Changes since the sums were added up. */
   private changes = 0
-  /** Of those that are held back, the one whose end is in `progress.ends`: the first; -1 when there is none. */
+  /** The held member that finishes first, the only one in `progress.ends`; -1 if there is none. */
   private first = -1
 
   constructor(constraint: number, sim: Simulation, shares: Shares, progress: Progress, members: CrowdMembers) {
@@ -68,7 +68,7 @@ export class Crowd {
     this.progress = progress
     this.members = members
     this.held = new IndexedHeap(members.finish)
-    this.below = new IndexedHeap(members.caps)
+    this.belowCap = new IndexedHeap(members.caps)
     this.capped = new IndexedHeap(members.caps)
     this.since = sim.now
   }
@@ -85,10 +85,10 @@ export class Crowd {
     if (weight >= 1) this.counted++
     progress.halt(v, left)
     this.hold(v, left)
-    if (cap < Infinity) this.below.set(v, cap)
+    if (cap < Infinity) this.belowCap.set(v, cap)
   }
 
-  /** Lets a variable go, halted with what is left of it; `settle` follows. */
+  /** Removes a variable and halts it with its remaining work; `settle` follows. */
   leave(v: number, weight: number): void {
     const { members, progress } = this
     const left = this.leftOf(v)
@@ -96,27 +96,27 @@ export class Crowd {
     this.changes++
     if (this.held.has(v)) {
       this.release(v)
-      this.below.remove(v)
+      this.belowCap.remove(v)
     } else {
       this.cappedUse += members.use[v]! * this.capped.keys[v]!
       this.capped.remove(v)
     }
     progress.halt(v, left)
     // Others may be done in the same instant.
-    if (v === this.first) this.expect()
+    if (v === this.first) this.scheduleFirst()
   }
 
-  /** A variable is done: so what it waited for has been received, exactly. */
+  /** A variable is done: sets the virtual time to its finish time, which removes rounding errors. */
   completes(v: number): void {
     if (!this.held.has(v)) return
-    this.received = this.held.keys[v]!
+    this.virtualTime = this.held.keys[v]!
     this.since = this.sim.now
   }
 
   /** Units left of a variable now. */
   leftOf(v: number): number {
     if (!this.held.has(v)) return this.progress.leftOf(v)
-    return Math.max(0, this.held.keys[v]! - this.receivedNow()) * this.shares.share[v]!
+    return Math.max(0, this.held.keys[v]! - this.virtualTimeNow()) * this.shares.share[v]!
   }
 
   /** Units per second of a variable, by the last `settle`. */
@@ -124,18 +124,18 @@ export class Crowd {
     return this.held.has(v) ? this.level * this.shares.share[v]! : this.shares.rate[v]!
   }
 
-  /** Finds the level again: who is at its cap, who is held back, and who of them is done first. */
+  /** Recomputes the level, which members are at their caps, and which finishes first. */
   settle(): void {
-    const { below, capped, shares, constraint } = this
+    const { belowCap, capped, shares, constraint } = this
     this.advance()
-    if (this.changes > this.held.size + capped.size || this.use < CANCELLED * this.mostUse) this.addUp()
+    if (this.changes > this.held.size + capped.size || this.use < CANCELLED * this.mostUse) this.recomputeSums()
     const capacity = shares.capacityFor(constraint, this.counted)
     while (capped.size > 0 && -capped.keys[capped.first]! > this.levelWith(capacity)) this.uncap(capped.first)
-    while (below.size > 0 && below.keys[below.first]! < this.levelWith(capacity)) this.cap(below.first)
+    while (belowCap.size > 0 && belowCap.keys[belowCap.first]! < this.levelWith(capacity)) this.cap(belowCap.first)
     this.level = this.held.size === 0 ? 0 : this.levelWith(capacity)
     if (this.level > this.highest) this.highest = this.level
-    else if (this.level > 0 && this.level < FALLEN * this.highest) this.addUp()
-    this.expect()
+    else if (this.level > 0 && this.level < FALLEN * this.highest) this.recomputeSums()
+    this.scheduleFirst()
   }
 
   /** The level at which the constraint is full, as things are. */
@@ -145,19 +145,19 @@ export class Crowd {
     return room >= -ROUNDING * capacity ? Infinity : 0
   }
 
-  private receivedNow(): number {
-    return this.received + this.level * (this.sim.now - this.since)
+  private virtualTimeNow(): number {
+    return this.virtualTime + this.level * (this.sim.now - this.since)
   }
 
   private advance(): void {
-    this.received = this.receivedNow()
+    this.virtualTime = this.virtualTimeNow()
     this.since = this.sim.now
   }
 
   private hold(v: number, left: number): void {
     const { members, shares } = this
     this.advance()
-    this.held.set(v, this.received + left / shares.share[v]!)
+    this.held.set(v, this.virtualTime + left / shares.share[v]!)
     this.use += members.use[v]!
     if (this.use > this.mostUse) this.mostUse = this.use
     this.changes++
@@ -171,10 +171,10 @@ export class Crowd {
 
   /** The cap of a variable holds it back from now on, and not the constraint. */
   private cap(v: number): void {
-    const { below, capped, progress, members } = this
-    const level = below.keys[v]!
+    const { belowCap, capped, progress, members } = this
+    const level = belowCap.keys[v]!
     const left = this.leftOf(v)
-    below.remove(v)
+    belowCap.remove(v)
     this.release(v)
     capped.set(v, -level)
     this.cappedUse += members.use[v]! * level
@@ -182,45 +182,45 @@ export class Crowd {
     progress.setRate(v, level * this.shares.share[v]!)
   }
 
-  /** The other way round. */
+  /** The bottleneck limits a variable from now on, and not its cap. */
   private uncap(v: number): void {
-    const { below, capped, progress, members } = this
+    const { belowCap, capped, progress, members } = this
     const level = -capped.keys[v]!
     const left = progress.leftOf(v)
     capped.remove(v)
     this.cappedUse -= members.use[v]! * level
     progress.halt(v, left)
     this.hold(v, left)
-    below.set(v, level)
+    belowCap.set(v, level)
   }
 
-  /** Has the end of the first that is held back stand among those of all activities. */
-  private expect(): void {
+  /** Enters the end of the first held member in `progress.ends`. */
+  private scheduleFirst(): void {
     const { held, progress, shares, level } = this
     if (this.first >= 0 && held.has(this.first)) progress.ends.remove(this.first)
     this.first = held.size > 0 ? held.first : -1
     if (this.first < 0) return
-    const left = Math.max(0, held.keys[this.first]! - this.receivedNow())
+    const left = Math.max(0, held.keys[this.first]! - this.virtualTimeNow())
     shares.rate[this.first] = level * shares.share[this.first]!
     progress.ends.set(this.first, level > 0 ? this.sim.now + left / level : Infinity)
   }
 
-  /** Adds up from scratch, and counts what is received from zero: so sums stay small, and rounding with them. */
-  private addUp(): void {
+  /** Recomputes the sums and restarts virtual time at 0, to keep rounding errors small. */
+  private recomputeSums(): void {
     const { held, capped, members } = this
     this.advance()
     this.use = this.cappedUse = 0
     for (let i = 0; i < held.size; i++) {
       const v = held.items[i]!
-      // The order stays: who was not later than another is not later now.
-      held.keys[v]! -= this.received
+      // Subtracting the same number from all keys keeps the heap in order.
+      held.keys[v]! -= this.virtualTime
       this.use += members.use[v]!
     }
     for (let i = 0; i < capped.size; i++) {
       const v = capped.items[i]!
       this.cappedUse -= members.use[v]! * capped.keys[v]!
     }
-    this.received = 0
+    this.virtualTime = 0
     this.mostUse = this.use
     this.highest = this.level
     this.changes = 0

@@ -2,9 +2,11 @@ import { SimulationError, shown } from '../../errors.ts'
 import { settled } from '../../process/wait-list.ts'
 import { checkWorld, Wait, type Waitable, type Waiter } from '../../process/waitable.ts'
 import { Fifo, type Linked } from '../../resource/disciplines/fifo.ts'
+import type { Simulation } from '../../simulation.ts'
 import type { MediumRecord } from './medium-record.ts'
+import type { ContentionOptions, CsmaCdOptions } from './shared-medium-options.ts'
 
-/** A rule of who may send when. */
+/** An access method: it decides when a frame is sent. */
 export interface Access {
   /** Time until others hear what happens, seconds. */
   readonly latency: number
@@ -12,13 +14,13 @@ export interface Access {
   readonly shortest?: number
   /** How long they may last, seconds. Default: any finite time. */
   readonly longest?: number
-  /** A station has a frame to send, and had none before or has just done with it. */
+  /** Called when a frame becomes the first of its station. */
   offer(frame: Frame): void
 }
 
 type OnEnd = (isSent: boolean) => void
 
-/** Those on a medium, by number. */
+/** The stations on a medium, by number. */
 export type Stations = Map<number, MediumStation>
 
 /** A station on a shared medium, created by `medium.join()`. It sends its frames one at a time, in FIFO order. */
@@ -105,17 +107,17 @@ export class MediumStation {
   }
 }
 
-/** A frame on its way through its station and over the medium; for who sends it what to wait for. */
+/** A frame, from its queue to the end of its transmission. The sender can wait for it. */
 export class Frame extends Wait<boolean> implements Linked {
   previous: Linked | undefined = undefined
   following: Linked | undefined = undefined
-  /** Undefined: one of very many who are not simulated. */
+  /** Undefined for background traffic, whose stations are not simulated. */
   readonly sender: MediumStation | undefined
   /** How long its transmission takes, seconds. */
   readonly time: number
   /** When its station got it, seconds. */
   readonly since: number
-  /** How often it was tried in vain. */
+  /** Failed attempts so far. */
   tries = 0
   /** Whether another one is on the medium at the same time. */
   isHit = false
@@ -137,7 +139,7 @@ export class Frame extends Wait<boolean> implements Linked {
     this.onEnd = onEnd
   }
 
-  /** Whether nobody is there any more to send it. */
+  /** Whether its station has left. */
   get isGone(): boolean {
     return this.sender !== undefined && this.sender.hasLeft
   }
@@ -167,7 +169,7 @@ export class Frame extends Wait<boolean> implements Linked {
     this.sender?.finish(true)
   }
 
-  /** Tells who sends it. */
+  /** Reports the outcome to the sender. */
   end(isSent: boolean): void {
     this.outcome = isSent
     this.waiter?.wake(isSent)
@@ -181,4 +183,24 @@ function frameTime({ name, bandwidth }: MediumRecord, access: Access, bytes: num
   if (time >= 0 && time <= longest && typeof bytes === 'number') return Math.max(time, shortest)
   const expected = time > longest && time < Infinity ? `no more than fit into ${longest} s` : 'a finite number >= 0'
   throw new SimulationError(`A frame on "${name}", bytes = ${shown(bytes)}: expected ${expected}.`)
+}
+
+/** The attempt limit and the backoff: truncated binary exponential, unless the options give a function. */
+export function backoffOf(
+  sim: Simulation,
+  options: Omit<ContentionOptions, 'backoff'> & Pick<CsmaCdOptions, 'backoff'>,
+) {
+  const { name, backoff, attemptLimit = 16, stream = sim.stream(`${name}.backoff`) } = options
+  /**
+   * Time until the next try, seconds.
+   * @param tries failed attempts so far, >= 1
+   * @param slot seconds
+   * @param isAnywhere whether the next try is at any moment of its slot, not at the beginning
+   */
+  const pause = (tries: number, slot: number, isAnywhere: boolean): number => {
+    if (typeof backoff === 'function') return backoff(tries)
+    const slots = stream.integer(0, (1 << Math.min(tries, 10)) - 1)
+    return (isAnywhere ? slots + stream.uniform01() : slots) * slot
+  }
+  return { attemptLimit, stream, pause }
 }

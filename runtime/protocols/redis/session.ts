@@ -10,12 +10,10 @@ import type { Route } from '../route.ts'
 import type { CodeBundle } from '../../bundle/bundle.ts'
 import { scriptName, stackHere } from '../../bundle/places.ts'
 import { thrownText } from '../../node/code-error.ts'
-import { Client } from './client.ts'
-import { Blocked, many, writes } from './command.ts'
+import { Client, type Server } from './server.ts'
+import { Blocked, type Call, execute, many, writes } from './command.ts'
 import { callOf } from './commands/index.ts'
-import { type Call, execute } from './execute.ts'
 import { CommandReader, encode, error, map, nullArray, type Reply } from './resp.ts'
-import type { Server } from './server.ts'
 
 /** Where the first key is among the words of a command, if it is not the first. */
 const keyPlaces = new Map(Object.entries({ lmpop: 1, blmpop: 2, eval: 2, evalsha: 2, fcall: 2 }))
@@ -91,8 +89,8 @@ export class RedisSession implements Session {
     const key = words[keyPlaces.get(name) ?? 0] ?? ''
     const text = this.host.isTraced ? `${name.toUpperCase().replace('|', ' ')} ${key.slice(0, 80)}`.trim() : ''
     const part = { name: service.name, inside: 0, call: (job: Job) => this.visit(exchange, job) }
-    const asking = { text, key: keyOf(key), write: command.kind === 'write', size }
-    exchange.job = hosts.ask(part, asking, nothing, exchange.request)
+    const partCall = { text, key: keyOf(key), write: command.kind === 'write', size }
+    exchange.job = hosts.call(part, partCall, nothing, exchange.request)
   }
 
   /** Runs outside the code, and so also after its process has ended. */
@@ -129,7 +127,7 @@ export class RedisSession implements Session {
     const { client } = this
     while (this.inbox.head?.fate !== undefined && this.unblock === undefined) {
       const { call, fate } = this.inbox.head
-      const reply = fate === 'served' ? execute(client, call!) : fate === 'lost' ? null : client.turnAway(fate.error)
+      const reply = fate === 'served' ? execute(client, call!) : fate === 'lost' ? null : client.refuse(fate.error)
       if (fate === 'lost' || (reply instanceof Blocked && this.state !== 'open')) this.dropCommands()
       else if (reply instanceof Blocked) this.unblock = block(this.host.sim, client, call!, reply, this.unblocked)
       else this.answer(reply)

@@ -1,18 +1,25 @@
 import type { Job } from '../../models/systems/calls/job.ts'
 import type { Outcome } from '../../models/systems/calls/service.ts'
 import type { CodeProcess } from '../node/code-process.ts'
-import { BodyStream } from './body-stream.ts'
-import { type Head, type HttpRequest, type HttpResponse, type Message, noBytes, type Write } from './message.ts'
+import {
+  type Head,
+  type HttpRequest,
+  type HttpResponse,
+  type Message,
+  noBytes,
+  type Peer,
+  type Write,
+} from './message.ts'
 
 /** Gets the response, within code of the process; undefined where the connection breaks. */
 export type OnResponse = (response: HttpResponse | undefined) => void
 
 /** A request of the code on its way. If a box of code answers it with server-sent events, they reach the caller as they are written. */
-export class Sent implements Message {
+export class OutgoingRequest implements Message {
   readonly request: HttpRequest
   response: HttpResponse | undefined = undefined
   /** Set when the caller has given up. */
-  isLeft = false
+  isAbandoned = false
   private readonly host: CodeProcess
   private readonly onBehalfOf: Job | undefined
   private readonly done: OnResponse
@@ -37,7 +44,7 @@ export class Sent implements Message {
     const write: Write = (bytes) => {
       if (bytes === undefined) this.isComplete = true
       else if (written.push(bytes) === 1) host.sim.schedule(0, () => host.enter(this.onBehalfOf, () => this.pass()))
-      return !this.isLeft && !host.isOver
+      return !this.isAbandoned && !host.isOver
     }
     write(noBytes)
     return write
@@ -48,7 +55,7 @@ export class Sent implements Message {
     const { response } = this
     if (this.written !== undefined) {
       this.pass()
-      this.isLeft = true
+      this.isAbandoned = true
       this.rest?.[this.isComplete && outcome === undefined ? 'finish' : 'reset']()
       return true
     }
@@ -60,8 +67,36 @@ export class Sent implements Message {
   }
 
   private pass(): void {
-    if (this.isLeft) return
+    if (this.isAbandoned) return
     if (this.rest === undefined) this.done({ ...this.head!, body: noBytes, rest: (this.rest = new BodyStream()) })
     for (const bytes of this.written!.splice(0)) this.rest.receive(bytes)
+  }
+}
+
+/** The body of a response that is still being made. What is written before anybody reads is kept for the reader. */
+export class BodyStream implements Peer {
+  private reader: Peer | undefined = undefined
+  private readonly early: ((reader: Peer) => void)[] = []
+
+  read(reader: Peer): void {
+    this.reader = reader
+    for (const deliver of this.early.splice(0)) deliver(reader)
+  }
+
+  receive(bytes: Buffer): void {
+    if (bytes.length > 0) this.deliver((reader) => reader.receive(bytes))
+  }
+
+  finish(): void {
+    this.deliver((reader) => reader.finish())
+  }
+
+  reset(): void {
+    this.deliver((reader) => reader.reset())
+  }
+
+  private deliver(notify: (reader: Peer) => void): void {
+    if (this.reader === undefined) this.early.push(notify)
+    else notify(this.reader)
   }
 }
