@@ -8,9 +8,8 @@ import type { Design, Space } from '../../experiments/questions/cheapest/space.t
 import { serialExecutor } from '../../experiments/run/executor/serial.ts'
 import { memoryStore, type StudyOptions } from '../../experiments/run/sweep/run-study.ts'
 import { countOf, matching, runProgram } from '../program.ts'
-import { Evidence } from '../../experiments/questions/cheapest/evidence.ts'
+import { Evidence, type Trial } from '../../experiments/questions/cheapest/evidence.ts'
 import type { Steps } from '../../experiments/questions/cheapest/sequential-test.ts'
-import type { Trial } from '../../experiments/questions/cheapest/trial.ts'
 import { cases, type DesignCase } from './cases.ts'
 
 /** Every design of a space. */

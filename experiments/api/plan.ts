@@ -1,10 +1,9 @@
 import type { Settings } from '../../analysis/command-line.ts'
 import { checkOptions, type OptionNames } from '../../engine/index.ts'
 import { limitsOf } from '../run/executor/executor.ts'
-import { answerOf } from '../questions/plan/answer.ts'
+import { answerOf, plan as makePlan } from '../questions/plan/plan.ts'
 import type { PlanAnswer, Sizes } from '../questions/plan/plan-answer.ts'
-import { readLasting, readLoad } from '../questions/plan/load-option.ts'
-import { plan as makePlan } from '../questions/plan/plan.ts'
+import { readLasting, readLoad } from '../questions/plan/load-time.ts'
 import { scenarioOf } from '../questions/plan/scenario.ts'
 
 /** Options of `plan`: see docs/planning.md. */

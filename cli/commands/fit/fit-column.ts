@@ -19,9 +19,8 @@ import { quantile } from '../../../analysis/fit/quantile.ts'
 import { sampleQuantile } from '../../../analysis/statistics/sample-quantile.ts'
 import { right, table } from '../../terminal/table.ts'
 import { smallest } from '../../../analysis/extremes.ts'
-import { lawText } from './law-text.ts'
+import { fromFile, lawLine, lawText, recordedArrivals, studyLine } from './study-line.ts'
 import { type ColumnOptions, recordedColumn, type RecordedColumn } from './recorded-column.ts'
-import { fromFile, lawLine, recordedArrivals, studyLine } from './study-line.ts'
 
 export interface FitCommandOptions extends ColumnOptions {
   readonly chart?: string

@@ -11,7 +11,7 @@ import { interruptible } from '../../terminal/interrupt.ts'
 import { exitCodes, note, print, stop, warn } from '../../terminal/terminal.ts'
 import { average } from '../../../analysis/statistics/moments.ts'
 import { parseLaw, Simulation } from '../../../engine/index.ts'
-import { lawText } from './law-text.ts'
+import { lawText } from './study-line.ts'
 
 export interface MeasureCommandOptions extends SettingOptions {
   readonly calls: number

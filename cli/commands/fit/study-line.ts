@@ -1,5 +1,8 @@
 import type { Fit } from '../../../analysis/fit/fit-laws.ts'
 import { referenceText } from '../../../models/contract/data/column-reference.ts'
+import type { Candidate } from '../../../analysis/fit/choose-law.ts'
+import type { Sample } from '../../../analysis/fit/sample.ts'
+import { law as lawParameter } from '../../../models/definition.ts'
 
 /** Where the values are, as studies name a column of a file. */
 export interface Place {
@@ -41,4 +44,18 @@ export function studyLine(
 /** Customers at the recorded times. */
 export function recordedArrivals(place: Place): string {
   return `fix: { arrivalRate: ${JSON.stringify(fromFile('trace', place))} }`
+}
+
+const digits = 4
+
+/**
+ * A distribution as studies write it, such as `lognormal(12.31ms, 0.8412)`.
+ * @param unit base unit of its values
+ */
+export function lawText({ family, law }: Candidate, { mean, variance }: Sample, unit: string): string {
+  // Where values lie close together, far from 0, the digits that tell them apart come later.
+  const later = Math.max(0, Math.floor(Math.log10(Math.abs(mean) / Math.sqrt(variance))))
+  const rounded = law.map((argument) => Number(argument.toPrecision(Math.min(15, digits + later))))
+  const written = `${family.name}(${rounded.join(', ')})`
+  return lawParameter({ default: '1', unit, doc: 'Fitted distribution.' }).format(written)
 }

@@ -35,9 +35,9 @@ export function addExplain(program: Command): void {
 }
 
 async function explain(name: string, options: ExplainOptions): Promise<void> {
-  const { scatteredFailures, storyOf } = await import('../../../experiments/questions/explain/story.ts')
-  const { faultsOf } = await import('../../../experiments/questions/explain/faults.ts')
-  const { seriesOfWholeRun } = await import('../../../experiments/questions/explain/whole-run.ts')
+  const { scatteredFailures, seriesOfWholeRun, storyOf } =
+    await import('../../../experiments/questions/explain/story.ts')
+  const { faultsOf } = await import('../../../experiments/questions/explain/disturbances.ts')
   const { overloadsInRun } = await import('../../../experiments/checks/lint/system-rules.ts')
   // The whole run is shown, so a horizon within the usual warm-up is no mistake.
   const study = await settingOf(name, { ...options, ...(options.horizon && { warmUp: '0s' }), replications: 1 })

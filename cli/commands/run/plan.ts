@@ -55,8 +55,8 @@ export function addPlan(program: Command): void {
 }
 
 async function plan(name: string, options: PlanOptions): Promise<void> {
-  const { plan: makePlan } = await import('../../../experiments/questions/plan/plan.ts')
-  const { readLoad, readLasting } = await import('../../../experiments/questions/plan/load-option.ts')
+  const { answerOf, plan: makePlan } = await import('../../../experiments/questions/plan/plan.ts')
+  const { readLoad, readLasting } = await import('../../../experiments/questions/plan/load-time.ts')
   const { scenarioOf } = await import('../../../experiments/questions/plan/scenario.ts')
   const { until, within, atMost, json = false } = options
   if (options.for !== undefined && options.horizon !== undefined)
@@ -73,7 +73,6 @@ async function plan(name: string, options: PlanOptions): Promise<void> {
   )
   if (found === undefined) return
   const { planText } = await import('./plan-report.ts')
-  const { answerOf } = await import('../../../experiments/questions/plan/answer.ts')
   print(json ? JSON.stringify(answerOf(found), undefined, 2) : planText(found, options.price.length > 0))
   if (out !== undefined) await write(found, out)
   if (found.verdict !== 'enough') process.exitCode = exitCodes.incomplete
@@ -88,8 +87,7 @@ function outFile(out: string, study: string): string {
 
 /** Writes the study of a plan, with the files that it reads, and its chart beside it. */
 async function write(found: Plan, file: string): Promise<void> {
-  const { studyOfPlan } = await import('../../../experiments/questions/plan/story.ts')
-  const { studyText } = await import('../../../experiments/questions/plan/study-text.ts')
+  const { studyOfPlan, studyText } = await import('../../../experiments/questions/plan/story.ts')
   const { takeAlong } = await import('../../../experiments/questions/plan/take-along.ts')
   const chart = `${file.replace(/\.ya?ml$/i, '')}.svg`
   mkdirSync(dirname(file), { recursive: true })

@@ -169,8 +169,7 @@ async function show(asked: SingleRunStudy, findings: Findings, { json, csv }: Ru
     print(output.asTable(study, findings))
     const followed = findings.runs.find((run): run is FollowedRun => 'timeSpent' in run)
     if (followed === undefined) return
-    const { whereTimeGoes } = await import('./where-time-goes.ts')
-    const where = whereTimeGoes(followed.timeSpent)
+    const where = output.whereTimeGoes(followed.timeSpent)
     if (where !== undefined) print(`\n${where}`)
   }
 }

@@ -1,12 +1,15 @@
-import { list, percent } from '../../../analysis/methods/words.ts'
+import { list, many, percent } from '../../../analysis/methods/words.ts'
 import type { Cheapest } from '../../../experiments/questions/cheapest/find-cheapest.ts'
 import type { CheapestQuestion } from '../../../experiments/questions/cheapest/read-question.ts'
-import type { Search } from '../../../experiments/questions/cheapest/search.ts'
-import type { Trial } from '../../../experiments/questions/cheapest/trial.ts'
+import { mostTried, type Search } from '../../../experiments/questions/cheapest/search.ts'
+import type { Trial } from '../../../experiments/questions/cheapest/evidence.ts'
 import { largest } from '../../../analysis/extremes.ts'
 import { right, table } from '../../terminal/table.ts'
-import { doubtsOf, whyUnsupported } from './cheapest-doubts.ts'
-import { designText, figuresText, figureText, settingsText, whyNot } from './cheapest-words.ts'
+import { doubtsAt } from '../../../experiments/study/doubts.ts'
+import type { Figure } from '../../../experiments/questions/cheapest/sequential-test.ts'
+import type { Assignment } from '../../../experiments/study/design.ts'
+import { roundedQuantity } from '../../../models/contract/values/quantity.ts'
+import type { Model } from '../../../models/definition.ts'
 
 const costText = (cost: number): string => String(Number(cost.toPrecision(8)))
 
@@ -131,4 +134,112 @@ export function asJson(question: CheapestQuestion, { searches, total, reused }: 
   const unsupported = new Set(searches.flatMap((search) => whyUnsupported(question, search)))
   const warnings = [...unsupported, ...doubtsOf(question, searches)]
   return { study: study.name, ...asked, results, runs: total, reused, warnings }
+}
+
+/** What the reader of the answers should know. Of several searches, only the first with each kind of doubt is described. */
+export function doubtsOf(question: CheapestQuestion, searches: readonly Search[]): string[] {
+  return [stopped, undecided, reversed, atLowestLevel, caveats].flatMap((doubt) => {
+    const found = searches
+      .map((search) => ({ search, texts: doubt(question, search) }))
+      .filter(({ texts }) => texts.length > 0)
+    if (found.length === 0 || searches.length === 1) return found[0]?.texts ?? []
+    const { search, texts } = found[0]!
+    const others = found.length === 1 ? '' : ` (and in ${many(found.length - 1, 'other row')})`
+    return texts.map((text) => `At ${settingsText(question.study.model, search.space.scenario)}${others}: ${text}`)
+  })
+}
+
+function stopped(_: CheapestQuestion, { stoppedAt, leftOpen }: Search): string[] {
+  if (stoppedAt === undefined || leftOpen.length >= mostTried.undecided) return []
+  const limit = `${mostTried.simulated} designs simulated, or ${mostTried.examined} examined`
+  return [
+    `The search reached its limit (${limit}). Designs that cost ${stoppedAt} or more are not ruled out: narrow the ranges with --vary.`,
+  ]
+}
+
+function undecided({ study: { model } }: CheapestQuestion, search: Search): string[] {
+  return ['undecided', 'error'].flatMap((verdict) => {
+    const all = search.leftOpen.filter((trial) => trial.verdict === verdict)
+    const [first] = all
+    if (first === undefined) return []
+    const more = all.length === 1 ? '' : `, like ${many(all.length - 1, 'other design')}`
+    return `${designText(model, search, first)} is not ruled out${more} (${whyNot(model, search, first)}). ${first.remedy}`.trim()
+  })
+}
+
+function reversed({ study: { model } }: CheapestQuestion, search: Search): string[] {
+  return search.reversals.map(({ larger, smaller }) => {
+    const names = search.space.axes
+      .filter((_, i) => larger.design[i] !== smaller.design[i])
+      .map((axis) => axis.names[0]!)
+    const state = (trial: Trial): string =>
+      `with ${designText(model, search, trial)}, ${trial.verdict === 'overloaded' ? whyNot(model, search, trial) : figuresText(trial)}`
+    return `Spending more on ${list(names)} can be worse: ${state(smaller)}; ${state(larger)}. So the search tried those levels one by one.`
+  })
+}
+
+function atLowestLevel({ study: { model } }: CheapestQuestion, { space, answer }: Search): string[] {
+  if (answer === undefined) return []
+  return space.axes.flatMap((axis, i) => {
+    const [name] = axis.names as [string]
+    if (!axis.isGiven || answer.design[i] !== 0 || model.parameters[name]!.kind !== 'integer' || axis.count < 2)
+      return []
+    const [first, second, last] = [0, 1, axis.count - 1].map((level) => axis.at(level)[name])
+    if (!(Number(first) > 1 && Number(second) > Number(first)) || space.costOf(answer.design.with(i, 1)) <= answer.cost)
+      return []
+    return `${name}=${first} is the lowest of the given levels; --vary ${name}=1..${typeof last === 'number' ? last : first} also tries fewer.`
+  })
+}
+
+function caveats(_: CheapestQuestion, { answer }: Search): string[] {
+  return answer?.caveats ?? []
+}
+
+/** Why the calibration or the default runs of a study do not support the answer of a search. */
+export function whyUnsupported({ study }: CheapestQuestion, search: Search): string[] {
+  const { point } = search.answer ?? search.trials.findLast((trial) => trial.point !== undefined) ?? {}
+  return point === undefined ? [] : doubtsAt(study, point.parameters)
+}
+
+/** `web.copies=4 database.servers=3`, as `--set` takes it. */
+const settingsText = ({ parameters }: Model, values: Assignment): string =>
+  Object.entries(values)
+    .map(([name, value]) => `${name}=${parameters[name]!.format(value)}`)
+    .join(' ')
+
+const designText = (model: Model, { space }: Search, { design }: Trial): string =>
+  settingsText(model, space.levelsOf(design))
+
+/** `114.6ms [109.8ms, 119.4ms]`. */
+function figureText({ estimate, low, high, unit }: Figure): string {
+  const isShare = unit === '1' && estimate >= 0 && estimate <= 1
+  const written = (value: number): string =>
+    isShare ? percent(value, estimate > 0.99 ? 5 : 3) : roundedQuantity(value, unit, 4)
+  if (!Number.isFinite(estimate)) return Number.isNaN(estimate) ? '-' : 'infinite'
+  return low < high ? `${written(estimate)} [${written(low)}, ${written(high)}]` : written(estimate)
+}
+
+/** `clients.p99Latency is 114.6ms [109.8ms, 119.4ms] in 10 runs`. */
+function figuresText(trial: Trial): string {
+  const figures = trial.figures().map((figure) => `${figure.metric} is ${figureText(figure)}`)
+  return `${figures.join(', ')} in ${many(trial.runs.length, 'run')}`
+}
+
+/** Why a design is not the answer, without a full stop. */
+function whyNot(model: Model, search: Search, trial: Trial): string {
+  const { verdict, reason = '', overload, runs } = trial
+  const sentence = reason.replace(/\.(\s.*)?$/s, '')
+  if (verdict === 'refused') return `not allowed: ${sentence}`
+  if (verdict === 'error') return `a run failed: ${sentence}`
+  if (overload !== undefined && (verdict === 'overloaded' || runs.length === 0)) {
+    const [part, load] = Object.entries(overload.loads).reduce((a, b) => (b[1] > a[1] ? b : a))
+    return `${part === '' ? '' : `${part} is `}overloaded: the load is ${percent(load, 3)} of the capacity`
+  }
+  if (verdict === 'overloaded') return `no steady state in ${many(runs.length, 'run')}: ${sentence}`
+  if (verdict === 'misses') return figuresText(trial)
+  if (verdict !== 'open') return `${verdict}: ${[figuresText(trial), reason].filter((text) => text !== '').join('; ')}`
+  const above = search.failureAbove(trial)
+  return above === undefined
+    ? 'not decided'
+    : `even with ${designText(model, search, above)}, ${whyNot(model, search, above)}`
 }

@@ -6,8 +6,7 @@ import { type ExecutorChoice, makeExecutor } from '../../options/executor-option
 import { withinBudget } from '../../options/search-options.ts'
 import { attended } from '../../terminal/attended.ts'
 import { exitCodes, note, print, warn } from '../../terminal/terminal.ts'
-import { doubtsOf, whyUnsupported } from './cheapest-doubts.ts'
-import { asJson, inWords } from './cheapest-report.ts'
+import { asJson, doubtsOf, inWords, whyUnsupported } from './cheapest-report.ts'
 import { ownFolder } from './own-folder.ts'
 
 export interface CheapestOptions extends ExecutorChoice {

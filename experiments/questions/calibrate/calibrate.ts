@@ -8,14 +8,19 @@ import { roundedQuantity } from '../../../models/contract/values/quantity.ts'
 import { resolveParameters } from '../../../models/contract/model/resolve.ts'
 import { utilisationsAt } from '../../study/calibrated.ts'
 import { valuesAt } from '../../study/setting.ts'
-import { type Undetermined, undeterminedOf } from './doubts.ts'
-import { type Estimate, estimatesOf, isUnbounded, plausibleValues } from './intervals.ts'
+import {
+  type Estimate,
+  estimatesOf,
+  isUnbounded,
+  plausibleValues,
+  type Undetermined,
+  undeterminedOf,
+} from './intervals.ts'
 import { descend, type Fit, residualsAt, slopesAt, stepOf } from './least-squares.ts'
 import { maxNorm, sum, type Vector } from './matrix.ts'
 import { type LoadNoise, noiseOf, type Posterior, posteriorOf } from './noise.ts'
-import { type RunOptions, Runs } from './runs.ts'
+import { type Problem, type RunOptions, Runs, settingAt, type Simulated, Simulator } from './simulator.ts'
 import { lowest, roughFits, walkIntegers } from './search.ts'
-import { type Problem, settingAt, type Simulated, Simulator } from './simulator.ts'
 import { only, subjectOf, type SubjectOptions } from './subject.ts'
 import { latencyRange, type Load, loadsOf, showsCapacity, thinkOf } from './targets.ts'
 import { moved, readUnknowns, type Values, valuesOfPoint } from './unknowns.ts'

@@ -1,7 +1,6 @@
-import { type Evidence, slight } from './evidence.ts'
+import { type Evidence, slight, type Trial } from './evidence.ts'
 import type { Space } from './space.ts'
 import type { Steps } from './sequential-test.ts'
-import type { Trial } from './trial.ts'
 
 /** Two designs that show that more is worse. */
 export interface Reversal {

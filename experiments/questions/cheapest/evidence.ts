@@ -4,9 +4,23 @@ import { math } from '../../../engine/index.ts'
 import { byFormula } from './forecast.ts'
 import type { Values } from './objective.ts'
 import type { Question } from './question.ts'
-import { fewestForAnswer, type Steps } from './sequential-test.ts'
+import { fewestForAnswer, SequentialTest, type Steps } from './sequential-test.ts'
 import type { Design, Space } from './space.ts'
-import { Trial } from './trial.ts'
+
+/**
+ * The test of one design. Its verdict depends on its own runs only. By Bonferroni's inequality all intervals, of every metric at every look
+ * at every design, hold together with the stated probability, whichever designs the search picks and although they share their random numbers.
+ */
+export class Trial extends SequentialTest {
+  readonly design: Design
+  readonly cost: number
+
+  constructor(question: Question, space: Space, design: Design) {
+    super(question, space.parametersOf(design), space.shareOf(design) / question.spaces.length)
+    this.design = design
+    this.cost = space.costOf(design)
+  }
+}
 
 /** A relative excess that is too small to doubt a formula, or the order of an axis, for it. */
 export const slight = 0.05

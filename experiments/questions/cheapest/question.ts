@@ -3,11 +3,10 @@ import type { Assignment } from '../../study/design.ts'
 import { measuringPercentiles } from '../../study/planned.ts'
 import type { SingleRunStudy } from '../../study/single-run.ts'
 import { StudyError } from '../../study/study-error.ts'
-import type { Axis } from './axis.ts'
+import { type Axis, Space } from './space.ts'
 import { Cost } from './cost.ts'
 import { Objective } from './objective.ts'
 import { type Criterion, defaultAtMost, fewestForAnswer } from './sequential-test.ts'
-import { Space } from './space.ts'
 
 /** A search for the cheapest design, checked and ready to run once. */
 export interface Question extends Criterion {

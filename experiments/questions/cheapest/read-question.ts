@@ -17,10 +17,9 @@ import { onDisk } from '../../study/files/library.ts'
 import { openStudy } from '../../study/files/load-study.ts'
 import { StudyError } from '../../study/study-error.ts'
 import type { StudySource } from '../../study/text.ts'
-import { defaultAxis, givenAxis } from './axis.ts'
+import { defaultAxis, givenAxis, type Rules, Space } from './space.ts'
 import { Cost } from './cost.ts'
 import { allowed, criterionOf, type CriterionWords, type Question } from './question.ts'
-import { type Rules, Space } from './space.ts'
 
 /** The question of `best --minimise`. */
 export interface CheapestQuestion extends Question {

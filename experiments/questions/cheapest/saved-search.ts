@@ -14,7 +14,7 @@ import { type Cheapest, findCheapest } from './find-cheapest.ts'
 import type { CheapestQuestion } from './read-question.ts'
 import type { Search } from './search.ts'
 import type { Figure } from './sequential-test.ts'
-import type { Trial } from './trial.ts'
+import type { Trial } from './evidence.ts'
 
 /** File in a results folder with the designs that a search has tried. */
 export const designsFile = 'designs.csv'
@@ -61,7 +61,7 @@ export function openSearchJournal(study: PlannedStudy, folder: string, fresh: bo
 }
 
 /** What the search has found out about a design: its verdict, or for one without, whether it is ruled out. */
-export function standingOf(search: Search, trial: Trial): string {
+function standingOf(search: Search, trial: Trial): string {
   if (trial === search.answer) return 'cheapest'
   if (trial.verdict !== 'open') return trial.verdict
   return search.failureAbove(trial) === undefined ? 'not-needed' : 'ruled-out'

@@ -1,10 +1,9 @@
 import { type Context, enlarge, type Reversal } from './enlarge.ts'
-import { Evidence } from './evidence.ts'
+import { Evidence, type Trial } from './evidence.ts'
 import { OpenDesigns } from './open-designs.ts'
 import type { Question } from './question.ts'
 import { fewestForAnswer, type Steps } from './sequential-test.ts'
 import type { Design, Space } from './space.ts'
-import type { Trial } from './trial.ts'
 
 /** A search ends early when it has simulated, examined, or left undecided so many designs. */
 export const mostTried = { simulated: 3000, examined: 50_000, undecided: 4 }

@@ -3,7 +3,7 @@
  * with that number as its cost, and is found as `best --minimise` finds it. Any other limit is a boundary.
  */
 import { timesPattern } from '../../../models/contract/arrivals/arrival-pattern.ts'
-import { defaultAxis } from '../cheapest/axis.ts'
+import { defaultAxis } from '../cheapest/space.ts'
 import { type BoundaryQuestion, findBoundary, type Probe } from '../cheapest/boundary.ts'
 import { runSteps } from '../cheapest/find-cheapest.ts'
 import { allowed, criterionOf, type CriterionWords, questionAbout } from '../cheapest/question.ts'
@@ -58,9 +58,9 @@ export interface LimitOptions
   extends Omit<StudyOptions, 'sampler'>, Partial<Pick<BoundaryQuestion, 'onProbe' | 'isLast' | 'events'>> {}
 
 /** Events of a round of the bisection, unless `atMost` is given: a few minutes. */
-export const eventsOfRound = 1e9
+const eventsOfRound = 1e9
 /** Events of a run beyond which a load that holds is not doubled again. */
-export const eventsOfRun = 2e7
+const eventsOfRun = 2e7
 /** Events of a run below which a load is not halved again. */
 const fewestEvents = 10
 /** Steps without effect on a failing objective after which the search gives up. */

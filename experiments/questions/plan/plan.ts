@@ -14,7 +14,7 @@ import { doubtsAt } from '../../study/doubts.ts'
 import type { StudyOptions } from '../../run/sweep/run-study.ts'
 import { limitsOf } from './limits.ts'
 import { sizesOf } from './places.ts'
-import type { PlanAnswer, Sizes } from './plan-answer.ts'
+import type { PlanAnswer, Sizes, SizesAnswer } from './plan-answer.ts'
 import { compareRetries, NoSeries, type RetryOutcome } from './retries.ts'
 import { type Scenario, underLoad } from './scenario.ts'
 import { findSizes, type Sizing, type SizingQuestion, type Tried } from './sizing.ts'
@@ -189,4 +189,36 @@ function* marginOf({ scenario, criterion }: SizingQuestion, { sizes, test }: Tri
     known: { value: load.by, test, holds: true },
   })
   return { holdsAt: good?.value ?? load.by, failsAt: bad?.value ?? Infinity }
+}
+
+/** A plan for programs and files: JSON keeps all of it. */
+export function answerOf(plan: Plan): PlanAnswer {
+  const { verdict, doubts, scenario, objective, limits, full, now, ample, tooFew, enough, margin, retries, runs } = plan
+  const { load, scaled } = scenario
+  return {
+    verdict,
+    doubts,
+    until: objective.expression.text,
+    load: { by: load.by, from: load.at, until: load.until, scaled },
+    limits,
+    full,
+    now: triedAnswer(now),
+    enough: enough.map(triedAnswer),
+    ...(tooFew && { tooFew: triedAnswer(tooFew) }),
+    ...(ample && { ample: triedAnswer(ample) }),
+    ...(margin && { margin: { ...margin, failsAt: margin.failsAt < Infinity ? margin.failsAt : 'none' } }),
+    retries: retries.map(({ set, recovers, isWorkedOut }) => ({
+      set,
+      recovers: recovers < Infinity ? recovers : 'never',
+      isWorkedOut,
+    })),
+    runs,
+  }
+}
+
+function triedAnswer({ sizes, cost, test }: Tried): SizesAnswer {
+  const metrics = Object.fromEntries(test.figures().map(({ metric, ...figure }) => [metric, figure]))
+  const verdict = test.verdict === 'meets' ? 'holds' : test.fails ? 'fails' : 'undecided'
+  const { warmUp, horizon } = test.window
+  return { sizes, cost, holds: verdict === 'holds', verdict, metrics, measured: { warmUp, horizon } }
 }

@@ -1,9 +1,8 @@
 import { math } from '../../../../engine/index.ts'
 import type { PlainValue } from '../../../../models/definition.ts'
-import type { Framed } from '../framing/frame.ts'
-import { sentenceOf } from '../framing/sentence.ts'
+import { type Framed, sentenceOf } from '../framing/frame.ts'
 import type { Framing } from '../levels/question-of.ts'
-import { shownNumber, shownStage } from '../levels/shown.ts'
+import { shownNumber, shownStage } from '../levels/amounts.ts'
 import type { RareEstimate } from '../splitting/estimate.ts'
 
 /** An estimate and its confidence interval, whose ends are absent where there is none. */

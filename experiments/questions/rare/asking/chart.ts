@@ -4,8 +4,7 @@ import { renderSvg } from '../../../../analysis/chart/render.ts'
 import { percent } from '../../../../analysis/methods/words.ts'
 import type { ChartSpec, StudyDescription } from '../../../../analysis/record.ts'
 import type { SummaryRow } from '../../../../analysis/summary.ts'
-import { year } from '../levels/amounts.ts'
-import { shownLevel } from '../levels/shown.ts'
+import { shownLevel, year } from '../levels/amounts.ts'
 import type { RareAnswer, RareValue } from './answer.ts'
 
 /** A chart of the answers of a study. */

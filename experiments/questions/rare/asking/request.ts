@@ -1,8 +1,7 @@
 import type { PlannedStudy } from '../../../study/planned.ts'
 import { seedText } from '../../../study/seed-text.ts'
 import type { Words } from '../framing/words.ts'
-import { MOST_PATHS } from '../splitting/check-settings.ts'
-import { splittingDefaults } from '../splitting/question.ts'
+import { MOST_PATHS, splittingDefaults } from '../splitting/question.ts'
 import { mostReplications, type Request } from './ask.ts'
 
 /** A question, and the method and effort of its answer: see docs/rare-events.md. */

@@ -15,10 +15,9 @@ import { showTo } from '../../../../models/systems/parts/spectator.ts'
 import type { Formula } from '../levels/formula.ts'
 import type { Built } from '../levels/quantity.ts'
 import { type Framing, withoutCounts } from '../levels/question-of.ts'
-import { shownDuration, shownLevel } from '../levels/shown.ts'
+import { shownDuration, shownLevel } from '../levels/amounts.ts'
 import type { Vocabulary } from '../levels/vocabulary.ts'
-import type { Rate } from './excursions.ts'
-import { survey } from './survey.ts'
+import { type Rate, survey } from './survey.ts'
 import type { ReadWords } from './words.ts'
 
 /** The share of the paths that have to meet a fault: five in a replication of the default effort. */

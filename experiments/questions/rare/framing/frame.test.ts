@@ -4,9 +4,8 @@ import type { Model, PlainValue } from '../../../../models/definition.ts'
 import mmc from '../../../../models/queueing/mmc/model.ts'
 import mmck from '../../../../models/queueing/mmck/model.ts'
 import { vocabularyOf } from '../levels/vocabulary.ts'
-import { excursionsFrom, memoryOf } from './excursions.ts'
-import { frame, type Framed } from './frame.ts'
-import { sentenceOf } from './sentence.ts'
+import { excursionsFrom, memoryOf } from './survey.ts'
+import { frame, type Framed, sentenceOf } from './frame.ts'
 import type { Words } from './words.ts'
 
 const usual = { seed: '1', confidence: 0.95, warmUp: 0, horizon: 100 }

@@ -1,12 +1,11 @@
 import type { Quantity } from '../levels/quantity.ts'
 import type { Framing } from '../levels/question-of.ts'
 import type { Vocabulary } from '../levels/vocabulary.ts'
-import type { Formula } from '../levels/formula.ts'
-import { meanings } from '../levels/names.ts'
+import { type Formula, meanings } from '../levels/formula.ts'
+import { shownDuration, shownLevel } from '../levels/amounts.ts'
 import { followFaults } from './faults.ts'
-import { steadyState, type SteadyState } from './steady-state.ts'
+import { steadyState, type SteadyState, whyUnsteady } from './steady-state.ts'
 import { survey } from './survey.ts'
-import { whyUnsteady } from './time-scales.ts'
 import { readWords, type ReadWords, type Usual, type Words } from './words.ts'
 
 /** A question with all its defaults chosen. Plain data. */
@@ -126,4 +125,35 @@ function whyNoExcursions({ text, quantities }: Formula, vocabulary: Vocabulary):
     (text.endsWith('.rejected') ? overflowAdvice(text, vocabulary) : undefined) ??
     'Ask for the probability within a --period or --before a condition, or add the current value that leads up to it: see --list.'
   return `${text} only counts up, so it has no excursions. ${advice}`
+}
+
+/**
+ * The question that a probability answers, in full.
+ * @param names words in place of the values, for a question that stands for several
+ */
+export function sentenceOf(
+  { framing, subject, period, hasCounts, unsteady }: Framed,
+  names: { readonly from?: string; readonly to?: string } = {},
+): string {
+  const { level, target, falls, warmUp, within, before, excursion } = framing
+  const shown = (value: number): string => shownLevel(value, subject.unit)
+  const reach = `${falls ? 'fall to' : 'reach'} ${names.to ?? shown(target)}`
+  const meaning = subject.doc === level ? '' : ` ${level} is ${subject.doc}.`
+  const counts = hasCounts
+    ? ' Its counters begin at 0 with each excursion; with --warm-up 0 they count over the whole time.'
+    : ''
+  if (period !== undefined)
+    return `In the steady state, how likely is ${level} to ${reach} at least once within ${shownDuration(period)}?${meaning}${counts}`
+  if (excursion !== undefined) {
+    const from = names.from ?? shown(excursion.from)
+    const when = excursion.skipped === 0 ? 'The first time that' : 'Each time that'
+    return `${when} ${level} ${falls ? 'falls below' : 'rises above'} ${from}, how likely is it to ${reach} before it is back at ${from}?${meaning}`
+  }
+  const start = warmUp === 0 ? 'From the start of a run' : `After a warm-up of ${shownDuration(warmUp)}`
+  const ends = [
+    ...(within === undefined ? [] : [`within ${shownDuration(within)}`]),
+    ...(before === undefined ? [] : [`before "${before}" becomes true`]),
+  ]
+  const reason = unsteady === undefined ? '' : ` The question is about one run, because ${unsteady}.`
+  return `${start}, how likely is ${level} to ${reach} ${ends.join(' and ') || 'before the run ends'}?${meaning}${reason}`
 }

@@ -1,11 +1,26 @@
 import { type Framing, withoutCounts } from '../levels/question-of.ts'
 import type { Built } from '../levels/quantity.ts'
 import type { Vocabulary } from '../levels/vocabulary.ts'
-import { cyclesOf } from './cycles.ts'
-import { baseOf, excursionsFrom, memoryOf, type Rate, rateOf, tailOf, typicalValues } from './excursions.ts'
-import { type Course, survey } from './survey.ts'
-import { fillTime, settlingTimes } from './time-scales.ts'
+import { type ArrivalPattern, isPattern } from '../../../../models/contract/arrivals/arrival-kinds.ts'
+import type { PartFault } from '../../../../models/contract/faults/part-faults.ts'
+import type { SlowTime } from '../../../../models/contract/run-length/slow-times.ts'
+import { needOf, type Pace } from '../../../../models/contract/run-length/sufficient-window.ts'
+import { largest } from '../../../../analysis/extremes.ts'
+import { average } from '../../../../analysis/statistics/moments.ts'
+import { shownDuration, shownLevel } from '../levels/amounts.ts'
+import {
+  baseOf,
+  type Course,
+  excursionsFrom,
+  memoryOf,
+  type Rate,
+  rateOf,
+  survey,
+  tailOf,
+  typicalValues,
+} from './survey.ts'
 import type { ReadWords, Usual } from './words.ts'
+import { fewestOccurrences, leastShare } from './faults.ts'
 
 /** The excursions of a level in the steady state, as a plain run shows them. */
 export interface SteadyState {
@@ -91,4 +106,109 @@ function problemOf(
         : finer
       : `Choose a --from that it crosses often, such as ${short(median)}.`
   return `${text} leaves ${short(from)} and returns ${starts.length} times in ${run}; expected at least ${fewestExcursions}. ${advice}`
+}
+
+/** Why a model has no steady state at its parameters, as a clause; undefined if it may have one. */
+export function whyUnsteady({ model, resolved }: Vocabulary): string | undefined {
+  const ends = model.laws?.ends?.(resolved) ?? model.run.horizon === Infinity
+  if (ends) return 'the model ends by itself'
+  for (const [name, value] of Object.entries(resolved)) {
+    if (isPattern(value) && doesNotRepeat(value)) return `${name} changes over time and does not repeat`
+    if (name === 'faults' && resolved['intensity'] !== 0 && (value as PartFault[]).some?.(isOnce))
+      return 'a fault happens at a fixed time'
+  }
+  return undefined
+}
+
+const doesNotRepeat = ({ end, saidUntil, rates, isDrawn }: ArrivalPattern): boolean =>
+  end < Infinity ||
+  saidUntil !== undefined ||
+  (isDrawn !== true && rates.changes.length > 1 && rates.period === Infinity)
+
+function isOnce(fault: PartFault): boolean {
+  if (fault.kind === 'churn') return fault.for !== undefined
+  // One that begins with the run and lasts is part of the steady state.
+  return fault.every === undefined && ((fault.at ?? 0) > 0 || fault.for !== undefined)
+}
+
+/**
+ * The times that a model needs to forget its initial state, s. Each path is replayed from the start, so its warm-up leaves out the
+ * relaxation of queues: the excursions that it skips cover that.
+ * @param usual the warm-up of its runs, for a model that declares no time scales
+ */
+function settlingTimes(
+  { model: { laws = {} }, resolved }: Vocabulary,
+  usual: number,
+): { readonly ofSurvey: number; readonly ofPath: number } {
+  if (laws.queues === undefined && laws.slow === undefined) return { ofSurvey: usual, ofPath: usual }
+  const slow = (): SlowTime[] => laws.slow?.(resolved).filter(({ what }) => !what.startsWith('the queue')) ?? []
+  const settle = (pace: Pace<typeof resolved>): number => Number((needOf(pace, resolved)?.settle ?? 0).toPrecision(2))
+  return { ofSurvey: settle(laws), ofPath: settle({ slow }) }
+}
+
+/** Events of the first run that looks for the fill time, and of the last. */
+const fill = { least: 10_000, most: 1_000_000 }
+
+/**
+ * The time until as much is going on in a model as in its steady state, s: until the number of pending events first reaches its usual
+ * value. A slow stage holds back the load of the stages behind it for that long, which no excursion of the steady state shows.
+ */
+function fillTime(vocabulary: Vocabulary, seed: string): number {
+  const bind =
+    ({ sim }: Built) =>
+    (): number =>
+      sim.pending
+  for (let events = fill.least; ; events *= 4) {
+    const { times, values, end } = survey(vocabulary, { seed, warmUp: 0, bind, isEnough: (done) => done >= events })
+    const usual = Float64Array.from(values.slice(values.length >> 1)).sort()[values.length >> 2]!
+    // One or two more are a matter of a single job.
+    if (usual <= values[0]! + 2) return 0
+    const time = times[values.findIndex((pending) => pending >= usual)]!
+    if (time < end / 4 || 4 * events > fill.most) return time
+  }
+}
+
+/** Rates from this share of the highest one count as the peak. */
+const nearPeak = 0.9
+
+interface Cycles {
+  /** Excursions in the longest cycle; 0 if the load has none. */
+  readonly excursions: number
+  /** Present if too few paths would meet a peak: why, and what to ask instead. */
+  readonly missedPeak?: string
+}
+
+/**
+ * A load that comes in cycles, such as bursts. Its peak is the likeliest cause of a rare event, so paths must begin all over the cycle, and
+ * enough of them must meet the peak: see `faults.ts`.
+ * @param starts when the excursions of a plain run began, s
+ */
+function cyclesOf({ resolved }: Vocabulary, starts: readonly number[]): Cycles {
+  const loads = Object.entries(resolved).flatMap(([name, value]) =>
+    isPattern(value) && !value.isPoisson && value.rates.changes.length > 1 && value.rates.period < Infinity
+      ? { name, pattern: value }
+      : [],
+  )
+  const longest = largest([0, ...loads.map(({ pattern }) => pattern.rates.period)])
+  const excursions = Math.round((longest * starts.length) / (starts.at(-1)! - starts[0]!))
+  const missed = loads.find(({ pattern }) => shareAtPeak(pattern, starts) < leastShare)
+  if (missed === undefined) return { excursions }
+  const { name, pattern } = missed
+  const missedPeak = `${name} has a cycle of ${shownDuration(pattern.rates.period)}, and too few paths would meet its peak. Ask about each rate by itself, above all --set ${name}=${shownLevel(pattern.peak().rate, '1/s')}, and weight the rates of episodes by their shares of the time.`
+  return { excursions, missedPeak }
+}
+
+/** A low estimate of the share of the excursions that meet the peak. Those in the peak are taken to be the longest of each cycle. */
+function shareAtPeak(pattern: ArrivalPattern, starts: readonly number[]): number {
+  const { changes, period } = pattern.rates
+  const cycles = (starts.at(-1)! - starts[0]!) / period
+  if (cycles < fewestOccurrences) return 0
+  const high = nearPeak * pattern.peak().rate
+  const atPeak = changes.reduce(
+    (sum, [from, rate], i) => sum + (rate < high ? 0 : (changes[i + 1]?.[0] ?? period) - from),
+    0,
+  )
+  const lengths = starts.slice(1).map((start, i) => start - starts[i]!)
+  const longest = average(lengths.sort((a, b) => b - a).slice(0, Math.round(cycles)))
+  return (Math.max(1, atPeak / longest) * cycles) / starts.length
 }

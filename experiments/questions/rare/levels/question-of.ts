@@ -1,10 +1,9 @@
 import type { Simulation } from '../../../../engine/index.ts'
 import type { Model, PlainValue } from '../../../../models/definition.ts'
 import type { Gauge, RareQuestion } from '../splitting/question.ts'
-import { readAmount, readDuration } from './amounts.ts'
+import { readAmount, readDuration, shownStage } from './amounts.ts'
 import { type Formula, readFormula } from './formula.ts'
 import type { Built } from './quantity.ts'
-import { shownStage } from './shown.ts'
 import { type Vocabulary, vocabularyOf, watchParts } from './vocabulary.ts'
 
 /** Where the paths of a question begin and end, with nothing left to a default. Plain data. */

@@ -1,8 +1,9 @@
 import { getOrInsert } from '../../../../models/contract/values/maps.ts'
-import { checkSettings, MOST_PATHS } from './check-settings.ts'
 import {
   type Bias,
+  checkSettings,
   type Look,
+  MOST_PATHS,
   type RareQuestion,
   shownLevel,
   SplittingError,

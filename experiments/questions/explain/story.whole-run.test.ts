@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { seriesOfWholeRun } from './whole-run.ts'
+import { seriesOfWholeRun } from './story.ts'
 
 /** A run of 100 intervals that ends by itself at a time. */
 const endingAt = (end: number) => async (horizon: number) => ({

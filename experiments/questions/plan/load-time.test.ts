@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { readLoad } from './load-option.ts'
-import { loadOfFaults } from './load-time.ts'
+import { loadOfFaults, readLoad } from './load-time.ts'
 
 describe('a load', () => {
   it.each([
