@@ -25,7 +25,7 @@ const programs = [
   'cli/main.js',
   'experiments/api/code/run-process-main.js',
   'experiments/explorer/thread.js',
-  'experiments/questions/rare/asking/worker.js',
+  'experiments/questions/rare/run/worker.js',
   'experiments/run/executor/worker.js',
   'experiments/run/real/child/main.js',
   // For links to the explorer, and for models that tests add to a copy of the package.

@@ -2,7 +2,7 @@
 import { mkdirSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { orphansIn } from '../cli/rebuild.ts'
-import { workerModule } from '../experiments/questions/rare/asking/workers.ts'
+import { workerModule } from '../experiments/questions/rare/run/workers.ts'
 import { entriesOfPrograms } from '../experiments/run/store/code-hash.ts'
 import { factsFile, noteFacts } from '../models/catalogue/facts-index.ts'
 import { Modules } from '../models/catalogue/modules.ts'

@@ -3,7 +3,7 @@ import { checkOptions, type OptionNames } from '../../engine/index.ts'
 import { limitsOf } from '../run/executor/executor.ts'
 import { answerOf, plan as makePlan } from '../questions/plan/plan.ts'
 import type { PlanAnswer, Sizes } from '../questions/plan/plan-answer.ts'
-import { readLasting, readLoad } from '../questions/plan/load-time.ts'
+import { readLasting, readLoad } from '../questions/plan/load.ts'
 import { scenarioOf } from '../questions/plan/scenario.ts'
 
 /** Options of `plan`: see docs/planning.md. */

@@ -1,7 +1,7 @@
 import type { Settings } from '../../analysis/command-line.ts'
 import { checkOptions, type OptionNames } from '../../engine/index.ts'
-import type { RareAnswer } from '../questions/rare/asking/answer.ts'
-import type { RareChoices } from '../questions/rare/asking/request.ts'
+import type { RareAnswer } from '../questions/rare/run/answer.ts'
+import type { RareChoices } from '../questions/rare/run/request.ts'
 
 /** Options of `rare`: see docs/rare-events.md. */
 export interface RareOptions extends RareChoices {
@@ -47,10 +47,10 @@ export async function rare(subject: string, options: RareOptions): Promise<RareA
   const { set = {}, jobs = 1, signal } = options
   if (!(Number.isInteger(jobs) && jobs >= 1)) throw new RangeError(`rare: jobs = ${jobs}: expected an integer >= 1.`)
   const [{ ask }, { requestOf }, { loadSubject }, { workers }] = await Promise.all([
-    import('../questions/rare/asking/ask.ts'),
-    import('../questions/rare/asking/request.ts'),
-    import('../questions/rare/asking/subject.ts'),
-    import('../questions/rare/asking/workers.ts'),
+    import('../questions/rare/run/ask.ts'),
+    import('../questions/rare/run/request.ts'),
+    import('../questions/rare/run/subject.ts'),
+    import('../questions/rare/run/workers.ts'),
   ])
   const study = await loadSubject(subject, set)
   const answers = await ask(study, requestOf(study, options), { performer: workers(jobs), signal })

@@ -1,4 +1,4 @@
-import type { Symptom } from '../../experiments/questions/explain/story.ts'
+import type { Symptom } from '../../experiments/questions/explain/timeline.ts'
 import type { Model } from '../../models/definition.ts'
 import { metricText, partLabel } from '../words.ts'
 import { nameInWords } from '../words/of-names.ts'

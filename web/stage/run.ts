@@ -1,7 +1,7 @@
 import type { RunSpec } from '../../experiments/study/design/plan.ts'
 import { type Disturbance, disturbancesOf } from '../../experiments/questions/explain/disturbances.ts'
 import { type Recovery, recoveryOf } from '../../experiments/questions/explain/recovery.ts'
-import { type Symptom, symptomsOf } from '../../experiments/questions/explain/story.ts'
+import { type Symptom, symptomsOf } from '../../experiments/questions/explain/timeline.ts'
 import type { Model } from '../../models/definition.ts'
 import type { Series } from './series.ts'
 

@@ -16,7 +16,7 @@ import {
 import { starterOf } from '../../../experiments/questions/calibrate/starter.ts'
 import { loadMeasurements } from '../../../experiments/inputs/measurements/files/load-measurements.ts'
 import type { MeasuredLoad, Measurements } from '../../../experiments/inputs/measurements/measured-load.ts'
-import { takeAlong } from '../../../experiments/questions/plan/take-along.ts'
+import { takeAlong } from '../../../experiments/questions/plan/copy-inputs.ts'
 import { textOf } from '../../../experiments/study/files/library.ts'
 import { loadStudy, parseStudy } from '../../../experiments/study/files/load-study.ts'
 import type { Study } from '../../../experiments/study/study.ts'

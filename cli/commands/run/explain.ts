@@ -36,7 +36,7 @@ export function addExplain(program: Command): void {
 
 async function explain(name: string, options: ExplainOptions): Promise<void> {
   const { scatteredFailures, seriesOfWholeRun, storyOf } =
-    await import('../../../experiments/questions/explain/story.ts')
+    await import('../../../experiments/questions/explain/timeline.ts')
   const { faultsOf } = await import('../../../experiments/questions/explain/disturbances.ts')
   const { overloadsInRun } = await import('../../../experiments/checks/lint/system-rules.ts')
   // The whole run is shown, so a horizon within the usual warm-up is no mistake.

@@ -1,6 +1,6 @@
 import { list } from '../../../analysis/methods/words.ts'
 import type { Figure } from '../../../experiments/questions/cheapest/sequential-test.ts'
-import { timeToFill } from '../../../experiments/questions/plan/limits.ts'
+import { timeToFill } from '../../../experiments/questions/plan/saturation.ts'
 import { type Plan, sizesText } from '../../../experiments/questions/plan/plan.ts'
 import type { Tried } from '../../../experiments/questions/plan/sizing.ts'
 import type { RetryOutcome } from '../../../experiments/questions/plan/retries.ts'

@@ -56,7 +56,7 @@ export function addPlan(program: Command): void {
 
 async function plan(name: string, options: PlanOptions): Promise<void> {
   const { answerOf, plan: makePlan } = await import('../../../experiments/questions/plan/plan.ts')
-  const { readLoad, readLasting } = await import('../../../experiments/questions/plan/load-time.ts')
+  const { readLoad, readLasting } = await import('../../../experiments/questions/plan/load.ts')
   const { scenarioOf } = await import('../../../experiments/questions/plan/scenario.ts')
   const { until, within, atMost, json = false } = options
   if (options.for !== undefined && options.horizon !== undefined)
@@ -87,8 +87,8 @@ function outFile(out: string, study: string): string {
 
 /** Writes the study of a plan, with the files that it reads, and its chart beside it. */
 async function write(found: Plan, file: string): Promise<void> {
-  const { studyOfPlan, studyText } = await import('../../../experiments/questions/plan/story.ts')
-  const { takeAlong } = await import('../../../experiments/questions/plan/take-along.ts')
+  const { studyOfPlan, studyText } = await import('../../../experiments/questions/plan/comparison.ts')
+  const { takeAlong } = await import('../../../experiments/questions/plan/copy-inputs.ts')
   const chart = `${file.replace(/\.ya?ml$/i, '')}.svg`
   mkdirSync(dirname(file), { recursive: true })
   writeFileSync(file, studyText(studyOfPlan(found)))

@@ -7,7 +7,7 @@ import type { Model } from '../../../models/definition.ts'
 import type { RunSpec } from '../../study/design/plan.ts'
 import { percent } from '../../../analysis/methods/words.ts'
 import type { PlainValue } from '../../../models/contract/parameters/parameter.ts'
-import type { Sentence } from './story.ts'
+import type { Sentence } from './timeline.ts'
 
 /** A stretch of time, s; `until` is Infinity where it lasts to the end of the run. */
 export interface Window {

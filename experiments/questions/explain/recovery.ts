@@ -1,6 +1,6 @@
 import { largest } from '../../../analysis/extremes.ts'
 import type { Window } from './disturbances.ts'
-import type { Symptom } from './story.ts'
+import type { Symptom } from './timeline.ts'
 
 /** How clients come out of the disturbances of a run. */
 export type Recovery =

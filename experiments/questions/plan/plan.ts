@@ -12,13 +12,13 @@ import type { Steps } from '../cheapest/sequential-test.ts'
 import { calibrationDoubts } from '../../study/calibrated.ts'
 import { doubtsAt } from '../../study/doubts.ts'
 import type { StudyOptions } from '../../run/sweep/run-study.ts'
-import { limitsOf } from './limits.ts'
-import { sizesOf } from './places.ts'
+import { limitsOf } from './saturation.ts'
+import { sizesOf } from './size-parameters.ts'
 import type { PlanAnswer, Sizes, SizesAnswer } from './plan-answer.ts'
 import { compareRetries, NoSeries, type RetryOutcome } from './retries.ts'
 import { type Scenario, underLoad } from './scenario.ts'
 import { findSizes, type Sizing, type SizingQuestion, type Tried } from './sizing.ts'
-import { drawStory, storySeries } from './story.ts'
+import { drawStory, storySeries } from './comparison.ts'
 
 /** What a plan is asked for. The objective is to hold over the time of the load. */
 export interface PlanOptions extends CriterionWords, Omit<StudyOptions, 'sampler'> {

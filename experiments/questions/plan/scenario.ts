@@ -18,7 +18,7 @@ import { settingOfStudy } from '../../study/setting.ts'
 import type { SingleRunOptions, SingleRunStudy } from '../../study/single-run.ts'
 import { readStudy, type Study, systemsFor } from '../../study/study.ts'
 import type { StudySource } from '../../study/text.ts'
-import { type AskedLoad, lastingLonger, type Load, loadOfFaults, peakOf } from './load-time.ts'
+import { type AskedLoad, lastingLonger, type Load, loadOfFaults, peakOf } from './load.ts'
 
 /** What a system is planned for. */
 export interface Scenario {

@@ -12,7 +12,7 @@ import { allowed, questionAbout } from '../cheapest/question.ts'
 import { Search } from '../cheapest/search.ts'
 import { type Criterion, SequentialTest, type Steps } from '../cheapest/sequential-test.ts'
 import type { Trial } from '../cheapest/evidence.ts'
-import { costOf, costText, placesOf, type Size, waysTo, withMost } from './places.ts'
+import { costOf, costText, placesOf, type Size, waysTo, withMost } from './size-parameters.ts'
 import type { PartLimit, Sizes } from './plan-answer.ts'
 import { faultsValue, type Scenario } from './scenario.ts'
 

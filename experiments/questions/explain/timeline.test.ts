@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { system } from '../../../models/parts/index.ts'
 import { simulate } from '../../../models/simulate.ts'
-import { scatteredFailures, storyOf } from './story.ts'
+import { scatteredFailures, storyOf } from './timeline.ts'
 
 const metrics = { 'web.load': { unit: '1', doc: 'Load.' }, latency: { unit: 's', doc: 'Latency.' } }
 const told = (series: Record<string, (number | null)[]>, signs: object, disturbed?: number): string[] =>

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { seriesOfWholeRun } from './story.ts'
+import { seriesOfWholeRun } from './timeline.ts'
 
 /** A run of 100 intervals that ends by itself at a time. */
 const endingAt = (end: number) => async (horizon: number) => ({

@@ -6,7 +6,7 @@ import { shownDuration, shownLevel } from '../levels/amounts.ts'
 import { followFaults } from './faults.ts'
 import { steadyState, type SteadyState, whyUnsteady } from './steady-state.ts'
 import { survey } from './survey.ts'
-import { readWords, type ReadWords, type Usual, type Words } from './words.ts'
+import { readWords, type ReadWords, type Usual, type Words } from './read-question.ts'
 
 /** A question with all its defaults chosen. Plain data. */
 export interface Framed {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { Framed } from '../framing/frame.ts'
+import type { Framed } from '../paths/frame.ts'
 import type { RareEstimate } from '../splitting/estimate.ts'
 import { answerOf } from './answer.ts'
 import { ask } from './ask.ts'

@@ -1,6 +1,6 @@
 import type { PlannedStudy } from '../../../study/planned.ts'
 import { seedText } from '../../../study/seed-text.ts'
-import type { Words } from '../framing/words.ts'
+import type { Words } from '../paths/read-question.ts'
 import { MOST_PATHS, splittingDefaults } from '../splitting/question.ts'
 import { mostReplications, type Request } from './ask.ts'
 

@@ -19,7 +19,7 @@ import {
   tailOf,
   typicalValues,
 } from './survey.ts'
-import type { ReadWords, Usual } from './words.ts'
+import type { ReadWords, Usual } from './read-question.ts'
 import { fewestOccurrences, leastShare } from './faults.ts'
 
 /** The excursions of a level in the steady state, as a plain run shows them. */

@@ -1,6 +1,6 @@
 import { math } from '../../../../engine/index.ts'
 import type { PlainValue } from '../../../../models/definition.ts'
-import { type Framed, sentenceOf } from '../framing/frame.ts'
+import { type Framed, sentenceOf } from '../paths/frame.ts'
 import type { Framing } from '../levels/question-of.ts'
 import { shownNumber, shownStage } from '../levels/amounts.ts'
 import type { RareEstimate } from '../splitting/estimate.ts'

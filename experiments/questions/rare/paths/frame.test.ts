@@ -6,7 +6,7 @@ import mmck from '../../../../models/queueing/mmck/model.ts'
 import { vocabularyOf } from '../levels/vocabulary.ts'
 import { excursionsFrom, memoryOf } from './survey.ts'
 import { frame, type Framed, sentenceOf } from './frame.ts'
-import type { Words } from './words.ts'
+import type { Words } from './read-question.ts'
 
 const usual = { seed: '1', confidence: 0.95, warmUp: 0, horizon: 100 }
 const framed = (parameters: Record<string, PlainValue>, words: Words, model: unknown = mmc): Framed =>

@@ -4,7 +4,7 @@ import availability from '../../../../models/network/availability/model.ts'
 import { type PartOf, system } from '../../../../models/parts/index.ts'
 import { vocabularyOf } from '../levels/vocabulary.ts'
 import { frame, type Framed } from './frame.ts'
-import type { Words } from './words.ts'
+import type { Words } from './read-question.ts'
 
 const usual = { seed: '1', confidence: 0.95, warmUp: 0, horizon: 100 }
 const queue = {

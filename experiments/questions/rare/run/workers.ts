@@ -13,7 +13,7 @@ export interface Performer {
 }
 
 /** The compiled program of a worker. */
-export const workerModule = 'experiments/questions/rare/asking/worker.js'
+export const workerModule = 'experiments/questions/rare/run/worker.js'
 
 /** MiB of one thread. */
 const memory = { least: 64, most: 4096, young: 48 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { loadOfFaults, readLoad } from './load-time.ts'
+import { loadOfFaults, readLoad } from './load.ts'
 
 describe('a load', () => {
   it.each([

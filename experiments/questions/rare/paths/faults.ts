@@ -18,7 +18,7 @@ import { type Framing, withoutCounts } from '../levels/question-of.ts'
 import { shownDuration, shownLevel } from '../levels/amounts.ts'
 import type { Vocabulary } from '../levels/vocabulary.ts'
 import { type Rate, survey } from './survey.ts'
-import type { ReadWords } from './words.ts'
+import type { ReadWords } from './read-question.ts'
 
 /** The share of the paths that have to meet a fault: five in a replication of the default effort. */
 export const leastShare = 0.05
