@@ -16,7 +16,7 @@ import {
 import { starterOf } from '../../../experiments/questions/calibrate/starter.ts'
 import { loadMeasurements } from '../../../experiments/inputs/measurements/files/load-measurements.ts'
 import type { MeasuredLoad, Measurements } from '../../../experiments/inputs/measurements/measured-load.ts'
-import { takeAlong } from '../../../experiments/questions/plan/copy-inputs.ts'
+import { copyInputs } from '../../../experiments/questions/plan/copy-inputs.ts'
 import { textOf } from '../../../experiments/study/files/library.ts'
 import { loadStudy, parseStudy } from '../../../experiments/study/files/load-study.ts'
 import type { Study } from '../../../experiments/study/study.ts'
@@ -173,7 +173,7 @@ function write(out: string, { text, study, files }: Given, found: Calibration, o
   const further = { set: assignments(options.set), measured: from(out, options.measured) }
   mkdirSync(dirname(out), { recursive: true })
   writeWholeFile(out, calibratedText(text, study, found, further))
-  const missing = takeAlong(study.file, files, dirname(out))
+  const missing = copyInputs(study.file, files, dirname(out))
   if (missing.length > 0) warn(`${out} reads ${missing.join(', ')}, which could not be copied to its folder.`)
   note(`Study: ${out}`)
 }

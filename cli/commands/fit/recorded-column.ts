@@ -8,7 +8,7 @@ import { inputReader } from '../../../experiments/study/input-reader.ts'
 import { numbersOf, unitIn, valuesOf } from '../../../models/contract/data/data-column.ts'
 import { dimensions } from '../../../models/contract/values/units.ts'
 import { ValueProblem } from '../../../models/contract/values/value-problem.ts'
-import type { Place } from './study-line.ts'
+import type { ColumnSource } from './study-line.ts'
 
 /** What the user says of a column beside its name. */
 export interface ColumnOptions {
@@ -23,7 +23,7 @@ export interface ColumnOptions {
 /** Recorded values, ready to be fitted. */
 export interface RecordedColumn {
   readonly name: string
-  readonly place: Place
+  readonly place: ColumnSource
   readonly values: Float64Array
   /** Values that the user wants to leave out. */
   readonly leftOut: number

@@ -5,7 +5,7 @@ import type { Sample } from '../../../analysis/fit/sample.ts'
 import { law as lawParameter } from '../../../models/definition.ts'
 
 /** Where the values are, as studies name a column of a file. */
-export interface Place {
+export interface ColumnSource {
   readonly file: string
   readonly column: string | undefined
   /** What the user says that the file does not. */
@@ -17,12 +17,12 @@ export interface Place {
 }
 
 /** The recorded values themselves, instead of a distribution. */
-export function fromFile(way: 'empirical' | 'trace', { file, column, given, unit }: Place): string {
+export function fromFile(way: 'empirical' | 'trace', { file, column, given, unit }: ColumnSource): string {
   return `${way}(${referenceText({ path: file, name: column, unit: given }, unit)})`
 }
 
 /** The study line that sets this distribution: most models call the parameter `size` or, for times, `service`. */
-export function lawLine(law: string, { unit }: Place): string {
+export function lawLine(law: string, { unit }: ColumnSource): string {
   return `fix: { ${unit === 'B' ? 'size' : 'service'}: ${/[(,]/.test(law) ? JSON.stringify(law) : law} }`
 }
 
@@ -31,7 +31,7 @@ export function studyLine(
   { verdict, candidates: [best], doubts }: Fit,
   law: string,
   rate: string,
-  place: Place,
+  place: ColumnSource,
 ): string {
   if (place.areArrivals) {
     const isSteady = !doubts.some(({ kind }) => kind === 'trend' || kind === 'dependence')
@@ -42,7 +42,7 @@ export function studyLine(
 }
 
 /** Customers at the recorded times. */
-export function recordedArrivals(place: Place): string {
+export function recordedArrivals(place: ColumnSource): string {
   return `fix: { arrivalRate: ${JSON.stringify(fromFile('trace', place))} }`
 }
 

@@ -19,7 +19,7 @@ export interface CodeTrace {
  * @throws if it cannot be opened
  */
 export function openCodeTrace(path: string, warmUp: number): CodeTrace {
-  const output = path === '-' ? gathered() : textFile(path)
+  const output = path === '-' ? bufferedStderr() : textFile(path)
   const requests = new Requests(warmUp)
   // Events are reported from inside the code, which would catch the error.
   let broken: unknown
@@ -42,7 +42,7 @@ export function openCodeTrace(path: string, warmUp: number): CodeTrace {
 }
 
 /** The standard error is written after the run, when no progress bar is drawn there any more. */
-function gathered(): ReturnType<typeof textFile> {
+function bufferedStderr(): ReturnType<typeof textFile> {
   const lines: string[] = []
   return { write: (line) => void lines.push(line), close: () => lines.forEach((line) => process.stderr.write(line)) }
 }

@@ -35,9 +35,9 @@ export function addExplain(program: Command): void {
 }
 
 async function explain(name: string, options: ExplainOptions): Promise<void> {
-  const { scatteredFailures, seriesOfWholeRun, storyOf } =
+  const { scatteredFailures, seriesOfWholeRun, timelineOf } =
     await import('../../../experiments/questions/explain/timeline.ts')
-  const { faultsOf } = await import('../../../experiments/questions/explain/disturbances.ts')
+  const { faultEntries } = await import('../../../experiments/questions/explain/disturbances.ts')
   const { overloadsInRun } = await import('../../../experiments/checks/lint/system-rules.ts')
   // The whole run is shown, so a horizon within the usual warm-up is no mistake.
   const study = await settingOf(name, { ...options, ...(options.horizon && { warmUp: '0s' }), replications: 1 })
@@ -49,15 +49,15 @@ async function explain(name: string, options: ExplainOptions): Promise<void> {
   const spec = { ...planOf(study).specs[0]!, warmUp: 0, intervals: options.intervals }
   const limited = { ...options, limits: study.rules.limits }
   const run = await seriesOfWholeRun(description.horizon, (horizon) => makeRun({ ...spec, horizon }, limited))
-  const faults = faultsOf(model, study.values)
+  const faults = faultEntries(model, study.values)
   const disturbed = smallest(faults.map(({ time }) => time))
   const observed = { ...run, ...(faults.length > 0 && { disturbed }) }
-  const story = [...faults, ...storyOf(model.metrics, model.signs, observed)].toSorted((a, b) => a.time - b.time)
-  const times = story.map(({ time }) => roundedQuantity(time, 's'))
+  const timeline = [...faults, ...timelineOf(model.metrics, model.signs, observed)].toSorted((a, b) => a.time - b.time)
+  const times = timeline.map(({ time }) => roundedQuantity(time, 's'))
   const width = Math.max(0, largest(times.map(({ length }) => length)))
   print(`${model.title}\n`)
   const failures = scatteredFailures(model.signs, observed)
-  if (story.length > 0) print(story.map(({ text }, i) => `${times[i]!.padStart(width)}  ${text}`).join('\n'))
+  if (timeline.length > 0) print(timeline.map(({ text }, i) => `${times[i]!.padStart(width)}  ${text}`).join('\n'))
   else if (failures.length > 0) print('No part stays saturated.')
   else print('Nothing unusual: no requests fail and no part stays saturated.')
   if (failures.length > 0) print(`\n${failures.join('\n')}`)

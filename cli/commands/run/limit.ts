@@ -66,10 +66,10 @@ async function limit(name: string, options: LimitOptions): Promise<void> {
   if (options.json === true) print(JSON.stringify(asJson(study, question, found), undefined, 2))
   else
     print(
-      `${unsupported.length > 0 ? `Undecided. ${unsupported.join('\n')}\n\n` : ''}${inWords(study, question, found)}`,
+      `${unsupported.length > 0 ? `Undecided. ${unsupported.join('\n')}\n\n` : ''}${limitText(study, question, found)}`,
     )
   doubts.forEach(warn)
-  if (made.verdict === 'none') note(nowhere(study, question, made))
+  if (made.verdict === 'none') note(noLimitText(study, question, made))
   if (found.verdict !== 'found') process.exitCode = exitCodes.incomplete
 }
 
@@ -101,7 +101,7 @@ function asJson(study: SingleRunStudy, { vary, until }: LimitQuestion, { probes:
   return { ...varied, until, ...found }
 }
 
-function inWords(study: SingleRunStudy, { vary, until, smallest }: LimitQuestion, found: Limit): string {
+function limitText(study: SingleRunStudy, { vary, until, smallest }: LimitQuestion, found: Limit): string {
   const { model, description, values } = study
   const { format, kind } = model.parameters[vary]!
   const pattern = patternOf(study, vary)
@@ -128,7 +128,7 @@ function inWords(study: SingleRunStudy, { vary, until, smallest }: LimitQuestion
   return `${which}: ${verdict === 'found' ? '' : 'undecided; the estimate is '}${written(mean)}${interval}${average}\n\n${made}`
 }
 
-function nowhere({ model }: SingleRunStudy, { vary }: LimitQuestion, { limitedBy }: Limit): string {
+function noLimitText({ model }: SingleRunStudy, { vary }: LimitQuestion, { limitedBy }: Limit): string {
   const what = model.parameters[vary]!.kind === 'integer' ? 'number' : 'value'
   if (limitedBy !== undefined)
     return [`No ${what} of ${vary} that was tried meets the objective.`, ...limitedBy].join(' ')

@@ -2,7 +2,7 @@ import { list } from '../../../analysis/methods/words.ts'
 import type { Figure } from '../../../experiments/questions/cheapest/sequential-test.ts'
 import { timeToFill } from '../../../experiments/questions/plan/saturation.ts'
 import { type Plan, sizesText } from '../../../experiments/questions/plan/plan.ts'
-import type { Tried } from '../../../experiments/questions/plan/sizing.ts'
+import type { Candidate } from '../../../experiments/questions/plan/sizing.ts'
 import type { RetryOutcome } from '../../../experiments/questions/plan/retries.ts'
 import { formatQuantity } from '../../../models/contract/values/quantity.ts'
 import { right, table } from '../../terminal/table.ts'
@@ -21,7 +21,7 @@ export function planText(plan: Plan, isPriced = false): string {
   const first =
     unsupported.length === 0 ? [] : [`Undecided. ${unsupported.join('\n')}`, `What follows holds for ${alone} alone.`]
   const answers = [...first, ...answer(plan), doubts.slice(unsupported.length).join('\n')]
-  return [...answers, comparison(plan, isPriced), margins(plan), afterwards(plan), method(plan)]
+  return [...answers, comparison(plan, isPriced), headroomText(plan), recoveryText(plan), method(plan)]
     .filter((text) => text !== '')
     .join('\n\n')
 }
@@ -35,11 +35,11 @@ function answer(plan: Plan): string[] {
     return [
       `${unsupported.length === 0 ? 'Nothing breaks' : 'The model needs no change'} under ${loadText(plan)}: ${text} holds with the current sizes.`,
     ]
-  if (best !== undefined) return lines(whatBreaks(plan), `Enough: ${sizes(best, plan)}.`)
+  if (best !== undefined) return lines(bottleneckText(plan), `Enough: ${sizes(best, plan)}.`)
   if (undecided.length > 0 || plan.stoppedAt !== undefined)
-    return lines(whatBreaks(plan), `Undecided: no size is shown to meet ${text} under ${loadText(plan)}.`)
+    return lines(bottleneckText(plan), `Undecided: no size is shown to meet ${text} under ${loadText(plan)}.`)
   const nowhere = `No size is enough for ${text} under ${loadText(plan)}.`
-  if (!ample!.test.fails) return [nowhere, `${whatBreaks(plan)} No size that was tried helps.`.trim()]
+  if (!ample!.test.fails) return [nowhere, `${bottleneckText(plan)} No size that was tried helps.`.trim()]
   if (ample!.test.verdict === 'overloaded' && ample!.test.reason !== undefined)
     return [`${nowhere}\nEven with ample capacity: ${ample!.test.reason}`]
   const figures = ample!.test
@@ -52,13 +52,13 @@ function answer(plan: Plan): string[] {
   return [`${nowhere}\nEven with enough capacity to avoid all queueing, ${figures}: ${why}.`]
 }
 
-function whatBreaks({ limits, full, scenario: { load } }: Plan): string {
+function bottleneckText({ limits, full, scenario: { load } }: Plan): string {
   const [first] = limits
   if (first === undefined || first.fullAt >= load.by)
     return full.length === 0 ? '' : `Bottleneck: ${full.join(' and ')}.`
-  const { part, comes, does } = first
+  const { part, comes: arrivalRate, does: capacity } = first
   const when = load.ends ? `, ${time(timeToFill(first, load.by))} after the load begins` : ''
-  return `${part} saturates first${when}: ${short(comes * load.by, 4)}/s arrive, and it handles ${short(does, 4)}/s.`
+  return `${part} saturates first${when}: ${short(arrivalRate * load.by, 4)}/s arrive, and it handles ${short(capacity, 4)}/s.`
 }
 
 const usualLoad = ({ scenario: { load, clients } }: Plan): string =>
@@ -91,7 +91,7 @@ function comparison({ enough, now, tooFew, undecided, scenario }: Plan, isPriced
   return `${table(columns, rows)}\n\nMeasured during the load, from ${formatQuantity(short(warmUp, 4), 's')} to ${formatQuantity(short(horizon, 4), 's')}.${under}`
 }
 
-function margins(plan: Plan): string {
+function headroomText(plan: Plan): string {
   const {
     margin,
     limits,
@@ -110,7 +110,7 @@ function margins(plan: Plan): string {
   return `${upTo} Next to saturate: ${next.map(({ part, fullAt }) => `${part} at ${times(fullAt)}`).join(', ')}.`
 }
 
-function afterwards({ retries, retriesUnder, scenario: { load, study } }: Plan): string {
+function recoveryText({ retries, retriesUnder, scenario: { load, study } }: Plan): string {
   if (retries.length === 0) return ''
   const rows = retries.map((outcome) => [settings(outcome, study.model), recovery(outcome)])
   const isWorkedOut = retries.some((outcome) => outcome.isWorkedOut && outcome.recovers < Infinity)
@@ -121,7 +121,7 @@ function afterwards({ retries, retriesUnder, scenario: { load, study } }: Plan):
   return `${table(['With the current sizes', 'After the load'], rows)}${basis}`
 }
 
-const standing = ({ test: { verdict } }: Tried): string =>
+const standing = ({ test: { verdict } }: Candidate): string =>
   ({ meets: 'enough', misses: 'not enough', overloaded: 'not enough: requests pile up' })[verdict as string] ??
   'undecided'
 
@@ -136,7 +136,7 @@ function recovery({ recovers, isWorkedOut }: RetryOutcome): string {
   return `recovers in ${isWorkedOut ? 'about ' : ''}${time(recovers)}`
 }
 
-const sizes = (tried: Tried, { scenario }: Plan): string =>
+const sizes = (tried: Candidate, { scenario }: Plan): string =>
   Object.entries(tried.sizes)
     .map(([name, value]) => `${name}=${value} (now ${String(scenario.setting.values[name])})`)
     .join(', ')

@@ -88,12 +88,12 @@ function outFile(out: string, study: string): string {
 /** Writes the study of a plan, with the files that it reads, and its chart beside it. */
 async function write(found: Plan, file: string): Promise<void> {
   const { studyOfPlan, studyText } = await import('../../../experiments/questions/plan/comparison.ts')
-  const { takeAlong } = await import('../../../experiments/questions/plan/copy-inputs.ts')
+  const { copyInputs } = await import('../../../experiments/questions/plan/copy-inputs.ts')
   const chart = `${file.replace(/\.ya?ml$/i, '')}.svg`
   mkdirSync(dirname(file), { recursive: true })
   writeFileSync(file, studyText(studyOfPlan(found)))
   const { study, files } = found.scenario
-  const missing = takeAlong(study.file, files, dirname(file))
+  const missing = copyInputs(study.file, files, dirname(file))
   if (missing.length > 0)
     warn(
       `${file} reads ${missing.join(', ')}, which was not copied: it is outside the study's folder, or a different file has that name. Write ${file} next to the study, or copy the file yourself.`,

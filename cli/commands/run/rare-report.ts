@@ -2,7 +2,7 @@ import { groupBy } from '../../../analysis/group-by.ts'
 import { many, percent } from '../../../analysis/methods/words.ts'
 import type { StudyDescription } from '../../../analysis/record.ts'
 import type { RareAnswer, RareValue } from '../../../experiments/questions/rare/run/answer.ts'
-import type { Request } from '../../../experiments/questions/rare/run/ask.ts'
+import type { RareRequest } from '../../../experiments/questions/rare/run/ask.ts'
 import { type Framed, sentenceOf } from '../../../experiments/questions/rare/paths/frame.ts'
 import type { Framing } from '../../../experiments/questions/rare/levels/question-of.ts'
 import { shownDuration, shownLevel, shownNumber } from '../../../experiments/questions/rare/levels/amounts.ts'
@@ -25,7 +25,7 @@ const episode =
 export function reportAnswers(
   answers: readonly RareAnswer[],
   frames: readonly (Framed | undefined)[],
-  { settings }: Request,
+  { settings }: RareRequest,
   study: StudyDescription,
 ): string {
   const interval = `${percent(study.confidence)} interval`

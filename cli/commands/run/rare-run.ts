@@ -1,14 +1,14 @@
 import { join } from 'node:path'
 import { outsidePromises } from '../../../experiments/run/executor/execute-run.ts'
 import type { RareAnswer } from '../../../experiments/questions/rare/run/answer.ts'
-import { ask, type Memory, type Request } from '../../../experiments/questions/rare/run/ask.ts'
+import { ask, type ResultCache, type RareRequest } from '../../../experiments/questions/rare/run/ask.ts'
 import { openJournal } from '../../../experiments/questions/rare/run/journal.ts'
 import { type RareChoices, requestOf } from '../../../experiments/questions/rare/run/request.ts'
-import { loadSubject, type Subject } from '../../../experiments/questions/rare/run/subject.ts'
+import { loadSubject, type RareSubject } from '../../../experiments/questions/rare/run/subject.ts'
 import { workers } from '../../../experiments/questions/rare/run/workers.ts'
 import { writeAnswers } from '../../../experiments/questions/rare/run/write-answers.ts'
 import { type Framed, sentenceOf } from '../../../experiments/questions/rare/paths/frame.ts'
-import { readWords } from '../../../experiments/questions/rare/paths/read-question.ts'
+import { parseQuestion } from '../../../experiments/questions/rare/paths/read-question.ts'
 import { shownNumber } from '../../../experiments/questions/rare/levels/amounts.ts'
 import { vocabularyOf } from '../../../experiments/questions/rare/levels/vocabulary.ts'
 import { calibrationDoubts } from '../../../experiments/study/calibrated.ts'
@@ -41,7 +41,7 @@ export async function rare(name: string, options: RareCommand): Promise<void> {
   const vocabulary = await outsidePromises(model, () => vocabularyOf(model, points[0]!))
   if (options.list === true) return print(levelList(vocabulary.quantities, options.json === true))
   const given = requestOf(subject, { ...options, within: options.period })
-  readWords(vocabulary, given.words)
+  parseQuestion(vocabulary, given.words)
   if (subject.content?.run?.replications !== undefined && options.replications === undefined)
     note('The replications of the study are those of plain runs; --replications sets those of splitting.')
   const usesBudget = options.budget !== undefined && (options.precision ?? options.replications) === undefined
@@ -49,7 +49,7 @@ export async function rare(name: string, options: RareCommand): Promise<void> {
   const folder = join(options.out ?? join('results', ...subject.name.split('/')), 'rare')
   const journal = openJournal(folder, model, options.fresh === true)
   try {
-    const { answers, frames, isInterrupted } = await attend(subject, request, journal, options)
+    const { answers, frames, isInterrupted } = await askWithProgress(subject, request, journal, options)
     if (points.some((point) => calibrationDoubts(subject, point).length > 0)) process.exitCode = exitCodes.incomplete
     if (answers.every(({ problem }) => problem !== undefined)) {
       if (isInterrupted) return stop(`Stopped before the first estimate. What was finished is saved in ${folder}.`)
@@ -80,7 +80,7 @@ export async function rare(name: string, options: RareCommand): Promise<void> {
 }
 
 /** Milliseconds before the first sign of progress, and between two. */
-const [patience, pace] = [700, 200]
+const [progressDelay, progressInterval] = [700, 200]
 
 /** Milliseconds without a finished replication after which the user is told why. */
 const longPilot = 30_000
@@ -88,10 +88,10 @@ const slowStart =
   'No replication is finished yet. Every path is replayed from its start, so long paths are slow, as is a level that says little about how near the target is: see docs/rare-events.md. --budget limits the time.'
 
 /** Asks with a progress bar, until ^C or the end of the budget. */
-async function attend(
-  subject: Subject,
-  request: Request,
-  memory: Memory,
+async function askWithProgress(
+  subject: RareSubject,
+  request: RareRequest,
+  memory: ResultCache,
   { jobs, budget, json }: RareCommand,
 ): Promise<{ answers: RareAnswer[]; frames: Framed[]; isInterrupted: boolean }> {
   const frames: Framed[] = []
@@ -106,10 +106,10 @@ async function attend(
       line.hide()
       note(slowStart)
     }
-    if (!process.stderr.isTTY || elapsed < patience) return
+    if (!process.stderr.isTTY || elapsed < progressDelay) return
     const share = Math.max(request.precision === 0 ? 0 : done / total, elapsed / (1000 * (budget ?? Infinity)))
     line.show({ title: 'rare', share: Math.min(1, share), elapsed, done, total, failed: 0, round: 1 })
-  }, pace)
+  }, progressInterval)
   const hide = (): void => {
     clearInterval(timer)
     line.hide()
@@ -156,7 +156,7 @@ function noteLongPaths({ framing: { level, excursion, warmUp }, excursions, even
 }
 
 /** Sets the exit code where a design point has no estimate, or not the one that was asked for. */
-function reportShortfall(answers: readonly RareAnswer[], { precision, replications }: Request): void {
+function reportShortfall(answers: readonly RareAnswer[], { precision, replications }: RareRequest): void {
   const isRough = ({ probability, perExcursion = probability }: RareAnswer): boolean =>
     precision !== undefined && !((perExcursion!.high! - perExcursion!.low!) / (2 * perExcursion!.estimate) <= precision)
   const estimated = answers.filter(({ probability }) => (probability?.estimate ?? 0) > 0)

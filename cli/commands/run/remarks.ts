@@ -7,17 +7,17 @@ import { idleInRun } from '../../../experiments/checks/lint/idle-rules.ts'
 import { warn } from '../../terminal/terminal.ts'
 
 /** Tells on standard error what a reader of the results must know of how the runs ended. */
-export function tellRemarks(records: readonly RunRecord[]): void {
+export function warnOfRemarks(records: readonly RunRecord[]): void {
   for (const line of remarkLines(records)) warn(line)
 }
 
 /** Tells on standard error which parts of a system are overloaded, as far as that is known beforehand. */
-export function tellOverloads(study: SingleRunStudy): void {
+export function warnOfOverloads(study: SingleRunStudy): void {
   overloadsInRun(study).forEach((text) => warn(text))
 }
 
 /** Warns of settings that have no effect, and of a load profile that does not match the run length. */
-export function tellIdle(study: SingleRunStudy): void {
+export function warnOfIneffective(study: SingleRunStudy): void {
   for (const text of [...idleInRun(study), ...loadLengthInRun(study)]) warn(text)
 }
 

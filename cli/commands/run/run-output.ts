@@ -77,15 +77,15 @@ export function asTable(study: SingleRunStudy, findings: Findings): string {
   const formulas = formulasAt(study, study.values)
   const withFormulas = formulas !== undefined && estimates.some(([metric]) => metric in formulas.values)
   const withTheory = !withFormulas && estimates.some(([metric]) => theory.has(metric))
-  const told = (flags: readonly string[]): string => flags.filter((flag) => reasons.test(flag)).join(' ')
-  const withReasons = estimates.some(([, { flags }]) => told(flags) !== '')
+  const reasonsIn = (flags: readonly string[]): string => flags.filter((flag) => reasons.test(flag)).join(' ')
+  const withReasons = estimates.some(([, { flags }]) => reasonsIn(flags) !== '')
   const rows = estimates.map(([metric, response]) => [
     metric,
     ...estimateCells(response),
     response.unit,
     ...(withTheory ? [theory.has(metric) ? formatNumber(theory.get(metric)!) : ''] : []),
     ...(withFormulas ? formulaCells(formulas, metric, theory.get(metric)) : []),
-    ...(withReasons ? [told(response.flags)] : []),
+    ...(withReasons ? [reasonsIn(response.flags)] : []),
   ])
   const methods = [...new Set(estimates.map(([, { method }]) => method))]
   const more = [
@@ -94,7 +94,7 @@ export function asTable(study: SingleRunStudy, findings: Findings): string {
     ...(withReasons ? [''] : []),
   ]
   const columns = ['Metric', right('Mean'), '', 'Unit', ...more]
-  const notes = [howMade(study, methods), ...(withFormulas ? noteLines([formulas]) : []), commands(study)]
+  const notes = [methodText(study, methods), ...(withFormulas ? noteLines([formulas]) : []), commands(study)]
   return `${model.title}\n\n${table(columns, rows)}\n\n${notes.join('\n')}`
 }
 
@@ -118,7 +118,7 @@ function formulaCells({ values, bounds }: Formulas, metric: string, constant?: n
 }
 
 /** Warns on standard error of estimates that contradict their formula, unless the study accepts that. */
-export function tellMissedFormulas(study: SingleRunStudy, { summary }: Findings): void {
+export function warnOfMissedFormulas(study: SingleRunStudy, { summary }: Findings): void {
   const text = study.accepted?.includes(missedTheoryRule.code) ? undefined : missedFormulas(study, summary)
   if (text !== undefined) warn(text)
 }
@@ -155,7 +155,7 @@ function responses({ description, runs, summary }: Findings): Record<string, Res
 
 const short = (value: number): string => String(Number(value.toPrecision(3)))
 
-function howMade({ description }: SingleRunStudy, methods: readonly SummaryMethod[]): string {
+function methodText({ description }: SingleRunStudy, methods: readonly SummaryMethod[]): string {
   const { replications, confidence, warmUp, horizon, windows = {}, real } = description
   const until = horizon === Infinity ? 'until the model ends' : `to ${formatQuantity(horizon, 's')}`
   const [turn] = Object.values(windows).flatMap((window) => window.turn ?? [])

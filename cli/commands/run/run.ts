@@ -86,9 +86,9 @@ async function run(name: string, settings: readonly string[], options: RunOption
   const doubts = await doubtsOfStudy(asked)
   doubts.forEach(warn)
   if (watches(options)) return watch(study, options)
-  const { tellIdle, tellOverloads, tellRemarks } = await import('./remarks.ts')
+  const { warnOfIneffective, warnOfOverloads, warnOfRemarks } = await import('./remarks.ts')
   // Long runs are worth a warning before they begin, and it is out of sight behind their results.
-  tellOverloads(study)
+  warnOfOverloads(study)
   const described = doubts.length === 0 ? study : { ...study, description: { ...study.description, doubts } }
   const { findings, interrupted } = await makeRuns(described, options)
   const { runs: records } = findings
@@ -97,10 +97,10 @@ async function run(name: string, settings: readonly string[], options: RunOption
   if (failures.length < records.length || isData) await show(study, findings, options)
   if (!isData) await showSoFar(study, failures)
   // Jobs that still wait tell the same, with figures.
-  if (!records.some(({ remarks = [] }) => remarks.some(({ kind }) => kind === 'censored'))) tellOverloads(study)
-  tellRemarks(records)
-  tellIdle(study)
-  if (study.model.system !== undefined) (await import('./run-output.ts')).tellMissedFormulas(study, findings)
+  if (!records.some(({ remarks = [] }) => remarks.some(({ kind }) => kind === 'censored'))) warnOfOverloads(study)
+  warnOfRemarks(records)
+  warnOfIneffective(study)
+  if (study.model.system !== undefined) (await import('./run-output.ts')).warnOfMissedFormulas(study, findings)
   if (interrupted !== undefined) {
     const finished = records.length - failures.length
     stop(`Stopped: ${finished} of ${study.description.replications} replications finished.`)
@@ -203,9 +203,9 @@ async function watch(study: SingleRunStudy, options: RunOptions): Promise<void> 
     const { findingsOf } = await import('../../../experiments/run/sweep/findings.ts')
     const { withPercentiles } = await import('../../../analysis/percentiles.ts')
     await show(study, findingsOf(study, [withPercentiles(record, study.description.metrics)]), options)
-    const { tellIdle, tellRemarks } = await import('./remarks.ts')
-    tellRemarks([record])
-    tellIdle(study)
+    const { warnOfIneffective, warnOfRemarks } = await import('./remarks.ts')
+    warnOfRemarks([record])
+    warnOfIneffective(study)
   }
   if (whereItStands !== undefined) print(whereItStands)
   else if (failure !== undefined) {

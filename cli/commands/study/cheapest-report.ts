@@ -1,7 +1,7 @@
 import { list, many, percent } from '../../../analysis/methods/words.ts'
 import type { Cheapest } from '../../../experiments/questions/cheapest/find-cheapest.ts'
 import type { CheapestQuestion } from '../../../experiments/questions/cheapest/read-question.ts'
-import { mostTried, type Search } from '../../../experiments/questions/cheapest/search.ts'
+import { searchLimits, type Search } from '../../../experiments/questions/cheapest/search.ts'
 import type { Trial } from '../../../experiments/questions/cheapest/evidence.ts'
 import { largest } from '../../../analysis/extremes.ts'
 import { right, table } from '../../terminal/table.ts'
@@ -14,7 +14,7 @@ import type { Model } from '../../../models/definition.ts'
 const costText = (cost: number): string => String(Number(cost.toPrecision(8)))
 
 /** The answers, the cheaper designs next to them, and what the search has assumed. */
-export function inWords(question: CheapestQuestion, searches: readonly Search[]): string {
+export function cheapestText(question: CheapestQuestion, searches: readonly Search[]): string {
   const [first] = searches as [Search]
   const answers = searches.length === 1 ? oneAnswer(question, first) : answerTable(question, searches)
   return [answers, rejected(question, searches), method(question, searches)].filter((text) => text !== '').join('\n\n')
@@ -150,8 +150,8 @@ export function doubtsOf(question: CheapestQuestion, searches: readonly Search[]
 }
 
 function stopped(_: CheapestQuestion, { stoppedAt, leftOpen }: Search): string[] {
-  if (stoppedAt === undefined || leftOpen.length >= mostTried.undecided) return []
-  const limit = `${mostTried.simulated} designs simulated, or ${mostTried.examined} examined`
+  if (stoppedAt === undefined || leftOpen.length >= searchLimits.undecided) return []
+  const limit = `${searchLimits.simulated} designs simulated, or ${searchLimits.examined} examined`
   return [
     `The search reached its limit (${limit}). Designs that cost ${stoppedAt} or more are not ruled out: narrow the ranges with --vary.`,
   ]

@@ -6,7 +6,7 @@ import { type ExecutorChoice, makeExecutor } from '../../options/executor-option
 import { withinBudget } from '../../options/search-options.ts'
 import { attended } from '../../terminal/attended.ts'
 import { exitCodes, note, print, warn } from '../../terminal/terminal.ts'
-import { asJson, doubtsOf, inWords, whyUnsupported } from './cheapest-report.ts'
+import { asJson, doubtsOf, cheapestText, whyUnsupported } from './cheapest-report.ts'
 import { ownFolder } from './own-folder.ts'
 
 export interface CheapestOptions extends ExecutorChoice {
@@ -50,7 +50,7 @@ export async function cheapest(name: string, options: CheapestOptions): Promise<
     const earlier = reused === 0 ? '' : ` (${reused} reused)`
     if (unsupported.length > 0)
       print(`Undecided. ${unsupported.join('\n')}\n\nWhat follows holds for the model alone.\n`)
-    print(inWords(question, searches))
+    print(cheapestText(question, searches))
     print(
       `${many(total, 'run')}${earlier} at ${simulated} of ${many(Math.max(simulated, designs), 'design')}. Results: ${out}/${designsFile}`,
     )

@@ -43,7 +43,7 @@ export async function runSweep(
 /** Reports the outcome of a sweep, writes the effects that its design was made for, and sets the exit code. */
 export function reportSweep(result: SweepResult, asked: Study): void {
   result.description.doubts?.forEach(warn)
-  tellResult(result)
+  printResult(result)
   if (!result.complete) return
   // The ids of its points may be those of earlier results.
   const study = { ...asked, description: result.description }
@@ -56,7 +56,7 @@ export function reportSweep(result: SweepResult, asked: Study): void {
   reportEffects(study, result.out)
 }
 
-function tellResult(result: SweepResult): void {
+function printResult(result: SweepResult): void {
   if (result.shard !== undefined && result.left === 0) return reportShard(result, result.shard)
   const { out, description, points, total, reused, saved, complete } = result
   if (!complete) return stop(`${saved} of ${total} runs saved in ${out}; run the same command to resume.`)

@@ -20,10 +20,10 @@ import { descend, type Fit, residualsAt, slopesAt, stepOf } from './least-square
 import { maxNorm, sum, type Vector } from './matrix.ts'
 import { type LoadNoise, noiseOf, type Posterior, posteriorOf } from './noise.ts'
 import { type Problem, type RunOptions, Runs, settingAt, type Simulated, Simulator } from './simulator.ts'
-import { lowest, roughFits, walkIntegers } from './search.ts'
-import { only, subjectOf, type SubjectOptions } from './subject.ts'
+import { minBy, roughFits, walkIntegers } from './search.ts'
+import { pick, subjectOf, type SubjectOptions } from './subject.ts'
 import { latencyRange, type Load, loadsOf, showsCapacity, thinkOf } from './targets.ts'
-import { moved, readUnknowns, type Values, valuesOfPoint } from './unknowns.ts'
+import { moved, readUnknowns, type ParameterValues, valuesOfPoint } from './unknowns.ts'
 import { judgeFit } from './verdict.ts'
 
 export interface CalibrationOptions extends SubjectOptions, RunOptions {
@@ -51,7 +51,7 @@ export interface Calibration {
   readonly problem: Problem
   readonly estimates: readonly Estimate[]
   /** The calibrated parameters. */
-  readonly values: Values
+  readonly values: ParameterValues
   readonly comparisons: readonly Comparison[]
   /** The mean absolute relative error of the predictions, and the worst of them; absent with a single load. */
   readonly leftOut?: { readonly meanError: number; readonly worst: Comparison }
@@ -114,7 +114,7 @@ async function solve(
   const replications = Math.min(16, Math.max(8, Math.floor(requests / 4000)))
   const simulator = new Simulator(problem, { requests, replications }, runs)
   const { fits, posterior, noise } = await refine(simulator, rough)
-  const fit = chosen(problem, fits, posterior)
+  const fit = chooseFit(problem, fits, posterior)
   const { by } = stepOf(fit, posterior.weights)
   // The last, small step is taken on trust: the gain is less than the roughness of the simulation.
   const point = maxNorm(by) < 0.05 ? moved(unknowns, fit.point, by) : fit.point
@@ -175,14 +175,14 @@ async function refine(
 /** The most probable combination of the integers; the first fit, unless another is clearly better. */
 function likeliest(fits: readonly Fit[], { components }: Posterior): Fit {
   const shareOf = (fit: Fit): number => sum(components.map((one) => (one.fit === fit ? one.share : 0)))
-  return lowest(fits, (fit) => -shareOf(fit) * (fit === fits[0] ? 1.2 : 1))
+  return minBy(fits, (fit) => -shareOf(fit) * (fit === fits[0] ? 1.2 : 1))
 }
 
 /**
  * Where an integer has no upper limit, its likeliest value is a matter of noise. The smallest one is taken at which the other unknowns
  * are within 3 % of what they are with the largest: for a number of servers, the fewest at which requests hardly wait.
  */
-function chosen({ unknowns }: Problem, fits: readonly Fit[], posterior: Posterior): Fit {
+function chooseFit({ unknowns }: Problem, fits: readonly Fit[], posterior: Posterior): Fit {
   const { components, weights } = posterior
   const i = unknowns.findIndex(({ kind }, j) => kind === 'integer' && isUnbounded(plausibleValues(components, j)))
   if (i < 0) return likeliest(fits, posterior)
@@ -200,10 +200,10 @@ function chosen({ unknowns }: Problem, fits: readonly Fit[], posterior: Posterio
 }
 
 function leftOutOf(comparisons: readonly Comparison[]): NonNullable<Calibration['leftOut']> {
-  const telling = comparisons.filter(({ isTrivial, measured }) => !isTrivial && measured > 0)
+  const informative = comparisons.filter(({ isTrivial, measured }) => !isTrivial && measured > 0)
   const off = (one: Comparison): number => Math.abs(errorOf(one, one.predicted!))
-  const counted = telling.length > 0 ? telling : comparisons
-  return { meanError: sum(counted.map(off)) / counted.length, worst: lowest(counted, (one) => -off(one)) }
+  const counted = informative.length > 0 ? informative : comparisons
+  return { meanError: sum(counted.map(off)) / counted.length, worst: minBy(counted, (one) => -off(one)) }
 }
 
 /** Up to this logarithm of a factor the linear model gives the fit without a load; beyond it the search runs again. */
@@ -225,7 +225,7 @@ async function predictLeftOut(
   for (const [load, { level }] of loads.entries()) {
     // The size of the noise is estimated without the load too.
     const others = posteriorOf(noise, fits.slice(0, 1), level).weights
-    const fit = lowest(fits, (one) => stepOf(one, others).cost)
+    const fit = minBy(fits, (one) => stepOf(one, others).cost)
     const { by } = stepOf(fit, others)
     const point =
       maxNorm(by) < linearUpTo
@@ -236,7 +236,7 @@ async function predictLeftOut(
   return await simulator.each(wanted)
 }
 
-const fits = { holds: 'fits', fails: 'does not fit', undecided: 'undecided' } as const
+const fitLabels = { holds: 'fits', fails: 'does not fit', undecided: 'undecided' } as const
 
 const percentage = (share: number, digits: number): string => `${Number((100 * share).toPrecision(digits))}%`
 
@@ -247,7 +247,7 @@ const percentage = (share: number, digits: number): string => `${Number((100 * s
  */
 function calibratedKey(
   { subject, loads }: Problem,
-  setting: Values,
+  setting: ParameterValues,
   verdict: Verdict,
   error: number | undefined,
 ): Calibrated {
@@ -255,7 +255,7 @@ function calibratedKey(
   const { model } = study
   const isConverted = load !== subject.load
   const isClosed = subject.isClosed !== isConverted
-  const values = valuesAt(study, only({ [`${subject.prefix}pace`]: 1, ...setting }, Object.keys(model.parameters)))
+  const values = valuesAt(study, pick({ [`${subject.prefix}pace`]: 1, ...setting }, Object.keys(model.parameters)))
   const think = thinkOf({ study: { ...study, points: [values] }, prefix: subject.prefix })
   const levelOf = ({ level, rate, latency }: Load): number =>
     !isConverted ? level : isClosed ? Math.ceil(rate * (latency + think)) || 1 : rate
@@ -269,7 +269,7 @@ function calibratedKey(
     range: range.map((level) => (isClosed ? level : roundedQuantity(level, '1/s'))),
     ...(isClosed && Object.hasOwn(values, `${subject.prefix}think`) && { think: roundedQuantity(think, 's') }),
     ...(latency.length > 0 && { latency }),
-    fit: fits[verdict],
+    fit: fitLabels[verdict],
     ...(Number.isFinite(error) && { error: percentage(error!, 2) }),
     showsCapacity: showsCapacity(loads),
     ...(utilisation.length > 0 && {

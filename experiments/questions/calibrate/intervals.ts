@@ -8,7 +8,7 @@ import type { Fit } from './least-squares.ts'
 import { type Matrix, sum, type Vector } from './matrix.ts'
 import type { Component } from './noise.ts'
 import { furthestMultiple } from './search.ts'
-import { type Unknown, within } from './unknowns.ts'
+import { type Unknown, clamp } from './unknowns.ts'
 import type { Problem } from './simulator.ts'
 import type { Subject } from './subject.ts'
 import { showsCapacity } from './targets.ts'
@@ -72,7 +72,9 @@ export function estimatesOf(
     }
     const below = (x: number): number =>
       sum(
-        normals.map(({ share, means, covariance }) => share * normal((x - means[i]!) / Math.sqrt(covariance[i]![i]!))),
+        normals.map(
+          ({ share, means, covariance }) => share * normalCdf((x - means[i]!) / Math.sqrt(covariance[i]![i]!)),
+        ),
       )
     const [low, high] = [0.025, 0.975].map((p) => math.exp(quantile(below, p, math.ln(value)))) as [number, number]
     return {
@@ -80,8 +82,8 @@ export function estimatesOf(
       unit,
       start,
       value,
-      low: low < value / furthestFactor ? null : within(unknown, Math.min(low, value)),
-      high: high > value * furthestFactor ? null : within(unknown, Math.max(high, value)),
+      low: low < value / furthestFactor ? null : clamp(unknown, Math.min(low, value)),
+      high: high > value * furthestFactor ? null : clamp(unknown, Math.max(high, value)),
     }
   })
   const centre = unknowns.map((_, i) => sum(normals.map(({ share, means }) => share * means[i]!)))
@@ -108,7 +110,7 @@ function integerInterval(values: Vector, tried: Vector): Pick<Estimate, 'low' | 
   }
 }
 
-const normal = (z: number): number =>
+const normalCdf = (z: number): number =>
   Math.abs(z) > 8 ? Number(z > 0) : (1 + Math.sign(z) * incompleteGamma(0.5, (z * z) / 2)) / 2
 
 function quantile(below: (x: number) => number, p: number, near: number): number {
@@ -128,17 +130,19 @@ export interface Undetermined {
 }
 
 /** An interval is wide if its ends differ by more than this factor. */
-const wide = 1.5
-const tied = 0.8
+const wideFactor = 1.5
+const confoundedCorrelation = 0.8
 
 export const loadText = ({ isClosed }: Pick<Subject, 'isClosed'>, level: number): string =>
   isClosed ? `${level} ${level === 1 ? 'client' : 'clients'}` : roundedQuantity(level, '1/s')
 
 export function undeterminedOf(problem: Problem, estimates: readonly Estimate[], correlations: Matrix): Undetermined[] {
-  const vague = estimates.flatMap(({ low, high }, i) => (low === null || high === null || high > wide * low ? i : []))
+  const vague = estimates.flatMap(({ low, high }, i) =>
+    low === null || high === null || high > wideFactor * low ? i : [],
+  )
   let groups: number[][] = []
   for (const i of vague) {
-    const joined = groups.filter((group) => group.some((j) => Math.abs(correlations[i]![j]!) > tied))
+    const joined = groups.filter((group) => group.some((j) => Math.abs(correlations[i]![j]!) > confoundedCorrelation))
     groups = [...groups.filter((group) => !joined.includes(group)), [...joined.flat(), i]]
   }
   return groups.map((group) => {

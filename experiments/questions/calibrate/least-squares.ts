@@ -4,7 +4,7 @@
  */
 import { math } from '../../../engine/index.ts'
 import { Cholesky, dot, type Matrix, maxNorm, type Vector } from './matrix.ts'
-import { missing, type Simulator } from './simulator.ts'
+import { missingResidual, type Simulator } from './simulator.ts'
 import { moved } from './unknowns.ts'
 
 /** The covariance of the residuals of each load; undefined for a load that is left out. */
@@ -74,7 +74,7 @@ export async function slopesAt(simulator: Simulator, point: Vector, isCentral = 
     return results[2 * i]!.map(({ residuals }, load) =>
       residuals.map((below, target) => {
         const above = results[2 * i + 1]![load]!.residuals[target]!
-        return width === 0 || below === missing || above === missing ? 0 : (above - below) / width
+        return width === 0 || below === missingResidual || above === missingResidual ? 0 : (above - below) / width
       }),
     )
   })

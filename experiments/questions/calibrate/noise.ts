@@ -20,7 +20,7 @@ export interface LoadNoise {
 }
 
 /** Variances: a factor on that of the measurement, and those of the two disturbances. */
-type Sizes = readonly [measurement: number, own: number, shared: number]
+type Variances = readonly [measurement: number, own: number, shared: number]
 
 /** The length that is assumed of a measurement that does not state it, give or take a factor of 60. */
 export const usualRequests = 10_000
@@ -56,7 +56,7 @@ function standardised(values: Vector): { deviation: number; scores: Vector } {
   return { deviation, scores: values.map((value) => (deviation > 0 ? (value - mean) / deviation : 0)) }
 }
 
-function weightsOf(noise: readonly LoadNoise[], [factor, own, shared]: Sizes, leftOut?: number): Weights {
+function weightsOf(noise: readonly LoadNoise[], [factor, own, shared]: Variances, leftOut?: number): Weights {
   return noise.map(({ load: { level, targets }, simulation, measurement, correlations }) => {
     if (level === leftOut) return undefined
     return new Cholesky(targets.length, (i, j) => {
@@ -72,7 +72,7 @@ function weightsOf(noise: readonly LoadNoise[], [factor, own, shared]: Sizes, le
  * The grid, with the prior weight of each point. A disturbance is uniform up to 10 %: equal weights on its logarithm would favour none at all,
  * and give intervals that are too narrow. Source: Gelman, Prior distributions for variance parameters, Bayesian Analysis 1 (2006).
  */
-function* gridOf(noise: readonly LoadNoise[]): Generator<readonly [Sizes, number]> {
+function* gridOf(noise: readonly LoadNoise[]): Generator<readonly [Variances, number]> {
   const factors = noise.every(({ load }) => isStated(load)) ? [0.5, 1, 1, 2] : [1 / 64, 1 / 16, 1 / 4, 1, 4, 16, 64]
   for (const factor of factors)
     for (let deviation = 0.002; deviation < 1.5; deviation *= 1.5) {

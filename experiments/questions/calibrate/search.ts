@@ -3,13 +3,13 @@ import { sobolPoints } from '../../study/design/sobol.ts'
 import { costOf, descend, type Fit, stepOf, type Weights } from './least-squares.ts'
 import { Cholesky, sum, type Vector } from './matrix.ts'
 import type { Problem, Simulator } from './simulator.ts'
-import { moved, type Unknown, within } from './unknowns.ts'
+import { moved, type Unknown, clamp } from './unknowns.ts'
 
 /** The walk from the best value of an integer ends at this multiple of it. */
 export const furthestMultiple = 16
 
 /** The first of some things with the lowest score. */
-export const lowest = <T>(things: readonly T[], score: (thing: T) => number): T =>
+export const minBy = <T>(things: readonly T[], score: (thing: T) => number): T =>
   things.reduce((best, thing) => (score(thing) < score(best) ? thing : best))
 
 /**
@@ -35,13 +35,13 @@ export async function roughFits(simulator: Simulator): Promise<Fit[]> {
   const fits: Fit[] = []
   for (const i of new Set([...ranked.slice(0, Math.max(2, unknowns.length - 1)), 0]))
     fits.push(await descend(simulator, points[i]!, weights, { steps: 10 }))
-  const walks = await walkIntegers(simulator, lowest(fits, cost), weights, { firstStep: 0.2, margin: 10 })
-  return [await descend(simulator, lowest(walks, cost).point, weights), ...walks]
+  const walks = await walkIntegers(simulator, minBy(fits, cost), weights, { firstStep: 0.2, margin: 10 })
+  return [await descend(simulator, minBy(walks, cost).point, weights), ...walks]
 }
 
 /** The study's values, and points up to 12 times off. In most of these, the service times share the lowest measured latency. */
 function startsOf({ loads, unknowns }: Problem): Vector[] {
-  const start = unknowns.map((unknown) => within(unknown, unknown.start))
+  const start = unknowns.map((unknown) => clamp(unknown, unknown.start))
   const latency = loads.find((load) => load.latency > 0)?.latency
   const isWork = ({ kind, unit, parameter }: Unknown): boolean =>
     kind === 'mean' && unit === 's' && !parameter.endsWith('think')
@@ -51,7 +51,7 @@ function startsOf({ loads, unknowns }: Problem): Vector[] {
     const point = moved(unknowns, start, by)
     if (latency === undefined || n % 3 === 2) return point
     const total = sum(shares.filter((_, i) => isWork(unknowns[i]!)))
-    return unknowns.map((one, i) => (isWork(one) ? within(one, (0.9 * latency * shares[i]!) / total) : point[i]!))
+    return unknowns.map((one, i) => (isWork(one) ? clamp(one, (0.9 * latency * shares[i]!) / total) : point[i]!))
   })
   return [start, ...others]
 }
@@ -100,7 +100,7 @@ export async function walkIntegers(simulator: Simulator, from: Fit, weights: Wei
 function* stepsFrom(unknown: Unknown, start: number, sign: number, firstStep: number): Generator<number> {
   for (let [value, step] = [start, firstStep]; value < furthestMultiple * start;) {
     const wanted = sign > 0 ? Math.max(value + 1, value * (1 + step)) : Math.min(value - 1, value / (1 + step))
-    const next = within(unknown, wanted)
+    const next = clamp(unknown, wanted)
     if (next === value) return
     yield (value = next)
     step = Math.min(2 * step, sign > 0 ? 1 : 0.4)

@@ -16,7 +16,7 @@ import { lookForOtherCode } from '../../run/sweep/runs-of-other-code.ts'
 import type { Matrix, Vector } from './matrix.ts'
 import type { Subject } from './subject.ts'
 import type { Load, Target } from './targets.ts'
-import { type Unknown, type Values, valuesOfPoint } from './unknowns.ts'
+import { type Unknown, type ParameterValues, valuesOfPoint } from './unknowns.ts'
 
 export interface Problem {
   readonly subject: Subject
@@ -49,7 +49,7 @@ export interface RunLength extends RunWindow {
 }
 
 /** The residual of a missing value: worse than any real one, so that the search moves away. */
-export const missing = 12
+export const missingResidual = 12
 
 /** Parts that reach their steady state as soon as the queues do. */
 const quickParts = /^(open-clients|closed-clients|station|balancer|retry|bulkhead|remote|fan-out|hedge|fallback)$/
@@ -75,7 +75,11 @@ export const requestsIn = ({ rate }: Load, { warmUp, horizon, replications }: Ru
  * Every parameter at a point of the search and a load, with what the study derives from them.
  * @throws when the study or the model does not allow these values
  */
-export function settingAt({ subject: { study, load }, unknowns }: Problem, point: Vector, level: number): Values {
+export function settingAt(
+  { subject: { study, load }, unknowns }: Problem,
+  point: Vector,
+  level: number,
+): ParameterValues {
   return valuesAt(study, { ...valuesOfPoint(unknowns, point, study.points[0]!), [load]: level })
 }
 
@@ -175,7 +179,7 @@ export const offsetOf = ({ unit, value }: Target): number => (unit === '1' ? 0.0
 function residual(target: Target, value: number): number {
   const offset = offsetOf(target)
   const found = math.ln((value + offset) / (target.value + offset))
-  return Number.isFinite(found) ? found : missing
+  return Number.isFinite(found) ? found : missingResidual
 }
 
 export interface RunOptions {

@@ -65,9 +65,9 @@ export async function subjectOf(
     notes.push(
       `The measured load is ${isClosed ? 'a number of clients' : 'a rate'}, so ${clients} is simulated as ${kind}${think.think === undefined ? '' : ` with think: ${think.think}`}.`,
     )
-  const parts = isOther ? { ...system, [clients!]: { ...without(part, dropped), part: kind, ...think } } : system
+  const parts = isOther ? { ...system, [clients!]: { ...omit(part, dropped), part: kind, ...think } } : system
   const { set = {} } = options
-  const setting = settingOfStudy(given, { parameters: only(set, Object.keys(given.model.parameters)) })
+  const setting = settingOfStudy(given, { parameters: pick(set, Object.keys(given.model.parameters)) })
   const { values, openFactors = [] } = setting
   const held = given.description.factors.map(({ name }) => name).filter((name) => !openFactors.includes(name))
   const prefix = clients === undefined ? '' : `${clients}.`
@@ -78,8 +78,8 @@ export async function subjectOf(
   const content = {
     title,
     ...(system === undefined ? { model } : { system: parts, faults }),
-    fix: { ...without({ ...fix, ...only(values, held) }, gone), ...pace },
-    derive: without(derive, gone),
+    fix: { ...omit({ ...fix, ...pick(values, held) }, gone), ...pace },
+    derive: omit(derive, gone),
     run: { warmUp, horizon: run.horizon, replications, confidence, seed: options.seed ?? seed },
   }
   const study = await withContent(given, content, set)
@@ -113,16 +113,16 @@ function runLengthOf(
 /** The same file with other content: what is wrong is still shown at its place. What it fixes, varies or sets is not derived. */
 export function withContent({ name, file, source }: Study, given: Content, set: Settings = {}): Promise<Study> {
   const { fix, vary, derive = {} } = given
-  const content = { ...given, derive: without(derive, Object.keys({ ...fix, ...vary, ...set })) }
+  const content = { ...given, derive: omit(derive, Object.keys({ ...fix, ...vary, ...set })) }
   const changed = { file, content, error: source.error.bind(source), place: source.place.bind(source) }
   return readStudy(name, withSettings(changed, set), onDisk(dirname(file)))
 }
 
 /** The entries of a map with some keys. */
-export const only = <T>(map: Readonly<Record<string, T>>, keys: readonly string[]): Record<string, T> =>
+export const pick = <T>(map: Readonly<Record<string, T>>, keys: readonly string[]): Record<string, T> =>
   Object.fromEntries(Object.entries(map).filter(([key]) => keys.includes(key)))
 
-const without = (map: Part, keys: readonly string[]): Part =>
+const omit = (map: Part, keys: readonly string[]): Part =>
   Object.fromEntries(Object.entries(map).filter(([key]) => !keys.includes(key)))
 
 function areClosed(loads: readonly MeasuredLoad[]): boolean {

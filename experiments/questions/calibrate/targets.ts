@@ -63,7 +63,7 @@ export function loadsOf(measured: readonly MeasuredLoad[], subject: Subject): { 
 
 function loadOf(measured: MeasuredLoad, subject: Subject): Load | undefined {
   const { metrics, place, duration } = measured
-  const level = subject.isClosed ? Math.round(measured.clients!) : (measured.rate ?? sent(measured))
+  const level = subject.isClosed ? Math.round(measured.clients!) : (measured.rate ?? completionRate(measured))
   const overloaded = isOverloaded(measured, subject)
   const targets = Object.entries(metrics).flatMap(([name, { value, standardError }]): Target[] => {
     const metric = metricOf(name, subject)
@@ -78,7 +78,7 @@ function loadOf(measured: MeasuredLoad, subject: Subject): Load | undefined {
   const times = targets.filter(({ unit }) => unit === 's')
   const means = times.filter(({ metric }) => /mean/.test(metric)).map(({ value }) => value)
   const latency = means.length > 0 ? largest(means) : (times[0]?.value ?? 0)
-  const rate = subject.isClosed ? sent(measured) || level / (latency + thinkOf(subject) || 1) : level
+  const rate = subject.isClosed ? completionRate(measured) || level / (latency + thinkOf(subject) || 1) : level
   if (rate * latency > mostInFlight)
     throw new Error(
       `${place}: ${roundedQuantity(rate, '1/s')} with a latency of ${roundedQuantity(latency, 's')} are ${Math.round(rate * latency)} requests in flight; expected at most ${mostInFlight}. Is the unit of the latency right?`,
@@ -101,11 +101,11 @@ export function showsCapacity(loads: readonly Load[]): boolean {
 }
 
 /** Requests per second that ended, successful or not. */
-const sent = ({ metrics: { throughput, success } }: MeasuredLoad): number | undefined =>
+const completionRate = ({ metrics: { throughput, success } }: MeasuredLoad): number | undefined =>
   throughput && throughput.value / (success?.value || 1)
 
 function isOverloaded(measured: MeasuredLoad, { isClosed }: Subject): boolean {
-  return !isClosed && (sent(measured) ?? Infinity) < keepsUp * (measured.rate ?? 0)
+  return !isClosed && (completionRate(measured) ?? Infinity) < keepsUp * (measured.rate ?? 0)
 }
 
 /** The mean think time of the clients in a study, s; 0 if they have none. */

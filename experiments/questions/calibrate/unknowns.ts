@@ -5,7 +5,7 @@ import type { Model } from '../../../models/definition.ts'
 import type { Vector } from './matrix.ts'
 
 /** Every parameter of a model. */
-export type Values = Readonly<Record<string, PlainValue>>
+export type ParameterValues = Readonly<Record<string, PlainValue>>
 
 /** A positive number that is searched for. */
 export interface Unknown {
@@ -23,21 +23,21 @@ export interface Unknown {
 
 const mostUnknowns = 12
 /** The search stays within this factor of the starting value. */
-const reach = 1000
+const searchFactor = 1000
 
 /** A value as it is simulated and written. */
 export const rounded = ({ kind }: Pick<Unknown, 'kind'>, value: number): number =>
   kind === 'integer' ? Math.round(value) : Number(value.toPrecision(4))
 
 /** @throws for a name that is no number or distribution of the model, or that has no value to start from */
-export function readUnknowns(names: readonly string[], model: Model, values: Values): Unknown[] {
+export function readUnknowns(names: readonly string[], model: Model, values: ParameterValues): Unknown[] {
   const distinct = [...new Set(names)]
   if (distinct.length > mostUnknowns)
     throw new Error(`--unknown has ${distinct.length} names: expected at most ${mostUnknowns}. Set the others.`)
   return distinct.map((name) => readUnknown(name, model, values))
 }
 
-function readUnknown(name: string, { parameters }: Model, values: Values): Unknown {
+function readUnknown(name: string, { parameters }: Model, values: ParameterValues): Unknown {
   const isShape = !Object.hasOwn(parameters, name) && name.endsWith('.cv')
   const parameter = isShape ? name.slice(0, -'.cv'.length) : name
   const refuse = (problem: string): Error => new Error(`--unknown ${name}: ${problem}`)
@@ -53,7 +53,9 @@ function readUnknown(name: string, { parameters }: Model, values: Values): Unkno
     if (isShape) throw refuse(`${parameter} is a number, and only a distribution has a coefficient of variation.`)
     if (typeof value !== 'number' || value <= 0) throw noStart()
     const kind = declared.kind as 'real' | 'integer'
-    const [low, high] = [1 / reach, reach].map((factor) => furthest(declared, kind, value, value * factor))
+    const [low, high] = [1 / searchFactor, searchFactor].map((factor) =>
+      nearestAccepted(declared, kind, value, value * factor),
+    )
     return { name, parameter, kind, unit, start: value, low: low!, high: high! }
   }
   if (String(value).includes('@'))
@@ -62,14 +64,22 @@ function readUnknown(name: string, { parameters }: Model, values: Values): Unkno
   if (!(law.mean > 0 && law.mean < Infinity)) throw noStart()
   if (scaled(law, 2) === scaled(law, 1)) throw refuse(`a ${law.name} distribution has no scale to change.`)
   if (!isShape)
-    return { name, parameter, kind: 'mean', unit, start: law.mean, low: law.mean / reach, high: law.mean * reach }
+    return {
+      name,
+      parameter,
+      kind: 'mean',
+      unit,
+      start: law.mean,
+      low: law.mean / searchFactor,
+      high: law.mean * searchFactor,
+    }
   const [low, high] = [law.name === 'hyperexponential' ? 1 : 0.02, 10]
   const start = Math.min(high, Math.max(low, 0.3, Math.sqrt(law.variance) / law.mean))
   return { name, parameter, kind: 'cv', unit: '1', start, low, high }
 }
 
 /** The value nearest to `wanted` that a parameter accepts, by bisection from one that it does. */
-function furthest(parameter: Parameter, kind: Unknown['kind'], accepted: number, wanted: number): number {
+function nearestAccepted(parameter: Parameter, kind: Unknown['kind'], accepted: number, wanted: number): number {
   let [good, bad] = [accepted, wanted]
   for (let i = 0; i < 40; i++) {
     const middle = Math.sqrt(good * bad)
@@ -89,14 +99,14 @@ function accepts(parameter: Parameter, value: number): boolean {
 
 /** A point of the search, moved by factors given as logarithms; it stays within the ranges. */
 export function moved(unknowns: readonly Unknown[], point: Vector, by: Vector): number[] {
-  return unknowns.map((unknown, i) => within(unknown, point[i]! * math.exp(by[i]!)))
+  return unknowns.map((unknown, i) => clamp(unknown, point[i]! * math.exp(by[i]!)))
 }
 
-export const within = (unknown: Unknown, value: number): number =>
+export const clamp = (unknown: Unknown, value: number): number =>
   rounded(unknown, Math.min(unknown.high, Math.max(unknown.low, value)))
 
 /** The parameters that a point of the search sets, with their canonical values. */
-export function valuesOfPoint(unknowns: readonly Unknown[], point: Vector, start: Values): Values {
+export function valuesOfPoint(unknowns: readonly Unknown[], point: Vector, start: ParameterValues): ParameterValues {
   const of = (parameter: string, kind: Unknown['kind']): number | undefined =>
     point[unknowns.findIndex((one) => one.parameter === parameter && one.kind === kind)]
   return Object.fromEntries(

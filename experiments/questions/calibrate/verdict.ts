@@ -98,7 +98,7 @@ async function judgeLoad(
     const judgement = judge({ holds }, [{ ...row!, flags, quantile, best, closedForm: formula?.estimate }])
     const judged = { ...judgement, load, target, estimate: row!.estimate, remedy: error }
     const isAllowed = near.low <= judged.estimate && judged.estimate <= near.high
-    if (!isAllowed || off(judged) < math.ln(tooNoisy)) return judged
+    if (!isAllowed || logError(judged) < math.ln(tooNoisy)) return judged
     return {
       load,
       target,
@@ -136,12 +136,12 @@ function rangeNear(load: Load, target: Target, noise: number): Range {
 const isSuccess = ({ metric }: Target): boolean => /(^|\.)success$/.test(metric)
 const isBehind = ({ isOverloaded }: Load, { metric }: Target): boolean =>
   isOverloaded && /(^|\.)throughput$/.test(metric)
-const off = ({ estimate, target }: Judged): number =>
+const logError = ({ estimate, target }: Judged): number =>
   Math.abs(math.ln((estimate + offsetOf(target)) / (target.value + offsetOf(target)))) || 0
 
 function verdictOf(subject: Subject, all: readonly Judged[]): FitVerdict {
   const worstFirst = (verdict: Verdict): Judged[] =>
-    all.filter((one) => one.verdict === verdict).toSorted((a, b) => off(b) - off(a))
+    all.filter((one) => one.verdict === verdict).toSorted((a, b) => logError(b) - logError(a))
   const values = ({ load, target, estimate }: Judged): string => {
     const digits = isSuccess(target) ? 4 : undefined
     const shown = (value: number): string =>

@@ -57,11 +57,11 @@ export interface Boundary {
 /** Relative half-width of the interval that is aimed at, and that beyond which the boundary is undecided. */
 export const widths = { wanted: 0.05, widest: 0.1 }
 /** Doublings, or halvings, from the start. */
-const farthest = 40
+const maxDoublings = 40
 /** Doublings, or halvings, that may leave the objective undecided before more replications are tried. */
 const mostUndecided = 2
 /** Each end of the interval is located to this share of its width. */
-const ofWidth = 1 / 5
+const endPrecision = 1 / 5
 /** About so many values are tried in a round. */
 const probesOfRound = 6
 
@@ -111,7 +111,7 @@ function* round(
   const { holdsAbove, isWhole, precision, objective, stride = 2 } = question
   const probes = [...decided]
   /** @returns undefined if the value cannot be run */
-  function* tryOut(value: number): Steps<Probe | undefined> {
+  function* probeAt(value: number): Steps<Probe | undefined> {
     const test = tests.get(value) ?? new SequentialTest(question, question.parametersAt(value))
     tests.set(value, test)
     yield* test.lookUpTo(count, share)
@@ -129,7 +129,7 @@ function* round(
     const isShown = ({ test }: Probe): boolean => (holds ? test.verdict === 'meets' : test.fails)
     /** The nearest value beyond that end that cannot be run. */
     let refused: number | undefined
-    for (let undecided = 0; undecided <= mostUndecided && probes.length <= farthest && !probes.some(isShown);) {
+    for (let undecided = 0; undecided <= mostUndecided && probes.length <= maxDoublings && !probes.some(isShown);) {
       const outwards = holds ? probes.toReversed() : probes
       const end = outwards.at(-1)!
       const further =
@@ -138,12 +138,12 @@ function* round(
       const isClose =
         value === refused || Math.abs(value - end.value) <= (refused === undefined ? 0 : precision * end.value)
       if (isClose || question.isLast(end, outwards.slice(0, -1))) return
-      const next = yield* tryOut(value)
+      const next = yield* probeAt(value)
       if (next === undefined) refused = value
       else if (next.holds === holds) undecided++
     }
   }
-  if (start !== undefined && (yield* tryOut(start)) === undefined) throw new Error(tests.get(start)!.reason)
+  if (start !== undefined && (yield* probeAt(start)) === undefined) throw new Error(tests.get(start)!.reason)
   yield* extend(true)
   yield* extend(false)
   for (;;) {
@@ -157,13 +157,13 @@ function* round(
       i > 0 && i < probes.length ? [[probes[i - 1]!.value, probes[i]!.value]] : []
     const middle = (gapAt(crossing)[0] ?? [NaN]).reduce((a, b) => a + b) / 2
     const width = good && bad ? Math.abs(bad.value - good.value) : widths.widest * middle
-    const step = Math.max(isWhole ? 1 : 0, precision * middle, ofWidth * width)
+    const step = Math.max(isWhole ? 1 : 0, precision * middle, endPrecision * width)
     const [value] = [crossing, last + 1, first]
       .flatMap(gapAt)
       .filter(([a, b]) => Math.abs(a - b) > step)
       .sort(([a, b], [c, d]) => Math.abs(c - d) - Math.abs(a - b))
       .map(([a, b]) => (isWhole ? Math.floor((a + b) / 2) : (a + b) / 2))
-    if (value !== undefined && (yield* tryOut(value)) !== undefined) continue
+    if (value !== undefined && (yield* probeAt(value)) !== undefined) continue
     const estimate = isWhole && crossing > 0 ? (good ?? probes[crossing - 1]!).value : middle
     const isNext = isWhole && good !== undefined && bad !== undefined && width === 1
     const isDecided = isNext || widthOf({ estimate, good, bad }) <= Math.max(widths.widest, precision)

@@ -10,7 +10,7 @@ import {
   type Scope,
 } from '../../study/expression/expression.ts'
 import type { StudyContent } from '../../study/schema.ts'
-import { anything, asRange, type Known, rangeOf } from './ranges.ts'
+import { unbounded, asRange, type ValueOrRange, rangeOf } from './ranges.ts'
 
 /** What a design costs: an expression over parameters and the variables of `derive`. */
 export class Cost {
@@ -59,11 +59,11 @@ export class Cost {
   }
 
   /** A lower bound while each parameter stays within what is known of it. */
-  atLeast(known: (name: string) => Known): number {
-    const of = (name: string): Known => {
+  atLeast(known: (name: string) => ValueOrRange): number {
+    const of = (name: string): ValueOrRange => {
       if (!this.#derived.has(name)) return known(name)
       const tree = this.#derived.get(name)
-      return tree === undefined ? anything : rangeOf(tree, of)
+      return tree === undefined ? unbounded : rangeOf(tree, of)
     }
     return rounded(asRange(rangeOf(this.#tree, of)).low)
   }

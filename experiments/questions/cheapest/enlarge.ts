@@ -1,4 +1,4 @@
-import { type Evidence, slight, type Trial } from './evidence.ts'
+import { type Evidence, negligibleExcess, type Trial } from './evidence.ts'
 import type { Space } from './space.ts'
 import type { Steps } from './sequential-test.ts'
 
@@ -9,7 +9,7 @@ export interface Reversal {
 }
 
 /** Where a search stands. */
-export interface Context {
+export interface SearchContext {
   readonly space: Space
   readonly evidence: Evidence
   /** Tests whether the larger of two designs is worse, and if so gives up the order of the axes on which they differ. */
@@ -23,7 +23,7 @@ export interface Context {
  * @returns that design, and the largest on the way that has to be ruled out; undefined if a design below the ceiling seems to meet the objective
  */
 export function* enlarge(
-  context: Context,
+  context: SearchContext,
   start: Trial,
   ceiling: Trial | undefined,
 ): Steps<{ largest: Trial; needed: Trial } | undefined> {
@@ -72,7 +72,7 @@ function staysOverloaded(evidence: Evidence, before: Trial, next: Trial): boolea
 }
 
 /** Replications that decide a design far from the boundary, roughly. */
-const fewest = 6
+const fewestToDecide = 6
 
 /** @param needed a design below it that has to be ruled out anyway */
 function* missesToo(evidence: Evidence, next: Trial, needed: Trial, ceiling: Trial | undefined): Steps<boolean> {
@@ -85,6 +85,7 @@ function* missesToo(evidence: Evidence, next: Trial, needed: Trial, ceiling: Tri
   const luck = count > 0 && count < needed.runs.length && own < 0.5 ? evidence.excessIn(needed, 0, count) - own : 0
   const expected = excess - (Number.isFinite(luck) ? luck : 0)
   const noise = 2.5 * evidence.spreadOf(ceiling)
-  const runsFor = (missed: number): number => fewest * (1 + (noise / (missed + slight)) * (noise / (missed + slight)))
+  const runsFor = (missed: number): number =>
+    fewestToDecide * (1 + (noise / (missed + negligibleExcess)) * (noise / (missed + negligibleExcess)))
   return expected > 0 && runsFor(expected) - count <= 2 * runsFor(Math.max(0, own))
 }

@@ -2,8 +2,8 @@ import { meanInterval } from '../../../analysis/statistics/mean-interval.ts'
 import { moments } from '../../../analysis/statistics/moments.ts'
 import { math } from '../../../engine/index.ts'
 import { byFormula } from './forecast.ts'
-import type { Values } from './objective.ts'
-import type { Question } from './question.ts'
+import type { MetricValues } from './objective.ts'
+import type { SearchQuestion } from './question.ts'
 import { fewestForAnswer, SequentialTest, type Steps } from './sequential-test.ts'
 import type { Design, Space } from './space.ts'
 
@@ -15,7 +15,7 @@ export class Trial extends SequentialTest {
   readonly design: Design
   readonly cost: number
 
-  constructor(question: Question, space: Space, design: Design) {
+  constructor(question: SearchQuestion, space: Space, design: Design) {
     super(question, space.parametersOf(design), space.shareOf(design) / question.spaces.length)
     this.design = design
     this.cost = space.costOf(design)
@@ -23,28 +23,28 @@ export class Trial extends SequentialTest {
 }
 
 /** A relative excess that is too small to doubt a formula, or the order of an axis, for it. */
-export const slight = 0.05
+export const negligibleExcess = 0.05
 
 /** An excess beyond this counts as no steady state. */
-const hopeless = 1e4
+const maxExcess = 1e4
 
 /** Relative excesses on a scale on which a difference means the same near the threshold and far from it. */
-const compressed = (excess: number): number => Math.sign(excess) * math.ln(1 + Math.min(hopeless, Math.abs(excess)))
+const signedLog = (excess: number): number => Math.sign(excess) * math.ln(1 + Math.min(maxExcess, Math.abs(excess)))
 
 /** What is known of the designs of one search, and what can be guessed of them cheaply. A guess chooses designs, and never decides one. */
 export class Evidence {
   /** By design, in the order in which they were first examined. */
   readonly trials = new Map<string, Trial>()
-  readonly #question: Question
+  readonly #question: SearchQuestion
   readonly #space: Space
-  readonly #formulas = new Map<Trial, Values | undefined>()
+  readonly #formulas = new Map<Trial, MetricValues | undefined>()
   /** Designs that have once seemed to meet the objective. */
   readonly #hopeful = new Set<Trial>()
   /** False once runs have contradicted the formulas, or have shown no backlog where the traffic equations find an overload. */
   #trustsFormulas = true
   #trustsLoads = true
 
-  constructor(question: Question, space: Space) {
+  constructor(question: SearchQuestion, space: Space) {
     this.#question = question
     this.#space = space
   }
@@ -74,7 +74,8 @@ export class Evidence {
     const expected = trial.looked && this.#formulas.get(trial)
     if (expected !== undefined) {
       const byTheory = this.#question.objective.excessOf(expected)
-      if (byTheory > 0 !== excess > 0 && Math.abs(byTheory - excess) > 4 * slight) this.#trustsFormulas = false
+      if (byTheory > 0 !== excess > 0 && Math.abs(byTheory - excess) > 4 * negligibleExcess)
+        this.#trustsFormulas = false
     }
     return excess
   }
@@ -108,16 +109,17 @@ export class Evidence {
    */
   *isWorse(larger: Trial, smaller: Trial): Steps<boolean> {
     const { objective } = this.#question
-    const gap = (a: Values | undefined, b: Values | undefined): number => {
-      if (a === undefined) return compressed(Infinity) - compressed(objective.excessOf(b))
+    const gap = (a: MetricValues | undefined, b: MetricValues | undefined): number => {
+      if (a === undefined) return signedLog(Infinity) - signedLog(objective.excessOf(b))
       if (Object.values(a).some(Number.isNaN)) return 0
       const excesses = objective.excesses(a)
       const missed = objective.deciding(excesses)
-      return compressed(excesses[missed]!) - compressed(b === undefined ? Infinity : objective.excesses(b)[missed]!)
+      return signedLog(excesses[missed]!) - signedLog(b === undefined ? Infinity : objective.excesses(b)[missed]!)
     }
     const paired = Math.min(larger.runs.length, smaller.runs.length)
-    const seen = (trial: Trial): Values | undefined => (paired > 0 ? trial.means(0, paired) : this.#valuesOf(trial))
-    if (!smaller.canRun || gap(seen(larger), seen(smaller)) <= slight) return false
+    const seen = (trial: Trial): MetricValues | undefined =>
+      paired > 0 ? trial.means(0, paired) : this.#valuesOf(trial)
+    if (!smaller.canRun || gap(seen(larger), seen(smaller)) <= negligibleExcess) return false
     if (larger.overload?.isCertain === true) return true
     for (const count of [3, 6]) {
       yield* larger.run(count)
@@ -125,19 +127,19 @@ export class Evidence {
       if (!larger.canRun || !smaller.canRun) return false
       const gaps = Array.from({ length: count }, (_, i) => gap(larger.means(i, i + 1), smaller.means(i, i + 1)))
       const { mean, halfWidth } = meanInterval(gaps, 0.95)
-      if (mean <= slight || mean > halfWidth) return mean > slight
+      if (mean <= negligibleExcess || mean > halfWidth) return mean > negligibleExcess
     }
     return false
   }
 
   /** Undefined where it seems to have no steady state, or cannot be run. */
-  #valuesOf(trial: Trial): Values | undefined {
+  #valuesOf(trial: Trial): MetricValues | undefined {
     if (!trial.canRun || trial.verdict === 'overloaded' || this.seemsOverloaded(trial)) return undefined
     if (trial.runs.length === 0) return this.#formulaFor(trial)
     return trial.looked?.values ?? trial.means(0, trial.runs.length)
   }
 
-  #formulaFor(trial: Trial): Values | undefined {
+  #formulaFor(trial: Trial): MetricValues | undefined {
     if (!this.#trustsFormulas || !trial.canRun) return undefined
     const { study, objective } = this.#question
     if (!this.#formulas.has(trial)) {

@@ -1,7 +1,7 @@
 import type { RunRecord } from '../../../analysis/record.ts'
 import type { RunSpec } from '../../study/design/plan.ts'
 import { runStudy, type StudyOptions, type StudyRuns } from '../../run/sweep/run-study.ts'
-import type { Question } from './question.ts'
+import type { SearchQuestion } from './question.ts'
 import { Search } from './search.ts'
 import type { Criterion, Steps } from './sequential-test.ts'
 
@@ -13,7 +13,7 @@ export interface Cheapest extends StudyRuns {
 type Options = Omit<StudyOptions, 'sampler'>
 
 /** Finds the cheapest design that meets an objective, in each space of a question. */
-export async function findCheapest(question: Question, options: Options): Promise<Cheapest> {
+export async function findCheapest(question: SearchQuestion, options: Options): Promise<Cheapest> {
   const searches = question.spaces.map((space) => new Search(question, space))
   const steps = searches.map((search) => search.run())
   return { searches, ...(await runSteps(question, steps, options)) }

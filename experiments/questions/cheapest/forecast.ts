@@ -7,10 +7,10 @@ import type { Model } from '../../../models/definition.ts'
 import { solveSystem } from '../../../models/solver/solve.ts'
 import { activeFaults } from '../../../models/systems/parts/faults-of-system.ts'
 import type { Assignment } from '../../study/design.ts'
-import type { Objective, Values } from './objective.ts'
+import type { Objective, MetricValues } from './objective.ts'
 
 /** More work arrives than a design can do. */
-export interface Overload {
+export interface PredictedOverload {
   /** Offered load over capacity, at least 1, by part; of a model under the empty name. */
   readonly loads: Readonly<Record<string, number>>
   /** Whether a queue must grow without bound. Otherwise jobs may be rejected or cancelled, and only a run can tell. */
@@ -21,7 +21,7 @@ export interface Overload {
 const lossless = new Set(['open-clients', 'station', 'balancer', 'retry', 'bulkhead', 'queue'])
 
 /** The lasting overload of a design, by the traffic equations of a system or the offered load of a model. */
-export function overloadOf(model: Model, parameters: Assignment, objective: Objective): Overload | undefined {
+export function overloadOf(model: Model, parameters: Assignment, objective: Objective): PredictedOverload | undefined {
   const { resolved } = resolveParameters(model, parameters)
   if (model.laws?.ends?.(resolved) === true) return undefined
   if (model.system === undefined) {
@@ -30,7 +30,7 @@ export function overloadOf(model: Model, parameters: Assignment, objective: Obje
   }
   const lasting = model.overloads!(resolved).filter(
     ({ part, from, until, lasts, isClosed }) =>
-      objective.concerns(part) && (from ?? until ?? lasts ?? isClosed) === undefined,
+      objective.dependsOn(part) && (from ?? until ?? lasts ?? isClosed) === undefined,
   )
   // A bottleneck that the objective does not depend on may shield those that it does.
   if (lasting.every(({ isHidden }) => isHidden === true)) return undefined
@@ -60,7 +60,7 @@ function losesNoJob(model: Model, resolved: Resolved): boolean {
 }
 
 /** The metrics of an objective by formula; NaN for those that have none. */
-export function byFormula(model: Model, parameters: Assignment, { expression }: Objective): Values {
+export function byFormula(model: Model, parameters: Assignment, { expression }: Objective): MetricValues {
   const { resolved } = resolveParameters(model, parameters)
   const always = model.always?.(resolved) ?? {}
   const solved = solveSystem(model, resolved, { percentiles: expression.names })?.values

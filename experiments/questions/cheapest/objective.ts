@@ -11,7 +11,7 @@ import { readObjective } from '../../study/read-objective.ts'
 import { asRange, rangeOf } from './ranges.ts'
 
 /** Values of metrics by name. */
-export type Values = Readonly<Record<string, number>>
+export type MetricValues = Readonly<Record<string, number>>
 
 /** One comparison of an objective: `lesser` must not exceed `greater`. */
 interface Constraint {
@@ -20,9 +20,9 @@ interface Constraint {
   readonly isStrict: boolean
   readonly sides: readonly [Run, Run]
   /** What a relative tolerance refers to. */
-  scale(values: Values): number
+  scale(values: MetricValues): number
   /** The tolerance in the unit of the sides. */
-  tolerance(values: Values): number
+  tolerance(values: MetricValues): number
 }
 
 /** Constraints, by their index, joined by `and` or `or`. */
@@ -67,12 +67,12 @@ export class Objective implements Condition {
   }
 
   /** Whether it depends on a part, or on the load that the part sends. */
-  feels(name: string): boolean {
+  dependsOnLoadOf(name: string): boolean {
     return !this.#unrelated.has(name.split('.')[0]!)
   }
 
   /** Whether it depends on a part, or on something else with a name: it does on all but the parts that it neither names nor calls. */
-  concerns(name: string): boolean {
+  dependsOn(name: string): boolean {
     return !this.#others.has(name.split('.')[0]!)
   }
 
@@ -83,12 +83,12 @@ export class Objective implements Condition {
       Object.entries(keepingUp).every(([metric, most]) => (responses[`${part}.${metric}`] ?? Infinity) < most)
     return remarks.find(
       ({ kind, subject }) =>
-        this.concerns(subject) && (kind === 'unstable' || (kind === 'censored' && !keepsUp(subject))),
+        this.dependsOn(subject) && (kind === 'unstable' || (kind === 'censored' && !keepsUp(subject))),
     )?.text
   }
 
   /** By how much each constraint is missed, relative to its threshold: at most 0 where it holds, Infinity without a value. */
-  excesses(values: Values): number[] {
+  excesses(values: MetricValues): number[] {
     return this.#constraints.map((constraint) => {
       const excess = differenceOf(constraint, values)
       if (excess === 0) return constraint.isStrict ? Number.EPSILON : 0
@@ -97,7 +97,7 @@ export class Objective implements Condition {
   }
 
   /** By how much the objective is missed: the excess of the constraint that decides; Infinity without values. */
-  excessOf(values: Values | undefined): number {
+  excessOf(values: MetricValues | undefined): number {
     const excesses = values && this.excesses(values)
     return excesses === undefined ? Infinity : excesses[this.deciding(excesses)]!
   }
@@ -118,7 +118,7 @@ export class Objective implements Condition {
    * @source The tolerance level of Andradóttir and Kim, Fully sequential procedures for comparing constrained systems via simulation, Naval
    *   Research Logistics 57 (2010); for several constraints, Batur and Kim, ACM TOMACS 20(3) (2010)
    */
-  holds(values: Values, intervals: Readonly<Record<string, Range>>): boolean | undefined {
+  holds(values: MetricValues, intervals: Readonly<Record<string, Range>>): boolean | undefined {
     const range = (side: Tree): Range => asRange(rangeOf(side, (name) => intervals[name]!))
     const misses = this.excesses(values).map((excess, i) => {
       const constraint = this.#constraints[i]!
@@ -162,14 +162,14 @@ export class Objective implements Condition {
     const sides = [compile(lesser, { names }), compile(greater, { names })] as const
     const threshold = sides[namesIn(lesser).length === 0 ? 0 : 1]
     const units = [lesser, greater].flatMap(namesIn).map((name) => this.metrics[names.indexOf(name)]!.unit)
-    const scale = (values: Values): number => {
+    const scale = (values: MetricValues): number => {
       const size = Math.abs(Number(threshold(values)))
       // Of a success rate of 99.9 % it is the remaining 0.1 % that counts.
       return units.every((unit) => unit === '1') && size > 0.5 && size <= 1 ? 1 - size : size
     }
     const isRelative = /%\s*$/.test(this.within)
     const amount = this.within === 'none' ? 0 : readTolerance(this.within, isRelative, isRelative ? ['1'] : units)
-    const tolerance = (values: Values): number => (isRelative ? amount * scale(values) : amount)
+    const tolerance = (values: MetricValues): number => (isRelative ? amount * scale(values) : amount)
     const constraint = { lesser, greater, isStrict, sides, scale, tolerance }
     // A comparison with a text fails here, before any run.
     differenceOf(constraint, Object.fromEntries(names.map((name) => [name, 1])))
@@ -177,7 +177,7 @@ export class Objective implements Condition {
   }
 }
 
-function differenceOf({ sides }: Constraint, values: Values): number {
+function differenceOf({ sides }: Constraint, values: MetricValues): number {
   const [lesser, greater] = sides.map((side) => side(values))
   if (typeof lesser === 'number' && typeof greater === 'number') return lesser - greater
   throw new Error('The objective cannot be used: expected numbers on both sides of each comparison.')

@@ -9,14 +9,14 @@ import { Objective } from './objective.ts'
 import { type Criterion, defaultAtMost, fewestForAnswer } from './sequential-test.ts'
 
 /** A search for the cheapest design, checked and ready to run once. */
-export interface Question extends Criterion {
+export interface SearchQuestion extends Criterion {
   readonly cost: Cost
   /** One for each combination of the factors that the cost does not depend on. */
   readonly spaces: readonly Space[]
 }
 
 /** What somebody asks of each setting, in the words of the command line. */
-export interface CriterionWords {
+export interface CriterionOptions {
   readonly until: string
   /** Tolerance at the boundary of the objective; default 5%. */
   readonly within?: string | undefined
@@ -30,7 +30,7 @@ export interface CriterionWords {
 export function criterionOf<S extends Criterion['study']>(
   study: S,
   statesWindow: boolean,
-  { until, within = '5%', confidence = study.description.confidence, atMost = defaultAtMost }: CriterionWords,
+  { until, within = '5%', confidence = study.description.confidence, atMost = defaultAtMost }: CriterionOptions,
 ): Criterion & { readonly study: S } {
   const objective = new Objective(until, within, study.model)
   if (atMost < fewestForAnswer)
@@ -39,7 +39,7 @@ export function criterionOf<S extends Criterion['study']>(
 }
 
 /** Every parameter of a setting, or a sentence that says why the model or the study does not allow it. */
-export function allowed(values: () => Assignment | string): Assignment | string {
+export function parametersOrReason(values: () => Assignment | string): Assignment | string {
   try {
     return values()
   } catch (problem) {
@@ -50,14 +50,14 @@ export function allowed(values: () => Assignment | string): Assignment | string 
 }
 
 /** The search for the cheapest change of one setting along some axes. */
-export function questionAbout(
+export function questionAlongAxes(
   setting: SingleRunStudy,
   criterion: Criterion,
   minimise: string,
   axes: readonly Axis[],
-): Question {
+): SearchQuestion {
   const cost = new Cost(minimise, setting.model, {})
   const scopeOf = (row: Assignment): Assignment => ({ ...setting.values, ...row })
-  const parametersOf = (row: Assignment): Assignment | string => allowed(() => setting.at(row).values)
+  const parametersOf = (row: Assignment): Assignment | string => parametersOrReason(() => setting.at(row).values)
   return { ...criterion, cost, spaces: [new Space({ cost, constantsOf: scopeOf, scopeOf, parametersOf }, {}, axes)] }
 }

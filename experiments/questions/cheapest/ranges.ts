@@ -6,17 +6,17 @@ import type { Tree } from '../../study/expression/expression-tree.ts'
 import { compile, namesIn } from '../../study/expression/expression.ts'
 
 /** What is known of a name: its value, or a range that holds it. */
-export type Known = PlainValue | Range
+export type ValueOrRange = PlainValue | Range
 
-export const anything: Range = { low: -Infinity, high: Infinity }
+export const unbounded: Range = { low: -Infinity, high: Infinity }
 
 /** The smallest range that holds some numbers; `anything` if one is NaN. */
 export function hull(values: readonly number[]): Range {
   const low = values.reduce((a, b) => Math.min(a, b))
-  return Number.isNaN(low) ? anything : { low, high: values.reduce((a, b) => Math.max(a, b)) }
+  return Number.isNaN(low) ? unbounded : { low, high: values.reduce((a, b) => Math.max(a, b)) }
 }
 
-export function asRange(known: Known): Range {
+export function asRange(known: ValueOrRange): Range {
   return typeof known === 'object' ? known : hull([numberOf(known) ?? NaN])
 }
 
@@ -27,7 +27,7 @@ const rising = new Set(['ceil', 'exp', 'floor', 'ln', 'log2', 'log10', 'max', 'm
  * Bounds the value of an expression while its names stay within their ranges. The result may be wider than necessary, never narrower.
  * @source Interval arithmetic: Moore, Interval Analysis (1966)
  */
-export function rangeOf(tree: Tree, known: (name: string) => Known): Known {
+export function rangeOf(tree: Tree, known: (name: string) => ValueOrRange): ValueOrRange {
   const { kind, token, operands } = tree
   if (kind === 'name') return known(token.text)
   const names = namesIn(tree)
@@ -52,17 +52,17 @@ export function rangeOf(tree: Tree, known: (name: string) => Known): Known {
     case '*':
       return corners((x, y) => x * y)
     case '/':
-      return b.low <= 0 && b.high >= 0 ? anything : corners((x, y) => x / y)
+      return b.low <= 0 && b.high >= 0 ? unbounded : corners((x, y) => x / y)
     case '**':
     case 'pow':
-      return a.low < 0 ? anything : corners(math.pow)
+      return a.low < 0 ? unbounded : corners(math.pow)
     case '%':
-      return a.low < 0 || b.low <= 0 ? anything : { low: 0, high: Math.min(a.high, b.high) }
+      return a.low < 0 || b.low <= 0 ? unbounded : { low: 0, high: Math.min(a.high, b.high) }
     case 'abs':
       return { low: Math.max(0, a.low, -a.high), high: Math.max(-a.low, a.high) }
     case '?':
       return typeof values[0] === 'boolean' ? values[values[0] ? 1 : 2]! : hull([b.low, b.high, c.low, c.high])
     default:
-      return anything
+      return unbounded
   }
 }

@@ -17,19 +17,19 @@ import { onDisk } from '../../study/files/library.ts'
 import { openStudy } from '../../study/files/load-study.ts'
 import { StudyError } from '../../study/study-error.ts'
 import type { StudySource } from '../../study/text.ts'
-import { defaultAxis, givenAxis, type Rules, Space } from './space.ts'
+import { defaultAxis, givenAxis, type DesignRules, Space } from './space.ts'
 import { Cost } from './cost.ts'
-import { allowed, criterionOf, type CriterionWords, type Question } from './question.ts'
+import { parametersOrReason, criterionOf, type CriterionOptions, type SearchQuestion } from './question.ts'
 
 /** The question of `best --minimise`. */
-export interface CheapestQuestion extends Question {
+export interface CheapestQuestion extends SearchQuestion {
   /** It has no design points. */
   readonly study: Study
   readonly set: Settings
 }
 
 /** What somebody asks for, in the words of the command line. */
-export interface CheapestWords extends CriterionWords, Partial<Overrides> {
+export interface CheapestRequest extends CriterionOptions, Partial<Overrides> {
   readonly minimise: string
   /** Whether to assume nothing, and try every design that costs less than the answer. */
   readonly exhaustive?: boolean | undefined
@@ -49,14 +49,14 @@ const noPoints: StudyPoints = {
  * Reads a study, or takes a model with its defaults, and decides what is searched.
  * @throws in one sentence, for what cannot be asked of it
  */
-export async function readQuestion(given: string, words: CheapestWords): Promise<CheapestQuestion> {
+export async function readQuestion(given: string, words: CheapestRequest): Promise<CheapestQuestion> {
   return questionOf(await searchedStudy(given), words)
 }
 
 /** See `readQuestion`. */
 export async function questionOf(
-  { name, source: written, library }: Opened,
-  words: CheapestWords,
+  { name, source: written, library }: OpenedStudy,
+  words: CheapestRequest,
 ): Promise<CheapestQuestion> {
   const { set = {}, vary = {}, run = {} } = words
   const source = withOverrides(written, { set, vary, run })
@@ -119,12 +119,12 @@ function readSpaces(
       ),
     [{}],
   )
-  const rules: Rules = {
+  const rules: DesignRules = {
     cost,
     constantsOf: (row) => withDefaults(model.parameters, { ...fixed, ...row }),
     scopeOf: (row) => filter.scopeOf(row),
     parametersOf: (row) =>
-      allowed(() => {
+      parametersOrReason(() => {
         if (!filter.keeps(row)) return 'The condition under "where" excludes it.'
         const { values } = resolveParameters(model, filter.given(row))
         const isSkipped = skipped.some((pattern) =>
@@ -137,14 +137,14 @@ function readSpaces(
 }
 
 /** A study as it is written. */
-type Opened = Awaited<ReturnType<typeof openStudy>>
+type OpenedStudy = Awaited<ReturnType<typeof openStudy>>
 
 /** The study that a search works on. The name of a model stands for that model with its defaults, as it does for `run` and `limit`. */
-async function searchedStudy(given: string): Promise<Opened> {
+async function searchedStudy(given: string): Promise<OpenedStudy> {
   return isBundled(given) || projectModels().has(given) ? ofModel(given) : await openStudy(given)
 }
 
-function ofModel(name: string): Opened {
+function ofModel(name: string): OpenedStudy {
   const error: StudySource['error'] = (_, message) => new StudyError(message, name)
   return {
     name,

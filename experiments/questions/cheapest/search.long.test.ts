@@ -6,11 +6,11 @@ import type { Executor } from '../../run/executor/executor.ts'
 import { StudyError } from '../../study/study-error.ts'
 import { holding } from '../../study/study-object.ts'
 import { findCheapest } from './find-cheapest.ts'
-import { type CheapestWords, questionOf } from './read-question.ts'
+import { type CheapestRequest, questionOf } from './read-question.ts'
 
 type Levels = Readonly<Record<'a' | 'b' | 'c' | 'd' | 'e', number>>
 
-interface Setup extends Partial<CheapestWords> {
+interface Setup extends Partial<CheapestRequest> {
   /** The expectation of the metric `y`. */
   readonly mean: (p: Levels) => number
   /** Its standard deviation in a run. */

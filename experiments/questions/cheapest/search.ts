@@ -1,12 +1,12 @@
-import { type Context, enlarge, type Reversal } from './enlarge.ts'
+import { type SearchContext, enlarge, type Reversal } from './enlarge.ts'
 import { Evidence, type Trial } from './evidence.ts'
 import { OpenDesigns } from './open-designs.ts'
-import type { Question } from './question.ts'
+import type { SearchQuestion } from './question.ts'
 import { fewestForAnswer, type Steps } from './sequential-test.ts'
 import type { Design, Space } from './space.ts'
 
 /** A search ends early when it has simulated, examined, or left undecided so many designs. */
-export const mostTried = { simulated: 3000, examined: 50_000, undecided: 4 }
+export const searchLimits = { simulated: 3000, examined: 50_000, undecided: 4 }
 
 /** Designs of equal cost that are compared for the answer. */
 const mostTies = 20
@@ -16,7 +16,7 @@ const mostTies = 20
  * objective, the test is made on the largest design above it that seems to miss it too, which then rules out all below. The first that
  * meets the objective is the answer.
  */
-export class Search implements Context {
+export class Search implements SearchContext {
   readonly space: Space
   readonly evidence: Evidence
   /** Designs that are shown to fail, and rule out those below them. */
@@ -33,7 +33,7 @@ export class Search implements Context {
   readonly #reversed = new Set<number>()
   readonly #descended = new Set<Trial>()
 
-  constructor(question: Question, space: Space) {
+  constructor(question: SearchQuestion, space: Space) {
     this.space = space
     this.evidence = new Evidence(question, space)
     this.#open = this.#reopened()
@@ -199,13 +199,13 @@ export class Search implements Context {
   }
 
   #isAtLimit(steps: number): boolean {
-    if (this.evidence.trials.size > mostTried.examined) return true
+    if (this.evidence.trials.size > searchLimits.examined) return true
     if (steps % 100 !== 0 && this.evidence.trials.size > 1000) return false
     // If the runs cannot show that these meet the objective, they will hardly show it of the next.
     const { leftOpen } = this
     const hopeful = leftOpen.filter((trial) => this.evidence.excess(trial) <= 0)
-    if (hopeful.length >= mostTried.undecided || leftOpen.length >= 5 * mostTried.undecided) return true
-    return steps % 100 === 0 && this.trials.filter(({ runs }) => runs.length > 0).length > mostTried.simulated
+    if (hopeful.length >= searchLimits.undecided || leftOpen.length >= 5 * searchLimits.undecided) return true
+    return steps % 100 === 0 && this.trials.filter(({ runs }) => runs.length > 0).length > searchLimits.simulated
   }
 
   #reopened(): OpenDesigns {
@@ -220,7 +220,7 @@ export class Search implements Context {
 }
 
 /** Looks for any design that seems to meet the objective, by raising all ordered axes together in growing steps. */
-function* scout({ space, evidence }: Context, { design }: Trial): Steps {
+function* scout({ space, evidence }: SearchContext, { design }: Trial): Steps {
   const { isOrdered, top } = space
   for (let step = 1, before = design; ; step *= 2) {
     const next: Design = design.map((level, i) => (isOrdered[i] ? Math.min(top[i]!, level + step) : level))
@@ -234,7 +234,7 @@ function* scout({ space, evidence }: Context, { design }: Trial): Steps {
  * The cheaper the design that it finds, the fewer designs have to be ruled out.
  * @param isOpen whether a design is not ruled out
  */
-function* descend({ space, evidence }: Context, start: Trial, isOpen: (trial: Trial) => boolean): Steps {
+function* descend({ space, evidence }: SearchContext, start: Trial, isOpen: (trial: Trial) => boolean): Steps {
   let best = start
   function* improves(design: Design): Steps<boolean> {
     const trial = evidence.at(design)
@@ -285,7 +285,7 @@ function shrink(space: Space, i: number, kept: readonly Trial[]): void {
 }
 
 /** Where no design meets the objective: doubles the default ranges as long as that improves the largest design. @returns whether any has grown */
-function* growWhileItHelps({ space, evidence }: Context): Steps<boolean> {
+function* growWhileItHelps({ space, evidence }: SearchContext): Steps<boolean> {
   const { counts, size } = space
   /** The excess in the first replication, which has the same random numbers in every design. */
   function* seen(trial: Trial): Steps<number> {

@@ -27,8 +27,8 @@ import { theoryValues } from '../../study/design/theory.ts'
 import { chooseWarmUp } from '../../run/precision/choose-warm-up.ts'
 import { pilotSpecs } from '../../run/precision/pilot-runs.ts'
 import type { PlannedStudy } from '../../study/planned.ts'
-import { type Overload, overloadOf } from './forecast.ts'
-import type { Objective, Values } from './objective.ts'
+import { type PredictedOverload, overloadOf } from './forecast.ts'
+import type { Objective, MetricValues } from './objective.ts'
 
 /** A computation that asks for runs, and receives their records in the same order. */
 export type Steps<T = void> = Generator<readonly RunSpec[], T, readonly RunRecord[]>
@@ -62,7 +62,7 @@ export interface Figure {
  * `open`: not decided yet; `overloaded`: it has no steady state; `refused`: the model or the study does not allow it; `error`: a run failed;
  * `undecided`: the allowed replications, or the length of the runs, are not enough.
  */
-export type Standing = 'open' | 'meets' | 'misses' | 'overloaded' | 'refused' | 'error' | 'undecided'
+export type TestVerdict = 'open' | 'meets' | 'misses' | 'overloaded' | 'refused' | 'error' | 'undecided'
 
 /** Replications of a design before it is given as the answer: with fewer, a rare bad run is too easily missed. */
 export const fewestForAnswer = 10
@@ -72,26 +72,26 @@ export const defaultAtMost = 1000
 const firstLooks = [3, 4, 6, 8, fewestForAnswer]
 
 /** The share of a setting's probability of error that is left before a look, counted from 0. */
-const leftBefore = (look: number): number => 5 / (look + 5)
+const errorLeftBefore = (look: number): number => 5 / (look + 5)
 
 /** A setting is given up once it seems to need so many times the budget. */
-const hopeless = 20
+const giveUpFactor = 20
 /** Events to which a default run is lengthened at most: to let it settle, and to save replications. */
 const longestRun = { settled: 2e6, larger: 5e4 }
 /** Replications that lengthened runs should need. */
-const aimedAt = 20
+const targetReplications = 20
 
 export class SequentialTest {
   /** Undefined if it is refused. */
   readonly point: DesignPoint | undefined
-  readonly overload: Overload | undefined
+  readonly overload: PredictedOverload | undefined
   /** In the order of their replications. */
   readonly runs: RunRecord[] = []
-  verdict: Standing = 'open'
+  verdict: TestVerdict = 'open'
   /** Why it is refused, overloaded or not decided, the error of its run, or what limits its verdict. */
   reason: string | undefined
   /** Replications at the latest look, the estimates then, and what the judge said. */
-  looked: { readonly count: number; readonly values: Values; readonly judgement: Judgement } | undefined
+  looked: { readonly count: number; readonly values: MetricValues; readonly judgement: Judgement } | undefined
   #looks = 0
   #settings: PlanSettings | undefined
   #notes: readonly PointNote[] = []
@@ -171,9 +171,9 @@ export class SequentialTest {
       count,
       this.verdict === 'meets' && count > fewestForAnswer ? study.description.replications : 0,
     )
-    const left = leftBefore(this.#looks++)
+    const left = errorLeftBefore(this.#looks++)
     // The last look spends all that is left.
-    yield* this.look(wanted, wanted >= atMost ? left : left - leftBefore(this.#looks))
+    yield* this.look(wanted, wanted >= atMost ? left : left - errorLeftBefore(this.#looks))
   }
 
   /** Takes looks until it is decided, or cannot be. */
@@ -225,13 +225,13 @@ export class SequentialTest {
     }
     const missing = evidence.find(({ estimate }) => Number.isNaN(estimate))
     if (missing !== undefined && isEnough) return this.#decide('undecided', `no run has a value of ${missing.metric}`)
-    const isInVain = wants === 'longer runs' || needed > (judgement.isBounded ? 2 : hopeless) * atMost
+    const isHopeless = wants === 'longer runs' || needed > (judgement.isBounded ? 2 : giveUpFactor) * atMost
     // It is given up only where that saves many runs.
-    this.#decide(count >= atMost || (isInVain && isEnough && 2 * count <= atMost) ? 'undecided' : 'open', reason)
+    this.#decide(count >= atMost || (isHopeless && isEnough && 2 * count <= atMost) ? 'undecided' : 'open', reason)
   }
 
   /** Plain means over some of its runs; undefined if most of these end with a backlog. */
-  means(from = 0, to = this.runs.length): Values | undefined {
+  means(from = 0, to = this.runs.length): MetricValues | undefined {
     const runs = this.runs.slice(from, to)
     if (2 * runs.filter((run) => this.#backlog(run) !== undefined).length > runs.length) return undefined
     return Object.fromEntries(this.#criterion.objective.expression.names.map((name) => [name, meanOf(name, runs)]))
@@ -283,7 +283,7 @@ export class SequentialTest {
     ]
   }
 
-  #decide(verdict: Standing, reason?: string): void {
+  #decide(verdict: TestVerdict, reason?: string): void {
     this.verdict = verdict
     this.reason = reason === '' ? undefined : reason
   }
@@ -364,7 +364,7 @@ export class SequentialTest {
     const concerning =
       (times: readonly SlowTime[] = []) =>
       (): SlowTime[] =>
-        times.filter(({ what }) => objective.feels(what.split(' of ').at(-1)!))
+        times.filter(({ what }) => objective.dependsOnLoadOf(what.split(' of ').at(-1)!))
     const [slow, jobTimes] = [concerning(laws.slow?.(resolved)), concerning(laws.jobTimes?.(resolved))]
     return needOfRun({ ...laws, slow, jobTimes }, resolved)
   }
@@ -400,7 +400,7 @@ export class SequentialTest {
     const { warmUp, horizon } = this.window
     const isSystem = this.#criterion.study.model.system !== undefined
     if (!isSystem || !this.#mayLengthen() || this.runs[0]!.stop !== 'horizon') return undefined
-    const most = Math.min(needed / aimedAt, longestRun.larger / Math.max(1, this.runs[0]!.events))
+    const most = Math.min(needed / targetReplications, longestRun.larger / Math.max(1, this.runs[0]!.events))
     // Powers of two, so that similar settings have the same window.
     const times = 1 << Math.floor(Math.log2(Math.max(1, most)))
     return times < 4 ? undefined : { warmUp, horizon: warmUp + times * (horizon - warmUp) }

@@ -5,7 +5,7 @@ import type { Parameter, PlainValue } from '../../../models/definition.ts'
 import { numberOf } from '../../study/expression/expression-functions.ts'
 import type { DesignFactor } from '../../study/design/space.ts'
 import type { Cost } from './cost.ts'
-import { hull, type Known } from './ranges.ts'
+import { hull, type ValueOrRange } from './ranges.ts'
 
 /** A factor that is searched, or several that vary together. Its levels are numbered from 0. */
 export interface Axis {
@@ -20,7 +20,7 @@ export interface Axis {
   readonly isGiven: boolean
   at(level: number): Assignment
   /** What is known of one of its parameters from one level to another. */
-  between(name: string, first: number, last: number): Known
+  between(name: string, first: number, last: number): ValueOrRange
 }
 
 /** A default range ends at this multiple of the present value, but no earlier than at `least`. It can be doubled a few times. */
@@ -93,7 +93,7 @@ export function shareOf({ count, most }: Axis, level: number): number {
 export type Design = readonly number[]
 
 /** What the study says of every design. */
-export interface Rules {
+export interface DesignRules {
   readonly cost: Cost
   /** The parameters at some levels, before anything is derived. */
   constantsOf(row: Assignment): Assignment
@@ -112,11 +112,11 @@ export class Space {
   readonly counts: number[]
   /** For each axis, whether a design that misses the objective rules out lower levels. */
   readonly isOrdered: boolean[]
-  readonly #rules: Rules
+  readonly #rules: DesignRules
   readonly #constants: Assignment
 
   /** @throws when the cost cannot be computed, or falls along an axis that has no given end */
-  constructor(rules: Rules, scenario: Assignment, axes: readonly Axis[]) {
+  constructor(rules: DesignRules, scenario: Assignment, axes: readonly Axis[]) {
     this.#rules = rules
     this.scenario = scenario
     this.#constants = rules.constantsOf(scenario)

@@ -7,7 +7,7 @@ import type { Model } from '../../../models/definition.ts'
 import type { RunSpec } from '../../study/design/plan.ts'
 import { percent } from '../../../analysis/methods/words.ts'
 import type { PlainValue } from '../../../models/contract/parameters/parameter.ts'
-import type { Sentence } from './timeline.ts'
+import type { TimelineEntry } from './timeline.ts'
 
 /** A stretch of time, s; `until` is Infinity where it lasts to the end of the run. */
 export interface Window {
@@ -33,7 +33,7 @@ export interface Disturbance {
 }
 
 /** Windows that are listed one by one. */
-const most = 60
+const maxWindows = 60
 
 /**
  * What disturbs one run of a system, in order of time. Random times are those of the run: each comes from a named stream of its own, so it
@@ -52,13 +52,13 @@ export function disturbancesOf(model: Model, spec: RunSpec): Disturbance[] {
   ]
   return all
     .map(({ cause, windows }): Disturbance => {
-      const listed = windows.length > most ? [{ from: windows[0]!.from, until: Infinity }] : windows
+      const listed = windows.length > maxWindows ? [{ from: windows[0]!.from, until: Infinity }] : windows
       return {
         cause,
         windows: listed
           .filter(({ from }) => from < horizon)
           .map(({ from, until }) => ({ from, until: until < horizon ? until : Infinity })),
-        isIntermittent: windows.length > most || cause.kind === 'churn',
+        isIntermittent: windows.length > maxWindows || cause.kind === 'churn',
       }
     })
     .filter(({ windows }) => windows.length > 0)
@@ -70,7 +70,7 @@ function windowsOfFault(fault: PartFault, label: string, sim: Simulation, intens
   if (fault.kind === 'churn') return [{ from: at, until: at + (fault.for ?? Infinity) }]
   const windows: { from: number; until: number }[] = []
   const effect = {
-    begin: () => void (windows.push({ from: sim.now, until: Infinity }) > most && sim.stop()),
+    begin: () => void (windows.push({ from: sim.now, until: Infinity }) > maxWindows && sim.stop()),
     end: () => void (windows.at(-1)!.until = sim.now),
   }
   openWindows(sim, effect, fault, { at, intensity, stream: sim.stream(`faults.${label}`) })
@@ -102,7 +102,7 @@ function riseOf(part: string, model: Model, { parameters, horizon }: RunSpec, ne
 function changesOf({ changes, period }: Schedule, horizon: number, turns?: RandomStream): [number, number][] {
   const found: [number, number][] = []
   let time = 0
-  for (let i = 0; time < horizon && i <= changes.length * (most + 1); i++) {
+  for (let i = 0; time < horizon && i <= changes.length * (maxWindows + 1); i++) {
     const [from, level] = changes[i % changes.length]!
     found.push([time, level])
     const length = (changes[(i % changes.length) + 1]?.[0] ?? period) - from
@@ -112,17 +112,17 @@ function changesOf({ changes, period }: Schedule, horizon: number, turns?: Rando
 }
 
 /** Every parameter of a model. */
-type Values = Readonly<Record<string, PlainValue>>
+type ParameterValues = Readonly<Record<string, PlainValue>>
 
 /** The faults of a system at one design point. */
-function faultsAt(model: Model, values: Values): readonly PartFault[] {
+function faultsAt(model: Model, values: ParameterValues): readonly PartFault[] {
   const parameter = model.parameters['faults']
   if (parameter === undefined || model.system?.faults === undefined) return []
   return parameter.resolve(values['faults']!) as readonly PartFault[]
 }
 
 /** Faults that come at a known time, once. */
-export function faultsOf(model: Model, values: Values): Sentence[] {
+export function faultEntries(model: Model, values: ParameterValues): TimelineEntry[] {
   return faultsAt(model, values).flatMap((fault) => {
     if (fault.kind === 'churn' || fault.every !== undefined) return []
     const by = 'by' in fault ? ` by ${String(fault.by)}` : ''

@@ -18,7 +18,7 @@ interface Episode {
 }
 
 /** Symptoms that are closer than this share of the run are one episode. */
-const near = 0.03
+const episodeGapShare = 0.03
 
 export const isFailure = ({ metric }: Symptom): boolean => metric.endsWith('.success')
 
@@ -35,7 +35,7 @@ export function recoveryOf(
 ): Recovery | undefined {
   const [first] = windows
   if (first === undefined) return undefined
-  const gap = near * horizon
+  const gap = episodeGapShare * horizon
   // Latency also has peaks by chance: those that no disturbance explains do not count.
   const isExplained = ({ from, until }: Episode): boolean =>
     windows.some((window) => from < window.until + gap && until > window.from)

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest'
 import { system } from '../../../models/parts/index.ts'
 import { simulate } from '../../../models/simulate.ts'
-import { scatteredFailures, storyOf } from './timeline.ts'
+import { scatteredFailures, timelineOf } from './timeline.ts'
 
 const metrics = { 'web.load': { unit: '1', doc: 'Load.' }, latency: { unit: 's', doc: 'Latency.' } }
 const told = (series: Record<string, (number | null)[]>, signs: object, disturbed?: number): string[] =>
-  storyOf(metrics, signs, { series, horizon: 100, disturbed }).map(({ time, text }) => `${time} ${text}`)
+  timelineOf(metrics, signs, { series, horizon: 100, disturbed }).map(({ time, text }) => `${time} ${text}`)
 
 describe('the story of a run', () => {
   it('tells when something began and ended, with figures, and passes over single intervals', () => {
@@ -18,7 +18,7 @@ describe('the story of a run', () => {
   it('names a part whose copies are saturated while another is idle, and a recovery that does not come', () => {
     const share = { unit: '1', doc: 'Share.' }
     const series = { 'web.utilisation': [0.8, 0.8, 0.67, 0.67], 'web.busiest': [0.8, 0.8, 1, 1] }
-    const story = storyOf(
+    const story = timelineOf(
       { 'web.utilisation': share, 'web.busiest': share },
       { 'web.utilisation': { above: 0.98, says: 'all servers are busy' } },
       {
@@ -68,7 +68,7 @@ describe('the story of a run', () => {
     })
     const run = { parameters: {}, seed: 'storm', replication: 0, warmUp: 0, horizon: 100, intervals: 50 }
     const { series } = simulate(storm, run)
-    const story = storyOf(storm.metrics, storm.signs!, { series: series!, horizon: 100, disturbed: 20 })
+    const story = timelineOf(storm.metrics, storm.signs!, { series: series!, horizon: 100, disturbed: 20 })
     expect(story.map(({ text }) => text.replace(/ \(.*\)/, ''))).toEqual([
       'database: all servers are busy, to the end',
       'retry: retries increase, to the end',

@@ -6,7 +6,7 @@ import { formatQuantity, roundedQuantity } from '../../../models/contract/values
 import type { Sign, Signs } from '../../../models/contract/metrics/sign.ts'
 
 /** One sentence of the story of a run. */
-export interface Sentence {
+export interface TimelineEntry {
   /** When it begins to hold, s. */
   readonly time: number
   readonly text: string
@@ -22,7 +22,7 @@ export interface Observed {
 }
 
 /** Intervals in a row that it takes to begin or to end something: one alone is chance. */
-const steady = 2
+const minIntervals = 2
 
 /** A stretch of a run in which the sign of a metric holds. */
 export interface Symptom {
@@ -49,24 +49,24 @@ export function symptomsOf(signs: Signs, observed: Observed): Symptom[] {
 }
 
 /** The timeline of one run, each sentence from measured figures. */
-export function storyOf(metrics: Metrics, signs: Signs, observed: Observed): Sentence[] {
+export function timelineOf(metrics: Metrics, signs: Signs, observed: Observed): TimelineEntry[] {
   const symptoms = [...saturatedCopies(signs, observed), ...symptomsOf(signs, observed)]
-  const story = symptoms.map(({ metric, says, from, until, mean, usual }) => {
+  const entries = symptoms.map(({ metric, says, from, until, mean, usual }) => {
     const { unit } = metrics[metric]!
     const name = metric.slice(metric.lastIndexOf('.') + 1)
-    const figures = `${name} ${written(mean, unit)}${Number.isNaN(usual) ? '' : `, usually ${written(usual, unit)}`}`
+    const figures = `${name} ${formatValue(mean, unit)}${Number.isNaN(usual) ? '' : `, usually ${formatValue(usual, unit)}`}`
     const end = until === Infinity ? 'to the end' : `until ${formatQuantity(Number(until.toPrecision(3)), 's')}`
     return { time: from, text: `${subjectOf(metric)}${says} (${figures}), ${end}` }
   })
   const unrecovered = (observed.remarks ?? []).filter(({ kind }) => kind === 'unrecovered')
   return [
-    ...story.toSorted((a, b) => a.time - b.time),
+    ...entries.toSorted((a, b) => a.time - b.time),
     ...unrecovered.map(({ text }) => ({ time: observed.horizon, text })),
   ]
 }
 
 /** Share of a run for which a single copy has to be saturated: for a shorter time that happens to any by chance. */
-const lasting = 0.1
+const minSaturatedShare = 0.1
 
 /** Saturated copies that the utilisation of their part hides, because other copies are down or have little to do. */
 function saturatedCopies(signs: Signs, observed: Observed): Symptom[] {
@@ -75,7 +75,7 @@ function saturatedCopies(signs: Signs, observed: Observed): Symptom[] {
     const busiest = metric.replace(/\.utilisation$/, '.busiest')
     if (busiest === metric || !(busiest in series) || symptomsOfMetric(metric, sign!, observed).length > 0) return []
     const found = symptomsOfMetric(busiest, { ...sign, says: 'the busiest copy is saturated' }, observed)
-    return found.filter(({ from, until }) => Math.min(until, horizon) - from >= lasting * horizon)
+    return found.filter(({ from, until }) => Math.min(until, horizon) - from >= minSaturatedShare * horizon)
   })
 }
 
@@ -96,7 +96,7 @@ function symptomsOfMetric(metric: string, sign: Sign, { series, horizon, disturb
   const values = series[metric]!
   const length = horizon / values.length
   const before = values.slice(0, Math.floor((disturbed ?? Infinity) / length))
-  const usual = median(before.length >= steady ? before : values)
+  const usual = median(before.length >= minIntervals ? before : values)
   const holds = (value: number): boolean =>
     (sign.above !== undefined && value > sign.above) ||
     (sign.below !== undefined && value < sign.below) ||
@@ -119,8 +119,8 @@ function spansOf(values: readonly (number | null)[], holds: (value: number) => b
   for (const [i, value] of values.entries()) {
     if (value === null) continue
     if (holds(value) === (since !== undefined)) other = 0
-    else if (++other === steady) {
-      const start = i + 1 - steady
+    else if (++other === minIntervals) {
+      const start = i + 1 - minIntervals
       if (since === undefined) since = start
       else {
         spans.push([since, start])
@@ -133,7 +133,7 @@ function spansOf(values: readonly (number | null)[], holds: (value: number) => b
   return spans
 }
 
-const written = (value: number, unit: string): string =>
+const formatValue = (value: number, unit: string): string =>
   unit === '1' ? percent(value, 3) : roundedQuantity(value, unit)
 
 /** The median of the intervals that have a value; NaN where none has. */
@@ -143,7 +143,7 @@ export function median(values: readonly (number | null)[]): number {
 }
 
 /** A run that fills this fraction of its intervals is not repeated with shorter ones. */
-const filled = 0.9
+const minFilledShare = 0.9
 
 /**
  * The time series of a run. One that ends by itself is repeated with a shorter horizon, until its intervals cover little more than it lasts.
@@ -160,6 +160,6 @@ export async function seriesOfWholeRun(
   const intervals = all[0]!.length
   // The interval in which the run ends has no values.
   const used = 2 + all[0]!.findLastIndex((_, i) => all.some((values) => values[i] !== null))
-  if (stop === 'horizon' || used >= filled * intervals || horizon < 0.001) return { series, horizon, remarks }
+  if (stop === 'horizon' || used >= minFilledShare * intervals || horizon < 0.001) return { series, horizon, remarks }
   return seriesOfWholeRun((horizon * used) / intervals, runUntil)
 }

@@ -6,7 +6,7 @@ import { timesPattern } from '../../../models/contract/arrivals/arrival-pattern.
 import { defaultAxis } from '../cheapest/space.ts'
 import { type BoundaryQuestion, findBoundary, type Probe } from '../cheapest/boundary.ts'
 import { runSteps } from '../cheapest/find-cheapest.ts'
-import { allowed, criterionOf, type CriterionWords, questionAbout } from '../cheapest/question.ts'
+import { parametersOrReason, criterionOf, type CriterionOptions, questionAlongAxes } from '../cheapest/question.ts'
 import { Search } from '../cheapest/search.ts'
 import { type Criterion, fewestForAnswer, type SequentialTest, type Steps } from '../cheapest/sequential-test.ts'
 import type { Assignment } from '../../study/design.ts'
@@ -18,7 +18,7 @@ import { tellOverload } from '../../../models/systems/capacity/tell-overload.ts'
 import { resolveParameters } from '../../../models/contract/model/resolve.ts'
 import type { Objective } from '../cheapest/objective.ts'
 
-export interface LimitQuestion extends CriterionWords {
+export interface LimitQuestion extends CriterionOptions {
   /** Name of the parameter: a real, an integer, or a pattern of arrivals, of which a factor is searched. */
   readonly vary: string
   /** Whether the objective holds above the limit and not below it, as for a number of servers. */
@@ -64,9 +64,9 @@ const eventsOfRun = 2e7
 /** Events of a run below which a load is not halved again. */
 const fewestEvents = 10
 /** Steps without effect on a failing objective after which the search gives up. */
-const mostInVain = 3
+const maxStepsFailing = 3
 /** The same for an objective that holds. */
-const mostWithoutEffect = 12
+const maxStepsHolding = 12
 
 /** @throws when the objective cannot be used, a run fails, or the signal has stopped the search */
 export async function findLimit(study: SingleRunStudy, question: LimitQuestion, options: LimitOptions): Promise<Limit> {
@@ -75,26 +75,28 @@ export async function findLimit(study: SingleRunStudy, question: LimitQuestion, 
   const within = question.within ?? (isWhole ? undefined : 'none')
   const criterion = criterionOf(study, study.statesWindow, { ...question, within })
   const steps =
-    isWhole && question.smallest ? fewest(study, criterion, question) : bisected(study, criterion, question, options)
+    isWhole && question.smallest
+      ? findFewest(study, criterion, question)
+      : findByBisection(study, criterion, question, options)
   const { results, total: runs } = await runSteps(criterion, [steps], options)
   options.signal?.throwIfAborted()
   const { isDecided, mean, good, bad, probes } = results[0]!
   const open = probes.filter(({ test }) => test.verdict === 'open' || test.verdict === 'undecided')
-  const isNowhere = Number.isNaN(mean) && (probes[0]?.test.fails === true || probes.at(-1)?.test.verdict === 'meets')
+  const hasNoLimit = Number.isNaN(mean) && (probes[0]?.test.fails === true || probes.at(-1)?.test.verdict === 'meets')
   const ends = isWhole ? [good, ...open] : [good, bad]
   const { objective } = criterion
   const meetsIn = ({ test }: Probe, i: number): boolean =>
     i < test.runs.length && objective.excessOf(test.means(i, i + 1)) <= 0
   const doubts = [
-    ...(isDecided || isNowhere ? [] : whyUndecided(open, good !== undefined, bad !== undefined)),
+    ...(isDecided || hasNoLimit ? [] : whyUndecided(open, good !== undefined, bad !== undefined)),
     ...(good?.test.caveats ?? []),
     ...(good?.test.runs[0]?.remarks ?? [])
-      .filter(({ kind, subject }) => kind === 'censored' && !objective.concerns(subject))
+      .filter(({ kind, subject }) => kind === 'censored' && !objective.dependsOn(subject))
       .slice(0, 1)
       .map(({ subject }) => `At that value ${subject} does not keep up, which the objective does not ask for.`),
   ]
   return {
-    verdict: isDecided ? 'found' : isNowhere ? 'none' : 'undecided',
+    verdict: isDecided ? 'found' : hasNoLimit ? 'none' : 'undecided',
     mean,
     halfWidth: ends.reduce((most, end) => Math.max(most, Math.abs((end?.value ?? NaN) - mean)), 0),
     ...(good && { holdsAt: good.value }),
@@ -106,7 +108,7 @@ export async function findLimit(study: SingleRunStudy, question: LimitQuestion, 
     replications: good?.test.runs.length ?? probes.reduce((most, { test }) => Math.max(most, test.runs.length), 0),
     runs,
     doubts,
-    ...(isNowhere && good === undefined && { limitedBy: otherLimits(study.model, probes[0]!.test, objective) }),
+    ...(hasNoLimit && good === undefined && { limitedBy: bottleneckTexts(study.model, probes[0]!.test, objective) }),
     probes,
   }
 }
@@ -119,11 +121,11 @@ export async function findLimit(study: SingleRunStudy, question: LimitQuestion, 
 export async function findFirst(
   study: SingleRunStudy,
   changes: readonly Assignment[],
-  words: CriterionWords,
+  words: CriterionOptions,
   options: LimitOptions & { readonly events: number },
 ): Promise<{ index: number; isShown: boolean } | undefined> {
   const criterion = criterionOf(study, study.statesWindow, words)
-  const all = changes.map((change) => allowed(() => study.at(change).values))
+  const all = changes.map((change) => parametersOrReason(() => study.at(change).values))
   const start = all.findLastIndex((values) => typeof values === 'object') + 1
   if (start === 0) return undefined
   const steps = findBoundary({
@@ -155,7 +157,7 @@ function whyUndecided(open: readonly Probe[], hasGood: boolean, hasBad: boolean)
   return [easiest === undefined ? `${what}.` : `${what}: ${easiest.test.reason}. ${easiest.test.remedy}`]
 }
 
-interface Found {
+interface SearchResult {
   readonly isDecided: boolean
   readonly mean: number
   readonly good: Probe | undefined
@@ -163,9 +165,9 @@ interface Found {
   readonly probes: readonly Probe[]
 }
 
-function* fewest(study: SingleRunStudy, criterion: Criterion, { vary }: LimitQuestion): Steps<Found> {
+function* findFewest(study: SingleRunStudy, criterion: Criterion, { vary }: LimitQuestion): Steps<SearchResult> {
   const axis = defaultAxis(vary, study.model.parameters[vary]!, study.values[vary]!)
-  const question = questionAbout(study, criterion, vary, [axis])
+  const question = questionAlongAxes(study, criterion, vary, [axis])
   const search = new Search(question, question.spaces[0]!)
   yield* search.run()
   const { answer, evidence, leftOpen } = search
@@ -180,31 +182,31 @@ function* fewest(study: SingleRunStudy, criterion: Criterion, { vary }: LimitQue
   return { isDecided: search.isSettled, mean: answer?.cost ?? NaN, good, bad, probes }
 }
 
-function* bisected(
+function* findByBisection(
   study: SingleRunStudy,
   criterion: Criterion,
   { vary, smallest, precision, atMost }: LimitQuestion,
   { onProbe, isLast, events = atMost === undefined ? eventsOfRound : Infinity }: LimitOptions,
-): Steps<Found> {
+): Steps<SearchResult> {
   const { model, description } = study
   const given = study.values[vary]!
   const start = typeof given === 'string' ? 1 : Number(given)
   const changeAt = (value: number): Assignment => ({
     [vary]: typeof given === 'string' ? timesPattern(value, given) : value,
   })
-  const isInVain = (probes: readonly Probe[]): boolean =>
-    probes.length > mostInVain &&
+  const isHopeless = (probes: readonly Probe[]): boolean =>
+    probes.length > maxStepsFailing &&
     probes.every(
       ({ holds, test }, i) =>
         !holds && test.fails && (i === 0 || changesNothing(model, probes[0]!.test, test, criterion.objective)),
     )
   /** A run that ends with a backlog elsewhere gets slower with every doubling. */
-  const isIdle = (probes: readonly Probe[]): boolean => {
-    const isJammed = probes.at(-1)!.test.runs[0]?.remarks?.some(({ kind }) => kind === 'censored') === true
-    const steps = isJammed ? mostInVain : mostWithoutEffect
+  const isIneffective = (probes: readonly Probe[]): boolean => {
+    const hasBacklog = probes.at(-1)!.test.runs[0]?.remarks?.some(({ kind }) => kind === 'censored') === true
+    const steps = hasBacklog ? maxStepsFailing : maxStepsHolding
     const last = probes.slice(-steps - 1)
     const [first, ...others] = last.map(({ test }) => criterion.objective.excessOf(test.means()))
-    const isSame = (excess: number): boolean => Math.abs(excess - first!) <= (isJammed ? 0.05 : 0)
+    const isSame = (excess: number): boolean => Math.abs(excess - first!) <= (hasBacklog ? 0.05 : 0)
     return last.length > steps && last.every(({ test }) => test.verdict === 'meets') && others.every(isSame)
   }
   const { estimate: mean, ...found } = yield* findBoundary({
@@ -212,7 +214,7 @@ function* bisected(
     start,
     holdsAbove: smallest,
     isWhole: model.parameters[vary]!.kind === 'integer',
-    parametersAt: (value) => allowed(() => study.at(changeAt(value)).values),
+    parametersAt: (value) => parametersOrReason(() => study.at(changeAt(value)).values),
     precision,
     replications: description.replications,
     events,
@@ -222,14 +224,14 @@ function* bisected(
       // So few requests show nothing.
       (!smallest && probe.value < start && (probe.test.runs[0]?.events ?? Infinity) < fewestEvents) ||
       (probe.holds && (probe.test.runs[0]?.events ?? 0) > eventsOfRun && probe.test.verdict === 'meets') ||
-      isIdle([...before, probe]) ||
-      isInVain([...before, probe].slice(-mostInVain - 1)),
+      isIneffective([...before, probe]) ||
+      isHopeless([...before, probe].slice(-maxStepsFailing - 1)),
   })
   return { ...found, mean }
 }
 
 /** Relative change of a metric that may be chance. */
-const chance = 0.05
+const noiseShare = 0.05
 
 /**
  * Whether a parameter changed neither the metrics nor the predicted load of any part. The metrics alone do not tell:
@@ -244,31 +246,31 @@ function changesNothing(model: Model, before: SequentialTest, after: SequentialT
   const [a = 0, b = 0] = [before, after].map((test) => 1 + objective.excessOf(test.means()))
   const later = after.figures()
   const isInside = before.figures().every(({ low, high }, i) => low <= later[i]!.estimate && later[i]!.estimate <= high)
-  const isSame = isInside || a === b || Math.abs(a - b) <= chance * Math.min(a, b)
+  const isSame = isInside || a === b || Math.abs(a - b) <= noiseShare * Math.min(a, b)
   const isUnexplained = model.system === undefined && after.verdict === 'overloaded' && after.overload === undefined
   return isSame && !isUnexplained && loads(before) === loads(after)
 }
 
 function overloadsOf(model: Model, { point, window }: SequentialTest, objective: Objective): Overload[] {
   const all = model.overloads?.(resolveParameters(model, point!.parameters).resolved, window.horizon) ?? []
-  return all.filter(({ part }) => objective.concerns(part))
+  return all.filter(({ part }) => objective.dependsOn(part))
 }
 
 /** Fraction of rejected calls above which a part is reported. */
-const many = 0.01
+const minRejectedShare = 0.01
 
 /** The bottlenecks of a setting, a sentence each: parts predicted or seen to be overloaded, else those that reject. */
-function otherLimits(model: Model, test: SequentialTest, objective: Objective): string[] {
+function bottleneckTexts(model: Model, test: SequentialTest, objective: Objective): string[] {
   const known = overloadsOf(model, test, objective)
   if (known.length > 0) return known.map((one) => tellOverload(one, test.point!.parameters))
   const { responses = {}, remarks = [] } = test.runs[0] ?? {}
   const seen = remarks.filter(
-    ({ kind, subject }) => (kind === 'censored' || kind === 'overloaded') && objective.concerns(subject),
+    ({ kind, subject }) => (kind === 'censored' || kind === 'overloaded') && objective.dependsOn(subject),
   )
   if (seen.length > 0) return seen.map(({ text }) => text)
   return Object.keys(model.system?.parts ?? {}).flatMap((part) => {
     const refused = responses[`${part}.refused`] ?? 0
-    return refused > many && objective.concerns(part)
+    return refused > minRejectedShare && objective.dependsOn(part)
       ? [`${part} rejects ${Math.round(100 * refused)} % of its calls.`]
       : []
   })

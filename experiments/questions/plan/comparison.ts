@@ -5,25 +5,25 @@ import { type FlowValue, readFlow } from '../../../models/contract/faults/flow-t
 import type { Objective } from '../cheapest/objective.ts'
 import type { Steps } from '../cheapest/sequential-test.ts'
 import { missedByDefault } from '../../study/doubts.ts'
-import { intervals, overTime, type Series } from './retries.ts'
+import { intervals, timeSeriesOf, type Series } from './retries.ts'
 import type { Sizes } from './plan-answer.ts'
 import { type Scenario, underLoad } from './scenario.ts'
-import type { Tried } from './sizing.ts'
+import type { Candidate } from './sizing.ts'
 
 /** How much longer than the load a story goes on, as a share of it. */
-const after = 0.3
+const tailShare = 0.3
 
 /** What is shown of a plan. */
-interface Shown {
+interface ComparedPlan {
   readonly scenario: Scenario
   readonly objective: Objective
   /** Sizes that are enough, the cheapest first. */
-  readonly enough: readonly Tried[]
+  readonly enough: readonly Candidate[]
   readonly unsupported: readonly string[]
 }
 
 /** The sizes whose change a plan shows, each as it is and as it would be enough. */
-function changesOf({ scenario, enough }: Shown): [parameter: string, now: number, then: number][] {
+function changesOf({ scenario, enough }: ComparedPlan): [parameter: string, now: number, then: number][] {
   return Object.entries(enough[0]?.sizes ?? {}).map(([name, then]) => [
     name,
     Number(scenario.setting.values[name]),
@@ -31,7 +31,7 @@ function changesOf({ scenario, enough }: Shown): [parameter: string, now: number
   ])
 }
 
-function successChart(plan: Shown): ChartSpec {
+function successChart(plan: ComparedPlan): ChartSpec {
   const [first] = changesOf(plan)
   const metrics = plan.scenario.clients.map((name) => `${name}.success`)
   const by = first === undefined ? {} : metrics.length === 1 ? { by: first[0] } : { facet: first[0] }
@@ -40,22 +40,24 @@ function successChart(plan: Shown): ChartSpec {
 }
 
 /** The sizes that there are, and those that are enough if they are others. */
-function settingsOf(plan: Shown): Sizes[] {
+function settingsOf(plan: ComparedPlan): Sizes[] {
   const changes = changesOf(plan)
   const sides = changes.length === 0 ? [0] : [0, 1]
   return sides.map((i) => Object.fromEntries(changes.map(([name, ...both]) => [name, both[i]!])))
 }
 
-const endOf = ({ scenario: { load } }: Shown): number => load.until + (load.ends ? after * (load.until - load.at) : 0)
+const endOf = ({ scenario: { load } }: ComparedPlan): number =>
+  load.until + (load.ends ? tailShare * (load.until - load.at) : 0)
 
 /** Their runs through the load and a while after it. */
-export const storySeries = (plan: Shown): Steps<Series[]> => overTime(plan.scenario, settingsOf(plan), endOf(plan))
+export const comparisonSeries = (plan: ComparedPlan): Steps<Series[]> =>
+  timeSeriesOf(plan.scenario, settingsOf(plan), endOf(plan))
 
 /**
  * Success over time in those runs.
  * @returns text of SVG
  */
-export async function drawStory(plan: Shown, runs: readonly Series[]): Promise<string> {
+export async function drawComparison(plan: ComparedPlan, runs: readonly Series[]): Promise<string> {
   const { model, description } = plan.scenario.study
   const [changes, settings, end] = [changesOf(plan), settingsOf(plan), endOf(plan)]
   const chart = successChart(plan)
@@ -83,7 +85,7 @@ export async function drawStory(plan: Shown, runs: readonly Series[]): Promise<s
 }
 
 /** A study that shows what a plan has found: the sizes that there are beside those that are enough, under the load. */
-export function studyOfPlan(plan: Shown): Record<string, unknown> {
+export function studyOfPlan(plan: ComparedPlan): Record<string, unknown> {
   const { scenario, objective } = plan
   const { study, load, setting, clients } = scenario
   const { values, given, model } = setting
@@ -91,14 +93,17 @@ export function studyOfPlan(plan: Shown): Record<string, unknown> {
   const changes = changesOf(plan)
   const written = (name: string): string => model.parameters[name]!.format(values[name]!)
   const faults = 'faults' in values ? written('faults') : 'none'
-  const held = [...study.description.factors.map(({ name }) => name), ...Object.keys(underLoad(scenario, load.by))]
+  const fixedNames = [
+    ...study.description.factors.map(({ name }) => name),
+    ...Object.keys(underLoad(scenario, load.by)),
+  ]
   const without = (map: object | undefined, names: readonly string[]): object =>
     Object.fromEntries(Object.entries(map ?? {}).filter(([name]) => name !== 'faults' && !names.includes(name)))
   const varied = changes.map(([name]) => name)
   const set = {
     ...given,
     ...Object.fromEntries(
-      held
+      fixedNames
         .filter((name) => !(name in given) || values[name] !== scenario.usual.values[name])
         .map((name) => [name, withNumbers(written(name))]),
     ),

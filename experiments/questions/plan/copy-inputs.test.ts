@@ -2,10 +2,10 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { takeAlong } from './copy-inputs.ts'
+import { copyInputs } from './copy-inputs.ts'
 
 let folder: string
-beforeAll(() => void (folder = mkdtempSync(join(tmpdir(), 'take-along-'))))
+beforeAll(() => void (folder = mkdtempSync(join(tmpdir(), 'copy-inputs-'))))
 afterAll(() => rmSync(folder, { recursive: true }))
 
 it('copies what a study reads to the same place beside another study, and replaces no other file', () => {
@@ -13,7 +13,7 @@ it('copies what a study reads to the same place beside another study, and replac
   const [study, data, outside] = [join(from, 'study.yaml'), join(from, 'data', 'load.csv'), join(folder, 'all.csv')]
   mkdirSync(join(from, 'data'), { recursive: true })
   for (const file of [study, data, outside]) writeFileSync(file, 'requests\n60\n')
-  const along = (target: string): string[] => takeAlong(study, [study, data, outside], target)
+  const along = (target: string): string[] => copyInputs(study, [study, data, outside], target)
 
   expect(along(from)).toEqual([])
   expect(along(to)).toEqual([join('..', 'all.csv')])

@@ -7,7 +7,7 @@ import { dirname, isAbsolute, join, relative, resolve, sep } from 'node:path'
  * @param files paths of all files that it reads
  * @returns paths, from the folder of the study, of those that could not be copied: they lie outside it, or another file has their place
  */
-export function takeAlong(study: string, files: readonly string[], folder: string): string[] {
+export function copyInputs(study: string, files: readonly string[], folder: string): string[] {
   const own = resolve(study)
   const from = dirname(own)
   if (resolve(folder) === from) return []

@@ -5,7 +5,7 @@ import { parseQuantity } from '../../../models/contract/values/quantity.ts'
 import { ValueProblem } from '../../../models/contract/values/value-problem.ts'
 
 /** A planned load: a multiple of the usual one, or the total requests per second of all clients. */
-export type AskedLoad = { readonly by: number } | { readonly rate: number }
+export type RequestedLoad = { readonly by: number } | { readonly rate: number }
 
 const expected = 'a multiple of the usual load, such as 3x, an increase, such as +50%, or a rate, such as 2700rps'
 
@@ -13,7 +13,7 @@ const expected = 'a multiple of the usual load, such as 3x, an increase, such as
  * Reads a load: `3x`, `300%`, `+50%`, `2700rps`.
  * @throws {ValueProblem} for anything else, and for no load
  */
-export function readLoad(text: string): AskedLoad {
+export function readLoad(text: string): RequestedLoad {
   const [, times] = /^\s*(?:[x×*]\s*)?([\d.]+(?:e[-+]?\d+)?)\s*[x×]?\s*$/i.exec(text) ?? []
   const [, sign, percent] = /^\s*([+-]?)\s*([\d.]+)\s*%\s*$/.exec(text) ?? []
   const isFactor = /[x×*]/i.test(text)
@@ -46,8 +46,8 @@ export function readLasting(text: string): number {
 }
 
 /** When a load comes, and what else happens. */
-export interface Load {
-  /** Each with the time that it really lasts: see `lastingLonger`. */
+export interface PlannedLoad {
+  /** Each with the time that it really lasts: see `scaleDurations`. */
   readonly faults: readonly PartFault[]
   /** From when until when it lasts, s: the objective is measured over this time. */
   readonly at: number
@@ -63,8 +63,8 @@ export interface Load {
 }
 
 /** What the load is made of. */
-interface Given {
-  readonly load?: AskedLoad | undefined
+interface LoadContext {
+  readonly load?: RequestedLoad | undefined
   /** How long it lasts, s. */
   readonly lasts?: number | undefined
   readonly clients: readonly string[]
@@ -80,30 +80,30 @@ interface Given {
  * The load that is asked for, in place of the one among some faults; without one it is that of these faults, or the usual one.
  * @throws when a rate, or how long it lasts, says nothing here
  */
-export function loadOfFaults(faults: readonly PartFault[], given: Given): Load {
+export function loadOfFaults(faults: readonly PartFault[], given: LoadContext): PlannedLoad {
   const { load, lasts, clients, window, usualRate } = given
-  const there = faults.filter(({ kind }) => kind === 'load')
+  const loads = faults.filter(({ kind }) => kind === 'load')
   const others = faults.filter(({ kind }) => kind !== 'load')
   if (load === undefined) {
     if (lasts === undefined)
       return {
         faults,
-        ...timeOf(there, given),
-        ...highestOf(there, clients),
-        ends: there.length > 0 && there.every(endsOnce),
-        isPermanent: there.length === 0,
+        ...spanOf(loads, given),
+        ...highestPeakOf(loads, clients),
+        ends: loads.length > 0 && loads.every(endsOnce),
+        isPermanent: loads.length === 0,
       }
-    if (there.length !== 1)
-      throw new Error(`--for sets the duration of one load, but the study has ${there.length}: give --load too.`)
-    const [one] = there as [PartFault]
+    if (loads.length !== 1)
+      throw new Error(`--for sets the duration of one load, but the study has ${loads.length}: give --load too.`)
+    const [one] = loads as [PartFault]
     const at = one.at ?? 0
     const lasting = [...others, { ...one, for: lasts } as PartFault]
-    return { faults: lasting, at, until: at + lasts, ...highestOf(there, clients), ends: true, isPermanent: false }
+    return { faults: lasting, at, until: at + lasts, ...highestPeakOf(loads, clients), ends: true, isPermanent: false }
   }
   if ('rate' in load && usualRate === undefined)
     throw new Error('--load: closed-loop clients have no fixed rate: give a factor, such as 3x.')
   const by = 'by' in load ? load.by : load.rate / usualRate!
-  const before = there.length === 0 ? undefined : timeOf(there, given)
+  const before = loads.length === 0 ? undefined : spanOf(loads, given)
   const time = lasts ?? (before === undefined ? undefined : before.until - before.at)
   if (time === undefined)
     return { faults, at: window.warmUp, until: window.horizon, by, of: clients, ends: false, isPermanent: true }
@@ -113,7 +113,7 @@ export function loadOfFaults(faults: readonly PartFault[], given: Given): Load {
 }
 
 /** From the first to the last moment of some loads. One that is drawn, comes again or never ends is measured for as long as a run is. */
-function timeOf(loads: readonly PartFault[], { window, stated }: Given): { at: number; until: number } {
+function spanOf(loads: readonly PartFault[], { window, stated }: LoadContext): { at: number; until: number } {
   const { warmUp, horizon } = window
   const late = loads.find(({ at = 0 }) => at >= (stated.horizon ?? Infinity))
   if (late !== undefined)
@@ -131,17 +131,17 @@ function timeOf(loads: readonly PartFault[], { window, stated }: Given): { at: n
 }
 
 /** The same faults, of which those that come once last so many times as long, as the `intensity` of a system makes them. */
-export function lastingLonger(faults: readonly PartFault[], times: number): PartFault[] {
+export function scaleDurations(faults: readonly PartFault[], times: number): PartFault[] {
   return faults.map((fault) =>
     fault.kind !== 'churn' && endsOnce(fault) ? { ...fault, for: times * Number(fault.for) } : fault,
   )
 }
 
-function highestOf(loads: readonly PartFault[], clients: readonly string[]): Pick<Load, 'by' | 'of'> {
-  const struck = [...new Set([...clients, ...loads.flatMap(({ parts }) => parts)])]
-  const peaks = struck.map((name) => peakOf(loads, name))
+function highestPeakOf(loads: readonly PartFault[], clients: readonly string[]): Pick<PlannedLoad, 'by' | 'of'> {
+  const affected = [...new Set([...clients, ...loads.flatMap(({ parts }) => parts)])]
+  const peaks = affected.map((name) => peakOf(loads, name))
   const by = largest(peaks)
-  return { by, of: by === 1 ? clients : struck.filter((_, i) => peaks[i] === by) }
+  return { by, of: by === 1 ? clients : affected.filter((_, i) => peaks[i] === by) }
 }
 
 const endsOnce = (fault: PartFault): boolean =>
@@ -150,13 +150,13 @@ const endsOnce = (fault: PartFault): boolean =>
 /** How many times their usual load some clients send when most of their faults last at a time. */
 export function peakOf(faults: readonly PartFault[], clients: string): number {
   const loads = faults.filter(({ kind, parts }) => kind === 'load' && parts.includes(clients))
-  const lastAt = (time: number): PartFault[] =>
+  const activeAt = (time: number): PartFault[] =>
     loads.filter(({ at = 0, ...rest }) => {
       const lasts = 'for' in rest && typeof rest.for === 'number' ? rest.for : Infinity
       return at <= time && time < at + lasts
     })
   const products = loads.map(({ at = 0 }) =>
-    lastAt(at).reduce((product, fault) => product * ('by' in fault ? Number(fault.by) : 1), 1),
+    activeAt(at).reduce((product, fault) => product * ('by' in fault ? Number(fault.by) : 1), 1),
   )
   return largest([1, ...products])
 }

@@ -7,21 +7,21 @@ import { formatQuantity } from '../../../models/contract/values/quantity.ts'
 import { findBoundary } from '../cheapest/boundary.ts'
 import { runSteps } from '../cheapest/find-cheapest.ts'
 import type { Objective } from '../cheapest/objective.ts'
-import { allowed, criterionOf, type CriterionWords } from '../cheapest/question.ts'
+import { parametersOrReason, criterionOf, type CriterionOptions } from '../cheapest/question.ts'
 import type { Steps } from '../cheapest/sequential-test.ts'
 import { calibrationDoubts } from '../../study/calibrated.ts'
 import { doubtsAt } from '../../study/doubts.ts'
 import type { StudyOptions } from '../../run/sweep/run-study.ts'
-import { limitsOf } from './saturation.ts'
-import { sizesOf } from './size-parameters.ts'
+import { partLimitsOf } from './saturation.ts'
+import { sizeParametersOf } from './size-parameters.ts'
 import type { PlanAnswer, Sizes, SizesAnswer } from './plan-answer.ts'
 import { compareRetries, NoSeries, type RetryOutcome } from './retries.ts'
 import { type Scenario, underLoad } from './scenario.ts'
-import { findSizes, type Sizing, type SizingQuestion, type Tried } from './sizing.ts'
-import { drawStory, storySeries } from './comparison.ts'
+import { findSizes, type Sizing, type SizingQuestion, type Candidate } from './sizing.ts'
+import { drawComparison, comparisonSeries } from './comparison.ts'
 
 /** What a plan is asked for. The objective is to hold over the time of the load. */
-export interface PlanOptions extends CriterionWords, Omit<StudyOptions, 'sampler'> {
+export interface PlanOptions extends CriterionOptions, Omit<StudyOptions, 'sampler'> {
   /** What one more of a size costs, by parameter; default: the slots that it adds. */
   readonly prices?: Sizes
   /** Whether the chart of success over time is drawn. */
@@ -31,7 +31,7 @@ export interface PlanOptions extends CriterionWords, Omit<StudyOptions, 'sampler
 }
 
 /** The load at which sizes are no longer enough, in times of the usual one. */
-export interface Margin {
+export interface Headroom {
   /** The highest load that is shown to be met, and the lowest that is shown to be missed; Infinity where none is. */
   readonly holdsAt: number
   readonly failsAt: number
@@ -45,7 +45,7 @@ export interface Plan extends Sizing, Pick<PlanAnswer, 'verdict' | 'doubts' | 'l
   /** Why its runs, or the measurements behind a calibrated study, do not support it; these are the first of its doubts. */
   readonly unsupported: readonly string[]
   /** Of the cheapest sizes; absent where the measurements do not reach that far. */
-  readonly margin?: Margin
+  readonly margin?: Headroom
   /** What comes after the load with the sizes that there are; empty where it does not end. */
   readonly retries: readonly RetryOutcome[]
   /** How long the load lasted in the runs that tell that, s. */
@@ -57,7 +57,7 @@ export interface Plan extends Sizing, Pick<PlanAnswer, 'verdict' | 'doubts' | 'l
 }
 
 /** Requests of a run that compares retry settings, from the start of the load. */
-const requestsToRetry = 60_000
+const retryRunRequests = 60_000
 
 /**
  * Says what of a system is full first under a load, and which sizes and retries are enough for it.
@@ -68,20 +68,21 @@ export async function plan(scenario: Scenario, options: PlanOptions): Promise<Pl
   const { onStep = () => {} } = options
   const criterion = criterionOf(setting, setting.statesWindow, options)
   const { objective, confidence } = criterion
-  const sizes = sizesOf(scenario, options.prices).filter(({ part }) => objective.concerns(part))
-  const limits = limitsOf(scenario).filter(({ part }) => objective.concerns(part))
+  const sizes = sizeParametersOf(scenario, options.prices).filter(({ part }) => objective.dependsOn(part))
+  const limits = partLimitsOf(scenario).filter(({ part }) => objective.dependsOn(part))
   const question: SizingQuestion = { scenario, criterion, sizes, limits }
-  const retriesUnder = Math.min(load.until - load.at, requestsToRetry / ((usualRate ?? 0) * load.by))
+  const retriesUnder = Math.min(load.until - load.at, retryRunRequests / ((usualRate ?? 0) * load.by))
   function* steps() {
     const sizing = yield* findSizes(question, onStep)
     const [cheapest] = sizing.enough
     const { parameters } = (cheapest ?? sizing.now).test.point!
     const unsupported = [...doubtsAt(study, parameters, setting.stated), ...scenario.missedPeaks]
     if (cheapest !== undefined && unsupported.length === 0) onStep('Finding the highest sustainable load')
-    const margin = cheapest !== undefined && unsupported.length === 0 ? yield* marginOf(question, cheapest) : undefined
-    const isAfter = load.ends && sizing.now.test.fails
-    if (isAfter) onStep('Simulating recovery after the load')
-    const retries = isAfter ? yield* compareRetries(scenario, retriesUnder) : []
+    const margin =
+      cheapest !== undefined && unsupported.length === 0 ? yield* findHeadroom(question, cheapest) : undefined
+    const needsRecovery = load.ends && sizing.now.test.fails
+    if (needsRecovery) onStep('Simulating recovery after the load')
+    const retries = needsRecovery ? yield* compareRetries(scenario, retriesUnder) : []
     const found = {
       scenario,
       objective,
@@ -96,7 +97,7 @@ export async function plan(scenario: Scenario, options: PlanOptions): Promise<Pl
     if (options.draws !== true) return { found }
     onStep('Simulating the time series for the chart')
     try {
-      return { found, series: yield* storySeries(found) }
+      return { found, series: yield* comparisonSeries(found) }
     } catch (problem) {
       // An overloaded system may run out of memory before the load ends: the answer is valid without a chart.
       if (!(problem instanceof NoSeries)) throw problem
@@ -111,30 +112,32 @@ export async function plan(scenario: Scenario, options: PlanOptions): Promise<Pl
     ...found,
     verdict: isOpen ? 'undecided' : found.enough.length > 0 ? 'enough' : 'none',
     doubts: [...found.unsupported, ...doubtsOf(found, found)],
-    ...(series && { chart: await drawStory(found, series) }),
+    ...(series && { chart: await drawComparison(found, series) }),
     runs,
   }
 }
 
 /** `web.servers=8 db.copies=3`; empty for the sizes that there are. */
-export const sizesText = ({ sizes }: Tried): string =>
+export const sizesText = ({ sizes }: Candidate): string =>
   Object.entries(sizes)
     .map(([name, value]) => `${name}=${value}`)
     .join(' ')
 
-function doubtsOf(sizing: Sizing, { scenario, margin }: { scenario: Scenario; margin?: Margin }): string[] {
+function doubtsOf(sizing: Sizing, { scenario, margin }: { scenario: Scenario; margin?: Headroom }): string[] {
   const { study, usual, setting, load, leftOut } = scenario
   const { enough, undecided, stoppedAt } = sizing
   const [[cheapest], [open]] = [enough, undecided]
   const time = (seconds: number): string => formatQuantity(seconds, 's')
   const atMargin = margin && setting.at({ ...cheapest!.sizes, ...underLoad(scenario, margin.holdsAt) })
-  const derived = sizesOf(scenario).filter(({ parameter }) => setting.values[parameter] !== usual.values[parameter])
+  const derived = sizeParametersOf(scenario).filter(
+    ({ parameter }) => setting.values[parameter] !== usual.values[parameter],
+  )
   return [
     ...derived.map(
       ({ parameter }) =>
         `The study derives ${parameter} from the load, so the current sizes have ${setting.values[parameter]} of them in place of ${usual.values[parameter]}. To keep it: --set ${parameter}=${usual.values[parameter]}.`,
     ),
-    ...(load.by === 1 ? [] : followingRate(scenario)).map(
+    ...(load.by === 1 ? [] : derivedFromRate(scenario)).map(
       (name) =>
         `${name} is derived from the usual rate, and keeps that value under the planned load. To derive it again, give the rate with --set in place of --load.`,
     ),
@@ -160,32 +163,32 @@ function doubtsOf(sizing: Sizing, { scenario, margin }: { scenario: Scenario; ma
 }
 
 /** What a study derives from the rate of some clients. A load multiplies their arrivals, and leaves that parameter as it is. */
-function followingRate({ study, usual, clients }: Scenario): string[] {
+function derivedFromRate({ study, usual, clients }: Scenario): string[] {
   const derived = Object.entries(study.content.derive ?? {})
   const rates = clients.map((part) => `${part}.rate`).filter((name) => name in usual.values)
   return derived.flatMap(([name, text]) => (rates.some((rate) => JSON.stringify(text).includes(rate)) ? name : []))
 }
 
 /** How closely the headroom is searched, the highest multiple of the planned load that is tried, and the most replications of a load. */
-const headroom = { precision: 0.03, highest: 16, replications: 30 }
+const headroomSearch = { precision: 0.03, highest: 16, replications: 30 }
 
-function* marginOf({ scenario, criterion }: SizingQuestion, { sizes, test }: Tried): Steps<Margin> {
+function* findHeadroom({ scenario, criterion }: SizingQuestion, { sizes, test }: Candidate): Steps<Headroom> {
   const { setting, load } = scenario
   // Beyond what fills a part nothing settles, and runs are slow.
-  const first = limitsOf(scenario, sizes).find(({ part }) => criterion.objective.concerns(part))
+  const first = partLimitsOf(scenario, sizes).find(({ part }) => criterion.objective.dependsOn(part))
   const { good, bad } = yield* findBoundary({
     ...criterion,
     keepsLength: true,
-    precision: headroom.precision,
+    precision: headroomSearch.precision,
     // One round is enough: what it leaves undecided lies between the two loads that are reported.
     events: 0,
     start: load.by,
     stride: Math.min(2, Math.max(1.1, (first?.fullAt ?? Infinity) / load.by)),
     holdsAbove: false,
     isWhole: false,
-    parametersAt: (by) => allowed(() => setting.at({ ...sizes, ...underLoad(scenario, by) }).values),
-    replications: Math.min(headroom.replications, Math.ceil(test.runs.length / 2)),
-    isLast: ({ value }) => value >= headroom.highest * load.by,
+    parametersAt: (by) => parametersOrReason(() => setting.at({ ...sizes, ...underLoad(scenario, by) }).values),
+    replications: Math.min(headroomSearch.replications, Math.ceil(test.runs.length / 2)),
+    isLast: ({ value }) => value >= headroomSearch.highest * load.by,
     known: { value: load.by, test, holds: true },
   })
   return { holdsAt: good?.value ?? load.by, failsAt: bad?.value ?? Infinity }
@@ -216,7 +219,7 @@ export function answerOf(plan: Plan): PlanAnswer {
   }
 }
 
-function triedAnswer({ sizes, cost, test }: Tried): SizesAnswer {
+function triedAnswer({ sizes, cost, test }: Candidate): SizesAnswer {
   const metrics = Object.fromEntries(test.figures().map(({ metric, ...figure }) => [metric, figure]))
   const verdict = test.verdict === 'meets' ? 'holds' : test.fails ? 'fails' : 'undecided'
   const { warmUp, horizon } = test.window

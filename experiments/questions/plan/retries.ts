@@ -21,11 +21,11 @@ export interface RetryOutcome {
 }
 
 /** Settings to compare, of each retry in the system, each where it would be a change. */
-const changes: readonly { readonly set: Readonly<Record<string, PlainValue>>; readonly isLess?: true }[] = [
-  { set: { attempts: 1 }, isLess: true },
-  { set: { attempts: 2 }, isLess: true },
+const retryChanges: readonly { readonly set: Readonly<Record<string, PlainValue>>; readonly isCap?: true }[] = [
+  { set: { attempts: 1 }, isCap: true },
+  { set: { attempts: 2 }, isCap: true },
   { set: { backoff: 'exponential', jitter: 'full', backoffBase: 1 } },
-  { set: { budget: 0.1 }, isLess: true },
+  { set: { budget: 0.1 }, isCap: true },
   { set: { cancels: 'queued' } },
 ]
 
@@ -34,11 +34,11 @@ export function retrySettings({ study, setting: { values } }: Scenario): Readonl
   const retries = Object.entries(study.model.system!.parts).flatMap(([name, { part }]) =>
     part === 'retry' ? name : [],
   )
-  const others = changes.flatMap(({ set, isLess = false }) => {
+  const others = retryChanges.flatMap(({ set, isCap = false }) => {
     const differs = retries.flatMap((name) =>
       Object.entries(set).flatMap(([key, value]) => {
         const now = values[`${name}.${key}`]!
-        const isChange = isLess ? !(Number(now) <= Number(value)) : now !== value
+        const isChange = isCap ? !(Number(now) <= Number(value)) : now !== value
         return isChange ? [[`${name}.${key}`, value] as const] : []
       }),
     )
@@ -59,7 +59,7 @@ export class NoSeries extends Error {
 }
 
 /** One run with each of some changes, as a time series from 0 to `until`. */
-export function* overTime({ setting }: Scenario, changes: readonly Assignment[], until: number): Steps<Series[]> {
+export function* timeSeriesOf({ setting }: Scenario, changes: readonly Assignment[], until: number): Steps<Series[]> {
   const { windows: _, ...settings } = planSettings(setting)
   const points = changes.flatMap((change) => pointsOf(setting.at(change)))
   const records = yield pilotSpecs({ ...settings, warmUp: 0, horizon: until }, points, { replications: 1, intervals })
@@ -81,7 +81,7 @@ export function* compareRetries(scenario: Scenario, lasts: number): Steps<RetryO
     load.faults.map((fault) => (fault.kind === 'load' ? { ...fault, for: Math.min(lasts, Number(fault.for)) } : fault)),
   )
   const end = load.at + lasts
-  const runs = yield* overTime(
+  const runs = yield* timeSeriesOf(
     scenario,
     settings.map((set) => ({ ...set, faults })),
     end + after,
@@ -90,7 +90,7 @@ export function* compareRetries(scenario: Scenario, lasts: number): Steps<RetryO
   return settings.map((set, i) => ({ set, ...recoveryOf(runs[i]!, observed) }))
 }
 
-interface Observed {
+interface RecoveryRun {
   /** The load, and the run, s. */
   readonly from: number
   readonly end: number
@@ -101,45 +101,53 @@ interface Observed {
 }
 
 /** Share by which success may be lower than before the load, and times by which answers may take longer, of a system that has recovered. */
-const asBefore = { success: 0.02, latency: 3 }
+const recoveryTolerance = { success: 0.02, latency: 3 }
 
 /** Reads from the course of a run when it was as before the load again. */
 export function recoveryOf(
   series: Series,
-  { from, end, horizon, lasts, clients }: Observed,
+  { from, end, horizon, lasts, clients }: RecoveryRun,
 ): Omit<RetryOutcome, 'set'> {
   const count = Object.values(series)[0]!.length
   const length = horizon / count
   const [first, last] = [Math.ceil(from / length), Math.floor(end / length)]
-  const over = (name: string, begin: number, until: number): number =>
+  const meanOver = (name: string, begin: number, until: number): number =>
     average(series[name]!.slice(begin, until).filter((value) => value !== null))
   const usual = clients.map((name) => ({
     name,
-    success: over(`${name}.success`, Math.floor(first / 2), first),
-    latency: over(`${name}.meanLatency`, Math.floor(first / 2), first),
+    success: meanOver(`${name}.success`, Math.floor(first / 2), first),
+    latency: meanOver(`${name}.meanLatency`, Math.floor(first / 2), first),
   }))
   const queues = Object.keys(series).filter((name) => name.endsWith('.queueLength'))
-  const waiting = (i: number): number => queues.reduce((sum, name) => sum + (series[name]![i] ?? 0), 0)
-  const usuallyWaiting = queues.reduce((sum, name) => sum + over(name, Math.floor(first / 2), first), 0)
-  const isWell = (i: number): boolean =>
+  const backlogAt = (i: number): number => queues.reduce((sum, name) => sum + (series[name]![i] ?? 0), 0)
+  const usualBacklog = queues.reduce((sum, name) => sum + meanOver(name, Math.floor(first / 2), first), 0)
+  const isRecovered = (i: number): boolean =>
     usual.every(({ name, success, latency }) => {
       const now = series[`${name}.success`]![i] ?? null
       // No request has ended: none was sent, or they are stuck.
-      if (now === null) return waiting(i) <= asBefore.latency * Math.max(1, usuallyWaiting)
-      return now >= success - asBefore.success && (series[`${name}.meanLatency`]![i] ?? 0) <= asBefore.latency * latency
+      if (now === null) return backlogAt(i) <= recoveryTolerance.latency * Math.max(1, usualBacklog)
+      return (
+        now >= success - recoveryTolerance.success &&
+        (series[`${name}.meanLatency`]![i] ?? 0) <= recoveryTolerance.latency * latency
+      )
     })
-  const success = smallest(clients.map((name) => over(`${name}.success`, first, last)))
+  const success = smallest(clients.map((name) => meanOver(`${name}.success`, first, last)))
   // A queue that still grows at the end of this load grows on for as long as the real one lasts, and takes longer to go down.
   const half = Math.floor((first + last) / 2)
-  const growth = Math.max(0, waiting(last - 1) - waiting(half)) / (last - 1 - half)
-  const longest = waiting(last - 1) + (growth * (lasts - (end - from))) / length
-  const times = waiting(last - 1) > 0 ? longest / waiting(last - 1) : 1
-  let well = count
-  while (well > last && isWell(well - 1)) well--
-  if (well < count) return { success, recovers: times * Math.max(0, well * length - end), isWorkedOut: times > 1 }
+  const growth = Math.max(0, backlogAt(last - 1) - backlogAt(half)) / (last - 1 - half)
+  const peakBacklog = backlogAt(last - 1) + (growth * (lasts - (end - from))) / length
+  const backlogRatio = backlogAt(last - 1) > 0 ? peakBacklog / backlogAt(last - 1) : 1
+  let recoveredFrom = count
+  while (recoveredFrom > last && isRecovered(recoveredFrom - 1)) recoveredFrom--
+  if (recoveredFrom < count)
+    return {
+      success,
+      recovers: backlogRatio * Math.max(0, recoveredFrom * length - end),
+      isWorkedOut: backlogRatio > 1,
+    }
   const middle = Math.floor((last + count) / 2)
-  const drained = (waiting(middle) - waiting(count - 1)) / ((count - 1 - middle) * length)
+  const drainRate = (backlogAt(middle) - backlogAt(count - 1)) / ((count - 1 - middle) * length)
   // What goes down by less than a hundredth in half of the time after the load does not go down.
-  const isDrained = drained * (count - middle) * length > 0.01 * waiting(middle)
-  return { success, recovers: isDrained ? longest / drained : Infinity, isWorkedOut: true }
+  const isDrained = drainRate * (count - middle) * length > 0.01 * backlogAt(middle)
+  return { success, recovers: isDrained ? peakBacklog / drainRate : Infinity, isWorkedOut: true }
 }

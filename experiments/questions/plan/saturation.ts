@@ -5,21 +5,21 @@ import type { Scenario } from './scenario.ts'
 import type { PartLimit, Sizes } from './plan-answer.ts'
 
 /** Highest multiple of the planned load at which a saturating part is reported. */
-const most = 100
+const highestMultiple = 100
 
 /**
  * The parts in the order in which a growing load saturates them, assuming unlimited capacity upstream, by the traffic equations.
  * @param sizes those that differ from the present ones
  */
-export function limitsOf({ usual, kinds, clients, load }: Scenario, sizes: Sizes = {}): PartLimit[] {
+export function partLimitsOf({ usual, kinds, clients, load }: Scenario, sizes: Sizes = {}): PartLimit[] {
   // The equations below scale all clients alike.
   if (clients.some((name) => !load.of.includes(name))) return []
   const { model, values } = usual.at(sizes)
-  const times = most * Math.max(1, load.by)
+  const multiple = highestMultiple * Math.max(1, load.by)
   const rates = clients.flatMap((name) => {
     const rate = values[`${name}.rate`]
     const hasRate = typeof rate === 'number' || (typeof rate === 'string' && rate !== 'none')
-    return hasRate ? [[`${name}.rate`, timesPattern(times, rate)]] : []
+    return hasRate ? [[`${name}.rate`, timesPattern(multiple, rate)]] : []
   })
   if (rates.length === 0) return []
   const { resolved } = resolveParameters(model, {
@@ -28,13 +28,20 @@ export function limitsOf({ usual, kinds, clients, load }: Scenario, sizes: Sizes
     ...Object.fromEntries(rates),
   })
   return model.overloads!(resolved, load.until)
-    .map(({ part, comes, does, needs, places }) => {
+    .map(({ part, comes: arrivalRate, does: capacity, needs, places: sizeParameter }) => {
       const kind = kinds.get(model.system!.parts[part]!.part)!
-      const ofEach = `${part}.${kind.places}`
+      const slotsParameter = `${part}.${kind.places}`
       // Of a part whose copies another one adds, these are what it needs more of.
-      const others = places.startsWith(`${part}.`) ? values[`${part}.copies`] : values[ofEach]
-      const held = (needs * (isSizedByCopies({ kind }) ? 1 : Number(others ?? 1))) / comes
-      return { part, fullAt: (times * does) / comes, comes: comes / times, does, held, places: does * held }
+      const otherSize = sizeParameter.startsWith(`${part}.`) ? values[`${part}.copies`] : values[slotsParameter]
+      const holdingTime = (needs * (isSizedByCopies({ kind }) ? 1 : Number(otherSize ?? 1))) / arrivalRate
+      return {
+        part,
+        fullAt: (multiple * capacity) / arrivalRate,
+        comes: arrivalRate / multiple,
+        does: capacity,
+        held: holdingTime,
+        places: capacity * holdingTime,
+      }
     })
     .toSorted((a, b) => a.fullAt - b.fullAt)
 }
@@ -44,8 +51,8 @@ export function limitsOf({ usual, kinds, clients, load }: Scenario, sizes: Sizes
  * @param by how many times the usual load it is
  * @source Transient M/M/infinity: Gross and Harris, Fundamentals of Queueing Theory (1998), section 2.6
  */
-export function timeToFill({ fullAt, places, held }: PartLimit, by: number): number {
-  const usual = places / fullAt
-  if (usual >= places) return 0
-  return held * Math.log((by * usual - usual) / (by * usual - places))
+export function timeToFill({ fullAt, places: slots, held: holdingTime }: PartLimit, by: number): number {
+  const usuallyBusy = slots / fullAt
+  if (usuallyBusy >= slots) return 0
+  return holdingTime * Math.log((by * usuallyBusy - usuallyBusy) / (by * usuallyBusy - slots))
 }

@@ -18,7 +18,7 @@ import { settingOfStudy } from '../../study/setting.ts'
 import type { SingleRunOptions, SingleRunStudy } from '../../study/single-run.ts'
 import { readStudy, type Study, systemsFor } from '../../study/study.ts'
 import type { StudySource } from '../../study/text.ts'
-import { type AskedLoad, lastingLonger, type Load, loadOfFaults, peakOf } from './load.ts'
+import { type RequestedLoad, scaleDurations, type PlannedLoad, loadOfFaults, peakOf } from './load.ts'
 
 /** What a system is planned for. */
 export interface Scenario {
@@ -32,7 +32,7 @@ export interface Scenario {
   readonly usualRate: number | undefined
   /** The same under the load that is planned for, measured while that lasts. */
   readonly setting: SingleRunStudy
-  readonly load: Load
+  readonly load: PlannedLoad
   /** What the load changes, in words. */
   readonly scaled: readonly string[]
   /** Faults of the study that do not happen while the load lasts. */
@@ -45,7 +45,7 @@ export interface Scenario {
 
 /** What may be said of the load, of parameters and of the runs. */
 export interface ScenarioOptions extends Omit<SingleRunOptions, 'parameters' | 'measure'> {
-  readonly load?: AskedLoad | undefined
+  readonly load?: RequestedLoad | undefined
   /** How long it lasts, s. */
   readonly lasts?: number | undefined
   readonly set?: Settings
@@ -76,11 +76,11 @@ export async function scenarioOf(file: string, options: ScenarioOptions): Promis
   const settingWith = (window: Pick<SingleRunOptions, 'warmUp' | 'horizon'>): SingleRunStudy =>
     withFiles(reader, () => settingOfStudy(study, { parameters: set, seed, replications, ...window }))
   const readWith = async (more: object): Promise<void> => {
-    study = await readStudy(name, changed(study.source, { ...(study.source.content as object), ...more }), library)
+    study = await readStudy(name, withContent(study.source, { ...(study.source.content as object), ...more }), library)
   }
   if (Object.values(content.system).some(isCodeBox)) await readWith({ system: withCopies(content.system) })
   let usual = settingWith({ warmUp, horizon })
-  const needsFault = options.lasts !== undefined || clients.some((part) => scaleOf(usual, part) === undefined)
+  const needsFault = options.lasts !== undefined || clients.some((part) => scaledParameterOf(usual, part) === undefined)
   if (needsFault && content.faults === undefined) {
     await readWith({ faults: 'none' })
     usual = settingWith({ warmUp, horizon })
@@ -91,8 +91,8 @@ export async function scenarioOf(file: string, options: ScenarioOptions): Promis
     throw new Error(
       'This load is injected as a fault, and intensity 0 turns faults off: use --set faults=none in its place.',
     )
-  const faults = lastingLonger(written, intensity)
-  const usualRate = rateOf(usual, kinds)
+  const faults = scaleDurations(written, intensity)
+  const usualRate = totalArrivalRate(usual, kinds)
   const { stated, description: window } = usual
   const asked = loadOfFaults(faults, { ...options, clients, window, stated, usualRate })
   const known = { study, kinds, clients, usual, usualRate, load: asked, files: [...read].sort() }
@@ -123,7 +123,7 @@ export async function scenarioOf(file: string, options: ScenarioOptions): Promis
 }
 
 /** The peaks of the usual load that the planned one does not coincide with. @param horizon after which the study asks for nothing, s */
-function missedPeaks(resolved: Values, { at, until }: Load, horizon = Infinity): string[] {
+function missedPeaks(resolved: Values, { at, until }: PlannedLoad, horizon = Infinity): string[] {
   return changingLoads(resolved).flatMap(({ name, period, highest, peaks }) => {
     const start = period < Infinity ? at % period : at
     const cycles = period < Infinity ? [start, start - period] : [start]
@@ -137,12 +137,12 @@ function missedPeaks(resolved: Values, { at, until }: Load, horizon = Infinity):
 
 /** The value of the parameter `faults` with which these faults last as long as they say. */
 export function faultsValue({ model, values }: SingleRunStudy, faults: readonly PartFault[]): PlainValue {
-  const written = lastingLonger(faults, 1 / Number(values['intensity']))
+  const written = scaleDurations(faults, 1 / Number(values['intensity']))
   return model.parameters['faults']!.parse(faults.length === 0 ? 'none' : written)
 }
 
 /** The parameter of some clients that a permanent load multiplies; undefined if only a fault can change their load. */
-function scaleOf({ values }: SingleRunStudy, part: string): string | undefined {
+function scaledParameterOf({ values }: SingleRunStudy, part: string): string | undefined {
   const keys = values[`${part}.rate`] === 'none' ? ['agents'] : ['pace', 'number']
   return keys.map((key) => `${part}.${key}`).find((name) => typeof values[name] === 'number')
 }
@@ -152,11 +152,11 @@ type Loaded = Pick<Scenario, 'usual' | 'load' | 'clients'>
 /** The parameters that change under a multiple of the usual load, for as long as the planned load lasts. */
 export function underLoad({ usual, load, clients }: Loaded, by: number): Assignment {
   const { values } = usual
-  const scales = clients.flatMap((part) => (load.isPermanent && by !== 1 ? (scaleOf(usual, part) ?? []) : []))
+  const scales = clients.flatMap((part) => (load.isPermanent && by !== 1 ? (scaledParameterOf(usual, part) ?? []) : []))
   const times = (name: string): number =>
     name.endsWith('.pace') ? by * Number(values[name]) : Math.ceil(by * Number(values[name]) - 1e-9)
   const scaled = Object.fromEntries(scales.map((name) => [name, times(name)]))
-  const parts = load.of.filter((part) => !load.isPermanent || scaleOf(usual, part) === undefined)
+  const parts = load.of.filter((part) => !load.isPermanent || scaledParameterOf(usual, part) === undefined)
   if (parts.length === 0) return scaled
   const more = load.isPermanent ? { by, at: 0 } : { by: by / load.by, at: load.at, for: load.until - load.at }
   const faults = [...load.faults, ...(more.by === 1 ? [] : [{ kind: 'load' as const, parts, ...more }])]
@@ -164,7 +164,7 @@ export function underLoad({ usual, load, clients }: Loaded, by: number): Assignm
 }
 
 function scaledText({ usual, load }: Loaded, { values }: SingleRunStudy, part: string): string {
-  const scale = scaleOf(usual, part)
+  const scale = scaledParameterOf(usual, part)
   const by = Number((load.of.includes(part) ? load.by : peakOf(load.faults, part)).toPrecision(3))
   if (scale?.endsWith('.pace') === true) return `the arrival rate of ${part} is multiplied by ${by}`
   if (load.isPermanent && scale !== undefined) return `${scale} is ${values[scale]} in place of ${usual.values[scale]}`
@@ -179,7 +179,7 @@ const withCopies = (system: Readonly<Record<string, unknown>>): object =>
   )
 
 /** The same file with other content: what is wrong is still shown at its place. */
-function changed(source: StudySource, content: unknown): StudySource {
+function withContent(source: StudySource, content: unknown): StudySource {
   return {
     file: source.file,
     content,
@@ -188,7 +188,7 @@ function changed(source: StudySource, content: unknown): StudySource {
   }
 }
 
-function rateOf(
+function totalArrivalRate(
   { model, values, description }: SingleRunStudy,
   kinds: ReadonlyMap<string, PartKind>,
 ): number | undefined {

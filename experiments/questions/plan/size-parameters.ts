@@ -3,14 +3,14 @@ import { flowGraph, sharesJobs } from '../../../models/systems/capacity/flow.ts'
 import { isPulled } from '../../../models/systems/parts/pulled-queues.ts'
 import { isSizedByCopies, partsOf } from '../../../models/systems/parts/system-parts.ts'
 import { resolveParameters } from '../../../models/contract/model/resolve.ts'
-import { allowed } from '../cheapest/question.ts'
+import { parametersOrReason } from '../cheapest/question.ts'
 import { parseExpression } from '../../study/expression/expression.ts'
-import type { Assignment as Values } from '../../study/design.ts'
+import type { Assignment } from '../../study/design.ts'
 import type { Scenario } from './scenario.ts'
 import type { Sizes } from './plan-answer.ts'
 
 /** A number that says how much a part can do at a time: its servers, connections or copies. */
-export interface Size {
+export interface SizeParameter {
   readonly part: string
   /** `postgres.servers`. */
   readonly parameter: string
@@ -31,28 +31,28 @@ export interface Size {
  * @param prices of one more, by parameter; one without a price costs as much as it adds places
  * @throws for a price of something else
  */
-export function sizesOf({ study, kinds, setting }: Scenario, prices: Sizes = {}): Size[] {
+export function sizeParametersOf({ study, kinds, setting }: Scenario, prices: Sizes = {}): SizeParameter[] {
   const { values } = setting
   const { resolved } = resolveParameters(study.model, values)
   const graph = flowGraph(partsOf(study.model.system!, kinds), resolved)
-  const sizes = [...graph].flatMap(([part, node]): Omit<Size, 'isPriced' | 'isDerived'>[] => {
+  const sizes = [...graph].flatMap(([part, node]): Omit<SizeParameter, 'isPriced' | 'isDerived'>[] => {
     const { given, kind, scaling, flow } = node
     const { places } = kind
     if (places === undefined || isPulled(node, resolved)) return []
     const bounds = Object.entries(flow.boundedBy ?? {}).map(([key, value]) => [`${part}.${key}`, value] as const)
     const servers = { part, parameter: `${part}.${places}`, boundedBy: Object.fromEntries(bounds) }
-    const many = { part, parameter: scaling?.least ?? `${part}.copies`, ...(scaling && { atMost: scaling.most }) }
+    const copies = { part, parameter: scaling?.least ?? `${part}.copies`, ...(scaling && { atMost: scaling.most }) }
     if (isSizedByCopies(node) && flow.places === undefined) return []
     if (flow.tightest !== undefined && given.copies === undefined)
       throw new Error(
         `plan sizes ${part} by its copies, and it has none. Give it copies: 1, and call it through a balancer.`,
       )
-    if (isSizedByCopies(node)) return [{ ...many, price: prices[many.parameter] ?? 1 }]
-    const count = Number(values[many.parameter] ?? 1)
-    const each = Number(values[servers.parameter])
-    if (!Number.isFinite(each)) return []
+    if (isSizedByCopies(node)) return [{ ...copies, price: prices[copies.parameter] ?? 1 }]
+    const count = Number(values[copies.parameter] ?? 1)
+    const slotsPerCopy = Number(values[servers.parameter])
+    if (!Number.isFinite(slotsPerCopy)) return []
     const isRaised = given.copies !== undefined && count > 0 && sharesJobs(graph, resolved, part)
-    const all = [{ ...servers, adds: Math.max(1, count) }, ...(isRaised ? [{ ...many, adds: each }] : [])]
+    const all = [{ ...servers, adds: Math.max(1, count) }, ...(isRaised ? [{ ...copies, adds: slotsPerCopy }] : [])]
     return all.map(({ adds, ...size }) => ({ ...size, price: prices[size.parameter] ?? adds }))
   })
   const names = sizes.map(({ parameter }) => parameter)
@@ -63,15 +63,19 @@ export function sizesOf({ study, kinds, setting }: Scenario, prices: Sizes = {})
     )
   const grown = (study.content.derive === undefined ? [] : names).map((name) => ({
     name,
-    doubled: allowed(() => setting.at({ [name]: 2 * Number(values[name]) }).values),
+    doubled: parametersOrReason(() => setting.at({ [name]: 2 * Number(values[name]) }).values),
   }))
-  const follows = (size: string): boolean =>
+  const followsAnother = (size: string): boolean =>
     grown.some(({ name, doubled }) => name !== size && typeof doubled === 'object' && doubled[size] !== values[size])
-  return sizes.map((size) => ({ ...size, isPriced: size.parameter in prices, isDerived: follows(size.parameter) }))
+  return sizes.map((size) => ({
+    ...size,
+    isPriced: size.parameter in prices,
+    isDerived: followsAnother(size.parameter),
+  }))
 }
 
 /** Sizes with as many copies at most as there have to be at least, and with their bounds raised as far as they need. */
-export function withMost(sizes: readonly Size[], base: Values, chosen: Sizes): Sizes {
+export function withUpperBounds(sizes: readonly SizeParameter[], base: Assignment, chosen: Sizes): Sizes {
   const most = sizes.flatMap(({ parameter, atMost }) => {
     const least = chosen[parameter] ?? 0
     return atMost !== undefined && least > (chosen[atMost] ?? Number(base[atMost])) ? [[atMost, least] as const] : []
@@ -86,33 +90,38 @@ export function withMost(sizes: readonly Size[], base: Values, chosen: Sizes): S
 }
 
 /** What sizes cost beyond those that there are, as an expression. A part without a price costs the slots that it gains over all its copies. */
-export function costText(sizes: readonly Size[], base: Values): string {
+export function costText(sizes: readonly SizeParameter[], base: Assignment): string {
   const ofParts = [...groupBy(sizes, ({ part }) => part)].flatMap(([part, own]) =>
     own.length > 1 && !own.some(({ isPriced }) => isPriced)
-      ? `(${own.map(({ parameter }) => parameter).join(' * ')} - ${placesOf(sizes, base, part)})`
+      ? `(${own.map(({ parameter }) => parameter).join(' * ')} - ${slotsOf(sizes, base, part)})`
       : own.map(({ parameter, price }) => `${price} * (${parameter} - ${base[parameter]})`),
   )
   return ofParts.join(' + ')
 }
 
-export function costOf(sizes: readonly Size[], base: Values, chosen: Sizes): number {
+export function costOf(sizes: readonly SizeParameter[], base: Assignment, chosen: Sizes): number {
   const names = sizes.map(({ parameter }) => parameter)
   return sizes.length === 0 ? 0 : Number(parseExpression(costText(sizes, base), names).evaluate({ ...base, ...chosen }))
 }
 
 /** Places of a part, over all its copies. */
-export function placesOf(sizes: readonly Size[], values: Values, part: string): number {
+export function slotsOf(sizes: readonly SizeParameter[], values: Assignment, part: string): number {
   return sizes.reduce((all, size) => (size.part === part ? all * Number(values[size.parameter]) : all), 1)
 }
 
 /** The ways to give a part at least this capacity by changing a single size, cheapest first. */
-export function waysTo(sizes: readonly Size[], values: Values, part: string, places: number): Sizes[] {
+export function singleSizeChanges(
+  sizes: readonly SizeParameter[],
+  values: Assignment,
+  part: string,
+  slots: number,
+): Sizes[] {
   const own = sizes.filter((size) => size.part === part)
-  const now = placesOf(sizes, values, part)
+  const now = slotsOf(sizes, values, part)
   return own
     .map(({ parameter, price }) => {
       const value = Number(values[parameter])
-      const needed = Math.max(value, Math.ceil((places * value) / now - 1e-9))
+      const needed = Math.max(value, Math.ceil((slots * value) / now - 1e-9))
       return { parameter, needed, cost: (needed - value) * price }
     })
     .toSorted((a, b) => a.cost - b.cost)

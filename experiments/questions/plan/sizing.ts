@@ -8,11 +8,11 @@ import { partsOf } from '../../../models/systems/parts/system-parts.ts'
 import { resolveParameters } from '../../../models/contract/model/resolve.ts'
 import { average } from '../../../analysis/statistics/moments.ts'
 import { type Axis, defaultRange } from '../cheapest/space.ts'
-import { allowed, questionAbout } from '../cheapest/question.ts'
+import { parametersOrReason, questionAlongAxes } from '../cheapest/question.ts'
 import { Search } from '../cheapest/search.ts'
 import { type Criterion, SequentialTest, type Steps } from '../cheapest/sequential-test.ts'
 import type { Trial } from '../cheapest/evidence.ts'
-import { costOf, costText, placesOf, type Size, waysTo, withMost } from './size-parameters.ts'
+import { costOf, costText, slotsOf, type SizeParameter, singleSizeChanges, withUpperBounds } from './size-parameters.ts'
 import type { PartLimit, Sizes } from './plan-answer.ts'
 import { faultsValue, type Scenario } from './scenario.ts'
 
@@ -21,12 +21,12 @@ export interface SizingQuestion {
   readonly scenario: Scenario
   readonly criterion: Criterion
   /** Those of the parts that the objective depends on. */
-  readonly sizes: readonly Size[]
+  readonly sizes: readonly SizeParameter[]
   readonly limits: readonly PartLimit[]
 }
 
 /** Sizes that were tried. */
-export interface Tried {
+export interface Candidate {
   /** Those that differ from the present ones; empty: the system as it is. */
   readonly sizes: Sizes
   /** By price, or in added slots. */
@@ -36,21 +36,21 @@ export interface Tried {
 
 export interface Sizing {
   /** The system as it is. */
-  readonly now: Tried
+  readonly now: Candidate
   /** Bottlenecks that keep it from meeting the objective. */
   readonly full: readonly string[]
   /** If it misses the objective: the result with enough capacity to avoid all queueing. */
-  readonly ample?: Tried
+  readonly ample?: Candidate
   /** Share of its calls that each part still refuses then, by its name. */
   readonly refuses?: Readonly<Record<string, number>>
   /** Whether such sizes are enough without the faults of the study that are no load. */
   readonly failsByFaults?: boolean
   /** The most expensive sizes that cost less than the answer and are shown to miss the objective. */
-  readonly tooFew?: Tried | undefined
+  readonly tooFew?: Candidate | undefined
   /** Sizes that are shown to be enough, the cheapest first. */
-  readonly enough: readonly Tried[]
+  readonly enough: readonly Candidate[]
   /** Sizes that might be enough and cost less, but are undecided. */
-  readonly undecided: readonly Tried[]
+  readonly undecided: readonly Candidate[]
   /** The parameters that were searched, if any. */
   readonly searched?: readonly string[]
   /** Present if the search ended at its limit: nothing is ruled out from this cost on. */
@@ -58,22 +58,22 @@ export interface Sizing {
 }
 
 /** Share in the probability of error of a test beside the search. */
-const sideShare = 0.1
+const sideTestShare = 0.1
 /** Factor on a part's capacity, or on the planned load, that leaves the part idle. */
 const ampleFactor = 16
 /** Parts whose sizes are searched, unless more are overloaded or these are not enough. */
-const usualParts = 4
+const partsSearched = 4
 
 export function* findSizes(question: SizingQuestion, onStep: (step: string) => void): Steps<Sizing> {
   const { criterion, sizes } = question
   onStep('Simulating the current sizes')
-  const current = tried(question, {})
+  const current = candidateOf(question, {})
   yield* current.test.sample(3)
-  const full = fullParts(question, current.test)
+  const full = bottleneckParts(question, current.test)
   const all = [...new Set(sizes.map(({ part }) => part))]
   let parts = likeliestParts(question, current.test, full)
   if (parts.length < all.length && !(yield* seemsEnough(question, current))) {
-    if (!(yield* seemsEnough(question, tried(question, ampleSizes(question, parts))))) parts = all
+    if (!(yield* seemsEnough(question, candidateOf(question, ampleSizes(question, parts))))) parts = all
   }
   const searched = sizes.filter(({ part, isDerived }) => parts.includes(part) && !isDerived)
   const ceilings = raisedCeilings(question)
@@ -81,17 +81,17 @@ export function* findSizes(question: SizingQuestion, onStep: (step: string) => v
   // One test decides the current sizes, whether or not a search follows.
   const first = Object.keys(ceilings).length === 0 ? search?.evidence.at(searched.map(() => 0)) : undefined
   const now = first === undefined ? current : { ...current, test: first }
-  yield* decided(now.test)
+  yield* decideOrThrow(now.test)
   if (now.test.verdict === 'meets') return { now, full: [], enough: [now], undecided: [] }
   yield* now.test.sample(3)
   onStep('Checking whether any size is enough')
-  const ample = tried(question, { ...ceilings, ...ampleSizes(question, all) })
-  const open = (some: readonly Tried[]): Tried[] => some.filter(({ test }) => test.verdict === 'undecided')
-  const isBound = search === undefined || changesOnlySizes(question, ample)
-  if (isBound && (search === undefined || !(yield* seemsEnough(question, ample)))) yield* decided(ample.test)
-  if (isBound && ample.test.fails) {
+  const ample = candidateOf(question, { ...ceilings, ...ampleSizes(question, all) })
+  const open = (some: readonly Candidate[]): Candidate[] => some.filter(({ test }) => test.verdict === 'undecided')
+  const isUpperBound = search === undefined || changesOnlySizes(question, ample)
+  if (isUpperBound && (search === undefined || !(yield* seemsEnough(question, ample)))) yield* decideOrThrow(ample.test)
+  if (isUpperBound && ample.test.fails) {
     const failsByFaults = yield* holdsWithoutFaults(question, ample)
-    return { now, full, ample, refuses: refusals(ample.test), failsByFaults, enough: [], undecided: [] }
+    return { now, full, ample, refuses: rejectedShares(ample.test), failsByFaults, enough: [], undecided: [] }
   }
   if (search === undefined || ample.test.verdict === 'undecided')
     return { now, full, ample, enough: [], undecided: open([now, ample]) }
@@ -99,14 +99,14 @@ export function* findSizes(question: SizingQuestion, onStep: (step: string) => v
   yield* search.run()
   const failed = search.leftOpen.find(({ verdict }) => verdict === 'error')
   if (failed !== undefined) throw new Error(failed.reason)
-  const ofTrial = (test: Trial): Tried => ({ ...changeTo(question, test), test })
+  const ofTrial = (test: Trial): Candidate => ({ ...changeTo(question, test), test })
   const { answer, stoppedAt } = search
   const cheapest = answer && ofTrial(answer)
-  const enough = cheapest === undefined ? [] : [cheapest, ...(yield* otherWays(question, cheapest))]
+  const enough = cheapest === undefined ? [] : [cheapest, ...(yield* equivalentSizes(question, cheapest))]
   const [tooFew] = search.trials
     .filter(({ fails, cost, runs }) => fails && runs.length > 0 && cost > 0 && cost < (answer?.cost ?? 0))
     .sort((a, b) => b.cost - a.cost)
-  const byCost = (a: Tried, b: Tried): number => a.cost - b.cost || addedCopies(b) - addedCopies(a)
+  const byCost = (a: Candidate, b: Candidate): number => a.cost - b.cost || addedCopies(b) - addedCopies(a)
   return {
     now,
     full: criterion.objective.excessOf(now.test.means()) > 0 ? full : [],
@@ -120,39 +120,43 @@ export function* findSizes(question: SizingQuestion, onStep: (step: string) => v
 }
 
 /** Otherwise more is not always better: a study may derive from the number of servers how slow each is. */
-function changesOnlySizes({ scenario: { setting } }: SizingQuestion, { sizes, test }: Tried): boolean {
+function changesOnlySizes({ scenario: { setting } }: SizingQuestion, { sizes, test }: Candidate): boolean {
   return Object.entries(test.point?.parameters ?? {}).every(
     ([name, value]) => name in sizes || value === setting.values[name],
   )
 }
 
 /** At equal cost, more copies are easier to get than larger ones. */
-const addedCopies = ({ sizes }: Tried): number => Object.keys(sizes).filter((name) => name.endsWith('.copies')).length
+const addedCopies = ({ sizes }: Candidate): number =>
+  Object.keys(sizes).filter((name) => name.endsWith('.copies')).length
 
-function* decided(test: SequentialTest): Steps {
+function* decideOrThrow(test: SequentialTest): Steps {
   yield* test.decide()
   if (test.verdict === 'error') throw new Error(test.reason)
 }
 
-function* seemsEnough({ criterion }: SizingQuestion, { test }: Tried): Steps<boolean> {
+function* seemsEnough({ criterion }: SizingQuestion, { test }: Candidate): Steps<boolean> {
   yield* test.run(3)
   return test.canRun && !test.fails && criterion.objective.excessOf(test.means()) <= 0
 }
 
 /** The test of a system with other sizes. @param others changes that are no sizes */
-function tried(question: SizingQuestion, chosen: Sizes, others = {}): Tried {
+function candidateOf(question: SizingQuestion, chosen: Sizes, others = {}): Candidate {
   const { setting } = question.scenario
-  const changes = { ...withMost(question.sizes, setting.values, chosen), ...others }
+  const changes = { ...withUpperBounds(question.sizes, setting.values, chosen), ...others }
   const test = new SequentialTest(
     question.criterion,
-    allowed(() => setting.at(changes).values),
-    sideShare,
+    parametersOrReason(() => setting.at(changes).values),
+    sideTestShare,
   )
   return { ...changeTo(question, test), test }
 }
 
 /** The whole numbers in which a setting differs from the present one, those that the study derives included. */
-function changeTo({ scenario: { setting }, sizes }: SizingQuestion, { point }: SequentialTest): Omit<Tried, 'test'> {
+function changeTo(
+  { scenario: { setting }, sizes }: SizingQuestion,
+  { point }: SequentialTest,
+): Omit<Candidate, 'test'> {
   const changed = Object.entries(point?.parameters ?? {}).filter(
     (entry): entry is [string, number] =>
       entry[1] !== setting.values[entry[0]] && setting.model.parameters[entry[0]]!.kind === 'integer',
@@ -161,7 +165,11 @@ function changeTo({ scenario: { setting }, sizes }: SizingQuestion, { point }: S
   return { sizes: larger, cost: costOf(sizes, setting.values, larger) }
 }
 
-function searchOf({ scenario, criterion, sizes }: SizingQuestion, searched: readonly Size[], ceilings: Sizes): Search {
+function searchOf(
+  { scenario, criterion, sizes }: SizingQuestion,
+  searched: readonly SizeParameter[],
+  ceilings: Sizes,
+): Search {
   const setting = scenario.setting.at(ceilings)
   const { values } = setting
   const axes = searched.map(({ parameter }): Axis => {
@@ -173,13 +181,13 @@ function searchOf({ scenario, criterion, sizes }: SizingQuestion, searched: read
       most: count << defaultRange.doublings,
       isSorted: true,
       isGiven: false,
-      at: (level) => withMost(sizes, values, { [parameter]: now + level }),
+      at: (level) => withUpperBounds(sizes, values, { [parameter]: now + level }),
       between: (_, from, to) => ({ low: now + from, high: now + to }),
     }
   })
   // Of what is free, no more than is needed.
   const priced = searched.map((size) => ({ ...size, price: size.price || 1e-6 }))
-  const question = questionAbout(setting, criterion, costText(priced, values), axes)
+  const question = questionAlongAxes(setting, criterion, costText(priced, values), axes)
   return new Search(question, question.spaces[0]!)
 }
 
@@ -203,7 +211,7 @@ function likeliestParts(
     return Math.max(full.includes(part) ? 1 : 0, scenario.load.by / fullAt, responses[`${part}.utilisation`] ?? 0)
   }
   const parts = [...new Set(sizes.map(({ part }) => part))].sort((a, b) => loadOf(b) - loadOf(a))
-  return parts.filter((part, i) => i < usualParts || loadOf(part) >= 1)
+  return parts.filter((part, i) => i < partsSearched || loadOf(part) >= 1)
 }
 
 /** Sizes at which nothing queues at some parts: no size of theirs meets an objective that these miss. */
@@ -219,7 +227,10 @@ function ampleSizes({ scenario: { setting, load }, sizes, limits }: SizingQuesti
 }
 
 /** Parts that can be enlarged and keep the others from doing more, by what the runs have shown. */
-function fullParts({ scenario: { setting, kinds, clients }, sizes }: SizingQuestion, test: SequentialTest): string[] {
+function bottleneckParts(
+  { scenario: { setting, kinds, clients }, sizes }: SizingQuestion,
+  test: SequentialTest,
+): string[] {
   const { model, values } = setting
   const p = resolveParameters(model, values).resolved
   const limiting = bottlenecks(flowGraph(partsOf(model.system!, kinds), p), { p, responses: meansOf(test) })
@@ -229,7 +240,7 @@ function fullParts({ scenario: { setting, kinds, clients }, sizes }: SizingQuest
 }
 
 /** What parts refuse whatever their sizes are: what a rate limiter does not let pass, for one. */
-function refusals(test: SequentialTest): Record<string, number> {
+function rejectedShares(test: SequentialTest): Record<string, number> {
   return Object.fromEntries(
     Object.entries(meansOf(test)).flatMap(([metric, share]) =>
       metric.endsWith('.refused') && share > 0 ? [[metric.replace(/\.refused$/, ''), share]] : [],
@@ -238,25 +249,25 @@ function refusals(test: SequentialTest): Record<string, number> {
 }
 
 /** Whether sizes seem enough under the load alone, where the study has other faults too. */
-function* holdsWithoutFaults(question: SizingQuestion, { sizes }: Tried): Steps<boolean> {
+function* holdsWithoutFaults(question: SizingQuestion, { sizes }: Candidate): Steps<boolean> {
   const { setting, load } = question.scenario
   const loads = load.faults.filter(({ kind }) => kind === 'load')
   if (loads.length === load.faults.length) return false
   const faults = faultsValue(setting, loads)
-  return yield* seemsEnough(question, tried(question, sizes, { faults }))
+  return yield* seemsEnough(question, candidateOf(question, sizes, { faults }))
 }
 
 /** The same slots by other sizes, such as copies in place of servers in each. */
-function* otherWays(question: SizingQuestion, { sizes: chosen }: Tried): Steps<Tried[]> {
+function* equivalentSizes(question: SizingQuestion, { sizes: chosen }: Candidate): Steps<Candidate[]> {
   const { scenario, sizes } = question
   const { values } = scenario.setting
-  const found: Tried[] = []
+  const found: Candidate[] = []
   for (const part of new Set(sizes.filter(({ parameter }) => parameter in chosen).map((size) => size.part))) {
     const isOwn = (name: string): boolean => sizes.some((size) => size.part === part && size.parameter === name)
     const others = Object.fromEntries(Object.entries(chosen).filter(([name]) => !isOwn(name)))
-    for (const way of waysTo(sizes, values, part, placesOf(sizes, { ...values, ...chosen }, part))) {
+    for (const way of singleSizeChanges(sizes, values, part, slotsOf(sizes, { ...values, ...chosen }, part))) {
       if (Object.entries(way).every(([name, value]) => chosen[name] === value)) continue
-      const other = tried(question, { ...others, ...way })
+      const other = candidateOf(question, { ...others, ...way })
       if (yield* seemsEnough(question, other)) yield* other.test.decide()
       if (other.test.isConfirmed) found.push(other)
     }

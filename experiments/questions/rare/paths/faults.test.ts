@@ -4,7 +4,7 @@ import availability from '../../../../models/network/availability/model.ts'
 import { type PartOf, system } from '../../../../models/parts/index.ts'
 import { vocabularyOf } from '../levels/vocabulary.ts'
 import { frame, type Framed } from './frame.ts'
-import type { Words } from './read-question.ts'
+import type { GivenQuestion } from './read-question.ts'
 
 const usual = { seed: '1', confidence: 0.95, warmUp: 0, horizon: 100 }
 const queue = {
@@ -15,7 +15,7 @@ const longQueue = { level: 'web.inside', to: 25 }
 const surge = (when: string): string => `{kind: load, parts: [clients], by: 3, ${when}}`
 const monthly = surge('every: exponential(30d), for: exponential(20s)')
 
-function framed(faults: string, words: Words, parts: Record<string, PartOf> = queue): Framed {
+function framed(faults: string, words: GivenQuestion, parts: Record<string, PartOf> = queue): Framed {
   const model = system({ name: 'test/faults', title: 'Faults', parts, faults: `[${faults}]` })
   return frame(vocabularyOf(model, {}), words, usual)
 }
@@ -29,7 +29,7 @@ describe('a fault that too few paths would meet', () => {
     expect(framed(once, { ...longQueue, within: 200 }).framing.within).toBe(200)
   })
 
-  it.each<[string, Partial<Words>]>([
+  it.each<[string, Partial<GivenQuestion>]>([
     [monthly, { within: '1min', warmUp: 0 }],
     [monthly, { before: 'web.inside == 0' }],
     [surge('every: uniform(50s, 1000s), for: 20s'), { within: '1min', warmUp: 0 }],

@@ -18,14 +18,14 @@ import { type Framing, withoutCounts } from '../levels/question-of.ts'
 import { shownDuration, shownLevel } from '../levels/amounts.ts'
 import type { Vocabulary } from '../levels/vocabulary.ts'
 import { type Rate, survey } from './survey.ts'
-import type { ReadWords } from './read-question.ts'
+import type { ParsedQuestion } from './read-question.ts'
 
 /** The share of the paths that have to meet a fault: five in a replication of the default effort. */
 export const leastShare = 0.05
 /** A plain run that sees a fault less often does not measure the rate of excursions. */
 export const fewestOccurrences = 10
 /** Events to wait for the condition that ends a path. */
-const patience = 1_000_000
+const maxEventsToWait = 1_000_000
 
 /** Where the paths of a question begin and end: see `Framed`. */
 interface Paths {
@@ -51,7 +51,12 @@ interface Recurring {
  * The same question, with paths that meet recurring faults at a random point of their cycle.
  * @throws when a fault can change the level, and too few paths would meet it
  */
-export function followFaults<P extends Paths>(vocabulary: Vocabulary, words: ReadWords, framed: P, seed: string): P {
+export function followFaults<P extends Paths>(
+  vocabulary: Vocabulary,
+  words: ParsedQuestion,
+  framed: P,
+  seed: string,
+): P {
   const { framing, excursions, unsteady } = framed
   const { excursion, warmUp, within = 0 } = framing
   const isSteady = excursion !== undefined && excursion.skipped > 0
@@ -149,14 +154,14 @@ function shareOfExcursions(
 /** About when a path ends that begins at a fixed time, s. */
 function endOfPath(
   vocabulary: Vocabulary,
-  { before }: ReadWords,
+  { before }: ParsedQuestion,
   { framing, excursions }: Paths,
   seed: string,
 ): number {
   const { warmUp, within = Infinity } = framing
   if (before === undefined) return warmUp + (excursions === undefined ? within : 1 / excursions.perSecond)
   const isEnough = (events: number, values: readonly number[]): boolean =>
-    values.lastIndexOf(1) > 0 || events > patience
+    values.lastIndexOf(1) > 0 || events > maxEventsToWait
   return Math.min(warmUp + within, survey(vocabulary, { seed, warmUp, bind: before.bind, isEnough }).end)
 }
 

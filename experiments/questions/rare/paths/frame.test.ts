@@ -6,10 +6,10 @@ import mmck from '../../../../models/queueing/mmck/model.ts'
 import { vocabularyOf } from '../levels/vocabulary.ts'
 import { excursionsFrom, memoryOf } from './survey.ts'
 import { frame, type Framed, sentenceOf } from './frame.ts'
-import type { Words } from './read-question.ts'
+import type { GivenQuestion } from './read-question.ts'
 
 const usual = { seed: '1', confidence: 0.95, warmUp: 0, horizon: 100 }
-const framed = (parameters: Record<string, PlainValue>, words: Words, model: unknown = mmc): Framed =>
+const framed = (parameters: Record<string, PlainValue>, words: GivenQuestion, model: unknown = mmc): Framed =>
   frame(vocabularyOf(model as Model, parameters), words, usual)
 const single = { servers: 1, arrivalRate: 0.5 }
 

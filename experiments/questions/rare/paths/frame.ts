@@ -6,7 +6,7 @@ import { shownDuration, shownLevel } from '../levels/amounts.ts'
 import { followFaults } from './faults.ts'
 import { steadyState, type SteadyState, whyUnsteady } from './steady-state.ts'
 import { survey } from './survey.ts'
-import { readWords, type ReadWords, type Usual, type Words } from './read-question.ts'
+import { parseQuestion, type ParsedQuestion, type RunDefaults, type GivenQuestion } from './read-question.ts'
 
 /** A question with all its defaults chosen. Plain data. */
 export interface Framed {
@@ -28,19 +28,19 @@ export interface Framed {
 /** In a period with so many independent excursions, the time that one takes to reach the target is negligible. */
 const manyExcursions = 1000
 /** Events to wait for the first value of a level. */
-const patience = 1_000_000
+const maxEventsToWait = 1_000_000
 
 /**
  * Decides where the paths of a question begin and end, with the help of a plain run.
  * @throws when the question cannot be asked of this model
  */
-export function frame(vocabulary: Vocabulary, words: Words, usual: Usual): Framed {
-  const read = readWords(vocabulary, words)
+export function frame(vocabulary: Vocabulary, words: GivenQuestion, usual: RunDefaults): Framed {
+  const read = parseQuestion(vocabulary, words)
   const framed = choosePaths(vocabulary, words, read, usual)
   return followFaults(vocabulary, read, framed, usual.seed)
 }
 
-function choosePaths(vocabulary: Vocabulary, words: Words, read: ReadWords, usual: Usual): Framed {
+function choosePaths(vocabulary: Vocabulary, words: GivenQuestion, read: ParsedQuestion, usual: RunDefaults): Framed {
   const { level, from, within, before, warmUp } = read
   const { doc = level.text, unit } = level.only ?? {}
   const subject = { doc, ...(unit && { unit }) }
@@ -72,10 +72,10 @@ function choosePaths(vocabulary: Vocabulary, words: Words, read: ReadWords, usua
 /** Paths that begin at a fixed time. Without another end they last as long as a run. */
 function fromStart(
   vocabulary: Vocabulary,
-  { level, target, within, before, warmUp = 0 }: ReadWords,
-  { seed, horizon }: Usual,
+  { level, target, within, before, warmUp = 0 }: ParsedQuestion,
+  { seed, horizon }: RunDefaults,
 ): Pick<Framed, 'framing' | 'events'> {
-  const isEnough = (events: number, { length }: readonly number[]): boolean => length > 0 || events > patience
+  const isEnough = (events: number, { length }: readonly number[]): boolean => length > 0 || events > maxEventsToWait
   const { values, events } = survey(vocabulary, { seed, warmUp, bind: level.bind, isEnough })
   const [start = -Infinity] = values
   if (start === target && warmUp === 0)
@@ -90,7 +90,7 @@ function fromStart(
 }
 
 /** @throws when a capacity keeps the level from its target: a pilot would take long to give up */
-function checkReachable({ level: { only }, target }: ReadWords, vocabulary: Vocabulary): void {
+function checkReachable({ level: { only }, target }: ParsedQuestion, vocabulary: Vocabulary): void {
   if (only === undefined) return
   const { name, limit, unit, kind } = only
   if (target < 0 && (kind === 'count' || unit === 'jobs' || unit === 'copies'))

@@ -3,7 +3,7 @@ import { type Formula, readFormula } from '../levels/formula.ts'
 import type { Vocabulary } from '../levels/vocabulary.ts'
 
 /** A question as the user gives it; values may have units. See docs/rare-events.md. */
-export interface Words {
+export interface GivenQuestion {
   /** What is to reach the target: a name such as `web.inside`, or an expression. */
   readonly level: string
   /** The target: a number such as `30` or `2s`, or an expression of parameters. */
@@ -19,7 +19,7 @@ export interface Words {
 }
 
 /** The same in base units. */
-export interface ReadWords {
+export interface ParsedQuestion {
   readonly level: Formula
   readonly target: number
   readonly from: number | undefined
@@ -29,7 +29,7 @@ export interface ReadWords {
 }
 
 /** @throws when a name or a value cannot be used, or two options contradict each other */
-export function readWords(vocabulary: Vocabulary, words: Words): ReadWords {
+export function parseQuestion(vocabulary: Vocabulary, words: GivenQuestion): ParsedQuestion {
   const level = readFormula('--level', words.level, 'number', vocabulary)
   const given = <T, R>(value: T | undefined, read: (value: T) => R): R | undefined =>
     value === undefined ? undefined : read(value)
@@ -49,7 +49,7 @@ export function readWords(vocabulary: Vocabulary, words: Words): ReadWords {
 }
 
 /** What a study says of the runs at a design point. */
-export interface Usual {
+export interface RunDefaults {
   readonly seed: string
   readonly confidence: number
   readonly warmUp: number

@@ -10,7 +10,7 @@ import { average } from '../../../../analysis/statistics/moments.ts'
 import { shownDuration, shownLevel } from '../levels/amounts.ts'
 import {
   baseOf,
-  type Course,
+  type Trajectory,
   excursionsFrom,
   memoryOf,
   type Rate,
@@ -19,7 +19,7 @@ import {
   tailOf,
   typicalValues,
 } from './survey.ts'
-import type { ReadWords, Usual } from './read-question.ts'
+import type { ParsedQuestion, RunDefaults } from './read-question.ts'
 import { fewestOccurrences, leastShare } from './faults.ts'
 
 /** The excursions of a level in the steady state, as a plain run shows them. */
@@ -48,8 +48,8 @@ const isEnough = (events: number, { length }: readonly number[]): boolean =>
 /** Frames a question as one about excursions, or says in sentences why the level has none. */
 export function steadyState(
   vocabulary: Vocabulary,
-  words: ReadWords,
-  usual: Usual,
+  words: ParsedQuestion,
+  usual: RunDefaults,
 ): SteadyState | { readonly problem: string; readonly events: number } {
   const { level, target } = words
   const { ofSurvey, ofPath } = settlingTimes(vocabulary, usual.warmUp)
@@ -81,9 +81,9 @@ export function steadyState(
 const short = (value: number): number => Number(value.toPrecision(4))
 
 function problemOf(
-  { times, values, end, events, hasEnded }: Course,
+  { times, values, end, events, hasEnded }: Trajectory,
   starts: readonly number[],
-  { level: { text }, target, from: given }: ReadWords,
+  { level: { text }, target, from: given }: ParsedQuestion,
   { from, median, sign }: { readonly from: number; readonly median: number; readonly sign: number },
 ): string | undefined {
   const instead = 'Ask for the probability within a --period.'

@@ -4,7 +4,7 @@ import { SurveySimulation, type Vocabulary, watchParts } from '../levels/vocabul
 import { meanInterval } from '../../../../analysis/statistics/mean-interval.ts'
 
 /** The course of a level in one plain run: its value at the start, and after each change. */
-export interface Course {
+export interface Trajectory {
   readonly times: readonly number[]
   readonly values: readonly number[]
   /** Time at which the run was ended, s. */
@@ -25,7 +25,7 @@ export interface SurveyOptions {
 }
 
 /** Makes a plain run, and notes the course of a level after its warm-up. */
-export function survey({ model, resolved }: Vocabulary, { seed, warmUp, bind, isEnough }: SurveyOptions): Course {
+export function survey({ model, resolved }: Vocabulary, { seed, warmUp, bind, isEnough }: SurveyOptions): Trajectory {
   const sim = new SurveySimulation({ seed: `${seed}/survey` })
   try {
     const builtOf = watchParts(model, sim)
@@ -57,7 +57,7 @@ export interface Excursions {
 }
 
 /** The excursions that begin and end within a course. */
-export function excursionsFrom(from: number, { times, values }: Pick<Course, 'times' | 'values'>): Excursions {
+export function excursionsFrom(from: number, { times, values }: Pick<Trajectory, 'times' | 'values'>): Excursions {
   const [starts, peaks]: [number[], number[]] = [[], []]
   let [start, peak] = [NaN, -Infinity]
   for (let i = 1; i < values.length; i++) {
@@ -99,7 +99,7 @@ const mostTimesRarer = 10
  * The value from which excursions are counted: that at rest, such as an empty queue, if the level is often there; else the one that it
  * leaves most often.
  */
-export function baseOf(course: Pick<Course, 'times' | 'values'>, rest: number, target: number): number {
+export function baseOf(course: Pick<Trajectory, 'times' | 'values'>, rest: number, target: number): number {
   const count = (from: number): number => (from < target ? excursionsFrom(from, course).starts.length : 0)
   const counted = [...new Set(typicalValues(course.values))].map((from) => ({ from, count: count(from) }))
   const best = counted.reduce((a, b) => (b.count > a.count ? b : a))
@@ -118,7 +118,7 @@ export interface Rate {
 const batches = 20
 
 /** Excursions per second, with an interval from batch means. */
-export function rateOf({ starts }: Excursions, { times, end }: Course, confidence: number): Rate {
+export function rateOf({ starts }: Excursions, { times, end }: Trajectory, confidence: number): Rate {
   const [begin, length] = [times[0]!, (end - times[0]!) / batches]
   const counts = Array.from({ length: batches }, () => 0)
   for (const start of starts) counts[Math.min(batches - 1, Math.floor((start - begin) / length))]!++

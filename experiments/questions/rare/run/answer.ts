@@ -50,7 +50,7 @@ export interface RareAnswer {
 }
 
 /** Above this probability of a path, plain runs do as well. */
-const common = 0.1
+const notRareAbove = 0.1
 const notRare =
   'The event is not rare: more than one path in ten reaches the target. Plain runs, as by meanwhile sweep, see it too.'
 
@@ -84,14 +84,14 @@ export function answerOf(framed: Framed, found: RareEstimate): Omit<RareAnswer, 
     replications: found.repetitions,
     events: framed.events + found.events,
     ...(plainEvents !== undefined && { plainEvents }),
-    warnings: [...found.warnings, ...(estimate > common ? [notRare] : []), ...doubtsOf(framed, found)],
+    warnings: [...found.warnings, ...(estimate > notRareAbove ? [notRare] : []), ...doubtsOf(framed, found)],
   }
   if (excursions === undefined || framing.excursion!.skipped === 0 || estimate === 0) return answer
   const rate = rateOf(probability, excursions)
   const { low, high } = rate
   return {
     ...answer,
-    ...(period !== undefined && { probability: mapped(rate, (each) => -math.expm1(-each * period)) }),
+    ...(period !== undefined && { probability: mapValue(rate, (each) => -math.expm1(-each * period)) }),
     perExcursion: probability,
     excursionRate: excursions.perSecond,
     rate,
@@ -99,7 +99,7 @@ export function answerOf(framed: Framed, found: RareEstimate): Omit<RareAnswer, 
   }
 }
 
-const mapped = ({ estimate, low, high }: RareValue, by: (value: number) => number): RareValue => ({
+const mapValue = ({ estimate, low, high }: RareValue, by: (value: number) => number): RareValue => ({
   estimate: by(estimate),
   ...(low !== undefined && { low: by(low), high: by(high!) }),
 })

@@ -5,17 +5,17 @@ import { type DesignPoint, planSettings, pointsOf, specOf } from '../../../study
 import { calibrationDoubts } from '../../../study/calibrated.ts'
 import type { PlannedStudy } from '../../../study/planned.ts'
 import type { Framed } from '../paths/frame.ts'
-import type { Words } from '../paths/read-question.ts'
+import type { GivenQuestion } from '../paths/read-question.ts'
 import { shownStage } from '../levels/amounts.ts'
 import { estimateOf, type RareEstimate } from '../splitting/estimate.ts'
 import type { Repetition } from '../splitting/question.ts'
 import { answerOf, openAnswer, type RareAnswer } from './answer.ts'
-import type { GivenSettings, Outcome, Steps, Task } from './task.ts'
+import type { GivenSettings, TaskResult, TaskSteps, Task } from './task.ts'
 import type { Performer } from './workers.ts'
 
 /** A question, and how much to spend on it at each design point. */
-export interface Request {
-  readonly words: Words
+export interface RareRequest {
+  readonly words: GivenQuestion
   readonly settings: GivenSettings
   /** With a precision, the least number. */
   readonly replications: number
@@ -24,15 +24,15 @@ export interface Request {
 }
 
 /** The results of finished tasks, by a key that stands for all that they depend on but the code. */
-export interface Memory {
+export interface ResultCache {
   get(key: string): unknown
   set(key: string, found: unknown): void
 }
 
 /** Where the work is done, and who hears of it. */
-export interface Surroundings {
+export interface AskContext {
   readonly performer: Performer
-  readonly memory?: Memory
+  readonly memory?: ResultCache
   /** Ends the work; the answers are then made of what is finished. */
   readonly signal?: AbortSignal | undefined
   /** Called with the numbers of replications that are finished and that are wanted so far. */
@@ -48,7 +48,7 @@ const largestRound = 200
 /**
  * Answers a question at each design point of a study. The answers depend neither on the number of workers nor on what was in memory.
  */
-export async function ask(study: PlannedStudy, request: Request, around: Surroundings): Promise<RareAnswer[]> {
+export async function ask(study: PlannedStudy, request: RareRequest, around: AskContext): Promise<RareAnswer[]> {
   const { description } = study
   const { performer, signal, onProgress } = around
   const end = (): void => void performer.close()
@@ -76,8 +76,8 @@ export async function ask(study: PlannedStudy, request: Request, around: Surroun
 async function askAt(
   study: PlannedStudy,
   point: DesignPoint,
-  request: Request,
-  around: Omit<Surroundings, 'onFramed'> & { readonly onFramed: (framed: Framed) => void },
+  request: RareRequest,
+  around: Omit<AskContext, 'onFramed'> & { readonly onFramed: (framed: Framed) => void },
   count: (finished: number, added: number) => void,
 ): Promise<Omit<RareAnswer, 'factors'>> {
   const { words, settings, replications } = request
@@ -119,7 +119,7 @@ async function askAt(
 }
 
 /** Replications to add for a precision, by the interval so far. */
-function stillNeeded({ probability, interval, repetitions }: RareEstimate, { precision }: Request): number {
+function stillNeeded({ probability, interval, repetitions }: RareEstimate, { precision }: RareRequest): number {
   if (precision === undefined || probability === 0) return 0
   const width = interval === undefined ? Infinity : (interval[1] - interval[0]) / (2 * probability)
   if (width <= precision) return 0
@@ -128,19 +128,19 @@ function stillNeeded({ probability, interval, repetitions }: RareEstimate, { pre
 }
 
 /** Does the steps of one design point, unless memory has them. @returns undefined for one that was stopped */
-function stepsAt(study: PlannedStudy, point: DesignPoint, { performer, memory, signal }: Surroundings) {
+function stepsAt(study: PlannedStudy, point: DesignPoint, { performer, memory, signal }: AskContext) {
   const spec = specOf(planSettings(study), point, 0)
   const { model, data } = study.description
-  return async <S extends keyof Steps>(
+  return async <S extends keyof TaskSteps>(
     step: S,
-    given: Steps[S]['given'],
-  ): Promise<Outcome<Steps[S]['found']> | undefined> => {
+    given: TaskSteps[S]['given'],
+  ): Promise<TaskResult<TaskSteps[S]['found']> | undefined> => {
     const key = shortHash(canonicalJson({ model, data, parameters: point.parameters, step, given }), 16)
-    const known = memory?.get(key) as Steps[S]['found'] | undefined
+    const known = memory?.get(key) as TaskSteps[S]['found'] | undefined
     if (known !== undefined) return { found: known }
     try {
       signal?.throwIfAborted()
-      const outcome = (await performer.perform({ spec, step, given } as Task)) as Outcome<Steps[S]['found']>
+      const outcome = (await performer.perform({ spec, step, given } as Task)) as TaskResult<TaskSteps[S]['found']>
       if ('found' in outcome) memory?.set(key, outcome.found)
       return outcome
     } catch (error) {

@@ -16,7 +16,7 @@ export interface RareChart {
 }
 
 /** What a chart has on its y axis. */
-interface Shown {
+interface YAxis {
   readonly id: string
   readonly label: string
   readonly of: (answer: RareAnswer) => RareValue | undefined
@@ -64,7 +64,7 @@ export async function drawAnswers(study: StudyDescription, answers: readonly Rar
   return charts
 }
 
-function axesOf(answers: readonly RareAnswer[]): Shown[] {
+function axesOf(answers: readonly RareAnswer[]): YAxis[] {
   const isPerExcursion = answers.some(({ perExcursion, probability }) => perExcursion && perExcursion === probability)
   const label = isPerExcursion ? 'Probability per excursion' : 'Probability'
   const longest = answers.reduce((most, { meanTimeBetween }) => Math.max(most, meanTimeBetween?.estimate ?? 0), 0)
@@ -80,7 +80,7 @@ function axesOf(answers: readonly RareAnswer[]): Shown[] {
   ]
 }
 
-function rowOf(study: StudyDescription, answer: RareAnswer, point: string, { of, factor }: Shown): SummaryRow {
+function rowOf(study: StudyDescription, answer: RareAnswer, point: string, { of, factor }: YAxis): SummaryRow {
   const { estimate = NaN, low = NaN, high = NaN } = of(answer) ?? {}
   return {
     study: study.name,

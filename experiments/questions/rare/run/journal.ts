@@ -5,11 +5,11 @@ import { shortHash } from '../../../../models/contract/values/hash.ts'
 import type { Model } from '../../../../models/definition.ts'
 import { codeOf, runCodeHash } from '../../../run/store/code-hash.ts'
 import { lockFolder } from '../../../run/store/lock.ts'
-import type { Memory } from './ask.ts'
+import type { ResultCache } from './ask.ts'
 import { workerModule } from './workers.ts'
 
 /** The results of finished tasks in a folder. */
-export interface Journal extends Memory {
+export interface TaskJournal extends ResultCache {
   /** Hash of the code that the results depend on; those of other code are not used. */
   readonly code: string
   close(): void
@@ -28,7 +28,7 @@ const read = (_: string, value: unknown): unknown =>
  * @param fresh whether to delete those that are there
  * @throws when the folder cannot be written, or is in use
  */
-export function openJournal(folder: string, { name, program }: Model, fresh: boolean): Journal {
+export function openJournal(folder: string, { name, program }: Model, fresh: boolean): TaskJournal {
   const code = shortHash(runCodeHash(name, program) + codeOf([workerModule]).hash, 16)
   const file = join(folder, 'journal.jsonl')
   try {

@@ -1,11 +1,11 @@
 import type { PlannedStudy } from '../../../study/planned.ts'
 import { seedText } from '../../../study/seed-text.ts'
-import type { Words } from '../paths/read-question.ts'
+import type { GivenQuestion } from '../paths/read-question.ts'
 import { MOST_PATHS, splittingDefaults } from '../splitting/question.ts'
-import { mostReplications, type Request } from './ask.ts'
+import { mostReplications, type RareRequest } from './ask.ts'
 
 /** A question, and the method and effort of its answer: see docs/rare-events.md. */
-export interface RareChoices extends Words {
+export interface RareChoices extends GivenQuestion {
   /** Default: `fixed-effort`. */
   readonly method?: 'fixed-effort' | 'adaptive' | undefined
   /** The intermediate levels of fixed effort, in order towards the target; default: a pilot chooses them. */
@@ -28,7 +28,7 @@ export interface RareChoices extends Words {
  * Fills in the defaults.
  * @throws when a choice is out of range, or two contradict each other
  */
-export function requestOf({ description }: PlannedStudy, choices: RareChoices): Request {
+export function requestOf({ description }: PlannedStudy, choices: RareChoices): RareRequest {
   const { level, to, from, within, before, warmUp, levels, precision, biasing = true } = choices
   const { method = levels === undefined ? splittingDefaults.method : 'fixed-effort' } = choices
   const { effort = splittingDefaults.effort, maxEvents = splittingDefaults.maxEvents } = choices

@@ -11,7 +11,7 @@ import { readStudy, type Study } from '../../../study/study.ts'
 import { withOverrides } from '../../../study/with-settings.ts'
 
 /** The design points that a question is asked of. */
-export interface Subject extends PlannedStudy, Partial<Pick<Study, 'content'>> {
+export interface RareSubject extends PlannedStudy, Partial<Pick<Study, 'content'>> {
   /** Of the study, or of the model. */
   readonly name: string
 }
@@ -22,7 +22,7 @@ export interface Subject extends PlannedStudy, Partial<Pick<Study, 'content'>> {
  * @param isStudy whether a name that a model and a study share means the study
  * @throws when there is neither, or a setting cannot be used
  */
-export async function loadSubject(given: string, set: Settings, isStudy = false): Promise<Subject> {
+export async function loadSubject(given: string, set: Settings, isStudy = false): Promise<RareSubject> {
   const isModel = isBundled(given) || projectModels().has(given)
   if (isStudy || /\.ya?ml$/i.test(given) || (!isModel && bundledStudies().some(({ name }) => name === given)))
     return await pinned(await loadStudy(given), set)

@@ -1,7 +1,7 @@
 import type { RunSpec } from '../../../study/design/plan.ts'
 import { describeFailure, modelOf, outsidePromises } from '../../../run/executor/execute-run.ts'
 import { frame, type Framed } from '../paths/frame.ts'
-import type { Usual, Words } from '../paths/read-question.ts'
+import type { RunDefaults, GivenQuestion } from '../paths/read-question.ts'
 import { readAmount } from '../levels/amounts.ts'
 import { readFormula } from '../levels/formula.ts'
 import { framedQuestion, type Framing } from '../levels/question-of.ts'
@@ -16,8 +16,8 @@ export type GivenSettings = Omit<SplittingSettings, 'levels'> & {
 }
 
 /** The steps of an estimate: what each is given, and what it finds. Both are plain data. */
-export interface Steps {
-  readonly frame: { given: { readonly words: Words; readonly usual: Usual }; found: Framed }
+export interface TaskSteps {
+  readonly frame: { given: { readonly words: GivenQuestion; readonly usual: RunDefaults }; found: Framed }
   readonly pilot: { given: { readonly framing: Framing; readonly settings: GivenSettings }; found: SplittingPlan }
   readonly repetition: {
     given: { readonly framing: Framing; readonly plan: SplittingPlan; readonly index: number }
@@ -26,15 +26,17 @@ export interface Steps {
 }
 
 /** One step at the design point of a run. */
-export type Task = { [S in keyof Steps]: { readonly step: S; readonly given: Steps[S]['given'] } }[keyof Steps] & {
+export type Task = {
+  [S in keyof TaskSteps]: { readonly step: S; readonly given: TaskSteps[S]['given'] }
+}[keyof TaskSteps] & {
   readonly spec: RunSpec
 }
 
 /** What a task has found, or in sentences why it has not. */
-export type Outcome<T = unknown> = { readonly found: T } | { readonly problem: string }
+export type TaskResult<T = unknown> = { readonly found: T } | { readonly problem: string }
 
 /** Does a task in this thread. Never rejects. */
-export async function perform(task: Task): Promise<Outcome> {
+export async function perform(task: Task): Promise<TaskResult> {
   try {
     const model = await modelOf(task.spec)
     return { found: await outsidePromises(model, () => stepOf(vocabularyOf(model, task.spec.parameters), task)) }

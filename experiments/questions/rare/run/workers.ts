@@ -2,12 +2,12 @@ import { join } from 'node:path'
 import { shareOfMachine } from '../../../run/executor/machine.ts'
 import { WorkerPool } from '../../../run/executor/worker-pool.ts'
 import { compiledRoot } from '../../../../models/catalogue/package-root.ts'
-import type { Outcome, Task } from './task.ts'
+import type { TaskResult, Task } from './task.ts'
 
 /** Where tasks are done. */
 export interface Performer {
   /** Rejects once it has been closed. */
-  perform(task: Task): Promise<Outcome>
+  perform(task: Task): Promise<TaskResult>
   /** Ends the tasks under way. */
   close(): Promise<void>
 }
@@ -30,7 +30,7 @@ export function workers(jobs: number): Performer {
   return {
     async perform(task) {
       try {
-        return await pool.ask<Task, Outcome>(task)
+        return await pool.ask<Task, TaskResult>(task)
       } catch (error) {
         if (isClosed) throw error
         const { message } = error as Error

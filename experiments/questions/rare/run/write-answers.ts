@@ -5,7 +5,7 @@ import { type Columns, factorText } from '../../../../analysis/csv/factor-text.t
 import { packageVersion } from '../../../../models/catalogue/package-root.ts'
 import type { PlannedStudy } from '../../../study/planned.ts'
 import type { RareAnswer } from './answer.ts'
-import type { Request } from './ask.ts'
+import type { RareRequest } from './ask.ts'
 
 /** Names with an underscore cannot be those of a factor; the others are reserved by summary.csv. */
 const columns: Columns<RareAnswer> = {
@@ -47,7 +47,7 @@ export interface Provenance {
 export async function writeAnswers(
   folder: string,
   { description, points }: PlannedStudy,
-  request: Request & Provenance,
+  request: RareRequest & Provenance,
   answers: readonly RareAnswer[],
 ): Promise<string[]> {
   const { name, model, data, factors, confidence } = description

@@ -2,7 +2,7 @@ import { getOrInsert } from '../../../../models/contract/values/maps.ts'
 import {
   type Bias,
   checkSettings,
-  type Look,
+  type Checkpoint,
   MOST_PATHS,
   type RareQuestion,
   shownLevel,
@@ -36,7 +36,7 @@ const LEAST_PROBABILITY = 1e-100
  * @throws SplittingError when the settings are unsound, a replay differs, a path does not end, or no path gets beyond some level
  * @throws RunFailed when the model throws
  */
-export function pilot(question: RareQuestion, settings: SplittingSettings, look?: Look): SplittingPlan {
+export function pilot(question: RareQuestion, settings: SplittingSettings, look?: Checkpoint): SplittingPlan {
   checkSettings(question, settings)
   let barred: string[] = []
   let events = 0

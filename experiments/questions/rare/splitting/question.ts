@@ -106,7 +106,7 @@ export interface Repetition {
 }
 
 /** Is called every few thousand events, with the events of this pilot or repetition so far. If it throws, that ends. */
-export type Look = (events: number) => void
+export type Checkpoint = (events: number) => void
 
 /** A question that splitting cannot answer; the message says why, and what to do. */
 export class SplittingError extends Error {

@@ -1,5 +1,5 @@
 import { Heap } from 'heap-js'
-import type { Look, RareQuestion, Repetition, SplittingPlan, Stage } from './question.ts'
+import type { Checkpoint, RareQuestion, Repetition, SplittingPlan, Stage } from './question.ts'
 import { Splitter, type State } from './splitter.ts'
 import { biasedSuccesses, children, entries, relativeVariance, type Weighted, weightOf } from './stage.ts'
 
@@ -8,7 +8,7 @@ import { biasedSuccesses, children, entries, relativeVariance, type Weighted, we
  * @throws SplittingError when a replay differs or a path does not end
  * @throws RunFailed when the model throws
  */
-export function repetition(question: RareQuestion, plan: SplittingPlan, index: number, look?: Look): Repetition {
+export function repetition(question: RareQuestion, plan: SplittingPlan, index: number, look?: Checkpoint): Repetition {
   const { method, effort } = plan.settings
   const splitter = new Splitter(question, plan, `repetition ${index}`, { look })
   try {

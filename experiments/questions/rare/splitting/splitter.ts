@@ -2,7 +2,7 @@ import { RandomStream } from '../../../../engine/index.ts'
 import { hasCode } from '../../../../models/contract/model/description.ts'
 import { resolveAgain } from '../../../../models/contract/model/same-point.ts'
 import { type Path, PathRun } from './path-run.ts'
-import { type Look, type RareQuestion, SplittingError, type SplittingPlan } from './question.ts'
+import { type Checkpoint, type RareQuestion, SplittingError, type SplittingPlan } from './question.ts'
 import { propose, type Redraw, redrawer } from './redraw.ts'
 import { Sites } from './split-simulation.ts'
 
@@ -47,7 +47,7 @@ export class Splitter {
   private readonly question: RareQuestion
   private readonly maxEvents: number
   private readonly sites: Sites
-  private readonly look: Look | undefined
+  private readonly look: Checkpoint | undefined
   private readonly live: LiveRuns<State>
   private readonly redrawOf: ReturnType<typeof redrawer>
   private readonly uniform = (): number => this.random.uniform01()
@@ -60,7 +60,7 @@ export class Splitter {
     question: RareQuestion,
     { settings, barred }: Pick<SplittingPlan, 'settings' | 'barred'>,
     name: string,
-    { look, memory = MEMORY }: { readonly look?: Look | undefined; readonly memory?: number } = {},
+    { look, memory = MEMORY }: { readonly look?: Checkpoint | undefined; readonly memory?: number } = {},
   ) {
     this.question = { ...question, parameters: resolveAgain(question.model, question.parameters).values }
     this.random = new RandomStream(settings.seed, name)
